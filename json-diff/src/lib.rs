@@ -4,6 +4,8 @@
 //! These stages touch every byte, so they are a crate of their own, in which small functions become parts of others; everything
 //! above them, which looks at a few sites only, is compiled for size alone. One crate for both would be larger or slower.
 
+#![expect(clippy::inline_always, reason = "the crate is compiled for size, and its inner loops are measured")]
+
 pub mod asset_hash;
 pub mod diagnostic;
 pub mod diff;

@@ -369,7 +369,11 @@ fn pack(document: &Document, node: NodeId, parent: &str, archive: &mut Archive, 
 
 /// Whether two numbers as written are one decimal.
 pub fn same_number(a: &str, b: &str) -> bool {
-    a == b || matches!((Decimal::parse(a), Decimal::parse(b)), (Some(a), Some(b)) if a == b)
+    // Two whole numbers in their shortest spelling need no arithmetic.
+    let is_shortest = |number: &str| matches!(number.as_bytes(), [b'1'..=b'9', rest @ ..] if rest.iter().all(u8::is_ascii_digit));
+    a == b
+        || !(is_shortest(a) && is_shortest(b))
+            && matches!((Decimal::parse(a), Decimal::parse(b)), (Some(a), Some(b)) if a == b)
 }
 
 /// Parts of names whose values are masked when shown, whether or not the input marks them.

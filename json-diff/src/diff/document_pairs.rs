@@ -1,6 +1,7 @@
 //! The documents of a comparison, pair by pair: those that were read, and those that words found inside their texts.
 
-use crate::json::{Document, NodeId};
+use crate::diagnostic::Span;
+use crate::json::{self, Document, NodeId};
 use crate::kinds::{Dialect, Embedded};
 use std::rc::Rc;
 
@@ -29,6 +30,30 @@ impl<'d> DocumentRefs<'d> {
             Side::Old => self.old,
             Side::New => self.new,
         }
+    }
+
+    /// How many bytes two values have in common from their start. Of texts that differ in length this
+    /// is 0: they are not equal, and looking for the first difference is left to what is inside them.
+    #[inline(always)]
+    pub(super) fn common_prefix(self, old: Span, new: Span) -> u32 {
+        let length = old.end - old.start;
+        if length != new.end - new.start {
+            return 0;
+        }
+        json::common_prefix_at(
+            [self.old.source().bytes(), self.new.source().bytes()],
+            [old.start, new.start],
+            length,
+        )
+    }
+
+    /// Whether two strings say the same, whatever escapes they are written with.
+    #[inline(never)]
+    pub(super) fn have_same_content(self, old: Span, new: Span) -> bool {
+        let inner = |document: &'d Document, span: Span| {
+            &document.source().bytes()[span.start as usize + 1..span.end as usize - 1]
+        };
+        json::have_same_content(inner(self.old, old), inner(self.new, new))
     }
 }
 

@@ -1,9 +1,10 @@
 //! One walk over both documents that skips what is equal.
 
 use super::document_pairs::PathId;
+use super::members::{MatchState, PairedMembers};
 use super::path_tree::{NodePair, PathPart, PathTree, new_key, old_key};
-use super::{DocumentRefs, SideNode, members};
-use crate::json::{self, Document, Member, NodeId, NodeKind};
+use super::{DocumentRefs, Side, SideNode};
+use crate::json::{Document, Member, Node, NodeId, NodeKind};
 use crate::kinds::{ChangeKind, Dialect};
 use crate::pulumi_value;
 
@@ -42,7 +43,7 @@ pub fn find_same(documents: DocumentRefs, dialect: Dialect) -> (Vec<PathId>, Pat
     let mut paths = PathTree::new(NodePair::both(old, new));
     let mut walk = Walk::new(documents, dialect, &mut paths);
     walk.same = Some(Vec::new());
-    walk.open.push(OpenPair { path: PathId::ROOT, old, new, prefix: 0 }.into());
+    walk.open.push(OpenPair::new(PathId::ROOT, old, new).into());
     let same = walk.walked().same.unwrap_or_default();
     (same, paths)
 }
@@ -56,9 +57,8 @@ pub fn find_below(
     old: NodeId,
     new: NodeId,
 ) -> FoundSites {
-    let prefix = common_prefix(documents, old, new);
     let mut walk = Walk::new(documents, dialect, paths);
-    walk.open.push(OpenPair { path: base, old, new, prefix }.into());
+    walk.open.push(OpenPair::new(base, old, new).into());
     walk.run()
 }
 
@@ -70,7 +70,7 @@ pub fn find_inside(
     dialect: Dialect,
     paths: &mut PathTree,
 ) -> FoundSites {
-    let open = OpenPair { path: PathId::ROOT, old, new, prefix: 0 };
+    let open = OpenPair::new(PathId::ROOT, old, new);
     let mut walk = Walk::new(documents, dialect, paths);
     match documents.old.kind(old) {
         NodeKind::Map => walk.map(open),
@@ -85,15 +85,21 @@ struct OpenPair {
     path: PathId,
     old: NodeId,
     new: NodeId,
-    /// Bytes from the start of both that are known to be equal, so that no byte is compared at every level.
-    prefix: u32,
+    /// Where the two texts first differ, or end, if they were compared; else zeros. So no byte is compared again at every level.
+    same_until: [u32; 2],
+}
+
+impl OpenPair {
+    fn new(path: PathId, old: NodeId, new: NodeId) -> OpenPair {
+        OpenPair { path, old, new, same_until: [0, 0] }
+    }
 }
 
 enum WalkStep {
     /// To be looked into.
     Both(OpenPair),
-    /// A site already: only one side has a value there.
-    One(DiffSite),
+    /// A site already.
+    Site(DiffSite),
     /// A special value that was looked into: what was found since is inside it.
     Special { open: OpenPair, before: FoundBefore },
 }
@@ -121,9 +127,7 @@ struct Walk<'d, 'p> {
     /// Where values are the same, if that is wanted.
     same: Option<Vec<PathId>>,
     open: Vec<WalkStep>,
-    /// What the container at hand adds, in order.
-    children: Vec<WalkStep>,
-    scratch: members::Scratch,
+    members: PairedMembers,
 }
 
 impl<'d, 'p> Walk<'d, 'p> {
@@ -136,8 +140,7 @@ impl<'d, 'p> Walk<'d, 'p> {
             found,
             same: None,
             open: Vec::new(),
-            children: Vec::new(),
-            scratch: members::Scratch::default(),
+            members: PairedMembers::default(),
         }
     }
 
@@ -147,11 +150,9 @@ impl<'d, 'p> Walk<'d, 'p> {
 
     fn walked(mut self) -> Self {
         loop {
-            // The stack gives back the last first.
-            self.open.extend(self.children.drain(..).rev());
             match self.open.pop() {
                 Some(WalkStep::Both(open)) => self.look_into(open),
-                Some(WalkStep::One(site)) => self.found.sites.push(site),
+                Some(WalkStep::Site(site)) => self.found.sites.push(site),
                 Some(WalkStep::Special { open, before }) => self.leave_special(open, before),
                 None => return self,
             }
@@ -160,9 +161,11 @@ impl<'d, 'p> Walk<'d, 'p> {
 
     fn look_into(&mut self, open: OpenPair) {
         let DocumentRefs { old, new } = self.documents;
-        match (old.kind(open.old), new.kind(open.new)) {
+        match (old.node(open.old).kind, new.node(open.new).kind) {
             (NodeKind::Map, NodeKind::Map)
-                if pulumi_value::is_special(old, open.old) || pulumi_value::is_special(new, open.new) =>
+                if (old.has_marks() || new.has_marks())
+                    && (pulumi_value::is_special(old, open.old)
+                        || pulumi_value::is_special(new, open.new)) =>
             {
                 let found = &self.found;
                 let before = FoundBefore {
@@ -205,21 +208,39 @@ impl<'d, 'p> Walk<'d, 'p> {
         self.same.iter_mut().for_each(|same| same.push(path));
     }
 
+    /// Visits the members that the old side has in its order, then the others in theirs.
     fn map(&mut self, open: OpenPair) {
-        let DocumentRefs { old, new } = self.documents;
-        if members::are_in_step(self.documents, open.old, open.new) {
-            for (old, new) in old.members(open.old).zip(new.members(open.new)) {
-                self.member(open, Some(old), Some(new));
+        let first = self.open.len();
+        self.members.pair(self.documents, open.old, open.new);
+        for index in 0..self.members.olds.len() {
+            let old = self.members.olds[index].member;
+            match self.members.olds[index].state {
+                MatchState::With(new) if self.dialect == Dialect::Json => {
+                    self.both(open, old.value, new.value, new_key(new.key))
+                }
+                MatchState::With(new) => self.member(open, Some(old), Some(new)),
+                MatchState::Alone => self.member(open, Some(old), None),
+                MatchState::Shadowed => {
+                    self.found.repeated_keys.push(SideNode { side: Side::Old, node: old.key })
+                }
             }
-        } else {
-            let mut shadowed = std::mem::take(&mut self.found.repeated_keys);
-            let mut scratch = std::mem::take(&mut self.scratch);
-            members::pair(self.documents, open.old, open.new, &mut scratch, &mut shadowed, |(old, new)| {
-                self.member(open, old, new);
-            });
-            self.scratch = scratch;
-            self.found.repeated_keys = shadowed;
         }
+        for index in 0..self.members.news.len() {
+            let new = self.members.news[index].member;
+            match self.members.news[index].state {
+                MatchState::With(_) => {}
+                MatchState::Alone => self.member(open, None, Some(new)),
+                MatchState::Shadowed => {
+                    self.found.repeated_keys.push(SideNode { side: Side::New, node: new.key })
+                }
+            }
+        }
+        self.turn_from(first);
+    }
+
+    /// Turns the steps of one container around: the stack gives back the last first.
+    fn turn_from(&mut self, first: usize) {
+        self.open[first..].reverse();
     }
 
     #[inline]
@@ -252,6 +273,7 @@ impl<'d, 'p> Walk<'d, 'p> {
 
     fn list(&mut self, open: OpenPair) {
         let DocumentRefs { old, new } = self.documents;
+        let first = self.open.len();
         let mut olds = old.elements(open.old);
         let mut news = new.elements(open.new);
         for index in 0.. {
@@ -261,26 +283,38 @@ impl<'d, 'p> Walk<'d, 'p> {
                 (old, new) => self.one(open, PathPart::Index(index), new.is_some(), NodePair { old, new }),
             }
         }
+        self.turn_from(first);
     }
 
     /// A child that both sides have: known to be equal, or to be looked into.
-    #[inline]
     fn both(&mut self, parent: OpenPair, old: NodeId, new: NodeId, part: PathPart) {
         let documents = self.documents;
-        let length = length(documents.old, old);
-        let known = known_prefix(documents, parent, old, new).min(length);
-        let prefix = if known > 0 { known } else { common_prefix(documents, old, new) };
-        if prefix == length && !pulumi_value::has_opaque(documents.old, old) {
+        let (a, b) = (documents.old.node(old), documents.new.node(new));
+        let prefix = match known_prefix(parent, a, b) {
+            0 => documents.common_prefix(a.span, b.span),
+            known => known,
+        };
+        let is_same = prefix == a.length();
+        if is_same && !(documents.old.has_marks() && pulumi_value::has_opaque(documents.old, old)) {
             self.found.unchanged += 1;
-            self.record(parent, Some(part), NodePair::both(old, new));
-        } else {
-            let path = self.paths.below(parent.path, part, NodePair::both(old, new));
-            self.children.push(OpenPair { path, old, new, prefix }.into());
+            return self.record(parent, Some(part), NodePair::both(old, new));
         }
+        let path = self.paths.below(parent.path, part, NodePair::both(old, new));
+        let has_one_spelling = a.kind == NodeKind::String && !a.escaped && !b.escaped;
+        self.open.push(if has_one_spelling {
+            WalkStep::Site(DiffSite { path, kind: ChangeKind::Update })
+        } else {
+            WalkStep::Both(OpenPair {
+                path,
+                old,
+                new,
+                same_until: [a.span.start + prefix, b.span.start + prefix],
+            })
+        });
     }
 
     /// Remembers a child that is the same, if that is wanted.
-    #[inline]
+    #[inline(always)]
     fn record(&mut self, parent: OpenPair, part: Option<PathPart>, values: NodePair) {
         if let (Some(same), Some(part)) = (&mut self.same, part) {
             same.push(self.paths.below(parent.path, part, values));
@@ -292,7 +326,7 @@ impl<'d, 'p> Walk<'d, 'p> {
     fn one(&mut self, parent: OpenPair, part: PathPart, is_new: bool, values: NodePair) {
         let kind = if is_new { ChangeKind::Add } else { ChangeKind::Delete };
         let path = self.paths.below(parent.path, part, values);
-        self.children.push(WalkStep::One(DiffSite { path, kind }));
+        self.open.push(WalkStep::Site(DiffSite { path, kind }));
     }
 
     fn leaf(&mut self, open: OpenPair) {
@@ -315,36 +349,21 @@ impl<'d, 'p> Walk<'d, 'p> {
 
 /// Whether two values that are not both maps or lists are one scalar, whatever their spelling.
 #[inline]
-fn same_scalar(DocumentRefs { old, new }: DocumentRefs, a: NodeId, b: NodeId) -> bool {
+fn same_scalar(documents @ DocumentRefs { old, new }: DocumentRefs, a: NodeId, b: NodeId) -> bool {
     match (old.kind(a), new.kind(b)) {
-        (NodeKind::String, NodeKind::String) => old.content(a) == new.content(b),
+        (NodeKind::String, NodeKind::String) => documents.have_same_content(old.span(a), new.span(b)),
         (NodeKind::Number, NodeKind::Number) => pulumi_value::same_number(old.raw(a), new.raw(b)),
         (NodeKind::List | NodeKind::Map, _) => false,
         (a, b) => a == b,
     }
 }
 
-#[inline]
-fn length(document: &Document, node: NodeId) -> u32 {
-    let span = document.span(node);
-    span.end - span.start
-}
-
-/// How much of two children is in the part of their parents that is known to be equal. Where that part
-/// ends inside them, it ends at their first difference: no byte is compared again at every level.
-#[inline]
-fn known_prefix(DocumentRefs { old, new }: DocumentRefs, parent: OpenPair, a: NodeId, b: NodeId) -> u32 {
-    let start = old.span(a).start - old.span(parent.old).start;
-    let is_aligned = start == new.span(b).start - new.span(parent.new).start;
-    let has_same_length = length(old, a) == length(new, b);
-    if is_aligned && has_same_length { parent.prefix.saturating_sub(start) } else { 0 }
-}
-
-/// How many bytes two values have in common from their start. Of texts that differ in length this
-/// is 0: they are not equal, and looking for the first difference is left to what is inside them.
-fn common_prefix(DocumentRefs { old, new }: DocumentRefs, a: NodeId, b: NodeId) -> u32 {
-    let (a, b) = (old.bytes(a), new.bytes(b));
-    if a.len() == b.len() { json::common_prefix(a, b) as u32 } else { 0 }
+/// How much of two children is in the part of their parents that is known to be equal.
+#[inline(always)]
+fn known_prefix(parent: OpenPair, old: Node, new: Node) -> u32 {
+    let known = parent.same_until[0].saturating_sub(old.span.start);
+    let is_aligned = known == parent.same_until[1].saturating_sub(new.span.start);
+    if is_aligned && old.length() == new.length() { known.min(old.length()) } else { 0 }
 }
 
 #[cfg(test)]

@@ -4,123 +4,105 @@ use super::lanes::Lanes;
 
 /// The end of the list or the object that begins here; nothing if it has none.
 pub fn container_end(text: &[u8], start: usize) -> Option<usize> {
-    let mut depth = 0_usize;
-    let mut blocks = Blocks::new(text, start);
-    while let Some(Block { start, opens, closes, .. }) = blocks.next() {
-        let mut marks = opens | closes;
-        while marks != 0 {
-            let bit = marks.trailing_zeros();
-            depth = if opens >> bit & 1 == 1 { depth + 1 } else { depth.saturating_sub(1) };
-            if depth == 0 {
-                return Some(start + bit as usize + 1);
-            }
-            marks &= marks - 1;
-        }
-    }
-    None
+    first_outside(text, start + 1, false).map(|bracket| bracket + 1)
 }
 
 /// The comma or bracket that ends the member or element that begins here; the end of the text if there is none.
 pub fn child_end(text: &[u8], start: usize) -> usize {
-    let mut depth = 0_usize;
-    let mut blocks = Blocks::new(text, start);
-    while let Some(Block { start, opens, closes, commas }) = blocks.next() {
-        let mut marks = opens | closes | if depth == 0 { commas } else { 0 };
-        while marks != 0 {
-            let bit = marks.trailing_zeros();
-            if opens >> bit & 1 == 1 {
-                depth += 1;
-                marks &= !commas;
-            } else if depth == 0 {
-                return start + bit as usize;
-            } else if closes >> bit & 1 == 1 {
-                depth -= 1;
+    first_outside(text, start, true).unwrap_or(text.len())
+}
+
+/// The first closing bracket, or comma, that is outside all strings and containers that begin from an offset on.
+#[inline(never)]
+fn first_outside(text: &[u8], mut offset: usize, ends_at_comma: bool) -> Option<usize> {
+    let (quote, backslash, comma) = (Lanes::of(b'"'), Lanes::of(b'\\'), Lanes::of(b','));
+    // Square and curly brackets differ in one bit.
+    let (curly, open, close) = (Lanes::of(b'{' ^ b'['), Lanes::of(b'{'), Lanes::of(b'}'));
+    let mut strings = StringMask::default();
+    let mut depth = 0;
+    while offset < text.len() {
+        let block = Block::new(&text[offset..]);
+        let outside = !strings.next(block.are(quote), block.are(backslash));
+        let (opens, closes) = (block.or(curly).are(open) & outside, block.or(curly).are(close) & outside);
+        if closes.count_ones() < depth {
+            depth = depth + opens.count_ones() - closes.count_ones();
+        } else {
+            let mut signs = opens | closes | if ends_at_comma { block.are(comma) & outside } else { 0 };
+            while signs != 0 {
+                let bit = signs.trailing_zeros();
+                depth += (opens >> bit & 1) as u32;
                 if depth == 0 {
-                    marks |= commas & (!0 << bit);
+                    return Some(offset + bit as usize);
                 }
+                depth -= (closes >> bit & 1) as u32;
+                signs &= signs - 1;
             }
-            marks &= !(1 << bit);
         }
+        offset += 64;
     }
-    text.len()
+    None
 }
 
-/// Sixty-four bytes of a text, with a bit for each that is a bracket or a comma and no part of a string.
-struct Block {
-    start: usize,
-    opens: u64,
-    closes: u64,
-    commas: u64,
+/// Sixty-four bytes.
+#[derive(Clone, Copy)]
+struct Block([Lanes; 4]);
+
+impl Block {
+    /// The first ones of a text, with zeros behind its end.
+    #[inline(always)]
+    fn new(text: &[u8]) -> Block {
+        let last;
+        let bytes = if let Some(bytes) = text.first_chunk::<64>() {
+            bytes
+        } else {
+            last = padded(text);
+            &last
+        };
+        let part = |index: usize| Lanes::new(&bytes.as_chunks().0[index]);
+        Block([part(0), part(1), part(2), part(3)])
+    }
+
+    #[inline(always)]
+    fn or(self, bits: Lanes) -> Block {
+        let [a, b, c, d] = self.0;
+        Block([a.or(bits), b.or(bits), c.or(bits), d.or(bits)])
+    }
+
+    /// A bit for each that is this byte.
+    #[inline(always)]
+    fn are(self, byte: Lanes) -> u64 {
+        let part = |index: usize| u64::from(self.0[index].are(byte).bits()) << (16 * index);
+        part(0) | part(1) | part(2) | part(3)
+    }
 }
 
-/// Goes through a text, block by block, from a place outside of strings.
-struct Blocks<'t> {
-    text: &'t [u8],
-    at: usize,
+/// Finds the bytes that are inside strings, block after block, from a place outside of them.
+#[derive(Default)]
+struct StringMask {
     /// All bits if the next block begins inside a string.
     is_string: u64,
     /// Whether the next block begins with an escaped byte.
     is_escaped: u64,
 }
 
-impl<'t> Blocks<'t> {
-    fn new(text: &'t [u8], at: usize) -> Blocks<'t> {
-        Blocks { text, at, is_string: 0, is_escaped: 0 }
-    }
-
-    #[inline]
-    fn next(&mut self) -> Option<Block> {
-        let rest = self.text.get(self.at..).filter(|rest| !rest.is_empty())?;
-        // Filled only where it is needed: that takes as long as the rest.
-        let last;
-        let bytes = if let Some(bytes) = rest.first_chunk::<64>() {
-            bytes
-        } else {
-            last = padded(rest);
-            &last
-        };
-        let (mut quotes, mut backslashes) = (0, 0);
-        let mut block = Block { start: self.at, opens: 0, closes: 0, commas: 0 };
-        for (index, lanes) in bytes.as_chunks().0.iter().enumerate() {
-            let lanes = Lanes::new(lanes);
-            // Square and curly brackets differ in one bit.
-            let brackets = lanes.with(b'{' ^ b'[');
-            let place = |bits: u16| u64::from(bits) << (16 * index);
-            quotes |= place(lanes.are(b'"'));
-            backslashes |= place(lanes.are(b'\\'));
-            block.commas |= place(lanes.are(b','));
-            block.opens |= place(brackets.are(b'{'));
-            block.closes |= place(brackets.are(b'}'));
+impl StringMask {
+    /// Those of the next block, with the quotes that begin the strings.
+    #[inline(always)]
+    fn next(&mut self, quotes: u64, backslashes: u64) -> u64 {
+        let mut escapes = backslashes & !self.is_escaped;
+        // Of two backslashes in a row the second one begins no escape.
+        while let seconds @ 1.. = escapes & escapes << 1 {
+            escapes ^= 1 << seconds.trailing_zeros();
         }
-        let outside = !self.strings(quotes, backslashes);
-        block.opens &= outside;
-        block.closes &= outside;
-        block.commas &= outside;
-        self.at += 64;
-        Some(block)
-    }
-
-    /// The bytes of a block that are inside strings, with the quotes that begin them.
-    #[inline]
-    fn strings(&mut self, quotes: u64, backslashes: u64) -> u64 {
-        let mut escaped = self.is_escaped;
-        let mut backslashes = backslashes & !escaped;
-        self.is_escaped = 0;
-        while backslashes != 0 {
-            let bit = backslashes.trailing_zeros();
-            if bit == 63 {
-                self.is_escaped = 1;
-                break;
-            }
-            escaped |= 2 << bit;
-            backslashes &= !(3 << bit);
-        }
-        let mut strings = quotes & !escaped;
-        for distance in [1, 2, 4, 8, 16, 32] {
-            strings ^= strings << distance;
-        }
-        strings ^= self.is_string;
-        self.is_string = if strings >> 63 == 1 { !0 } else { 0 };
+        let mut strings = quotes & !(escapes << 1 | self.is_escaped);
+        // Each bit becomes the parity of the quotes up to it.
+        strings ^= strings << 1;
+        strings ^= strings << 2;
+        strings ^= strings << 4;
+        strings ^= strings << 8;
+        strings ^= strings << 16;
+        strings ^= strings << 32 ^ self.is_string;
+        (self.is_string, self.is_escaped) = ((strings >> 63).wrapping_neg(), escapes >> 63);
         strings
     }
 }
@@ -130,4 +112,21 @@ fn padded(rest: &[u8]) -> [u8; 64] {
     let mut bytes = [0; 64];
     bytes[..rest.len()].copy_from_slice(rest);
     bytes
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn a_value_ends_where_its_text_does(lists in prop::collection::vec(prop::collection::vec(r#"[a"\\\]{,]{0,70}"#, 0..4), 0..6)) {
+            let value = serde_json::json!({ "a": lists }).to_string();
+            let text = format!("[{value},[]]");
+            prop_assert_eq!(container_end(text.as_bytes(), 1), Some(value.len() + 1));
+            prop_assert_eq!(child_end(text.as_bytes(), 1), value.len() + 1);
+            prop_assert_eq!(container_end(&text.as_bytes()[..value.len()], 1), None);
+        }
+    }
 }

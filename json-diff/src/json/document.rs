@@ -3,7 +3,7 @@
 use super::encoding::Source;
 use super::node::{Node, NodeId, NodeKind};
 use super::position::LineIndex;
-use super::{equal_groups, parser, string};
+use super::{equal_groups, string, tree};
 use crate::diagnostic::{Problem, Span};
 use crate::sorted::SortedSet;
 use std::borrow::Cow;
@@ -48,37 +48,31 @@ impl Document {
         &self.problems
     }
 
-    #[inline]
     pub fn kind(&self, id: NodeId) -> NodeKind {
         self.node(id).kind
     }
 
     /// Where this value stands, in bytes of the text.
-    #[inline]
     pub fn span(&self, id: NodeId) -> Span {
         self.node(id).span
     }
 
     /// The value as written, quotes and brackets included.
-    #[inline]
     pub fn raw(&self, id: NodeId) -> &str {
         self.source.slice(self.span(id))
     }
 
     /// How many elements or members a container has; duplicate keys count each.
-    #[inline]
     pub fn len(&self, id: NodeId) -> u32 {
         self.node(self.unfolded(id)).len
     }
 
     /// Whether a string is written with escapes.
-    #[inline]
     pub fn is_escaped(&self, id: NodeId) -> bool {
         self.node(id).escaped
     }
 
     /// A string's or key's content with its escapes resolved, as WTF-8: a lone surrogate keeps its own three bytes.
-    #[inline]
     pub fn content(&self, id: NodeId) -> Cow<'_, [u8]> {
         let quoted = self.bytes(id);
         let inner = quoted.get(1..quoted.len().saturating_sub(1)).unwrap_or_default();
@@ -104,7 +98,6 @@ impl Document {
     }
 
     /// What stands behind something inside of a value: behind a key, what it is the key of.
-    #[inline]
     pub fn next_within(&self, around: NodeId, id: NodeId) -> Option<NodeId> {
         Some(NodeId(id.0 + 1)).filter(|next| next.0 < self.node(around).next)
     }
@@ -122,32 +115,20 @@ impl Document {
     }
 
     /// The value as written, as bytes.
-    #[inline]
     pub fn bytes(&self, id: NodeId) -> &[u8] {
         let Span { start, end } = self.span(id);
         self.source.bytes().get(start as usize..end as usize).unwrap_or_default()
     }
 
     /// The elements of a list, in order.
-    #[inline]
-    pub fn elements(&self, list: NodeId) -> impl Iterator<Item = NodeId> + '_ {
+    pub fn elements(&self, list: NodeId) -> Elements<'_> {
         let list = self.unfolded(list);
-        let mut child = list.0 + 1;
-        let end = self.node(list).next;
-        std::iter::from_fn(move || {
-            (child < end).then(|| {
-                let id = NodeId(child);
-                child = self.node(id).next;
-                id
-            })
-        })
+        Elements { document: self, child: list.0 + 1, end: self.node(list).next }
     }
 
     /// The members of an object, in order, duplicates included.
-    #[inline]
-    pub fn members(&self, map: NodeId) -> impl Iterator<Item = Member> + '_ {
-        let mut children = self.elements(map);
-        std::iter::from_fn(move || Some(Member { key: children.next()?, value: children.next()? }))
+    pub fn members(&self, map: NodeId) -> Members<'_> {
+        Members(self.elements(map))
     }
 
     /// The value of the last member with this key; what is no object has none.
@@ -155,7 +136,13 @@ impl Document {
         if self.kind(map) != NodeKind::Map {
             return None;
         }
-        self.members(map).filter(|member| self.is(member.key, key)).last().map(|member| member.value)
+        let (mut members, mut found) = (self.members(map), None);
+        while let Some((member, written, _)) = members.next_nodes() {
+            if (written.escaped || written.length() as usize == key.len() + 2) && self.is(member.key, key) {
+                found = Some(member.value);
+            }
+        }
+        found
     }
 
     /// A value and all that is inside it, in no order; keys are not among them.
@@ -191,8 +178,12 @@ impl Document {
         maps.any(|map| equal_groups::has_repeated(&self.keys(map)))
     }
 
+    /// Whether reading remembered a mark anywhere.
+    pub fn has_marks(&self) -> bool {
+        !self.marks.is_empty()
+    }
+
     /// The marks that reading remembered, inside `id` or `id` itself.
-    #[inline]
     pub fn marks_within(&self, id: NodeId) -> &[NodeId] {
         if self.marks.is_empty() {
             return &[];
@@ -207,14 +198,21 @@ impl Document {
         LineIndex::new(&self.source)
     }
 
-    #[inline]
-    fn node(&self, id: NodeId) -> Node {
-        let index = id.0 as usize;
-        self.nodes.get(index).map_or_else(|| self.unfolded.borrow()[index - self.nodes.len()], Cell::get)
+    #[inline(always)]
+    pub(crate) fn node(&self, id: NodeId) -> Node {
+        match self.nodes.get(id.0 as usize) {
+            Some(node) => node.get(),
+            None => self.unfolded_node(id),
+        }
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn unfolded_node(&self, id: NodeId) -> Node {
+        self.unfolded.borrow()[id.0 as usize - self.nodes.len()]
     }
 
     /// The node that has what is in a container: of a folded one, which is read now, another one.
-    #[inline]
     fn unfolded(&self, id: NodeId) -> NodeId {
         if self.node(id).is_folded { self.unfold(id) } else { id }
     }
@@ -227,11 +225,57 @@ impl Document {
         }
         let mut unfolded = self.unfolded.borrow_mut();
         let first = (self.nodes.len() + unfolded.len()) as u32;
-        let inside = parser::unfold(&self.source, folded.span);
+        let inside = tree::unfold(self.source.bytes(), folded.span);
         unfolded.extend(inside.into_iter().map(|node| Node { next: node.get().next + first, ..node.get() }));
         if let Some(node) = self.nodes.get(id.0 as usize) {
             node.set(Node { len: first, ..folded });
         }
         NodeId(first)
+    }
+}
+
+/// The elements of a list.
+pub struct Elements<'d> {
+    document: &'d Document,
+    child: u32,
+    end: u32,
+}
+
+impl Elements<'_> {
+    /// The next one with its node.
+    #[inline(always)]
+    pub(crate) fn next_node(&mut self) -> Option<(NodeId, Node)> {
+        let id = (self.child < self.end).then_some(NodeId(self.child))?;
+        let node = self.document.node(id);
+        self.child = node.next;
+        Some((id, node))
+    }
+}
+
+impl Iterator for Elements<'_> {
+    type Item = NodeId;
+
+    fn next(&mut self) -> Option<NodeId> {
+        Some(self.next_node()?.0)
+    }
+}
+
+/// The members of an object.
+pub struct Members<'d>(Elements<'d>);
+
+impl Members<'_> {
+    /// The next one with the nodes of its key and its value.
+    #[inline(always)]
+    pub(crate) fn next_nodes(&mut self) -> Option<(Member, Node, Node)> {
+        let (key, value) = (self.0.next_node()?, self.0.next_node()?);
+        Some((Member { key: key.0, value: value.0 }, key.1, value.1))
+    }
+}
+
+impl Iterator for Members<'_> {
+    type Item = Member;
+
+    fn next(&mut self) -> Option<Member> {
+        Some(self.next_nodes()?.0)
     }
 }

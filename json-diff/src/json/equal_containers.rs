@@ -3,8 +3,21 @@
 //! What is found is right; not everything is found. What is missed is read on both sides.
 
 use super::brackets::child_end;
-use super::parser::{EqualContainer, Marks, Parser};
+use super::node::NodeKind;
+use super::parser::{Marks, OpenContainer, Parser, Resume, Sink, Visit};
+use super::search::common_prefix;
 use crate::diagnostic::Span;
+
+/// A list or an object that two texts have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EqualContainer {
+    /// Where it stands in each of them.
+    pub starts: [u32; 2],
+    pub length: u32,
+}
+
+/// The shortest one that is worth a place in a list, in bytes.
+const SHORTEST: u32 = 32;
 
 /// Members that may have come or gone before the next one that both texts have.
 const AHEAD: usize = 4;
@@ -14,32 +27,77 @@ const DIFFERENT: usize = 4096;
 
 /// Finds the outermost ones without marks in them, in order.
 pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec<EqualContainer> {
-    let mut parser = Parser::<false>::new(&[], Span::default(), depth, marks);
-    let mut next = NextChild { starts: [0, 0], is_over: false };
+    let mut parser = Parser::new(EqualFinder::default(), depth, marks);
+    let mut next = NextChild { starts: [0, 0], resume: Resume::AtChild };
     let (mut equal, mut different) = (0, 0);
     loop {
         let [old_at, new_at] = next.starts;
         let same = common_prefix(&old[old_at..], &new[new_at..]);
         let differs_at = old_at + same;
-        parser.shift = new_at.wrapping_sub(old_at);
-        let known = &old[..differs_at];
-        let read =
-            if next.is_over { parser.behind_child(known, old_at) } else { parser.at_child(known, old_at) };
+        parser.sink.shift = new_at.wrapping_sub(old_at);
+        let end = parser.read(&old[..differs_at], old_at, next.resume);
         // Nothing is open any more: the whole text has ended.
-        if read.is_ok() || parser.child > differs_at {
-            return parser.equal;
+        if end.is_some() || parser.sink.child > differs_at {
+            return parser.sink.equal;
         }
-        let starts = [parser.child, parser.child.wrapping_add(parser.shift)];
+        let starts = [parser.sink.child, parser.sink.child.wrapping_add(parser.sink.shift)];
         // What is no JSON in either of them goes nowhere.
-        let found = next_child([old, new], starts, differs_at - parser.child).filter(|found| *found != next);
-        let Some(found) = found else { return parser.equal };
+        let found =
+            next_child([old, new], starts, differs_at - parser.sink.child).filter(|found| *found != next);
+        let Some(found) = found else { return parser.sink.equal };
         next = found;
         equal += same;
-        different += next.starts[0] - parser.child + next.starts[1] - starts[1];
+        different += next.starts[0] - parser.sink.child + next.starts[1] - starts[1];
         if different > equal + DIFFERENT {
-            return parser.equal;
+            return parser.sink.equal;
         }
-        parser.unequal = next.starts[0];
+        parser.sink.unequal = next.starts[0];
+    }
+}
+
+/// Keeps the containers that the parser finds whole in a stretch that both texts have.
+#[derive(Default)]
+struct EqualFinder {
+    equal: Vec<EqualContainer>,
+    /// What begins before this differs, or has something to remember in it.
+    unequal: usize,
+    /// What to add to an offset for the one in the other text.
+    shift: usize,
+    /// Where the member or element at hand begins.
+    child: usize,
+}
+
+impl Sink for EqualFinder {
+    fn token(&mut self, _: NodeKind, _: Span, _: bool) -> bool {
+        true
+    }
+
+    fn mark(&mut self, span: Span) {
+        self.unequal = span.end as usize;
+    }
+
+    fn lone_surrogate(&mut self, span: Span) {
+        self.mark(span);
+    }
+
+    fn child(&mut self, offset: usize) {
+        self.child = offset;
+    }
+
+    fn open(&mut self, _: &[u8], _: usize, _: bool) -> Visit {
+        Visit::Enter(self.equal.len() as u32)
+    }
+
+    #[inline(always)]
+    fn close(&mut self, OpenContainer { index, start, .. }: OpenContainer, end: usize, is_root: bool) {
+        self.child = end;
+        let length = end as u32 - start;
+        // What the whole text is, everybody looks into.
+        if start as usize >= self.unequal && length >= SHORTEST && !is_root {
+            self.equal.truncate(index as usize);
+            self.equal
+                .push(EqualContainer { starts: [start, start.wrapping_add(self.shift as u32)], length });
+        }
     }
 }
 
@@ -47,8 +105,7 @@ pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct NextChild {
     starts: [usize; 2],
-    /// A member or element is over there, and none begins.
-    is_over: bool,
+    resume: Resume,
 }
 
 /// Looks where two texts go on alike after children that differ: behind these, or at a later member of one that is the member of the other.
@@ -69,7 +126,7 @@ fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<Next
             if common > longest {
                 let mut starts = starts;
                 starts[side] = end + 1;
-                (longest, best) = (common, Some(NextChild { starts, is_over: false }));
+                (longest, best) = (common, Some(NextChild { starts, resume: Resume::AtChild }));
             }
             end = child_end(texts[side], end + 1);
         }
@@ -85,36 +142,12 @@ fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<Next
             }
         }
     }
-    (byte(0, ends[0])? == byte(1, ends[1])?).then_some(NextChild { starts: ends, is_over: true })
-}
-
-/// Bytes that are compared at once.
-const BLOCK: usize = 64;
-
-/// How many bytes two texts have in common from their start.
-#[inline(never)]
-pub fn common_prefix(a: &[u8], b: &[u8]) -> usize {
-    // What is known to be unchanged is one stretch of one text.
-    if std::ptr::eq(a, b) {
-        return a.len();
-    }
-    let is_same = |(a, b): &(&[u8; BLOCK], &[u8; BLOCK])| {
-        let words = a.as_chunks::<8>().0.iter().zip(b.as_chunks::<8>().0);
-        words.fold(0, |differ, (a, b)| differ | (u64::from_le_bytes(*a) ^ u64::from_le_bytes(*b))) == 0
-    };
-    let blocks = a.as_chunks().0.iter().zip(b.as_chunks().0).take_while(is_same).count();
-    let from = blocks * BLOCK;
-    from + a[from..].iter().zip(&b[from..]).take_while(|(a, b)| a == b).count()
-}
-
-/// Whether two texts are equal, found faster than by `==`, which WebAssembly does byte by byte.
-pub fn are_same(a: &[u8], b: &[u8]) -> bool {
-    a.len() == b.len() && common_prefix(a, b) == a.len()
+    (byte(0, ends[0])? == byte(1, ends[1])?)
+        .then_some(NextChild { starts: ends, resume: Resume::BehindChild })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::parser::SHORTEST;
     use super::super::{Document, Limits, Marks, NodeId, NodeKind, read_both, read_marked};
     use super::*;
     use proptest::prelude::*;

@@ -1,61 +1,102 @@
-//! Bytes that are looked at sixteen at a time. Every answer has one bit for each byte, the first one lowest.
+//! Bytes that are looked at sixteen at a time: by WebAssembly's vector instructions, and elsewhere as one long number.
+//!
+//! A comparison sets the highest bit of each byte for which it holds; [`Lanes::bits`] gathers these, the first one lowest.
 
+#[cfg(not(target_family = "wasm"))]
+pub use portable::Lanes;
 #[cfg(target_family = "wasm")]
-use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_lt, u8x16_splat, u64x2, v128, v128_or};
+pub use vector::Lanes;
 
-/// Sixteen bytes.
-#[derive(Clone, Copy)]
-pub struct Lanes(#[cfg(target_family = "wasm")] v128, #[cfg(not(target_family = "wasm"))] [u8; 16]);
-
-#[cfg(target_family = "wasm")]
 impl Lanes {
-    #[inline]
-    pub fn new(bytes: &[u8; 16]) -> Lanes {
-        let (words, _) = bytes.as_chunks();
-        Lanes(u64x2(u64::from_le_bytes(words[0]), u64::from_le_bytes(words[1])))
+    /// The sixteen bytes from an offset on, if the text has as many.
+    #[inline(always)]
+    pub fn at(text: &[u8], offset: usize) -> Option<Lanes> {
+        Some(Lanes::new(text.get(offset..offset.wrapping_add(16))?.first_chunk()?))
     }
 
-    /// Those that are this byte.
-    #[inline]
-    pub fn are(self, byte: u8) -> u16 {
-        u8x16_bitmask(u8x16_eq(self.0, u8x16_splat(byte)))
+    /// One byte sixteen times, to be made before a loop. It is hidden from the compiler: V8 builds a constant vector anew at each use.
+    #[inline(always)]
+    pub fn of(byte: u8) -> Lanes {
+        Lanes::splat(std::hint::black_box(byte))
     }
+}
 
-    /// The same bytes with these bits set.
-    #[inline]
-    pub fn with(self, bits: u8) -> Lanes {
-        Lanes(v128_or(self.0, u8x16_splat(bits)))
-    }
+#[cfg(target_family = "wasm")]
+mod vector {
+    use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_le, u8x16_splat, u64x2, v128, v128_and, v128_or};
 
-    /// Those that are less than this byte.
-    #[inline]
-    pub fn below(self, byte: u8) -> u16 {
-        u8x16_bitmask(u8x16_lt(self.0, u8x16_splat(byte)))
+    #[derive(Clone, Copy)]
+    pub struct Lanes(v128);
+
+    impl Lanes {
+        #[inline(always)]
+        pub fn new(bytes: &[u8; 16]) -> Lanes {
+            let (words, _) = bytes.as_chunks();
+            Lanes(u64x2(u64::from_le_bytes(words[0]), u64::from_le_bytes(words[1])))
+        }
+
+        pub(super) fn splat(byte: u8) -> Lanes {
+            Lanes(u8x16_splat(byte))
+        }
+
+        pub fn are(self, other: Lanes) -> Lanes {
+            Lanes(u8x16_eq(self.0, other.0))
+        }
+
+        pub fn are_at_most(self, other: Lanes) -> Lanes {
+            Lanes(u8x16_le(self.0, other.0))
+        }
+
+        pub fn or(self, other: Lanes) -> Lanes {
+            Lanes(v128_or(self.0, other.0))
+        }
+
+        pub fn and(self, other: Lanes) -> Lanes {
+            Lanes(v128_and(self.0, other.0))
+        }
+
+        pub fn bits(self) -> u32 {
+            u8x16_bitmask(self.0).into()
+        }
     }
 }
 
 #[cfg(not(target_family = "wasm"))]
-impl Lanes {
-    pub fn new(bytes: &[u8; 16]) -> Lanes {
-        Lanes(*bytes)
-    }
+mod portable {
+    /// The highest bit of each byte, which is all that an answer needs here.
+    const HIGH: u128 = u128::from_le_bytes([0x80; 16]);
 
-    /// Those that are this byte.
-    pub fn are(self, byte: u8) -> u16 {
-        self.bits(|other| other == byte)
-    }
+    #[derive(Clone, Copy)]
+    pub struct Lanes(u128);
 
-    /// The same bytes with these bits set.
-    pub fn with(self, bits: u8) -> Lanes {
-        Lanes(self.0.map(|byte| byte | bits))
-    }
+    impl Lanes {
+        pub fn new(bytes: &[u8; 16]) -> Lanes {
+            Lanes(u128::from_le_bytes(*bytes))
+        }
 
-    /// Those that are less than this byte.
-    pub fn below(self, byte: u8) -> u16 {
-        self.bits(|other| other < byte)
-    }
+        pub(super) fn splat(byte: u8) -> Lanes {
+            Lanes::new(&[byte; 16])
+        }
 
-    fn bits(self, is: impl Fn(u8) -> bool) -> u16 {
-        self.0.iter().rev().fold(0, |bits, byte| bits << 1 | u16::from(is(*byte)))
+        pub fn are(self, other: Lanes) -> Lanes {
+            Lanes(self.0 ^ other.0).are_at_most(Lanes(0))
+        }
+
+        /// The other bytes are ASCII.
+        pub fn are_at_most(self, other: Lanes) -> Lanes {
+            Lanes(((other.0 | HIGH) - (self.0 & !HIGH)) & !self.0 & HIGH)
+        }
+
+        pub fn or(self, other: Lanes) -> Lanes {
+            Lanes(self.0 | other.0)
+        }
+
+        pub fn and(self, other: Lanes) -> Lanes {
+            Lanes(self.0 & other.0)
+        }
+
+        pub fn bits(self) -> u32 {
+            self.0.to_be_bytes().iter().fold(0, |bits, byte| bits << 1 | u32::from(byte >> 7))
+        }
     }
 }

@@ -18,20 +18,25 @@ mod number;
 mod parser;
 mod position;
 mod read;
+mod search;
 mod string;
 mod syntax_error;
+mod tree;
 mod unknowns;
 
 pub use document::{Document, Member};
 pub use encoding::{ParseFailure, Source};
-pub use equal_containers::{are_same, common_prefix};
 pub use equal_groups::{equal_groups, has_repeated, hash_bytes};
 pub use float::Float;
+pub(crate) use node::Node;
 pub use node::{NodeId, NodeKind};
 pub use number::{Decimal, is_number};
 pub use parser::{Marks, NO_MARKS};
 pub use position::LineIndex;
 pub use read::{read, read_both, read_both_parts, read_marked, read_part, skim};
+pub(crate) use search::common_prefix_at;
+pub use search::{are_same, common_prefix, contains, find};
+pub(crate) use string::have_same_content;
 pub use string::{escape_length, unescape};
 pub use unknowns::{holds_true, with_unknowns};
 

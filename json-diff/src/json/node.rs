@@ -16,6 +16,13 @@ pub enum NodeKind {
     Map,
 }
 
+impl NodeKind {
+    /// The container that begins with a bracket.
+    pub(super) fn of_bracket(bracket: u8) -> NodeKind {
+        if bracket == b'[' { NodeKind::List } else { NodeKind::Map }
+    }
+}
+
 /// A value of a document, as an index into its nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NodeId(pub u32);
@@ -38,4 +45,11 @@ pub struct Node {
     pub next: u32,
     /// How many elements or members a container has. Of a folded one: the node that has its children; 0 while they are not read.
     pub len: u32,
+}
+
+impl Node {
+    /// The bytes of its text.
+    pub fn length(&self) -> u32 {
+        self.span.end - self.span.start
+    }
 }

@@ -1,15 +1,14 @@
-//! The parser: one loop over the text and one explicit stack, so that depth is a limit and never a stack overflow.
+//! The grammar: one loop over the text and one explicit stack, so that depth is a limit and never a stack overflow.
+//!
+//! The parser keeps nothing of what it reads; a [`Sink`] does. Every byte of every input goes through this loop, so its steps are
+//! inlined by force and pass the offset on as a value: engines do not inline calls between functions of WebAssembly.
 
-use super::brackets::container_end;
 use super::encoding::Source;
 use super::lanes::Lanes;
-use super::node::{Node, NodeId, NodeKind};
+use super::node::NodeKind;
 use super::syntax_error::{self, Expected, SyntaxError};
 use super::{number, string};
 use crate::diagnostic::{Problem, Span};
-use std::cell::Cell;
-use std::iter::Peekable;
-use std::vec;
 
 /// Strings and keys that reading remembers.
 #[derive(Clone, Copy, Debug)]
@@ -21,443 +20,333 @@ pub struct Marks {
 }
 
 impl Marks {
-    /// Whether what stands between the quotes of a string is one; `escapes` are the bytes that its escapes have more than one each.
-    #[inline]
-    fn has(&self, inner: &[u8], escapes: usize) -> bool {
-        let is_mark = |content: &[u8]| {
-            content.len() < 64 && self.lengths >> content.len() & 1 == 1 && (self.is_mark)(content)
-        };
-        match escapes {
-            0 => is_mark(inner),
-            _ => inner.len() - escapes < 64 && is_mark(&string::unescape(inner)),
-        }
+    #[inline(always)]
+    fn may_have(&self, length: usize) -> bool {
+        self.lengths >> (length % 64) & 1 == 1
+    }
+
+    fn has(&self, content: &[u8]) -> bool {
+        content.len() < 64 && self.may_have(content.len()) && (self.is_mark)(content)
     }
 }
 
 pub const NO_MARKS: Marks = Marks { lengths: 0, is_mark: |_| false };
 
-/// A list or an object that two texts have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct EqualContainer {
-    /// Where it stands in each of them.
-    pub starts: [u32; 2],
-    pub length: u32,
+/// What is told of the values of a text, in their order.
+pub trait Sink {
+    /// A key, a scalar, or the bracket that opens a container. False if there is no memory for it.
+    fn token(&mut self, kind: NodeKind, span: Span, is_escaped: bool) -> bool;
+    /// The string that comes next is a mark.
+    fn mark(&mut self, span: Span);
+    fn lone_surrogate(&mut self, span: Span);
+    /// A member or an element may begin here.
+    fn child(&mut self, offset: usize);
+    /// A container begins here: whether it is to be read.
+    fn open(&mut self, text: &[u8], start: usize, is_member: bool) -> Visit;
+    fn close(&mut self, container: OpenContainer, end: usize, is_root: bool);
 }
 
-/// The shortest one that is worth a place in a list, in bytes.
-pub const SHORTEST: u32 = 32;
-
-/// Reads a container that was folded.
-pub fn unfold(source: &Source, span: Span) -> Vec<Cell<Node>> {
-    let mut parser = Parser::<true>::new(until(source, span), span, u32::MAX, NO_MARKS);
-    // It was checked before.
-    let _ = parser.value_tree();
-    parser.nodes
+/// What a sink wants of a container.
+pub enum Visit {
+    /// It is read; the number comes back as [`OpenContainer::index`].
+    Enter(u32),
+    /// The sink has taken it whole, and it ends here.
+    Skip(usize),
+    Fail(SyntaxError),
 }
 
-/// A text up to the end of a stretch.
-pub fn until(source: &Source, span: Span) -> &[u8] {
-    source.bytes().get(..span.end as usize).unwrap_or_default()
-}
-
-/// Reads a text, and keeps its nodes, or what of it stands in another text.
-pub struct Parser<'s, const KEEPS: bool> {
-    bytes: &'s [u8],
-    pub at: usize,
-    depth: u32,
-    marking: Marks,
-    /// Containers that are known to be values, in order.
-    pub folds: Peekable<vec::IntoIter<Span>>,
-    /// If nodes are not kept, the containers that stand in another text, too, and have nothing to remember in them.
-    pub equal: Vec<EqualContainer>,
-    /// What begins before this differs, or has something to remember in it.
-    pub unequal: usize,
-    /// What to add to an offset for the one in the other text.
-    pub shift: usize,
-    /// Where the member or element at hand begins.
-    pub child: usize,
-    pub nodes: Vec<Cell<Node>>,
-    pub marks: Vec<NodeId>,
-    open: Vec<OpenContainer>,
-    pub surrogates: Vec<Span>,
-    /// Keys whose lists and objects are passed over.
-    pub passes: Option<fn(&[u8]) -> bool>,
-    /// Whether the value that comes next is passed over.
-    is_passed: bool,
-}
-
-struct OpenContainer {
-    /// Its node, or how many equal containers were found before it.
-    index: u32,
-    start: u32,
-    is_list: bool,
+/// A list or an object whose end has not come yet.
+#[derive(Clone, Copy, Default)]
+pub struct OpenContainer {
+    pub index: u32,
+    pub start: u32,
     /// Elements or members so far.
-    len: u32,
+    pub len: u32,
+    /// The bracket that ends it; 0 for the text itself.
+    closer: u8,
 }
 
-impl<'s, const KEEPS: bool> Parser<'s, KEEPS> {
-    pub fn new(bytes: &'s [u8], span: Span, depth: u32, marking: Marks) -> Self {
+/// Where the parser goes on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Resume {
+    /// At the document, or at a member or an element of what is open.
+    AtChild,
+    /// Where one has just ended.
+    BehindChild,
+}
+
+/// Checks a text, and tells a sink what is in it.
+pub struct Parser<S> {
+    pub sink: S,
+    /// Where the token begins that could not be read.
+    pub stopped_at: usize,
+    error: SyntaxError,
+    depth: u32,
+    marks: Marks,
+    innermost: OpenContainer,
+    /// What is open around the innermost one; first the text itself.
+    outer: Vec<OpenContainer>,
+    quotes: Lanes,
+    backslashes: Lanes,
+    last_controls: Lanes,
+    spaces: Lanes,
+}
+
+impl<S: Sink> Parser<S> {
+    pub fn new(sink: S, depth: u32, marks: Marks) -> Self {
         Parser {
-            bytes,
-            at: span.start as usize,
+            sink,
+            stopped_at: 0,
+            error: SyntaxError::Unexpected(0, Expected::Document),
             depth,
-            marking,
-            folds: Vec::new().into_iter().peekable(),
-            equal: Vec::new(),
-            unequal: 0,
-            shift: 0,
-            child: 0,
-            nodes: Vec::new(),
-            marks: Vec::new(),
-            open: Vec::new(),
-            surrogates: Vec::new(),
-            passes: None,
-            is_passed: false,
+            marks,
+            innermost: OpenContainer::default(),
+            outer: Vec::with_capacity(8),
+            quotes: Lanes::of(b'"'),
+            backslashes: Lanes::of(b'\\'),
+            last_controls: Lanes::of(b' ' - 1),
+            spaces: Lanes::of(b' '),
         }
     }
 
-    pub fn problem(&self, error: SyntaxError, source: &Source) -> Problem {
-        let open = self.open.iter().map(|container| container.start).collect();
-        syntax_error::problem(error, &syntax_error::StopPoint { source, bytes: self.bytes, open })
+    /// Why it stopped.
+    pub fn problem(&self, source: &Source, bytes: &[u8]) -> Problem {
+        let open = self.open_containers().iter().map(|container| container.start).collect();
+        syntax_error::problem(self.error, &syntax_error::StopPoint { source, bytes, open })
     }
 
-    pub fn document(&mut self) -> Result<(), SyntaxError> {
-        // Real states have a node for every ten to twenty bytes.
-        self.reserve((self.bytes.len() - self.at.min(self.bytes.len())) / 12)?;
-        self.skip_blanks();
-        self.value_tree()?;
-        self.end()
+    /// The outermost first.
+    pub fn open_containers(&self) -> Vec<OpenContainer> {
+        let mut open = self.outer.clone();
+        open.push(self.innermost);
+        open.remove(0);
+        open
     }
 
-    /// Reads a value and all that is in it.
-    pub fn value_tree(&mut self) -> Result<(), SyntaxError> {
-        self.value()?;
-        self.behind_value()
-    }
-
-    /// Goes on where a member or an element begins, in a text that is longer than before.
-    pub fn at_child(&mut self, bytes: &'s [u8], at: usize) -> Result<(), SyntaxError> {
-        (self.bytes, self.at) = (bytes, at);
-        self.skip_blanks();
-        self.child = self.at;
-        if self.open.last().is_some_and(|container| !container.is_list) {
-            self.key(Expected::KeyAfterComma)?;
+    /// Whether the text from an offset on is one value and nothing else.
+    pub fn document(&mut self, text: &[u8], start: usize) -> bool {
+        let Some(end) = self.read(text, start, Resume::AtChild) else { return false };
+        let end = self.blanks_end(text, end);
+        if end != text.len() {
+            self.unexpected(end, Expected::Nothing);
         }
-        self.value_tree()
+        end == text.len()
     }
 
-    /// The same where one has just ended.
-    pub fn behind_child(&mut self, bytes: &'s [u8], at: usize) -> Result<(), SyntaxError> {
-        (self.bytes, self.at, self.child) = (bytes, at, at);
-        self.behind_value()
-    }
-
-    /// Reads what comes after a value, up to the end of all that is open.
-    fn behind_value(&mut self) -> Result<(), SyntaxError> {
+    /// Reads up to the end of all that is open, and returns it. Nothing if the text is no JSON before that.
+    #[inline(never)]
+    pub fn read(&mut self, text: &[u8], mut offset: usize, resume: Resume) -> Option<usize> {
+        let mut is_at_child = resume == Resume::AtChild;
+        self.sink.child(offset);
         loop {
-            loop {
-                let Some(container) = self.open.last_mut() else {
-                    return Ok(());
-                };
-                let list = container.is_list;
-                container.len += 1;
-                self.skip_blanks();
-                match (self.byte(), list) {
-                    (Some(b','), _) => {
-                        self.at += 1;
-                        self.skip_blanks();
-                        if !KEEPS {
-                            self.child = self.at;
-                        }
-                        if !list {
-                            self.key(Expected::KeyAfterComma)?;
-                        } else if self.byte() == Some(b']') {
-                            return Err(SyntaxError::Unexpected(self.at, Expected::ValueAfterComma));
-                        }
-                        break;
+            if is_at_child {
+                let mut byte = self.next_byte(text, &mut offset);
+                self.sink.child(offset);
+                if self.innermost.closer == b'}' {
+                    offset = self.key(text, offset, byte)?;
+                    byte = self.next_byte(text, &mut offset);
+                }
+                if byte == b'"' {
+                    offset = self.string(text, offset)?;
+                } else if matches!(byte, b'[' | b'{') {
+                    (offset, is_at_child) = self.open(text, offset, byte)?;
+                    if is_at_child {
+                        continue;
                     }
-                    (Some(b']'), true) | (Some(b'}'), false) => self.close(),
-                    (_, true) => {
-                        return Err(SyntaxError::Unexpected(self.at, Expected::CommaOrEndOfList));
-                    }
-                    (_, false) => {
-                        return Err(SyntaxError::Unexpected(self.at, Expected::CommaOrEndOfMap));
-                    }
+                } else {
+                    offset = self.literal(text, offset)?;
                 }
             }
-            self.value()?;
-        }
-    }
-
-    /// Ends all that is open at the place of the damage; what is incomplete there is left out.
-    pub fn close_all(&mut self) {
-        let mut is_innermost = true;
-        while let Some(container) = self.open.pop() {
-            let index = container.index as usize;
-            // Of the innermost one what is not complete is left out; the others have it as their last child.
-            let len = container.len + u32::from(!is_innermost);
-            if is_innermost {
-                let children = if self.nodes[index].get().kind == NodeKind::Map { 2 * len } else { len };
-                let end =
-                    (0..children).fold(container.index + 1, |node, _| self.nodes[node as usize].get().next);
-                self.nodes.truncate(end as usize);
+            if self.innermost.closer == 0 {
+                return Some(offset);
             }
-            is_innermost = false;
-            let next = self.nodes.len() as u32;
-            let node = self.nodes[index].get_mut();
-            (node.span.end, node.next, node.len) = (self.at as u32, next, len);
+            self.innermost.len += 1;
+            let byte = self.next_byte(text, &mut offset);
+            is_at_child = byte == b',';
+            offset = if is_at_child { offset + 1 } else { self.close(offset, byte)? };
         }
     }
 
-    /// Passes over a list or an object.
-    fn pass(&mut self) -> Result<(), SyntaxError> {
-        let kind = if self.byte() == Some(b'[') { NodeKind::List } else { NodeKind::Map };
-        let Some(end) = container_end(self.bytes, self.at) else {
-            self.at = self.bytes.len();
-            return Err(SyntaxError::Unexpected(self.at, Expected::CommaOrEndOfMap));
+    /// Goes into a container, or over one that is empty or known: the offset then, and whether a child must follow.
+    #[inline(always)]
+    fn open(&mut self, text: &[u8], start: usize, bracket: u8) -> Option<(usize, bool)> {
+        let index = match self.sink.open(text, start, self.innermost.closer == b'}') {
+            Visit::Enter(index) => index,
+            Visit::Skip(end) => return Some((end, false)),
+            Visit::Fail(error) => return self.fail(text.len(), error),
         };
-        self.leaf(kind, end)?;
-        if let Some(node) = self.nodes.last_mut().map(Cell::get_mut) {
-            node.escaped = true;
+        if self.outer.len() == self.depth as usize {
+            return self.fail(start, SyntaxError::TooDeep(start, self.depth));
         }
-        Ok(())
+        let mut offset = self.token(NodeKind::of_bracket(bracket), start, start + 1, false)?;
+        let closer = bracket + (b']' - b'[');
+        self.outer.push(self.innermost);
+        self.innermost = OpenContainer { index, start: start as u32, len: 0, closer };
+        if self.next_byte(text, &mut offset) == closer {
+            return Some((self.close(offset, closer)?, false));
+        }
+        Some((offset, true))
     }
 
-    /// Reads a value; of a container that is not empty, everything up to its first value that is none.
-    fn value(&mut self) -> Result<(), SyntaxError> {
-        loop {
-            if std::mem::take(&mut self.is_passed) {
-                return self.pass();
-            }
-            let start = self.at;
-            match self.byte() {
-                Some(b'"') => return self.string(),
-                Some(b'-' | b'0'..=b'9') => {
-                    let (end, _) = number::scan(self.bytes, start)
-                        .map_err(|(at, error)| SyntaxError::Number(at, error))?;
-                    return self.leaf(NodeKind::Number, end);
-                }
-                Some(b't') => return self.word("true", NodeKind::True),
-                Some(b'f') => return self.word("false", NodeKind::False),
-                Some(b'n') => return self.word("null", NodeKind::Null),
-                Some(b'[' | b'{') if self.fold()? => return Ok(()),
-                Some(b'[') => {
-                    self.begin(NodeKind::List)?;
-                    if self.byte() == Some(b']') {
-                        self.close();
-                        return Ok(());
-                    }
-                }
-                Some(b'{') => {
-                    self.begin(NodeKind::Map)?;
-                    if self.byte() == Some(b'}') {
-                        self.close();
-                        return Ok(());
-                    }
-                    self.key(Expected::KeyOrEndOfMap)?;
-                }
-                _ => return Err(SyntaxError::Unexpected(start, self.expected_value())),
-            }
+    #[inline(always)]
+    fn close(&mut self, offset: usize, byte: u8) -> Option<usize> {
+        let closed = self.innermost;
+        if byte != closed.closer {
+            let is_list = closed.closer == b']';
+            let expected = if is_list { Expected::CommaOrEndOfList } else { Expected::CommaOrEndOfMap };
+            return self.unexpected(offset, expected);
         }
+        self.innermost = self.outer.pop()?;
+        self.sink.close(closed, offset + 1, self.outer.is_empty());
+        Some(offset + 1)
     }
 
-    fn expected_value(&self) -> Expected {
-        match self.open.last() {
-            None => Expected::Document,
-            Some(container) if container.is_list && container.len == 0 => Expected::ValueOrEndOfList,
-            Some(_) => Expected::Value,
+    /// Reads a key and its colon.
+    #[inline(always)]
+    fn key(&mut self, text: &[u8], start: usize, first: u8) -> Option<usize> {
+        if first != b'"' {
+            let expected =
+                if self.innermost.len == 0 { Expected::KeyOrEndOfMap } else { Expected::KeyAfterComma };
+            return self.unexpected(start, expected);
         }
+        let mut offset = self.string(text, start)?;
+        if self.next_byte(text, &mut offset) != b':' {
+            return self.unexpected(offset, Expected::Colon);
+        }
+        Some(offset + 1)
     }
 
-    #[inline]
-    fn begin(&mut self, kind: NodeKind) -> Result<(), SyntaxError> {
-        if self.open.len() == self.depth as usize {
-            return Err(SyntaxError::TooDeep(self.at, self.depth));
-        }
-        self.open.push(OpenContainer {
-            index: if KEEPS { self.nodes.len() } else { self.equal.len() } as u32,
-            start: self.at as u32,
-            is_list: kind == NodeKind::List,
-            len: 0,
-        });
-        self.leaf(kind, self.at + 1)?;
-        self.skip_blanks();
-        if !KEEPS {
-            self.child = self.at;
-        }
-        Ok(())
+    /// Reads a number, `true`, `false` or `null`.
+    #[inline(always)]
+    fn literal(&mut self, text: &[u8], start: usize) -> Option<usize> {
+        let (kind, end) = match text.get(start..).unwrap_or_default() {
+            [b'-' | b'0'..=b'9', ..] => match number::scan(text, start) {
+                Ok((end, _)) => (NodeKind::Number, end),
+                Err((offset, error)) => return self.fail(start, SyntaxError::Number(offset, error)),
+            },
+            [b't', b'r', b'u', b'e', ..] => (NodeKind::True, start + 4),
+            [b'f', b'a', b'l', b's', b'e', ..] => (NodeKind::False, start + 5),
+            [b'n', b'u', b'l', b'l', ..] => (NodeKind::Null, start + 4),
+            rest => return self.unexpected(start, expected_value(self.innermost, rest)),
+        };
+        self.token(kind, start, end, false)
     }
 
-    #[inline]
-    fn close(&mut self) {
-        self.at += 1;
-        let Some(OpenContainer { index, start, len, .. }) = self.open.pop() else { return };
-        if KEEPS {
-            let next = self.nodes.len() as u32;
-            let node = self.nodes[index as usize].get_mut();
-            *node = Node { span: Span { start, end: self.at as u32 }, next, len, ..*node };
-            return;
-        }
-        self.child = self.at;
-        let length = self.at as u32 - start;
-        // What the whole text is, everybody looks into.
-        if start as usize >= self.unequal && length >= SHORTEST && !self.open.is_empty() {
-            self.equal.truncate(index as usize);
-            let starts = [start, start.wrapping_add(self.shift as u32)];
-            self.equal.push(EqualContainer { starts, length });
-        }
-    }
-
-    #[inline]
-    fn key(&mut self, expected: Expected) -> Result<(), SyntaxError> {
-        if self.byte() != Some(b'"') {
-            return Err(SyntaxError::Unexpected(self.at, expected));
-        }
-        self.string()?;
-        self.skip_blanks();
-        if self.byte() != Some(b':') {
-            return Err(SyntaxError::Unexpected(self.at, Expected::Colon));
-        }
-        self.at += 1;
-        self.skip_blanks();
-        if let Some(passes) = self.passes {
-            let key = self.nodes.last().map(|key| key.get().span).unwrap_or_default();
-            let inner = self.bytes.get(key.start as usize + 1..key.end as usize - 1).unwrap_or_default();
-            self.is_passed = matches!(self.byte(), Some(b'{' | b'[')) && passes(inner);
-        }
-        Ok(())
-    }
-
-    #[inline]
-    fn word(&mut self, word: &str, kind: NodeKind) -> Result<(), SyntaxError> {
-        let end = self.at + word.len();
-        if self.bytes.get(self.at..end) == Some(word.as_bytes()) {
-            self.leaf(kind, end)
+    #[inline(always)]
+    fn string(&mut self, text: &[u8], start: usize) -> Option<usize> {
+        let stop = self.plain_text_end(text, start + 1);
+        if text.get(stop) == Some(&b'"') && !self.marks.may_have(stop - start - 1) {
+            self.token(NodeKind::String, start, stop + 1, false)
         } else {
-            Err(SyntaxError::Unexpected(self.at, self.expected_value()))
+            self.rest_of_string(text, start, stop)
         }
     }
 
-    #[inline]
-    fn string(&mut self) -> Result<(), SyntaxError> {
-        let start = self.at;
-        let mut at = start + 1;
+    /// Goes on in a string that may have escapes, be a mark, or be damaged.
+    #[inline(never)]
+    fn rest_of_string(&mut self, text: &[u8], start: usize, mut offset: usize) -> Option<usize> {
+        // The bytes that escapes have more than one each.
         let mut escapes = 0;
         loop {
-            at = plain_text_end(self.bytes, at);
-            match self.bytes.get(at) {
-                Some(b'"') => break,
-                Some(b'\\') => {
-                    let end = self.escape(at)?;
-                    escapes += end - at - 1;
-                    at = end;
-                }
-                Some(_) => return Err(SyntaxError::Control(at)),
-                None => return Err(SyntaxError::Unterminated { start }),
+            let length = match text.get(offset..).unwrap_or_default() {
+                [b'"', ..] => break,
+                [b'\\', b'"', ..] => 2,
+                [b'\\', ..] => self.escape(text, start, offset)?,
+                [..b' ', ..] => return self.fail(start, SyntaxError::Control(offset)),
+                [] => return self.fail(start, SyntaxError::Unterminated { start }),
+                _ => 1,
+            };
+            escapes += length - 1;
+            offset = self.plain_text_end(text, offset + length);
+        }
+        let inner = &text[start + 1..offset];
+        let is_mark = match escapes {
+            0 => self.marks.has(inner),
+            _ => inner.len() - escapes < 64 && self.marks.has(&string::unescape(inner)),
+        };
+        if is_mark {
+            self.sink.mark(span(start, offset + 1));
+        }
+        self.token(NodeKind::String, start, offset + 1, escapes > 0)
+    }
+
+    /// The length of an escape in the string that begins at `start`.
+    #[inline(never)]
+    fn escape(&mut self, text: &[u8], start: usize, offset: usize) -> Option<usize> {
+        let Some(length) = string::escape_length(&text[offset..]) else {
+            return self.fail(start, SyntaxError::Escape(offset));
+        };
+        if length == 6 && matches!(string::unit(text, offset), Some(0xd800..0xe000)) {
+            self.sink.lone_surrogate(span(offset, offset + length));
+        }
+        Some(length)
+    }
+
+    /// The first quote, backslash or control character from an offset on, or where less than sixteen bytes are left.
+    #[inline(always)]
+    fn plain_text_end(&self, text: &[u8], mut offset: usize) -> usize {
+        while let Some(lanes) = Lanes::at(text, offset) {
+            let stops = lanes.are(self.quotes).or(lanes.are(self.backslashes));
+            let stops = stops.or(lanes.are_at_most(self.last_controls)).bits();
+            if stops != 0 {
+                return offset + stops.trailing_zeros() as usize;
             }
+            offset += 16;
         }
-        let end = at + 1;
-        let inner = &self.bytes[start + 1..at];
-        if self.marking.has(inner, escapes) {
-            self.marks.push(NodeId(self.nodes.len() as u32));
-            self.unequal = end;
-        }
-        self.leaf(NodeKind::String, end)?;
-        if escapes > 0
-            && let Some(node) = self.nodes.last_mut().map(Cell::get_mut)
-        {
-            node.escaped = true;
-        }
-        Ok(())
+        offset
     }
 
-    /// The offset after the escape at `at`.
-    fn escape(&mut self, at: usize) -> Result<usize, SyntaxError> {
-        match self.bytes.get(at + 1) {
-            Some(b'"' | b'\\' | b'/' | b'b' | b'f' | b'n' | b'r' | b't') => Ok(at + 2),
-            Some(b'u') => {
-                let unit = string::unit(self.bytes, at).ok_or(SyntaxError::Escape(at))?;
-                let paired = matches!(string::unit(self.bytes, at + 6), Some(0xdc00..0xe000));
-                match unit {
-                    0xd800..0xdc00 if paired => Ok(at + 12),
-                    0xd800..0xe000 => {
-                        self.surrogates.push(Span { start: at as u32, end: at as u32 + 6 });
-                        self.unequal = at;
-                        Ok(at + 6)
-                    }
-                    _ => Ok(at + 6),
-                }
-            }
-            _ => Err(SyntaxError::Escape(at)),
+    /// Goes to the next byte that is no blank, and returns it; 0 at the end of the text.
+    #[inline(always)]
+    fn next_byte(&self, text: &[u8], offset: &mut usize) -> u8 {
+        if let Some(byte @ b'!'..) = text.get(*offset) {
+            return *byte;
         }
+        *offset = self.blanks_end(text, *offset);
+        text.get(*offset).map_or(0, |byte| *byte)
     }
 
-    #[inline]
-    fn leaf(&mut self, kind: NodeKind, end: usize) -> Result<(), SyntaxError> {
-        if KEEPS {
-            if self.nodes.len() == self.nodes.capacity() {
-                self.reserve(1)?;
-            }
-            let span = Span { start: self.at as u32, end: end as u32 };
-            let next = self.nodes.len() as u32 + 1;
-            let node = Node { span, kind, escaped: false, is_folded: false, next, len: 0 };
-            self.nodes.push(Cell::new(node));
+    #[cold]
+    #[inline(never)]
+    fn blanks_end(&self, text: &[u8], mut offset: usize) -> usize {
+        while let Some(b' ' | b'\n' | b'\r' | b'\t') = text.get(offset) {
+            let indent =
+                Lanes::at(text, offset + 1).map_or(0, |lanes| lanes.are(self.spaces).bits().trailing_ones());
+            offset += 1 + indent as usize;
         }
-        self.at = end;
-        Ok(())
+        offset
     }
 
-    /// Takes a container as it is if it is known to be a value.
-    #[inline]
-    fn fold(&mut self) -> Result<bool, SyntaxError> {
-        let at = self.at as u32;
-        while self.folds.next_if(|fold| fold.start < at).is_some() {}
-        let Some(Span { end, .. }) = self.folds.next_if(|fold| fold.start == at) else { return Ok(false) };
-        let kind = if self.byte() == Some(b'[') { NodeKind::List } else { NodeKind::Map };
-        self.leaf(kind, end as usize)?;
-        if let Some(node) = self.nodes.last_mut().map(Cell::get_mut) {
-            node.is_folded = true;
-        }
-        Ok(true)
-    }
-
-    fn reserve(&mut self, nodes: usize) -> Result<(), SyntaxError> {
-        self.nodes.try_reserve(nodes).map_err(|_| SyntaxError::OutOfMemory(self.at))
-    }
-
-    fn end(&mut self) -> Result<(), SyntaxError> {
-        self.skip_blanks();
-        if self.at == self.bytes.len() {
-            Ok(())
+    #[inline(always)]
+    fn token(&mut self, kind: NodeKind, start: usize, end: usize, is_escaped: bool) -> Option<usize> {
+        if self.sink.token(kind, span(start, end), is_escaped) {
+            Some(end)
         } else {
-            Err(SyntaxError::Unexpected(self.at, Expected::Nothing))
+            self.fail(start, SyntaxError::OutOfMemory(start))
         }
     }
 
-    #[inline]
-    fn byte(&self) -> Option<u8> {
-        self.bytes.get(self.at).copied()
+    #[inline(always)]
+    fn unexpected(&mut self, offset: usize, expected: Expected) -> Option<usize> {
+        self.fail(offset, SyntaxError::Unexpected(offset, expected))
     }
 
-    #[inline]
-    pub fn skip_blanks(&mut self) {
-        while let Some(b' ' | b'\n' | b'\r' | b'\t') = self.byte() {
-            self.at += 1;
-        }
+    #[inline(always)]
+    fn fail<T>(&mut self, token_start: usize, error: SyntaxError) -> Option<T> {
+        (self.stopped_at, self.error) = (token_start, error);
+        None
     }
 }
 
-/// The first quote, backslash or control character at or after `at`.
-#[inline]
-fn plain_text_end(bytes: &[u8], mut at: usize) -> usize {
-    while let Some(chunk) = bytes.get(at..).and_then(|rest| rest.first_chunk()) {
-        let lanes = Lanes::new(chunk);
-        let stops = lanes.are(b'"') | lanes.are(b'\\') | lanes.below(b' ');
-        if stops != 0 {
-            return at + stops.trailing_zeros() as usize;
-        }
-        at += 16;
+fn expected_value(container: OpenContainer, found: &[u8]) -> Expected {
+    match (container.closer, container.len, found) {
+        (0, ..) => Expected::Document,
+        (b']', 0, _) => Expected::ValueOrEndOfList,
+        (b']', _, [b']', ..]) => Expected::ValueAfterComma,
+        _ => Expected::Value,
     }
-    let rest = bytes.get(at..).unwrap_or_default();
-    at + rest.iter().position(|byte| matches!(byte, b'"' | b'\\' | ..b' ')).unwrap_or(rest.len())
+}
+
+pub fn span(start: usize, end: usize) -> Span {
+    Span { start: start as u32, end: end as u32 }
 }

@@ -2,8 +2,10 @@
 
 use super::document::Document;
 use super::encoding::{ParseFailure, Source};
-use super::equal_containers::{are_same, equal_containers};
-use super::parser::{EqualContainer, Marks, NO_MARKS, Parser, until};
+use super::equal_containers::{EqualContainer, equal_containers};
+use super::parser::{Marks, NO_MARKS, Parser, Resume};
+use super::search::are_same;
+use super::tree::TreeBuilder;
 use super::{Limits, syntax_error};
 use crate::diagnostic::{Code, Problem, Span};
 use crate::listed::Listed;
@@ -56,7 +58,7 @@ pub fn read_both_parts(
             let start = start + starts[side];
             Span { start, end: start + length }
         };
-        equal.iter().map(of_container).list()
+        equal.iter().rev().map(of_container).list()
     };
     let read = |(source, span): (&Source, Span), side| {
         read_with(source, span, limits, marks, folds(span.start, side))
@@ -96,7 +98,7 @@ pub fn read_part(
     read_with(source, span, limits, marks, Vec::new())
 }
 
-/// Reads a document without what is in the containers that stand at `folds`: these are known to be values.
+/// Reads a document without what is in the containers that stand at `folds`, the last one first: these are known to be values.
 fn read_with(
     source: &Source,
     span: Span,
@@ -104,16 +106,18 @@ fn read_with(
     marks: Marks,
     folds: Vec<Span>,
 ) -> Result<Document, ParseFailure> {
-    let mut parser = Parser::<true>::new(until(source, span), span, limits.depth, marks);
-    parser.folds = folds.into_iter().peekable();
-    match parser.document() {
-        Ok(()) => {
-            let Parser { nodes, marks, surrogates, .. } = parser;
-            let problems = syntax_error::lone_surrogates(&surrogates);
-            Ok(Document::new(source.clone(), nodes, marks, problems))
-        }
-        Err(error) => Err(ParseFailure::new(source.clone(), parser.problem(error, source))),
+    let text = until(source, span);
+    let mut parser = Parser::new(TreeBuilder::folding(span, folds), limits.depth, marks);
+    if !parser.document(text, span.start as usize) {
+        return Err(ParseFailure::new(source.clone(), parser.problem(source, text)));
     }
+    let TreeBuilder { nodes, marks, surrogates, .. } = parser.sink;
+    Ok(Document::new(source.clone(), nodes, marks, syntax_error::lone_surrogates(&surrogates)))
+}
+
+/// A text up to the end of a stretch.
+fn until(source: &Source, span: Span) -> &[u8] {
+    part((source, Span { start: 0, ..span }))
 }
 
 /// The outline of a value, as far as it could be read.
@@ -130,17 +134,16 @@ pub struct Outline {
 /// Reads one value at the start of a stretch of a text, and nothing after it. Lists and objects under keys for which `passes` says so
 /// are passed over: they are read later, as parts. Of a damaged text, what stands before the damage is read.
 pub fn skim(source: &Source, span: Span, limits: Limits, passes: fn(&[u8]) -> bool) -> Outline {
-    let mut parser = Parser::<true>::new(until(source, span), span, limits.depth, NO_MARKS);
-    parser.passes = Some(passes);
-    parser.skip_blanks();
-    let problem = parser.value_tree().err().map(|error| {
-        let problem = parser.problem(error, source);
-        parser.close_all();
-        problem
+    let text = until(source, span);
+    let mut parser = Parser::new(TreeBuilder::passing(passes), limits.depth, NO_MARKS);
+    let end = parser.read(text, span.start as usize, Resume::AtChild);
+    let problem = end.is_none().then(|| {
+        parser.sink.close_all(&parser.open_containers(), parser.stopped_at);
+        parser.problem(source, text)
     });
-    let Parser { nodes, at, .. } = parser;
+    let nodes = parser.sink.nodes;
     let document = (!nodes.is_empty()).then(|| Document::new(source.clone(), nodes, Vec::new(), Vec::new()));
-    Outline { document, end: at as u32, problem }
+    Outline { document, end: end.unwrap_or(parser.stopped_at) as u32, problem }
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! The content of JSON strings.
 
+use super::search::common_prefix;
 use std::borrow::Cow;
 
 /// Resolves the escapes of a string's inner text, which must have passed the parser.
@@ -41,6 +42,17 @@ pub fn unescape(bytes: &[u8]) -> Cow<'_, [u8]> {
         }
     }
     Cow::Owned(out)
+}
+
+/// Whether the inner texts of two strings say the same.
+pub fn have_same_content(a: &[u8], b: &[u8]) -> bool {
+    let same = common_prefix(a, b);
+    // Only `\u0041` and `\/` spell what can be spelled otherwise, so one of them must be where the texts part.
+    let has_spelling = |text: &[u8]| {
+        let near = &text[same.saturating_sub(5)..text.len().min(same + 2)];
+        near.windows(2).any(|pair| matches!(pair, [b'\\', b'u' | b'/']))
+    };
+    same == a.len().max(b.len()) || (has_spelling(a) || has_spelling(b)) && unescape(a) == unescape(b)
 }
 
 /// The length of the escape that a text begins with, if it begins with one. The text may be any.
@@ -106,6 +118,18 @@ mod tests {
         ];
         for (inner, expected) in table {
             assert_eq!(&*unescape(inner.as_bytes()), expected, "{inner}");
+        }
+    }
+
+    #[test]
+    fn contents_are_the_same_where_they_are_without_escapes() {
+        let parts =
+            r#" a u / \/ \\ \" \n \u000a \u000A \u002f \u0061 é \u00e9 😀 \ud83d \ude00 \uDE00"#.split(' ');
+        let texts: Vec<String> =
+            parts.clone().flat_map(|a| parts.clone().map(move |b| [a, b].concat())).collect();
+        for (a, b) in texts.iter().flat_map(|a| texts.iter().map(move |b| (a, b))) {
+            let expected = unescape(a.as_bytes()) == unescape(b.as_bytes());
+            assert_eq!(have_same_content(a.as_bytes(), b.as_bytes()), expected, "{a} {b}");
         }
     }
 

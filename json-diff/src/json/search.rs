@@ -1,0 +1,104 @@
+//! Comparing and searching bytes, sixteen at a time. In WebAssembly the standard library does both byte by byte.
+
+use super::lanes::Lanes;
+
+/// The bits of sixteen bytes for which something holds.
+const ALL: u32 = 0xffff;
+
+/// How many bytes two texts have in common from their start.
+#[inline(never)]
+pub fn common_prefix(a: &[u8], b: &[u8]) -> usize {
+    // What is known to be unchanged is one stretch of one text.
+    if std::ptr::eq(a, b) {
+        return a.len();
+    }
+    let mut offset = 0;
+    for (a, b) in a.as_chunks::<64>().0.iter().zip(b.as_chunks::<64>().0) {
+        let same = |part: usize| Lanes::new(&a.as_chunks().0[part]).are(Lanes::new(&b.as_chunks().0[part]));
+        if same(0).and(same(1)).and(same(2)).and(same(3)).bits() != ALL {
+            break;
+        }
+        offset += 64;
+    }
+    let length = a.len().min(b.len());
+    while offset < length {
+        // The last sixteen overlap those before them.
+        offset = offset.min(length.saturating_sub(16));
+        let Some(same) = same_lanes([a, b], [offset; 2]) else {
+            return a.iter().zip(b).take_while(|(a, b)| a == b).count();
+        };
+        offset += same;
+        if same < 16 {
+            break;
+        }
+    }
+    offset
+}
+
+/// The same of two stretches of one length. Most are short, and are compared at once with what stands behind them.
+#[inline(always)]
+pub fn common_prefix_at(texts: [&[u8]; 2], starts: [u32; 2], length: u32) -> u32 {
+    let (a, b, length) = (starts[0] as usize, starts[1] as usize, length as usize);
+    match same_lanes(texts, [a, b]) {
+        Some(same) if same < 16 || length <= 16 => same.min(length) as u32,
+        _ => common_prefix(&texts[0][a..a + length], &texts[1][b..b + length]) as u32,
+    }
+}
+
+#[inline(always)]
+fn same_lanes(texts: [&[u8]; 2], starts: [usize; 2]) -> Option<usize> {
+    Some(Lanes::at(texts[0], starts[0])?.are(Lanes::at(texts[1], starts[1])?).bits().trailing_ones() as usize)
+}
+
+/// Whether two texts are equal.
+pub fn are_same(a: &[u8], b: &[u8]) -> bool {
+    a.len() == b.len() && common_prefix(a, b) == a.len()
+}
+
+/// Where a text first has a part. The part is short: it is compared wherever its first and last byte stand.
+#[inline(never)]
+pub fn find(text: &[u8], part: &[u8]) -> Option<usize> {
+    let (Some(first), Some(last)) = (part.first(), part.last()) else { return Some(0) };
+    let (first, last) = (Lanes::of(*first), Lanes::of(*last));
+    let is_there = |offset: &usize| text[*offset] == part[0] && text[*offset..].starts_with(part);
+    let mut offset = 0;
+    for (starts, ends) in text.as_chunks().0.iter().zip(text.get(part.len() - 1..)?.as_chunks().0) {
+        let mut candidates = Lanes::new(starts).are(first).and(Lanes::new(ends).are(last)).bits();
+        while candidates != 0 {
+            let candidate = offset + candidates.trailing_zeros() as usize;
+            if is_there(&candidate) {
+                return Some(candidate);
+            }
+            candidates &= candidates - 1;
+        }
+        offset += 16;
+    }
+    (offset..=text.len().checked_sub(part.len())?).find(is_there)
+}
+
+/// Whether a text has a short part.
+pub fn contains(text: &str, part: &str) -> bool {
+    find(text.as_bytes(), part.as_bytes()).is_some()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn prefixes_are_those_of_single_bytes(same in "[aé]{0,150}", a in "[ab]{0,20}", b in "[ab]{0,20}", most in 0..200_usize) {
+            let [a, b] = [a, b].map(|rest| (same.clone() + &rest).into_bytes());
+            let expected = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
+            prop_assert_eq!(common_prefix(&a, &b), expected);
+            let most = most.min(a.len()).min(b.len());
+            prop_assert_eq!(common_prefix_at([&a, &b], [0, 0], most as u32) as usize, expected.min(most));
+        }
+
+        #[test]
+        fn parts_are_where_the_standard_library_finds_them(text in "[abé]{0,80}", part in "[abé]{0,5}") {
+            prop_assert_eq!(find(text.as_bytes(), part.as_bytes()), text.find(&part));
+        }
+    }
+}

@@ -1,0 +1,128 @@
+//! What the parser reads → the nodes of a document.
+
+use super::brackets::container_end;
+use super::node::{Node, NodeId, NodeKind};
+use super::parser::{NO_MARKS, OpenContainer, Parser, Resume, Sink, Visit, span};
+use super::syntax_error::{Expected, SyntaxError};
+use crate::diagnostic::Span;
+use std::cell::Cell;
+
+/// Keeps a node for each value, but for those in containers that are read later.
+#[derive(Default)]
+pub struct TreeBuilder {
+    pub nodes: Vec<Cell<Node>>,
+    pub marks: Vec<NodeId>,
+    pub surrogates: Vec<Span>,
+    /// Containers that are known to be values, the last one first.
+    folds: Vec<Span>,
+    /// Keys whose lists and objects are passed over unchecked.
+    passes: Option<fn(&[u8]) -> bool>,
+}
+
+impl TreeBuilder {
+    /// For a stretch of a text with these folds in it, the last one first.
+    pub fn folding(whole: Span, folds: Vec<Span>) -> TreeBuilder {
+        let folded: u32 = folds.iter().map(|fold| fold.end - fold.start).sum();
+        let mut builder = TreeBuilder { folds, ..TreeBuilder::default() };
+        // Real states have a node for every ten to twenty bytes.
+        builder.reserve(whole.end.saturating_sub(whole.start + folded) as usize / 10 + builder.folds.len());
+        builder
+    }
+
+    pub fn passing(passes: fn(&[u8]) -> bool) -> TreeBuilder {
+        TreeBuilder { passes: Some(passes), ..TreeBuilder::default() }
+    }
+
+    /// Ends all that is open at the place of a damage; what is incomplete there is left out.
+    pub fn close_all(&mut self, open: &[OpenContainer], end: usize) {
+        let Some((innermost, outer)) = open.split_last() else { return };
+        let node = |index: u32| self.nodes[index as usize].get();
+        let children = innermost.len * if node(innermost.index).kind == NodeKind::Map { 2 } else { 1 };
+        let complete = (0..children).fold(innermost.index + 1, |child, _| node(child).next);
+        self.nodes.truncate(complete as usize);
+        self.close(*innermost, end, false);
+        for mut container in outer.iter().copied() {
+            // The next open one is its last child.
+            container.len += 1;
+            self.close(container, end, false);
+        }
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn reserve(&mut self, nodes: usize) -> bool {
+        self.nodes.try_reserve(nodes).is_ok()
+    }
+
+    #[inline(always)]
+    fn push(&mut self, kind: NodeKind, span: Span, escaped: bool, is_folded: bool) -> bool {
+        let has_room = self.nodes.len() != self.nodes.capacity() || self.reserve(1);
+        if has_room {
+            let next = self.nodes.len() as u32 + 1;
+            self.nodes.push(Cell::new(Node { span, kind, escaped, is_folded, next, len: 0 }));
+        }
+        has_room
+    }
+
+    /// Takes a container as one node: a folded one, or one that is passed over.
+    fn skip(&mut self, text: &[u8], span: Span, is_folded: bool) -> Visit {
+        if self.push(NodeKind::of_bracket(text[span.start as usize]), span, !is_folded, is_folded) {
+            Visit::Skip(span.end as usize)
+        } else {
+            Visit::Fail(SyntaxError::OutOfMemory(span.start as usize))
+        }
+    }
+
+    /// The key that was read last, as it is written.
+    fn last_key<'t>(&self, text: &'t [u8]) -> &'t [u8] {
+        let key = self.nodes.last().map(|key| key.get().span);
+        key.and_then(|key| text.get(key.start as usize + 1..key.end as usize - 1)).unwrap_or_default()
+    }
+}
+
+impl Sink for TreeBuilder {
+    #[inline(always)]
+    fn token(&mut self, kind: NodeKind, span: Span, is_escaped: bool) -> bool {
+        self.push(kind, span, is_escaped, false)
+    }
+
+    fn mark(&mut self, _: Span) {
+        self.marks.push(NodeId(self.nodes.len() as u32));
+    }
+
+    fn lone_surrogate(&mut self, span: Span) {
+        self.surrogates.push(span);
+    }
+
+    fn child(&mut self, _: usize) {}
+
+    #[inline(always)]
+    fn open(&mut self, text: &[u8], start: usize, is_member: bool) -> Visit {
+        while let Some(fold) = self.folds.pop_if(|fold| fold.start as usize <= start) {
+            if fold.start as usize == start {
+                return self.skip(text, fold, true);
+            }
+        }
+        if !self.passes.is_some_and(|passes| is_member && passes(self.last_key(text))) {
+            return Visit::Enter(self.nodes.len() as u32);
+        }
+        match container_end(text, start) {
+            Some(end) => self.skip(text, span(start, end), false),
+            None => Visit::Fail(SyntaxError::Unexpected(text.len(), Expected::CommaOrEndOfMap)),
+        }
+    }
+
+    #[inline(always)]
+    fn close(&mut self, container: OpenContainer, end: usize, _: bool) {
+        let next = self.nodes.len() as u32;
+        let node = self.nodes[container.index as usize].get_mut();
+        (node.span.end, node.next, node.len) = (end as u32, next, container.len);
+    }
+}
+
+/// Reads a container that was folded, and so checked before.
+pub fn unfold(text: &[u8], folded: Span) -> Vec<Cell<Node>> {
+    let mut parser = Parser::new(TreeBuilder::folding(folded, Vec::new()), u32::MAX, NO_MARKS);
+    parser.read(text, folded.start as usize, Resume::AtChild);
+    parser.sink.nodes
+}
