@@ -3,6 +3,7 @@
 import type { OptionDocuments } from "./core/documents.js";
 import { call, currentInstance, optionBuffers } from "./core/module.js";
 import type {
+  Certainty,
   FindingDetail,
   ReportFields,
   ResourceFields,
@@ -13,9 +14,26 @@ import { checkUnlistedKind } from "./options.js";
 import type { ComparisonHandle } from "./wasm/whyreplace.js";
 
 /** What is answered at once of two documents; no resource if one of them cannot be read. */
-interface PairReport extends Pick<ReportFields, "schema" | "format" | "identical"> {
-  resource: Pick<ResourceFields, "type" | "happens" | "plain" | "verdict" | "counts" | "updateBody"> | null;
-}
+type PairReport = [schema: number, identical: boolean, resource: PairFields | UnchangedPair | null];
+
+type PairFields = Pick<ResourceFields, "type" | "happens" | "plain" | "verdict" | "counts" | "updateBody">;
+
+/** What is answered at once of a plan. */
+type PlanReport = Pick<ReportFields, "schema" | "format" | "summary"> &
+  Sections<ResourceFields | UnchangedRow>;
+
+export type UnchangedPair = [type: string, unchanged: number];
+
+/** `certainty` is null where the plan does not say what happens. */
+export type UnchangedRow = [
+  id: number,
+  address: string,
+  type: string,
+  unchanged: number,
+  certainty: Certainty | null,
+];
+
+export type Sections<Of> = Record<"resources" | "drift" | "outputs", Of[]>;
 
 /** Characters of documents up to which comparisons stay in the module. In a loop nothing is freed by itself. */
 const KEPT = 16_000_000;
@@ -67,8 +85,8 @@ export class Handle {
     return call(() => run(held));
   }
 
-  report(): ReportFields {
-    return this.use((held) => held.report()) as ReportFields;
+  report(): PlanReport {
+    return this.use((held) => held.report()) as PlanReport;
   }
 
   pairReport(): PairReport {

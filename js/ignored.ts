@@ -13,7 +13,7 @@ export function isIgnored(steps: readonly Step[], { type, rules }: Options = {})
   const asked = new Handle(() =>
     call(({ ComparisonHandle }) => new ComparisonHandle(side(1), side(2), ...optionBuffers(given))),
   );
-  const { resource } = asked.pairReport();
+  const [, , resource] = asked.pairReport();
   asked.dispose();
-  return resource?.counts.ignored === 1;
+  return !Array.isArray(resource) && resource?.counts.ignored === 1;
 }

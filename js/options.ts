@@ -138,7 +138,8 @@ const LIMITS: Record<keyof LimitOptions, Check> = { depth: limit, bytes: limit }
  *
  * @throws TypeError naming the option that does not exist, has the wrong type or does not hold for a plan.
  */
-export function checkedOptions(options: Options = {}, isOfPlan = false): OptionDocuments {
+export function checkedOptions(options?: Options, isOfPlan = false): OptionDocuments {
+  if (options === undefined) return [undefined, undefined, undefined, undefined, undefined];
   if (typeof options !== "object" || options === null) throw new TypeError("options must be an object");
   checkFields(options, OPTIONS, "option");
   if (isOfPlan) checkHoldForPlan(options);

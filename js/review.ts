@@ -2,13 +2,14 @@
 
 import { type EncodedDocument, encoded, type JsonInput } from "./core/documents.js";
 import type { Step } from "./core/encode.js";
-import { buffer, call, optionBuffers } from "./core/module.js";
+import { type Address, buffer, call, optionBuffers } from "./core/module.js";
 import { Handle } from "./handle.js";
 import { isIgnored } from "./ignored.js";
+import { planOf } from "./lazy-report.js";
 import { checkedOptions, type PlanOptions } from "./options.js";
-import { type Plan, planOf } from "./report.js";
+import type { Plan } from "./report.js";
 import type { StakeReader } from "./stakes/stakes.js";
-import type { Buffer, ComparisonHandle } from "./wasm/whyreplace.js";
+import type { ComparisonHandle } from "./wasm/whyreplace.js";
 
 /**
  * Reads a plan in the module.
@@ -17,8 +18,8 @@ import type { Buffer, ComparisonHandle } from "./wasm/whyreplace.js";
  */
 export type PlanSource = (
   module: typeof import("./wasm/whyreplace.js"),
-  rules: Buffer | undefined,
-  options: Buffer | undefined,
+  rules: Address,
+  options: Address,
 ) => ComparisonHandle;
 
 /** @internal */

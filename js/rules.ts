@@ -82,7 +82,11 @@ export function mergeRules(
   types?: readonly string[],
 ): string {
   const texts = others.map((other) => encoded(other, "rules"));
-  return call((module) => module.mergeRules(buffer(rules), texts.map(buffer), types && [...types])) ?? rules;
+  return (
+    call((module) =>
+      module.mergeRules(buffer(rules), Uint32Array.from(texts, buffer), types && [...types]),
+    ) ?? rules
+  );
 }
 
 /** A rule file as a rule set. */
@@ -134,7 +138,7 @@ export function readRules(text: JsonInput | readonly JsonInput[], format?: RuleF
     throw unknownName(format, "format", RULE_FORMATS);
   }
   const texts = (Array.isArray(text) ? text : [text]).map((each: unknown) => encoded(each, "text"));
-  return call((module) => module.readRules(texts.map(buffer), format) as RulesRead);
+  return call((module) => module.readRules(Uint32Array.from(texts, buffer), format) as RulesRead);
 }
 
 /** A suggestion, or what has one. Of a finding or group without a suggestion nothing is taken. */

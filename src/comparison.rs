@@ -8,7 +8,7 @@ use crate::report::{ExtraInputs, Redact, Redacted, ReviewedPair, ReviewedResourc
 use crate::rule_sets::check_rules;
 use crate::schema::{
     Affects, Because, ChangedProperty, DetectedFormat, Diagnostic, Finding, FindingDetail, Fix, Format,
-    Group, Input, Options, PropertyDiff, ProviderCall, ReallyChanges, Report, SuggestedOutcomes,
+    Group, Input, Options, PropertyDiff, ProviderCall, ReallyChanges, Report, Resource, SuggestedOutcomes,
     UnlistedKeys, UnlistedKind,
 };
 use crate::{diagnostics, formats};
@@ -81,7 +81,12 @@ impl Comparison {
     }
 
     /// Compares two exports of a Pulumi stack resource by resource. Other texts make a refused report.
-    pub fn review_exports(old: &[u8], new: &[u8], rules: Option<Vec<u8>>, options: Options) -> Comparison {
+    pub fn review_exports(
+        old: Vec<u8>,
+        new: Vec<u8>,
+        rules: Option<Vec<u8>>,
+        options: Options,
+    ) -> Comparison {
         let Some(plan) = formats::exports(old, new, limits(options.limits)) else {
             let message = "these are not two whole exports of a Pulumi stack";
             let problem = Problem::new(Code::PlanUnknown, message, None);
@@ -108,6 +113,20 @@ impl Comparison {
     /// Summary, verdicts and counts.
     pub fn report(&self) -> &Report {
         &self.report
+    }
+
+    /// Whether nothing differs in a resource and nothing happens to it, so that every other question about it has the empty answer.
+    pub fn is_unchanged(&self, resource: u32) -> bool {
+        self.content.read(|content| match content {
+            ReviewedContent::Plan(plan) => plan.is_unchanged(resource),
+            ReviewedContent::Pair(pair) => {
+                let is_unchanged =
+                    |resource: &Resource| resource.happens.is_none() && resource.is_unchanged();
+                !pair.resource().has_three_sides()
+                    && self.report.resources.get(resource as usize).is_some_and(is_unchanged)
+            }
+            ReviewedContent::Refused(..) => false,
+        })
     }
 
     /// What is to be said of the documents, the rules and the options, found now: this walks where patterns lead.

@@ -1,7 +1,9 @@
 //! What a report says → its JSON. Nothing can fail here, so there is no code for failures: the module has one of these for each struct.
 
-use crate::normalize;
-use serde::ser::{Error, Impossible, Serialize, SerializeMap, SerializeSeq, SerializeStruct, Serializer};
+use json_diff::json;
+use serde::ser::{
+    Error, Impossible, Serialize, SerializeMap, SerializeSeq, SerializeStruct, SerializeTuple, Serializer,
+};
 use std::fmt::{self, Display};
 
 pub fn json_text(value: &impl Serialize) -> String {
@@ -39,37 +41,49 @@ type Written = Result<(), NoError>;
 /// A list or an object that is being written.
 struct OpenJson<'o> {
     out: &'o mut String,
-    end: char,
+    end: u8,
     is_empty: bool,
 }
 
 impl<'o> OpenJson<'o> {
-    fn new(out: &'o mut String, start: char, end: char) -> OpenJson<'o> {
-        out.push(start);
+    fn new(out: &'o mut String, start: u8, end: u8) -> OpenJson<'o> {
+        json::push_sign(out, start);
         OpenJson { out, end, is_empty: true }
     }
 
     fn next(&mut self) -> JsonWriter<'_> {
         if !std::mem::take(&mut self.is_empty) {
-            self.out.push(',');
+            json::push_sign(self.out, b',');
         }
         JsonWriter(self.out)
     }
 
     /// The place of a field's value, behind its name.
     fn field(&mut self, name: &str) -> JsonWriter<'_> {
-        self.out.push_str(if std::mem::take(&mut self.is_empty) { "\"" } else { ",\"" });
-        self.out.push_str(name);
-        self.out.push_str("\":");
+        json::push_key(self.next().0, name);
         JsonWriter(self.out)
     }
 
     fn close(self) {
-        self.out.push(self.end);
+        json::push_sign(self.out, self.end);
     }
 }
 
 impl SerializeSeq for OpenJson<'_> {
+    type Ok = ();
+    type Error = NoError;
+
+    fn serialize_element<T: Serialize + ?Sized>(&mut self, value: &T) -> Written {
+        value.serialize(self.next())
+    }
+
+    fn end(self) -> Written {
+        self.close();
+        Ok(())
+    }
+}
+
+impl SerializeTuple for OpenJson<'_> {
     type Ok = ();
     type Error = NoError;
 
@@ -92,7 +106,7 @@ impl SerializeMap for OpenJson<'_> {
     }
 
     fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> Written {
-        self.out.push(':');
+        json::push_sign(self.out, b':');
         value.serialize(JsonWriter(self.out))
     }
 
@@ -133,7 +147,7 @@ impl<'o> Serializer for JsonWriter<'o> {
     type SerializeSeq = OpenJson<'o>;
     type SerializeMap = OpenJson<'o>;
     type SerializeStruct = OpenJson<'o>;
-    type SerializeTuple = Nothing;
+    type SerializeTuple = OpenJson<'o>;
     type SerializeTupleStruct = Nothing;
     type SerializeTupleVariant = Nothing;
     type SerializeStructVariant = Nothing;
@@ -144,20 +158,17 @@ impl<'o> Serializer for JsonWriter<'o> {
     }
 
     fn serialize_i64(self, value: i64) -> Written {
-        match u8::try_from(value) {
-            // Most counts are as small.
-            Ok(digit @ 0..10) => self.0.push(char::from(b'0' + digit)),
-            _ => self.0.push_str(&value.to_string()),
-        }
+        self.0.push_str(&value.to_string());
         Ok(())
     }
 
     fn serialize_u32(self, value: u32) -> Written {
-        self.serialize_i64(value.into())
+        json::push_number(self.0, value);
+        Ok(())
     }
 
     fn serialize_str(self, value: &str) -> Written {
-        normalize::push_quoted(self.0, value);
+        json::push_quoted(self.0, value);
         Ok(())
     }
 
@@ -193,15 +204,19 @@ impl<'o> Serializer for JsonWriter<'o> {
     }
 
     fn serialize_seq(self, _: Option<usize>) -> Result<OpenJson<'o>, NoError> {
-        Ok(OpenJson::new(self.0, '[', ']'))
+        Ok(OpenJson::new(self.0, b'[', b']'))
+    }
+
+    fn serialize_tuple(self, _: usize) -> Result<OpenJson<'o>, NoError> {
+        self.serialize_seq(None)
     }
 
     fn serialize_map(self, _: Option<usize>) -> Result<OpenJson<'o>, NoError> {
-        Ok(OpenJson::new(self.0, '{', '}'))
+        Ok(OpenJson::new(self.0, b'{', b'}'))
     }
 
     fn serialize_struct(self, _: &'static str, _: usize) -> Result<OpenJson<'o>, NoError> {
-        Ok(OpenJson::new(self.0, '{', '}'))
+        Ok(OpenJson::new(self.0, b'{', b'}'))
     }
 
     without! {
@@ -216,7 +231,6 @@ impl<'o> Serializer for JsonWriter<'o> {
         serialize_char(char) -> ();
         serialize_bytes(&[u8]) -> ();
         serialize_unit_struct(&'static str) -> ();
-        serialize_tuple(usize) -> Nothing;
         serialize_tuple_struct(&'static str, usize) -> Nothing;
         serialize_tuple_variant(&'static str, u32, &'static str, usize) -> Nothing;
         serialize_struct_variant(&'static str, u32, &'static str, usize) -> Nothing;

@@ -300,6 +300,54 @@ pub struct Resource {
     pub update_body: Option<UpdateBody>,
 }
 
+impl Resource {
+    /// Whether it says no more than that nothing differs and nothing happens.
+    pub fn is_unchanged(&self) -> bool {
+        let is_nothing = |happens: &Happens| {
+            happens.action == Action::NoOp && happens.order.is_none() && happens.reasons.is_empty()
+        };
+        self.counts == Counts { unchanged: self.counts.unchanged, ..Counts::default() }
+            && self.plain.action == Action::NoOp
+            && self.verdict.action == Action::NoOp
+            && self.verdict.stables.is_empty()
+            && self.verdict.reasons.is_empty()
+            && self.happens.as_ref().is_none_or(is_nothing)
+            && self.previous_address.is_none()
+            && self.deposed.is_none()
+            && self.deferred.is_none()
+    }
+}
+
+/// A resource of which no more is known than its outcome.
+impl From<Outcome> for Resource {
+    fn from(plain: Outcome) -> Resource {
+        Resource {
+            id: 0,
+            address: String::new(),
+            r#type: String::new(),
+            previous_address: None,
+            deposed: None,
+            deferred: None,
+            happens: None,
+            verdict: Verdict {
+                action: plain.action,
+                at_least: plain.at_least,
+                certainty: plain.certainty,
+                replaces: plain.replaces.clone(),
+                changes: plain.action != Action::NoOp,
+                delete_before_replace: false,
+                stables: Vec::new(),
+                reasons: Vec::new(),
+                changes_id: false,
+            },
+            plain,
+            counts: Counts::default(),
+            caused_by: None,
+            update_body: None,
+        }
+    }
+}
+
 /// What a plan does to a resource: a fact that no rule changes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]

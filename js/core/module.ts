@@ -7,6 +7,8 @@ let isReady = false;
 let starting: Promise<void> | undefined;
 /** Counts the instances: after a trap, whatever an earlier one held is gone. */
 let instance = 0;
+/** The module's memory. When that grows, this becomes empty. */
+let memory = new Uint8Array();
 
 /** Starts the module once; later calls wait for the first. A failed start may be tried again. */
 export function start(instantiate: () => Promise<unknown>): Promise<void> {
@@ -78,25 +80,28 @@ export function call<Result>(run: (exports: typeof module) => Result): Result {
 function restart() {
   module.__wbg_reset_state();
   instance += 1;
+  memory = new Uint8Array();
 }
 
-/** A document in the module's memory. The call that takes it frees it. */
-export function buffer(input: EncodedDocument): module.Buffer {
+/** Where a document stands in the module's memory; 0 for none. */
+export type Address = number;
+
+/** Copies a document into the module. The call that takes it frees it. */
+export function buffer(input: EncodedDocument): Address {
   if (typeof input !== "string") return ofBytes(input);
   // A lone surrogate has no UTF-8: as UTF-16 the module sees it and says where it is.
   return input.isWellFormed() ? ofText(input) : ofBytes(utf16(input));
 }
 
-function ofBytes(bytes: Uint8Array): module.Buffer {
-  const buffer = new module.Buffer();
-  resize(buffer, bytes.length);
-  view(buffer, 0, bytes.length).set(bytes);
-  return buffer;
+function ofBytes(bytes: Uint8Array): Address {
+  const address = resized(0, bytes.length);
+  view(address, bytes.length).set(bytes);
+  return address;
 }
 
 /** The same in the module's memory; any may be left out. */
 export function optionBuffers([rules, providerDiff, updateOutputs, remote, others]: OptionDocuments) {
-  const optional = (input: EncodedDocument | undefined) => (input === undefined ? undefined : buffer(input));
+  const optional = (input: EncodedDocument | undefined) => (input === undefined ? 0 : buffer(input));
   return [
     optional(rules),
     optional(providerDiff),
@@ -109,28 +114,27 @@ export function optionBuffers([rules, providerDiff, updateOutputs, remote, other
 const ENCODER = new TextEncoder();
 
 /** `encodeInto` writes straight into the module; one byte a character is enough for most texts. */
-function ofText(text: string): module.Buffer {
-  const buffer = new module.Buffer();
-  resize(buffer, text.length);
+function ofText(text: string): Address {
+  const address = resized(0, text.length);
   // What is not ASCII takes more: then the buffer is full before the text ends.
-  const { read, written } = ENCODER.encodeInto(text, view(buffer, 0, text.length));
-  if (read === text.length) return buffer;
+  const { read, written } = ENCODER.encodeInto(text, view(address, text.length));
+  if (read === text.length) return address;
   const rest = text.slice(read);
   // At most three bytes a code unit.
-  resize(buffer, written + rest.length * 3);
-  const more = ENCODER.encodeInto(rest, view(buffer, written, rest.length * 3));
-  resize(buffer, written + more.written);
-  return buffer;
+  const grown = resized(address, written + rest.length * 3);
+  const more = ENCODER.encodeInto(rest, view(grown + written, rest.length * 3));
+  return resized(grown, written + more.written);
 }
 
-function resize(buffer: module.Buffer, length: number) {
-  if (buffer.resize(length)) return;
-  buffer.free();
-  throw new NoMemory();
+function resized(address: Address, length: number): Address {
+  const moved = module.resizeBuffer(address, length);
+  if (moved === 0) throw new NoMemory();
+  return moved;
 }
 
-function view(buffer: module.Buffer, from: number, length: number): Uint8Array {
-  return new Uint8Array(module.linearMemory().buffer, buffer.address + from, length);
+function view(address: Address, length: number): Uint8Array {
+  if (memory.length === 0) memory = new Uint8Array(module.linearMemory().buffer);
+  return memory.subarray(address, address + length);
 }
 
 /** Little-endian UTF-16 with a byte order mark. */

@@ -2,8 +2,9 @@
 // data: the page writes its code without a core.
 
 import type { OldIs, ShownValue } from "../generated/types.js";
+import { optionsOf } from "../lazy-report.js";
 import type { RuleSet } from "../options.js";
-import { type ChangedProperty, type Comparison, optionsOf } from "../report.js";
+import type { ChangedProperty, Comparison } from "../report.js";
 import { rulesIn } from "../rules.js";
 import { rulesFor, type WrittenRule } from "./rules.js";
 

@@ -188,6 +188,11 @@ pub fn read_both_parts(
     json::read_both_parts(spans.map(|span| (source, span)), limits, MARKS)
 }
 
+/// How many members an object has in which nothing is special; see [`json::plain_members`].
+pub fn plain_members(source: &Source, span: Span, limits: Limits) -> Option<u32> {
+    json::plain_members(source, span, limits, MARKS)
+}
+
 /// Signature keys, sentinels and masks.
 const MARKS: json::Marks = json::Marks { lengths: 1 << 8 | 1 << 32 | 1 << 36, is_mark };
 

@@ -4,7 +4,7 @@
 use super::canonical::{self, canonical_text, key_of};
 use super::differences::Differences;
 use super::pairing::Pairing;
-use json_diff::diff::{NodePair, PathId, Side};
+use json_diff::diff::{NodePair, PathId, Shift, Side};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::pulumi_value::{self, Scalar};
@@ -30,6 +30,19 @@ const KEYS: [&str; 3] = ["name", "id", "key"];
 
 /// Members of the first element that are tried as keys.
 const TRIED: usize = 12;
+
+impl From<&Shift> for ListAlignment {
+    fn from(shift: &Shift) -> ListAlignment {
+        let (mut of_longer, mut of_shorter) = (vec![None; shift.len as usize], Vec::new());
+        for position in (0..shift.len).filter(|position| !shift.extra.contains(position)) {
+            of_longer[position as usize] = Some(of_shorter.len() as u32);
+            of_shorter.push(Some(position));
+        }
+        let (new_of_old, old_of_new) =
+            if shift.is_insertion { (of_shorter, of_longer) } else { (of_longer, of_shorter) };
+        ListAlignment { new_of_old, old_of_new, keys: Vec::new() }
+    }
+}
 
 impl ListAlignment {
     /// Elements that only the new list has.
@@ -102,6 +115,9 @@ impl Differences {
     /// How the elements of the lists at a path belong together, where that is another way than by position and leaves
     /// less to be explained. Nothing where there are no two lists.
     pub fn list_alignment(&self, path: PathId) -> Option<ListAlignment> {
+        if let Some(shift) = self.shifts.get(&path) {
+            return Some(shift.into());
+        }
         if self.is_named_inside(path) {
             return None;
         }
@@ -112,7 +128,8 @@ impl Differences {
         }
         let (old, new) = (ListElements::new(&pair.old, old), ListElements::new(&pair.new, new));
         let pairs = old.nodes.iter().zip(&new.nodes);
-        let is_same = pairs.map(|(a, b)| old.document.raw(*a) == new.document.raw(*b)).list();
+        let is_same =
+            pairs.map(|(a, b)| json::are_same(old.document.bytes(*a), new.document.bytes(*b))).list();
         ListPair { differences: self, path, old, new, is_same }.alignment()
     }
 }
@@ -193,7 +210,8 @@ impl ListPair<'_> {
     /// Whether an old and a new element are known to be one value.
     fn are_one(&self, old: usize, new: usize) -> bool {
         let (old_document, old_node) = (&self.old.document, self.old.nodes[old]);
-        let is_same_text = old_document.raw(old_node) == self.new.document.raw(self.new.nodes[new]);
+        let is_same_text =
+            json::are_same(old_document.bytes(old_node), self.new.document.bytes(self.new.nodes[new]));
         let is_plain =
             || old_document.marks_within(old_node).is_empty() && !self.differences.rules().have_equality();
         if is_same_text && is_plain() {

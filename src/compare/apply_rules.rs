@@ -9,7 +9,7 @@ use crate::normalize::{self, NormalPair, NormalValue};
 use crate::rules::{EqualityWord, Term, has_equality};
 use crate::schema::{Classification, SettledBy};
 use json_diff::diff::{DiffSite, DocumentRefs, NodePair, PairId, PathId, PathPart, Side, find_below};
-use json_diff::json::{Decimal, Document, NodeId, NodeKind};
+use json_diff::json::{self, Decimal, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Embedded};
 use json_diff::listed::Listed;
 use json_diff::pulumi_value::{self, Equality, Scalar};
@@ -69,7 +69,7 @@ impl Differences {
             Some(match normalize::canonical(terms, value).ok()? {
                 NormalValue::Missing => return None,
                 NormalValue::Scalar(Scalar::Text(content)) => {
-                    normalize::quoted(&String::from_utf8_lossy(&content))
+                    json::quoted(&String::from_utf8_lossy(&content))
                 }
                 NormalValue::Scalar(Scalar::Null) => "null".to_owned(),
                 NormalValue::Scalar(Scalar::Boolean(value)) => value.to_string(),

@@ -7,16 +7,17 @@ use super::path_rules::{PathRules, PathRulesMark};
 use super::pattern_walk::reach;
 use super::scope::{self, Exclusion};
 use crate::normalize::{self, NormalValue};
-use crate::rules::{RuleState, Rules, Scope};
+use crate::rules::{Cost, RuleState, Rules, Scope};
 use crate::schema::{Classification, SettledBy};
 use json_diff::diagnostic::Code;
 use json_diff::diff::{
     DiffSite, DocumentPair, DocumentPairs, DocumentRefs, NodePair, PairId, PathId, PathTree, PathTreeMark,
-    Side, SideNode,
+    Shift, Side, SideNode,
 };
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect, Embedded, ValueType};
 use json_diff::pulumi_value::{self, Equality, Opened, Scalar};
+use json_diff::sorted::SortedMap;
 use std::cell::OnceCell;
 use std::ops::Range;
 use std::rc::Rc;
@@ -46,6 +47,8 @@ pub struct Differences {
     pub problems: Vec<(Code, PathId)>,
     /// Repeated keys of objects that were looked into, in the documents that were read.
     pub repeated_keys: Vec<SideNode>,
+    /// Lists that were not compared by position, as most of their elements only shift.
+    pub shifts: SortedMap<PathId, Shift>,
     path_rules: PathRules,
     option_paths: Rc<OptionPaths>,
     /// Whether the documents are those that were read, and not what words found in them.
@@ -91,6 +94,7 @@ impl Differences {
             exchanged: Vec::new(),
             problems: Vec::new(),
             repeated_keys: Vec::new(),
+            shifts: SortedMap::default(),
             path_rules,
             option_paths,
             is_main: true,
@@ -135,6 +139,7 @@ impl Differences {
             problems,
             repeated_keys,
             path_rules,
+            shifts: _,
             option_paths: _,
             is_main: _,
             records_defaults: _,
@@ -303,6 +308,19 @@ impl Differences {
         }
         let path = self.paths.positional(&self.pairs, container);
         self.is_main && ignore_changes.lead_inside(&path) || replace_on_changes.lead_to_position(&path)
+    }
+
+    /// Whether it may matter where in a list something differs, or how. Where it does not, every difference costs the same.
+    pub fn do_positions_matter(&self, list: PathId) -> bool {
+        let state = self.rule_state(list);
+        // The elements of a whole document are its properties.
+        list == PathId::ROOT
+            || self.rules().patterns().lead_inside(state.level())
+            || state.resolved.scope.is_some()
+            || state.resolved.equality.is_some()
+            || matches!(state.resolved.cost(), Cost::IncreaseOnly | Cost::DecreaseOnly)
+            || !self.option_paths.ignore_changes.is_empty()
+            || !self.option_paths.replace_on_changes.is_empty()
     }
 
     /// Whether two lists or two objects stand at a path, which are looked into rather than compared.

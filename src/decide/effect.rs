@@ -6,7 +6,7 @@
 use crate::compare::{Differences, reach};
 use crate::rules::{Cost, EqualityWord, ResolvedRules, Term, Word};
 use crate::schema::{Action, Certainty, Classification, OldIs, Outcome};
-use json_diff::diff::{DiffSite, DocumentRefs, PathId};
+use json_diff::diff::{DiffSite, DocumentRefs};
 use json_diff::json::{Decimal, Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::listed::Listed;
@@ -86,14 +86,7 @@ impl<'a> SiteContext<'a> {
     /// The top-level property that it is in, as a whole.
     #[must_use]
     pub fn of_property(&self) -> SiteContext<'a> {
-        let mut path = self.site.path;
-        self.differences.paths.up(self.site.path, |above| {
-            let is_below_root = above != PathId::ROOT;
-            if is_below_root {
-                path = above;
-            }
-            is_below_root
-        });
+        let path = self.differences.paths.outermost(self.site.path);
         SiteContext::new(self.differences, self.old_is, DiffSite { path, ..self.site })
     }
 

@@ -15,7 +15,7 @@ use crate::schema::{
     Action, Certainty, Classification, Counts, OldIs, Options, Outcome, PropertyDiff, Resource, Verdict,
 };
 use json_diff::diagnostic::Problem;
-use json_diff::diff::{self, DiffSite, DocumentPairs, PairId};
+use json_diff::diff::{self, DiffSite, DocumentPairs, ListMode, PairId};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::listed::Listed;
@@ -55,8 +55,19 @@ impl ResourceDecision {
         options: Options,
         plan_facts: Rc<PlanFacts>,
     ) -> ResourceDecision {
+        ResourceDecision::with_lists(documents, rules, options, plan_facts, ListMode::Positions)
+    }
+
+    /// The same outcome. Where `lists` allows it, and positions do not matter, what only shifts in a long list is no difference.
+    pub fn with_lists(
+        documents: &Documents,
+        rules: Rc<Rules>,
+        options: Options,
+        plan_facts: Rc<PlanFacts>,
+        lists: ListMode,
+    ) -> ResourceDecision {
         let pairs = DocumentPairs::new(Rc::clone(&documents.old), Rc::clone(&documents.new), options.dialect);
-        let (found, paths) = diff::find(documents.pair(), options.dialect);
+        let (found, paths) = diff::find(documents.pair(), options.dialect, lists);
         let has_equality = rules.have_equality();
         let mut option_problems = Vec::new();
         let mut parsed = |texts: &[String], option| {
@@ -68,6 +79,10 @@ impl ResourceDecision {
             replace_on_changes: parsed(&options.replace_on_changes, "replaceOnChanges"),
         };
         let mut differences = Differences::new(pairs, paths, rules, Rc::new(option_paths));
+        if found.shifts.iter().any(|(list, _)| differences.do_positions_matter(*list)) {
+            return ResourceDecision::new(documents, Rc::clone(differences.rules()), options, plan_facts);
+        }
+        differences.shifts = found.shifts.into();
         differences.repeated_keys = found.repeated_keys;
         let mut decision = ResourceDecision {
             options,
@@ -98,6 +113,11 @@ impl ResourceDecision {
             decision.minimum = decision.plan_facts.minimum_action(&decision.mismatch);
         }
         decision
+    }
+
+    /// How its lists were compared.
+    pub fn list_mode(&self) -> ListMode {
+        if self.differences.shifts.is_empty() { ListMode::Positions } else { ListMode::Shifts }
     }
 
     /// A value that is unknown only because something else changes costs nothing, as long as something else does change.
@@ -260,7 +280,12 @@ impl ResourceDecision {
 
     /// One entry for each path of the engine, which sees several differences in one text as one, and so an element that goes
     /// and another that comes at its position.
-    pub fn detailed_diff(&self) -> Vec<PropertyDiff> {
+    pub fn detailed_diff(&self, documents: &Documents) -> Vec<PropertyDiff> {
+        if self.list_mode() == ListMode::Shifts {
+            let (rules, plan_facts) = (Rc::clone(self.differences.rules()), Rc::clone(&self.plan_facts));
+            return ResourceDecision::new(documents, rules, self.options.clone(), plan_facts)
+                .detailed_diff(documents);
+        }
         let mut paths: Vec<Cow<[u8]>> = Vec::new();
         let mut entries = Vec::new();
         for (decision, site) in self.site_decisions().filter(|(decision, _)| decision.has_effect()) {
@@ -328,16 +353,16 @@ impl ResourceDecision {
     pub fn changed_paths(&self, is_looked_into: impl Fn(&Path) -> bool) -> Vec<Path> {
         let mut changed = Vec::new();
         let mut last = None;
-        for (_, context) in self.contexts(SiteDecision::has_effect) {
-            let property = context.of_property();
-            if last == Some(property.site.path) {
+        for (_, site) in self.site_decisions().filter(|(decision, _)| decision.has_effect()) {
+            let property = self.differences.paths.outermost(site.path);
+            if last == Some(property) {
                 continue;
             }
-            let path = property.path();
+            let path = self.differences.paths.path(&self.differences.pairs, property);
             if is_looked_into(&path) {
-                changed.push(context.path());
+                changed.push(self.context(site).path());
             } else {
-                last = Some(property.site.path);
+                last = Some(property);
                 changed.push(path);
             }
         }

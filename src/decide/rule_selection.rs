@@ -1,7 +1,7 @@
 //! Which rules of a rule set apply to a resource: of a pair of documents by its type, of a plan by address and type.
 
 use crate::diagnostics::{diagnostics, first_of, listed};
-use crate::rules::{ANY_TYPE, Cost, Rule, RuleSet, Rules, Term, Word, check};
+use crate::rules::{ANY_TYPE, Cost, Flag, Rule, RuleSet, Rules, Scope, Term, Word, check};
 use crate::schema::{Diagnostic, Input};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Limits, ParseFailure, Source};
@@ -82,6 +82,13 @@ impl PlanRules {
         let rules = Rc::new(rules.before(replace_paths.iter().map(|path| (path.clone(), immutable.clone()))));
         self.looked_up.borrow_mut().insert(key, Rc::clone(&rules));
         rules
+    }
+
+    /// Whether a rule for a resource says something of values that do not differ: that they are secret, or stable.
+    pub fn speak_of_unchanged(&self, address: &str, r#type: &str) -> bool {
+        let speaks =
+            |rule: &Rc<Rule>| rule.has(Word::Scope(Scope::Secret)) || rule.has(Word::Flag(Flag::Stable));
+        !self.read.set.types.is_empty() && self.rules(address, r#type, &[]).rules().iter().any(speaks)
     }
 
     /// What is wrong with the rules, for resources with these addresses and types. Of those `by_rules` nothing else says what happens.

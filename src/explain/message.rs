@@ -436,6 +436,8 @@ pub fn group_reason(group: &GroupExplanation, path: &str) -> String {
         Alignment::Elements(alignment) if !alignment.keys.is_empty() && group.nested.remaining > 0 => {
             return format!("as {whole} is compared by position");
         }
+        // Only the items that come or go are differences.
+        Alignment::Elements(_) if group.is_shift => return "and the items behind it shift".to_owned(),
         Alignment::Keys => "keys differ only in letter case",
         Alignment::Elements(alignment) if !alignment.moved().is_empty() => "the items stand in another order",
         Alignment::Elements(alignment) if alignment.added() == 0 => "items were removed",

@@ -7,11 +7,9 @@ use super::skipped_keys::is_skipped;
 use crate::diagnostics::first_of;
 use crate::schema::{Action, Format};
 use json_diff::diagnostic::{Code, Problem, Span};
-use json_diff::json::{self, Document, Limits, NO_MARKS, NodeId, NodeKind, Source};
-use json_diff::listed::Listed;
+use json_diff::diff;
+use json_diff::json::{self, Document, Limits, NO_MARKS, NodeId, Source};
 use json_diff::pulumi_value::signature;
-use json_diff::sorted;
-use std::collections::HashSet;
 
 /// The text that is read, and what has been read of it.
 pub struct PlanBuilder<'s> {
@@ -94,7 +92,7 @@ impl<'s> PlanBuilder<'s> {
 
     /// Remembers a stretch in which something may be marked as secret.
     pub fn scan_for_secrets(&mut self, span: Span) {
-        if self.source.slice(span).contains(signature::SECRET) {
+        if json::contains(self.source.slice(span), signature::SECRET) {
             self.marked.push(span);
         }
     }
@@ -126,15 +124,7 @@ impl<'s> PlanBuilder<'s> {
 
     /// Reports keys of the plan itself that stand more than once in an object. Those of values are found when these are compared.
     pub fn report_repeated_keys(&mut self, document: &Document) {
-        let maps = document.descendants(document.root()).filter(|node| document.kind(*node) == NodeKind::Map);
-        let mut repeated = Vec::new();
-        for map in maps {
-            let mut keys: Vec<NodeId> = document.members(map).map(|member| member.key).list();
-            keys.reverse();
-            let mut seen = HashSet::new();
-            repeated.extend(keys.into_iter().filter(|key| !seen.insert(document.text(*key))));
-        }
-        sorted::sort(&mut repeated);
+        let repeated = diff::repeated_keys(document);
         let message = "this key stands again later in the same object; the last one counts";
         let problem = |key: NodeId| Problem::new(Code::DuplicateKey, message, document.span(key));
         self.problems.extend(first_of(repeated.into_iter().map(problem), "repeated keys follow."));
@@ -147,6 +137,6 @@ impl<'s> PlanBuilder<'s> {
 
     /// Whether `true` may stand in a stretch.
     pub fn holds_true(&self, span: Span) -> bool {
-        self.source.slice(span).contains("tru")
+        json::contains(self.source.slice(span), "tru")
     }
 }

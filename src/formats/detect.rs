@@ -5,7 +5,7 @@ use super::databricks;
 use crate::formats::terraform::plan;
 use crate::schema::{Confidence, DetectedFormat, Format};
 use json_diff::diagnostic::{Code, Problem, Span};
-use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::json::{Document, NodeKind};
 use json_diff::listed::Listed;
 
 /// What a document turned out to be.
@@ -127,27 +127,26 @@ pub fn shape(document: Cursor) -> Option<DocumentShape> {
 }
 
 /// Members of which every plan and every export of a stack has one, and few resources do.
-const OF_MANY: [&str; 10] = [
-    "resource_changes",
-    "format_version",
-    "plan_format_version",
-    "changeSummary",
-    "steps",
-    "diagnostics",
-    "plan",
-    "plan_version",
-    "deployment",
-    "checkpoint",
-];
+fn is_of_many(key: &[u8]) -> bool {
+    matches!(
+        key,
+        b"resource_changes"
+            | b"format_version"
+            | b"plan_format_version"
+            | b"changeSummary"
+            | b"steps"
+            | b"diagnostics"
+            | b"plan"
+            | b"plan_version"
+            | b"deployment"
+            | b"checkpoint"
+    )
+}
 
 /// Whether a document may hold many resources. Most do not, and are asked for each resource of a tool.
 pub fn may_hold_many(document: &Document) -> bool {
-    let is_of_many = |key: NodeId| {
-        let content = document.content(key);
-        OF_MANY.iter().any(|name| *content == *name.as_bytes())
-    };
     document.kind(document.root()) != NodeKind::Map
-        || document.members(document.root()).any(|member| is_of_many(member.key))
+        || document.members(document.root()).any(|member| is_of_many(&document.content(member.key)))
 }
 
 /// Whether a document is a whole plan of a tool, and nothing else has its shape.

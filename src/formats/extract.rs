@@ -41,7 +41,7 @@ pub fn find(text: String, limits: Limits) -> ExtractedDocuments {
 /// A text with another one behind it, and behind that a text that marks a value as unknown, and an empty object.
 pub fn with_marks(text: String, behind: &str) -> (Source, Span, Span) {
     let unknown = format!("\"{}\"", signature::UNKNOWNS[2]);
-    let (source, tail) = Source::with_tail(text, &format!("{behind}{unknown}{EMPTY}"));
+    let (source, tail) = Source::with_tail(text, &[behind, &unknown, EMPTY]);
     let end = tail.end - EMPTY.len() as u32;
     let mark = Span { start: end - unknown.len() as u32, end };
     (source, Span { start: tail.start, end: mark.start }, mark)
@@ -147,8 +147,7 @@ fn is_filled(document: &Document, node: NodeId) -> bool {
 
 /// A text without what a terminal or a build log put into it, and what that was.
 fn repaired(text: &str) -> Option<(String, &'static str)> {
-    // One character is found faster than two, and most texts do not have it.
-    let has_colour = text.contains('\u{1b}') && text.contains("\u{1b}[");
+    let has_colour = json::contains(text, "\u{1b}[");
     let plain = if has_colour { without_colour(text) } else { String::new() };
     let text = if has_colour { &plain } else { text };
     let stamped = without_stamps(text);
@@ -177,6 +176,10 @@ const SHOWN_LINES: usize = 20;
 
 /// Without the time before each line, if most of the first lines have one: no line of JSON begins so.
 fn without_stamps(text: &str) -> Option<String> {
+    // Most plans are one long line, whose end is found faster in this way.
+    if stamp(text).is_none() && !json::contains(text.trim_end(), "\n") {
+        return None;
+    }
     let first = || text.lines().filter(|line| !line.trim().is_empty()).take(SHOWN_LINES);
     let stamped = first().filter(|line| stamp(line).is_some()).count();
     if 2 * stamped <= first().count() {

@@ -5,10 +5,10 @@
 
 use super::plan::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
 use super::python_literal::literal;
-use crate::normalize::quoted;
 use crate::schema::Format;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::diff::Side;
+use json_diff::json::quoted;
 use json_diff::json::{self, Document, Limits, ParseFailure, Source};
 use json_diff::pulumi_value;
 
@@ -68,7 +68,7 @@ pub fn find(text: &str) -> Option<PrintedDiff> {
     let PrintedSides { old, new, unread, is_state } =
         found.filter(|_| json::read(text.into(), Limits::default()).is_err())?;
     let tail = format!("{old}{new}");
-    let (source, tail) = Source::with_tail(text.to_owned(), &tail);
+    let (source, tail) = Source::with_tail(text.to_owned(), &[&tail]);
     let middle = tail.start + old.len() as u32;
     let old = Some(Span { start: tail.start, end: middle });
     let sides = SideSpans {

@@ -1,6 +1,6 @@
 //! Values as Python prints them, written as JSON.
 
-use crate::normalize::quoted;
+use json_diff::json::quoted;
 
 /// Containers inside one another that are read.
 const DEPTH: u32 = 200;

@@ -6,11 +6,12 @@
 
 use super::cascade::{DependencyGraph, PlanOutcomes};
 use super::resource::{self, DependencyEffects, ResourceOutcome};
+use super::same_values;
 use crate::decide::{PlanRules, limits};
 use crate::explain::SecretTexts;
 use crate::formats::{Plan, ResourceChange, Section};
 use crate::report::ReviewedResource;
-use crate::schema::Options;
+use crate::schema::{Options, Resource};
 use json_diff::diagnostic::Problem;
 use json_diff::listed::Listed;
 use json_diff::sorted::SortedSet;
@@ -31,6 +32,21 @@ pub struct PlanInputs {
 }
 
 impl PlanInputs {
+    /// The outcome of a resource that need not be decided about.
+    pub fn unchanged(&self, index: usize) -> Option<ResourceOutcome> {
+        let change = &self.plan.changes[index];
+        if self.rules.speak_of_unchanged(&change.address, &change.r#type) {
+            return None;
+        }
+        let resource = same_values::unchanged(&self.plan, change, limits(self.options.limits))?;
+        // Every plan of every test holds the short way against the long one.
+        debug_assert!(self.review(index, &DependencyEffects::default()).is_ok_and(|reviewed| {
+            reviewed.finding_count() == 0
+                && Resource { r#type: String::new(), ..reviewed.resource() } == resource
+        }));
+        Some(ResourceOutcome::without_findings(&self.plan, index, resource))
+    }
+
     /// A resource with everything that is decided about it; what of it cannot be read is a problem.
     pub fn review(&self, index: usize, effects: &DependencyEffects) -> Result<ReviewedResource, Problem> {
         self.review_change(&self.plan.changes[index], effects)

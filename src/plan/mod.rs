@@ -14,6 +14,7 @@ mod conversation;
 mod fixpoint;
 mod resource;
 mod same_content;
+mod same_values;
 mod settings;
 mod summary;
 mod twins;
@@ -99,8 +100,12 @@ impl ReviewedPlan {
         let rules = PlanRules::new(rules);
         let mut secret_texts = secrets_beside(&plan, limits(options.limits));
         let mut inputs = PlanInputs { plan, graph, rules, options, secret_texts: Rc::default() };
-        let (mut alone, mut problems) = (Vec::new(), Vec::new());
+        let (mut alone, mut problems) = (Vec::with_capacity(inputs.plan.changes.len()), Vec::new());
         for (index, change) in inputs.plan.changes.iter().enumerate() {
+            if let Some(unchanged) = inputs.unchanged(index) {
+                alone.push(unchanged);
+                continue;
+            }
             let effects = DependencyEffects::default();
             let reviewed = inputs.review(index, &effects);
             match &reviewed {
@@ -197,6 +202,15 @@ impl ReviewedPlan {
             Some(SuggestedOutcomes { certain: outcome.clone(), likely: outcome })
         };
         self.resource(id).map(|reviewed| reviewed.suggested()).or_else(without_suggestions)
+    }
+
+    /// Whether there is nothing to tell of a resource.
+    pub fn is_unchanged(&self, id: u32) -> bool {
+        self.resources.get(id as usize).is_some_and(|decided| {
+            decided.finding_count == 0
+                && decided.resource.is_unchanged()
+                && self.changes()[id as usize].calls.is_empty()
+        })
     }
 
     /// The resource that has a finding.

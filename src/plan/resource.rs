@@ -48,11 +48,20 @@ impl ResourceOutcome {
         let change = &plan.changes[index];
         let resource = reviewed.map_or_else(|| unreadable(change), ReviewedResource::resource);
         ResourceOutcome {
-            resource: described(plan, index, resource),
             effects,
             finding_count: reviewed.map_or(0, ReviewedResource::finding_count),
-            first_finding: 0,
             is_readable: reviewed.is_some(),
+            ..ResourceOutcome::without_findings(plan, index, resource)
+        }
+    }
+
+    pub fn without_findings(plan: &Plan, index: usize, resource: Resource) -> ResourceOutcome {
+        ResourceOutcome {
+            resource: described(plan, index, resource),
+            effects: DependencyEffects::default(),
+            finding_count: 0,
+            first_finding: 0,
+            is_readable: true,
         }
     }
 }
@@ -252,29 +261,5 @@ fn unreadable(change: &ResourceChange) -> Resource {
     let action = change.stated.as_ref().map_or(Action::NoOp, |stated| stated.action);
     let at_least = if action <= Action::Update || action == Action::Replace { Action::NoOp } else { action };
     let certainty = if action == at_least { Certainty::Definite } else { Certainty::Possible };
-    let plain = Outcome { action, at_least, certainty, replaces: Vec::new() };
-    Resource {
-        id: 0,
-        address: String::new(),
-        r#type: String::new(),
-        previous_address: None,
-        deposed: None,
-        deferred: None,
-        happens: None,
-        verdict: Verdict {
-            action,
-            at_least,
-            certainty,
-            replaces: Vec::new(),
-            changes: action != Action::NoOp,
-            delete_before_replace: false,
-            stables: Vec::new(),
-            reasons: Vec::new(),
-            changes_id: false,
-        },
-        plain,
-        counts: Counts::default(),
-        caused_by: None,
-        update_body: None,
-    }
+    Resource::from(Outcome { action, at_least, certainty, replaces: Vec::new() })
 }

@@ -30,7 +30,7 @@ pub fn property_changes(old: &PropertyMap, new: &PropertyMap) -> Vec<PropertyCha
     let (Some(old), Some(new)) = (document(old), document(new)) else { return Vec::new() };
     let pairs = DocumentPairs::new(Rc::new(old), Rc::new(new), Dialect::Pulumi);
     let documents = pairs.documents(diff::PairId::MAIN);
-    let (found, paths) = diff::find(documents, Dialect::Pulumi);
+    let (found, paths) = diff::find(documents, Dialect::Pulumi, diff::ListMode::Positions);
     let change = |site: &diff::DiffSite| {
         let NodePair { old, new } = paths.values(site.path);
         let read = |document: &Document, node| Property::read(document, node, WireForm::Wire).ok();

@@ -3,7 +3,7 @@
 
 use crate::normalize;
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{Decimal, Document, Float, Limits, Member, NodeId, NodeKind};
+use json_diff::json::{self, Decimal, Document, Float, Limits, Member, NodeId, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::pulumi_value::{self, signature};
 use json_diff::sorted::{self, SortedMap};
@@ -246,11 +246,11 @@ impl Property {
             Property::Null => out.push_str("null"),
             Property::Boolean(value) => out.push_str(if *value { "true" } else { "false" }),
             Property::Number(written) => out.push_str(written),
-            Property::Text(text) => normalize::push_quoted(out, text),
+            Property::Text(text) => json::push_quoted(out, text),
             Property::Computed(element) => {
                 let mut sentinels = signature::UNKNOWNS.iter().zip(ELEMENTS);
                 let sentinel = sentinels.find(|(_, other)| other == element);
-                normalize::push_quoted(out, sentinel.map_or("", |(sentinel, _)| sentinel));
+                json::push_quoted(out, sentinel.map_or("", |(sentinel, _)| sentinel));
             }
             Property::List(items) => {
                 out.push('[');
@@ -324,7 +324,7 @@ impl PropertyMap {
         out.push('{');
         for (index, (key, value)) in self.iter().enumerate() {
             out.push_str(if index > 0 { "," } else { "" });
-            normalize::push_quoted(out, key);
+            json::push_quoted(out, key);
             out.push(':');
             value.write(out);
         }

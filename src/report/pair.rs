@@ -11,6 +11,7 @@ use crate::report::diagnostics::remote_diagnostics;
 use crate::report::diagnostics::rule_usage::RuleUsage;
 use crate::rules::Rules;
 use crate::schema::{Action, Certainty, Diagnostic, Input, Options, Resource};
+use json_diff::diff::ListMode;
 use json_diff::json::Document;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -43,12 +44,14 @@ impl ReviewedPair {
         remote: Option<Rc<Document>>,
         options: Options,
     ) -> (ReviewedPair, Resource) {
+        let lists = list_mode(&extra, remote.is_some(), &options);
         let (provider_answers, update_outputs) =
             ProviderAnswers::read(extra.provider_diff, extra.update_outputs, limits(options.limits));
         let documents = Documents { update_outputs, ..documents };
         let mut rules = PairRules::new(extra.rules, options.r#type.as_deref());
         let in_force = Rc::new(std::mem::take(&mut rules.rules));
-        let decision = Rc::new(ResourceDecision::new(&documents, in_force, options, Rc::default()));
+        let decision =
+            Rc::new(ResourceDecision::with_lists(&documents, in_force, options, Rc::default(), lists));
         let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));
         let mut resource = decision.resource(&documents);
         resource.happens =
@@ -115,6 +118,15 @@ impl ReviewedPair {
         all.extend(diagnostics(Vec::from_iter(unsent), Input::New, documents.new.source()));
         all
     }
+}
+
+/// Whatever stands beside two documents names elements by position, and is held against the differences so.
+fn list_mode(extra: &ExtraInputs, has_remote: bool, options: &Options) -> ListMode {
+    let has_answers = extra.provider_diff.is_some() || extra.update_outputs.is_some();
+    let has_paths = options.update_mask.is_some()
+        || !options.excluded_from_update.is_empty()
+        || !options.overrides.is_empty();
+    if has_remote || has_answers || has_paths { ListMode::Positions } else { ListMode::Shifts }
 }
 
 /// What is secret in the documents of a pair, wherever it is.

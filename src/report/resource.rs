@@ -159,7 +159,7 @@ impl ReviewedResource {
     }
 
     pub fn detailed_diff(&self) -> Vec<PropertyDiff> {
-        self.decision().detailed_diff()
+        self.decision().detailed_diff(&self.documents)
     }
 }
 

@@ -28,7 +28,7 @@ impl ResourceDecision {
         if kind != UnlistedKind::Unchanged {
             return listed(&sites_of_kind, &differences.paths, &differences.pairs, from);
         }
-        let (same, paths) = diff::find_same(documents.pair(), self.options.dialect);
+        let (same, paths) = diff::find_same(documents.pair(), self.options.dialect, self.list_mode());
         let pairs =
             DocumentPairs::new(Rc::clone(&documents.old), Rc::clone(&documents.new), self.options.dialect);
         let first = listed(&same, &paths, &pairs, from);

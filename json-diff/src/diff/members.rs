@@ -2,7 +2,8 @@
 
 use super::DocumentRefs;
 use crate::diagnostic::Span;
-use crate::json::{self, Document, Member, NodeId};
+use crate::json::{self, Document, Member, NodeId, NodeKind};
+use crate::sorted;
 
 /// Objects for which looking through all members is cheaper than grouping them.
 const FEW: usize = 64;
@@ -74,6 +75,22 @@ impl PairedMembers {
             }
         });
     }
+}
+
+/// All keys of a document that stand again later in the same object, in order.
+pub fn repeated_keys(document: &Document) -> Vec<NodeId> {
+    let (mut members, mut repeated) = (Vec::new(), Vec::new());
+    for map in document.descendants(document.root()).filter(|node| document.kind(*node) == NodeKind::Map) {
+        fill(&mut members, document, map);
+        if members.len() > FEW {
+            json::equal_groups(&document.keys(map), &[], &mut |group, _| _ = last_of(&mut members, group));
+        }
+        repeated.extend(
+            members.iter().filter(|each| each.state == MatchState::Shadowed).map(|each| each.member.key),
+        );
+    }
+    sorted::sort(&mut repeated);
+    repeated
 }
 
 fn join(old: &mut MemberMatch, new: &mut MemberMatch) {

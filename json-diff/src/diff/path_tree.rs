@@ -92,7 +92,6 @@ impl PathTree {
     }
 
     /// A path one step further in the same documents.
-    #[inline]
     pub fn below(&mut self, parent: PathId, part: PathPart, values: NodePair) -> PathId {
         self.push(parent, part, self.pair_of(parent), values)
     }
@@ -116,20 +115,25 @@ impl PathTree {
     }
 
     /// The pair of documents that a path ends in.
-    #[inline]
     pub fn pair_of(&self, id: PathId) -> PairId {
         self.nodes[id.index()].pair
     }
 
-    #[inline]
     pub fn values(&self, id: PathId) -> NodePair {
         self.nodes[id.index()].values
     }
 
     /// The path above; the root's is itself.
-    #[inline]
     pub fn parent(&self, id: PathId) -> PathId {
         self.nodes[id.index()].parent
+    }
+
+    /// The path right below the root that it begins with; the root's is itself.
+    pub fn outermost(&self, mut id: PathId) -> PathId {
+        while self.parent(id) != PathId::ROOT {
+            id = self.parent(id);
+        }
+        id
     }
 
     /// Its last step.
@@ -258,7 +262,6 @@ impl PathTree {
         }
     }
 
-    #[inline]
     fn push(&mut self, parent: PathId, part: PathPart, pair: PairId, values: NodePair) -> PathId {
         self.nodes.push(PathNode { parent, part, pair, values });
         PathId(self.nodes.len() as u32 - 1)

@@ -3,6 +3,7 @@
 use super::document_pairs::PathId;
 use super::members::{MatchState, PairedMembers};
 use super::path_tree::{NodePair, PathPart, PathTree, new_key, old_key};
+use super::shift::{ListMode, Shift, shift};
 use super::{DocumentRefs, Side, SideNode};
 use crate::json::{Document, Member, Node, NodeId, NodeKind};
 use crate::kinds::{ChangeKind, Dialect};
@@ -17,7 +18,7 @@ pub struct DiffSite {
 }
 
 /// What a walk over two documents found.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct FoundSites {
     /// In the order of the old document; added members after the others of their object.
     pub sites: Vec<DiffSite>,
@@ -27,22 +28,26 @@ pub struct FoundSites {
     pub spelling: u32,
     /// Repeated keys of objects that were looked into.
     pub repeated_keys: Vec<SideNode>,
+    /// Lists that were not compared by position.
+    pub shifts: Vec<(PathId, Shift)>,
 }
 
 /// Finds every site at which `new` differs from `old`, and the paths that lead there. Linear in the two texts.
-pub fn find(documents: DocumentRefs, dialect: Dialect) -> (FoundSites, PathTree) {
-    let (old, new) = (documents.old.root(), documents.new.root());
-    let mut paths = PathTree::new(NodePair::both(old, new));
-    let found = find_below(documents, dialect, &mut paths, PathId::ROOT, old, new);
-    (found, paths)
-}
-
-/// The paths at which both sides have the same value, in whatever spelling: as many as [`find`] counts.
-pub fn find_same(documents: DocumentRefs, dialect: Dialect) -> (Vec<PathId>, PathTree) {
+pub fn find(documents: DocumentRefs, dialect: Dialect, lists: ListMode) -> (FoundSites, PathTree) {
     let (old, new) = (documents.old.root(), documents.new.root());
     let mut paths = PathTree::new(NodePair::both(old, new));
     let mut walk = Walk::new(documents, dialect, &mut paths);
-    walk.same = Some(Vec::new());
+    walk.lists = lists;
+    walk.open.push(OpenPair::new(PathId::ROOT, old, new).into());
+    (walk.run(), paths)
+}
+
+/// The paths at which both sides have the same value, in whatever spelling: as many as [`find`] counts.
+pub fn find_same(documents: DocumentRefs, dialect: Dialect, lists: ListMode) -> (Vec<PathId>, PathTree) {
+    let (old, new) = (documents.old.root(), documents.new.root());
+    let mut paths = PathTree::new(NodePair::both(old, new));
+    let mut walk = Walk::new(documents, dialect, &mut paths);
+    (walk.lists, walk.same) = (lists, Some(Vec::new()));
     walk.open.push(OpenPair::new(PathId::ROOT, old, new).into());
     let same = walk.walked().same.unwrap_or_default();
     (same, paths)
@@ -123,6 +128,7 @@ struct Walk<'d, 'p> {
     documents: DocumentRefs<'d>,
     dialect: Dialect,
     paths: &'p mut PathTree,
+    lists: ListMode,
     found: FoundSites,
     /// Where values are the same, if that is wanted.
     same: Option<Vec<PathId>>,
@@ -132,12 +138,12 @@ struct Walk<'d, 'p> {
 
 impl<'d, 'p> Walk<'d, 'p> {
     fn new(documents: DocumentRefs<'d>, dialect: Dialect, paths: &'p mut PathTree) -> Self {
-        let found = FoundSites { sites: Vec::new(), unchanged: 0, spelling: 0, repeated_keys: Vec::new() };
         Walk {
             documents,
             dialect,
             paths,
-            found,
+            found: FoundSites::default(),
+            lists: ListMode::Positions,
             same: None,
             open: Vec::new(),
             members: PairedMembers::default(),
@@ -276,12 +282,22 @@ impl<'d, 'p> Walk<'d, 'p> {
         let first = self.open.len();
         let mut olds = old.elements(open.old);
         let mut news = new.elements(open.new);
+        let shift =
+            if self.lists == ListMode::Shifts { shift(self.documents, open.old, open.new) } else { None };
         for index in 0.. {
-            match (olds.next(), news.next()) {
+            let elements = match shift.as_ref().filter(|shift| shift.extra.contains(&index)) {
+                None => (olds.next(), news.next()),
+                Some(Shift { is_insertion: true, .. }) => (None, news.next()),
+                Some(_) => (olds.next(), None),
+            };
+            match elements {
                 (Some(old), Some(new)) => self.both(open, old, new, PathPart::Index(index)),
                 (None, None) => break,
                 (old, new) => self.one(open, PathPart::Index(index), new.is_some(), NodePair { old, new }),
             }
+        }
+        if let Some(shift) = shift {
+            self.found.shifts.push((open.path, shift));
         }
         self.turn_from(first);
     }
@@ -381,7 +397,7 @@ mod tests {
 
     fn found(old: &str, new: &str, dialect: Dialect) -> (DocumentPairs, FoundSites, PathTree) {
         let pairs = DocumentPairs::new(Rc::new(document(old)), Rc::new(document(new)), dialect);
-        let (found, paths) = find(pairs.documents(PairId::MAIN), dialect);
+        let (found, paths) = find(pairs.documents(PairId::MAIN), dialect, ListMode::Positions);
         (pairs, found, paths)
     }
 
@@ -451,7 +467,7 @@ mod tests {
             document("{\"a\":1,\"b\":{\"c\":1,\"d\":2,\"e\":3.0},\"f\":[1]}"),
             document("{\"a\":1,\"b\":{\"c\":1,\"d\":3,\"e\":3},\"f\":[1]}"),
         );
-        let (found, _) = find(DocumentRefs { old: &old, new: &new }, Dialect::Json);
+        let (found, _) = find(DocumentRefs { old: &old, new: &new }, Dialect::Json, ListMode::Positions);
         assert_eq!((found.sites.len(), found.unchanged, found.spelling), (1, 3, 1));
     }
 
@@ -461,7 +477,7 @@ mod tests {
             document("{\"a\":1,\"b\":{\"x\":1,\"x\":1},\"a\":2}"),
             document("{\"a\":3,\"b\":{\"x\":1,\"x\":1}}"),
         );
-        let (found, _) = find(DocumentRefs { old: &old, new: &new }, Dialect::Json);
+        let (found, _) = find(DocumentRefs { old: &old, new: &new }, Dialect::Json, ListMode::Positions);
         let spans: Vec<_> =
             found.repeated_keys.iter().map(|key| (key.side, old.span(key.node).start)).collect();
         assert_eq!(spans, [(Side::Old, 1)], "the repeated x is equal on both sides and costs nothing");
@@ -474,7 +490,10 @@ mod tests {
             format!("{}\"{}{last}\"{}", "[".repeat(9_000), "x".repeat(1_000_000), "]".repeat(9_000))
         };
         let (old, new) = (document(&text('a')), document(&text('b')));
-        assert_eq!(find(DocumentRefs { old: &old, new: &new }, Dialect::Json).0.sites.len(), 1);
+        assert_eq!(
+            find(DocumentRefs { old: &old, new: &new }, Dialect::Json, ListMode::Positions).0.sites.len(),
+            1
+        );
     }
 
     /// The same answer in the plainest way, over another parser's values.
@@ -544,7 +563,7 @@ mod tests {
         #[test]
         fn a_document_does_not_differ_from_itself(value in json()) {
             let (compact, pretty) = (document(&value.to_string()), document(&serde_json::to_string_pretty(&value).unwrap()));
-            prop_assert_eq!(find(DocumentRefs { old: &compact, new: &pretty }, Dialect::Json).0.sites.len(), 0);
+            prop_assert_eq!(find(DocumentRefs { old: &compact, new: &pretty }, Dialect::Json, ListMode::Positions).0.sites.len(), 0);
         }
     }
 }

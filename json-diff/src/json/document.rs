@@ -3,7 +3,7 @@
 use super::encoding::Source;
 use super::node::{Node, NodeId, NodeKind};
 use super::position::LineIndex;
-use super::{equal_groups, string, tree};
+use super::{string, tree};
 use crate::diagnostic::{Problem, Span};
 use crate::sorted::SortedSet;
 use std::borrow::Cow;
@@ -170,12 +170,6 @@ impl Document {
             return SortedSet::default();
         }
         self.members(self.root()).map(|member| self.text(member.key)).collect()
-    }
-
-    /// Whether a key stands more than once in any one object.
-    pub fn has_repeated_key(&self) -> bool {
-        let mut maps = self.descendants(self.root()).filter(|node| self.kind(*node) == NodeKind::Map);
-        maps.any(|map| equal_groups::has_repeated(&self.keys(map)))
     }
 
     /// Whether reading remembered a mark anywhere.

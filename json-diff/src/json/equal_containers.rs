@@ -5,7 +5,7 @@
 use super::brackets::child_end;
 use super::node::NodeKind;
 use super::parser::{Marks, OpenContainer, Parser, Resume, Sink, Visit};
-use super::search::common_prefix;
+use super::search::{common_prefix, ends_with};
 use crate::diagnostic::Span;
 
 /// A list or an object that two texts have.
@@ -22,37 +22,58 @@ const SHORTEST: u32 = 32;
 /// Members that may have come or gone before the next one that both texts have.
 const AHEAD: usize = 4;
 
-/// More bytes than this in parts that differ, and more than in equal ones: then there is little to find.
-const DIFFERENT: usize = 4096;
+/// More bytes than this in parts that differ, and more than in equal ones: then there is little to find. The texts of tests are short.
+const DIFFERENT: usize = if cfg!(test) { 64 } else { 4096 };
+
+/// Differences behind which the whole rest is compared, in case it only shifted.
+const SHIFT_TRIES: u32 = 8;
 
 /// Finds the outermost ones without marks in them, in order.
 pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec<EqualContainer> {
     let mut parser = Parser::new(EqualFinder::default(), depth, marks);
     let mut next = NextChild { starts: [0, 0], resume: Resume::AtChild };
-    let (mut equal, mut different) = (0, 0);
+    let (mut allowance, mut tries) = (DIFFERENT, SHIFT_TRIES);
     loop {
         let [old_at, new_at] = next.starts;
         let same = common_prefix(&old[old_at..], &new[new_at..]);
         let differs_at = old_at + same;
         parser.sink.shift = new_at.wrapping_sub(old_at);
         let end = parser.read(&old[..differs_at], old_at, next.resume);
+        let EqualFinder { child, shift, .. } = parser.sink;
         // Nothing is open any more: the whole text has ended.
-        if end.is_some() || parser.sink.child > differs_at {
-            return parser.sink.equal;
+        if end.is_some() || child > differs_at {
+            break;
         }
-        let starts = [parser.sink.child, parser.sink.child.wrapping_add(parser.sink.shift)];
+        let starts = [child, child.wrapping_add(shift)];
+        allowance += same;
+        let near = [(old, starts[0]), (new, starts[1])]
+            .map(|(text, start)| &text[..text.len().min(start + allowance)]);
         // What is no JSON in either of them goes nowhere.
-        let found =
-            next_child([old, new], starts, differs_at - parser.sink.child).filter(|found| *found != next);
-        let Some(found) = found else { return parser.sink.equal };
+        let Some(found) = next_child(near, starts, differs_at - child).filter(|found| *found != next) else {
+            break;
+        };
         next = found;
-        equal += same;
-        different += next.starts[0] - parser.sink.child + next.starts[1] - starts[1];
-        if different > equal + DIFFERENT {
-            return parser.sink.equal;
-        }
         parser.sink.unequal = next.starts[0];
+        if let Some(length) = shifted_end(&old[next.starts[0]..], &new[next.starts[1]..], &mut tries) {
+            (parser.sink.unequal, parser.sink.shift) =
+                (old.len() - length, new.len().wrapping_sub(old.len()));
+            parser.read(old, next.starts[0], next.resume);
+            break;
+        }
+        let Some(left) = allowance.checked_sub(next.starts[0] - starts[0] + next.starts[1] - starts[1])
+        else {
+            break;
+        };
+        allowance = left;
     }
+    parser.sink.equal
+}
+
+/// The length of the shorter of two rests, if it is long and the other one ends with it: something was put in or taken out before.
+fn shifted_end(old: &[u8], new: &[u8], tries: &mut u32) -> Option<usize> {
+    *tries = tries.checked_sub(1)?;
+    Some(old.len().min(new.len()))
+        .filter(|length| *length > DIFFERENT && (ends_with(old, new) || ends_with(new, old)))
 }
 
 /// Keeps the containers that the parser finds whole in a stretch that both texts have.
@@ -73,7 +94,7 @@ impl Sink for EqualFinder {
     }
 
     fn mark(&mut self, span: Span) {
-        self.unequal = span.end as usize;
+        self.unequal = self.unequal.max(span.end as usize);
     }
 
     fn lone_surrogate(&mut self, span: Span) {

@@ -7,6 +7,7 @@
 //! converts them.
 
 mod brackets;
+mod check;
 mod document;
 mod encoding;
 mod equal_containers;
@@ -23,7 +24,9 @@ mod string;
 mod syntax_error;
 mod tree;
 mod unknowns;
+mod write;
 
+pub use check::plain_members;
 pub use document::{Document, Member};
 pub use encoding::{ParseFailure, Source};
 pub use equal_groups::{equal_groups, has_repeated, hash_bytes};
@@ -39,6 +42,7 @@ pub use search::{are_same, common_prefix, contains, find};
 pub(crate) use string::have_same_content;
 pub use string::{escape_length, unescape};
 pub use unknowns::{holds_true, with_unknowns};
+pub use write::{push_key, push_number, push_quoted, push_sign, quoted};
 
 /// Grows or cuts a text on its way in to `length` bytes; what is new is zero. False if there is no memory for it.
 pub fn resize(text: &mut Vec<u8>, length: usize) -> bool {

@@ -50,6 +50,11 @@ fn same_lanes(texts: [&[u8]; 2], starts: [usize; 2]) -> Option<usize> {
     Some(Lanes::at(texts[0], starts[0])?.are(Lanes::at(texts[1], starts[1])?).bits().trailing_ones() as usize)
 }
 
+/// Whether a text ends with another one, which may be long.
+pub fn ends_with(text: &[u8], end: &[u8]) -> bool {
+    text.len().checked_sub(end.len()).is_some_and(|start| are_same(&text[start..], end))
+}
+
 /// Whether two texts are equal.
 pub fn are_same(a: &[u8], b: &[u8]) -> bool {
     a.len() == b.len() && common_prefix(a, b) == a.len()

@@ -186,7 +186,7 @@ mod tests {
         ];
         for (known, unknown, expected) in table {
             let text = format!("{} {unknown}", known.unwrap_or_default());
-            let (source, mark) = Source::with_tail(text.clone(), "\"?\"");
+            let (source, mark) = Source::with_tail(text.clone(), &["\"?\""]);
             let part = |start: usize, end: usize| {
                 let span = Span { start: start as u32, end: end as u32 };
                 read_part(&source, span, Limits::default(), NO_MARKS).unwrap()
@@ -203,7 +203,7 @@ mod tests {
     #[test]
     fn deep_trees_end_somewhere() {
         let text = format!("{}true{}", "{\"a\":".repeat(5_000), "}".repeat(5_000));
-        let (source, mark) = Source::with_tail(text.clone(), "\"?\"");
+        let (source, mark) = Source::with_tail(text.clone(), &["\"?\""]);
         let span = Span { start: 0, end: text.len() as u32 };
         let unknown = read_part(&source, span, Limits::default(), NO_MARKS).unwrap();
         let merged = with_unknowns(None, &unknown, mark);

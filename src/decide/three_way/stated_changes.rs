@@ -10,10 +10,10 @@ use crate::decide::effect::insert_sorted;
 use crate::decide::plan_facts::PlanFacts;
 use crate::decide::resource::ResourceDecision;
 use crate::formats::{Plan, StatedChange};
-use crate::normalize::quoted;
 use crate::rules::Rules;
 use crate::schema::{Certainty, Classification, Counts, FieldAction, Options, Outcome, SettledBy};
 use json_diff::diagnostic::{Problem, Span};
+use json_diff::json::quoted;
 use json_diff::json::{Document, Limits, ParseFailure, Source};
 use json_diff::path::{Literal, Path, Step};
 use json_diff::pulumi_value;
@@ -154,7 +154,7 @@ fn empty_whole(plan: &Plan, change: &StatedChange) -> Option<&'static str> {
 /// A document in which a value stands at a path, and nothing else does. It is made from the text of the plan: numbers stay as
 /// they are written, and nothing of it has a place there.
 fn document(path: &Path, value: Option<&str>, limits: Limits) -> Result<Rc<Document>, Problem> {
-    let (source, whole) = Source::with_tail(String::new(), &nested_json(&path.0, value));
+    let (source, whole) = Source::with_tail(String::new(), &[&nested_json(&path.0, value)]);
     let read = pulumi_value::read_part(&source, whole, limits);
     read.map(Rc::new).map_err(|ParseFailure { problem, .. }| Problem { span: None, ..problem })
 }

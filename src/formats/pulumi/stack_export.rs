@@ -22,12 +22,12 @@ const HEAD: usize = 2_000;
 const VERSIONS: [&str; 2] = ["3", "4"];
 
 /// Two states of a stack, resource by resource; nothing if the texts are anything else, or damaged.
-pub fn exports(old: &[u8], new: &[u8], limits: Limits) -> Option<Plan> {
+pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
     let is_like_one = |text: &[u8]| may_be_export(text) && text.len() <= limits.bytes as usize;
-    if !is_like_one(old) || !is_like_one(new) {
+    if !is_like_one(&old) || !is_like_one(&new) {
         return None;
     }
-    let [old, new] = [old, new].map(|text| Source::read(text.to_vec()).ok());
+    let [old, new] = [old, new].map(|text| Source::read(text).ok());
     let (source, of_old, mark) = with_marks(new?, &old?);
     let of_new = Span { start: 0, end: of_old.start };
     let [old, new] = [of_old, of_new].map(|span| whole(&source, span, limits));
@@ -54,7 +54,7 @@ pub fn is_export(document: &Document) -> bool {
 fn may_be_export(text: &[u8]) -> bool {
     const WORDS: [&[u8]; 2] = [b"\"deployment\"", b"\"checkpoint\""];
     let head: Vec<u8> = text.iter().take(HEAD).copied().filter(|byte| *byte != 0).list();
-    WORDS.iter().any(|word| head.windows(word.len()).any(|part| part == *word))
+    WORDS.iter().any(|word| json::find(&head, word).is_some())
 }
 
 /// The document that a stretch is, if it is one and nothing else.

@@ -1,7 +1,7 @@
 //! The rules that were read from rule files so far, and the rule set that they are written as.
 
-use crate::normalize;
 use json_diff::diagnostic::{Code, Problem};
+use json_diff::json;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::sorted::SortedMap;
@@ -39,15 +39,15 @@ impl RuleSetBuilder {
     /// A rule set as JSON, a line for each pattern.
     pub fn written(&self) -> String {
         let words = |words: &[String]| {
-            let quoted: Vec<String> = words.iter().map(|word| normalize::quoted(word)).list();
+            let quoted: Vec<String> = words.iter().map(|word| json::quoted(word)).list();
             if let [word] = &quoted[..] { word.clone() } else { format!("[{}]", quoted.join(", ")) }
         };
         let rule = |(pattern, of_pattern): &(String, Vec<String>)| {
-            format!("    {}: {}", normalize::quoted(pattern), words(of_pattern))
+            format!("    {}: {}", json::quoted(pattern), words(of_pattern))
         };
         let of_type = |(name, rules): &(String, Vec<(String, Vec<String>)>)| {
             let rules: Vec<String> = rules.iter().map(rule).list();
-            format!("  {}: {{\n{}\n  }}", normalize::quoted(name), rules.join(",\n"))
+            format!("  {}: {{\n{}\n  }}", json::quoted(name), rules.join(",\n"))
         };
         let types: Vec<String> = self.0.iter().map(of_type).list();
         if types.is_empty() { "{}\n".to_owned() } else { format!("{{\n{}\n}}\n", types.join(",\n")) }

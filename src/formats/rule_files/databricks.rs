@@ -1,9 +1,8 @@
 //! `resources.yml` of Databricks' direct engine (its behaviour only): fields by category, for each resource type.
 
 use super::builder::RuleFileReader;
-use crate::normalize;
 use json_diff::diagnostic::Code;
-use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::path::{Literal, Path, Step};
 
@@ -108,7 +107,7 @@ fn item(reader: &mut RuleFileReader, r#type: &str, category: &str, becomes: Cate
         CategoryRule::Plain(word) => word.to_owned(),
         CategoryRule::WithReason(word, choices) => {
             let generated = reader.is_generated && HAVE_GENERATED.contains(&word);
-            let reason = member("reason").and_then(text).map(|reason| normalize::quoted(&reason));
+            let reason = member("reason").and_then(text).map(|reason| json::quoted(&reason));
             let choices = choices.iter().map(|choice| (*choice).to_owned());
             let arguments: Vec<String> =
                 choices.chain(reason).chain(generated.then(|| "generated".to_owned())).list();
@@ -142,7 +141,7 @@ fn written(word: &str, arguments: &[String]) -> String {
 /// A scalar as an argument.
 fn literal(document: &Document, value: NodeId) -> String {
     if document.kind(value) == NodeKind::String {
-        normalize::quoted(&document.text(value))
+        json::quoted(&document.text(value))
     } else {
         document.raw(value).to_owned()
     }

@@ -1,5 +1,6 @@
 //! Addresses of Terraform, and the instances in them: `module.m["x"].a.b[0]`.
 
+use json_diff::json;
 use json_diff::listed::Listed;
 
 /// A part of an address: `m["x"]`.
@@ -57,6 +58,10 @@ pub fn without_instances(address: &str) -> String {
 
 /// The instance in each part of an address.
 pub fn instances(address: &str) -> Vec<String> {
+    // A URN is long, and mostly one part.
+    if !json::contains(address, ".") && !json::contains(address, "[") {
+        return vec![String::new()];
+    }
     parts(address).into_iter().map(|part| part.instance.to_owned()).list()
 }
 

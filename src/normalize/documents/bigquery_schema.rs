@@ -2,7 +2,7 @@
 
 use super::form;
 use crate::normalize::identity;
-use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::json::{Document, NodeId, NodeKind, quoted};
 
 /// Columns by name, types by one of their names, and nothing that says what is so anyway.
 pub fn canonical(document: &Document, schema: NodeId) -> Option<String> {
@@ -23,7 +23,7 @@ fn column(document: &Document, node: NodeId) -> String {
             ("mode" | "description", NodeKind::Null) => None,
             ("mode", _) if is_text("NULLABLE") => None,
             ("description", _) if is_text("") => None,
-            ("type", NodeKind::String) => Some(form::quoted(&identity::bigquery_type(&document.text(value)))),
+            ("type", NodeKind::String) => Some(quoted(&identity::bigquery_type(&document.text(value)))),
             ("fields", _) if form::is_list_of(document, value, NodeKind::Map) => {
                 Some(columns(document, value))
             }

@@ -1,7 +1,7 @@
 //! JSON text of which there is one for each value: members in the order of their keys, no blanks, numbers in plain
 //! digits.
 
-use json_diff::json::{Decimal, Document, NodeId, NodeKind};
+use json_diff::json::{Decimal, Document, NodeId, NodeKind, quoted};
 use json_diff::listed::Listed;
 use json_diff::sorted;
 
@@ -82,33 +82,6 @@ fn string(document: &Document, node: NodeId) -> String {
         Ok(content) => quoted(content),
         Err(_) => document.raw(node).to_owned(),
     }
-}
-
-pub fn quoted(content: &str) -> String {
-    let mut quoted = String::with_capacity(content.len() + 2);
-    push_quoted(&mut quoted, content);
-    quoted
-}
-
-/// Writes a text as JSON, in stretches: few characters need an escape.
-pub fn push_quoted(out: &mut String, content: &str) {
-    const DIGITS: &[u8; 16] = b"0123456789abcdef";
-    let needs_escape = |byte| matches!(byte, b'"' | b'\\' | b'\0'..b' ');
-    let mut rest = content;
-    out.push('"');
-    while let Some(index) = rest.bytes().position(needs_escape) {
-        out.push_str(&rest[..index]);
-        let byte = rest.as_bytes()[index];
-        if byte < b' ' {
-            out.push_str("\\u00");
-            out.extend([byte >> 4, byte & 15].map(|digit| char::from(DIGITS[usize::from(digit)])));
-        } else {
-            out.extend(['\\', char::from(byte)]);
-        }
-        rest = &rest[index + 1..];
-    }
-    out.push_str(rest);
-    out.push('"');
 }
 
 #[cfg(test)]

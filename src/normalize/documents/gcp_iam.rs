@@ -4,7 +4,7 @@
 //! nothing. Everything else is exact, the etag and version of a policy too.
 
 use super::form;
-use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::json::{Document, NodeId, NodeKind, quoted};
 use json_diff::listed::Listed;
 use json_diff::pulumi_value::Scalar;
 use json_diff::sorted;
@@ -48,7 +48,7 @@ fn lower_case(member: &str) -> String {
 
 fn members(document: &Document, list: NodeId) -> Vec<String> {
     form::elements(document, list, &|document, member| match std::str::from_utf8(&document.content(member)) {
-        Ok(text) => form::quoted(&lower_case(text)),
+        Ok(text) => quoted(&lower_case(text)),
         Err(_) => form::exact(document, member),
     })
 }

@@ -6,7 +6,7 @@
 
 use super::form;
 use crate::normalize::identity;
-use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::json::{Document, NodeId, NodeKind, quoted};
 
 /// The meaning in the partition of most accounts.
 pub fn in_aws(document: &Document, policy: NodeId) -> Option<String> {
@@ -85,7 +85,7 @@ fn account(document: &Document, node: NodeId, partition: &str) -> String {
         NodeKind::String => identity::root_of_account(&document.text(node), partition),
         _ => None,
     };
-    root.map_or_else(|| form::exact(document, node), |root| form::quoted(&root))
+    root.map_or_else(|| form::exact(document, node), |root| quoted(&root))
 }
 
 /// Operators, in each the keys, and for each key the values.
@@ -107,7 +107,7 @@ fn conditions(document: &Document, node: NodeId) -> String {
 fn condition_value(document: &Document, node: NodeId) -> String {
     let exact = form::exact(document, node);
     match document.kind(node) {
-        NodeKind::True | NodeKind::False | NodeKind::Number => form::quoted(&exact),
+        NodeKind::True | NodeKind::False | NodeKind::Number => quoted(&exact),
         _ => exact,
     }
 }

@@ -14,7 +14,6 @@ use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;
 use std::rc::Rc;
 
-pub use form::{push_quoted, quoted};
 pub use gcp_iam::gcp_member;
 
 /// The JSON text of what a document means. None if it is no document of the kind.

@@ -25,6 +25,7 @@ pub use self::yaml::yaml;
 use crate::normalize::normal_value::NormalValue;
 use crate::rules::{EqualityWord, Word};
 use json_diff::diagnostic::Code;
+use json_diff::diff::repeated_keys;
 use json_diff::json::{Limits, NodeKind};
 use json_diff::pulumi_value::{self, Scalar};
 use std::rc::Rc;
@@ -38,7 +39,7 @@ fn document(text: Vec<u8>) -> Result<Option<NormalValue<'static>>, Code> {
         return Ok(None);
     }
     let Ok(document) = pulumi_value::read(text, Limits::default()) else { return Ok(None) };
-    if document.has_repeated_key() {
+    if !repeated_keys(&document).is_empty() {
         return Err(Code::EmbeddedDuplicateKey);
     }
     let root = document.root();

@@ -1,20 +1,22 @@
 //! The JavaScript boundary: converts and does nothing else.
 //!
-//! Documents and rule sets come in as [`Buffer`]s that JavaScript has written UTF-8 or UTF-16 into,
+//! Documents and rule sets come in as the addresses of [`buffers`] that JavaScript has written UTF-8 or UTF-16 into,
 //! options as JSON, where there are some; the report's own structs go out as JSON, too, which JavaScript reads faster than
 //! it makes objects field by field. A user's keys are always values there, never field names.
+
+mod buffers;
+mod reports;
 
 use crate::json_text::json_text;
 use crate::options::read_options;
 use crate::report::ExtraInputs;
-use crate::schema::{
-    Counts, Family, Format, Happens, Options, Outcome, Report, Resource, UnlistedKind, UpdateBody, Verdict,
-};
+use crate::schema::{Family, Options, UnlistedKind};
 use crate::{comparison, rule_sets, rules};
+use buffers::{optional, take};
 use js_sys::JSON;
-use json_diff::json;
 use json_diff::listed::Listed;
 use json_diff::sorted::SortedSet;
+use reports::{PairReport, PlanReport};
 use serde::Serialize;
 use serde_wasm_bindgen::{Error, Serializer};
 use wasm_bindgen::prelude::*;
@@ -28,66 +30,11 @@ fn start() {
     console_error_panic_hook::set_once();
 }
 
-/// A text on its way in.
-#[wasm_bindgen]
-#[derive(Default)]
-pub struct Buffer(Vec<u8>);
-
-#[wasm_bindgen]
-impl Buffer {
-    /// An empty buffer.
-    #[wasm_bindgen(constructor)]
-    pub fn new() -> Buffer {
-        Buffer(Vec::new())
-    }
-
-    /// Grows or cuts it to `length` bytes; what is in it stays, its place may change. False if there is
-    /// no memory for it.
-    pub fn resize(&mut self, length: u32) -> bool {
-        json::resize(&mut self.0, length as usize)
-    }
-
-    /// Where its first byte stands in the module's memory.
-    #[wasm_bindgen(getter)]
-    pub fn address(&self) -> u32 {
-        self.0.as_ptr() as u32
-    }
-}
-
 /// The module's memory: of the instance that runs now, which after a trap is not the first one.
 #[wasm_bindgen(js_name = linearMemory, unchecked_return_type = "WebAssembly.Memory")]
 #[expect(clippy::unnecessary_wraps, reason = "see Answer")]
 pub fn linear_memory() -> Answer {
     Ok(wasm_bindgen::memory())
-}
-
-/// What is answered at once of two documents.
-#[derive(Serialize)]
-struct PairReport<'r> {
-    schema: u32,
-    format: Format,
-    identical: bool,
-    /// There is none if a document cannot be read.
-    resource: Option<ComparedResource<'r>>,
-}
-
-/// What a resource has that stands in no plan.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct ComparedResource<'r> {
-    r#type: &'r str,
-    happens: &'r Option<Happens>,
-    plain: &'r Outcome,
-    verdict: &'r Verdict,
-    counts: &'r Counts,
-    update_body: &'r Option<UpdateBody>,
-}
-
-impl<'r> From<&'r Resource> for ComparedResource<'r> {
-    fn from(resource: &'r Resource) -> ComparedResource<'r> {
-        let Resource { r#type, happens, plain, verdict, counts, update_body, .. } = resource;
-        ComparedResource { r#type, happens, plain, verdict, counts, update_body }
-    }
 }
 
 /// A comparison that lives in the module until it is freed.
@@ -99,45 +46,39 @@ impl ComparisonHandle {
     /// See [`comparison::Comparison::new`].
     #[wasm_bindgen(constructor)]
     pub fn new(
-        old: Buffer,
-        new: Buffer,
-        rules: Option<Buffer>,
-        provider_diff: Option<Buffer>,
-        update_outputs: Option<Buffer>,
-        remote: Option<Buffer>,
-        options: Option<Buffer>,
+        old: u32,
+        new: u32,
+        rules: u32,
+        provider_diff: u32,
+        update_outputs: u32,
+        remote: u32,
+        options: u32,
     ) -> ComparisonHandle {
         let extra = extra_inputs([rules, provider_diff, update_outputs, remote]);
-        ComparisonHandle(comparison::Comparison::new(old.0, new.0, extra, self::options(options)))
+        ComparisonHandle(comparison::Comparison::new(take(old), take(new), extra, self::options(options)))
     }
 
     /// See [`comparison::Comparison::review`].
-    pub fn review(plan: Buffer, rules: Option<Buffer>, options: Option<Buffer>) -> ComparisonHandle {
-        let rules = rules.map(|rules| rules.0);
-        ComparisonHandle(comparison::Comparison::review(plan.0, rules, self::options(options)))
+    pub fn review(plan: u32, rules: u32, options: u32) -> ComparisonHandle {
+        let rules = optional(rules);
+        ComparisonHandle(comparison::Comparison::review(take(plan), rules, self::options(options)))
     }
 
     /// See [`comparison::Comparison::review_exports`].
     #[wasm_bindgen(js_name = reviewExports)]
-    #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
-    pub fn review_exports(
-        old: Buffer,
-        new: Buffer,
-        rules: Option<Buffer>,
-        options: Option<Buffer>,
-    ) -> ComparisonHandle {
-        let (rules, options) = (rules.map(|rules| rules.0), self::options(options));
-        ComparisonHandle(comparison::Comparison::review_exports(&old.0, &new.0, rules, options))
+    pub fn review_exports(old: u32, new: u32, rules: u32, options: u32) -> ComparisonHandle {
+        let (rules, options) = (optional(rules), self::options(options));
+        ComparisonHandle(comparison::Comparison::review_exports(take(old), take(new), rules, options))
     }
 
     /// See [`comparison::Comparison::decide`].
     pub fn decide(
         &self,
-        rules: Option<Buffer>,
-        provider_diff: Option<Buffer>,
-        update_outputs: Option<Buffer>,
-        remote: Option<Buffer>,
-        options: Option<Buffer>,
+        rules: u32,
+        provider_diff: u32,
+        update_outputs: u32,
+        remote: u32,
+        options: u32,
     ) -> ComparisonHandle {
         let extra = extra_inputs([rules, provider_diff, update_outputs, remote]);
         ComparisonHandle(self.0.decide(extra, self::options(options)))
@@ -145,15 +86,13 @@ impl ComparisonHandle {
 
     /// The report without its findings.
     pub fn report(&self) -> Answer {
-        to_js(self.0.report())
+        to_js(&PlanReport::from(&self.0))
     }
 
     /// The same of two documents, without what only a plan has.
     #[wasm_bindgen(js_name = pairReport)]
     pub fn pair_report(&self) -> Answer {
-        let Report { schema, format, identical, resources, .. } = self.0.report();
-        let resource = resources.first().map(ComparedResource::from);
-        to_js(&PairReport { schema: *schema, format: *format, identical: *identical, resource })
+        to_js(&PairReport::from(&self.0))
     }
 
     /// What is to be said of the inputs.
@@ -234,54 +173,54 @@ impl ComparisonHandle {
 
 /// What a text is: its format, how sure that is, and what to run where it is not one that is read.
 #[wasm_bindgen]
-pub fn detect(text: Buffer) -> Answer {
-    to_js(&comparison::detect(text.0))
+pub fn detect(text: u32) -> Answer {
+    to_js(&comparison::detect(take(text)))
 }
 
 /// What is wrong in a rule set.
 #[wasm_bindgen(js_name = checkRules)]
-pub fn check_rules(rules: Buffer) -> Answer {
-    to_js(&rule_sets::check_rules(rules.0))
+pub fn check_rules(rules: u32) -> Answer {
+    to_js(&rule_sets::check_rules(take(rules)))
 }
 
 /// Rule files of other tools as a rule set, and what they say that no rule does.
 #[wasm_bindgen(js_name = readRules)]
 #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
-pub fn read_rules(texts: Vec<Buffer>, format: Option<String>) -> Answer {
-    let texts = texts.into_iter().map(|text| text.0).list();
+pub fn read_rules(texts: Vec<u32>, format: Option<String>) -> Answer {
+    let texts = texts.into_iter().map(take).list();
     to_js(&rule_sets::read_rules(texts, format.as_deref()))
 }
 
 /// What a rule set says, type by type; null for a text that is none.
 #[wasm_bindgen(js_name = rulesIn)]
-pub fn rules_in(rules: Buffer) -> Answer {
-    to_js(&rules::written_rules(rules.0))
+pub fn rules_in(rules: u32) -> Answer {
+    to_js(&rules::written_rules(take(rules)))
 }
 
 /// See [`rules::with_words`].
 #[wasm_bindgen(js_name = withWords)]
 #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
-pub fn with_words(rules: Buffer, rule: Buffer, families: Vec<String>) -> Option<String> {
+pub fn with_words(rules: u32, rule: u32, families: Vec<String>) -> Option<String> {
     let is_named = |family: &&Family| families.iter().any(|name| name == family.as_str());
     let families: Vec<Family> = Family::ALL.iter().filter(is_named).copied().list();
-    rules::with_words(rules.0, rule.0, &families)
+    rules::with_words(take(rules), take(rule), &families)
 }
 
 /// See [`rules::merged`].
 #[wasm_bindgen(js_name = mergeRules)]
-pub fn merge_rules(rules: Buffer, others: Vec<Buffer>, types: Option<Vec<String>>) -> Option<String> {
-    let others = others.into_iter().map(|other| other.0).list();
-    rules::merged(rules.0, others, types.map(SortedSet::from_iter).as_ref())
+pub fn merge_rules(rules: u32, others: Vec<u32>, types: Option<Vec<String>>) -> Option<String> {
+    let others = others.into_iter().map(take).list();
+    rules::merged(take(rules), others, types.map(SortedSet::from_iter).as_ref())
 }
 
 /// What comes beside two documents, in the order of the facade.
-fn extra_inputs(buffers: [Option<Buffer>; 4]) -> ExtraInputs {
-    let [rules, provider_diff, update_outputs, remote] = buffers.map(|buffer| buffer.map(|buffer| buffer.0));
+fn extra_inputs(buffers: [u32; 4]) -> ExtraInputs {
+    let [rules, provider_diff, update_outputs, remote] = buffers.map(optional);
     ExtraInputs { rules, provider_diff, update_outputs, remote }
 }
 
-fn options(given: Option<Buffer>) -> Options {
-    given.map_or_else(Options::default, |given| read_options(given.0))
+fn options(given: u32) -> Options {
+    optional(given).map_or_else(Options::default, read_options)
 }
 
 /// Plain objects, and `null` for what is absent.

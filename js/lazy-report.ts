@@ -1,0 +1,269 @@
+// Makes the answers of js/report.ts from a comparison in the module. What is large is asked for when it is first read.
+
+import { fixOf } from "./fixes/fixes.js";
+import type {
+  ChangedPropertyFields,
+  FixFields,
+  Format,
+  Outcome,
+  ResourceFields,
+  UnlistedKind,
+} from "./generated/types.js";
+import type { Handle, Sections } from "./handle.js";
+import { checkedOptions, type Options, type PlanOptions } from "./options.js";
+import type {
+  ChangedProperty,
+  ComparedResource,
+  Comparison,
+  Disposed,
+  PlainComparison,
+  PlainPlan,
+  Plan,
+  Resource,
+  Verdict,
+} from "./report.js";
+import type { StakeReader } from "./stakes/stakes.js";
+import { counts, unchangedPair, unchangedResource } from "./unchanged.js";
+
+/** What happens where nothing can be read: anything may. */
+const OPEN: Outcome = { action: "replace", atLeast: "no-op", certainty: "possible", replaces: [] };
+
+const UNREAD: ComparedResource = {
+  type: "",
+  happens: null,
+  plain: OPEN,
+  verdict: {
+    ...OPEN,
+    changes: true,
+    deleteBeforeReplace: false,
+    changesId: false,
+    stables: [],
+    reasons: [],
+    detailedDiff: [],
+  },
+  counts: counts(0),
+  updateBody: null,
+  reallyChanges: "unknown",
+  suggested: { certain: OPEN, likely: OPEN },
+  findings: [],
+  groups: [],
+};
+
+/**
+ * The answer about two documents in the module, which it owns from now on.
+ *
+ * @internal
+ */
+export function comparisonOf(handle: Handle, options: Options = {}): Comparison {
+  const [schema, identical, resource] = handle.pairReport();
+  const format = resource === null ? "refused" : "pair";
+  const source: PartSource = { handle, id: 0, stakeOf: () => null, format, options };
+  const comparison = withMethods(COMPARISON_PROTOTYPE, { schema, format, identical });
+  if (resource === null || Array.isArray(resource)) {
+    const known = resource === null ? structuredClone(UNREAD) : unchangedPair(resource);
+    return withParts(Object.assign(comparison, known), REPORT_PARTS, source);
+  }
+  withParts(resource.verdict, VERDICT_PARTS, source);
+  return withParts(Object.assign(comparison, resource), COMPARISON_PARTS, source);
+}
+
+/**
+ * The answer about a plan in the module, which it owns from now on.
+ *
+ * @internal
+ */
+export function planOf(handle: Handle, stakeOf: StakeReader): Plan {
+  const plan = handle.report();
+  const sections = sectionsOf(plan, (each) => {
+    if (Array.isArray(each)) return unchangedResource(each);
+    const source: PartSource = { handle, id: each.id, stakeOf, format: plan.format };
+    return withParts(fieldsOf(each, withParts(each.verdict, VERDICT_PARTS, source)), RESOURCE_PARTS, source);
+  });
+  const source: PartSource = { handle, id: 0, stakeOf, format: plan.format };
+  return withParts(withMethods(PLAN_PROTOTYPE, { ...plan, ...sections }), REPORT_PARTS, source);
+}
+
+/** One by one: what is made by `...` takes five times as long to get its parts. */
+function fieldsOf(resource: ResourceFields, verdict: Verdict): Record<keyof ResourceFields, unknown> {
+  const { id, address, type, previousAddress, deposed, deferred } = resource;
+  const { happens, plain, counts, causedBy, updateBody } = resource;
+  return {
+    id,
+    address,
+    type,
+    previousAddress,
+    deposed,
+    deferred,
+    happens,
+    plain,
+    verdict,
+    counts,
+    causedBy,
+    updateBody,
+  };
+}
+
+const sectionsOf = <Of>(plan: Sections<Of>, made: (resource: Of) => Resource): Sections<Resource> => ({
+  resources: plan.resources.map(made),
+  drift: plan.drift.map(made),
+  outputs: plan.outputs.map(made),
+});
+
+/** With everything read that is made when it is read. */
+const read = <Kind extends Pick<Resource, "verdict">>(resource: Kind): Kind => ({
+  ...resource,
+  verdict: { ...resource.verdict },
+});
+
+/** Where the parts of an object come from that are made when they are first read. */
+interface PartSource {
+  handle: Handle;
+  /** The resource's number. */
+  id: number;
+  /** Who knows what holds data. */
+  stakeOf: StakeReader;
+  format: Format;
+  /** Of two documents: what they were compared with. */
+  options?: Options;
+}
+
+/** What is made of a resource, or of all, when it is first read. */
+const LAZY = {
+  detailedDiff: ({ handle, id }) => handle.use((held) => held.detailedDiff(id)),
+  because: ({ handle, id }) => handle.use((held) => held.because(id)),
+  conversation: ({ handle, id }) => handle.use((held) => held.conversation(id)),
+  reallyChanges: ({ handle, id }) => handle.use((held) => held.reallyChanges(id)),
+  suggested: ({ handle, id }) => handle.use((held) => held.suggested(id)),
+  findings: ({ handle, id }) => handle.use((held) => held.findings(id)),
+  groups: ({ handle, id }) => handle.use((held) => held.groups(id)),
+  affects: ({ handle, id }) => handle.use((held) => held.affects(id)),
+  atStake: ({ handle, id, stakeOf }, resource) =>
+    stakeOf(
+      resource as Resource,
+      (names) => handle.use((held) => held.settings(id, names)) as (string | null)[],
+    ),
+  fixes: ({ handle, id, format }) =>
+    (handle.use((held) => held.fixes(id)) as FixFields[]).map((fix) => fixOf(fix, format)),
+  diagnostics: ({ handle }) => handle.use((held) => held.diagnostics()),
+  changedProperties: ({ handle, format }) => {
+    // A planner that got none would do nothing.
+    if (format === "refused")
+      throw new Error("a document cannot be read, so nobody knows what changes: see the diagnostics");
+    return (handle.use((held) => held.changedProperties(0)) as ChangedPropertyFields[]).map(changedProperty);
+  },
+} satisfies Record<string, (source: PartSource, target: object) => unknown>;
+
+function changedProperty({ property, action, oldValue, newValue }: ChangedPropertyFields): ChangedProperty {
+  return {
+    property,
+    action,
+    ...(oldValue === null ? {} : { oldValue: JSON.parse(oldValue) as unknown }),
+    ...(newValue === null ? {} : { newValue: JSON.parse(newValue) as unknown }),
+  };
+}
+
+type LazyName = keyof typeof LAZY;
+
+/** Properties by name. All objects share their functions, so that they have one shape. */
+type SharedProperties = readonly (readonly [name: string | symbol, PropertyDescriptor])[];
+
+/** Properties that are made when they are first read. */
+function lazy(names: readonly LazyName[], enumerable = true): SharedProperties {
+  const getter = (name: LazyName) =>
+    function (this: object): unknown {
+      const { made, source } = behind(this);
+      if (!(name in made)) made[name] = LAZY[name](source, this);
+      return made[name];
+    };
+  return names.map((name) => [name, { enumerable, get: getter(name) }]);
+}
+
+/** What all reports of a kind share. It is no part of the data, so that this can be listed, and `structuredClone` takes it. */
+const prototype = (methods: object, others: SharedProperties = []): object => {
+  const all = Object.entries(methods).map(([name, value]) => [name, { value }] as const);
+  return Object.defineProperties({}, Object.fromEntries([...all, ...others, ...DISPOSAL]));
+};
+
+/** The same as `dispose`, for `using`; older browsers have no name for it. */
+const DISPOSAL: SharedProperties =
+  Symbol.dispose === undefined ? [] : [[Symbol.dispose, { value: disposed }]];
+
+function disposed(this: object) {
+  handleOf(this).dispose();
+}
+
+const SHARED_METHODS = {
+  detail(finding: number) {
+    return handleOf(this).detail(finding);
+  },
+  dispose: disposed,
+};
+
+const COMPARISON_METHODS = {
+  ...SHARED_METHODS,
+  keys(which: UnlistedKind, from?: number) {
+    return handleOf(this).keys(0, which, from);
+  },
+  decide(options?: Options) {
+    return comparisonOf(handleOf(this).decide(checkedOptions(options)), options);
+  },
+  toJSON() {
+    return read(this as unknown as Comparison);
+  },
+} satisfies Omit<Comparison, keyof PlainComparison | keyof Disposed | "changedProperties">;
+
+const PLAN_METHODS = {
+  ...SHARED_METHODS,
+  keys(resource: number, which: UnlistedKind, from?: number) {
+    return handleOf(this).keys(resource, which, from);
+  },
+  decide(options?: PlanOptions) {
+    const { handle, stakeOf } = behind(this).source;
+    return planOf(handle.decide(checkedOptions(options, true)), stakeOf);
+  },
+  toJSON() {
+    const plan = this as unknown as Plan;
+    return { ...plan, ...sectionsOf(plan, read) };
+  },
+} satisfies Omit<Plan, keyof PlainPlan | keyof Disposed>;
+
+const VERDICT_PARTS = lazy(["detailedDiff"]);
+const COMPARED_PARTS = lazy(["reallyChanges", "suggested", "findings", "groups"]);
+const RESOURCE_PARTS = [
+  ...lazy(["because", "conversation"]),
+  ...COMPARED_PARTS,
+  ...lazy(["affects", "atStake", "fixes"]),
+];
+const REPORT_PARTS = lazy(["diagnostics"]);
+const COMPARISON_PARTS = [...COMPARED_PARTS, ...REPORT_PARTS];
+const PLAN_PROTOTYPE = prototype(PLAN_METHODS);
+const COMPARISON_PROTOTYPE = prototype(COMPARISON_METHODS, lazy(["changedProperties"], false));
+
+interface Behind {
+  source: PartSource;
+  made: Partial<Record<LazyName, unknown>>;
+}
+
+/** Where an object has that. It goes along when its properties are copied as they are. */
+const BEHIND = Symbol("behind");
+
+const behind = (target: object) => (target as { [BEHIND]: Behind })[BEHIND];
+
+const handleOf = (target: object) => behind(target).source.handle;
+
+/**
+ * What two documents were compared with.
+ *
+ * @internal
+ */
+export const optionsOf = (comparison: Comparison): Options => behind(comparison).source.options ?? {};
+
+/** Faster than to give each object methods of its own, or another prototype later. */
+const withMethods = (prototype: object, fields: object): object =>
+  Object.assign(Object.create(prototype) as object, fields);
+
+function withParts<Kind>(target: object, parts: SharedProperties, source: PartSource): Kind {
+  Object.defineProperty(target, BEHIND, { value: { source, made: {} } satisfies Behind });
+  for (const [name, part] of parts) Object.defineProperty(target, name, part);
+  return target as Kind;
+}

@@ -1,0 +1,75 @@
+//! Texts → JSON strings.
+
+use super::lanes::Lanes;
+
+/// A text as JSON.
+pub fn quoted(content: &str) -> String {
+    let mut quoted = String::with_capacity(content.len() + 2);
+    push_quoted(&mut quoted, content);
+    quoted
+}
+
+/// Writes a text as JSON, in stretches: few characters need an escape.
+pub fn push_quoted(out: &mut String, content: &str) {
+    const DIGITS: &[u8; 16] = b"0123456789abcdef";
+    let mut rest = content;
+    push_sign(out, b'"');
+    while let Some(index) = first_escaped(rest.as_bytes()) {
+        out.push_str(&rest[..index]);
+        let byte = rest.as_bytes()[index];
+        if byte < b' ' {
+            out.push_str("\\u00");
+            push_sign(out, DIGITS[usize::from(byte >> 4)]);
+            push_sign(out, DIGITS[usize::from(byte & 15)]);
+        } else {
+            push_sign(out, b'\\');
+            push_sign(out, byte);
+        }
+        rest = &rest[index + 1..];
+    }
+    out.push_str(rest);
+    push_sign(out, b'"');
+}
+
+/// Writes a key that needs no escape, and its colon.
+pub fn push_key(out: &mut String, key: &str) {
+    push_sign(out, b'"');
+    out.push_str(key);
+    push_sign(out, b'"');
+    push_sign(out, b':');
+}
+
+/// Writes one character of ASCII.
+pub fn push_sign(out: &mut String, sign: u8) {
+    out.push(char::from(sign & 0x7f));
+}
+
+pub fn push_number(out: &mut String, number: u32) {
+    if number >= 10 {
+        push_number(out, number / 10);
+    }
+    push_sign(out, b'0' + (number % 10) as u8);
+}
+
+/// The first byte that needs an escape.
+fn first_escaped(text: &[u8]) -> Option<usize> {
+    let (quote, backslash, last_control) = (Lanes::of(b'"'), Lanes::of(b'\\'), Lanes::of(b' ' - 1));
+    let is_plain = |lanes: &Lanes| {
+        lanes.are(quote).or(lanes.are(backslash)).or(lanes.are_at_most(last_control)).bits() == 0
+    };
+    let plain = 16 * text.as_chunks().0.iter().map(Lanes::new).take_while(is_plain).count();
+    Some(plain + text[plain..].iter().position(|byte| matches!(byte, b'"' | b'\\' | ..b' '))?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn a_text_is_read_as_it_was(text in "(a{0,20}[\\x00-\\x23\\\\é😀]?){0,5}") {
+            prop_assert_eq!(serde_json::from_str::<String>(&quoted(&text)).unwrap(), text);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+//! Most resources of a plan have one text on both sides. Their outcome is known without reading it into a tree.
+
+use crate::formats::{ChangeValues, Plan, ResourceChange, SideSpans};
+use crate::schema::{Action, Counts, Outcome, Resource};
+use json_diff::json::{self, Limits};
+use json_diff::pulumi_value;
+
+/// What a resource comes to whose sides are one plain object, and of which the plan says nothing else. Nothing for any other.
+pub fn unchanged(plan: &Plan, change: &ResourceChange, limits: Limits) -> Option<Resource> {
+    let ChangeValues::Pair(SideSpans {
+        old: Some(old), new: Some(new), unknown: None, is_state: false, ..
+    }) = change.values
+    else {
+        return None;
+    };
+    let text = |span| plan.source.slice(span).as_bytes();
+    if says_more(change) || !json::are_same(text(old), text(new)) {
+        return None;
+    }
+    let unchanged = pulumi_value::plain_members(&plan.source, new, limits)?;
+    Some(Resource { counts: Counts { unchanged, ..Counts::default() }, ..Resource::from(Outcome::default()) })
+}
+
+/// Whether the plan says anything that a decision would have to hold against the values.
+fn says_more(change: &ResourceChange) -> bool {
+    change.stated.as_ref().is_some_and(|stated| stated.action != Action::NoOp)
+        || change.changed_paths.as_ref().is_some_and(|paths| !paths.is_empty())
+        || !change.replace_paths.is_empty()
+        || !change.other_reasons.is_empty()
+        || !change.secrets.is_empty()
+        || change.changes_secrecy
+}
