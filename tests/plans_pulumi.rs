@@ -1125,7 +1125,7 @@ fn what_is_a_pair_of_states() {
         ("damaged", state.clone().into(), cut.into(), Format::Refused),
     ];
     for (about, old, new, expected) in table {
-        let review = Comparison::review_exports(old, new, None, Options::default());
+        let review = Comparison::review_exports(old.clone(), new.clone(), None, Options::default());
         let comparison = Comparison::new(old, new, ExtraInputs::default(), Options::default());
         let found = [&review, &comparison].map(|each| each.report().format);
         if expected == Format::PulumiExport {

@@ -16,6 +16,7 @@ pub mod path;
 pub mod path_set;
 pub mod pulumi_value;
 pub mod sorted;
+pub mod table;
 
 /// Smaller and faster than the default allocator. It is here because it is compiled where it is named, and all depends on its
 /// speed.

@@ -1,9 +1,10 @@
 //! Many patterns at once, as a trie: which of them a path matches, and where in a document they lead.
 
-use crate::json::{self, Document, NodeId, NodeKind};
+use crate::json::{Document, NodeId, NodeKind};
 use crate::listed::Listed;
 use crate::path::{Literal, Path, Step, is_like};
 use crate::pulumi_value::Scalar;
+use crate::table::Table;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -26,7 +27,7 @@ pub enum ReachedStep<'a> {
 
 #[derive(Debug, Default)]
 struct PatternNode {
-    keys: KeyTable,
+    keys: Table<String, u32>,
     /// Parts of keys between wildcards, sorted.
     likes: Vec<(Vec<String>, u32)>,
     /// Positions, sorted.
@@ -78,7 +79,7 @@ impl Patterns {
         for node in level.iter().map(|node| self.node(*node)) {
             match step {
                 ReachedStep::Key(key) => {
-                    next.extend(node.keys.get(key));
+                    next.extend(node.keys.get(*key));
                     next.extend(
                         node.likes.iter().filter(|(parts, _)| is_like(parts, key)).map(|entry| entry.1),
                     );
@@ -160,7 +161,7 @@ impl Patterns {
         let child = match step {
             Step::AnyElement => *parent.any_element.get_or_insert(next),
             Step::Any => *parent.any.get_or_insert(next),
-            Step::Key(key) => parent.keys.get_or_insert(key, next),
+            Step::Key(key) => *parent.keys.get_or_insert(key.clone(), next),
             Step::KeyLike(parts) => sorted_entry(&mut parent.likes, parts, next),
             Step::Index(position) => sorted_entry(&mut parent.positions, position, next),
             Step::Match(members) => sorted_entry(&mut parent.matches, members, next),
@@ -194,7 +195,7 @@ impl PatternNode {
     }
 
     fn children(&self) -> impl Iterator<Item = u32> + '_ {
-        let keys = self.keys.entries.iter().map(|entry| entry.1);
+        let keys = self.keys.iter().map(|entry| entry.1);
         let likes = self.likes.iter().map(|entry| entry.1);
         let elements =
             self.positions.iter().map(|entry| entry.1).chain(self.matches.iter().map(|entry| entry.1));
@@ -210,54 +211,6 @@ fn sorted_entry<N: Ord + Clone>(entries: &mut Vec<(N, u32)>, name: &N, value: u3
             entries.insert(index, (name.clone(), value));
             value
         }
-    }
-}
-
-/// Keys with the nodes that they lead to, by hash: most keys of a document are in no pattern, and that is seen
-/// without looking at any.
-#[derive(Debug, Default)]
-struct KeyTable {
-    entries: Vec<(String, u32)>,
-    /// Open addressing: an entry's index and one, or 0; at most half full.
-    slots: Vec<u32>,
-}
-
-impl KeyTable {
-    fn get(&self, key: &str) -> Option<u32> {
-        let number = self.slots.get(self.slot(key)?).copied().filter(|number| *number > 0)?;
-        Some(self.entries[number as usize - 1].1)
-    }
-
-    fn get_or_insert(&mut self, key: &str, value: u32) -> u32 {
-        if let Some(value) = self.get(key) {
-            return value;
-        }
-        self.entries.push((key.to_owned(), value));
-        if self.entries.len() * 2 > self.slots.len() {
-            self.slots = vec![0; (self.entries.len() * 4).next_power_of_two()];
-            for index in 0..self.entries.len() {
-                self.fill_slot(index);
-            }
-        } else {
-            self.fill_slot(self.entries.len() - 1);
-        }
-        value
-    }
-
-    fn fill_slot(&mut self, index: usize) {
-        if let Some(slot) = self.slot(&self.entries[index].0) {
-            self.slots[slot] = index as u32 + 1;
-        }
-    }
-
-    /// The slot in which a key stands or would stand.
-    fn slot(&self, key: &str) -> Option<usize> {
-        let mask = self.slots.len().checked_sub(1)?;
-        let mut slot = json::hash_bytes(key.as_bytes()) as usize & mask;
-        while self.slots[slot] > 0 && self.entries[self.slots[slot] as usize - 1].0 != key {
-            slot = (slot + 1) & mask;
-        }
-        Some(slot)
     }
 }
 
@@ -292,7 +245,7 @@ impl PatternSet {
 
     /// Whether one of them leads to a path or to something around it.
     pub fn cover(&self, path: &Path) -> bool {
-        self.first_covering(path).is_some()
+        !self.is_empty() && self.first_covering(path).is_some()
     }
 
     /// The number of the first of them that does.

@@ -28,6 +28,7 @@ impl Differences {
     /// words.
     pub fn classify_found(&mut self, sites: &[DiffSite]) -> Vec<Classification> {
         let plain: Vec<Classification> = sites.iter().map(|site| self.plain(*site)).list();
+        self.all.reserve(sites.len());
         if self.rules().is_empty() {
             for (site, classification) in sites.iter().zip(&plain) {
                 self.push(*site, *classification);
@@ -356,13 +357,12 @@ impl MatchedContainers {
 /// The path itself, if two containers stand there whose words match their content.
 fn matched_container(differences: &Differences, path: PathId) -> Option<PathId> {
     let terms = differences.rule_state(path).resolved.equalities();
+    if !terms.iter().any(Term::is_of_containers) {
+        return None;
+    }
     let documents = differences.pairs.documents(differences.paths.pair_of(path));
     let NodePair { old: Some(old), new: Some(new) } = differences.paths.values(path) else { return None };
-    let is_pair = || {
-        let kind = documents.old.kind(old);
-        kind == documents.new.kind(new)
-            && matches!(kind, NodeKind::List | NodeKind::Map)
-            && !pulumi_value::is_special(documents.old, old)
-    };
-    (terms.iter().any(Term::is_of_containers) && is_pair()).then_some(path)
+    let kind = documents.old.kind(old);
+    let are_containers = kind == documents.new.kind(new) && matches!(kind, NodeKind::List | NodeKind::Map);
+    (are_containers && !pulumi_value::is_special(documents.old, old)).then_some(path)
 }

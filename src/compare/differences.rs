@@ -250,8 +250,8 @@ impl Differences {
     /// How the two values of a site compare without equality words.
     #[inline]
     pub fn equality(&self, site: DiffSite) -> Equality {
-        let dialect = self.pair_at(site.path).dialect;
-        let documents = self.documents_at(site.path);
+        let pair @ &DocumentPair { dialect, .. } = self.pair_at(site.path);
+        let documents = DocumentRefs { old: &pair.old, new: &pair.new };
         let is_hashed = self.rule_state(site.path).resolved.scope(Scope::Hashed).is_some();
         let same = |old: &Scalar, new: &Scalar| old == new || is_hashed && normalize::is_same_hash(old, new);
         let NodePair { old, new } = self.paths.values(site.path);
@@ -260,7 +260,7 @@ impl Differences {
         };
         let are_doubles =
             dialect == Dialect::Pulumi && is_number(documents.old, old) && is_number(documents.new, new);
-        if !is_hashed && !are_doubles && self.is_plain(site) && !self.are_containers(site.path) {
+        if !is_hashed && !are_doubles && self.paths.is_plain_leaf(&self.pairs, site.path) {
             // The walk found a difference, and only special values could turn out to be the same.
             return Equality::Different;
         }

@@ -52,13 +52,20 @@ fn unseen<'p>(
     let names: SortedSet<&str> = named.list().iter().map(first).collect();
     let has_whole = named.list().iter().any(|path| path.0.is_empty());
     let mut is_seen = vec![false; named.list().len()];
+    let mut left = is_seen.len();
+    // Most differences are in properties that are not named, and those of one property stand together.
+    let mut unnamed = None;
     for site in sites {
-        // Most differences are in properties that are not named.
-        let is_near = || paths.first_key(pairs, site.path).is_none_or(|key| names.contains(&*key));
-        if has_whole || !named.is_empty() && is_near() {
+        let property = paths.outermost(site.path);
+        if left == 0 || unnamed == Some(property) {
+            continue;
+        }
+        if has_whole || paths.first_key(pairs, property).is_none_or(|key| names.contains(&*key)) {
             for index in named.meeting(&paths.positional(pairs, site.path)) {
-                is_seen[index] = true;
+                left -= usize::from(!std::mem::replace(&mut is_seen[index], true));
             }
+        } else {
+            unnamed = Some(property);
         }
     }
     named.list().iter().zip(is_seen).filter(|(_, is_seen)| !is_seen).map(|(path, _)| path)

@@ -9,8 +9,8 @@ use json_diff::kinds::Severity;
 use json_diff::listed::Listed;
 use json_diff::path::Path;
 use json_diff::sorted::SortedSet;
+use json_diff::table::Table;
 use std::cell::RefCell;
-use std::collections::HashMap;
 use std::rc::Rc;
 
 /// The rules for a pair of documents, and what is wrong with them.
@@ -50,7 +50,7 @@ impl PairRules {
 }
 
 /// Rules by address (if there are any for it), type, and the paths that a plan adds.
-type LookedUp = HashMap<(Option<String>, String, Vec<Path>), Rc<Rules>>;
+type LookedUp = Table<(Option<String>, String, Vec<Path>), Rc<Rules>>;
 
 /// The rules for the resources of a plan.
 pub struct PlanRules {

@@ -30,6 +30,9 @@ pub struct SecretTexts(BTreeSet<Vec<u8>>);
 impl SecretTexts {
     /// Remembers what stands at these paths, elements of lists included.
     pub fn add(&mut self, document: &Rc<Document>, paths: &PatternSet) {
+        if paths.is_empty() {
+            return;
+        }
         let (trie, root) = (paths.trie(), document.root());
         if trie.ending_at(&trie.root()).next().is_some() {
             return self.add_all(document, root);
@@ -46,7 +49,12 @@ impl SecretTexts {
 
     /// Remembers what a document itself marks as secret.
     pub fn add_declared(&mut self, document: &Document) {
-        if document.marks_within(document.root()).is_empty() {
+        // Only what has a signature can be opened.
+        if !document
+            .marks_within(document.root())
+            .iter()
+            .any(|mark| document.is(*mark, pulumi_value::signature::KEY))
+        {
             return;
         }
         for node in document.descendants(document.root()) {

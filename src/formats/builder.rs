@@ -83,6 +83,13 @@ impl<'s> PlanBuilder<'s> {
         }
     }
 
+    /// Reports what is no JSON in a stretch whose values are not needed.
+    pub fn check(&mut self, span: Span) {
+        if json::plain_members(self.source, span, self.limits, NO_MARKS).is_none() {
+            self.read_part(span);
+        }
+    }
+
     /// Reads a stretch in outline.
     pub fn read_outline(&mut self, span: Span) -> Option<Document> {
         let skimmed = json::skim(self.source, span, self.limits, is_skipped);

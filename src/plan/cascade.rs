@@ -10,18 +10,18 @@ use json_diff::json::Limits;
 use json_diff::listed::Listed;
 use json_diff::path::Path;
 use json_diff::sorted::{self, SortedMap, SortedSet};
+use json_diff::table::Table;
 use std::cell::RefCell;
-use std::collections::HashMap;
 
 /// For each resource of a plan what it uses, and what uses it.
 pub struct DependencyGraph {
     /// The number of each resource by its address without instances.
-    by_name: HashMap<String, usize>,
+    by_name: Table<String, usize>,
     resources: Vec<NamedResource>,
     /// Of which resource each change is an instance.
     resource_of: Vec<usize>,
     /// The numbers of what was changed outside, by address.
-    drift: HashMap<String, Vec<usize>>,
+    drift: Table<String, Vec<usize>>,
     uses: Vec<Vec<DependencyEdge>>,
     /// The keys of `count` and `for_each` in the address of each.
     instances: Vec<Vec<String>>,
@@ -111,10 +111,10 @@ impl PlanOutcomes<'_> {
 impl DependencyGraph {
     pub fn new(entries: &[ResourceChange]) -> DependencyGraph {
         let planned = || entries.iter().enumerate().filter(|(_, change)| change.section == Section::Planned);
-        let (mut by_name, mut resources) = (HashMap::new(), Vec::new());
+        let (mut by_name, mut resources) = (Table::default(), Vec::new());
         let mut resource_of = vec![0; entries.len()];
         for (index, change) in entries.iter().enumerate() {
-            resource_of[index] = *by_name.entry(change.name.clone()).or_insert(resources.len());
+            resource_of[index] = *by_name.get_or_insert(change.name.clone(), resources.len());
             if resource_of[index] == resources.len() {
                 resources.push(NamedResource::default());
             }
@@ -122,11 +122,11 @@ impl DependencyGraph {
                 resources[resource_of[index]].instances.push(index);
             }
         }
-        let mut drift: HashMap<String, Vec<usize>> = HashMap::new();
+        let mut drift: Table<String, Vec<usize>> = Table::default();
         for (index, change) in
             entries.iter().enumerate().filter(|(_, change)| change.section == Section::Drift)
         {
-            drift.entry(change.address.clone()).or_default().push(index);
+            drift.get_or_insert(change.address.clone(), Vec::new()).push(index);
         }
         let mut graph = DependencyGraph {
             by_name,

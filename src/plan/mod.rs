@@ -43,9 +43,9 @@ use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
 use json_diff::sorted::SortedSet;
+use json_diff::table::Table;
 use resource::{DependencyEffects, ResourceOutcome};
 use std::cell::{OnceCell, RefCell};
-use std::collections::HashMap;
 use std::rc::Rc;
 use twins::Twins;
 
@@ -67,7 +67,7 @@ pub struct ReviewedPlan {
     /// The numbers of the changes whose objects go, and what the service calls these; found when it is first asked for.
     lost_ids: OnceCell<Vec<(usize, String)>>,
     /// Moves of whole modules and resources, and whether everything in them moves along.
-    whole_moves: RefCell<HashMap<AddressMove, bool>>,
+    whole_moves: RefCell<Table<AddressMove, bool>>,
 }
 
 #[derive(Default)]

@@ -203,7 +203,10 @@ fn consequences(documents: &Documents, change: &ResourceChange) -> PatternSet {
     if new.kind(new.root()) != json::NodeKind::Map || new.marks_within(new.root()).is_empty() {
         return PatternSet::default();
     }
-    let is_unknown = |node: NodeId| new.descendants(node).any(|inner| pulumi_value::is_unknown(new, inner));
+    let is_unknown = |node: NodeId| {
+        !new.marks_within(node).is_empty()
+            && new.descendants(node).any(|inner| pulumi_value::is_unknown(new, inner))
+    };
     let is_set = |key: &str| match &change.configured {
         Some(set) => set.contains(key),
         // Nothing is known of the program: what only the service sets is unknown after every change.

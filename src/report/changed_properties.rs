@@ -8,7 +8,7 @@ use crate::explain::Masking;
 use crate::schema::{ChangedProperty, FieldAction, PropertyAction};
 use json_diff::json::{Decimal, Document, Float, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
-use std::collections::HashMap;
+use json_diff::table::Table;
 
 /// A difference that costs something, by the two sides that an update would go from and to.
 struct CostlyDifference<'d> {
@@ -61,11 +61,11 @@ fn changed_properties<'d>(
     is_masked: &dyn Fn(&SiteContext) -> bool,
 ) -> Vec<ChangedProperty> {
     let mut changed: Vec<ChangedProperty> = Vec::new();
-    let mut places: HashMap<String, usize> = HashMap::new();
+    let mut places: Table<String, usize> = Table::default();
     for CostlyDifference { context, forces_replace } in costly {
         let context = context.of_property();
         let property = context.property();
-        let place = *places.entry(property.clone()).or_insert(changed.len());
+        let place = *places.get_or_insert(property.clone(), changed.len());
         if place == changed.len() {
             let action = match (context.old, context.new) {
                 (None, _) => PropertyAction::Add,

@@ -10,8 +10,8 @@ use json_diff::json::{Document, Limits, Member, NodeId, NodeKind, read};
 use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
 use json_diff::sorted::{self, SortedSet};
+use json_diff::table::Table;
 use serde::Serialize;
-use std::collections::HashMap;
 
 /// The rules of one type, in the order of the text.
 #[derive(Debug, PartialEq, Eq, Serialize)]
@@ -108,13 +108,13 @@ struct Edit<'t> {
 struct Edits<'t> {
     edits: Vec<Edit<'t>>,
     /// By type and path.
-    index_of: HashMap<(String, String), usize>,
+    index_of: Table<(String, String), usize>,
 }
 
 impl<'t> Edits<'t> {
     fn of(&mut self, text: &'t RuleSetText, section: Member, rule: Member) -> &mut Edit<'t> {
         let name = text.document.text(section.key);
-        let index = *self.index_of.entry((name.clone(), text.path(rule))).or_insert(self.edits.len());
+        let index = *self.index_of.get_or_insert((name.clone(), text.path(rule)), self.edits.len());
         if index == self.edits.len() {
             let [section, path] = [section.key, rule.key].map(|key| text.document.raw(key));
             let (members, before, words) = (Vec::new(), Vec::new(), Vec::new());

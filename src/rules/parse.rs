@@ -7,7 +7,7 @@ use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax, Step};
-use std::collections::HashMap;
+use json_diff::table::Table;
 use std::rc::Rc;
 
 /// One pattern with its words.
@@ -60,7 +60,7 @@ pub struct RuleSet {
     /// One entry for each member of the rule set that is an object.
     pub types: Vec<TypeRules>,
     /// The numbers of the entries by their names.
-    by_name: HashMap<String, Vec<usize>>,
+    by_name: Table<String, Vec<usize>>,
 }
 
 impl RuleSet {
@@ -68,9 +68,9 @@ impl RuleSet {
     pub fn read(document: &Document) -> (RuleSet, Vec<Problem>) {
         let mut reader = RuleSetReader { document, problems: Vec::new() };
         let types = reader.types();
-        let mut by_name: HashMap<String, Vec<usize>> = HashMap::new();
+        let mut by_name: Table<String, Vec<usize>> = Table::default();
         for (index, rules) in types.iter().enumerate() {
-            by_name.entry(rules.name.clone()).or_default().push(index);
+            by_name.get_or_insert(rules.name.clone(), Vec::new()).push(index);
         }
         (RuleSet { types, by_name }, reader.problems)
     }

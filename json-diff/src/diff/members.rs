@@ -110,10 +110,11 @@ fn last_of<'m>(members: &'m mut [MemberMatch], group: &[u32]) -> Option<&'m mut 
 #[inline(never)]
 fn fill(matches: &mut Vec<MemberMatch>, document: &Document, map: NodeId) {
     matches.clear();
-    let (text, mut members) = (document.source().bytes(), document.members(map));
+    matches.reserve(16);
+    let text = document.source().bytes();
     // One of 64 bits for each key so far: a key whose bit is not set is new.
     let mut seen = 0_u64;
-    while let Some((member, key, _)) = members.next_nodes() {
+    document.each_member(map, |member, key| {
         let hash = if key.escaped {
             hash_of_ends(&document.content(member.key))
         } else {
@@ -125,7 +126,7 @@ fn fill(matches: &mut Vec<MemberMatch>, document: &Document, map: NodeId) {
             mark_shadowed(document, matches);
         }
         seen |= bit;
-    }
+    });
 }
 
 /// Marks the members that have the key of the last one.

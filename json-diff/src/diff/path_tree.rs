@@ -1,7 +1,7 @@
 //! The paths of sites, as a tree that shares their beginnings: a path is its last step and the path above it.
 
 use super::document_pairs::{DocumentPairs, PairId, PathId, Side, SideNode};
-use crate::json::NodeId;
+use crate::json::{NodeId, NodeKind};
 use crate::listed::Listed;
 use crate::path::{Literal, Path, Step};
 use std::borrow::Cow;
@@ -134,6 +134,16 @@ impl PathTree {
             id = self.parent(id);
         }
         id
+    }
+
+    /// Whether the values at a path have no mark in them, and are not two lists or two objects: what a walk found there really differs.
+    pub fn is_plain_leaf(&self, pairs: &DocumentPairs, id: PathId) -> bool {
+        let PathNode { pair, values, .. } = self.nodes[id.index()];
+        let documents = pairs.documents(pair);
+        let (old, new) =
+            (values.old.map(|old| documents.old.node(old)), values.new.map(|new| documents.new.node(new)));
+        let are_containers = matches!((old, new), (Some(old), Some(new)) if old.kind == new.kind && matches!(old.kind, NodeKind::List | NodeKind::Map));
+        !are_containers && old.is_none_or(|old| !old.has_mark) && new.is_none_or(|new| !new.has_mark)
     }
 
     /// Its last step.

@@ -167,9 +167,10 @@ impl<'d, 'p> Walk<'d, 'p> {
 
     fn look_into(&mut self, open: OpenPair) {
         let DocumentRefs { old, new } = self.documents;
-        match (old.node(open.old).kind, new.node(open.new).kind) {
+        let (a, b) = (old.node(open.old), new.node(open.new));
+        match (a.kind, b.kind) {
             (NodeKind::Map, NodeKind::Map)
-                if (old.has_marks() || new.has_marks())
+                if (a.has_mark || b.has_mark)
                     && (pulumi_value::is_special(old, open.old)
                         || pulumi_value::is_special(new, open.new)) =>
             {
@@ -311,7 +312,7 @@ impl<'d, 'p> Walk<'d, 'p> {
             known => known,
         };
         let is_same = prefix == a.length();
-        if is_same && !(documents.old.has_marks() && pulumi_value::has_opaque(documents.old, old)) {
+        if is_same && !(a.has_mark && pulumi_value::has_opaque(documents.old, old)) {
             self.found.unchanged += 1;
             return self.record(parent, Some(part), NodePair::both(old, new));
         }

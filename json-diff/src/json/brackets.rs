@@ -1,6 +1,6 @@
 //! Where values end, found by brackets, commas and quotes alone, sixty-four bytes at a time.
 
-use super::lanes::Lanes;
+use super::lanes::{Block, Lanes};
 
 /// The end of the list or the object that begins here; nothing if it has none.
 pub fn container_end(text: &[u8], start: usize) -> Option<usize> {
@@ -43,39 +43,6 @@ fn first_outside(text: &[u8], mut offset: usize, ends_at_comma: bool) -> Option<
     None
 }
 
-/// Sixty-four bytes.
-#[derive(Clone, Copy)]
-struct Block([Lanes; 4]);
-
-impl Block {
-    /// The first ones of a text, with zeros behind its end.
-    #[inline(always)]
-    fn new(text: &[u8]) -> Block {
-        let last;
-        let bytes = if let Some(bytes) = text.first_chunk::<64>() {
-            bytes
-        } else {
-            last = padded(text);
-            &last
-        };
-        let part = |index: usize| Lanes::new(&bytes.as_chunks().0[index]);
-        Block([part(0), part(1), part(2), part(3)])
-    }
-
-    #[inline(always)]
-    fn or(self, bits: Lanes) -> Block {
-        let [a, b, c, d] = self.0;
-        Block([a.or(bits), b.or(bits), c.or(bits), d.or(bits)])
-    }
-
-    /// A bit for each that is this byte.
-    #[inline(always)]
-    fn are(self, byte: Lanes) -> u64 {
-        let part = |index: usize| u64::from(self.0[index].are(byte).bits()) << (16 * index);
-        part(0) | part(1) | part(2) | part(3)
-    }
-}
-
 /// Finds the bytes that are inside strings, block after block, from a place outside of them.
 #[derive(Default)]
 struct StringMask {
@@ -105,13 +72,6 @@ impl StringMask {
         (self.is_string, self.is_escaped) = ((strings >> 63).wrapping_neg(), escapes >> 63);
         strings
     }
-}
-
-#[cold]
-fn padded(rest: &[u8]) -> [u8; 64] {
-    let mut bytes = [0; 64];
-    bytes[..rest.len()].copy_from_slice(rest);
-    bytes
 }
 
 #[cfg(test)]

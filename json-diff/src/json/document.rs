@@ -23,13 +23,26 @@ pub struct Document {
     source: Source,
     nodes: Vec<Cell<Node>>,
     /// What is in folded containers that somebody looked into; numbered after the other nodes.
-    unfolded: RefCell<Vec<Node>>,
+    unfolded: RefCell<Vec<Cell<Node>>>,
     marks: Vec<NodeId>,
     problems: Vec<Problem>,
 }
 
 impl Document {
-    pub fn new(source: Source, nodes: Vec<Cell<Node>>, marks: Vec<NodeId>, problems: Vec<Problem>) -> Self {
+    pub fn new(
+        source: Source,
+        mut nodes: Vec<Cell<Node>>,
+        marks: Vec<NodeId>,
+        problems: Vec<Problem>,
+    ) -> Self {
+        let mut later = &marks[..];
+        for (index, node) in (0..).zip(&mut nodes) {
+            let [mark, rest @ ..] = later else { break };
+            node.get_mut().has_mark = mark.0 < node.get().next;
+            if mark.0 == index {
+                later = rest;
+            }
+        }
         Document { source, nodes, unfolded: RefCell::default(), marks, problems }
     }
 
@@ -104,9 +117,11 @@ impl Document {
 
     /// Whether a string's content is exactly `text`.
     pub fn is(&self, id: NodeId, text: &str) -> bool {
-        let Span { start, end } = self.span(id);
-        let is_as_long = || (end - start) as usize == text.len() + 2;
-        (self.is_escaped(id) || is_as_long()) && *self.content(id) == *text.as_bytes()
+        let Node { span, escaped, .. } = self.node(id);
+        if escaped {
+            return *self.content(id) == *text.as_bytes();
+        }
+        self.source.bytes().get(span.start as usize + 1..span.end as usize - 1) == Some(text.as_bytes())
     }
 
     /// The nodes of a value and of all that is inside it.
@@ -133,16 +148,29 @@ impl Document {
 
     /// The value of the last member with this key; what is no object has none.
     pub fn member(&self, map: NodeId, key: &str) -> Option<NodeId> {
-        if self.kind(map) != NodeKind::Map {
-            return None;
-        }
-        let (mut members, mut found) = (self.members(map), None);
-        while let Some((member, written, _)) = members.next_nodes() {
+        let mut found = None;
+        self.each_member(map, |member, written| {
             if (written.escaped || written.length() as usize == key.len() + 2) && self.is(member.key, key) {
                 found = Some(member.value);
             }
-        }
+        });
         found
+    }
+
+    /// Visits the members of an object with the nodes of their keys: the inner loop of whoever looks for keys. The visitor must not
+    /// look into a value, which may be folded.
+    #[inline(always)]
+    pub(crate) fn each_member(&self, map: NodeId, mut visit: impl FnMut(Member, Node)) {
+        let map = self.unfolded(map);
+        let Node { kind: NodeKind::Map, next: end, .. } = self.node(map) else { return };
+        let (unfolded, own) = (self.unfolded.borrow(), self.nodes.len() as u32);
+        let (nodes, first) = if map.0 < own { (&self.nodes, 0) } else { (&*unfolded, own) };
+        let nodes = &nodes[..(end - first) as usize];
+        let mut index = map.0 + 1;
+        while let Some([key, value, ..]) = nodes.get((index - first) as usize..) {
+            visit(Member { key: NodeId(index), value: NodeId(index + 1) }, key.get());
+            index = value.get().next;
+        }
     }
 
     /// A value and all that is inside it, in no order; keys are not among them.
@@ -172,14 +200,9 @@ impl Document {
         self.members(self.root()).map(|member| self.text(member.key)).collect()
     }
 
-    /// Whether reading remembered a mark anywhere.
-    pub fn has_marks(&self) -> bool {
-        !self.marks.is_empty()
-    }
-
     /// The marks that reading remembered, inside `id` or `id` itself.
     pub fn marks_within(&self, id: NodeId) -> &[NodeId] {
-        if self.marks.is_empty() {
+        if !self.node(id).has_mark {
             return &[];
         }
         let from = self.marks.partition_point(|mark| *mark < id);
@@ -203,10 +226,11 @@ impl Document {
     #[cold]
     #[inline(never)]
     fn unfolded_node(&self, id: NodeId) -> Node {
-        self.unfolded.borrow()[id.0 as usize - self.nodes.len()]
+        self.unfolded.borrow()[id.0 as usize - self.nodes.len()].get()
     }
 
     /// The node that has what is in a container: of a folded one, which is read now, another one.
+    #[inline(always)]
     fn unfolded(&self, id: NodeId) -> NodeId {
         if self.node(id).is_folded { self.unfold(id) } else { id }
     }
@@ -220,7 +244,9 @@ impl Document {
         let mut unfolded = self.unfolded.borrow_mut();
         let first = (self.nodes.len() + unfolded.len()) as u32;
         let inside = tree::unfold(self.source.bytes(), folded.span);
-        unfolded.extend(inside.into_iter().map(|node| Node { next: node.get().next + first, ..node.get() }));
+        unfolded.extend(
+            inside.into_iter().map(|node| Cell::new(Node { next: node.get().next + first, ..node.get() })),
+        );
         if let Some(node) = self.nodes.get(id.0 as usize) {
             node.set(Node { len: first, ..folded });
         }
@@ -235,41 +261,23 @@ pub struct Elements<'d> {
     end: u32,
 }
 
-impl Elements<'_> {
-    /// The next one with its node.
-    #[inline(always)]
-    pub(crate) fn next_node(&mut self) -> Option<(NodeId, Node)> {
-        let id = (self.child < self.end).then_some(NodeId(self.child))?;
-        let node = self.document.node(id);
-        self.child = node.next;
-        Some((id, node))
-    }
-}
-
 impl Iterator for Elements<'_> {
     type Item = NodeId;
 
     fn next(&mut self) -> Option<NodeId> {
-        Some(self.next_node()?.0)
+        let id = (self.child < self.end).then_some(NodeId(self.child))?;
+        self.child = self.document.node(id).next;
+        Some(id)
     }
 }
 
 /// The members of an object.
 pub struct Members<'d>(Elements<'d>);
 
-impl Members<'_> {
-    /// The next one with the nodes of its key and its value.
-    #[inline(always)]
-    pub(crate) fn next_nodes(&mut self) -> Option<(Member, Node, Node)> {
-        let (key, value) = (self.0.next_node()?, self.0.next_node()?);
-        Some((Member { key: key.0, value: value.0 }, key.1, value.1))
-    }
-}
-
 impl Iterator for Members<'_> {
     type Item = Member;
 
     fn next(&mut self) -> Option<Member> {
-        Some(self.next_nodes()?.0)
+        Some(Member { key: self.0.next()?, value: self.0.next()? })
     }
 }

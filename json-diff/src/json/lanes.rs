@@ -21,6 +21,46 @@ impl Lanes {
     }
 }
 
+/// Sixty-four bytes.
+#[derive(Clone, Copy)]
+pub struct Block([Lanes; 4]);
+
+impl Block {
+    /// The first ones of a text, with zeros behind its end.
+    #[inline(always)]
+    pub fn new(text: &[u8]) -> Block {
+        let last;
+        let bytes = if let Some(bytes) = text.first_chunk::<64>() {
+            bytes
+        } else {
+            last = padded(text);
+            &last
+        };
+        let part = |index: usize| Lanes::new(&bytes.as_chunks().0[index]);
+        Block([part(0), part(1), part(2), part(3)])
+    }
+
+    #[inline(always)]
+    pub fn or(self, bits: Lanes) -> Block {
+        let [a, b, c, d] = self.0;
+        Block([a.or(bits), b.or(bits), c.or(bits), d.or(bits)])
+    }
+
+    /// A bit for each that is this byte.
+    #[inline(always)]
+    pub fn are(self, byte: Lanes) -> u64 {
+        let part = |index: usize| u64::from(self.0[index].are(byte).bits()) << (16 * index);
+        part(0) | part(1) | part(2) | part(3)
+    }
+}
+
+#[cold]
+fn padded(rest: &[u8]) -> [u8; 64] {
+    let mut bytes = [0; 64];
+    bytes[..rest.len()].copy_from_slice(rest);
+    bytes
+}
+
 #[cfg(target_family = "wasm")]
 mod vector {
     use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_le, u8x16_splat, u64x2, v128, v128_and, v128_or};

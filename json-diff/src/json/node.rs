@@ -41,6 +41,8 @@ pub struct Node {
     pub escaped: bool,
     /// A container that is read when somebody looks into it. It has no marks and no problems in it.
     pub is_folded: bool,
+    /// Whether it is a mark or has one inside; set when the document is complete.
+    pub has_mark: bool,
     /// The first node after this value and all that is inside it.
     pub next: u32,
     /// How many elements or members a container has. Of a folded one: the node that has its children; 0 while they are not read.

@@ -1,6 +1,6 @@
 //! Comparing and searching bytes, sixteen at a time. In WebAssembly the standard library does both byte by byte.
 
-use super::lanes::Lanes;
+use super::lanes::{Block, Lanes};
 
 /// The bits of sixteen bytes for which something holds.
 const ALL: u32 = 0xffff;
@@ -67,8 +67,12 @@ pub fn find(text: &[u8], part: &[u8]) -> Option<usize> {
     let (first, last) = (Lanes::of(*first), Lanes::of(*last));
     let is_there = |offset: &usize| text[*offset] == part[0] && text[*offset..].starts_with(part);
     let mut offset = 0;
-    for (starts, ends) in text.as_chunks().0.iter().zip(text.get(part.len() - 1..)?.as_chunks().0) {
-        let mut candidates = Lanes::new(starts).are(first).and(Lanes::new(ends).are(last)).bits();
+    for (starts, ends) in text.as_chunks::<64>().0.iter().zip(text.get(part.len() - 1..)?.as_chunks::<64>().0)
+    {
+        let mut candidates = Block::new(starts).are(first);
+        if candidates != 0 {
+            candidates &= Block::new(ends).are(last);
+        }
         while candidates != 0 {
             let candidate = offset + candidates.trailing_zeros() as usize;
             if is_there(&candidate) {
@@ -76,7 +80,7 @@ pub fn find(text: &[u8], part: &[u8]) -> Option<usize> {
             }
             candidates &= candidates - 1;
         }
-        offset += 16;
+        offset += 64;
     }
     (offset..=text.len().checked_sub(part.len())?).find(is_there)
 }
@@ -102,7 +106,7 @@ mod tests {
         }
 
         #[test]
-        fn parts_are_where_the_standard_library_finds_them(text in "[abé]{0,80}", part in "[abé]{0,5}") {
+        fn parts_are_where_the_standard_library_finds_them(text in "[abé]{0,200}", part in "[abé]{0,5}") {
             prop_assert_eq!(find(text.as_bytes(), part.as_bytes()), text.find(&part));
         }
     }

@@ -59,7 +59,15 @@ impl TreeBuilder {
         let has_room = self.nodes.len() != self.nodes.capacity() || self.reserve(1);
         if has_room {
             let next = self.nodes.len() as u32 + 1;
-            self.nodes.push(Cell::new(Node { span, kind, escaped, is_folded, next, len: 0 }));
+            self.nodes.push(Cell::new(Node {
+                span,
+                kind,
+                escaped,
+                is_folded,
+                has_mark: false,
+                next,
+                len: 0,
+            }));
         }
         has_room
     }

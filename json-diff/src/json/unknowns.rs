@@ -5,6 +5,7 @@
 
 use super::document::{Document, Member};
 use super::node::{Node, NodeId, NodeKind};
+use super::search::contains;
 use crate::diagnostic::Span;
 use crate::listed::Listed;
 use crate::sorted::SortedMap;
@@ -31,7 +32,8 @@ pub fn with_unknowns(known: Option<&Document>, unknown: &Document, mark: Span) -
 
 /// Whether a value is `true`, or holds one that is.
 pub fn holds_true(document: &Document, node: NodeId) -> bool {
-    document.descendants(node).any(|node| document.kind(node) == NodeKind::True)
+    contains(document.raw(node), "true")
+        && document.descendants(node).any(|node| document.kind(node) == NodeKind::True)
 }
 
 struct UnknownsOverlay<'d> {
@@ -136,7 +138,15 @@ impl<'d> UnknownsOverlay<'d> {
 }
 
 fn leaf(span: Span, kind: NodeKind, index: usize) -> Cell<Node> {
-    Cell::new(Node { span, kind, escaped: false, is_folded: false, next: index as u32 + 1, len: 0 })
+    Cell::new(Node {
+        span,
+        kind,
+        escaped: false,
+        is_folded: false,
+        has_mark: false,
+        next: index as u32 + 1,
+        len: 0,
+    })
 }
 
 #[cfg(test)]

@@ -12,8 +12,7 @@ use json_diff::path::{Path, Step};
 use json_diff::path_set::has_member;
 use json_diff::pulumi_value::{Equality, Scalar};
 use json_diff::sorted::{self, SortedMap, SortedSet};
-use std::collections::HashMap;
-use std::collections::hash_map::Entry;
+use json_diff::table::Table;
 use std::rc::Rc;
 
 /// A path at which the three sides are not one.
@@ -277,20 +276,16 @@ pub fn node_at(document: &Document, path: &Path) -> Option<NodeId> {
 /// The paths at which two documents differ, each once. A list that goes by position and has another length differs as a whole.
 fn differences(differences: &Differences) -> Vec<PathDifference> {
     let mut all: Vec<PathDifference> = Vec::new();
-    let mut seen: HashMap<String, usize> = HashMap::new();
+    let mut seen: Table<String, usize> = Table::default();
     for found in differences.all.iter().filter_map(|difference| path_difference(differences, difference)) {
-        match seen.entry(found.path.to_string()) {
-            Entry::Vacant(entry) => {
-                entry.insert(all.len());
-                all.push(found);
-            }
+        let index = *seen.get_or_insert(found.path.to_string(), all.len());
+        match all.get_mut(index) {
+            None => all.push(found),
             // Of several differences at one path the strongest counts.
-            Entry::Occupied(entry) => {
-                let first = &mut all[*entry.get()];
-                if rank(found.classification) > rank(first.classification) {
-                    (first.classification, first.words) = (found.classification, found.words);
-                }
+            Some(first) if rank(found.classification) > rank(first.classification) => {
+                (first.classification, first.words) = (found.classification, found.words);
             }
+            Some(_) => {}
         }
     }
     all

@@ -7,7 +7,7 @@ use crate::formats::plan::{LoggedCall, SideSpans};
 use crate::schema::{CallEnd, ProviderMethod};
 use json_diff::diagnostic::Code;
 use json_diff::listed::Listed;
-use std::collections::HashMap;
+use json_diff::table::Table;
 
 /// The service whose calls are about resources.
 const PROVIDER: &str = "/pulumirpc.ResourceProvider/";
@@ -34,7 +34,7 @@ impl<'d> ResourceCalls<'d> {
     /// Finds the calls of a log.
     pub fn all(builder: &mut PlanBuilder, roots: &[Cursor<'d>]) -> Vec<ResourceCalls<'d>> {
         let mut resources: Vec<ResourceCalls> = Vec::new();
-        let mut by_urn: HashMap<String, usize> = HashMap::new();
+        let mut by_urn: Table<String, usize> = Table::default();
         for line in documents(roots) {
             // A provider that knows no secrets gets in plain what another call marks.
             builder.scan_for_secrets(line.span());
@@ -45,7 +45,7 @@ impl<'d> ResourceCalls<'d> {
                 resources[*index].secret_outputs = names;
             }
             let Some((urn, call)) = Call::read(builder, line) else { continue };
-            let index = *by_urn.entry(urn.clone()).or_insert(resources.len());
+            let index = *by_urn.get_or_insert(urn.clone(), resources.len());
             if index == resources.len() {
                 resources.push(ResourceCalls { urn, calls: Vec::new(), secret_outputs: Vec::new() });
             }

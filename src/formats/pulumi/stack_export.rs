@@ -13,7 +13,7 @@ use json_diff::diagnostic::{Code, Span};
 use json_diff::json::{self, Document, Limits, Source};
 use json_diff::kinds::Dialect;
 use json_diff::listed::Listed;
-use std::collections::HashMap;
+use json_diff::table::Table;
 
 /// Bytes at the start of a text in which an export shows that it is one: only its version and a few words stand before that.
 const HEAD: usize = 2_000;
@@ -39,7 +39,8 @@ pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
         version(&mut builder, export);
     }
     let [old, new] = [deployment(old)?, deployment(new)?].map(|state| resources(&mut builder, state));
-    for (old, new) in matched(old, new) {
+    builder.changes.reserve(new.len());
+    for [old, new] in matched(&old, &new) {
         push_pair(&mut builder, old, new);
     }
     Some(builder.finish(Format::PulumiExport))
@@ -104,32 +105,29 @@ fn resources<'d>(builder: &mut PlanBuilder, deployment: Cursor<'d>) -> Vec<State
 
 /// The same resources of both states: by URN, else by a URN that the new one had before. In the order of the new state, then
 /// those that are gone.
-fn matched<'d>(
-    old: Vec<StateResource<'d>>,
-    new: Vec<StateResource<'d>>,
-) -> Vec<(Option<StateResource<'d>>, Option<StateResource<'d>>)> {
-    let mut index_of = HashMap::new();
+fn matched<'r, 'd>(
+    old: &'r [StateResource<'d>],
+    new: &'r [StateResource<'d>],
+) -> Vec<[Option<&'r StateResource<'d>>; 2]> {
+    let mut index_of = Table::default();
     for (number, StateResource { urn, deposed_id, .. }) in old.iter().enumerate() {
-        index_of.insert((urn.clone(), deposed_id.clone()), number);
+        index_of.insert((urn.as_str(), deposed_id), number);
     }
-    let mut old: Vec<Option<StateResource>> = old.into_iter().map(Some).list();
-    let mut take = |urn: &str, StateResource { deposed_id, .. }: &StateResource| {
-        old.get_mut(*index_of.get(&(urn.to_owned(), deposed_id.clone()))?)?.take()
-    };
-    let by_urn: Vec<Option<StateResource>> = new.iter().map(|resource| take(&resource.urn, resource)).list();
-    let mut pairs = Vec::new();
-    for (found, resource) in by_urn.into_iter().zip(new) {
-        let by_alias = || resource.entry.texts("aliases").iter().find_map(|alias| take(alias, &resource));
-        pairs.push((found.or_else(by_alias), Some(resource)));
+    let mut old = old.iter().map(Some).list();
+    let mut take =
+        |urn: &str, resource: &StateResource| old[*index_of.get(&(urn, &resource.deposed_id))?].take();
+    let mut pairs = new.iter().map(|resource| [take(&resource.urn, resource), Some(resource)]).list();
+    for ([found, _], resource) in pairs.iter_mut().zip(new).filter(|([found, _], _)| found.is_none()) {
+        *found = resource.entry.texts("aliases").iter().find_map(|alias| take(alias, resource));
     }
-    pairs.extend(old.into_iter().flatten().map(|resource| (Some(resource), None)));
+    pairs.extend(old.into_iter().flatten().map(|resource| [Some(resource), None]));
     pairs
 }
 
 /// Reads both sides of a resource. Most are what they were: then one side is read, and stands for both.
-fn push_pair(builder: &mut PlanBuilder, old: Option<StateResource>, new: Option<StateResource>) {
-    let is_same = old.as_ref().zip(new.as_ref()).is_some_and(|(old, new)| old.is_same(new));
-    let mut read = |side: StateResource| ResourceState::read(builder, side.entry, &side.urn);
+fn push_pair(builder: &mut PlanBuilder, old: Option<&StateResource>, new: Option<&StateResource>) {
+    let is_same = old.zip(new).is_some_and(|(old, new)| old.is_same(new));
+    let mut read = |side: &StateResource| ResourceState::read(builder, side.entry, &side.urn);
     let new = new.map(&mut read);
     let changed = old.filter(|_| !is_same).map(read);
     push_changes(builder, if is_same { &new } else { &changed }.as_ref(), new.as_ref());
@@ -142,11 +140,11 @@ fn what_happened(
     new: Option<&ResourceState>,
     differs: bool,
 ) -> Action {
-    let id = |state: &ResourceState| state.id.map(|id| source.slice(id).to_owned());
+    let id = |state: &ResourceState| state.id.map(|id| source.slice(id));
     match (old, new) {
         (None, _) => Action::Create,
         (_, None) => Action::Delete,
-        (Some(old), Some(new)) if id(old) != id(new) => Action::Replace,
+        (Some(old), Some(new)) if old.id != new.id && id(old) != id(new) => Action::Replace,
         _ if differs => Action::Update,
         _ => Action::NoOp,
     }
@@ -156,7 +154,10 @@ fn push_changes(builder: &mut PlanBuilder, old: Option<&ResourceState>, new: Opt
     let Some(resource) = new.or(old) else { return };
     let ResourceState { urn, r#type, deposed_id, .. } = resource;
     let change = |section, values| ResourceChange {
-        previous_address: old.map(|old| old.urn.clone()).filter(|before| before != urn),
+        previous_address: old
+            .map(|old| &old.urn)
+            .filter(|before| !json::are_same(before.as_bytes(), urn.as_bytes()))
+            .cloned(),
         deposed: deposed_id.clone(),
         values: ChangeValues::Pair(values),
         dependencies: resource.dependencies.clone(),
@@ -171,9 +172,14 @@ fn push_changes(builder: &mut PlanBuilder, old: Option<&ResourceState>, new: Opt
     };
     // Outputs that change while the inputs do not were changed outside Pulumi. Those of a stack are listed by name.
     let is_drift = r#type != STACK && !differ(&inputs) && differ(&outputs);
+    let stated = Some(Stated::of(what_happened(builder.source, old, new, differ(&inputs))));
+    if !is_drift && r#type != STACK {
+        // Nobody else looks into these.
+        let sides = [outputs.old.filter(|_| outputs.old != outputs.new), outputs.new];
+        sides.into_iter().flatten().for_each(|side| builder.check(side));
+    }
     let drift =
         is_drift.then(|| ResourceChange { secrets: secrets(old, new), ..change(Section::Drift, outputs) });
-    let stated = Some(Stated::of(what_happened(builder.source, old, new, differ(&inputs))));
     let planned = ResourceChange { stated, ..change(Section::Planned, inputs) };
     builder.changes.push(planned);
     builder.changes.extend(drift);

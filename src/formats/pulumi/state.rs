@@ -69,8 +69,7 @@ impl ResourceState {
 
     /// Reads the state of a resource that has this URN, unless it had another one.
     pub fn read(builder: &mut PlanBuilder, state: Cursor, urn: &str) -> ResourceState {
-        collect_secrets(builder, state);
-        ResourceState {
+        let read = ResourceState {
             urn: state.text_of("urn").unwrap_or_else(|| urn.to_owned()),
             r#type: state.text_of("type").unwrap_or_else(|| type_in(urn)),
             inputs: state.get("inputs").map(Cursor::span),
@@ -84,7 +83,9 @@ impl ResourceState {
             secret_outputs: state.texts("additionalSecretOutputs"),
             trigger: state.get("replacementTrigger").map(Cursor::span),
             marks: MARKS.iter().filter(|(_, is_set)| is_set(state)).map(|(mark, _)| *mark).list(),
-        }
+        };
+        collect_secrets(builder, &read);
+        read
     }
 }
 
@@ -94,15 +95,13 @@ pub fn deposed_id(state: Cursor) -> Option<String> {
 }
 
 /// Collects what is secret of a resource, whether its values are compared or not.
-fn collect_secrets(builder: &mut PlanBuilder, state: Cursor) {
-    let [inputs, outputs] = ["inputs", "outputs"].map(|name| state.get(name).map(Cursor::span));
-    for side in [inputs, outputs].into_iter().flatten() {
+fn collect_secrets(builder: &mut PlanBuilder, state: &ResourceState) {
+    for side in [state.inputs, state.outputs].into_iter().flatten() {
         builder.scan_for_secrets(side);
     }
-    let names = state.texts("additionalSecretOutputs");
-    if !names.is_empty() {
-        let outputs = members(builder, outputs);
-        builder.secrets.extend(names.iter().filter_map(|name| outputs.get(name)));
+    if !state.secret_outputs.is_empty() {
+        let outputs = members(builder, state.outputs);
+        builder.secrets.extend(state.secret_outputs.iter().filter_map(|name| outputs.get(name)));
     }
 }
 
@@ -125,7 +124,8 @@ fn dependencies(builder: &mut PlanBuilder, state: Cursor) -> Vec<Dependency> {
     let mut seen: SortedSet<String> =
         dependencies.iter().map(|dependency| dependency.address.clone()).collect();
     for (name, kind) in WHOLE {
-        for address in state.texts(name).into_iter().chain(state.text_of(name)) {
+        let Some(used) = state.get(name) else { continue };
+        for address in used.elements().chain([used]).filter_map(Cursor::text) {
             if seen.insert(address.clone()) {
                 dependencies.push(Dependency::new(address, kind));
             }

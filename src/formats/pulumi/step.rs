@@ -17,8 +17,8 @@ use json_diff::json::Source;
 use json_diff::kinds::Dialect;
 use json_diff::listed::Listed;
 use json_diff::sorted::{SortedMap, SortedSet};
+use json_diff::table::Table;
 use std::cmp::Reverse;
-use std::collections::HashMap;
 use std::rc::Rc;
 
 /// The part that a step plays for its resource.
@@ -217,12 +217,12 @@ fn detail(builder: &mut PlanBuilder, span: Option<Span>, spelling: Spelling) -> 
 #[derive(Default)]
 pub struct Steps {
     all: Vec<PreviewStep>,
-    by_urn: HashMap<String, Vec<usize>>,
+    by_urn: Table<String, Vec<usize>>,
 }
 
 impl Steps {
     pub fn add(&mut self, step: PreviewStep) {
-        self.by_urn.entry(step.urn.clone()).or_default().push(self.all.len());
+        self.by_urn.get_or_insert(step.urn.clone(), Vec::new()).push(self.all.len());
         self.all.push(step);
     }
 
@@ -273,10 +273,10 @@ impl Steps {
             (urn, step.deposed_id().filter(|_| !is_replaced_now).map(str::to_owned))
         };
         let objects: Vec<_> = self.all.iter().map(object).list();
-        let mut index_of = HashMap::new();
+        let mut index_of = Table::default();
         let mut steps: Vec<Vec<PreviewStep>> = Vec::new();
         for (object, step) in objects.into_iter().zip(self.all) {
-            let index = *index_of.entry(object).or_insert(steps.len());
+            let index = *index_of.get_or_insert(object, steps.len());
             if index == steps.len() {
                 steps.push(Vec::new());
             }

@@ -9,10 +9,10 @@ use crate::schema::LinkKind;
 use json_diff::json::{Document, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::sorted::SortedSet;
-use std::collections::HashMap;
+use json_diff::table::Table;
 
 /// Which attribute had a value that is unknown now; nothing if those of several resources had it.
-type Sources = HashMap<String, Option<Dependency>>;
+type Sources = Table<String, Option<Dependency>>;
 
 /// Adds the resources from which properties have their values through something that cannot be followed. `top` names those that
 /// contribute to changes at all.
@@ -29,7 +29,7 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
     });
     let relevant: SortedSet<(String, String)> = relevant.collect();
     let names: SortedSet<&String> = relevant.iter().map(|(name, _)| name).collect();
-    let mut sources = Sources::new();
+    let mut sources = Sources::default();
     for index in positions(builder, |change| names.contains(&&change.name) && !change.unknown.is_empty()) {
         let Some(old) = old(builder, index) else { continue };
         add(&mut sources, &builder.changes[index], &old, &relevant);

@@ -9,7 +9,7 @@ use crate::schema::LinkKind;
 use json_diff::json::{Document, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::sorted::SortedSet;
-use std::collections::{HashMap, HashSet};
+use json_diff::table::Table;
 use std::rc::Rc;
 
 /// Modules inside one another, and references through variables and outputs, that are followed.
@@ -22,7 +22,7 @@ const FOLLOWED: usize = 1_000;
 /// What the configuration says of each resource, by its address without instances.
 #[derive(Default)]
 pub struct Configuration {
-    resources: HashMap<String, ConfiguredResource>,
+    resources: Table<String, ConfiguredResource>,
     pub providers: Providers,
 }
 
@@ -46,7 +46,7 @@ impl Configuration {
         let top = Cursor::root(document);
         let Some(root) = top.get("root_module") else { return Configuration::default() };
         let mut configuration =
-            Configuration { resources: HashMap::new(), providers: Providers::new(top, variables) };
+            Configuration { resources: Table::default(), providers: Providers::new(top, variables) };
         let module = Module { prefix: String::new(), instances: Vec::new(), cursor: root, calls: None };
         configuration.module(&module, DEPTH);
         configuration
@@ -112,7 +112,7 @@ struct Referenced {
     /// Some of them cannot be followed.
     is_open: bool,
     /// Those that were followed, with the module that they stand in and its instances.
-    followed: HashSet<(String, Vec<WantedInstance>, String)>,
+    followed: Table<(String, Vec<WantedInstance>, String)>,
 }
 
 fn configured(module: &Module, resource: Cursor) -> ConfiguredResource {
@@ -132,13 +132,13 @@ fn configured(module: &Module, resource: Cursor) -> ConfiguredResource {
         }
         let uses =
             referenced.uses.into_iter().map(|used| Dependency { property: Some(property.clone()), ..used });
-        let mut seen = HashSet::new();
-        all.dependencies.extend(uses.filter(|used| seen.insert(used.clone())));
+        let mut seen = Table::default();
+        all.dependencies.extend(uses.filter(|used| seen.insert(used.clone(), ())));
         set.insert(property);
     }
     let count = resource.get("count_expression").map(references).unwrap_or_default();
     let whole: Vec<String> = each.into_iter().chain(count).chain(resource.texts("depends_on")).list();
-    let mut used: HashSet<String> = all.dependencies.iter().map(|used| used.address.clone()).collect();
+    let mut used: SortedSet<String> = all.dependencies.iter().map(|used| used.address.clone()).collect();
     let uses = referenced(module, &whole, LinkKind::Dependency).uses.into_iter();
     all.dependencies.extend(uses.filter(|other| used.insert(other.address.clone())));
     ConfiguredResource { configured: Rc::new(set), open_references: Rc::new(open), ..all }
@@ -194,7 +194,10 @@ fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: L
         referenced.is_open = true;
         return;
     };
-    if !referenced.followed.insert((module.prefix.clone(), module.instances.clone(), reference.to_owned())) {
+    if !referenced
+        .followed
+        .insert((module.prefix.clone(), module.instances.clone(), reference.to_owned()), ())
+    {
         return;
     }
     let parts = parts(reference);

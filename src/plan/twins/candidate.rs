@@ -8,7 +8,7 @@ use crate::schema::Action;
 use json_diff::json::{Document, Limits, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::pulumi_value;
-use std::collections::HashMap;
+use json_diff::table::Table;
 
 /// One change of a plan, with the values of its object before and after.
 pub struct Candidate<'p> {
@@ -129,7 +129,7 @@ pub fn is_successor(before: &str, after: &str) -> bool {
 }
 
 /// Numbers of candidates by a text.
-pub type Index = HashMap<String, Vec<usize>>;
+pub type Index = Table<String, Vec<usize>>;
 
 /// All objects that may have another address, and where to find them.
 pub struct Candidates<'p> {
@@ -145,14 +145,14 @@ pub struct Candidates<'p> {
 impl<'p> Candidates<'p> {
     pub fn new(all: Vec<Candidate<'p>>, changes: usize) -> Candidates<'p> {
         let mut by_change = vec![None; changes];
-        let (mut by_resource, mut by_text) = (Index::new(), [Index::new(), Index::new()]);
+        let (mut by_resource, mut by_text) = (Index::default(), [Index::default(), Index::default()]);
         for (number, candidate) in all.iter().enumerate() {
             by_change[candidate.index] = Some(number);
-            by_resource.entry(candidate.resource()).or_default().push(number);
+            by_resource.get_or_insert(candidate.resource(), Vec::new()).push(number);
             for (index, values) in by_text.iter_mut().zip([&candidate.old, &candidate.new]) {
                 for text in values.iter().flat_map(|(_, value)| &value.texts) {
                     // An id is often the name, too.
-                    let owners = index.entry(text_of(candidate.r#type, text)).or_default();
+                    let owners = index.get_or_insert(text_of(candidate.r#type, text), Vec::new());
                     if owners.last() != Some(&number) {
                         owners.push(number);
                     }

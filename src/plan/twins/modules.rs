@@ -14,21 +14,16 @@ struct ModuleChange<'c, 'p> {
 
 /// Pairs whole modules, the outermost first.
 pub fn find(candidates: &Candidates, twins: &mut Twins) {
-    let mut objects = Index::new();
-    let mut paths: Vec<String> = Vec::new();
+    let mut objects = Index::default();
     for (number, candidate) in candidates.all.iter().enumerate() {
         for path in around(&candidate.place.module) {
-            let inside = objects.entry(path.to_owned()).or_default();
-            if inside.is_empty() {
-                paths.push(path.to_owned());
-            }
-            inside.push(number);
+            objects.get_or_insert(path.to_owned(), Vec::new()).push(number);
         }
     }
     let modules = |action: Action| -> Vec<ModuleChange> {
-        let all = paths.iter().map(|path| ModuleChange {
+        let all = objects.iter().map(|(path, inside)| ModuleChange {
             path: path.clone(),
-            objects: objects[path].iter().map(|number| &candidates.all[*number]).list(),
+            objects: inside.iter().map(|number| &candidates.all[*number]).list(),
         });
         all.filter(|module| module.objects.iter().all(|each| each.action == action)).list()
     };
