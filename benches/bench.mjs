@@ -1,21 +1,41 @@
 // `npm run bench`: from two texts to what differs, whyreplace beside JSON.parse of both and beside other differs, in one process and
-// in turn. It prints a table, and draws it as docs/speed.svg. `npm run bench -- --memory` adds the peak memory of each.
+// in turn. It prints a table, and draws it as docs/speed.svg. Beside each ratio stands the goal, where there is one, and
+// whether it is missed. `npm run bench -- WORDS` measures only the rows that have these words, and draws nothing.
 //
 // Before a row is timed, whyreplace must say of its documents what the row says, and every differ must find as many differences.
 // MB/s count the bytes of both texts. "Everything" reads all findings and groups, too.
 
 import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { compare as patch } from "fast-json-patch/index.mjs";
 import { create } from "jsondiffpatch";
 import microdiff from "microdiff";
-import { compare, init, reviewExports } from "../dist/package/index.js";
+import { compare, review, reviewExports } from "../dist/package/index.js";
 import { pair, resources, SCENARIOS, stackExports } from "./data.mjs";
 import { medians, peakMemory, printPeakMemory, printRow } from "./measure.mjs";
 import { draw } from "./picture.mjs";
+import { PLANS } from "./plan-data.mjs";
 
 const SIZES = ["100 KB", "1 MB", "10 MB"];
-const MEMORY = { size: "50 MB", scenario: "1 % changed" };
+
+/** Times as fast as JSON.parse and as the fastest differ; then the same with everything read. */
+const GOALS = {
+  calls: [0.5, 0.8],
+  identical: [4, 6],
+  "1 % changed": [4, 6],
+  "all changed": [1.5, 2.5],
+  "one inserted": [4, 6, 2, 3],
+  "keys in another order": [1, 1.5],
+  "pretty against compact": [1, 1.5],
+  exports: [3, 4],
+  Terraform: [1],
+};
+
+/** Of the peak memory of the differ that needs least. */
+const MEMORY_GOAL = 0.6;
 
 const verdicts = ({ verdict, counts }) => [verdict.action === "update" ? 1 : 0, counts.real];
 const everything = ({ verdict, findings, groups }) => {
@@ -39,59 +59,92 @@ const differs = (read) => ({
 const DIFFERS = differs(JSON.parse);
 const ENGINES = { ...WHYREPLACE, ...PARSE, ...DIFFERS };
 
-await init();
-const [mode, engine] = process.argv.slice(2);
-if (mode === "--memory-of") {
-  const { old, now } = pair(MEMORY.size, MEMORY.scenario);
-  ENGINES[engine]?.(old, now);
+/** Each row makes its inputs, checks the answers, and says what is timed. */
+const ROWS = [
+  ["1,000 calls of 1 KB, 1 % changed", () => calls(100), GOALS.calls],
+  ["1,000 calls of 1 KB, all changed", () => calls(1)],
+  ["1,000 calls of 1 KB, as objects", objects],
+  ...SIZES.flatMap((size) =>
+    Object.keys(SCENARIOS).map((name) => [
+      `two documents of ${size}, ${name}`,
+      () => documents(size, name),
+      GOALS[name],
+    ]),
+  ),
+  ...["1 MB", "10 MB"].map((size) => [
+    `two Pulumi states of ${size}, 1 % changed`,
+    () => exports(size),
+    GOALS.exports,
+  ]),
+  ...Object.keys(PLANS).map((tool) => [`${tool} plan, all replaced`, () => plan(PLANS[tool]), GOALS[tool]]),
+];
+
+const [wanted = "", engine, ...files] = process.argv.slice(2);
+if (wanted === "--memory-of") {
+  const texts = files.map((file) => readFileSync(file, "utf8"));
+  ENGINES[engine]?.(...texts);
   printPeakMemory();
 } else {
-  printRow("MB/s", ...Object.keys(ENGINES), "x JSON.parse", "x fastest differ", "everything x JSON.parse");
-  draw([...calls(), ...SIZES.flatMap(pairs), exports("1 MB"), exports("10 MB")]);
-  if (mode === "--memory") memory();
+  const ratios = ["x JSON.parse", "x fastest differ"];
+  printRow("MB/s", ...Object.keys(ENGINES), ...ratios, ...ratios.map((name) => `everything ${name}`));
+  const rows = ROWS.filter(([what]) => what.includes(wanted));
+  const speeds = rows.map(([what, prepare, goals]) => measured(what, prepare(), goals));
+  if (wanted === "") draw(speeds);
+  if ("memory".includes(wanted)) memory();
 }
 
-/** A thousand resources of 1 KB, a call for each, as a tool has them: as texts, and as objects. */
-function calls() {
-  const texts = resources();
-  const objects = texts.map((pair) => [...pair.map((text) => JSON.parse(text)), ...pair]);
-  for (const given of [texts, objects]) {
-    const updated = given.filter(([old, now]) => compare(old, now).verdict.action === "update");
-    assert.equal(updated.length, texts.length / 100);
-  }
-  const ofObjects = { ...ENGINES, ...differs((object) => object) };
-  return [
-    measured("1,000 resources of 1 KB, a call for each", texts, ENGINES),
-    measured("1,000 resources of 1 KB, as objects", objects, ofObjects),
-  ];
+/** A call for each resource, as a tool makes them; every `step`th one changes. */
+function calls(step, input = (texts) => texts) {
+  const inputs = resources(step).map(input);
+  for (const run of Object.values(WHYREPLACE))
+    assert.deepEqual(sums(inputs.map((given) => run(...given))), [1_000 / step, 2_000 / step]);
+  return { inputs, engines: ENGINES };
 }
 
-function pairs(size) {
-  return Object.keys(SCENARIOS).map((scenario) => {
-    const { old, now, expected } = pair(size, scenario);
-    const differences = expected.differences ?? differencesIn(DIFFERS.microdiff(old, now));
-    for (const [name, run] of Object.entries(WHYREPLACE))
-      assert.deepEqual(run(old, now), [expected.updates, differences], `${name}, ${size}, ${scenario}`);
-    // By position there are thousands, but for a differ that knows how the items are called.
-    const differs = expected.differences === undefined ? [] : Object.entries(DIFFERS);
-    for (const [name, run] of differs)
-      assert.equal(differencesIn(run(old, now)), differences, `${name}, ${size}, ${scenario}`);
-    return measured(`two documents of ${size}, ${scenario}`, [[old, now]], ENGINES);
-  });
+function objects() {
+  const { inputs } = calls(100, (texts) => [...texts.map((text) => JSON.parse(text)), ...texts]);
+  return { inputs, engines: { ...ENGINES, ...differs((object) => object) } };
+}
+
+function documents(size, scenario) {
+  const { old, now, expected } = pair(size, scenario);
+  for (const [name, run] of Object.entries(WHYREPLACE))
+    assert.deepEqual(run(old, now), [expected.updates, expected.differences], name);
+  // One differ knows what the items are called. The others go by position, as the detailed diff does.
+  const byPosition = read(compare(old, now), ({ verdict }) => verdict.detailedDiff.length);
+  for (const [name, run] of Object.entries(DIFFERS))
+    assert.equal(
+      differencesIn(run(old, now)),
+      name === "jsondiffpatch" ? expected.differences : byPosition,
+      name,
+    );
+  return { inputs: [[old, now]], engines: ENGINES };
+}
+
+/** One text of 10 to 15 MB. `npm run bench:plan` has the time for everything in it. */
+function plan({ count, make }) {
+  const text = make(count);
+  const replaced = ({ resources }) =>
+    resources.filter(({ verdict, counts }) => verdict.action === "replace" && counts.real > 0);
+  const whyreplace = (text) => read(review(text), replaced).length;
+  assert.equal(whyreplace(text), count);
+  return { inputs: [[text]], engines: { whyreplace, ...PARSE } };
 }
 
 function exports(size) {
   const { old, now, expected } = stackExports(size);
-  const engine = (read) => (old, now) => {
-    const plan = reviewExports(old, now);
-    const found = plan.resources.map(read);
-    plan.dispose();
-    return [0, 1].map((at) => found.reduce((sum, each) => sum + each[at], 0));
-  };
+  const engine = (parts) => (old, now) =>
+    read(reviewExports(old, now), (plan) => sums(plan.resources.map(parts)));
+  const found = read(reviewExports(old, now), ({ format, resources }) => [format, resources.length]);
+  assert.deepEqual(found, [expected.format, expected.resources]);
   const engines = { whyreplace: engine(verdicts), "whyreplace, everything": engine(everything) };
   for (const run of Object.values(engines))
     assert.deepEqual(run(old, now), [expected.updates, expected.differences]);
-  return measured(`two Pulumi states of ${size}, 1 % changed`, [[old, now]], { ...ENGINES, ...engines });
+  return { inputs: [[old, now]], engines: { ...ENGINES, ...engines } };
+}
+
+function sums(answers) {
+  return [0, 1].map((part) => answers.reduce((sum, answer) => sum + answer[part], 0));
 }
 
 function read(report, parts) {
@@ -111,23 +164,53 @@ function differencesIn(found = []) {
 }
 
 /** The speed of every engine in MB/s. */
-function measured(what, pairs, engines) {
-  const texts = pairs.flatMap((given) => given.slice(-2));
+function measured(what, { inputs, engines }, goals = []) {
+  const texts = inputs.flatMap((given) => given.slice(-2));
   const bytes = texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
   const rounds = Math.min(200, Math.max(5, Math.round(2e7 / bytes)));
   const tasks = Object.values(engines).map((run) => () => {
-    for (const given of pairs) run(...given);
+    for (const given of inputs) run(...given);
   });
-  const speeds = medians(tasks, rounds).map((time) => bytes / 1e3 / time);
+  const times = medians(tasks, rounds);
+  // What a row does not have is NaN.
+  const speeds = Object.keys(ENGINES).map((name) => bytes / 1e3 / times[Object.keys(engines).indexOf(name)]);
   const [verdicts, everything, parse, ...differs] = speeds;
-  const ratios = [verdicts / parse, verdicts / Math.max(...differs), everything / parse];
-  printRow(what, ...speeds.map((speed) => speed.toFixed(0)), ...ratios.map((ratio) => ratio.toFixed(1)));
-  return { what, whyreplace: verdicts, "JSON.parse of both": parse, "fastest differ": Math.max(...differs) };
+  const fastest = Math.max(...differs);
+  const ratios = [verdicts, everything].flatMap((ours) => [ours / parse, ours / fastest]);
+  printRow(
+    what,
+    ...speeds.map((speed) => shown(speed, 0)),
+    ...ratios.map((ratio, index) => withGoal(ratio, goals[index], ratio >= goals[index])),
+  );
+  return { what, whyreplace: verdicts, "JSON.parse": parse, "fastest differ": fastest };
 }
 
+function shown(number, digits) {
+  return Number.isNaN(number) ? "-" : number.toFixed(digits);
+}
+
+function withGoal(ratio, goal, isMet) {
+  return shown(ratio, 2) + (goal === undefined ? "" : ` (${goal}${isMet ? "" : ", MISSED"})`);
+}
+
+/** Each engine in a process of its own, which reads the texts from files: to make them takes more memory than to compare them. */
 function memory() {
-  const script = fileURLToPath(import.meta.url);
-  const what = `two documents of ${MEMORY.size}, ${MEMORY.scenario}`;
-  for (const name of ["the texts alone", ...Object.keys(ENGINES)])
-    printRow(what, name, peakMemory(script, name));
+  const folder = mkdtempSync(join(tmpdir(), "whyreplace-"));
+  const { old, now } = pair("50 MB", "1 % changed");
+  const files = ["old", "new"].map((name) => join(folder, name));
+  writeFileSync(files[0], old);
+  writeFileSync(files[1], now);
+  const names = [...Object.keys(ENGINES), "the texts alone"];
+  const peaks = names.map((name) =>
+    Number.parseInt(peakMemory(fileURLToPath(import.meta.url), name, ...files), 10),
+  );
+  rmSync(folder, { recursive: true });
+  const [ours, , , ...differs] = peaks.slice(0, -1);
+  const ratio = ours / Math.min(...differs);
+  printRow("\npeak memory of the process, MB", ...names, "of the smallest differ");
+  printRow(
+    "two documents of 50 MB, 1 % changed",
+    ...peaks,
+    withGoal(ratio, MEMORY_GOAL, ratio <= MEMORY_GOAL),
+  );
 }

@@ -101,8 +101,7 @@ export const SCENARIOS = {
   ],
   "all changed": (list) => [JSON.stringify({ services: changed(list, 1) }), 4 * list.length],
   "one added": (list) => [JSON.stringify({ services: [...list, service(list.length)] }), 1],
-  // By position, as engines compare, all services behind it differ.
-  "one inserted": (list) => [JSON.stringify({ services: [service(list.length), ...list] })],
+  "one inserted": (list) => [JSON.stringify({ services: [service(list.length), ...list] }), 1],
   "keys in another order": (list) => [JSON.stringify(reordered({ services: list })), 0],
   "pretty against compact": (list) => [JSON.stringify({ services: list }, null, 2), 0],
 };
@@ -113,16 +112,16 @@ export const SIZES = { "1 KB": 1e3, "100 KB": 1e5, "1 MB": 1e6, "10 MB": 1e7, "5
 export function pair(size, scenario) {
   const list = services(size);
   const [now, differences] = SCENARIOS[scenario](list);
-  const expected = { format: "pair", resources: 1, updates: Math.sign(differences ?? 1), differences };
+  const expected = { format: "pair", resources: 1, updates: Math.sign(differences), differences };
   return { old: JSON.stringify({ services: list }), now, expected };
 }
 
-/** Old and new JSON of a thousand resources, of which every hundredth changes. */
-export function resources() {
+/** Old and new JSON of a thousand resources, of which every `step`th one changes. */
+export function resources(step = 100) {
   const list = Array.from({ length: 1_000 }, (_, index) => service(index).inputs);
   const texts = changed(
     list.map((inputs) => ({ inputs, outputs: inputs })),
-    100,
+    step,
   );
   return list.map((inputs, index) => [JSON.stringify(inputs), JSON.stringify(texts[index].inputs)]);
 }

@@ -11,11 +11,12 @@ const COLORS = ["#6d4aff", "#9aa3ad", "#d0d5da"];
 /** Draws rows of `{ what, [name]: MB/s }`. */
 export function draw(rows) {
   const names = Object.keys(rows[0]).slice(1);
-  const fastest = Math.max(...rows.flatMap((row) => names.map((name) => row[name])));
+  const fastest = Math.max(...rows.flatMap((row) => names.map((name) => row[name] || 0)));
   const height = names.length * BAR + GAP;
   const bars = rows.flatMap((row, index) => {
     const top = 40 + index * height;
     const of = (name, place) => {
+      if (Number.isNaN(row[name])) return [];
       const length = ((WIDTH - LEFT - 60) * row[name]) / fastest;
       const y = top + place * BAR;
       return [
@@ -34,7 +35,7 @@ export function draw(rows) {
   const size = `width="${WIDTH}" height="${40 + rows.length * height}"`;
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" ${size} font-family="system-ui, sans-serif" font-size="12">`,
-    "<title>From two JSON texts to what differs, in MB/s</title>",
+    "<title>From JSON text to what differs, in MB/s</title>",
     '<rect width="100%" height="100%" fill="#fff"/>',
     ...[...legend, ...bars],
     "</svg>",

@@ -36,6 +36,8 @@ const OPTIMISE = [
   "--strip-target-features",
   // Nothing but the end of the stack is in the first kilobyte, so no address is close to 0: 2 KB of gzip.
   "--low-memory-unused",
+  // Copies of one generic function then stand together, where gzip finds what they share: 3 KB.
+  "--reorder-functions-by-name",
 ];
 
 await runAsScript(import.meta.url, ([what = "all"]) => {

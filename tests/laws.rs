@@ -104,7 +104,43 @@ fn options() -> impl Strategy<Value = Options> {
     })
 }
 
+/// Two resources with a long list, of which one has items more.
+fn shifted() -> impl Strategy<Value = (Value, Value)> {
+    let item = || {
+        prop_oneof![(0..4_i32).prop_map(Value::from), (0..99_i32).prop_map(|a| serde_json::json!({ "a": a }))]
+    };
+    let lists = (prop::collection::vec(item(), 36..40), prop::collection::vec(nested(), 1..3), 0..4_usize);
+    (lists, [resource(), resource()], 0..3, any::<bool>()).prop_map(
+        |((short, extra, start), [mut old, mut new], place, grows)| {
+            let long = [&short[..start], &extra, &short[start..]].concat();
+            [old["a"], new["a"]] = [short, long].map(|list| match place {
+                0 => serde_json::json!(list),
+                1 => serde_json::json!({ "b": list }),
+                _ => serde_json::json!([{ "a": 1, "b": list }, 1]),
+            });
+            if grows { (old, new) } else { (new, old) }
+        },
+    )
+}
+
 proptest! {
+    #[test]
+    fn a_list_that_shifts_comes_to_what_its_positions_do(
+        (old, new) in shifted(), costs in rules(COSTS), settling in rules(SETTLING), options in options()
+    ) {
+        let (pair, rules) = (Pair { old, new, options }, joined(&costs, &settling));
+        // An option with a path has all lists compared by position.
+        let mut by_position = pair.clone();
+        by_position.options.excluded_from_update.push("nothing".to_owned());
+        let [found, expected] = [&pair, &by_position].map(|pair| {
+            let comparison = pair.compare(&rules);
+            let resource = comparison.report().resources[0].clone();
+            (resource.verdict, resource.plain, resource.update_body, comparison.detailed_diff(0))
+        });
+        prop_assert_eq!(found, expected);
+        pair.suggestions_keep_their_promise(&rules);
+    }
+
     #[test]
     fn a_settling_word_never_makes_a_verdict_stronger(
         old in resource(), new in resource(), costs in rules(COSTS), more in rules(SETTLING), options in options()

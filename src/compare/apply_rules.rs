@@ -27,14 +27,14 @@ impl Differences {
     /// Classifies the sites that were found in the documents that were read, and returns what each is without equality
     /// words.
     pub fn classify_found(&mut self, sites: &[DiffSite]) -> Vec<Classification> {
-        let plain: Vec<Classification> = sites.iter().map(|site| self.plain(*site)).list();
+        let plain: Vec<Classification> = sites.iter().map(|site| self.plain(*site)).collect();
         self.all.reserve(sites.len());
-        if self.rules().is_empty() {
-            for (site, classification) in sites.iter().zip(&plain) {
-                self.push(*site, *classification);
-            }
-        } else {
+        if self.rules().have_equality() {
             self.classify_below(sites, Some(&plain), PathId::ROOT, 1);
+        } else {
+            for (site, classification) in sites.iter().zip(&plain) {
+                self.classify(*site, *classification);
+            }
         }
         plain
     }

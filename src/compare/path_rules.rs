@@ -54,6 +54,7 @@ impl PathRules {
         if self.states.is_empty() {
             return;
         }
+        self.state_of.reserve(paths.count() - self.state_of.len());
         for path in paths.since(self.state_of.len()) {
             let above = self.state_of[paths.parent(path).index()];
             let state = if self.states[above as usize].is_same_inside() {

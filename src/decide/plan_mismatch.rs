@@ -6,7 +6,7 @@ use super::plan_facts::{PlanFacts, PlanMismatch};
 use crate::compare::Differences;
 use json_diff::diff::DiffSite;
 use json_diff::listed::Listed;
-use json_diff::path::{Path, Step};
+use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
 use json_diff::sorted::SortedSet;
 use std::cell::LazyCell;
@@ -45,27 +45,19 @@ fn unseen<'p>(
     sites: impl Iterator<Item = DiffSite>,
 ) -> impl Iterator<Item = &'p Path> {
     let (paths, pairs) = (&differences.paths, &differences.pairs);
-    let first = |path: &'p Path| match path.0.first() {
-        Some(Step::Key(key)) => key.as_str(),
-        _ => "",
-    };
-    let names: SortedSet<&str> = named.list().iter().map(first).collect();
-    let has_whole = named.list().iter().any(|path| path.0.is_empty());
+    let meeting = |path| named.meeting(&paths.positional(pairs, path));
     let mut is_seen = vec![false; named.list().len()];
-    let mut left = is_seen.len();
-    // Most differences are in properties that are not named, and those of one property stand together.
-    let mut unnamed = None;
-    for site in sites {
-        let property = paths.outermost(site.path);
-        if left == 0 || unnamed == Some(property) {
-            continue;
+    // The differences of one property stand together: it, and how many paths that meet it are not seen yet.
+    let (mut property, mut left) = (None, 0);
+    for site in sites.take_while(|_| !named.is_empty()) {
+        let outermost = paths.outermost(site.path);
+        if property.replace(outermost) != Some(outermost) {
+            left = meeting(outermost).into_iter().filter(|index| !is_seen[*index]).count();
         }
-        if has_whole || paths.first_key(pairs, property).is_none_or(|key| names.contains(&*key)) {
-            for index in named.meeting(&paths.positional(pairs, site.path)) {
+        if left > 0 {
+            for index in meeting(site.path) {
                 left -= usize::from(!std::mem::replace(&mut is_seen[index], true));
             }
-        } else {
-            unnamed = Some(property);
         }
     }
     named.list().iter().zip(is_seen).filter(|(_, is_seen)| !is_seen).map(|(path, _)| path)

@@ -42,6 +42,8 @@ pub struct ResourceDecision {
     minimum: MinimumAction,
     /// The outcome without equality words.
     plain: OutcomeBuilder,
+    /// The outcome with all rules.
+    combined: OutcomeBuilder,
     /// One for each difference; none for a resource that is created or deleted as a whole.
     decisions: Vec<SiteDecision>,
     /// Whether a difference definitely forces a replacement; found out when it is first asked for.
@@ -94,6 +96,7 @@ impl ResourceDecision {
             mismatch: PlanMismatch::default(),
             minimum: MinimumAction::default(),
             plain: OutcomeBuilder::default(),
+            combined: OutcomeBuilder::default(),
             decisions: Vec::new(),
             is_replaced: OnceCell::new(),
         };
@@ -101,10 +104,11 @@ impl ResourceDecision {
             let classifications = decision.differences.classify_found(&found.sites);
             decision.decisions = decision.decide_sites(&decision.differences);
             decision.exempt_consequences();
+            decision.combined = decision.combined_outcome();
             decision.plain = if has_equality {
                 decision.plain_outcome(&found.sites, &classifications)
             } else {
-                decision.combined_outcome()
+                decision.combined.clone()
             };
         }
         if decision.plan_facts.stated.is_some() {
@@ -131,7 +135,7 @@ impl ResourceDecision {
                 && plan_facts.is_consequence(&self.context(site).path())
         };
         let consequences: Vec<bool> =
-            self.site_decisions().map(|(decision, site)| is_consequence(decision, site)).list();
+            self.site_decisions().map(|(decision, site)| is_consequence(decision, site)).collect();
         let mut others = self.decisions.iter().zip(&consequences);
         let counts = |decision: &SiteDecision| {
             if plan_facts.unknowns_may_change { decision.has_effect() } else { decision.is_finding() }
@@ -178,7 +182,7 @@ impl ResourceDecision {
             };
             SiteDecision { classification, effect, is_consequence: false }
         };
-        differences.all.iter().map(decision).list()
+        differences.all.iter().map(decision).collect()
     }
 
     /// What it costs that one element of a keyed list goes and another comes in its place: as much as changing the one into the other.
@@ -229,7 +233,7 @@ impl ResourceDecision {
 
     /// The outcome with the rules in force.
     pub fn verdict_outcome(&self, documents: &Documents) -> Outcome {
-        self.outcome(documents, &self.combined_outcome())
+        self.outcome(documents, &self.combined)
     }
 
     pub fn resource(&self, documents: &Documents) -> Resource {

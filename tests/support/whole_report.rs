@@ -3,7 +3,7 @@
 use json_diff::json::{Limits, NodeId, NodeKind, read};
 use json_diff::kinds::Severity;
 use std::collections::BTreeSet;
-use whyreplace::schema::{Format, Options};
+use whyreplace::schema::{Affects, Format, Options, Outcome, ReallyChanges, Resource, SuggestedOutcomes};
 use whyreplace::{Comparison, ExtraInputs};
 
 use super::accessors::ACCESSORS;
@@ -50,6 +50,12 @@ fn fault(comparison: &Comparison, text: &str) -> Option<String> {
         if comparison.suggested(resource.id).is_none() && !findings.is_empty() {
             return Some(format!("nothing is known of suggestions for {}", resource.address));
         }
+        if comparison.is_unchanged(resource.id) && !has_nothing_to_tell(comparison, resource) {
+            return Some(format!(
+                "{} is called unchanged, and there is something to tell of it",
+                resource.address
+            ));
+        }
         for (_, read) in ACCESSORS {
             let _ = read(comparison, resource.id);
         }
@@ -77,6 +83,22 @@ fn fault(comparison: &Comparison, text: &str) -> Option<String> {
         .into_iter()
         .find(|address| !is_listed(address))
         .map(|address| format!("{address} is missing"))
+}
+
+/// Whether every answer is the one that `js/unchanged.ts` gives without asking.
+fn has_nothing_to_tell(comparison: &Comparison, resource: &Resource) -> bool {
+    let Resource { id, address, r#type, happens, counts, .. } = resource.clone();
+    let nothing = Outcome::default;
+    *resource == Resource { id, address, r#type, happens, counts, ..nothing().into() }
+        && comparison.suggested(id) == Some(SuggestedOutcomes { certain: nothing(), likely: nothing() })
+        && comparison.really_changes(id) == ReallyChanges::No
+        && comparison.affects(id) == Affects::default()
+        && comparison.because(id).is_empty()
+        && comparison.conversation(id).is_empty()
+        && comparison.detailed_diff(id).is_empty()
+        && comparison.findings(id).is_empty()
+        && comparison.fixes(id).is_empty()
+        && comparison.groups(id).is_empty()
 }
 
 /// Addresses of resources that are whole in a plan that stands alone in its text.

@@ -4,7 +4,6 @@ use super::document_pairs::{DocumentPairs, PairId, PathId, Side, SideNode};
 use crate::json::{NodeId, NodeKind};
 use crate::listed::Listed;
 use crate::path::{Literal, Path, Step};
-use std::borrow::Cow;
 
 /// What stands at a path on either side.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -88,7 +87,9 @@ impl PathTree {
             pair: PairId::MAIN,
             values,
         };
-        PathTree { base, nodes: vec![root], members: Vec::new() }
+        let mut nodes = Vec::with_capacity(16);
+        nodes.push(root);
+        PathTree { base, nodes, members: Vec::new() }
     }
 
     /// A path one step further in the same documents.
@@ -179,15 +180,6 @@ impl PathTree {
     pub fn first(&self, pairs: &DocumentPairs, id: PathId) -> Option<Step> {
         let own = || self.ancestors(id).filter(|node| !matches!(node.part, PathPart::Inside { .. })).last();
         self.base[0].0.first().cloned().or_else(|| self.step(pairs, own()?))
-    }
-
-    /// The key that a path of the documents that were read begins with, if it is one.
-    pub fn first_key<'f>(&self, pairs: &'f DocumentPairs, id: PathId) -> Option<Cow<'f, str>> {
-        let first = self.ancestors(id).filter(|node| !matches!(node.part, PathPart::Inside { .. })).last()?;
-        match first.part {
-            PathPart::Key(SideNode { side, node }) => Some(pairs.documents(first.pair).side(side).str(node)),
-            _ => None,
-        }
     }
 
     /// Whether a key on the path is like this.

@@ -145,7 +145,7 @@ impl<'d, 'p> Walk<'d, 'p> {
             found: FoundSites::default(),
             lists: ListMode::Positions,
             same: None,
-            open: Vec::new(),
+            open: Vec::with_capacity(32),
             members: PairedMembers::default(),
         }
     }
@@ -223,12 +223,12 @@ impl<'d, 'p> Walk<'d, 'p> {
             let old = self.members.olds[index].member;
             match self.members.olds[index].state {
                 MatchState::With(new) if self.dialect == Dialect::Json => {
-                    self.both(open, old.value, new.value, new_key(new.key))
+                    self.both(open, old.value, new.value, new_key(new.key));
                 }
                 MatchState::With(new) => self.member(open, Some(old), Some(new)),
                 MatchState::Alone => self.member(open, Some(old), None),
                 MatchState::Shadowed => {
-                    self.found.repeated_keys.push(SideNode { side: Side::Old, node: old.key })
+                    self.found.repeated_keys.push(SideNode { side: Side::Old, node: old.key });
                 }
             }
         }
@@ -238,7 +238,7 @@ impl<'d, 'p> Walk<'d, 'p> {
                 MatchState::With(_) => {}
                 MatchState::Alone => self.member(open, None, Some(new)),
                 MatchState::Shadowed => {
-                    self.found.repeated_keys.push(SideNode { side: Side::New, node: new.key })
+                    self.found.repeated_keys.push(SideNode { side: Side::New, node: new.key });
                 }
             }
         }

@@ -23,7 +23,7 @@ const SHORTEST: u32 = 32;
 const AHEAD: usize = 4;
 
 /// More bytes than this in parts that differ, and more than in equal ones: then there is little to find. The texts of tests are short.
-const DIFFERENT: usize = if cfg!(test) { 64 } else { 4096 };
+pub const DIFFERENT: usize = if cfg!(any(test, debug_assertions)) { 64 } else { 4096 };
 
 /// Differences behind which the whole rest is compared, in case it only shifted.
 const SHIFT_TRIES: u32 = 8;
@@ -209,6 +209,15 @@ mod tests {
         ];
         for (old, new, expected) in table {
             assert_eq!(found(old, new), expected, "{old} {new}");
+        }
+    }
+
+    #[test]
+    fn finds_what_shifted() {
+        let (short, long) =
+            (r#"[[1],["ax"],["bx"],["m","x"],["cx"]]"#, r#"[[0],[1],["ax"],["bx"],["m","x"],["cx"]]"#);
+        for (old, new) in [(short, long), (long, short)] {
+            assert_eq!(found(old, new), [r#"["ax"]"#, r#"["bx"]"#, r#"["cx"]"#]);
         }
     }
 

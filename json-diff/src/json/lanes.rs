@@ -63,7 +63,7 @@ fn padded(rest: &[u8]) -> [u8; 64] {
 
 #[cfg(target_family = "wasm")]
 mod vector {
-    use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_le, u8x16_splat, u64x2, v128, v128_and, v128_or};
+    use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_le, u8x16_splat, v128, v128_and, v128_or};
 
     #[derive(Clone, Copy)]
     pub struct Lanes(v128);
@@ -71,8 +71,7 @@ mod vector {
     impl Lanes {
         #[inline(always)]
         pub fn new(bytes: &[u8; 16]) -> Lanes {
-            let (words, _) = bytes.as_chunks();
-            Lanes(u64x2(u64::from_le_bytes(words[0]), u64::from_le_bytes(words[1])))
+            Lanes(bytemuck::cast(*bytes))
         }
 
         pub(super) fn splat(byte: u8) -> Lanes {

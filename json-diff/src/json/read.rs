@@ -2,7 +2,7 @@
 
 use super::document::Document;
 use super::encoding::{ParseFailure, Source};
-use super::equal_containers::{EqualContainer, equal_containers};
+use super::equal_containers::{DIFFERENT, EqualContainer, equal_containers};
 use super::parser::{Marks, NO_MARKS, Parser, Resume};
 use super::search::are_same;
 use super::tree::TreeBuilder;
@@ -52,7 +52,10 @@ pub fn read_both_parts(
     limits: Limits,
     marks: Marks,
 ) -> [Result<Document, ParseFailure>; 2] {
-    let equal = equal_containers([old, new].map(part), limits.depth, marks);
+    // Short texts are read sooner than searched.
+    let is_long = part(old).len().min(part(new).len()) > DIFFERENT;
+    let equal =
+        if is_long { equal_containers([old, new].map(part), limits.depth, marks) } else { Vec::new() };
     let folds = |start: u32, side: usize| {
         let of_container = |EqualContainer { starts, length }: &EqualContainer| {
             let start = start + starts[side];

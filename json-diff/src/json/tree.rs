@@ -24,8 +24,9 @@ impl TreeBuilder {
     pub fn folding(whole: Span, folds: Vec<Span>) -> TreeBuilder {
         let folded: u32 = folds.iter().map(|fold| fold.end - fold.start).sum();
         let mut builder = TreeBuilder { folds, ..TreeBuilder::default() };
-        // Real states have a node for every ten to twenty bytes.
-        builder.reserve(whole.end.saturating_sub(whole.start + folded) as usize / 10 + builder.folds.len());
+        // Real states have a node for every ten to twenty bytes, and small documents more.
+        builder
+            .reserve(whole.end.saturating_sub(whole.start + folded) as usize / 10 + 16 + builder.folds.len());
         builder
     }
 

@@ -5,7 +5,6 @@
 
 use super::document::{Document, Member};
 use super::node::{Node, NodeId, NodeKind};
-use super::search::contains;
 use crate::diagnostic::Span;
 use crate::listed::Listed;
 use crate::sorted::SortedMap;
@@ -19,6 +18,9 @@ const DEPTH: u32 = 200;
 /// that is known in no document is left out. Both are parts of one text.
 pub fn with_unknowns(known: Option<&Document>, unknown: &Document, mark: Span) -> Document {
     let mut overlay = UnknownsOverlay { known, unknown, mark, nodes: Vec::new(), marks: Vec::new() };
+    overlay
+        .nodes
+        .reserve(known.into_iter().chain([unknown]).map(|side| side.node(side.root()).next as usize).sum());
     overlay.value(known.map(Document::root), Some(unknown.root()), DEPTH);
     let UnknownsOverlay { mut nodes, mut marks, .. } = overlay;
     if nodes.is_empty() {
@@ -30,10 +32,9 @@ pub fn with_unknowns(known: Option<&Document>, unknown: &Document, mark: Span) -
     Document::new(unknown.source().clone(), nodes, marks, problems)
 }
 
-/// Whether a value is `true`, or holds one that is.
+/// Whether a value is `true`, or holds one that is, in a document that was read by itself.
 pub fn holds_true(document: &Document, node: NodeId) -> bool {
-    contains(document.raw(node), "true")
-        && document.descendants(node).any(|node| document.kind(node) == NodeKind::True)
+    document.subtree(node).any(|inner| inner.kind == NodeKind::True)
 }
 
 struct UnknownsOverlay<'d> {

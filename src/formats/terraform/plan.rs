@@ -262,7 +262,7 @@ impl Configuration {
     /// The change with what the configuration says of its resource.
     fn applied_to(&self, entry: ResourceChange) -> ResourceChange {
         // What is no longer in the code still has a provider, whose settings decide how it ends.
-        let Some(resource) = self.of(&entry.address) else {
+        let Some(resource) = self.of(&entry.name) else {
             return ResourceChange { settings: self.providers.of_type(&entry.r#type), ..entry };
         };
         ResourceChange {

@@ -1,7 +1,7 @@
 //! The configuration in a Terraform plan → for each resource, which properties the program sets to a reference, and which
 //! resources these lead to, through variables, modules and their outputs (upstream: `internal/command/jsonconfig`).
 
-use super::address::{AddressPart, WantedInstance, is_around, parts, without_instances};
+use super::address::{AddressPart, WantedInstance, is_around, parts};
 use super::written::{Providers, written};
 use crate::formats::cursor::Cursor;
 use crate::formats::plan::{Dependency, Settings, WrittenResource};
@@ -52,9 +52,9 @@ impl Configuration {
         configuration
     }
 
-    /// What is said of a resource or one of its instances.
-    pub fn of(&self, address: &str) -> Option<&ConfiguredResource> {
-        self.resources.get(&without_instances(address))
+    /// What is said of a resource, by its address without instances.
+    pub fn of(&self, name: &str) -> Option<&ConfiguredResource> {
+        self.resources.get(name)
     }
 
     fn module(&mut self, module: &Module, depth: u32) {
@@ -292,7 +292,7 @@ mod tests {
         let document = json_diff::json::read(text.as_bytes().to_vec(), Limits::default()).unwrap();
         let configuration = Configuration::new(&document, None);
         let uses = |address: &str| {
-            let configured = configuration.of(address).unwrap();
+            let configured = configuration.of(&super::super::address::without_instances(address)).unwrap();
             let dependency = |used: &Dependency| {
                 let [property, attribute] =
                     [&used.property, &used.attribute].map(|name| name.as_deref().unwrap_or("-"));
