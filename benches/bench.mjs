@@ -2,8 +2,8 @@
 // in turn. It prints a table, and draws it as docs/speed.svg. Beside each ratio stands the goal, where there is one, and
 // whether it is missed. `npm run bench -- WORDS` measures only the rows that have these words, and draws nothing.
 //
-// Before a row is timed, whyreplace must say of its documents what the row says, and every differ must find as many differences.
-// MB/s count the bytes of both texts. "Everything" reads all findings and groups, too.
+// Before a row is timed, whyreplace must say of its documents what the row says; of two documents the other differs must agree.
+// MB/s count the bytes of both texts. "Everything" is what the page shows: all findings and groups, too, and no detailed diff.
 
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -90,7 +90,7 @@ if (wanted === "--memory-of") {
   const rows = ROWS.filter(([what]) => what.includes(wanted));
   const speeds = rows.map(([what, prepare, goals]) => measured(what, prepare(), goals));
   if (wanted === "") draw(speeds);
-  if ("memory".includes(wanted)) memory();
+  if (["", "memory"].includes(wanted)) memory();
 }
 
 /** A call for each resource, as a tool makes them; every `step`th one changes. */
@@ -108,16 +108,15 @@ function objects() {
 
 function documents(size, scenario) {
   const { old, now, expected } = pair(size, scenario);
-  for (const [name, run] of Object.entries(WHYREPLACE))
-    assert.deepEqual(run(old, now), [expected.updates, expected.differences], name);
-  // One differ knows what the items are called. The others go by position, as the detailed diff does.
   const byPosition = read(compare(old, now), ({ verdict }) => verdict.detailedDiff.length);
-  for (const [name, run] of Object.entries(DIFFERS))
-    assert.equal(
-      differencesIn(run(old, now)),
-      name === "jsondiffpatch" ? expected.differences : byPosition,
-      name,
-    );
+  for (const [name, run] of Object.entries(WHYREPLACE))
+    assert.deepEqual(run(old, now), [expected.updates, expected.differences ?? byPosition], name);
+  // One differ knows what the items are called. The others go by position, as the detailed diff does.
+  const { jsondiffpatch, ...positional } = DIFFERS;
+  for (const [name, run] of Object.entries(positional))
+    assert.equal(differencesIn(run(old, now)), byPosition, name);
+  if (expected.differences !== undefined)
+    assert.equal(differencesIn(jsondiffpatch(old, now)), expected.differences);
   return { inputs: [[old, now]], engines: ENGINES };
 }
 

@@ -102,6 +102,10 @@ export const SCENARIOS = {
   "all changed": (list) => [JSON.stringify({ services: changed(list, 1) }), 4 * list.length],
   "one added": (list) => [JSON.stringify({ services: [...list, service(list.length)] }), 1],
   "one inserted": (list) => [JSON.stringify({ services: [service(list.length), ...list] }), 1],
+  // No shortcut helps here: by position all services differ.
+  "one inserted, 1 % changed": (list) => [
+    JSON.stringify({ services: [service(list.length), ...changed(list, 100)] }),
+  ],
   "keys in another order": (list) => [JSON.stringify(reordered({ services: list })), 0],
   "pretty against compact": (list) => [JSON.stringify({ services: list }, null, 2), 0],
 };
@@ -112,7 +116,7 @@ export const SIZES = { "1 KB": 1e3, "100 KB": 1e5, "1 MB": 1e6, "10 MB": 1e7, "5
 export function pair(size, scenario) {
   const list = services(size);
   const [now, differences] = SCENARIOS[scenario](list);
-  const expected = { format: "pair", resources: 1, updates: Math.sign(differences), differences };
+  const expected = { format: "pair", resources: 1, updates: Math.sign(differences ?? 1), differences };
   return { old: JSON.stringify({ services: list }), now, expected };
 }
 

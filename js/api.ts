@@ -1,6 +1,6 @@
 // What users of the package import, wherever it runs.
 
-import { encoded, encodedSide, type JsonInput } from "./core/documents.js";
+import { encoded, encodedSide, type JsonInput, lastingLength } from "./core/documents.js";
 import type { Step } from "./core/encode.js";
 import { buffer, call, optionBuffers } from "./core/module.js";
 import type { DetectedFormat } from "./generated/types.js";
@@ -149,9 +149,7 @@ export function compare(old: JsonInput | null, now: JsonInput | null, options?: 
       ({ ComparisonHandle }) =>
         new ComparisonHandle(buffer(texts.old), buffer(texts.new), ...optionBuffers(given)),
     );
-  // Bytes may be others by the time that it is made again.
-  const areTexts = [texts.old, texts.new, ...given].every((text) => !(text instanceof Uint8Array));
-  const handle = new Handle(compared, areTexts ? texts.old.length + texts.new.length : 0);
+  const handle = new Handle(compared, lastingLength([texts.old, texts.new, ...given]));
   return comparisonOf(handle, options);
 }
 
@@ -183,7 +181,7 @@ export function reviewExports(old: JsonInput, now: JsonInput, options?: PlanOpti
   const read: PlanSource = ({ ComparisonHandle }, ...rest) =>
     ComparisonHandle.reviewExports(buffer(texts.old), buffer(texts.new), ...rest);
   // What they tell has happened: nothing is at stake any more.
-  return planFrom(read, () => null, options);
+  return planFrom([texts.old, texts.new], read, () => null, options);
 }
 
 /**

@@ -2,41 +2,16 @@
 
 import type { OptionDocuments } from "./core/documents.js";
 import { call, currentInstance, optionBuffers } from "./core/module.js";
-import type {
-  Certainty,
-  FindingDetail,
-  ReportFields,
-  ResourceFields,
-  UnlistedKeys,
-  UnlistedKind,
-} from "./generated/types.js";
+import type { FindingDetail, UnlistedKeys, UnlistedKind } from "./generated/types.js";
 import { checkUnlistedKind } from "./options.js";
+import type { PairRow, PlanRow } from "./rows.js";
 import type { ComparisonHandle } from "./wasm/whyreplace.js";
-
-/** What is answered at once of two documents; no resource if one of them cannot be read. */
-type PairReport = [schema: number, identical: boolean, resource: PairFields | UnchangedPair | null];
-
-type PairFields = Pick<ResourceFields, "type" | "happens" | "plain" | "verdict" | "counts" | "updateBody">;
-
-/** What is answered at once of a plan. */
-type PlanReport = Pick<ReportFields, "schema" | "format" | "summary"> &
-  Sections<ResourceFields | UnchangedRow>;
-
-export type UnchangedPair = [type: string, unchanged: number];
-
-/** `certainty` is null where the plan does not say what happens. */
-export type UnchangedRow = [
-  id: number,
-  address: string,
-  type: string,
-  unchanged: number,
-  certainty: Certainty | null,
-];
-
-export type Sections<Of> = Record<"resources" | "drift" | "outputs", Of[]>;
 
 /** Characters of documents up to which comparisons stay in the module. In a loop nothing is freed by itself. */
 const KEPT = 16_000_000;
+
+/** What the smallest comparison counts as: it holds several kilobytes whatever its documents are. */
+const LEAST = 2_000;
 
 /** The comparisons that can be made again, the oldest first. */
 const kept = new Set<Handle>();
@@ -53,7 +28,7 @@ export class Handle {
   /** `length` is that of its texts; of 0 it is never given back to be made again later. */
   constructor(make: () => ComparisonHandle, length = 0, held = make()) {
     this.#make = make;
-    this.#length = length;
+    this.#length = length === 0 ? 0 : Math.max(length, LEAST);
     this.#keep(held);
   }
 
@@ -85,12 +60,12 @@ export class Handle {
     return call(() => run(held));
   }
 
-  report(): PlanReport {
-    return this.use((held) => held.report()) as PlanReport;
+  report(): PlanRow {
+    return this.use((held) => held.report()) as PlanRow;
   }
 
-  pairReport(): PairReport {
-    return this.use((held) => held.pairReport()) as PairReport;
+  pairReport(): PairRow {
+    return this.use((held) => held.pairReport()) as PairRow;
   }
 
   detail(finding: number): FindingDetail | null {

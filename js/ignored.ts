@@ -4,6 +4,7 @@ import type { Step } from "./core/encode.js";
 import { buffer, call, optionBuffers } from "./core/module.js";
 import { Handle } from "./handle.js";
 import { checkedOptions, type Options } from "./options.js";
+import { fieldsOf } from "./rows.js";
 
 /** Asks the core, which alone knows how rules apply, about a resource that has nothing else. */
 export function isIgnored(steps: readonly Step[], { type, rules }: Options = {}): boolean {
@@ -15,5 +16,5 @@ export function isIgnored(steps: readonly Step[], { type, rules }: Options = {})
   );
   const [, , resource] = asked.pairReport();
   asked.dispose();
-  return !Array.isArray(resource) && resource?.counts.ignored === 1;
+  return resource !== null && fieldsOf(resource).counts.ignored === 1;
 }

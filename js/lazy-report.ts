@@ -1,15 +1,8 @@
 // Makes the answers of js/report.ts from a comparison in the module. What is large is asked for when it is first read.
 
 import { fixOf } from "./fixes/fixes.js";
-import type {
-  ChangedPropertyFields,
-  FixFields,
-  Format,
-  Outcome,
-  ResourceFields,
-  UnlistedKind,
-} from "./generated/types.js";
-import type { Handle, Sections } from "./handle.js";
+import type { ChangedPropertyFields, FixFields, Format, Outcome, UnlistedKind } from "./generated/types.js";
+import type { Handle } from "./handle.js";
 import { checkedOptions, type Options, type PlanOptions } from "./options.js";
 import type {
   ChangedProperty,
@@ -20,10 +13,10 @@ import type {
   PlainPlan,
   Plan,
   Resource,
-  Verdict,
 } from "./report.js";
+import { countsOf, fieldsOf, isUnchanged, type ResourceRow } from "./rows.js";
 import type { StakeReader } from "./stakes/stakes.js";
-import { counts, unchangedPair, unchangedResource } from "./unchanged.js";
+import { addEmptyParts, unchangedResource } from "./unchanged.js";
 
 /** What happens where nothing can be read: anything may. */
 const OPEN: Outcome = { action: "replace", atLeast: "no-op", certainty: "possible", replaces: [] };
@@ -41,7 +34,7 @@ const UNREAD: ComparedResource = {
     reasons: [],
     detailedDiff: [],
   },
-  counts: counts(0),
+  counts: countsOf([0, 0, 0, 0, 0, 0, 0, 0]),
   updateBody: null,
   reallyChanges: "unknown",
   suggested: { certain: OPEN, likely: OPEN },
@@ -58,13 +51,19 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
   const [schema, identical, resource] = handle.pairReport();
   const format = resource === null ? "refused" : "pair";
   const source: PartSource = { handle, id: 0, stakeOf: () => null, format, options };
-  const comparison = withMethods(COMPARISON_PROTOTYPE, { schema, format, identical });
-  if (resource === null || Array.isArray(resource)) {
-    const known = resource === null ? structuredClone(UNREAD) : unchangedPair(resource);
-    return withParts(Object.assign(comparison, known), REPORT_PARTS, source);
+  if (resource === null) {
+    const unread = { schema, format, identical, ...structuredClone(UNREAD) };
+    return withParts(withMethods(COMPARISON_PROTOTYPE, unread), REPORT_PARTS, source);
   }
-  withParts(resource.verdict, VERDICT_PARTS, source);
-  return withParts(Object.assign(comparison, resource), COMPARISON_PARTS, source);
+  const { type, happens, plain, verdict, counts, updateBody } = fieldsOf(resource);
+  const fields = { schema, format, identical, type, happens, plain, verdict, counts, updateBody };
+  const comparison = withMethods(COMPARISON_PROTOTYPE, fields);
+  if (isUnchanged(resource)) {
+    addEmptyParts(comparison);
+    return withParts(comparison, REPORT_PARTS, source);
+  }
+  withParts(verdict, VERDICT_PARTS, source);
+  return withParts(comparison, COMPARISON_PARTS, source);
 }
 
 /**
@@ -73,35 +72,23 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
  * @internal
  */
 export function planOf(handle: Handle, stakeOf: StakeReader): Plan {
-  const plan = handle.report();
-  const sections = sectionsOf(plan, (each) => {
-    if (Array.isArray(each)) return unchangedResource(each);
-    const source: PartSource = { handle, id: each.id, stakeOf, format: plan.format };
-    return withParts(fieldsOf(each, withParts(each.verdict, VERDICT_PARTS, source)), RESOURCE_PARTS, source);
+  const [schema, format, summary, resources, drift, outputs] = handle.report();
+  const sections = sectionsOf({ resources, drift, outputs }, (row: ResourceRow) => {
+    const fields = fieldsOf(row);
+    if (isUnchanged(row)) return unchangedResource(fields);
+    const source: PartSource = { handle, id: fields.id, stakeOf, format };
+    withParts(fields.verdict, VERDICT_PARTS, source);
+    return withParts(fields, RESOURCE_PARTS, source);
   });
-  const source: PartSource = { handle, id: 0, stakeOf, format: plan.format };
-  return withParts(withMethods(PLAN_PROTOTYPE, { ...plan, ...sections }), REPORT_PARTS, source);
+  const source: PartSource = { handle, id: 0, stakeOf, format };
+  return withParts(
+    withMethods(PLAN_PROTOTYPE, { schema, format, summary, ...sections }),
+    REPORT_PARTS,
+    source,
+  );
 }
 
-/** One by one: what is made by `...` takes five times as long to get its parts. */
-function fieldsOf(resource: ResourceFields, verdict: Verdict): Record<keyof ResourceFields, unknown> {
-  const { id, address, type, previousAddress, deposed, deferred } = resource;
-  const { happens, plain, counts, causedBy, updateBody } = resource;
-  return {
-    id,
-    address,
-    type,
-    previousAddress,
-    deposed,
-    deferred,
-    happens,
-    plain,
-    verdict,
-    counts,
-    causedBy,
-    updateBody,
-  };
-}
+type Sections<Of> = Record<"resources" | "drift" | "outputs", Of[]>;
 
 const sectionsOf = <Of>(plan: Sections<Of>, made: (resource: Of) => Resource): Sections<Resource> => ({
   resources: plan.resources.map(made),

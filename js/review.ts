@@ -1,6 +1,6 @@
 // Reads plans. What is known of types comes from outside: it is large, and a page loads it after its first verdict.
 
-import { type EncodedDocument, encoded, type JsonInput } from "./core/documents.js";
+import { type EncodedDocument, encoded, type JsonInput, lastingLength, SHORT } from "./core/documents.js";
 import type { Step } from "./core/encode.js";
 import { type Address, buffer, call, optionBuffers } from "./core/module.js";
 import { Handle } from "./handle.js";
@@ -26,6 +26,7 @@ export type PlanSource = (
 export function reviewWith(stakeOf: StakeReader, plan: JsonInput, options?: PlanOptions): Plan {
   const text = Array.isArray(plan) ? encodedList(plan, options) : encoded(plan, "plan");
   return planFrom(
+    [text],
     ({ ComparisonHandle }, ...rest) => ComparisonHandle.review(buffer(text), ...rest),
     stakeOf,
     options,
@@ -59,12 +60,19 @@ function withBothSides(resource: unknown): unknown {
 }
 
 /** @internal */
-export function planFrom(read: PlanSource, stakeOf: StakeReader, options?: PlanOptions): Plan {
+export function planFrom(
+  texts: EncodedDocument[],
+  read: PlanSource,
+  stakeOf: StakeReader,
+  options?: PlanOptions,
+): Plan {
   const given = checkedOptions(options, true);
   const reviewed = () =>
     call((module) => {
       const [rules, , , , others] = optionBuffers(given);
       return read(module, rules, others);
     });
-  return planOf(new Handle(reviewed), stakeOf);
+  // Two long plans that are read in turn would push each other out at every step.
+  const length = lastingLength([...texts, ...given]);
+  return planOf(new Handle(reviewed, length <= SHORT ? length : 0), stakeOf);
 }

@@ -110,7 +110,7 @@ fn shifted() -> impl Strategy<Value = (Value, Value)> {
         prop_oneof![(0..4_i32).prop_map(Value::from), (0..99_i32).prop_map(|a| serde_json::json!({ "a": a }))]
     };
     let lists = (prop::collection::vec(item(), 36..40), prop::collection::vec(nested(), 1..3), 0..4_usize);
-    (lists, [resource(), resource()], 0..3, any::<bool>()).prop_map(
+    (lists, [resource(), resource()], 0..3, prop::bool::weighted(0.9)).prop_map(
         |((short, extra, start), [mut old, mut new], place, grows)| {
             let long = [&short[..start], &extra, &short[start..]].concat();
             [old["a"], new["a"]] = [short, long].map(|list| match place {

@@ -226,11 +226,12 @@ fn one_name_means_one_thing() {
 #[test]
 fn words_of_the_boundary_stay_in_their_files() {
     for (word, home) in [("JsValue", "wasm"), ("wasm_bindgen", "wasm"), ("js_sys", "wasm")] {
-        let users: Vec<String> = sources()
+        let mut users: Vec<String> = sources()
             .into_iter()
             .filter(|source| source.text.contains(word))
-            .map(|source| source.module)
+            .map(|source| source.module.split("::").next().unwrap().to_owned())
             .collect();
+        users.dedup();
         assert_eq!(users, [home], "{word}");
     }
 }
@@ -253,9 +254,9 @@ fn documents_name_files_that_exist() {
     assert_eq!(missing, Vec::<String>::new());
 }
 
-/// V8 11 ends the process of whoever calls such a function often enough: see `Answer` in src/wasm.rs.
+/// V8 11 ends the process of whoever calls such a function often enough: see `Answer` in src/wasm/mod.rs.
 #[test]
 fn no_function_of_the_boundary_returns_a_bare_value() {
-    let text = fs::read_to_string("src/wasm.rs").unwrap();
+    let text = fs::read_to_string("src/wasm/mod.rs").unwrap();
     assert!(text.contains("-> Answer") && !text.contains("-> JsValue"));
 }

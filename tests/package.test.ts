@@ -673,6 +673,19 @@ describe("reports", () => {
     expect(decided.findings.map(({ class: found }) => found)).toEqual(["ignored"]);
   });
 
+  test("of bytes say what the bytes were, also when they are made again", () => {
+    const bytes = Buffer.from('[{"address": "a", "old": {"a": 1}, "new": {"a": 2}}]');
+    const reports = () => [whyreplace.compare(bytes, "[]"), whyreplace.review(bytes)];
+    const [expected, unread] = [JSON.stringify(reports()), reports()];
+    bytes.fill(0);
+    for (let count = 0; count < 10_000; count++) whyreplace.compare("1", "2");
+    expect(JSON.stringify(unread)).toBe(expected);
+  });
+
+  test("set a property with half a character in its name", () => {
+    expect(whyreplace.compare("{}", '{"\\ud800": 1}').updateBody?.set).toHaveLength(1);
+  });
+
   test("can be decided again without what could not be read beside them", () => {
     const refused = whyreplace.compare(old, now, { remote: "{" });
     expect(refused.format).toBe("refused");
@@ -722,6 +735,18 @@ describe("rules", () => {
       expect([written, action(equal), action(different)]).toEqual([written, "no-op", "update"]);
     }
   });
+});
+
+test.each([
+  ["tiny documents", 60_000, 'compare("1", "2")'],
+  ["bytes", 1_000, 'compare(Buffer.from(long), "1")'],
+  ["plans", 1_000, "review(long)"],
+])("a loop over %s that disposes of nothing fits into 64 MB", (_, count, call) => {
+  const script = `import { compare, review } from "whyreplace";
+    const long = JSON.stringify([{ address: "a", old: {}, new: { a: "x".repeat(100_000) } }]);
+    for (let count = 0; count < ${count}; count++) if (${call}.format === "refused") process.exit(1);`;
+  const args = ["--wasm-max-mem-pages=1024", "--input-type=module", "--eval", script];
+  expect(() => execFileSync(process.execPath, args, { cwd: archive.folder })).not.toThrow();
 });
 
 describe("with memory for 16 MB", () => {

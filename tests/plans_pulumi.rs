@@ -1141,10 +1141,13 @@ fn what_is_a_pair_of_states() {
 #[test]
 fn damage_is_reported_in_what_two_states_have_alike() {
     for side in ["inputs", "outputs"] {
-        let state = export(&[held("r", &json!({side: {"a": [1, 2]}}))]).to_string().replace("1,2", "1 2");
+        let state = export(&[held("r", &json!({side: {"a": [1, 2]}, "additionalSecretOutputs": ["a"]}))])
+            .to_string()
+            .replace("1,2", "1 2");
         let comparison =
             Comparison::review_exports(state.clone().into(), state.into(), None, Options::default());
         assert_eq!(codes(&comparison), ["unexpected"], "{side}");
+        assert!(comparison.diagnostics()[0].message.contains(&urn("r")));
     }
 }
 

@@ -43,16 +43,18 @@ describe("an item in a long list", () => {
     { list: [...items.slice(0, 2), { name: "new" }, ...items.slice(2)] },
   ];
 
-  test.each([
-    ["put in", short, long, "add", "`list` gets one item; the other 500 only shift."],
-    ["taken out", long, short, "delete", "`list` loses one item; the other 500 only shift."],
-  ])("that is %s is one difference, and an engine sees each position", (_, old, now, kind, message) => {
-    const report = compare(old, now);
+  test("that is taken out may be one that the service put in", () => {
+    expect(compare(long, short).groups).toMatchObject([{ suggestion: { outcome: { action: "no-op" } } }]);
+  });
+
+  test("that is put in is one difference, and an engine sees each position", () => {
+    const report = compare(short, long);
+    const message = '`list[2]` is added: {"name":"new"}; 498 items behind it only shift.';
     expect(report).toMatchObject({
       counts: { real: 1, unchanged: 500 },
       reallyChanges: "yes",
-      findings: [{ path: "list[2]", kind, suggestion: null }],
-      groups: [{ message, total: 1 }],
+      findings: [{ message, cause: "real", suggestion: null }],
+      groups: [],
     });
     expect(report.keys("unchanged").total).toBe(500);
     expect(report.verdict.detailedDiff).toHaveLength(499);

@@ -21,6 +21,15 @@ type NoFunction = string | number | boolean | null | (object & { readonly call?:
 /** A document as the module takes it. */
 export type EncodedDocument = string | Uint8Array;
 
+/** The length up to which a document is soon copied, and soon read again. */
+export const SHORT = 1_000_000;
+
+/** How long documents are together; 0 if one of them is bytes that may be others when they are read again. */
+export function lastingLength(documents: readonly (EncodedDocument | undefined)[]): number {
+  const isBorrowed = documents.some((each) => each instanceof Uint8Array && each.length > SHORT);
+  return isBorrowed ? 0 : documents.reduce((sum, each) => sum + (each?.length ?? 0), 0);
+}
+
 /** The documents among the options, in the order of the module, and all other options as one more. */
 export type OptionDocuments = readonly [
   rules: EncodedDocument | undefined,
@@ -31,13 +40,14 @@ export type OptionDocuments = readonly [
 ];
 
 /**
- * A document as it crosses: text and bytes as they are.
+ * A document as it crosses: text as it is, and few bytes as a copy, which their owner cannot change.
  *
  * @throws TypeError for what no JSON can hold.
  */
 export function encoded(input: unknown, name: string, ignored?: Ignored): EncodedDocument {
-  if (typeof input === "string" || input instanceof Uint8Array) return input;
-  if (input instanceof ArrayBuffer) return new Uint8Array(input);
+  if (typeof input === "string") return input;
+  if (input instanceof Uint8Array) return input.length <= SHORT ? new Uint8Array(input) : input;
+  if (input instanceof ArrayBuffer) return encoded(new Uint8Array(input), name);
   if (typeof input === "object" && input !== null) return jsonText(input, name, ignored);
   throw new TypeError(`${name} must be JSON text, bytes or an object, not ${kindOf(input)}`);
 }

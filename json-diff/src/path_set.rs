@@ -261,7 +261,7 @@ impl PatternSet {
 
     /// Whether one of them leads to something inside a path.
     pub fn lead_inside(&self, path: &Path) -> bool {
-        self.trie().lead_inside(&self.along(path).1)
+        !self.is_empty() && self.trie().lead_inside(&self.along(path).1)
     }
 
     /// Whether one of them leads to or through an element of the list at a path by its position.

@@ -1,10 +1,12 @@
 //! Values by key, found by hash. The standard library's table is compiled anew for each type in it; of this one, only what touches the
 //! entries is.
 
-use crate::json::hash_bytes;
 use std::borrow::Borrow;
-use std::hash::{Hash, Hasher};
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Deref;
+
+/// Entries that are looked through sooner than a key is hashed.
+const FEW: usize = 8;
 
 /// Entries in the order in which they came.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,7 +26,12 @@ impl<K: Hash + Eq, V> Table<K, V> {
     where
         K: Borrow<Q>,
     {
-        let index = self.slots.find(hash_of(key), &|index| self.entries[index].0.borrow() == key)?;
+        let is_key = |index: usize| self.entries[index].0.borrow() == key;
+        let index = if self.len() <= FEW {
+            (0..self.len()).position(is_key)
+        } else {
+            self.slots.find(hash_of(key), &is_key)
+        }?;
         Some(&self.entries[index].1)
     }
 
@@ -96,21 +103,15 @@ impl Slots {
 }
 
 fn hash_of(key: &(impl Hash + ?Sized)) -> u32 {
-    let mut hasher = KeyHasher(0);
-    key.hash(&mut hasher);
-    hasher.0
+    hashed(&|mut hasher| key.hash(&mut hasher))
 }
 
-struct KeyHasher(u32);
-
-impl Hasher for KeyHasher {
-    fn write(&mut self, bytes: &[u8]) {
-        self.0 = self.0.wrapping_mul(0x9e37_79b1).rotate_left(13) ^ hash_bytes(bytes);
-    }
-
-    fn finish(&self) -> u64 {
-        self.0.into()
-    }
+/// Keys come from documents, and those that collide under a simpler hash are easy to make.
+#[inline(never)]
+fn hashed(write: &dyn Fn(&mut dyn Hasher)) -> u32 {
+    let mut hasher = DefaultHasher::new();
+    write(&mut hasher);
+    hasher.finish() as u32
 }
 
 #[cfg(test)]

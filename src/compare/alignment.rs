@@ -4,7 +4,7 @@
 use super::canonical::{self, canonical_text, key_of};
 use super::differences::Differences;
 use super::pairing::Pairing;
-use json_diff::diff::{NodePair, PathId, Shift, Side};
+use json_diff::diff::{NodePair, PathId, Side};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::pulumi_value::{self, Scalar};
@@ -31,18 +31,8 @@ const KEYS: [&str; 3] = ["name", "id", "key"];
 /// Members of the first element that are tried as keys.
 const TRIED: usize = 12;
 
-impl From<&Shift> for ListAlignment {
-    fn from(shift: &Shift) -> ListAlignment {
-        let (mut of_longer, mut of_shorter) = (vec![None; shift.len as usize], Vec::new());
-        for position in (0..shift.len).filter(|position| !shift.extra.contains(position)) {
-            of_longer[position as usize] = Some(of_shorter.len() as u32);
-            of_shorter.push(Some(position));
-        }
-        let (new_of_old, old_of_new) =
-            if shift.is_insertion { (of_shorter, of_longer) } else { (of_longer, of_shorter) };
-        ListAlignment { new_of_old, old_of_new, keys: Vec::new() }
-    }
-}
+/// Less than one element in so many are few.
+const FEW: usize = 10;
 
 impl ListAlignment {
     /// Elements that only the new list has.
@@ -115,9 +105,6 @@ impl Differences {
     /// How the elements of the lists at a path belong together, where that is another way than by position and leaves
     /// less to be explained. Nothing where there are no two lists.
     pub fn list_alignment(&self, path: PathId) -> Option<ListAlignment> {
-        if let Some(shift) = self.shifts.get(&path) {
-            return Some(shift.into());
-        }
         if self.is_named_inside(path) {
             return None;
         }
@@ -143,10 +130,13 @@ impl ListPair<'_> {
             // Nothing can be elsewhere.
             return None;
         }
-        let keyed = self.keyed();
-        let has_usual_key = keyed.iter().any(|keyed| keyed.is_usual() && !keyed.pairs.is_empty());
-        if has_usual_key && keyed.iter().flat_map(|keyed| &keyed.pairs).all(|(old, new)| old == new) {
-            // Whichever of them tells the elements apart best.
+        // Where few differ, these mostly show that nothing moved, and the others need not be read.
+        let few_differ = FEW * self.differing(Side::Old).count() < self.old.nodes.len();
+        if few_differ && are_in_place(&self.keyed(Among::Differing)) {
+            return None;
+        }
+        let keyed = self.keyed(Among::All);
+        if are_in_place(&keyed) {
             return None;
         }
         let differing = self.is_same.iter().filter(|is_same| !**is_same).count()
@@ -244,7 +234,7 @@ impl ListPair<'_> {
     }
 
     /// What may tell the elements apart: single members of theirs or, if none alone does, two of them.
-    fn keyed(&self) -> Vec<KeyPairing> {
+    fn keyed(&self, among: Among) -> Vec<KeyPairing> {
         let Some((_, first)) = self.differing(Side::Old).next() else { return Vec::new() };
         let document = &self.old.document;
         if document.kind(first) != NodeKind::Map || pulumi_value::is_special(document, first) {
@@ -258,7 +248,10 @@ impl ListPair<'_> {
             .filter(|name| !pulumi_value::is_secret_name(name));
         let names: Vec<String> = names.take(TRIED).list();
         let keyed = |names: Vec<String>| {
-            let pairing = Pairing::by_key(&self.keys(Side::Old, &names)?, &self.keys(Side::New, &names)?)?;
+            let pairing = Pairing::by_key(
+                &self.keys(Side::Old, &names, among)?,
+                &self.keys(Side::New, &names, among)?,
+            )?;
             let pairs = (0..).zip(&pairing.new_of_old).filter_map(|(old, new)| Some((old, (*new)? as usize)));
             Some(KeyPairing { names, pairs: pairs.list(), pairing })
         };
@@ -274,22 +267,33 @@ impl ListPair<'_> {
     }
 
     /// The keys of the elements that differ by position; none if an element has no key, or two have one.
-    fn keys(&self, side: Side, names: &[String]) -> Option<Vec<Option<Vec<u8>>>> {
+    fn keys(&self, side: Side, names: &[String], among: Among) -> Option<Vec<Option<Vec<u8>>>> {
         let ListElements { document, nodes, .. } = self.side(side);
         let rules = self.differences.rules();
         let state = self.differences.rule_state(self.path);
-        let mut all = Vec::with_capacity(nodes.len());
-        for element in nodes {
-            let state = canonical::element_state(rules, state, None, document, *element);
-            all.push(key_of(rules, document, *element, names, &state)?);
-        }
-        let texts: Vec<Cow<[u8]>> = all.iter().map(|key| Cow::Borrowed(key.as_slice())).list();
-        if json::has_repeated(&texts) {
-            return None;
-        }
         let is_same = |index: usize| self.is_same.get(index) == Some(&true);
-        Some(all.into_iter().enumerate().map(|(index, key)| (!is_same(index)).then_some(key)).list())
+        let (mut keys, mut texts) = (vec![None; nodes.len()], Vec::new());
+        for index in (0..nodes.len()).filter(|index| among == Among::All || !is_same(*index)) {
+            let state = canonical::element_state(rules, state, None, document, nodes[index]);
+            let key = key_of(rules, document, nodes[index], names, &state)?;
+            keys[index] = (!is_same(index)).then(|| key.clone());
+            texts.push(Cow::Owned(key));
+        }
+        (!json::has_repeated(&texts)).then_some(keys)
     }
+}
+
+/// The elements that a key must tell apart.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Among {
+    All,
+    Differing,
+}
+
+/// Whether a usual key finds elements, and no key finds one elsewhere.
+fn are_in_place(keyed: &[KeyPairing]) -> bool {
+    keyed.iter().any(|keyed| keyed.is_usual() && !keyed.pairs.is_empty())
+        && keyed.iter().flat_map(|keyed| &keyed.pairs).all(|(old, new)| old == new)
 }
 
 /// Elements matched by members that tell them apart.

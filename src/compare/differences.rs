@@ -12,7 +12,7 @@ use crate::schema::{Classification, SettledBy};
 use json_diff::diagnostic::Code;
 use json_diff::diff::{
     DiffSite, DocumentPair, DocumentPairs, DocumentRefs, NodePair, PairId, PathId, PathTree, PathTreeMark,
-    Shift, Side, SideNode,
+    Side, SideNode,
 };
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect, Embedded, ValueType};
@@ -47,8 +47,8 @@ pub struct Differences {
     pub problems: Vec<(Code, PathId)>,
     /// Repeated keys of objects that were looked into, in the documents that were read.
     pub repeated_keys: Vec<SideNode>,
-    /// Lists that were not compared by position, as most of their elements only shift.
-    pub shifts: SortedMap<PathId, Shift>,
+    /// Lists that were not compared by position, each with how many of its elements only shift.
+    pub shifts: SortedMap<PathId, u32>,
     path_rules: PathRules,
     option_paths: Rc<OptionPaths>,
     /// Whether the documents are those that were read, and not what words found in them.

@@ -90,6 +90,11 @@ impl<'a> SiteContext<'a> {
         SiteContext::new(self.differences, self.old_is, DiffSite { path, ..self.site })
     }
 
+    /// Of an element that was put into a list which is not compared by position: how many others shift.
+    pub fn shifted(&self) -> Option<u32> {
+        self.differences.shifts.get(&self.differences.paths.parent(self.site.path)).copied()
+    }
+
     /// The rules in force at the path.
     #[inline]
     pub fn resolved(&self) -> &'a ResolvedRules {

@@ -62,8 +62,6 @@ pub struct SuggestedRule {
 pub struct GroupExplanation {
     pub path: PathId,
     pub alignment: Alignment,
-    /// Whether it is a list that was not compared by position.
-    pub is_shift: bool,
     pub cause: Cause,
     /// The number of the suggestion that settles it.
     pub suggestion: Option<usize>,

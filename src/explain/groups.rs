@@ -40,7 +40,7 @@ impl Explainer<'_> {
                 let in_force = differences.rule_state(with_words).resolved.equalities();
                 in_force.iter().chain(used).any(Term::is_of_containers)
             };
-            let is_one = members.len() < 2 && differences.shifts.get(&path).is_none();
+            let is_one = members.len() < 2 || differences.shifts.get(&path).is_some();
             if is_one || is_grouped[path.index()] || !differences.are_containers(path) || is_ruled() {
                 continue;
             }
@@ -76,11 +76,8 @@ impl Explainer<'_> {
     ) -> Option<GroupExplanation> {
         let context = self.context_at(differences, path);
         let site = self.trial_site(&context);
-        let is_shift = differences.shifts.get(&path).is_some();
         let is_reordered = !alignment.moved().is_empty();
         let term = match (self.suggested_container_word(&site), alignment.keys.first()) {
-            // Nothing is left for a word to settle.
-            _ if is_shift => None,
             (Some(term), _) => Some(term),
             (None, Some(names)) => {
                 Some(Term::new(Word::Equality(EqualityWord::Keyed), &names_as_written(names)))
@@ -115,7 +112,7 @@ impl Explainer<'_> {
         }
         let suggestion = suggestion.map(|suggestion| self.suggest(suggestions, suggestion));
         let (parts, members) = (Alignment::Elements(alignment), members.to_vec());
-        Some(GroupExplanation { path, alignment: parts, is_shift, cause, suggestion, nested, members })
+        Some(GroupExplanation { path, alignment: parts, cause, suggestion, nested, members })
     }
 
     /// A map in which keys differ in letter case only.
@@ -169,7 +166,6 @@ impl Explainer<'_> {
         Some(GroupExplanation {
             path,
             alignment: Alignment::Keys,
-            is_shift: false,
             cause: Cause::Case,
             suggestion,
             nested,

@@ -109,6 +109,9 @@ impl<'a> MessageFacts<'a> {
         if let Some(reason) = self.group_reason {
             return self.values(&format!(", {reason}."));
         }
+        if let Some(shifted) = self.context.shifted() {
+            return self.values(&format!("; {shifted} items behind it only shift."));
+        }
         let is_settled = self.class.is_same();
         match self.cause {
             Cause::Type if self.is_certain() => self.values(", the same value in two types."),
@@ -436,8 +439,6 @@ pub fn group_reason(group: &GroupExplanation, path: &str) -> String {
         Alignment::Elements(alignment) if !alignment.keys.is_empty() && group.nested.remaining > 0 => {
             return format!("as {whole} is compared by position");
         }
-        // Only the items that come or go are differences.
-        Alignment::Elements(_) if group.is_shift => return "and the items behind it shift".to_owned(),
         Alignment::Keys => "keys differ only in letter case",
         Alignment::Elements(alignment) if !alignment.moved().is_empty() => "the items stand in another order",
         Alignment::Elements(alignment) if alignment.added() == 0 => "items were removed",

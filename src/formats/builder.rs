@@ -83,11 +83,12 @@ impl<'s> PlanBuilder<'s> {
         }
     }
 
-    /// Reports what is no JSON in a stretch whose values are not needed.
-    pub fn check(&mut self, span: Span) {
-        if json::plain_members(self.source, span, self.limits, NO_MARKS).is_none() {
-            self.read_part(span);
+    /// What is no JSON in a stretch whose values are not needed.
+    pub fn damage_in(&self, span: Span) -> Option<Problem> {
+        if json::plain_members(self.source, span, self.limits, NO_MARKS).is_some() {
+            return None;
         }
+        json::read_part(self.source, span, self.limits, NO_MARKS).err().map(|failure| failure.problem)
     }
 
     /// Reads a stretch in outline.

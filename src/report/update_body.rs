@@ -9,18 +9,24 @@ use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::sorted;
+use std::cell::LazyCell;
 
 const ALL: &str = "*";
+
+/// Properties that are looked for sooner than all names are sorted.
+const FEW: usize = 8;
 
 /// What an update of these paths would send, and nothing else, so that a retry sends nothing: top-level properties or, if an option names
 /// something inside one, the paths in it that change.
 pub fn update_body(changed: &[Path], new: &Document, mask: &UpdateMask) -> UpdateBody {
     let mut body = UpdateBody { set: Vec::new(), unset: Vec::new(), withheld: Vec::new() };
-    let (is_map, keys) = (new.kind(new.root()) == NodeKind::Map, new.property_names());
+    let (is_map, keys) = (new.kind(new.root()) == NodeKind::Map, LazyCell::new(|| new.property_names()));
     // What has no properties is set as a whole.
     let is_set = |path: &Path| match &path.0[..] {
         _ if !is_map => true,
-        [Step::Key(key)] => keys.contains(key),
+        [Step::Key(key)] => {
+            changed.len() <= FEW && new.member(new.root(), key).is_some() || keys.contains(key)
+        }
         _ => decide::node_at(new, path).is_some(),
     };
     for path in changed {

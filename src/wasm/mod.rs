@@ -5,7 +5,7 @@
 //! it makes objects field by field. A user's keys are always values there, never field names.
 
 mod buffers;
-mod reports;
+mod rows;
 
 use crate::json_text::json_text;
 use crate::options::read_options;
@@ -16,7 +16,6 @@ use buffers::{optional, take};
 use js_sys::JSON;
 use json_diff::listed::Listed;
 use json_diff::sorted::SortedSet;
-use reports::{PairReport, PlanReport};
 use serde::Serialize;
 use serde_wasm_bindgen::{Error, Serializer};
 use wasm_bindgen::prelude::*;
@@ -86,13 +85,13 @@ impl ComparisonHandle {
 
     /// The report without its findings.
     pub fn report(&self) -> Answer {
-        to_js(&PlanReport::from(&self.0))
+        to_js(&rows::plan_row(&self.0))
     }
 
     /// The same of two documents, without what only a plan has.
     #[wasm_bindgen(js_name = pairReport)]
     pub fn pair_report(&self) -> Answer {
-        to_js(&PairReport::from(&self.0))
+        to_js(&rows::pair_row(&self.0))
     }
 
     /// What is to be said of the inputs.

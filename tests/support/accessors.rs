@@ -6,7 +6,8 @@ use whyreplace::schema::UnlistedKind;
 /// What an accessor says, of one resource where it is asked for one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 16] = [
+pub const ACCESSORS: [(&str, Accessor); 17] = [
+    ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),
     ("report", |comparison, _| format!("{:?}", comparison.report())),
     ("diagnostics", |comparison, _| format!("{:?}", comparison.diagnostics())),
     ("suggested", |comparison, id| format!("{:?}", comparison.suggested(id))),

@@ -12,5 +12,5 @@ mod walk;
 pub use document_pairs::{DocumentPair, DocumentPairs, DocumentRefs, PairId, PathId, Side, SideNode};
 pub use members::repeated_keys;
 pub use path_tree::{NodePair, PathPart, PathTree, PathTreeMark, new_key, old_key};
-pub use shift::{ListMode, Shift};
+pub use shift::ListMode;
 pub use walk::{DiffSite, find, find_below, find_inside, find_same};

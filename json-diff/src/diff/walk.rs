@@ -3,7 +3,7 @@
 use super::document_pairs::PathId;
 use super::members::{MatchState, PairedMembers};
 use super::path_tree::{NodePair, PathPart, PathTree, new_key, old_key};
-use super::shift::{ListMode, Shift, shift};
+use super::shift::{ListMode, inserted};
 use super::{DocumentRefs, Side, SideNode};
 use crate::json::{Document, Member, Node, NodeId, NodeKind};
 use crate::kinds::{ChangeKind, Dialect};
@@ -28,8 +28,8 @@ pub struct FoundSites {
     pub spelling: u32,
     /// Repeated keys of objects that were looked into.
     pub repeated_keys: Vec<SideNode>,
-    /// Lists that were not compared by position.
-    pub shifts: Vec<(PathId, Shift)>,
+    /// Lists that were not compared by position, each with how many of its elements only shift.
+    pub shifts: Vec<(PathId, u32)>,
 }
 
 /// Finds every site at which `new` differs from `old`, and the paths that lead there. Linear in the two texts.
@@ -283,22 +283,22 @@ impl<'d, 'p> Walk<'d, 'p> {
         let first = self.open.len();
         let mut olds = old.elements(open.old);
         let mut news = new.elements(open.new);
-        let shift =
-            if self.lists == ListMode::Shifts { shift(self.documents, open.old, open.new) } else { None };
+        let inserted =
+            if self.lists == ListMode::Shifts { inserted(self.documents, open.old, open.new) } else { None };
+        if let Some(inserted) = &inserted {
+            self.found.shifts.push((open.path, old.len(open.old) - inserted.start));
+        }
         for index in 0.. {
-            let elements = match shift.as_ref().filter(|shift| shift.extra.contains(&index)) {
-                None => (olds.next(), news.next()),
-                Some(Shift { is_insertion: true, .. }) => (None, news.next()),
-                Some(_) => (olds.next(), None),
-            };
-            match elements {
+            let is_inserted = inserted.as_ref().is_some_and(|inserted| inserted.contains(&index));
+            match (if is_inserted { None } else { olds.next() }, news.next()) {
+                (Some(old), Some(new)) if inserted.is_some() => {
+                    self.found.unchanged += 1;
+                    self.record(open, Some(PathPart::Index(index)), NodePair::both(old, new));
+                }
                 (Some(old), Some(new)) => self.both(open, old, new, PathPart::Index(index)),
                 (None, None) => break,
                 (old, new) => self.one(open, PathPart::Index(index), new.is_some(), NodePair { old, new }),
             }
-        }
-        if let Some(shift) = shift {
-            self.found.shifts.push((open.path, shift));
         }
         self.turn_from(first);
     }

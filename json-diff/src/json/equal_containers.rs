@@ -22,8 +22,9 @@ const SHORTEST: u32 = 32;
 /// Members that may have come or gone before the next one that both texts have.
 const AHEAD: usize = 4;
 
-/// More bytes than this in parts that differ, and more than in equal ones: then there is little to find. The texts of tests are short.
-pub const DIFFERENT: usize = if cfg!(any(test, debug_assertions)) { 64 } else { 4096 };
+/// Bytes that are read sooner than searched. Shorter texts are not searched, nor is a text further in which so many more differ than
+/// are equal. The texts of tests are short.
+pub const WORTHWHILE: usize = if cfg!(any(test, debug_assertions)) { 64 } else { 4096 };
 
 /// Differences behind which the whole rest is compared, in case it only shifted.
 const SHIFT_TRIES: u32 = 8;
@@ -32,7 +33,7 @@ const SHIFT_TRIES: u32 = 8;
 pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec<EqualContainer> {
     let mut parser = Parser::new(EqualFinder::default(), depth, marks);
     let mut next = NextChild { starts: [0, 0], resume: Resume::AtChild };
-    let (mut allowance, mut tries) = (DIFFERENT, SHIFT_TRIES);
+    let (mut allowance, mut tries) = (WORTHWHILE, SHIFT_TRIES);
     loop {
         let [old_at, new_at] = next.starts;
         let same = common_prefix(&old[old_at..], &new[new_at..]);
@@ -54,9 +55,11 @@ pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec
         };
         next = found;
         parser.sink.unequal = next.starts[0];
-        if let Some(length) = shifted_end(&old[next.starts[0]..], &new[next.starts[1]..], &mut tries) {
-            (parser.sink.unequal, parser.sink.shift) =
-                (old.len() - length, new.len().wrapping_sub(old.len()));
+        tries = tries.saturating_sub(1);
+        let rest = &old[next.starts[0]..];
+        if tries > 0 && rest.len() > WORTHWHILE && ends_with(&new[next.starts[1]..], rest) {
+            // Something was put in, and all that is left only shifts.
+            parser.sink.shift = new.len().wrapping_sub(old.len());
             parser.read(old, next.starts[0], next.resume);
             break;
         }
@@ -67,13 +70,6 @@ pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec
         allowance = left;
     }
     parser.sink.equal
-}
-
-/// The length of the shorter of two rests, if it is long and the other one ends with it: something was put in or taken out before.
-fn shifted_end(old: &[u8], new: &[u8], tries: &mut u32) -> Option<usize> {
-    *tries = tries.checked_sub(1)?;
-    Some(old.len().min(new.len()))
-        .filter(|length| *length > DIFFERENT && (ends_with(old, new) || ends_with(new, old)))
 }
 
 /// Keeps the containers that the parser finds whole in a stretch that both texts have.
@@ -216,9 +212,7 @@ mod tests {
     fn finds_what_shifted() {
         let (short, long) =
             (r#"[[1],["ax"],["bx"],["m","x"],["cx"]]"#, r#"[[0],[1],["ax"],["bx"],["m","x"],["cx"]]"#);
-        for (old, new) in [(short, long), (long, short)] {
-            assert_eq!(found(old, new), [r#"["ax"]"#, r#"["bx"]"#, r#"["cx"]"#]);
-        }
+        assert_eq!(found(short, long), [r#"["ax"]"#, r#"["bx"]"#, r#"["cx"]"#]);
     }
 
     const MARKS: Marks = Marks { lengths: 1 << 1, is_mark: |content| content == b"m" };

@@ -2,10 +2,12 @@
 //!
 //! A comparison sets the highest bit of each byte for which it holds; [`Lanes::bits`] gathers these, the first one lowest.
 
-#[cfg(not(target_family = "wasm"))]
-pub use portable::Lanes;
-#[cfg(target_family = "wasm")]
-pub use vector::Lanes;
+/// Sixteen bytes.
+#[derive(Clone, Copy)]
+pub struct Lanes(
+    #[cfg(target_family = "wasm")] std::arch::wasm32::v128,
+    #[cfg(not(target_family = "wasm"))] u128,
+);
 
 impl Lanes {
     /// The sixteen bytes from an offset on, if the text has as many.
@@ -63,10 +65,8 @@ fn padded(rest: &[u8]) -> [u8; 64] {
 
 #[cfg(target_family = "wasm")]
 mod vector {
-    use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_le, u8x16_splat, v128, v128_and, v128_or};
-
-    #[derive(Clone, Copy)]
-    pub struct Lanes(v128);
+    use super::Lanes;
+    use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_le, u8x16_splat, v128_and, v128_or};
 
     impl Lanes {
         #[inline(always)]
@@ -102,11 +102,10 @@ mod vector {
 
 #[cfg(not(target_family = "wasm"))]
 mod portable {
+    use super::Lanes;
+
     /// The highest bit of each byte, which is all that an answer needs here.
     const HIGH: u128 = u128::from_le_bytes([0x80; 16]);
-
-    #[derive(Clone, Copy)]
-    pub struct Lanes(u128);
 
     impl Lanes {
         pub fn new(bytes: &[u8; 16]) -> Lanes {

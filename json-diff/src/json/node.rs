@@ -37,7 +37,7 @@ impl NodeId {
 pub struct Node {
     pub span: Span,
     pub kind: NodeKind,
-    /// A string with a backslash in it, or a container that was passed over.
+    /// A string with a backslash in it.
     pub escaped: bool,
     /// A container that is read when somebody looks into it. It has no marks and no problems in it.
     pub is_folded: bool,

@@ -2,7 +2,7 @@
 
 use super::document::Document;
 use super::encoding::{ParseFailure, Source};
-use super::equal_containers::{DIFFERENT, EqualContainer, equal_containers};
+use super::equal_containers::{EqualContainer, WORTHWHILE, equal_containers};
 use super::parser::{Marks, NO_MARKS, Parser, Resume};
 use super::search::are_same;
 use super::tree::TreeBuilder;
@@ -52,8 +52,7 @@ pub fn read_both_parts(
     limits: Limits,
     marks: Marks,
 ) -> [Result<Document, ParseFailure>; 2] {
-    // Short texts are read sooner than searched.
-    let is_long = part(old).len().min(part(new).len()) > DIFFERENT;
+    let is_long = part(old).len().min(part(new).len()) > WORTHWHILE;
     let equal =
         if is_long { equal_containers([old, new].map(part), limits.depth, marks) } else { Vec::new() };
     let folds = |start: u32, side: usize| {
@@ -64,7 +63,9 @@ pub fn read_both_parts(
         equal.iter().rev().map(of_container).list()
     };
     let read = |(source, span): (&Source, Span), side| {
+        // In a damaged text a fold may stand deeper than where it was checked, and hide the first fault.
         read_with(source, span, limits, marks, folds(span.start, side))
+            .or_else(|_| read_part(source, span, limits, marks))
     };
     let first = read(old, 0);
     // Most resources are what they were.
@@ -329,6 +330,14 @@ mod tests {
         assert_eq!(read_text("123456789").unwrap_err(), Code::TooLarge);
         assert_eq!(parse(&nested(100_000)).unwrap_err().problem.code, Code::TooDeep);
         assert!(parse(&nested(10_000)).is_ok());
+    }
+
+    #[test]
+    fn what_shifts_too_deep_is_refused_for_that() {
+        let texts =
+            ["[0,[[P]]]", "[1,[0,[[P]]]"].map(|text| text.replace('P', &"1".repeat(WORTHWHILE)).into_bytes());
+        let [_, new] = read_both(texts, Limits { depth: 3, ..Limits::default() }, NO_MARKS);
+        assert_eq!(new.unwrap_err().problem.code, Code::TooDeep);
     }
 
     #[test]

@@ -75,7 +75,7 @@ impl TreeBuilder {
 
     /// Takes a container as one node: a folded one, or one that is passed over.
     fn skip(&mut self, text: &[u8], span: Span, is_folded: bool) -> Visit {
-        if self.push(NodeKind::of_bracket(text[span.start as usize]), span, !is_folded, is_folded) {
+        if self.push(NodeKind::of_bracket(text[span.start as usize]), span, false, is_folded) {
             Visit::Skip(span.end as usize)
         } else {
             Visit::Fail(SyntaxError::OutOfMemory(span.start as usize))

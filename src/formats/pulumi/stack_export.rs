@@ -9,7 +9,7 @@ use crate::formats::extract::with_marks;
 use crate::formats::plan::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
 use crate::formats::skipped_keys::is_skipped;
 use crate::schema::{Action, Format, Stated};
-use json_diff::diagnostic::{Code, Span};
+use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{self, Document, Limits, Source};
 use json_diff::kinds::Dialect;
 use json_diff::listed::Listed;
@@ -174,9 +174,7 @@ fn push_changes(builder: &mut PlanBuilder, old: Option<&ResourceState>, new: Opt
     let is_drift = r#type != STACK && !differ(&inputs) && differ(&outputs);
     let stated = Some(Stated::of(what_happened(builder.source, old, new, differ(&inputs))));
     if !is_drift && r#type != STACK {
-        // Nobody else looks into these.
-        let sides = [outputs.old.filter(|_| outputs.old != outputs.new), outputs.new];
-        sides.into_iter().flatten().for_each(|side| builder.check(side));
+        check_outputs(builder, urn, &outputs);
     }
     let drift =
         is_drift.then(|| ResourceChange { secrets: secrets(old, new), ..change(Section::Drift, outputs) });
@@ -186,5 +184,18 @@ fn push_changes(builder: &mut PlanBuilder, old: Option<&ResourceState>, new: Opt
     if r#type == STACK {
         let outputs = stack_outputs(builder, old, new);
         builder.changes.extend(outputs);
+    }
+}
+
+/// Reports damage in outputs that are not compared.
+fn check_outputs(builder: &mut PlanBuilder, urn: &str, outputs: &SideSpans) {
+    for (side, span) in [("old", outputs.old.filter(|_| outputs.old != outputs.new)), ("new", outputs.new)] {
+        let Some(problem) = span.and_then(|span| builder.damage_in(span)) else { continue };
+        // The search for secret outputs may have met it.
+        builder.problems.pop_if(|last| *last == problem);
+        let message =
+            format!("the outputs of `{urn}` in the {side} state cannot be read: {}", problem.message);
+        let span = problem.span.filter(|span| builder.source.has(*span));
+        builder.problems.push(Problem { message, span, ..problem });
     }
 }

@@ -1,0 +1,77 @@
+//! A report on its way out. A resource crosses as a row without names, which `js/rows.ts` reads: names take JavaScript longer to parse
+//! than a small resource takes to compare.
+
+use crate::comparison::Comparison;
+use crate::schema::{Counts, Outcome, Report, Resource, Verdict};
+use json_diff::listed::Listed;
+use serde::Serialize;
+
+/// What is answered at once of two documents; there is no resource if one of them cannot be read.
+pub fn pair_row(comparison: &Comparison) -> impl Serialize {
+    let Report { schema, identical, resources, .. } = comparison.report();
+    (schema, identical, resources.first().map(|resource| resource_row(comparison, resource)))
+}
+
+/// What is answered at once of a plan.
+pub fn plan_row<'r>(comparison: &'r Comparison) -> impl Serialize {
+    let rows = |resources: &'r [Resource]| resources.iter().map(|each| resource_row(comparison, each)).list();
+    let Report { schema, format, summary, resources, drift, outputs, identical: _ } = comparison.report();
+    (schema, format, summary, rows(resources), rows(drift), rows(outputs))
+}
+
+/// Most resources are unchanged, and have only the beginning of it.
+fn resource_row(comparison: &Comparison, resource: &Resource) -> impl Serialize {
+    let Resource {
+        id,
+        address,
+        r#type,
+        previous_address,
+        deposed,
+        deferred,
+        happens,
+        plain,
+        verdict,
+        counts,
+        caused_by,
+        update_body,
+    } = resource;
+    let happens =
+        happens.as_ref().map(|happens| (happens.action, happens.order, happens.certainty, &happens.reasons));
+    let change = (!comparison.is_unchanged(*id)).then(|| {
+        (
+            outcome_row(plain),
+            verdict_row(verdict),
+            counts_row(counts),
+            update_body,
+            caused_by,
+            previous_address,
+            deposed,
+            deferred,
+        )
+    });
+    (id, address, r#type, happens, counts.unchanged, change)
+}
+
+fn outcome_row(Outcome { action, at_least, certainty, replaces }: &Outcome) -> impl Serialize {
+    (action, at_least, certainty, replaces)
+}
+
+fn verdict_row(verdict: &Verdict) -> impl Serialize {
+    let Verdict {
+        action,
+        at_least,
+        certainty,
+        replaces,
+        changes,
+        delete_before_replace,
+        stables,
+        reasons,
+        changes_id,
+    } = verdict;
+    (action, at_least, certainty, replaces, changes, delete_before_replace, stables, reasons, changes_id)
+}
+
+fn counts_row(counts: &Counts) -> impl Serialize {
+    let Counts { real, spurious, unknown, masked, ignored, unmanaged, unchanged, spelling } = *counts;
+    [real, spurious, unknown, masked, ignored, unmanaged, unchanged, spelling]
+}
