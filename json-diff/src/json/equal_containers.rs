@@ -262,7 +262,7 @@ mod tests {
     }
 
     proptest! {
-        // Each case is about eight pairs.
+        // Each case is two to seven pairs.
         #![proptest_config(ProptestConfig { cases: 8 * ProptestConfig::default().cases, ..ProptestConfig::default() })]
         #[test]
         fn documents_are_as_if_they_were_read_alone(
