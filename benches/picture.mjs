@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 
 const BAR = 12;
 const GAP = 16;
-const LEFT = 330;
+const LEFT = 360;
 const WIDTH = 900;
 const COLORS = ["#6d4aff", "#9aa3ad", "#d0d5da"];
 
