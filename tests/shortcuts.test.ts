@@ -70,3 +70,13 @@ describe("an item in a long list", () => {
     expect(compare(short, long, options)).toMatchObject({ verdict: { action }, counts: { real } });
   });
 });
+
+test("a few items of a long list are matched by two keys where the others have one name", () => {
+  const others = Array.from({ length: 40 }, (_, index) => ({ name: "n", key: index % 2, id: index >> 1 }));
+  const side = (...keys: string[]) => ({
+    list: [...keys.map(([key, id], index) => ({ name: `n${index}`, key, id })), ...others],
+  });
+  expect(compare(side("ax", "ay", "bx"), side("ay", "bx", "ax")).groups).toMatchObject([
+    { keys: [["key", "id"]] },
+  ]);
+});

@@ -246,7 +246,7 @@ impl ListPair<'_> {
         let names = members
             .map(|member| document.text(member.key))
             .filter(|name| !pulumi_value::is_secret_name(name));
-        let names: Vec<String> = names.take(TRIED).list();
+        let mut names: Vec<String> = names.take(TRIED).list();
         let keyed = |names: Vec<String>| {
             let pairing = Pairing::by_key(
                 &self.keys(Side::Old, &names, among)?,
@@ -255,15 +255,18 @@ impl ListPair<'_> {
             let pairs = (0..).zip(&pairing.new_of_old).filter_map(|(old, new)| Some((old, (*new)? as usize)));
             Some(KeyPairing { names, pairs: pairs.list(), pairing })
         };
-        let single: Vec<_> = names.iter().filter_map(|name| keyed(vec![name.clone()])).list();
-        if !single.is_empty() {
-            return single;
+        let mut found: Vec<_> = names.iter().filter_map(|name| keyed(vec![name.clone()])).list();
+        // What tells only the differing ones apart may fail among all, and then two others count.
+        if among == Among::All && !found.is_empty() {
+            return found;
         }
+        names.retain(|name| found.iter().all(|single| single.names[0] != *name));
         let pairs = names
             .iter()
             .enumerate()
             .flat_map(|(index, a)| names[index + 1..].iter().map(move |b| vec![a.clone(), b.clone()]));
-        pairs.filter_map(keyed).list()
+        found.extend(pairs.filter_map(keyed));
+        found
     }
 
     /// The keys of the elements that differ by position; none if an element has no key, or two have one.
