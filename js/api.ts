@@ -1,6 +1,6 @@
 // What users of the package import, wherever it runs.
 
-import { encoded, encodedSide, type JsonInput, lastingLength } from "./core/documents.js";
+import { encoded, encodedSide, type JsonInput, rereadableLength } from "./core/documents.js";
 import type { Step } from "./core/encode.js";
 import { buffer, call, optionBuffers } from "./core/module.js";
 import type { DetectedFormat } from "./generated/types.js";
@@ -149,7 +149,7 @@ export function compare(old: JsonInput | null, now: JsonInput | null, options?: 
       ({ ComparisonHandle }) =>
         new ComparisonHandle(buffer(texts.old), buffer(texts.new), ...optionBuffers(given)),
     );
-  const handle = new Handle(compared, lastingLength([texts.old, texts.new, ...given]));
+  const handle = new Handle(compared, rereadableLength([texts.old, texts.new, ...given]));
   return comparisonOf(handle, options);
 }
 

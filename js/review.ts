@@ -1,8 +1,8 @@
 // Reads plans. What is known of types comes from outside: it is large, and a page loads it after its first verdict.
 
-import { type EncodedDocument, encoded, type JsonInput, lastingLength, SHORT } from "./core/documents.js";
+import { type EncodedDocument, encoded, type JsonInput, rereadableLength, SHORT } from "./core/documents.js";
 import type { Step } from "./core/encode.js";
-import { type Address, buffer, call, optionBuffers } from "./core/module.js";
+import { buffer, call, optionBuffers, type Pointer } from "./core/module.js";
 import { Handle } from "./handle.js";
 import { isIgnored } from "./ignored.js";
 import { planOf } from "./lazy-report.js";
@@ -18,8 +18,8 @@ import type { ComparisonHandle } from "./wasm/whyreplace.js";
  */
 export type PlanSource = (
   module: typeof import("./wasm/whyreplace.js"),
-  rules: Address,
-  options: Address,
+  rules: Pointer,
+  options: Pointer,
 ) => ComparisonHandle;
 
 /** @internal */
@@ -73,6 +73,6 @@ export function planFrom(
       return read(module, rules, others);
     });
   // Two long plans that are read in turn would push each other out at every step.
-  const length = lastingLength([...texts, ...given]);
+  const length = rereadableLength([...texts, ...given]);
   return planOf(new Handle(reviewed, length <= SHORT ? length : 0), stakeOf);
 }

@@ -115,7 +115,7 @@ impl Comparison {
         &self.report
     }
 
-    /// Whether nothing differs in a resource and nothing happens to it, so that every other question about it has the empty answer.
+    /// Whether nothing differs in a resource and nothing happens to it, so that it has no findings, causes or fixes.
     pub fn is_unchanged(&self, resource: u32) -> bool {
         self.content.read(|content| match content {
             ReviewedContent::Plan(plan) => plan.is_unchanged(resource),

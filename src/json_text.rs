@@ -47,13 +47,13 @@ struct OpenJson<'o> {
 
 impl<'o> OpenJson<'o> {
     fn new(out: &'o mut String, start: u8, end: u8) -> OpenJson<'o> {
-        json::push_sign(out, start);
+        json::push_ascii(out, start);
         OpenJson { out, end, is_empty: true }
     }
 
     fn next(&mut self) -> JsonWriter<'_> {
         if !std::mem::take(&mut self.is_empty) {
-            json::push_sign(self.out, b',');
+            json::push_ascii(self.out, b',');
         }
         JsonWriter(self.out)
     }
@@ -65,7 +65,7 @@ impl<'o> OpenJson<'o> {
     }
 
     fn close(self) {
-        json::push_sign(self.out, self.end);
+        json::push_ascii(self.out, self.end);
     }
 }
 
@@ -106,7 +106,7 @@ impl SerializeMap for OpenJson<'_> {
     }
 
     fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> Written {
-        json::push_sign(self.out, b':');
+        json::push_ascii(self.out, b':');
         value.serialize(JsonWriter(self.out))
     }
 

@@ -225,14 +225,16 @@ fn one_name_means_one_thing() {
 
 #[test]
 fn words_of_the_boundary_stay_in_their_files() {
-    for (word, home) in [("JsValue", "wasm"), ("wasm_bindgen", "wasm"), ("js_sys", "wasm")] {
+    let table: [(&str, &[&str]); 3] =
+        [("JsValue", &["wasm"]), ("wasm_bindgen", &["wasm", "wasm::buffers"]), ("js_sys", &["wasm"])];
+    for (word, homes) in table {
         let mut users: Vec<String> = sources()
             .into_iter()
             .filter(|source| source.text.contains(word))
-            .map(|source| source.module.split("::").next().unwrap().to_owned())
+            .map(|source| source.module)
             .collect();
-        users.dedup();
-        assert_eq!(users, [home], "{word}");
+        users.sort();
+        assert_eq!(users, homes, "{word}");
     }
 }
 

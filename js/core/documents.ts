@@ -21,11 +21,11 @@ type NoFunction = string | number | boolean | null | (object & { readonly call?:
 /** A document as the module takes it. */
 export type EncodedDocument = string | Uint8Array;
 
-/** The length up to which a document is soon copied, and soon read again. */
+/** The length up to which a document is cheap to copy and to read again. */
 export const SHORT = 1_000_000;
 
 /** How long documents are together; 0 if one of them is bytes that may be others when they are read again. */
-export function lastingLength(documents: readonly (EncodedDocument | undefined)[]): number {
+export function rereadableLength(documents: readonly (EncodedDocument | undefined)[]): number {
   const isBorrowed = documents.some((each) => each instanceof Uint8Array && each.length > SHORT);
   return isBorrowed ? 0 : documents.reduce((sum, each) => sum + (each?.length ?? 0), 0);
 }

@@ -84,19 +84,19 @@ function restart() {
 }
 
 /** Where a document stands in the module's memory; 0 for none. */
-export type Address = number;
+export type Pointer = number;
 
 /** Copies a document into the module. The call that takes it frees it. */
-export function buffer(input: EncodedDocument): Address {
+export function buffer(input: EncodedDocument): Pointer {
   if (typeof input !== "string") return ofBytes(input);
   // A lone surrogate has no UTF-8: as UTF-16 the module sees it and says where it is.
   return input.isWellFormed() ? ofText(input) : ofBytes(utf16(input));
 }
 
-function ofBytes(bytes: Uint8Array): Address {
-  const address = resized(0, bytes.length);
-  view(address, bytes.length).set(bytes);
-  return address;
+function ofBytes(bytes: Uint8Array): Pointer {
+  const pointer = resized(0, bytes.length);
+  view(pointer, bytes.length).set(bytes);
+  return pointer;
 }
 
 /** The same in the module's memory; any may be left out. */
@@ -114,27 +114,27 @@ export function optionBuffers([rules, providerDiff, updateOutputs, remote, other
 const ENCODER = new TextEncoder();
 
 /** `encodeInto` writes straight into the module; one byte a character is enough for most texts. */
-function ofText(text: string): Address {
-  const address = resized(0, text.length);
+function ofText(text: string): Pointer {
+  const pointer = resized(0, text.length);
   // What is not ASCII takes more: then the buffer is full before the text ends.
-  const { read, written } = ENCODER.encodeInto(text, view(address, text.length));
-  if (read === text.length) return address;
+  const { read, written } = ENCODER.encodeInto(text, view(pointer, text.length));
+  if (read === text.length) return pointer;
   const rest = text.slice(read);
   // At most three bytes a code unit.
-  const grown = resized(address, written + rest.length * 3);
+  const grown = resized(pointer, written + rest.length * 3);
   const more = ENCODER.encodeInto(rest, view(grown + written, rest.length * 3));
   return resized(grown, written + more.written);
 }
 
-function resized(address: Address, length: number): Address {
-  const moved = module.resizeBuffer(address, length);
+function resized(pointer: Pointer, length: number): Pointer {
+  const moved = module.resizeBuffer(pointer, length);
   if (moved === 0) throw new NoMemory();
   return moved;
 }
 
-function view(address: Address, length: number): Uint8Array {
+function view(pointer: Pointer, length: number): Uint8Array {
   if (memory.length === 0) memory = new Uint8Array(module.linearMemory().buffer);
-  return memory.subarray(address, address + length);
+  return memory.subarray(pointer, pointer + length);
 }
 
 /** Little-endian UTF-16 with a byte order mark. */

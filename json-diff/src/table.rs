@@ -5,7 +5,7 @@ use std::borrow::Borrow;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Deref;
 
-/// Entries that are looked through sooner than a key is hashed.
+/// Up to this many entries, a linear search is faster than hashing the key.
 const FEW: usize = 8;
 
 /// Entries in the order in which they came.

@@ -360,9 +360,7 @@ fn matched_container(differences: &Differences, path: PathId) -> Option<PathId> 
     if !terms.iter().any(Term::is_of_containers) {
         return None;
     }
-    let documents = differences.pairs.documents(differences.paths.pair_of(path));
-    let NodePair { old: Some(old), new: Some(new) } = differences.paths.values(path) else { return None };
-    let kind = documents.old.kind(old);
-    let are_containers = kind == documents.new.kind(new) && matches!(kind, NodeKind::List | NodeKind::Map);
-    (are_containers && !pulumi_value::is_special(documents.old, old)).then_some(path)
+    let is_special =
+        pulumi_value::is_special(&differences.pair_at(path).old, differences.paths.values(path).old?);
+    (differences.are_containers(path) && !is_special).then_some(path)
 }

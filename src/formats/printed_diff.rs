@@ -8,8 +8,7 @@ use super::python_literal::literal;
 use crate::schema::Format;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::diff::Side;
-use json_diff::json::quoted;
-use json_diff::json::{self, Document, Limits, ParseFailure, Source};
+use json_diff::json::{self, Document, Limits, ParseFailure, Source, quoted};
 use json_diff::pulumi_value;
 
 /// A side of one resource that was printed by Python where JSON was expected: its quotes tell.
@@ -67,8 +66,7 @@ pub fn find(text: &str) -> Option<PrintedDiff> {
     // What is JSON as a whole is no log, whatever stands in it.
     let PrintedSides { old, new, unread, is_state } =
         found.filter(|_| json::read(text.into(), Limits::default()).is_err())?;
-    let tail = format!("{old}{new}");
-    let (source, tail) = Source::with_tail(text.to_owned(), &[&tail]);
+    let (source, tail) = Source::with_tail(text.to_owned(), &[&old, &new]);
     let middle = tail.start + old.len() as u32;
     let old = Some(Span { start: tail.start, end: middle });
     let sides = SideSpans {

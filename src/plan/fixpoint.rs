@@ -5,8 +5,8 @@
 //! first, then again whenever the outcome of one that it uses is another.
 
 use super::cascade::{DependencyGraph, PlanOutcomes};
+use super::no_op;
 use super::resource::{self, DependencyEffects, ResourceOutcome};
-use super::same_values;
 use crate::decide::{PlanRules, limits};
 use crate::explain::SecretTexts;
 use crate::formats::{Plan, ResourceChange, Section};
@@ -38,8 +38,8 @@ impl PlanInputs {
         if self.rules.speak_of_unchanged(&change.address, &change.r#type) {
             return None;
         }
-        let resource = same_values::unchanged(&self.plan, change, limits(self.options.limits))?;
-        // Every plan of every test holds the short way against the long one.
+        let resource = no_op::unchanged(&self.plan, change, limits(self.options.limits))?;
+        // Debug builds check the shortcut against the full decision.
         debug_assert!(self.review(index, &DependencyEffects::default()).is_ok_and(|reviewed| {
             reviewed.finding_count() == 0
                 && Resource { r#type: String::new(), ..reviewed.resource() } == resource

@@ -13,7 +13,7 @@ use std::cell::LazyCell;
 
 const ALL: &str = "*";
 
-/// Properties that are looked for sooner than all names are sorted.
+/// Up to this many changes, looking for each property is faster than sorting all names.
 const FEW: usize = 8;
 
 /// What an update of these paths would send, and nothing else, so that a retry sends nothing: top-level properties or, if an option names

@@ -1,4 +1,4 @@
-//! Texts on their way in: JavaScript writes into the module's memory, and names each text by its address.
+//! Texts on their way in: JavaScript writes into the module's memory, and names each text by its pointer.
 //!
 //! A number is used because an exported struct would be an object with a finalizer, which costs more than to copy a small document.
 
@@ -11,31 +11,31 @@ thread_local! {
     static PENDING: RefCell<Vec<Vec<u8>>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Grows or cuts the text at an address, or makes one for the address 0, and says where it stands now. If there is no memory for it,
+/// Grows or cuts the text at a pointer, or makes one for the pointer 0, and says where it stands now. If there is no memory for it,
 /// that is 0, and all texts for the call are given up.
 #[wasm_bindgen(js_name = resizeBuffer)]
-pub fn resize_buffer(address: u32, length: u32) -> u32 {
-    // An empty text needs an address of its own, too.
-    let mut text = optional(address).unwrap_or_else(|| Vec::with_capacity(usize::from(length == 0)));
+pub fn resize_buffer(pointer: u32, length: u32) -> u32 {
+    // An empty text needs a pointer of its own, too.
+    let mut text = optional(pointer).unwrap_or_else(|| Vec::with_capacity(usize::from(length == 0)));
     PENDING.with_borrow_mut(|pending| {
         if !json::resize(&mut text, length as usize) {
             pending.clear();
             return 0;
         }
-        let address = text.as_ptr() as u32;
+        let pointer = text.as_ptr() as u32;
         pending.push(text);
-        address
+        pointer
     })
 }
 
-/// Takes the text at an address; there is none at 0.
-pub fn optional(address: u32) -> Option<Vec<u8>> {
+/// Takes the text at a pointer; there is none at 0.
+pub fn optional(pointer: u32) -> Option<Vec<u8>> {
     PENDING.with_borrow_mut(|pending| {
-        let index = pending.iter().position(|text| text.as_ptr() as u32 == address)?;
+        let index = pending.iter().position(|text| text.as_ptr() as u32 == pointer)?;
         Some(pending.swap_remove(index))
     })
 }
 
-pub fn take(address: u32) -> Vec<u8> {
-    optional(address).unwrap_or_default()
+pub fn take(pointer: u32) -> Vec<u8> {
+    optional(pointer).unwrap_or_default()
 }

@@ -1,6 +1,6 @@
 //! The JavaScript boundary: converts and does nothing else.
 //!
-//! Documents and rule sets come in as the addresses of [`buffers`] that JavaScript has written UTF-8 or UTF-16 into,
+//! Documents and rule sets come in as pointers to [`buffers`] that JavaScript has written UTF-8 or UTF-16 into,
 //! options as JSON, where there are some; the report's own structs go out as JSON, too, which JavaScript reads faster than
 //! it makes objects field by field. A user's keys are always values there, never field names.
 

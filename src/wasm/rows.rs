@@ -1,5 +1,5 @@
-//! A report on its way out. A resource crosses as a row without names, which `js/rows.ts` reads: names take JavaScript longer to parse
-//! than a small resource takes to compare.
+//! A report on its way out. A resource crosses as a row without names, which `js/rows.ts` reads: to write and parse the names
+//! would be a large part of a small call.
 
 use crate::comparison::Comparison;
 use crate::schema::{Counts, Outcome, Report, Resource, Verdict};

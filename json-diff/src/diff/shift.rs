@@ -24,7 +24,7 @@ pub enum ListMode {
 pub fn inserted(documents: DocumentRefs, old: NodeId, new: NodeId) -> Option<Range<u32>> {
     let (a, b) = (documents.old.node(old), documents.new.node(new));
     let more = documents.new.len(new).saturating_sub(documents.old.len(old));
-    if more == 0 || a.length() >= b.length() || a.has_mark || b.has_mark {
+    if more == 0 || a.text_length() >= b.text_length() || a.has_mark || b.has_mark {
         return None;
     }
     let (olds, news) = (documents.old.elements(old).list(), documents.new.elements(new).list());

@@ -90,7 +90,7 @@ struct OpenPair {
     path: PathId,
     old: NodeId,
     new: NodeId,
-    /// Where the two texts first differ, or end, if they were compared; else zeros. So no byte is compared again at every level.
+    /// The offsets up to which the two texts are known to be equal, so that their children need not compare that part again.
     same_until: [u32; 2],
 }
 
@@ -311,7 +311,7 @@ impl<'d, 'p> Walk<'d, 'p> {
             0 => documents.common_prefix(a.span, b.span),
             known => known,
         };
-        let is_same = prefix == a.length();
+        let is_same = prefix == a.text_length();
         if is_same && !(a.has_mark && pulumi_value::has_opaque(documents.old, old)) {
             self.found.unchanged += 1;
             return self.record(parent, Some(part), NodePair::both(old, new));
@@ -380,7 +380,7 @@ fn same_scalar(documents @ DocumentRefs { old, new }: DocumentRefs, a: NodeId, b
 fn known_prefix(parent: OpenPair, old: Node, new: Node) -> u32 {
     let known = parent.same_until[0].saturating_sub(old.span.start);
     let is_aligned = known == parent.same_until[1].saturating_sub(new.span.start);
-    if is_aligned && old.length() == new.length() { known.min(old.length()) } else { 0 }
+    if is_aligned && old.text_length() == new.text_length() { known.min(old.text_length()) } else { 0 }
 }
 
 #[cfg(test)]

@@ -150,7 +150,9 @@ impl Document {
     pub fn member(&self, map: NodeId, key: &str) -> Option<NodeId> {
         let mut found = None;
         self.each_member(map, |member, written| {
-            if (written.escaped || written.length() as usize == key.len() + 2) && self.is(member.key, key) {
+            if (written.escaped || written.text_length() as usize == key.len() + 2)
+                && self.is(member.key, key)
+            {
                 found = Some(member.value);
             }
         });

@@ -22,11 +22,11 @@ const SHORTEST: u32 = 32;
 /// Members that may have come or gone before the next one that both texts have.
 const AHEAD: usize = 4;
 
-/// Bytes that are read sooner than searched. Shorter texts are not searched, nor is a text further in which so many more differ than
-/// are equal. The texts of tests are short.
+/// The search pays off for texts of more bytes than this, and it stops once this many more bytes differ than are equal. Tests have a
+/// lower limit, so that their short texts are searched, too.
 pub const WORTHWHILE: usize = if cfg!(any(test, debug_assertions)) { 64 } else { 4096 };
 
-/// Differences behind which the whole rest is compared, in case it only shifted.
+/// The whole rest is compared behind the first differences, in case it only shifted; from this difference on it is not.
 const SHIFT_TRIES: u32 = 8;
 
 /// Finds the outermost ones without marks in them, in order.
@@ -90,7 +90,7 @@ impl Sink for EqualFinder {
     }
 
     fn mark(&mut self, span: Span) {
-        self.unequal = self.unequal.max(span.end as usize);
+        self.unequal = span.end as usize;
     }
 
     fn lone_surrogate(&mut self, span: Span) {

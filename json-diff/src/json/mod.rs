@@ -29,7 +29,7 @@ mod write;
 pub use check::plain_members;
 pub use document::{Document, Member};
 pub use encoding::{ParseFailure, Source};
-pub use equal_groups::{equal_groups, has_repeated, hash_bytes};
+pub use equal_groups::{equal_groups, has_repeated};
 pub use float::Float;
 pub(crate) use node::Node;
 pub use node::{NodeId, NodeKind};
@@ -38,11 +38,11 @@ pub use parser::{Marks, NO_MARKS};
 pub use position::LineIndex;
 pub use read::{read, read_both, read_both_parts, read_marked, read_part, skim};
 pub(crate) use search::common_prefix_at;
-pub use search::{are_same, common_prefix, contains, find};
+pub use search::{are_same, contains, find};
 pub(crate) use string::have_same_content;
 pub use string::{escape_length, unescape};
 pub use unknowns::{holds_true, with_unknowns};
-pub use write::{push_key, push_number, push_quoted, push_sign, quoted};
+pub use write::{push_ascii, push_key, push_number, push_quoted, quoted};
 
 /// Grows or cuts a text on its way in to `length` bytes; what is new is zero. False if there is no memory for it.
 pub fn resize(text: &mut Vec<u8>, length: usize) -> bool {

@@ -51,7 +51,7 @@ pub struct Node {
 
 impl Node {
     /// The bytes of its text.
-    pub fn length(&self) -> u32 {
+    pub fn text_length(&self) -> u32 {
         self.span.end - self.span.start
     }
 }

@@ -1,7 +1,7 @@
 //! The grammar: one loop over the text and one explicit stack, so that depth is a limit and never a stack overflow.
 //!
-//! The parser keeps nothing of what it reads; a [`Sink`] does. Every byte of every input goes through this loop, so its steps are
-//! inlined by force and pass the offset on as a value: engines do not inline calls between functions of WebAssembly.
+//! The parser keeps nothing of what it reads; a [`Sink`] does. Most of the time goes into this loop, so its steps are
+//! inlined by force and pass the offset on as a value: Node 20 does not inline calls between functions of WebAssembly.
 
 use super::encoding::Source;
 use super::lanes::Lanes;

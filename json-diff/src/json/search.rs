@@ -1,4 +1,4 @@
-//! Comparing and searching bytes, sixteen at a time. In WebAssembly the standard library does both byte by byte.
+//! Comparing and searching bytes, sixteen at a time. In WebAssembly the standard library does both without vectors.
 
 use super::lanes::{Block, Lanes};
 

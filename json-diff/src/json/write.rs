@@ -13,42 +13,42 @@ pub fn quoted(content: &str) -> String {
 pub fn push_quoted(out: &mut String, content: &str) {
     const DIGITS: &[u8; 16] = b"0123456789abcdef";
     let mut rest = content;
-    push_sign(out, b'"');
+    push_ascii(out, b'"');
     while let Some(index) = first_escaped(rest.as_bytes()) {
         out.push_str(&rest[..index]);
         let byte = rest.as_bytes()[index];
         if byte < b' ' {
             out.push_str("\\u00");
-            push_sign(out, DIGITS[usize::from(byte >> 4)]);
-            push_sign(out, DIGITS[usize::from(byte & 15)]);
+            push_ascii(out, DIGITS[usize::from(byte >> 4)]);
+            push_ascii(out, DIGITS[usize::from(byte & 15)]);
         } else {
-            push_sign(out, b'\\');
-            push_sign(out, byte);
+            push_ascii(out, b'\\');
+            push_ascii(out, byte);
         }
         rest = &rest[index + 1..];
     }
     out.push_str(rest);
-    push_sign(out, b'"');
+    push_ascii(out, b'"');
 }
 
 /// Writes a key that needs no escape, and its colon.
 pub fn push_key(out: &mut String, key: &str) {
-    push_sign(out, b'"');
+    push_ascii(out, b'"');
     out.push_str(key);
-    push_sign(out, b'"');
-    push_sign(out, b':');
+    push_ascii(out, b'"');
+    push_ascii(out, b':');
 }
 
 /// Writes one character of ASCII.
-pub fn push_sign(out: &mut String, sign: u8) {
-    out.push(char::from(sign & 0x7f));
+pub fn push_ascii(out: &mut String, byte: u8) {
+    out.push(char::from(byte & 0x7f));
 }
 
 pub fn push_number(out: &mut String, number: u32) {
     if number >= 10 {
         push_number(out, number / 10);
     }
-    push_sign(out, b'0' + (number % 10) as u8);
+    push_ascii(out, b'0' + (number % 10) as u8);
 }
 
 /// The first byte that needs an escape.

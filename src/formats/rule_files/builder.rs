@@ -1,8 +1,7 @@
 //! The rules that were read from rule files so far, and the rule set that they are written as.
 
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json;
-use json_diff::json::{Document, NodeId, NodeKind};
+use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::listed::Listed;
 use json_diff::sorted::SortedMap;
 

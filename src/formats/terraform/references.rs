@@ -138,9 +138,12 @@ fn configured(module: &Module, resource: Cursor) -> ConfiguredResource {
     }
     let count = resource.get("count_expression").map(references).unwrap_or_default();
     let whole: Vec<String> = each.into_iter().chain(count).chain(resource.texts("depends_on")).list();
-    let mut used: SortedSet<String> = all.dependencies.iter().map(|used| used.address.clone()).collect();
+    let mut used = Table::default();
+    for dependency in &all.dependencies {
+        used.insert(dependency.address.clone(), ());
+    }
     let uses = referenced(module, &whole, LinkKind::Dependency).uses.into_iter();
-    all.dependencies.extend(uses.filter(|other| used.insert(other.address.clone())));
+    all.dependencies.extend(uses.filter(|other| used.insert(other.address.clone(), ())));
     ConfiguredResource { configured: Rc::new(set), open_references: Rc::new(open), ..all }
 }
 
