@@ -4,14 +4,13 @@ use crate::schema::{Diagnostic, Input};
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::json::{LineIndex, Source};
 use json_diff::kinds::Range;
-use json_diff::listed::Listed;
 
 pub fn diagnostics(problems: Vec<Problem>, input: Input, source: &Source) -> Vec<Diagnostic> {
     if problems.is_empty() {
         return Vec::new();
     }
     let lines = LineIndex::new(source);
-    problems.into_iter().map(|problem| diagnostic(problem, input, &lines)).list()
+    problems.into_iter().map(|problem| diagnostic(problem, input, &lines)).collect()
 }
 
 pub fn diagnostic(problem: Problem, document: Input, lines: &LineIndex) -> Diagnostic {
@@ -36,7 +35,7 @@ const PROBLEMS_LISTED: usize = 20;
 
 /// The first problems of one kind. The last of them counts the others: `3 more REST`.
 pub fn first_of(mut problems: impl ExactSizeIterator<Item = Problem>, rest: &str) -> Vec<Problem> {
-    let mut first: Vec<Problem> = problems.by_ref().take(PROBLEMS_LISTED).list();
+    let mut first: Vec<Problem> = problems.by_ref().take(PROBLEMS_LISTED).collect();
     if let (Some(last), more @ 1..) = (first.last_mut(), problems.len()) {
         last.notes.push(format!("{more} more {rest}"));
     }

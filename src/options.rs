@@ -4,7 +4,6 @@ use crate::formats::Cursor;
 use crate::schema::{FieldAction, LimitOptions, OldIs, Options, Override, ThreeWayPolicy};
 use json_diff::json::{self, Limits};
 use json_diff::kinds::Dialect;
-use json_diff::listed::Listed;
 
 /// The options that a text has, whose names and types the package has checked: what is no option counts as none.
 pub fn read_options(text: Vec<u8>) -> Options {
@@ -24,7 +23,7 @@ pub fn read_options(text: Vec<u8>) -> Options {
         } else {
             ThreeWayPolicy::Latest
         },
-        overrides: given.elements_of("overrides").filter_map(by_user).list(),
+        overrides: given.elements_of("overrides").filter_map(by_user).collect(),
         // `"*"` is all of them, as without a mask.
         update_mask: given
             .get("updateMask")

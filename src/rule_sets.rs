@@ -5,7 +5,6 @@ use crate::diagnostics::diagnostics;
 use crate::formats::{self, ReadFile, RuleFileFormat};
 use crate::rules::{ANY_TYPE, CATALOGUE, EqualityWord, Rules, check, missing_reason};
 use crate::schema::{self, Diagnostic, Input};
-use json_diff::listed::Listed;
 use serde::Serialize;
 
 /// What is wrong with a rule set, for whatever documents.
@@ -34,7 +33,7 @@ pub struct RulesRead {
 pub fn read_rules(texts: Vec<Vec<u8>>, format: Option<&str>) -> RulesRead {
     let (rules, files) = formats::read_rules(texts, format.and_then(RuleFileFormat::named));
     let of_file = |file: ReadFile| diagnostics(file.problems, Input::Rules, &file.source);
-    RulesRead { rules, diagnostics: files.into_iter().flat_map(of_file).list() }
+    RulesRead { rules, diagnostics: files.into_iter().flat_map(of_file).collect() }
 }
 
 /// Every word of the rule language; none in the WebAssembly module, whose package has them as a file.

@@ -5,7 +5,6 @@
 //! of a user's documents are always values here and never field names. An `Option` is `null` when absent.
 
 pub use json_diff::kinds::{ChangeKind, Dialect, Embedded, Position, Range, Severity, ValueType};
-use json_diff::listed::Listed;
 use json_diff::path::{Literal, Path, Step};
 use json_diff::pulumi_value::Equality;
 use json_diff::words;
@@ -801,7 +800,7 @@ pub struct PathStep(pub Step);
 
 /// The steps of a path.
 pub fn steps(path: &Path) -> Vec<PathStep> {
-    path.0.iter().cloned().map(PathStep).list()
+    path.0.iter().cloned().map(PathStep).collect()
 }
 
 impl Serialize for PathStep {

@@ -11,12 +11,9 @@ pub mod diagnostic;
 pub mod diff;
 pub mod json;
 pub mod kinds;
-pub mod listed;
 pub mod path;
 pub mod path_set;
 pub mod pulumi_value;
-pub mod sorted;
-pub mod table;
 
 /// Smaller and faster than the default allocator. It is here because it is compiled where it is named, and all depends on its
 /// speed.

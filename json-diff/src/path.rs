@@ -17,7 +17,6 @@
 //! a pattern of the key: it stands for any characters but dots, at the end of the key for any.
 
 use crate::json::{self, Document, NodeId, NodeKind};
-use crate::listed::Listed;
 use std::fmt;
 
 /// Whose reading of paths.
@@ -129,7 +128,7 @@ impl Path {
     pub fn first_name(&self) -> String {
         match self.0.first() {
             Some(Step::Key(key)) => key.clone(),
-            step => Path(step.cloned().into_iter().list()).to_string(),
+            step => Path(step.cloned().into_iter().collect()).to_string(),
         }
     }
 
@@ -163,7 +162,7 @@ fn push_step(text: &mut String, step: &Step, syntax: PathSyntax) {
         Step::Any if syntax == PathSyntax::Own => push_name(text, wildcard),
         Step::Key(key) => push_bracket(text, &quoted_key(key, syntax)),
         Step::KeyLike(parts) => {
-            let quoted: Vec<String> = parts.iter().map(|part| escaped(part, syntax)).list();
+            let quoted: Vec<String> = parts.iter().map(|part| escaped(part, syntax)).collect();
             push_bracket(text, &format!("\"{}\"", quoted.join("*")));
         }
         Step::Any | Step::AnyElement => push_bracket(text, wildcard),

@@ -1,10 +1,9 @@
 //! Many patterns at once, as a trie: which of them a path matches, and where in a document they lead.
 
 use crate::json::{Document, NodeId, NodeKind};
-use crate::listed::Listed;
 use crate::path::{Literal, Path, Step, is_like};
 use crate::pulumi_value::Scalar;
-use crate::table::Table;
+use indexmap::IndexMap;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -27,7 +26,7 @@ pub enum ReachedStep<'a> {
 
 #[derive(Debug, Default)]
 struct PatternNode {
-    keys: Table<String, u32>,
+    keys: IndexMap<String, u32>,
     /// Parts of keys between wildcards, sorted.
     likes: Vec<(Vec<String>, u32)>,
     /// Positions, sorted.
@@ -108,10 +107,10 @@ impl Patterns {
             Step::Index(position) => self.next(level, &ReachedStep::Element(Some(*position), &|_, _| false)),
             Step::Match(members) => {
                 let node = |node: &u32| self.node(*node).matching(members);
-                level.iter().flat_map(node).list()
+                level.iter().flat_map(node).collect()
             }
             Step::AnyElement => self.next(level, &ReachedStep::Element(None, &|_, _| false)),
-            Step::Any => level.iter().filter_map(|node| self.node(*node).any).list(),
+            Step::Any => level.iter().filter_map(|node| self.node(*node).any).collect(),
             Step::KeyLike(_) => {
                 let found = |node: &u32| {
                     let likes = self.node(*node).likes.iter();
@@ -120,7 +119,7 @@ impl Patterns {
                         .map(|entry| entry.1)
                         .next()
                 };
-                level.iter().flat_map(|node| found(node).into_iter().chain(self.node(*node).any)).list()
+                level.iter().flat_map(|node| found(node).into_iter().chain(self.node(*node).any)).collect()
             }
         }
     }
@@ -161,7 +160,7 @@ impl Patterns {
         let child = match step {
             Step::AnyElement => *parent.any_element.get_or_insert(next),
             Step::Any => *parent.any.get_or_insert(next),
-            Step::Key(key) => *parent.keys.get_or_insert(key.clone(), next),
+            Step::Key(key) => *parent.keys.entry(key.clone()).or_insert(next),
             Step::KeyLike(parts) => sorted_entry(&mut parent.likes, parts, next),
             Step::Index(position) => sorted_entry(&mut parent.positions, position, next),
             Step::Match(members) => sorted_entry(&mut parent.matches, members, next),
@@ -195,7 +194,7 @@ impl PatternNode {
     }
 
     fn children(&self) -> impl Iterator<Item = u32> + '_ {
-        let keys = self.keys.iter().map(|entry| entry.1);
+        let keys = self.keys.values().copied();
         let likes = self.likes.iter().map(|entry| entry.1);
         let elements =
             self.positions.iter().map(|entry| entry.1).chain(self.matches.iter().map(|entry| entry.1));
@@ -223,7 +222,7 @@ pub struct PatternSet {
 
 impl FromIterator<Path> for PatternSet {
     fn from_iter<T: IntoIterator<Item = Path>>(paths: T) -> PatternSet {
-        PatternSet { list: paths.into_iter().list(), trie: OnceCell::new() }
+        PatternSet { list: paths.into_iter().collect(), trie: OnceCell::new() }
     }
 }
 

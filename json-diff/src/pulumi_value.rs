@@ -7,9 +7,7 @@ use crate::asset_hash::{self, Archive};
 use crate::diagnostic::Span;
 use crate::json::{self, Decimal, Document, Limits, NodeId, NodeKind, ParseFailure, Source};
 use crate::kinds::ValueType;
-use crate::listed::Listed;
 use crate::path;
-use crate::sorted;
 use std::borrow::Cow;
 
 /// The texts that make a value special.
@@ -371,8 +369,8 @@ fn pack(document: &Document, node: NodeId, parent: &str, archive: &mut Archive, 
     let depth = depth.checked_sub(1)?;
     let assets = document.member(node, "assets").filter(|assets| document.kind(*assets) == NodeKind::Map)?;
     let mut files: Vec<_> =
-        document.members(assets).map(|file| (document.content(file.key), file.value)).list();
-    sorted::sort(&mut files);
+        document.members(assets).map(|file| (document.content(file.key), file.value)).collect();
+    files.sort();
     for (name, file) in files {
         let name = format!("{parent}{}", std::str::from_utf8(&name).ok()?);
         match type_of(document, file) {
@@ -416,7 +414,7 @@ const OF_VARIABLE: usize = 6;
 /// Whether a property's name alone suggests a secret. This masks the display, never the comparison.
 pub fn is_secret_name(name: &str) -> bool {
     let letters = name.bytes().filter(u8::is_ascii_alphanumeric);
-    let plain: Vec<u8> = letters.map(|byte| byte.to_ascii_lowercase()).list();
+    let plain: Vec<u8> = letters.map(|byte| byte.to_ascii_lowercase()).collect();
     let mentions_secret = SECRET_NAMES.iter().map(|part| part.as_bytes()).any(|part| {
         let first_is_one = |rest: &[u8]| rest[0] == part[0] && rest.starts_with(part);
         if part.len() > 3 { plain.windows(part.len()).any(first_is_one) } else { plain == part }

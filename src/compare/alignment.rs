@@ -6,9 +6,7 @@ use super::differences::Differences;
 use super::pairing::Pairing;
 use json_diff::diff::{NodePair, PathId, Side};
 use json_diff::json::{self, Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::{self, Scalar};
-use json_diff::sorted;
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -54,7 +52,7 @@ impl ListAlignment {
     /// because of what is added or removed before them.
     pub fn moved(&self) -> Vec<(u32, u32)> {
         let pairs: Vec<(u32, u32)> =
-            (0..).zip(&self.new_of_old).filter_map(|(old, new)| Some((old, (*new)?))).list();
+            (0..).zip(&self.new_of_old).filter_map(|(old, new)| Some((old, (*new)?))).collect();
         // The longest rising run stays: for each length of a run the least last element, and who comes before whom.
         let (mut lasts, mut before) = (Vec::<usize>::new(), vec![None; pairs.len()]);
         for (index, pair) in pairs.iter().enumerate() {
@@ -72,7 +70,7 @@ impl ListAlignment {
             stays[index] = true;
             next = before[index];
         }
-        pairs.into_iter().zip(stays).filter(|(_, stays)| !stays).map(|(pair, _)| pair).list()
+        pairs.into_iter().zip(stays).filter(|(_, stays)| !stays).map(|(pair, _)| pair).collect()
     }
 }
 
@@ -96,7 +94,7 @@ struct ListElements {
 
 impl ListElements {
     fn new(document: &Rc<Document>, list: NodeId) -> ListElements {
-        let nodes: Vec<NodeId> = document.elements(list).list();
+        let nodes: Vec<NodeId> = document.elements(list).collect();
         ListElements { document: Rc::clone(document), texts: vec![OnceCell::new(); nodes.len()], nodes }
     }
 }
@@ -116,7 +114,7 @@ impl Differences {
         let (old, new) = (ListElements::new(&pair.old, old), ListElements::new(&pair.new, new));
         let pairs = old.nodes.iter().zip(&new.nodes);
         let is_same =
-            pairs.map(|(a, b)| json::are_same(old.document.bytes(*a), new.document.bytes(*b))).list();
+            pairs.map(|(a, b)| json::are_same(old.document.bytes(*a), new.document.bytes(*b))).collect();
         ListPair { differences: self, path, old, new, is_same }.alignment()
     }
 }
@@ -222,8 +220,8 @@ impl ListPair<'_> {
                 found.push(((usize::MAX - same, rank(&keyed.names), usize::MAX - matches), keyed));
             }
         }
-        sorted::sort_by_key(&mut found, |(rank, _)| *rank);
-        let keys = found.iter().map(|(_, keyed)| keyed.names.clone()).list();
+        found.sort_by_key(|(rank, _)| *rank);
+        let keys = found.iter().map(|(_, keyed)| keyed.names.clone()).collect();
         let ((others, ..), keyed) = found.into_iter().next()?;
         let all = self.differing(Side::Old).count().max(self.differing(Side::New).count());
         if !keyed.is_usual() && usize::MAX - others == all {
@@ -246,16 +244,16 @@ impl ListPair<'_> {
         let names = members
             .map(|member| document.text(member.key))
             .filter(|name| !pulumi_value::is_secret_name(name));
-        let mut names: Vec<String> = names.take(TRIED).list();
+        let mut names: Vec<String> = names.take(TRIED).collect();
         let keyed = |names: Vec<String>| {
             let pairing = Pairing::by_key(
                 &self.keys(Side::Old, &names, among)?,
                 &self.keys(Side::New, &names, among)?,
             )?;
             let pairs = (0..).zip(&pairing.new_of_old).filter_map(|(old, new)| Some((old, (*new)? as usize)));
-            Some(KeyPairing { names, pairs: pairs.list(), pairing })
+            Some(KeyPairing { names, pairs: pairs.collect(), pairing })
         };
-        let mut found: Vec<_> = names.iter().filter_map(|name| keyed(vec![name.clone()])).list();
+        let mut found: Vec<_> = names.iter().filter_map(|name| keyed(vec![name.clone()])).collect();
         // What tells only the differing ones apart may fail among all, and then two others count.
         if among == Among::All && !found.is_empty() {
             return found;

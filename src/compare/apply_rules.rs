@@ -11,7 +11,6 @@ use crate::schema::{Classification, SettledBy};
 use json_diff::diff::{DiffSite, DocumentRefs, NodePair, PairId, PathId, PathPart, Side, find_below};
 use json_diff::json::{self, Decimal, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Embedded};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::{self, Equality, Scalar};
 use std::rc::Rc;
 
@@ -226,7 +225,7 @@ impl Differences {
         };
         match value {
             NormalValue::Container(document, list) if document.kind(list) == NodeKind::List => {
-                let elements = document.elements(list).list();
+                let elements = document.elements(list).collect();
                 Some((document, elements))
             }
             NormalValue::Container(document, node) => single(&document, node),
@@ -250,7 +249,7 @@ impl Differences {
         let base = self.add_inner_path(site, is_opaque, pair, NodePair::both(a, b));
         let before = self.all.len();
         let is_moved = if old.kind(a) == NodeKind::List {
-            let elements = |document: &Document, list| document.elements(list).list();
+            let elements = |document: &Document, list| document.elements(list).collect::<Vec<_>>();
             self.compare_lists(base, terms, &elements(&old, a), &elements(&new, b))
         } else if has_equality(terms, EqualityWord::KeysCaseInsensitive) {
             self.compare_folded_maps(base, a, b)

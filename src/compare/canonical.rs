@@ -5,11 +5,9 @@ use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, RuleState, Rules, Term, Word, has_equality};
 use json_diff::json::{self, Decimal, Document, NodeId, NodeKind};
 use json_diff::kinds::{Dialect, ValueType};
-use json_diff::listed::Listed;
 use json_diff::path::Literal;
 use json_diff::path_set::{ReachedStep, has_member};
 use json_diff::pulumi_value::{self, Opened, Scalar};
-use json_diff::sorted;
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -118,7 +116,7 @@ impl CanonicalWriter<'_> {
         };
         match document.kind(node) {
             NodeKind::Map => inside.map(document, node, state, out),
-            _ => inside.list(document, &document.elements(node).list(), state, out),
+            _ => inside.list(document, &document.elements(node).collect::<Vec<_>>(), state, out),
         }
     }
 
@@ -218,7 +216,7 @@ pub fn key_names(terms: &[Term]) -> Option<Vec<String>> {
     let name = |argument: &Literal| match argument {
         Literal::Text(name) | Literal::Bare(name) => name.clone(),
     };
-    Some(keyed.arguments.iter().map(name).list())
+    Some(keyed.arguments.iter().map(name).collect())
 }
 
 /// What identifies an element of a keyed list: its members of these names, of which it may lack some. None if one is not a
@@ -271,7 +269,7 @@ fn scalar(value: &Scalar, out: &mut Vec<u8>) {
 }
 
 fn join_sorted(mut texts: Vec<Vec<u8>>, out: &mut Vec<u8>) {
-    sorted::sort(&mut texts);
+    texts.sort();
     out.extend(texts.concat());
 }
 

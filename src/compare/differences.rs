@@ -17,8 +17,8 @@ use json_diff::diff::{
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect, Embedded, ValueType};
 use json_diff::pulumi_value::{self, Equality, Opened, Scalar};
-use json_diff::sorted::SortedMap;
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -48,7 +48,7 @@ pub struct Differences {
     /// Repeated keys of objects that were looked into, in the documents that were read.
     pub repeated_keys: Vec<SideNode>,
     /// Lists that were not compared by position, each with how many of its elements only shift.
-    pub shifts: SortedMap<PathId, u32>,
+    pub shifts: BTreeMap<PathId, u32>,
     /// Whether a top-level key that only the old side has counts as removed even if that side is a state.
     pub counts_removed_keys: bool,
     path_rules: PathRules,
@@ -96,7 +96,7 @@ impl Differences {
             exchanged: Vec::new(),
             problems: Vec::new(),
             repeated_keys: Vec::new(),
-            shifts: SortedMap::default(),
+            shifts: BTreeMap::default(),
             path_rules,
             option_paths,
             counts_removed_keys: false,

@@ -8,7 +8,6 @@ use json_diff::diagnostic::Code;
 use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathId, PathPart};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, ValueType};
-use json_diff::listed::Listed;
 use json_diff::path::Literal;
 use json_diff::path_set::ReachedStep;
 use json_diff::pulumi_value;
@@ -152,7 +151,7 @@ impl<'n> KeyedLists<'n> {
             let state = element_state(&self.rules, &self.state, None, document, *element);
             key_of(&self.rules, document, *element, self.names, &state)
         };
-        elements.iter().map(key).list()
+        elements.iter().map(key).collect()
     }
 
     fn may_differ(&self, old: NodeId, new: NodeId) -> bool {

@@ -9,7 +9,6 @@ use json_diff::diagnostic::Code;
 use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathId, PathPart, new_key, old_key};
 use json_diff::json::{self, Document, Member, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
-use json_diff::listed::Listed;
 use json_diff::path_set::ReachedStep;
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -41,8 +40,8 @@ impl Differences {
             let state = element_state(&rules, &state, None, document, *element);
             canonical_text(&rules, pair.dialect, document, *element, &state)
         };
-        let old_texts: Vec<_> = olds.iter().map(|element| text(&pair.old, element)).list();
-        let new_texts: Vec<_> = news.iter().map(|element| text(&pair.new, element)).list();
+        let old_texts: Vec<_> = olds.iter().map(|element| text(&pair.old, element)).collect();
+        let new_texts: Vec<_> = news.iter().map(|element| text(&pair.new, element)).collect();
         let mut pairing = Pairing::by_text(&old_texts, &new_texts);
         let inherited = state.resolved.scope.as_ref();
         let has_scope =
@@ -125,7 +124,7 @@ fn folded_partners(
 ) -> Vec<Option<usize>> {
     let folded = |document: &Document, members: &[Member]| -> Vec<Cow<'static, [u8]>> {
         let key = |member: &Member| Cow::Owned(normalize::folded_key(&document.content(member.key)));
-        members.iter().map(key).list()
+        members.iter().map(key).collect()
     };
     let mut partners = vec![None; olds.len()];
     json::equal_groups(&folded(old, olds), &folded(new, news), &mut |group, others| {
@@ -146,7 +145,7 @@ fn folded_partners(
 
 /// Members that are one: of a repeated key the last one and, in the Pulumi dialect, none that is null.
 fn counting_members(document: &Document, map: NodeId, dialect: Dialect) -> Vec<Member> {
-    let members: Vec<Member> = document.members(map).list();
+    let members: Vec<Member> = document.members(map).collect();
     let mut counts = vec![false; members.len()];
     json::equal_groups(&document.keys(map), &[], &mut |group, _| {
         if let Some(last) = group.last() {
@@ -160,7 +159,7 @@ fn counting_members(document: &Document, map: NodeId, dialect: Dialect) -> Vec<M
         .zip(counts)
         .filter(|(member, counts)| *counts && is_value(member))
         .map(|(member, _)| member)
-        .list()
+        .collect()
 }
 
 /// Whether a word needs both sides to say that elements are the same, so that no canonical form will do.

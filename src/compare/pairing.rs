@@ -2,7 +2,6 @@
 
 use json_diff::diff::NodePair;
 use json_diff::json::{self, NodeId};
-use json_diff::listed::Listed;
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
@@ -78,7 +77,7 @@ impl Pairing {
     /// were tried.
     pub fn by_relation(&mut self, is_related: &mut dyn FnMut(u32, u32) -> bool) -> bool {
         let free = |partners: &[Option<u32>]| -> Vec<u32> {
-            (0..).zip(partners).filter(|(_, partner)| partner.is_none()).map(|(index, _)| index).list()
+            (0..).zip(partners).filter(|(_, partner)| partner.is_none()).map(|(index, _)| index).collect()
         };
         let (olds, news) = (free(&self.new_of_old), free(&self.old_of_new));
         if olds.len().max(news.len()) > TRIED {
@@ -88,8 +87,10 @@ impl Pairing {
             // They go together in any case. Trying them first would double the time at every level of sets in sets.
             return true;
         }
-        let related: Vec<Vec<u32>> =
-            olds.iter().map(|old| news.iter().copied().filter(|new| is_related(*old, *new)).list()).list();
+        let related: Vec<Vec<u32>> = olds
+            .iter()
+            .map(|old| news.iter().copied().filter(|new| is_related(*old, *new)).collect())
+            .collect();
         for (old, news) in olds.iter().zip(&related).filter(|(old, news)| news.binary_search(old).is_ok()) {
             debug_assert!(news.is_sorted());
             self.pair(*old, *old);

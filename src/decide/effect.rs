@@ -9,7 +9,6 @@ use crate::schema::{Action, Certainty, Classification, OldIs, Outcome};
 use json_diff::diff::{DiffSite, DocumentRefs};
 use json_diff::json::{Decimal, Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::{self, Scalar};
 
@@ -79,7 +78,7 @@ impl<'a> SiteContext<'a> {
     pub fn property(&self) -> String {
         match self.first_step() {
             Some(Step::Key(key)) => key,
-            step => Path(step.into_iter().list()).to_string(),
+            step => Path(step.into_iter().collect()).to_string(),
         }
     }
 

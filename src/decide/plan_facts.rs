@@ -8,7 +8,7 @@ use super::effect::insert_sorted;
 use crate::schema::{Action, Certainty, Outcome};
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// What a plan says of a resource beside its values. Of a pair of documents, nothing.
@@ -26,7 +26,7 @@ pub struct PlanFacts {
     /// Paths of secret values.
     pub secrets: PatternSet,
     /// Top-level properties that the program sets to something that may be unknown; nothing where that cannot be told.
-    pub configured: Option<Rc<SortedSet<String>>>,
+    pub configured: Option<Rc<BTreeSet<String>>>,
     pub new_is: NewIs,
     /// Values that are unknown only because something else changes the resource.
     pub consequences: PatternSet,

@@ -5,11 +5,10 @@ use super::effect::SiteDecision;
 use super::plan_facts::{PlanFacts, PlanMismatch};
 use crate::compare::Differences;
 use json_diff::diff::DiffSite;
-use json_diff::listed::Listed;
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
-use json_diff::sorted::SortedSet;
 use std::cell::LazyCell;
+use std::collections::BTreeSet;
 
 /// Holds the paths that a plan names against the differences that were found.
 pub fn plan_mismatch(
@@ -21,7 +20,7 @@ pub fn plan_mismatch(
     let PlanFacts { replace_paths, changed_paths, .. } = plan_facts;
     let sites = differences.all.iter().map(|difference| difference.site);
     let found: Vec<(&SiteDecision, DiffSite)> =
-        decisions.iter().zip(sites).filter(|(decision, _)| decision.is_difference()).list();
+        decisions.iter().zip(sites).filter(|(decision, _)| decision.is_difference()).collect();
     let sites = || found.iter().map(|(_, site)| *site);
     let unseen_changed_paths = changed_paths.as_ref().map_or_else(Vec::new, |changed_paths| {
         // What is on no side is set by the service alone: it changes because something else does.
@@ -29,11 +28,11 @@ pub fn plan_mismatch(
         unseen(changed_paths, differences, sites())
             .filter(|path| !replace_paths.end_at(path) && inputs.contains(&path.first_name()))
             .cloned()
-            .list()
+            .collect()
     });
     PlanMismatch {
         differs: found.iter().any(|(decision, _)| !decision.is_consequence),
-        unseen_replace_paths: unseen(replace_paths, differences, sites()).cloned().list(),
+        unseen_replace_paths: unseen(replace_paths, differences, sites()).cloned().collect(),
         unseen_changed_paths,
     }
 }
@@ -64,7 +63,7 @@ fn unseen<'p>(
 }
 
 /// The names of the top-level properties of both sides.
-fn top_level_names(documents: &Documents) -> SortedSet<String> {
+fn top_level_names(documents: &Documents) -> BTreeSet<String> {
     let Documents { old, new, .. } = documents;
     old.property_names().into_iter().chain(new.property_names()).collect()
 }

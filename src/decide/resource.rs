@@ -18,10 +18,8 @@ use json_diff::diagnostic::Problem;
 use json_diff::diff::{self, DiffSite, DocumentPairs, ListMode, PairId};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
 use json_diff::path_set::ReachedStep;
-use json_diff::sorted;
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -85,7 +83,7 @@ impl ResourceDecision {
             return ResourceDecision::new(documents, Rc::clone(differences.rules()), options, plan_facts);
         }
         differences.counts_removed_keys = plan_facts.counts_removed_keys;
-        differences.shifts = found.shifts.into();
+        differences.shifts = found.shifts.into_iter().collect();
         differences.repeated_keys = found.repeated_keys;
         let mut decision = ResourceDecision {
             options,
@@ -282,7 +280,7 @@ impl ResourceDecision {
     fn reasons(&self) -> Vec<String> {
         let PlanFacts { other_reasons, changes_secrecy, .. } = &*self.plan_facts;
         let of_secrecy = changes_secrecy.then_some("sensitivity");
-        other_reasons.iter().copied().chain(of_secrecy).map(str::to_owned).list()
+        other_reasons.iter().copied().chain(of_secrecy).map(str::to_owned).collect()
     }
 
     /// One entry for each path of the engine, which sees several differences in one text as one, and so an element that goes
@@ -316,7 +314,7 @@ impl ResourceDecision {
             let kind = diff_kind(kind, group.iter().any(|index| entry(index).1));
             merged[*first as usize] = Some(PropertyDiff { path, kind, input_diff });
         });
-        merged.into_iter().flatten().list()
+        merged.into_iter().flatten().collect()
     }
 
     /// The kind of a difference to the engine, to which null is no value, in lists too.
@@ -380,8 +378,8 @@ impl ResourceDecision {
     /// The top-level properties of the decisions for which `is_wanted` holds, sorted.
     pub fn properties(&self, is_wanted: fn(SiteDecision) -> bool) -> Vec<String> {
         let mut properties: Vec<String> =
-            self.contexts(is_wanted).map(|(_, context)| context.property()).list();
-        sorted::sort(&mut properties);
+            self.contexts(is_wanted).map(|(_, context)| context.property()).collect();
+        properties.sort();
         properties.dedup();
         properties
     }

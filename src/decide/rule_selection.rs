@@ -6,11 +6,10 @@ use crate::schema::{Diagnostic, Input};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Limits, ParseFailure, Source};
 
-use json_diff::listed::Listed;
+use indexmap::IndexMap;
 use json_diff::path::Path;
-use json_diff::sorted::SortedSet;
-use json_diff::table::Table;
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The rules for a pair of documents, and what is wrong with them.
@@ -28,7 +27,7 @@ impl PairRules {
         let read = last_read(text);
         let ReadRules { set, source, problems } = &*read;
         let (type_name, about_type) = chosen_type(set, type_name);
-        let mut problems: Vec<Problem> = problems.iter().cloned().chain(about_type).list();
+        let mut problems: Vec<Problem> = problems.iter().cloned().chain(about_type).collect();
         let of_any_type = set.named(ANY_TYPE).filter(|_| type_name != ANY_TYPE);
         let (mut rules, conflicts) = Rules::new(set.named(type_name).chain(of_any_type));
         problems.extend(conflicts);
@@ -50,7 +49,7 @@ impl PairRules {
 }
 
 /// Rules by address (if there are any for it), type, and the paths that a plan adds.
-type LookedUp = Table<(Option<String>, String, Vec<Path>), Rc<Rules>>;
+type LookedUp = IndexMap<(Option<String>, String, Vec<Path>), Rc<Rules>>;
 
 /// The rules for the resources of a plan.
 pub struct PlanRules {
@@ -91,7 +90,7 @@ impl PlanRules {
     }
 
     /// What is wrong with the rules, for resources with these addresses and types. Of those `by_rules` nothing else says what happens.
-    pub fn diagnostics(&self, used: &SortedSet<&str>, by_rules: &[(&str, &str)]) -> Vec<Diagnostic> {
+    pub fn diagnostics(&self, used: &BTreeSet<&str>, by_rules: &[(&str, &str)]) -> Vec<Diagnostic> {
         let set = &self.read.set;
         let mut problems = self.read.problems.clone();
         for of_type in &set.types {
@@ -108,7 +107,7 @@ impl PlanRules {
             problems.push(Problem::new(Code::TypeUnused, message, None));
         }
         let types = by_rules.iter().filter(|(address, _)| set.named(address).next().is_none());
-        let types: SortedSet<&str> = types.map(|(_, r#type)| *r#type).collect();
+        let types: BTreeSet<&str> = types.map(|(_, r#type)| *r#type).collect();
         problems.extend(types.iter().filter_map(|r#type| without_rules(set, r#type)));
         diagnostics(problems, Input::Rules, &self.read.source)
     }

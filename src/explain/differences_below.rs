@@ -3,7 +3,6 @@
 use crate::compare::Differences;
 use json_diff::diff::PathId;
 use json_diff::kinds::ChangeKind;
-use json_diff::listed::Listed;
 
 /// The differences that count, by the paths above them. They are in the order of the documents, so that those below one path are
 /// neighbours.
@@ -22,7 +21,7 @@ impl DifferencesBelow {
     pub fn new(differences: &Differences, counts: impl Fn(usize) -> bool) -> DifferencesBelow {
         let paths = differences.paths.count();
         let mut below = DifferencesBelow {
-            counting: (0..differences.all.len()).filter(|index| counts(*index)).list(),
+            counting: (0..differences.all.len()).filter(|index| counts(*index)).collect(),
             first: vec![None; paths],
             end: vec![0; paths],
             lacks: vec![[false; 2]; paths],

@@ -10,7 +10,7 @@ use crate::schema::{Classification, Grade, OldIs};
 use json_diff::diff::{DiffSite, PathId};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 
 /// How many levels of lists and documents in texts are explained.
 const DEPTH: u32 = 6;
@@ -21,7 +21,7 @@ pub struct Explainer<'m> {
     pub plan_facts: &'m PlanFacts,
     pub accepted: AcceptedWords,
     /// Patterns for all elements of a list whose rules would hide what really changes in one of them: each element gets its own.
-    pub narrowed: SortedSet<Path>,
+    pub narrowed: BTreeSet<Path>,
     /// Levels that may still be opened.
     pub depth: u32,
 }
@@ -34,7 +34,7 @@ impl<'m> Explainer<'m> {
             old_is: options.old_is,
             plan_facts,
             accepted: AcceptedWords::default(),
-            narrowed: SortedSet::default(),
+            narrowed: BTreeSet::default(),
             depth: DEPTH,
         }
     }

@@ -17,9 +17,7 @@ use crate::schema::{Cause, Grade};
 use json_diff::diff::{DiffSite, DocumentPair, DocumentRefs, PathId, PathPart};
 use json_diff::json;
 use json_diff::kinds::ChangeKind;
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::Equality;
-use json_diff::sorted;
 use std::borrow::Cow;
 
 impl Explainer<'_> {
@@ -41,7 +39,7 @@ impl Explainer<'_> {
                 let in_force = differences.rule_state(with_words).resolved.equalities();
                 in_force.iter().chain(used).any(Term::is_of_containers)
             };
-            let is_one = members.len() < 2 || differences.shifts.get(&path).is_some();
+            let is_one = members.len() < 2 || differences.shifts.contains_key(&path);
             if is_one || is_grouped[path.index()] || !differences.are_containers(path) {
                 continue;
             }
@@ -164,7 +162,7 @@ impl Explainer<'_> {
         if members.is_empty() {
             return None;
         }
-        sorted::sort(&mut members);
+        members.sort_unstable();
         members.dedup();
         let context = self.context_at(differences, path);
         let site = self.trial_site(&context);
@@ -209,5 +207,5 @@ fn names_as_written(names: &[String]) -> String {
         !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte))
     };
     let name = |name: &String| if is_bare(name) { name.clone() } else { json::quoted(name) };
-    names.iter().map(name).list().join(", ")
+    names.iter().map(name).collect::<Vec<_>>().join(", ")
 }

@@ -1,7 +1,5 @@
 //! Characters that cannot be seen, made visible.
 
-use json_diff::listed::Listed;
-
 /// What differs between two texts that differ only in blanks, line ends or marks at the end, counted and shown.
 pub fn difference(old: &str, new: &str) -> String {
     let count = |text: &str, part: &str| text.matches(part).count();
@@ -53,7 +51,7 @@ pub fn invisible(old: &str, new: &str) -> Option<String> {
 pub fn characters(old: &str, new: &str) -> Option<String> {
     let start = old.chars().zip(new.chars()).take_while(|(a, b)| a == b).count();
     let name = |text: &str| {
-        let numbers: Vec<String> = text.chars().skip(start).take(2).map(number).list();
+        let numbers: Vec<String> = text.chars().skip(start).take(2).map(number).collect();
         if numbers.is_empty() { "nothing".to_owned() } else { numbers.join(" ") }
     };
     (old != new).then(|| format!("character {}: {} → {}", start + 1, name(old), name(new)))

@@ -3,7 +3,6 @@
 use crate::compare::Differences;
 use json_diff::diff::{DocumentRefs, NodePair};
 use json_diff::json::{self, Limits, NodeId, NodeKind};
-use json_diff::listed::Listed;
 
 /// How the layout of two texts differs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -24,7 +23,7 @@ impl Layout {
     /// The names of what differs, for a message.
     pub fn names(self) -> Vec<&'static str> {
         let names = [(self.key_order, "key order"), (self.spacing, "spacing"), (self.escapes, "escapes")];
-        names.into_iter().filter(|(differs, _)| *differs).map(|(_, name)| name).list()
+        names.into_iter().filter(|(differs, _)| *differs).map(|(_, name)| name).collect()
     }
 }
 

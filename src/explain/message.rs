@@ -12,7 +12,6 @@ use crate::rules::{Cost, EqualityWord, Term};
 use crate::schema::{Action, Cause, Classification, Grade, OldIs, ReallyChanges, SettledBy, ShownValue};
 use json_diff::json::{Document, NodeId};
 use json_diff::kinds::ValueType;
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::{self, Scalar};
 use std::borrow::Cow;
 
@@ -526,12 +525,12 @@ fn of_elements(group: &GroupExplanation, alignment: &ListAlignment, whole: &str)
                 [changed("gets", added), changed("loses", removed)]
                     .into_iter()
                     .filter(|part| !part.is_empty())
-                    .list()
+                    .collect::<Vec<_>>()
                     .join(" and ")
             ),
         };
     };
-    let names = names.iter().map(|name| format!("`{name}`")).list().join(" and ");
+    let names = names.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(" and ");
     let order = if moved.is_empty() { "" } else { "; their order differs" };
     format!("The items of {whole} are matched by {names}{order}.")
 }
@@ -576,7 +575,7 @@ const SEGMENT: usize = 60;
 /// The one part in which two texts differ, where separators cut them into as many.
 fn one_segment(old: &str, new: &str) -> Option<String> {
     let is_separator = |mark: char| "/:,;".contains(mark);
-    let parts = |text: &'_ str| text.split(is_separator).map(str::to_owned).list();
+    let parts = |text: &'_ str| text.split(is_separator).map(str::to_owned).collect::<Vec<_>>();
     let (olds, news) = (parts(old), parts(new));
     let mut differing = olds.iter().zip(&news).filter(|(old, new)| old != new);
     let (a, b) = differing.next()?;

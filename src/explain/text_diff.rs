@@ -1,7 +1,6 @@
 //! The difference of two texts, part by part.
 
 use crate::schema::{TextOp, TextPart};
-use json_diff::listed::Listed;
 
 /// The most parts that are compared. Longer texts are cut into lines and not into words; if there are more lines than this, all between the
 /// first difference and the last counts as exchanged.
@@ -22,7 +21,7 @@ pub fn difference<'t>(old: &'t str, new: &'t str) -> Vec<TextPart> {
         Some(last) if last.op == op => last.text.push_str(text),
         _ => all.push(TextPart { op, text: text.to_owned() }),
     };
-    let of = |op, parts: &[&'t str]| parts.iter().map(|part| (op, *part)).list();
+    let of = |op, parts: &[&'t str]| parts.iter().map(|part| (op, *part)).collect();
     let exchanged = || [of(TextOp::Delete, a), of(TextOp::Insert, b)].concat();
     let middle = script(a, b).unwrap_or_else(exchanged);
     for (op, part) in
@@ -36,7 +35,7 @@ pub fn difference<'t>(old: &'t str, new: &'t str) -> Vec<TextPart> {
 /// Lines with their ends, or words and what is between them.
 fn parts(text: &str, is_lines: bool) -> Vec<&str> {
     if is_lines {
-        return text.split_inclusive('\n').list();
+        return text.split_inclusive('\n').collect();
     }
     let mut parts = Vec::new();
     let mut start = 0;

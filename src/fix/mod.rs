@@ -9,7 +9,6 @@ mod step;
 
 use crate::plan::{ReviewedPlan, is_change};
 use crate::schema::{Action, Event, Fix, FixKind};
-use json_diff::listed::Listed;
 use step::step;
 
 /// What can be done about an event.
@@ -34,7 +33,7 @@ pub fn fixes(plan: &ReviewedPlan, id: u32) -> Vec<Fix> {
         return Vec::new();
     }
     let own_fixes = |index| plan.own_fixes(index, || own_fixes(plan, index)).iter().cloned();
-    let mut fixes: Vec<Fix> = own_fixes(index).list();
+    let mut fixes: Vec<Fix> = own_fixes(index).collect();
     for root in plan.roots_of(index).into_iter().filter(|root| is_change(plan.happens(*root))) {
         fixes.extend(own_fixes(root));
     }

@@ -7,9 +7,8 @@ use crate::formats::{AddressPart, address_of, address_parts};
 use crate::plan::{ReviewedPlan, Twin, Values};
 use crate::schema::{Action, AddressMove, Fix, FixKind, FixedProperty};
 use json_diff::json::Document;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
-use json_diff::sorted::{self, SortedSet};
+use std::collections::BTreeSet;
 
 /// What the id of an import is made of, with `/` between the parts, where it is not the `id` that is recorded.
 const IMPORTED: [(&str, &[&str]); 1] = [("aws_s3_object", &["bucket", "key"])];
@@ -19,10 +18,10 @@ const ITEMS: usize = 100;
 
 /// The steps for an object that has a twin, or is in a list that moved.
 pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
-    let Some(twin) = plan.twins().later[index] else { return renumbered(plan, index).into_iter().list() };
+    let Some(twin) = plan.twins().later[index] else { return renumbered(plan, index).into_iter().collect() };
     let is_renamed = plan.happens(index) == Action::Delete && plan.happens(twin.change) == Action::Create;
     let fix = if is_renamed { Some(moved(plan, index, twin)) } else { renumbered(plan, index) };
-    fix.into_iter().list()
+    fix.into_iter().collect()
 }
 
 fn moved(plan: &ReviewedPlan, index: usize, twin: Twin) -> Fix {
@@ -30,7 +29,7 @@ fn moved(plan: &ReviewedPlan, index: usize, twin: Twin) -> Fix {
     let own = AddressMove { from: before.address.clone(), to: after.address.clone() };
     if before.r#type == after.r#type {
         let moves = vec![widest(plan, &own).unwrap_or(own)];
-        let properties = differing(plan, index, twin.change).iter().map(|name| named(name, None)).list();
+        let properties = differing(plan, index, twin.change).iter().map(|name| named(name, None)).collect();
         return Fix { grade: twin.grade, moves, properties, ..step(plan, FixKind::Move, index) };
     }
     let parts =
@@ -42,7 +41,7 @@ fn moved(plan: &ReviewedPlan, index: usize, twin: Twin) -> Fix {
         name: (*name).to_owned(),
         recorded: recorded(name),
     };
-    let properties = parts.iter().map(property).list();
+    let properties = parts.iter().map(property).collect();
     Fix { grade: twin.grade, moves: vec![own], properties, ..step(plan, FixKind::Adopt, index) }
 }
 
@@ -57,7 +56,7 @@ fn differing(plan: &ReviewedPlan, index: usize, successor: usize) -> Vec<String>
     let written = plan.changes()[successor].written.as_deref();
     let is_written = |name: &str| written.is_none_or(|written| written.properties.contains(name));
     let differ = asked.iter().filter(|(name, value)| is_written(name) && !value.fits(recorded.get(name)));
-    differ.map(|(name, _)| name.to_owned()).list()
+    differ.map(|(name, _)| name.to_owned()).collect()
 }
 
 /// The move of the whole module, or else of the whole resource, if all that is in it moves along.
@@ -111,7 +110,7 @@ fn renumbered(plan: &ReviewedPlan, index: usize) -> Option<Fix> {
     }
     let mut next = 0;
     while let Some(name) = names.get(next).cloned() {
-        let linked: SortedSet<usize> =
+        let linked: BTreeSet<usize> =
             plan.instances_of(&name).iter().flat_map(|item| plan.linked(*item)).collect();
         for other in linked.into_iter().filter(|other| is_shifted(*other)) {
             let name = &plan.changes()[other].name;
@@ -122,8 +121,8 @@ fn renumbered(plan: &ReviewedPlan, index: usize) -> Option<Fix> {
         next += 1;
     }
     // The step is the same at each of them.
-    sorted::sort_by_key(&mut names, |name| plan.instances_of(name).iter().copied().min());
-    let moves = names.iter().flat_map(|name| moves_of_list(plan, name)).list();
+    names.sort_by_key(|name| plan.instances_of(name).iter().copied().min());
+    let moves = names.iter().flat_map(|name| moves_of_list(plan, name)).collect();
     Some(Fix { moves, ..step })
 }
 
@@ -132,7 +131,7 @@ fn moves_of_list(plan: &ReviewedPlan, name: &str) -> Vec<AddressMove> {
     let twins = plan.twins();
     let address = |change: usize| plan.changes()[change].address.clone();
     let (mut moves, mut removed) = (Vec::new(), 0);
-    let mut is_moved = SortedSet::default();
+    let mut is_moved = BTreeSet::default();
     // Chains begin where something comes in whose own object has no later place, or at a place that was free.
     let items = || plan.instances_of(name).iter().copied();
     for end in items().filter(|item| twins.former[*item].is_some() && twins.later[*item].is_none()) {

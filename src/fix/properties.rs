@@ -7,9 +7,8 @@ use crate::plan::{ChangeCause, ReviewedPlan, is_derived};
 use crate::report::ReviewedResource;
 use crate::schema::{Action, ChangedBy, Event, Fix, FixKind, FixedProperty, Format};
 use json_diff::json::NodeKind;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax, Step};
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 
 /// The longest recorded value that somebody would copy into a program, in bytes.
 const LONGEST: usize = 10_000;
@@ -29,7 +28,7 @@ const HASHED: [&str; 1] = ["user_data"];
 /// The steps about what differs and is not taken from another resource.
 pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
     let all = plan.causes(index as u32);
-    let causes: Vec<&ChangeCause> = all.iter().filter(|cause| plan.is_own(index, cause)).list();
+    let causes: Vec<&ChangeCause> = all.iter().filter(|cause| plan.is_own(index, cause)).collect();
     let Some(reviewed) = plan.resource(index as u32) else { return Vec::new() };
     // What the program neither set nor sets is not for it to change.
     let is_there = |cause: &&ChangeCause| {
@@ -41,8 +40,8 @@ pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
     }
     let change = &plan.changes()[index];
     let with = |kind, properties: Vec<FixedProperty>| Fix { properties, ..step(plan, kind, index) };
-    let names: SortedSet<String> = causes.iter().map(|cause| cause.difference.property()).collect();
-    let named: Vec<FixedProperty> = names.iter().map(|name| named(name, None)).list();
+    let names: BTreeSet<String> = causes.iter().map(|cause| cause.difference.property()).collect();
+    let named: Vec<FixedProperty> = names.iter().map(|name| named(name, None)).collect();
     if let [ChangeCause { other_name: Some(other), .. }] = causes.as_slice() {
         return vec![Fix { other: Some(other.clone()), ..with(FixKind::Rename, named) }];
     }
@@ -51,7 +50,7 @@ pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
     }
     let is_replaced = plan.happens(index) == Action::Replace && names.len() <= PROPERTIES;
     let replaced = names.iter().filter(|_| is_replaced);
-    let switches: Vec<FixedProperty> = replaced.filter_map(|name| switch(&reviewed, name)).list();
+    let switches: Vec<FixedProperty> = replaced.filter_map(|name| switch(&reviewed, name)).collect();
     // A part of it that another resource gives would be written as it was there.
     let is_given =
         all.iter().any(|cause| !plan.is_own(index, cause) && names.contains(&cause.difference.property()));
@@ -98,7 +97,7 @@ pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
 pub fn differing(plan: &ReviewedPlan, index: usize) -> Vec<FixedProperty> {
     let names =
         plan.resource(index as u32).map(|reviewed| reviewed.decision().properties(SiteDecision::is_real));
-    names.unwrap_or_default().iter().map(|name| named(name, None)).list()
+    names.unwrap_or_default().iter().map(|name| named(name, None)).collect()
 }
 
 pub fn named(name: &str, recorded: Option<String>) -> FixedProperty {
@@ -143,7 +142,7 @@ fn recorded(
             // It is written so already.
             return None;
         }
-        let mut blocks: Vec<String> = attribute.0.iter().filter_map(key).list();
+        let mut blocks: Vec<String> = attribute.0.iter().filter_map(key).collect();
         let property = FixedProperty { name: blocks.pop()?, blocks, recorded: Some(recorded) };
         let is_long = property.recorded.as_ref().is_some_and(|value| value.len() > LONGEST);
         if is_long || HASHED.contains(&property.name.as_str()) {

@@ -5,7 +5,6 @@ use super::detect::{self, DocumentShape, Hint};
 use crate::schema::Format;
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, NodeKind, Source};
-use json_diff::listed::Listed;
 
 /// The plan of a text.
 pub struct ChosenPlan<'d> {
@@ -71,7 +70,7 @@ pub fn first_hint(documents: &[Document]) -> Option<(Hint, Span)> {
 /// The plans of a document: itself, or what it wraps.
 fn plans(root: Cursor<'_>) -> Vec<Cursor<'_>> {
     if root.kind() == NodeKind::List {
-        return root.elements().filter(|element| element.is_map()).flat_map(plans).list();
+        return root.elements().filter(|element| element.is_map()).flat_map(plans).collect();
     }
     if detect::shape(root).is_some() {
         vec![root]

@@ -3,7 +3,6 @@
 
 use json_diff::diagnostic::Span;
 use json_diff::json::{self, Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use std::vec::IntoIter;
 
 /// A value of a document that was read in outline.
@@ -111,7 +110,7 @@ impl<'d> Cursor<'d> {
 
     /// The texts of a member that is a list of them.
     pub fn texts(self, name: &str) -> Vec<String> {
-        self.elements_of(name).filter_map(Cursor::text).list()
+        self.elements_of(name).filter_map(Cursor::text).collect()
     }
 
     /// The members of an object; of anything else, none.
@@ -133,6 +132,6 @@ impl<'d> Cursor<'d> {
 /// The documents of a text: those that stand in a list, and those that stand by themselves.
 pub fn documents<'d>(roots: &[Cursor<'d>]) -> Vec<Cursor<'d>> {
     let is_list = |root: &Cursor| root.kind() == NodeKind::List;
-    let of = |root: &Cursor<'d>| if is_list(root) { root.elements().list() } else { vec![*root] };
-    roots.iter().flat_map(of).list()
+    let of = |root: &Cursor<'d>| if is_list(root) { root.elements().collect() } else { vec![*root] };
+    roots.iter().flat_map(of).collect()
 }

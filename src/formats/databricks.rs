@@ -8,7 +8,6 @@ use crate::formats::rule_files::databricks::databricks_path;
 use crate::schema::{Action, LinkKind, Stated};
 use json_diff::diagnostic::{Code, Span};
 use json_diff::json::NodeKind;
-use json_diff::listed::Listed;
 use std::rc::Rc;
 
 /// What an entry says is done, and what that is here.
@@ -79,7 +78,7 @@ fn resource_change(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> Resou
         .elements_of("depends_on")
         .filter_map(|link| link.text_of("node"))
         .map(|address| Dependency::new(address, LinkKind::Dependency))
-        .list();
+        .collect();
     let vars = state.as_ref().and_then(|state| Cursor::root(state).get("vars"));
     for (path, reference) in vars.into_iter().flat_map(Cursor::members) {
         let property = databricks_path(&path).ok().map(|path| path.first_name());
@@ -102,7 +101,7 @@ fn resource_change(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> Resou
         dependencies,
         has_unknown_reason: has_open_reason,
         unknown: Rc::new(open),
-        exported_values: entry.span_of("id").into_iter().list(),
+        exported_values: entry.span_of("id").into_iter().collect(),
         settings: Rc::new(settings(builder, whole, remote)),
         ..ResourceChange::new(Section::Planned, key.to_owned(), r#type(key))
     }
@@ -166,7 +165,7 @@ fn changes(builder: &mut PlanBuilder, key: &str, span: Option<Span>) -> (Vec<Sta
 fn referred(text: &str) -> impl Iterator<Item = String> {
     let inner = text.split("${").skip(1).filter_map(|part| part.split_once('}')).map(|(inner, _)| inner);
     inner.filter(|inner| inner.starts_with("resources.")).map(|inner| {
-        let steps: Vec<&str> = inner.split('.').take(3).list();
+        let steps: Vec<&str> = inner.split('.').take(3).collect();
         steps.join(".")
     })
 }

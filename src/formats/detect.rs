@@ -6,7 +6,6 @@ use crate::formats::terraform::plan;
 use crate::schema::{Confidence, DetectedFormat, Format};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, NodeKind};
-use json_diff::listed::Listed;
 
 /// What a document turned out to be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -273,7 +272,7 @@ pub fn wrapped(document: Cursor<'_>) -> Vec<Cursor<'_>> {
                 found.push(document);
             }
             _ if depth < DEPTH && document.is_map() => {
-                let inside: Vec<Cursor> = document.members().map(|(_, member)| member).list();
+                let inside: Vec<Cursor> = document.members().map(|(_, member)| member).collect();
                 open.extend(inside.into_iter().rev().map(|member| (member, depth + 1)));
             }
             _ => {}

@@ -8,7 +8,6 @@ use super::pulumi::state::{members, unknown};
 use crate::schema::LinkKind;
 use json_diff::diagnostic::Code;
 use json_diff::json::Document;
-use json_diff::listed::Listed;
 use std::rc::Rc;
 
 /// Members that name a resource, the best first.
@@ -35,7 +34,7 @@ pub fn read(builder: &mut PlanBuilder, pair: Cursor) {
     let entry = ResourceChange {
         unknown: Rc::new(unknown(builder, &properties)),
         values: ChangeValues::Pair(sides),
-        dependencies: dependencies.map(|address| Dependency::new(address, LinkKind::Dependency)).list(),
+        dependencies: dependencies.map(|address| Dependency::new(address, LinkKind::Dependency)).collect(),
         ..ResourceChange::new(
             Section::Planned,
             named.unwrap_or_else(|| format!("#{number}")),
@@ -47,7 +46,7 @@ pub fn read(builder: &mut PlanBuilder, pair: Cursor) {
 
 /// Reports what stands beside the pairs, in a list or by itself, and is none.
 pub fn report_others(builder: &mut PlanBuilder, roots: &[Document]) {
-    let roots: Vec<Cursor> = roots.iter().map(Cursor::root).list();
+    let roots: Vec<Cursor> = roots.iter().map(Cursor::root).collect();
     let is_read = |element: &Cursor| matches!(detect::shape(*element), Some(DocumentShape::Read(_)));
     for element in documents(&roots).into_iter().filter(|element| !is_read(element)) {
         builder.report(Code::PlanEntry, "an element has no `old` and `new`; it is left out", element.span());

@@ -6,7 +6,7 @@ use json_diff::diagnostic::{Problem, Span};
 use json_diff::json::Source;
 use json_diff::kinds::Dialect;
 use json_diff::path::Path;
-use json_diff::sorted::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// A plan, read in outline: what it says of each resource, and where the values stand.
@@ -75,7 +75,7 @@ pub struct ResourceChange {
     /// Values that are secret, with any element for an element of a list.
     pub secrets: Vec<Path>,
     /// Top-level properties that the program sets; nothing where that cannot be told.
-    pub configured: Option<Rc<SortedSet<String>>>,
+    pub configured: Option<Rc<BTreeSet<String>>>,
     /// What the program writes of it; nothing where the plan does not say.
     pub written: Option<Rc<WrittenResource>>,
     /// Settings beside its values: those of its provider, and options that were recorded with it.
@@ -83,12 +83,12 @@ pub struct ResourceChange {
     /// Where nothing says what the program sets: an unknown property is one that the service sets.
     pub unknown_is_computed: bool,
     /// Top-level properties of the new side with something unknown in them.
-    pub unknown: Rc<SortedSet<String>>,
+    pub unknown: Rc<BTreeSet<String>>,
     /// Something is secret on one side only.
     pub changes_secrecy: bool,
     pub dependencies: Vec<Dependency>,
     /// Top-level properties that use something else, too, that cannot be followed.
-    pub open_references: Rc<SortedSet<String>>,
+    pub open_references: Rc<BTreeSet<String>>,
     /// Values of its old side that others may use, beside those that are compared.
     pub exported_values: Vec<Span>,
     /// Something that the plan says of why it is replaced is not known, or cannot be read.
@@ -121,15 +121,15 @@ pub struct LoggedCall {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WrittenResource {
     /// Top-level properties and blocks.
-    pub properties: SortedSet<String>,
+    pub properties: BTreeSet<String>,
     /// Which of them, and of what is in them, are blocks: `disk`, `disk.encryption`.
-    pub blocks: SortedSet<String>,
+    pub blocks: BTreeSet<String>,
     /// Of a property that is set to something from elsewhere, what that is called: `var.size`.
-    pub sources: SortedMap<String, String>,
+    pub sources: BTreeMap<String, String>,
 }
 
 /// Settings by name, each as JSON.
-pub type Settings = SortedMap<String, String>;
+pub type Settings = BTreeMap<String, String>;
 
 /// Where values stand in the text of the plan.
 #[derive(Clone, Debug)]

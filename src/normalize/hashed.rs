@@ -1,7 +1,6 @@
 //! Texts that are kept as their hash.
 
 use super::embedded::base64_decoded;
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::Scalar;
 use sha1::Sha1;
 use sha2::{Digest, Sha256};
@@ -86,7 +85,7 @@ fn is_hash_of<H: Digest>(text: &str, content: &[u8]) -> bool {
 
 fn hex_decoded(text: &str) -> Option<Vec<u8>> {
     let digits: Option<Vec<u32>> = text.chars().map(|digit| digit.to_digit(16)).collect();
-    Some(digits?.chunks(2).map(|pair| pair.iter().fold(0, |byte, digit| byte << 4 | *digit as u8)).list())
+    Some(digits?.chunks(2).map(|pair| pair.iter().fold(0, |byte, digit| byte << 4 | *digit as u8)).collect())
 }
 
 #[cfg(test)]

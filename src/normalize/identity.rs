@@ -4,7 +4,6 @@ use super::normal_value::NormalValue;
 use super::{numbers, text};
 use crate::rules::{EqualityWord, Term};
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::{self, Scalar};
 use std::borrow::Cow;
 
@@ -143,7 +142,7 @@ fn is_digest(digest: &str) -> bool {
 /// A UUID in lower case with its hyphens and without braces.
 pub fn uuid(text: &str) -> Option<String> {
     let bare = text.strip_prefix('{').map_or(Some(text), |rest| rest.strip_suffix('}'))?;
-    let parts: Vec<&str> = bare.split('-').list();
+    let parts: Vec<&str> = bare.split('-').collect();
     let is_hyphenated = parts.iter().map(|part| part.len()).eq([8, 4, 4, 4, 12]);
     let digits = parts.concat();
     if !is_hex(&digits, 32) || !is_hyphenated && parts.len() > 1 {
@@ -167,7 +166,7 @@ pub fn semver(text: &str) -> Option<String> {
     let is_release = |text: &str| {
         is_identifier(text) && (is_number(text) || text.bytes().any(|byte| !byte.is_ascii_digit()))
     };
-    let numbers: Vec<&str> = core.split('.').list();
+    let numbers: Vec<&str> = core.split('.').collect();
     let is_whole = numbers.len() <= 3
         && numbers.iter().all(|number| is_number(number))
         && release.is_none_or(|release| release.split('.').all(is_release))

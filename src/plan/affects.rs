@@ -3,7 +3,6 @@
 use super::cascade::{DependencyGraph, NamedUse, PlanOutcomes};
 use crate::formats::Dependency;
 use crate::schema::{Action, Affected, Affects, Format, Link};
-use json_diff::listed::Listed;
 
 /// A resource that is hit because of another one.
 struct FoundUser {
@@ -55,7 +54,11 @@ impl DependencyGraph {
             links += affected.via.len();
             links <= LINKS
         };
-        Affects { total: found.len() as u32, has_more, listed: near.map(affected).take_while(is_told).list() }
+        Affects {
+            total: found.len() as u32,
+            has_more,
+            listed: near.map(affected).take_while(is_told).collect(),
+        }
     }
 
     /// All transitive dependents of a resource, nearest first, whether or not they change.

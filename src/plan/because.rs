@@ -10,9 +10,8 @@ use crate::schema::{
     Action, Because, ChangedBy, Classification, Event, Format, Grade, LinkKind, ReallyChanges,
 };
 use json_diff::diagnostic::Code;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Causes that are told of one resource.
@@ -44,10 +43,11 @@ impl ReviewedPlan {
         let action = self.happens(index);
         let events = || events(change, action, self).into_iter().map(|event| self.event(index, event));
         let mut all: Vec<Because> =
-            self.of_twin(index, action).map_or_else(|| events().list(), |twin| vec![twin]);
+            self.of_twin(index, action).map_or_else(|| events().collect(), |twin| vec![twin]);
         if matches!(action, Action::Update | Action::Replace) {
             let causes = self.causes(id);
-            let properties: Vec<_> = causes.iter().map(|cause| (cause, self.property(index, cause))).list();
+            let properties: Vec<_> =
+                causes.iter().map(|cause| (cause, self.property(index, cause))).collect();
             // What is not known yet, or likely noise, is a cause only where nothing else is, unless it forces the replacement, too.
             let is_plain = |cause: &ChangeCause| {
                 !cause.is_unknown()
@@ -183,7 +183,7 @@ impl ReviewedPlan {
     }
 
     /// The resources at the root of what happens to one, without itself.
-    pub fn roots_of(&self, index: usize) -> SortedSet<usize> {
+    pub fn roots_of(&self, index: usize) -> BTreeSet<usize> {
         let causes = self.causes(index as u32);
         let followed = causes.is_empty().then(|| self.roots[index]);
         let has_new_provider = self.inputs.plan.changes[index].other_reasons.contains(&"provider");
@@ -287,7 +287,8 @@ fn is_read_late(change: &ResourceChange) -> bool {
 fn events(change: &ResourceChange, action: Action, plan: &ReviewedPlan) -> Vec<Event> {
     let known = |reason: &str| EVENTS.iter().find(|(name, _)| *name == reason).map(|(_, event)| *event);
     let stated = change.stated.iter().flat_map(|stated| &stated.reasons).map(String::as_str);
-    let mut events: Vec<Event> = change.other_reasons.iter().copied().chain(stated).filter_map(known).list();
+    let mut events: Vec<Event> =
+        change.other_reasons.iter().copied().chain(stated).filter_map(known).collect();
     events.dedup();
     if events.is_empty() {
         let event = match action {

@@ -8,22 +8,21 @@ use crate::formats::{
     ChangeValues, Dependency, Plan, ResourceChange, Section, SideSpans, WantedInstance, are_meant, instances,
 };
 use crate::schema::{Action, CausedBy, Certainty, Format, Verdict};
+use indexmap::IndexMap;
 use json_diff::json::Limits;
-use json_diff::listed::Listed;
 use json_diff::path::Path;
-use json_diff::sorted::{self, SortedMap, SortedSet};
-use json_diff::table::Table;
 use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// For each resource of a plan what it uses, and what uses it.
 pub struct DependencyGraph {
     /// The number of each resource by its address without instances.
-    by_name: Table<String, usize>,
+    by_name: IndexMap<String, usize>,
     resources: Vec<NamedResource>,
     /// Of which resource each change is an instance.
     resource_of: Vec<usize>,
     /// The numbers of what was changed outside, by address.
-    drift: Table<String, Vec<usize>>,
+    drift: IndexMap<String, Vec<usize>>,
     uses: Vec<Vec<DependencyEdge>>,
     /// The keys of `count` and `for_each` in the address of each.
     instances: Vec<Vec<String>>,
@@ -118,10 +117,10 @@ impl PlanOutcomes<'_> {
 impl DependencyGraph {
     pub fn new(entries: &[ResourceChange]) -> DependencyGraph {
         let planned = || entries.iter().enumerate().filter(|(_, change)| change.section == Section::Planned);
-        let (mut by_name, mut resources) = (Table::default(), Vec::new());
+        let (mut by_name, mut resources) = (IndexMap::new(), Vec::new());
         let mut resource_of = vec![0; entries.len()];
         for (index, change) in entries.iter().enumerate() {
-            resource_of[index] = *by_name.get_or_insert(change.name.clone(), resources.len());
+            resource_of[index] = *by_name.entry(change.name.clone()).or_insert(resources.len());
             if resource_of[index] == resources.len() {
                 resources.push(NamedResource::default());
             }
@@ -129,11 +128,11 @@ impl DependencyGraph {
                 resources[resource_of[index]].instances.push(index);
             }
         }
-        let mut drift: Table<String, Vec<usize>> = Table::default();
+        let mut drift: IndexMap<String, Vec<usize>> = IndexMap::new();
         for (index, change) in
             entries.iter().enumerate().filter(|(_, change)| change.section == Section::Drift)
         {
-            drift.get_or_insert(change.address.clone(), Vec::new()).push(index);
+            drift.entry(change.address.clone()).or_default().push(index);
         }
         let mut graph = DependencyGraph {
             by_name,
@@ -141,11 +140,11 @@ impl DependencyGraph {
             resource_of,
             drift,
             uses: vec![Vec::new(); entries.len()],
-            instances: entries.iter().map(|change| instances(&change.address)).list(),
+            instances: entries.iter().map(|change| instances(&change.address)).collect(),
             kept_values: RefCell::new(vec![Vec::new(); entries.len()]),
         };
         let strongest_first: Vec<Vec<usize>> =
-            graph.resources.iter().map(|resource| strongest_first(resource, entries)).list();
+            graph.resources.iter().map(|resource| strongest_first(resource, entries)).collect();
         for (index, change) in planned() {
             for (dependency, Dependency { address, instances, .. }) in change.dependencies.iter().enumerate()
             {
@@ -154,7 +153,7 @@ impl DependencyGraph {
                     *to != index && are_meant(instances, &graph.instances[index], &graph.instances[*to])
                 };
                 let mut meant = strongest_first[used].iter().copied().filter(is_meant);
-                let linked: Vec<usize> = meant.by_ref().take(LINKED).list();
+                let linked: Vec<usize> = meant.by_ref().take(LINKED).collect();
                 let has_more = meant.next().is_some_and(|next| may_change(&entries[next]));
                 graph.uses[index].extend(linked.into_iter().map(|to| DependencyEdge {
                     to,
@@ -200,15 +199,16 @@ impl DependencyGraph {
     pub fn effects_on(&self, index: usize, outcomes: &PlanOutcomes) -> DependencyEffects {
         let change = outcomes.change(index);
         // For each property, whether all that it uses and that may change stays as it is.
-        let mut properties: SortedMap<&str, bool> = SortedMap::default();
+        let mut properties: BTreeMap<&str, bool> = BTreeMap::default();
         for edge in self.uses[index].iter().filter(|edge| outcomes.may_change(edge.to)) {
             if let Some(property) = &change.dependencies[edge.dependency].property {
-                *properties.get_or_insert_with(property, || true) &=
+                *properties.entry(property).or_insert(true) &=
                     outcomes.stays_unchanged(edge.to) && !edge.has_more;
             }
         }
         let unchanged = properties.into_iter().filter(|(_, stays)| *stays).map(|(name, _)| name.to_owned());
-        let unchanged: Vec<String> = unchanged.filter(|name| self.keeps_value(index, name, outcomes)).list();
+        let unchanged: Vec<String> =
+            unchanged.filter(|name| self.keeps_value(index, name, outcomes)).collect();
         let upstream =
             self.upstream(index, &unchanged, outcomes).or((!unchanged.is_empty()).then_some(Upstream::Kept));
         DependencyEffects { unchanged_dependencies: unchanged, upstream, unknowns_may_change: false }
@@ -268,7 +268,7 @@ impl DependencyGraph {
     /// replacement it follows without a reason of its own. One that follows nothing is its own root.
     pub fn roots(&self, outcomes: &PlanOutcomes) -> Vec<usize> {
         let next: Vec<Option<usize>> =
-            (0..self.uses.len()).map(|index| self.upstream_of(index, outcomes)).list();
+            (0..self.uses.len()).map(|index| self.upstream_of(index, outcomes)).collect();
         roots(&next)
     }
 
@@ -360,7 +360,7 @@ impl DependencyGraph {
             };
             return self.uses[index].iter().filter(is_replaced).min_by_key(order).map(|edge| edge.to);
         }
-        let forced: SortedSet<String> = change.replace_paths.iter().map(Path::first_name).collect();
+        let forced: BTreeSet<String> = change.replace_paths.iter().map(Path::first_name).collect();
         self.source(index, &|property| action != Action::Replace || forced.contains(property), outcomes)
     }
 }
@@ -368,7 +368,7 @@ impl DependencyGraph {
 /// The instances of a resource; those to which most happens come first.
 fn strongest_first(resource: &NamedResource, entries: &[ResourceChange]) -> Vec<usize> {
     let mut instances = resource.instances.clone();
-    sorted::sort_by_key(&mut instances, |index| strength(&entries[*index]));
+    instances.sort_by_key(|index| strength(&entries[*index]));
     instances
 }
 
@@ -429,7 +429,7 @@ fn roots(next: &[Option<usize>]) -> Vec<usize> {
             roots[index] = Some(root);
         }
     }
-    roots.into_iter().enumerate().map(|(index, root)| root.unwrap_or(index)).list()
+    roots.into_iter().enumerate().map(|(index, root)| root.unwrap_or(index)).collect()
 }
 
 #[cfg(test)]

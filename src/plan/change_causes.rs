@@ -11,11 +11,9 @@ use crate::formats::{ChangeValues, Dependency, ResourceChange, Section, SideSpan
 use crate::report::{CountedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Grade, ReallyChanges};
 use json_diff::json::{Document, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
-use json_diff::sorted;
 use std::rc::Rc;
 
 /// Differences whose contents are read to see whether they are the same: one of more is a change all the same.
@@ -120,7 +118,7 @@ impl ReviewedPlan {
         retain_if_any(&mut differences, |difference| {
             !matches!(difference.class, Classification::Ignored(_)) || !reviewed.has_three_sides()
         });
-        sorted::sort_by_key(&mut differences, |difference| match difference.class {
+        differences.sort_by_key(|difference| match difference.class {
             Classification::Different if difference.suggested.is_none() => 0,
             Classification::Different | Classification::Masked => 1,
             Classification::Unknown => 2,
@@ -166,7 +164,7 @@ impl ReviewedPlan {
                 was_generated,
             }
         };
-        differences.into_iter().enumerate().map(cause).list()
+        differences.into_iter().enumerate().map(cause).collect()
     }
 
     /// What the program set before, where that is not what is compared: some providers see only what they returned.
@@ -296,7 +294,7 @@ fn leave_out_repeated(differences: &mut Vec<CountedDifference>) {
         // Where the two change otherwise, the provider's own tags do: the others only moved from one to the other.
         Some(if own.kind == all.kind { all.path.clone() } else { own.path.clone() })
     });
-    let repeated: Vec<String> = repeated.list();
+    let repeated: Vec<String> = repeated.collect();
     differences.retain(|difference| !repeated.contains(&difference.path));
 }
 

@@ -16,7 +16,6 @@ use crate::schema::{
     ReallyChanges, SettledBy, Stated, ValueChange,
 };
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::listed::Listed;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
 use std::collections::BTreeSet;
@@ -92,7 +91,7 @@ impl ReviewedPlan {
             values: ChangeValues::Pair(values),
             ignore_changes: if is_diff { call.ignore_changes.clone() } else { Vec::new() },
             // The provider knows what replaces its resource; the rules need not say it again.
-            replace_paths: change.replace_paths.iter().filter(|_| is_diff).cloned().list(),
+            replace_paths: change.replace_paths.iter().filter(|_| is_diff).cloned().collect(),
             secrets: change.secrets.clone(),
             dialect: change.dialect,
             ..ResourceChange::new(Section::Planned, change.address.clone(), change.r#type.clone())
@@ -141,7 +140,7 @@ impl ReviewedPlan {
         disagreements.retain(|diagnostic| !(is_spelling && diagnostic.code == Code::UpdateSkipped.as_str()));
         (
             stated.map(|stated| stated.happens(Certainty::Definite)),
-            disagreements.into_iter().map(|diagnostic| diagnostic.message).list(),
+            disagreements.into_iter().map(|diagnostic| diagnostic.message).collect(),
         )
     }
 }
@@ -164,5 +163,5 @@ fn value_changes(reviewed: &ReviewedResource) -> Vec<ValueChange> {
         let [old, new] = explain::shown_values(&context, masked);
         ValueChange { path: context.path().to_string(), kind: context.site.kind, old, new }
     };
-    told.map(|(_, context)| change(context)).list()
+    told.map(|(_, context)| change(context)).collect()
 }

@@ -13,8 +13,7 @@ use crate::formats::{Plan, ResourceChange, Section};
 use crate::report::ReviewedResource;
 use crate::schema::{Options, Resource};
 use json_diff::diagnostic::Problem;
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Times that a resource is decided about again because of others. What others mean only ever gets less, so that circles end; the
@@ -64,7 +63,7 @@ impl PlanInputs {
 
     /// The resources with what they mean for one another, out of what each of them comes to by itself.
     pub fn decide_all(&self, alone: Vec<ResourceOutcome>) -> Vec<ResourceOutcome> {
-        let decided = self.fixpoint(alone, &SortedSet::default());
+        let decided = self.fixpoint(alone, &BTreeSet::default());
         let open_unknowns = self.open_unknowns(&decided);
         if open_unknowns.is_empty() { decided } else { self.fixpoint(decided, &open_unknowns) }
     }
@@ -77,9 +76,9 @@ impl PlanInputs {
     fn fixpoint(
         &self,
         mut resources: Vec<ResourceOutcome>,
-        open_unknowns: &SortedSet<usize>,
+        open_unknowns: &BTreeSet<usize>,
     ) -> Vec<ResourceOutcome> {
-        let mut waiting: Vec<usize> = (0..resources.len()).rev().list();
+        let mut waiting: Vec<usize> = (0..resources.len()).rev().collect();
         let mut is_waiting = vec![true; resources.len()];
         let mut rounds = vec![0; resources.len()];
         while let Some(index) = waiting.pop() {
@@ -107,9 +106,9 @@ impl PlanInputs {
     }
 
     /// Resources whose unknown values come from nobody knows where: from anything else that changes, perhaps.
-    fn open_unknowns(&self, resources: &[ResourceOutcome]) -> SortedSet<usize> {
+    fn open_unknowns(&self, resources: &[ResourceOutcome]) -> BTreeSet<usize> {
         let outcomes = self.outcomes(resources);
-        let changing: SortedSet<usize> =
+        let changing: BTreeSet<usize> =
             (0..resources.len()).filter(|index| outcomes.may_still_change(*index)).collect();
         let has_open_unknowns = |change: &ResourceChange| {
             change.section == Section::Planned

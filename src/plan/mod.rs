@@ -37,16 +37,15 @@ use crate::schema::{
 };
 use cascade::{DependencyGraph, caused_by};
 use fixpoint::PlanInputs;
+use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::Limits;
-use json_diff::listed::Listed;
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
-use json_diff::sorted::SortedSet;
-use json_diff::table::Table;
 use resource::{DependencyEffects, ResourceOutcome};
 use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use twins::Twins;
 
@@ -71,7 +70,7 @@ pub struct ReviewedPlan {
     /// The numbers of the changes whose objects go, and what the service calls these; found when it is first asked for.
     lost_ids: OnceCell<Vec<(usize, String)>>,
     /// Moves of whole modules and resources, and whether everything in them moves along.
-    whole_moves: RefCell<Table<AddressMove, bool>>,
+    whole_moves: RefCell<IndexMap<AddressMove, bool>>,
 }
 
 #[derive(Default)]
@@ -157,7 +156,7 @@ impl ReviewedPlan {
             decided.first_finding = first_finding;
             first_finding += decided.finding_count;
         }
-        let caches = resources.iter().map(|_| ResourceCache::default()).list();
+        let caches = resources.iter().map(|_| ResourceCache::default()).collect();
         ReviewedPlan {
             inputs,
             rule_text,
@@ -280,7 +279,7 @@ impl ReviewedPlan {
         let Plan { changes, format, .. } = &*self.inputs.plan;
         let in_section = |section| -> Vec<Resource> {
             let decided = changes.iter().zip(&self.resources).filter(|(change, _)| change.section == section);
-            decided.map(|(_, decided)| decided.resource.clone()).list()
+            decided.map(|(_, decided)| decided.resource.clone()).collect()
         };
         let resources = in_section(Section::Planned);
         Report {
@@ -296,16 +295,17 @@ impl ReviewedPlan {
     /// What is wrong with the plan, its values and the rules.
     pub fn diagnostics(&self) -> Vec<Diagnostic> {
         let plan = &self.inputs.plan;
-        let names: SortedSet<&str> =
+        let names: BTreeSet<&str> =
             plan.changes.iter().flat_map(|change| [change.address.as_str(), &change.r#type]).collect();
         let updated = plan.changes.iter().zip(&self.resources).filter(|(_, decided)| {
             plan.format == Format::Pairs && decided.resource.verdict.action == Action::Update
         });
-        let by_rules = updated.map(|(change, _)| (change.address.as_str(), change.r#type.as_str())).list();
+        let by_rules =
+            updated.map(|(change, _)| (change.address.as_str(), change.r#type.as_str())).collect::<Vec<_>>();
         let mut all = self.inputs.rules.diagnostics(&names, &by_rules);
         let mut problems = plan.problems.clone();
         // Of two reports of one syntax error, keep the one that names the resource.
-        let named: SortedSet<_> = self.problems.iter().map(Problem::identity).collect();
+        let named: BTreeSet<_> = self.problems.iter().map(Problem::identity).collect();
         problems.retain(|problem| problem.span.is_none() || !named.contains(&problem.identity()));
         problems.extend(self.problems.iter().cloned());
         problems.extend(self.update_problems());

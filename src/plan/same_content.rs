@@ -3,8 +3,6 @@
 
 use crate::normalize::base64_decoded;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
-use json_diff::listed::Listed;
-use json_diff::sorted;
 
 /// Lists and maps inside one another that are put in order.
 const DEPTH: u32 = 100;
@@ -49,12 +47,12 @@ fn unordered(document: &Document, node: NodeId) -> Vec<u8> {
             members
                 .filter(|(_, value)| !EMPTY.contains(&value.as_slice()))
                 .map(|(key, value)| [document.raw(key).as_bytes(), b":", &value].concat())
-                .list()
+                .collect()
         }
-        NodeKind::List => document.elements(node).map(|element| unordered(document, element)).list(),
+        NodeKind::List => document.elements(node).map(|element| unordered(document, element)).collect(),
         _ => return document.bytes(node).to_vec(),
     };
-    sorted::sort(&mut parts);
+    parts.sort();
     [b"[", parts.join(&b","[..]).as_slice(), b"]"].concat()
 }
 

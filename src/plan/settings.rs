@@ -6,7 +6,6 @@ use super::{ReviewedPlan, resource};
 use crate::decide::limits;
 use crate::schema::Action;
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
 
 /// Ids that a text is searched for: of a plan with more, all texts would take too long.
@@ -26,11 +25,11 @@ impl ReviewedPlan {
             let is_true = |node: &&NodeId| document.kind(**node) == NodeKind::True;
             let node = *nodes.iter().find(is_true).or(nodes.first())?;
             let is_scalar = !matches!(document.kind(node), NodeKind::List | NodeKind::Map);
-            let path = Path(name.split('.').map(|name| Step::Key(name.to_owned())).list());
+            let path = Path(name.split('.').map(|name| Step::Key(name.to_owned())).collect());
             let is_shown = is_scalar && !reviewed.explained.masking.hides(document, node, &path);
             is_shown.then(|| document.raw(node).to_owned())
         };
-        names.iter().map(|name| change.settings.get(name).cloned().or_else(|| of_resource(name))).list()
+        names.iter().map(|name| change.settings.get(name).cloned().or_else(|| of_resource(name))).collect()
     }
 
     /// Whether a text has the id of another object that goes: then it does not stay what it was.
@@ -41,7 +40,7 @@ impl ReviewedPlan {
             let all = (0..self.changes().len()).filter(goes);
             let all = all.filter_map(|index| Some((index, self.old_text(index, &id)?)));
             let all = all.map(|(index, id)| (index, id.trim_matches('"').to_owned()));
-            all.filter(|(_, id)| id.len() >= ENOUGH).list()
+            all.filter(|(_, id)| id.len() >= ENOUGH).collect()
         });
         let is_other = |(other, id): &&(usize, String)| *other != index && text.contains(id.as_str());
         ids.iter().take(SEARCHED).any(|id| is_other(&id))
@@ -59,8 +58,8 @@ impl ReviewedPlan {
 /// A member of some objects, and of those in lists.
 fn inside(document: &Document, nodes: Vec<NodeId>, name: &str) -> Vec<NodeId> {
     let blocks = nodes.into_iter().flat_map(|node| match document.kind(node) {
-        NodeKind::List => document.elements(node).list(),
+        NodeKind::List => document.elements(node).collect(),
         _ => vec![node],
     });
-    blocks.filter_map(|block| document.member(block, name)).list()
+    blocks.filter_map(|block| document.member(block, name)).collect()
 }

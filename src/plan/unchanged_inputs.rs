@@ -9,7 +9,7 @@ use crate::formats::{ChangeValues, Dependency, Plan, ResourceChange, StatedChang
 use json_diff::json::{Document, Limits, NodeId, NodeKind};
 use json_diff::kinds::Dialect;
 use json_diff::pulumi_value;
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 
 /// The shortest text that is recognised as a part of another one, in bytes.
 const PART: usize = 4;
@@ -65,12 +65,12 @@ pub fn gives_value(
     };
     let Some(attribute) = attribute else {
         // Pulumi does not say which one: some text went there, and another one came, as the name of a config map does.
-        let texts = |document: &Document| -> SortedSet<Vec<u8>> {
+        let texts = |document: &Document| -> BTreeSet<Vec<u8>> {
             let all = document.descendants(document.root()).filter_map(|node| scalar(document, node));
             all.filter(|text| text.len() >= PART).collect()
         };
         let [before, after] = [&given.old, &given.new].map(|document| texts(document));
-        let follows = |texts: &SortedSet<Vec<u8>>, others: &SortedSet<Vec<u8>>, document: &Document| {
+        let follows = |texts: &BTreeSet<Vec<u8>>, others: &BTreeSet<Vec<u8>>, document: &Document| {
             texts.iter().any(|text| !others.contains(text) && has(document, text))
         };
         return source.dialect == Dialect::Pulumi

@@ -7,10 +7,8 @@ use crate::schema::{DiffKind, PropertyDiff};
 use json_diff::diff::{self, DocumentPairs, NodePair};
 use json_diff::json::{Document, Limits};
 use json_diff::kinds::{ChangeKind, Dialect};
-use json_diff::listed::Listed;
 use json_diff::path::{self, Path, Step};
 use json_diff::pulumi_value;
-use json_diff::sorted;
 use std::rc::Rc;
 
 /// One difference between two sets of inputs.
@@ -40,7 +38,7 @@ pub fn property_changes(old: &PropertyMap, new: &PropertyMap) -> Vec<PropertyCha
         let path = paths.positional(&pairs, site.path);
         (!is_same).then_some(PropertyChange { path, kind: site.kind, old, new })
     };
-    found.sites.iter().filter_map(change).list()
+    found.sites.iter().filter_map(change).collect()
 }
 
 fn document(members: &PropertyMap) -> Option<Document> {
@@ -54,8 +52,8 @@ pub fn changed_keys(changes: &[PropertyChange]) -> Vec<String> {
         Some(Step::Key(key)) => Some(key.clone()),
         _ => None,
     };
-    let mut keys: Vec<String> = changes.iter().filter_map(key).list();
-    sorted::sort(&mut keys);
+    let mut keys: Vec<String> = changes.iter().filter_map(key).collect();
+    keys.sort();
     keys.dedup();
     keys
 }
@@ -71,7 +69,7 @@ pub fn detailed_diff(changes: &[PropertyChange]) -> Vec<PropertyDiff> {
         };
         PropertyDiff { path: change.path.spelled(path::PathSyntax::Engine), kind, input_diff: true }
     };
-    changes.iter().map(entry).list()
+    changes.iter().map(entry).collect()
 }
 
 /// The kind of a change in a detailed diff.

@@ -5,7 +5,6 @@ use super::ignore_changes::ignore_changes;
 use super::property::PropertyMap;
 use crate::schema::{Action, Options, PropertyDiff, ReplaceOrder};
 use json_diff::path::{Path, PathError, PathSyntax};
-use json_diff::sorted;
 
 /// Whether anything changed, as a provider says it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -111,7 +110,7 @@ impl DiffResult {
         }
         let covered = self.changed_keys.iter().filter(|key| parse(key).is_ok_and(|path| is_covered(&path)));
         self.replace_keys.extend(covered.cloned());
-        sorted::sort(&mut self.replace_keys);
+        self.replace_keys.sort();
         self.replace_keys.dedup();
         Ok(self)
     }

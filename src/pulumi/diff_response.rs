@@ -4,7 +4,6 @@ use super::diff_outcome::{DiffChanges, DiffResult};
 use crate::schema::{DiffKind, PropertyDiff};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
 
 /// The answer to `Diff` (upstream: `plugin.DiffResult`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -72,7 +71,7 @@ impl DiffResponse {
 }
 
 fn texts(names: &[PropertyName]) -> Vec<String> {
-    names.iter().map(|name| name.text.clone()).list()
+    names.iter().map(|name| name.text.clone()).collect()
 }
 
 /// What the wire calls them.
@@ -128,13 +127,13 @@ impl ResponseReader<'_> {
 
     fn names(&mut self, name: &str, value: NodeId) -> Vec<PropertyName> {
         let document = self.document;
-        let elements: Vec<_> = document.elements(value).list();
+        let elements: Vec<_> = document.elements(value).collect();
         let are_texts = elements.iter().all(|element| document.kind(*element) == NodeKind::String);
         match document.kind(value) {
             NodeKind::Null => Vec::new(),
             NodeKind::List if are_texts => {
                 let name = |node| PropertyName { text: document.text(node), span: document.span(node) };
-                elements.into_iter().map(name).list()
+                elements.into_iter().map(name).collect()
             }
             _ => {
                 self.expected(name, "a list of property names", value);

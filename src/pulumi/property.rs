@@ -4,9 +4,8 @@
 use crate::normalize;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Decimal, Document, Float, Limits, Member, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::{self, signature};
-use json_diff::sorted::{self, SortedMap};
+use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Property {
@@ -38,7 +37,7 @@ pub enum Property {
 
 /// Members of an object, each key once, in the order of their keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct PropertyMap(SortedMap<String, Property>);
+pub struct PropertyMap(BTreeMap<String, Property>);
 
 /// NaN and the infinities.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -149,7 +148,7 @@ impl PropertyMap {
 
     /// Sets the value of a key.
     pub fn insert(&mut self, key: String, value: Property) {
-        *self.0.get_or_insert_with(key, || Property::Null) = value;
+        self.0.insert(key, value);
     }
 
     pub fn remove(&mut self, key: &str) {
@@ -165,7 +164,7 @@ impl PropertyMap {
 impl FromIterator<(String, Property)> for PropertyMap {
     /// Of a repeated key the last one counts.
     fn from_iter<I: IntoIterator<Item = (String, Property)>>(members: I) -> Self {
-        PropertyMap(SortedMap::from_iter(members))
+        PropertyMap(BTreeMap::from_iter(members))
     }
 }
 
@@ -192,7 +191,7 @@ impl Property {
                 Some(value) => value.unwrapped(),
                 None => Property::Computed(UnknownKind::Text),
             },
-            Property::List(items) => Property::List(items.into_iter().map(Property::unwrapped).list()),
+            Property::List(items) => Property::List(items.into_iter().map(Property::unwrapped).collect()),
             Property::Map(members) => {
                 let members = members.0.into_iter().map(|(key, value)| (key, value.unwrapped()));
                 Property::Map(PropertyMap(members.collect()))
@@ -277,7 +276,7 @@ impl Property {
             Property::Asset(content) => (signature::ASSET, content.members()),
             Property::Archive(content) => (signature::ARCHIVE, content.members()),
             Property::Output(output) => {
-                let dependencies = output.dependencies.iter().map(|urn| text(urn)).list();
+                let dependencies = output.dependencies.iter().map(|urn| text(urn)).collect();
                 let members = vec![
                     maybe("value", output.value.clone()),
                     maybe("secret", Some(Property::Boolean(output.secret))),
@@ -342,13 +341,13 @@ impl AssetContent {
             ContentSource::Assets(assets) => ("assets", Property::Map(assets.clone())),
         });
         let hash = self.hash.as_ref().map(|hash| ("hash", text(hash)));
-        [hash, from].into_iter().map(|member| member.map(|(key, value)| (key.to_owned(), value))).list()
+        [hash, from].into_iter().map(|member| member.map(|(key, value)| (key.to_owned(), value))).collect()
     }
 }
 
 fn sorted(urns: &[String]) -> Vec<&String> {
-    let mut sorted: Vec<&String> = urns.iter().list();
-    sorted::sort(&mut sorted);
+    let mut sorted: Vec<&String> = urns.iter().collect();
+    sorted.sort();
     sorted
 }
 

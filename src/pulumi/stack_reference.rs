@@ -1,7 +1,6 @@
 //! References to the outputs of another stack.
 
 use json_diff::json::{Document, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
 
 /// The type of a stack reference, which is built in.
@@ -20,5 +19,5 @@ pub fn secret_outputs(document: &Document) -> Vec<Path> {
         // Which they are cannot be seen.
         return vec![Path(vec![key("outputs")])];
     }
-    document.elements(names).map(|name| Path(vec![key("outputs"), key(&document.text(name))])).list()
+    document.elements(names).map(|name| Path(vec![key("outputs"), key(&document.text(name))])).collect()
 }

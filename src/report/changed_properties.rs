@@ -8,9 +8,9 @@ use crate::explain::Masking;
 use crate::normalize::reference_id;
 use crate::rules::{EqualityWord, has_equality};
 use crate::schema::{ChangedProperty, FieldAction, PropertyAction};
+use indexmap::IndexMap;
 use json_diff::json::{self, Decimal, Document, Float, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
-use json_diff::table::Table;
 
 /// A difference that costs something, by the two sides that an update would go from and to.
 struct CostlyDifference<'d> {
@@ -65,11 +65,11 @@ fn changed_properties<'d>(
     is_masked: &dyn Fn(&SiteContext) -> bool,
 ) -> Vec<ChangedProperty> {
     let mut changed: Vec<ChangedProperty> = Vec::new();
-    let mut places: Table<String, usize> = Table::default();
+    let mut places: IndexMap<String, usize> = IndexMap::new();
     for CostlyDifference { context, forces_replace } in costly {
         let context = context.of_property();
         let property = context.property();
-        let place = *places.get_or_insert(property.clone(), changed.len());
+        let place = *places.entry(property.clone()).or_insert(changed.len());
         if place == changed.len() {
             let action = match (context.old, context.new) {
                 (None, _) => PropertyAction::Add,

@@ -2,7 +2,6 @@
 
 use super::resource::ReviewedResource;
 use crate::schema::{Cause, ChangeKind, Classification, Finding, Grade, Group, ReallyChanges, Suggestion};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
 
 /// A finding, or a group of findings.
@@ -62,7 +61,7 @@ impl ReviewedResource {
             really_changes: finding.really_changes,
         };
         let alone = findings.iter().filter(|finding| finding.group.is_none() && !finding.consequence);
-        self.groups().into_iter().filter_map(of_group).chain(alone.map(of_finding)).list()
+        self.groups().into_iter().filter_map(of_group).chain(alone.map(of_finding)).collect()
     }
 
     /// Whether anything changes that somebody cares about, by the values alone.

@@ -10,7 +10,6 @@ use crate::schema::{
     Action, ChangedBy, FieldAction, Finding, FindingDetail, Grade, Group, Outcome, PropertyDiff, Resource,
     SuggestedOutcomes, UnlistedKeys, UnlistedKind, Verdict,
 };
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -74,7 +73,7 @@ impl ReviewedResource {
     pub fn findings(&self) -> Vec<Finding> {
         if self.has_three_sides() {
             let of_sides = |sides| three_way::findings(sides, &self.explained.display);
-            let mut findings: Vec<Finding> = self.sides().into_iter().flat_map(of_sides).list();
+            let mut findings: Vec<Finding> = self.sides().into_iter().flat_map(of_sides).collect();
             add_suggestions(self.three_way_suggestions(), &mut findings);
             return numbered(findings, self.first_finding);
         }
@@ -113,7 +112,7 @@ impl ReviewedResource {
         let own = self.three_way.iter();
         let own =
             own.map(|three_way| ThreeSides { documents: &self.documents, local: self.decision(), three_way });
-        own.chain(self.changes.iter().flat_map(StatedChanges::sides)).list()
+        own.chain(self.changes.iter().flat_map(StatedChanges::sides)).collect()
     }
 
     fn three_way_suggestions(&self) -> &[ThreeWaySuggestion] {

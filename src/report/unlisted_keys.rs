@@ -4,7 +4,6 @@ use crate::decide::{Documents, ResourceDecision};
 use crate::schema::{Classification, UnlistedKey, UnlistedKeys, UnlistedKind};
 use json_diff::diff::{self, DocumentPairs, NodePair, PathId, PathTree};
 use json_diff::json::{Document, NodeId};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value;
 use std::rc::Rc;
 
@@ -23,7 +22,7 @@ impl ResourceDecision {
         };
         let sites_of_kind =
             self.site_decisions().filter(|(decision, _)| decision.classification == classification);
-        let sites_of_kind: Vec<PathId> = sites_of_kind.map(|(_, site)| site.path).list();
+        let sites_of_kind: Vec<PathId> = sites_of_kind.map(|(_, site)| site.path).collect();
         let differences = &self.differences;
         if kind != UnlistedKind::Unchanged {
             return listed(&sites_of_kind, &differences.paths, &differences.pairs, from);
@@ -40,7 +39,7 @@ impl ResourceDecision {
             from.saturating_sub(same.len() as u32),
         );
         let total = first.total + rest.total;
-        UnlistedKeys { total, keys: first.keys.into_iter().chain(rest.keys).take(STEP).list() }
+        UnlistedKeys { total, keys: first.keys.into_iter().chain(rest.keys).take(STEP).collect() }
     }
 }
 
@@ -57,5 +56,8 @@ fn listed(all: &[PathId], paths: &PathTree, pairs: &DocumentPairs, from: u32) ->
             new: what(pair.new, new),
         }
     };
-    UnlistedKeys { total: all.len() as u32, keys: all.iter().skip(from as usize).take(STEP).map(key).list() }
+    UnlistedKeys {
+        total: all.len() as u32,
+        keys: all.iter().skip(from as usize).take(STEP).map(key).collect(),
+    }
 }

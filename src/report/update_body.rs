@@ -5,10 +5,8 @@ use crate::diagnostics::listed;
 use crate::schema::{Options, UpdateBody};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::PatternSet;
-use json_diff::sorted;
 use std::cell::LazyCell;
 
 const ALL: &str = "*";
@@ -31,7 +29,7 @@ pub fn update_body(changed: &[Path], new: &Document, mask: &UpdateMask) -> Updat
     };
     for path in changed {
         let path =
-            if mask.looks_into(path) { path.clone() } else { Path(path.0.iter().take(1).cloned().list()) };
+            if mask.looks_into(path) { path.clone() } else { Path(path.0.iter().take(1).cloned().collect()) };
         let list = if !mask.lets_through(&path) {
             &mut body.withheld
         } else if is_set(&path) {
@@ -42,7 +40,7 @@ pub fn update_body(changed: &[Path], new: &Document, mask: &UpdateMask) -> Updat
         list.push(path.to_string());
     }
     for list in [&mut body.set, &mut body.unset, &mut body.withheld] {
-        sorted::sort(list);
+        list.sort();
         list.dedup();
     }
     body
@@ -65,7 +63,7 @@ impl UpdateMask {
 
     /// Whether something inside the path's property is named.
     pub fn looks_into(&self, path: &Path) -> bool {
-        let property = Path(path.0.iter().take(1).cloned().list());
+        let property = Path(path.0.iter().take(1).cloned().collect());
         self.mask.iter().chain([&self.never]).any(|named| named.lead_inside(&property))
     }
 

@@ -3,7 +3,6 @@
 
 use super::word::{Cost, EqualityWord, Flag, Scope, Word};
 use crate::schema::Cause;
-use json_diff::listed::Listed;
 use std::fmt::Write as _;
 
 /// A row of the catalogue.
@@ -71,8 +70,9 @@ impl Arguments {
 
     /// The same in words; empty for no brackets.
     pub fn described(self) -> String {
-        let choice =
-            |choices: &[&str]| choices.iter().map(|choice| format!("`{choice}`")).list().join(" or ");
+        let choice = |choices: &[&str]| {
+            choices.iter().map(|choice| format!("`{choice}`")).collect::<Vec<_>>().join(" or ")
+        };
         match self {
             Arguments::Nothing => String::new(),
             Arguments::Reason([]) => "a reason in double quotes, or nothing".to_owned(),
@@ -697,8 +697,8 @@ pub fn nearest(name: &str) -> Vec<&'static str> {
 
 /// How many characters must be put in, taken out or changed to turn one text into the other.
 fn edit_distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().list();
-    let mut row: Vec<usize> = (0..=b.len()).list();
+    let b: Vec<char> = b.chars().collect();
+    let mut row: Vec<usize> = (0..=b.len()).collect();
     for (index, from) in a.chars().enumerate() {
         let mut diagonal = row[0];
         row[0] = index + 1;

@@ -5,13 +5,12 @@ use super::catalogue::{self, CatalogueEntry};
 use super::parse::sections;
 use super::word::Cost;
 use crate::schema::Family;
+use indexmap::IndexMap;
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, Limits, Member, NodeId, NodeKind, read};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
-use json_diff::sorted::{self, SortedSet};
-use json_diff::table::Table;
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// The rules of one type, in the order of the text.
 #[derive(Debug, PartialEq, Eq, Serialize)]
@@ -37,11 +36,11 @@ pub fn written_rules(text: Vec<u8>) -> Option<Vec<WrittenType>> {
         let name = text.document.text(section.key);
         let rules = text.document.members(section.value).map(|rule| {
             let words = text.word_nodes(rule).into_iter().map(|word| text.document.text(word));
-            WrittenRule { path: text.path(rule), words: words.list() }
+            WrittenRule { path: text.path(rule), words: words.collect() }
         });
         match types.iter_mut().find(|known| known.r#type == name) {
             Some(known) => known.rules.extend(rules),
-            None => types.push(WrittenType { r#type: name, rules: rules.list() }),
+            None => types.push(WrittenType { r#type: name, rules: rules.collect() }),
         }
     }
     Some(types)
@@ -55,7 +54,7 @@ pub fn with_words(text: Vec<u8>, rule: Vec<u8>, families: &[Family]) -> Option<S
 
 /// The text with the rules of other rule sets, all or those of some types, behind what is there. Nothing where the text stays
 /// as it is.
-pub fn merged(text: Vec<u8>, others: Vec<Vec<u8>>, types: Option<&SortedSet<String>>) -> Option<String> {
+pub fn merged(text: Vec<u8>, others: Vec<Vec<u8>>, types: Option<&BTreeSet<String>>) -> Option<String> {
     edited(text, others, |name| types.is_none_or(|types| types.contains(name)), behind)
 }
 
@@ -66,12 +65,12 @@ fn exchanged<'t>(there: &[&'t str], given: &[&'t str], families: &[Family]) -> V
     };
     let before = there.iter().take_while(stays);
     let after = there.iter().skip_while(stays).filter(stays);
-    before.chain(given).chain(after).copied().list()
+    before.chain(given).chain(after).copied().collect()
 }
 
 /// Words behind others, each once. Of costs that differ, the earlier one stands.
 fn behind<'t>(there: &[&'t str], given: &[&'t str]) -> Vec<&'t str> {
-    let costs: Vec<Cost> = there.iter().filter_map(|word| cost(word)).list();
+    let costs: Vec<Cost> = there.iter().filter_map(|word| cost(word)).collect();
     let mut words = there.to_vec();
     for word in given {
         let is_other_cost = cost(word).is_some_and(|cost| !costs.is_empty() && !costs.contains(&cost));
@@ -108,13 +107,13 @@ struct Edit<'t> {
 struct Edits<'t> {
     edits: Vec<Edit<'t>>,
     /// By type and path.
-    index_of: Table<(String, String), usize>,
+    index_of: IndexMap<(String, String), usize>,
 }
 
 impl<'t> Edits<'t> {
     fn of(&mut self, text: &'t RuleSetText, section: Member, rule: Member) -> &mut Edit<'t> {
         let name = text.document.text(section.key);
-        let index = *self.index_of.get_or_insert((name.clone(), text.path(rule)), self.edits.len());
+        let index = *self.index_of.entry((name.clone(), text.path(rule))).or_insert(self.edits.len());
         if index == self.edits.len() {
             let [section, path] = [section.key, rule.key].map(|key| text.document.raw(key));
             let (members, before, words) = (Vec::new(), Vec::new(), Vec::new());
@@ -132,7 +131,7 @@ fn edited(
     join: impl for<'t> Fn(&[&'t str], &[&'t str]) -> Vec<&'t str>,
 ) -> Option<String> {
     let text = RuleSetText::read(text)?;
-    let others: Vec<RuleSetText> = others.into_iter().filter_map(RuleSetText::read).list();
+    let others: Vec<RuleSetText> = others.into_iter().filter_map(RuleSetText::read).collect();
     let mut edits = Edits::default();
     for (section, rule) in text.rules() {
         let edit = edits.of(&text, section, rule);
@@ -186,15 +185,15 @@ impl RuleSetText {
     /// The texts among a rule's words.
     fn word_nodes(&self, rule: Member) -> Vec<NodeId> {
         let words = match self.document.kind(rule.value) {
-            NodeKind::List => self.document.elements(rule.value).list(),
+            NodeKind::List => self.document.elements(rule.value).collect(),
             _ => vec![rule.value],
         };
-        words.into_iter().filter(|word| self.document.kind(*word) == NodeKind::String).list()
+        words.into_iter().filter(|word| self.document.kind(*word) == NodeKind::String).collect()
     }
 
     /// A rule's words as they are written.
     fn words(&self, rule: Member) -> Vec<&str> {
-        self.word_nodes(rule).into_iter().map(|word| self.document.raw(word)).list()
+        self.word_nodes(rule).into_iter().map(|word| self.document.raw(word)).collect()
     }
 
     /// A rule's path in the one spelling that all of its spellings have in common; what is no path stays as it is.
@@ -232,7 +231,7 @@ impl RuleSetText {
 
     /// The stretches that go with some members of an object, commas included.
     fn removals(&self, object: NodeId, gone: &[NodeId]) -> Vec<Change> {
-        let members: Vec<Member> = self.document.members(object).list();
+        let members: Vec<Member> = self.document.members(object).collect();
         let last_kept = members.iter().rposition(|member| !gone.contains(&member.key));
         let mut removals = Vec::new();
         let mut end_before = self.document.span(object).start + 1;
@@ -266,7 +265,7 @@ impl RuleSetText {
             if let Some(there) = self.sections().find(|there| self.document.is(there.key, name)) {
                 changes.push(self.addition(there.value, rules));
             } else {
-                let rules: Vec<String> = rules.iter().map(|rule| format!("{inner}{rule}")).list();
+                let rules: Vec<String> = rules.iter().map(|rule| format!("{inner}{rule}")).collect();
                 sections.push(format!("{section}: {{{}{outer}}}", rules.join(between)));
             }
         }
@@ -285,7 +284,7 @@ impl RuleSetText {
             let added = members.iter().flat_map(|member| [",", between, member]).collect();
             return (Span { start: end, end }, added);
         }
-        let members: Vec<String> = members.iter().map(|member| format!("{indent}{member}")).list();
+        let members: Vec<String> = members.iter().map(|member| format!("{indent}{member}")).collect();
         let outer = indent.strip_suffix("  ").unwrap_or_default();
         (self.document.span(object), format!("{{{}{outer}}}", members.join(",")))
     }
@@ -309,7 +308,7 @@ impl RuleSetText {
     }
 
     fn changed(&self, mut changes: Vec<Change>) -> String {
-        sorted::sort_by_key(&mut changes, |(span, _)| span.start);
+        changes.sort_by_key(|(span, _)| span.start);
         let source = self.document.source();
         let mut text = String::new();
         let mut from = 0;
@@ -510,7 +509,7 @@ mod tests {
 
     #[test]
     fn rules_of_other_types_stay_away() {
-        let types = SortedSet::from_iter(["t".to_owned(), "*".to_owned()]);
+        let types = BTreeSet::from_iter(["t".to_owned(), "*".to_owned()]);
         let other = json("{'t': {'a': 'x'}, 'u': {'a': 'x'}, '*': {'b': 'x'}}");
         let text = "{'v': {}}";
         let merged = merged(json(text), vec![other], Some(&types));

@@ -3,11 +3,10 @@
 use super::term::Term;
 use super::word::Word;
 use crate::schema::Family;
+use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Member, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax, Step};
-use json_diff::table::Table;
 use std::rc::Rc;
 
 /// One pattern with its words.
@@ -23,7 +22,7 @@ pub struct Rule {
 
 impl Rule {
     pub fn new(pattern: Path, words: Vec<Term>, span: Span) -> Rule {
-        let equalities = words.iter().filter(|term| term.word.equality().is_some()).cloned().list();
+        let equalities = words.iter().filter(|term| term.word.equality().is_some()).cloned().collect();
         Rule { pattern, words, equalities, span }
     }
 
@@ -60,7 +59,7 @@ pub struct RuleSet {
     /// One entry for each member of the rule set that is an object.
     pub types: Vec<TypeRules>,
     /// The numbers of the entries by their names.
-    by_name: Table<String, Vec<usize>>,
+    by_name: IndexMap<String, Vec<usize>>,
 }
 
 impl RuleSet {
@@ -68,9 +67,9 @@ impl RuleSet {
     pub fn read(document: &Document) -> (RuleSet, Vec<Problem>) {
         let mut reader = RuleSetReader { document, problems: Vec::new() };
         let types = reader.types();
-        let mut by_name: Table<String, Vec<usize>> = Table::default();
+        let mut by_name: IndexMap<String, Vec<usize>> = IndexMap::new();
         for (index, rules) in types.iter().enumerate() {
-            by_name.get_or_insert(rules.name.clone(), Vec::new()).push(index);
+            by_name.entry(rules.name.clone()).or_default().push(index);
         }
         (RuleSet { types, by_name }, reader.problems)
     }
@@ -152,7 +151,7 @@ impl RuleSetReader<'_> {
 
     fn words(&mut self, value: NodeId) -> Vec<Term> {
         match self.document.kind(value) {
-            NodeKind::String => self.word(value).into_iter().list(),
+            NodeKind::String => self.word(value).into_iter().collect(),
             NodeKind::List => {
                 let mut words = Vec::new();
                 for item in self.document.elements(value) {

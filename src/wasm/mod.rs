@@ -14,10 +14,9 @@ use crate::schema::{Family, Options, UnlistedKind};
 use crate::{comparison, rule_sets, rules};
 use buffers::{optional, take};
 use js_sys::JSON;
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedSet;
 use serde::Serialize;
 use serde_wasm_bindgen::{Error, Serializer};
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use wasm_bindgen::prelude::*;
 
@@ -214,7 +213,7 @@ pub fn check_rules(rules: u32) -> Answer {
 #[wasm_bindgen(js_name = readRules)]
 #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
 pub fn read_rules(texts: Vec<u32>, format: Option<String>) -> Answer {
-    let texts = texts.into_iter().map(take).list();
+    let texts = texts.into_iter().map(take).collect();
     to_js(&rule_sets::read_rules(texts, format.as_deref()))
 }
 
@@ -229,15 +228,15 @@ pub fn rules_in(rules: u32) -> Answer {
 #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
 pub fn with_words(rules: u32, rule: u32, families: Vec<String>) -> Option<String> {
     let is_named = |family: &&Family| families.iter().any(|name| name == family.as_str());
-    let families: Vec<Family> = Family::ALL.iter().filter(is_named).copied().list();
+    let families: Vec<Family> = Family::ALL.iter().filter(is_named).copied().collect();
     rules::with_words(take(rules), take(rule), &families)
 }
 
 /// See [`rules::merged`].
 #[wasm_bindgen(js_name = mergeRules)]
 pub fn merge_rules(rules: u32, others: Vec<u32>, types: Option<Vec<String>>) -> Option<String> {
-    let others = others.into_iter().map(take).list();
-    rules::merged(take(rules), others, types.map(SortedSet::from_iter).as_ref())
+    let others = others.into_iter().map(take).collect();
+    rules::merged(take(rules), others, types.map(BTreeSet::from_iter).as_ref())
 }
 
 /// What comes beside two documents, in the order of the facade.

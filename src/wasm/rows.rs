@@ -3,7 +3,6 @@
 
 use crate::comparison::Comparison;
 use crate::schema::{Counts, Outcome, Report, Resource, Verdict};
-use json_diff::listed::Listed;
 use serde::Serialize;
 
 /// What is answered at once of two documents; there is no resource if one of them cannot be read.
@@ -14,7 +13,8 @@ pub fn pair_row(comparison: &Comparison) -> impl Serialize {
 
 /// What is answered at once of a plan.
 pub fn plan_row<'r>(comparison: &'r Comparison) -> impl Serialize {
-    let rows = |resources: &'r [Resource]| resources.iter().map(|each| resource_row(comparison, each)).list();
+    let rows =
+        |resources: &'r [Resource]| resources.iter().map(|each| resource_row(comparison, each)).collect();
     let Report { schema, format, summary, resources, drift, outputs, identical: _ } = comparison.report();
     (schema, format, summary, rows(resources), rows(drift), rows(outputs))
 }

@@ -3,7 +3,6 @@
 use super::DocumentRefs;
 use crate::diagnostic::Span;
 use crate::json::{self, Document, Member, NodeId, NodeKind};
-use crate::sorted;
 
 /// Objects for which looking through all members is cheaper than grouping them.
 const FEW: usize = 64;
@@ -89,7 +88,7 @@ pub fn repeated_keys(document: &Document) -> Vec<NodeId> {
             members.iter().filter(|each| each.state == MatchState::Shadowed).map(|each| each.member.key),
         );
     }
-    sorted::sort(&mut repeated);
+    repeated.sort();
     repeated
 }
 

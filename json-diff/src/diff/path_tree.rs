@@ -2,7 +2,6 @@
 
 use super::document_pairs::{DocumentPairs, PairId, PathId, Side, SideNode};
 use crate::json::{NodeId, NodeKind};
-use crate::listed::Listed;
 use crate::path::{Literal, Path, Step};
 
 /// What stands at a path on either side.
@@ -173,7 +172,7 @@ impl PathTree {
     }
 
     pub fn path(&self, pairs: &DocumentPairs, id: PathId) -> Path {
-        self.with_base(0, self.ancestors(id).filter_map(|node| self.step(pairs, node)).list())
+        self.with_base(0, self.ancestors(id).filter_map(|node| self.step(pairs, node)).collect())
     }
 
     /// Its first step, if it has one.
@@ -209,7 +208,7 @@ impl PathTree {
 
     /// Steps, the last one first, behind those of the base.
     fn with_base(&self, spelling: usize, steps: Vec<Step>) -> Path {
-        Path(self.base[spelling].0.iter().cloned().chain(steps.into_iter().rev()).list())
+        Path(self.base[spelling].0.iter().cloned().chain(steps.into_iter().rev()).collect())
     }
 
     /// How many steps a path has.

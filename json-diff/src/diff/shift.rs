@@ -4,7 +4,6 @@
 
 use super::DocumentRefs;
 use crate::json::{self, NodeId};
-use crate::listed::Listed;
 use std::ops::Range;
 
 /// The fewest elements that must shift. With fewer, a reader can follow what an engine sees at each position.
@@ -27,7 +26,8 @@ pub fn inserted(documents: DocumentRefs, old: NodeId, new: NodeId) -> Option<Ran
     if more == 0 || a.text_length() >= b.text_length() || a.has_mark || b.has_mark {
         return None;
     }
-    let (olds, news) = (documents.old.elements(old).list(), documents.new.elements(new).list());
+    let (olds, news) =
+        (documents.old.elements(old).collect::<Vec<_>>(), documents.new.elements(new).collect::<Vec<_>>());
     let is_same =
         |(old, new): (&NodeId, &NodeId)| json::are_same(documents.old.bytes(*old), documents.new.bytes(*new));
     let start = olds.iter().zip(&news).position(|pair| !is_same(pair))?;

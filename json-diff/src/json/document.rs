@@ -5,9 +5,9 @@ use super::node::{Node, NodeId, NodeKind};
 use super::position::LineIndex;
 use super::{string, tree};
 use crate::diagnostic::{Problem, Span};
-use crate::sorted::SortedSet;
 use std::borrow::Cow;
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeSet;
 
 /// A member of an object: two nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -195,9 +195,9 @@ impl Document {
     }
 
     /// The names of the top-level properties; there are none of what is no object.
-    pub fn property_names(&self) -> SortedSet<String> {
+    pub fn property_names(&self) -> BTreeSet<String> {
         if self.kind(self.root()) != NodeKind::Map {
-            return SortedSet::default();
+            return BTreeSet::default();
         }
         self.members(self.root()).map(|member| self.text(member.key)).collect()
     }

@@ -2,7 +2,6 @@
 //!
 //! The strings are sorted by hash instead of put into a table: a table of a million keys misses the cache at every probe.
 
-use crate::sorted;
 use std::borrow::Cow;
 
 /// Byte strings: keys, or whole values in canonical form.
@@ -39,7 +38,7 @@ pub fn equal_groups(old: &Texts, new: &Texts, visit: &mut dyn FnMut(&[u32], &[u3
         }
         if run.iter().skip(1).any(|entry| text(entry) != text(&run[0])) {
             // Different texts with one hash.
-            sorted::sort_by(run, |a, b| text(a).cmp(text(b)));
+            run.sort_by(|a, b| text(a).cmp(text(b)));
         }
         for group in run.chunk_by(|a, b| text(a) == text(b)) {
             olds.clear();

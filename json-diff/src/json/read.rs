@@ -8,7 +8,6 @@ use super::search::are_same;
 use super::tree::TreeBuilder;
 use super::{Limits, syntax_error};
 use crate::diagnostic::{Code, Problem, Span};
-use crate::listed::Listed;
 
 /// Reads one JSON document (RFC 8259) from UTF-8 or UTF-16 bytes.
 ///
@@ -60,7 +59,7 @@ pub fn read_both_parts(
             let start = start + starts[side];
             Span { start, end: start + length }
         };
-        equal.iter().rev().map(of_container).list()
+        equal.iter().rev().map(of_container).collect()
     };
     let read = |(source, span): (&Source, Span), side| {
         // In a damaged text a fold may stand deeper than where it was checked, and hide the first fault.

@@ -6,10 +6,9 @@
 use super::document::{Document, Member};
 use super::node::{Node, NodeId, NodeKind};
 use crate::diagnostic::Span;
-use crate::listed::Listed;
-use crate::sorted::SortedMap;
 use std::borrow::Cow;
 use std::cell::Cell;
+use std::collections::BTreeMap;
 
 /// Levels that are merged one by one; an unknown value further down makes the whole value there unknown.
 const DEPTH: u32 = 200;
@@ -74,7 +73,7 @@ impl<'d> UnknownsOverlay<'d> {
     fn members(&mut self, known: Option<(&'d Document, NodeId)>, about: NodeId, depth: u32) {
         let known = known.filter(|(document, node)| document.kind(*node) == NodeKind::Map);
         let unknown = self.unknown;
-        let mut left: SortedMap<Cow<[u8]>, Option<Member>> =
+        let mut left: BTreeMap<Cow<[u8]>, Option<Member>> =
             unknown.members(about).map(|member| (unknown.content(member.key), Some(member))).collect();
         let base = self.begin(known, about, NodeKind::Map);
         let mut len = 0;
@@ -86,7 +85,7 @@ impl<'d> UnknownsOverlay<'d> {
                 len += 1;
             }
         }
-        for Member { key, value } in left.into_iter().filter_map(|(_, member)| member) {
+        for Member { key, value } in left.into_values().flatten() {
             if holds_true(unknown, value) {
                 self.copy(unknown, key);
                 self.value(None, Some(value), depth);
@@ -100,8 +99,8 @@ impl<'d> UnknownsOverlay<'d> {
         let known = known.filter(|(document, node)| document.kind(*node) == NodeKind::List);
         let base = self.begin(known, about, NodeKind::List);
         let of_known: Vec<NodeId> =
-            known.map(|(document, list)| document.elements(list).list()).unwrap_or_default();
-        let of_unknown: Vec<NodeId> = self.unknown.elements(about).list();
+            known.map(|(document, list)| document.elements(list).collect()).unwrap_or_default();
+        let of_unknown: Vec<NodeId> = self.unknown.elements(about).collect();
         let mut len = 0;
         for index in 0..of_known.len().max(of_unknown.len()) {
             let before = self.nodes.len();

@@ -4,15 +4,14 @@ use crate::compare::{Difference, Differences, canonical_text, compare};
 use crate::normalize;
 use crate::rules::{EqualityWord, ResolvedRules, Rule, Rules, Scope, Term, Word};
 use crate::schema::{Classification, SettledBy};
+use indexmap::IndexMap;
 use json_diff::diff::{DocumentRefs, NodePair, PairId, PathId};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::has_member;
 use json_diff::pulumi_value::{Equality, Scalar};
-use json_diff::sorted::{self, SortedMap, SortedSet};
-use json_diff::table::Table;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// A path at which the three sides are not one.
@@ -122,15 +121,15 @@ impl JoinedDifference {
     /// Words for defaults of the backend that cover one key below the path.
     pub fn rules_at_key(&self, key: &str) -> impl Iterator<Item = &Term> {
         let steps = self.path.0.iter().cloned().chain([Step::Key(key.to_owned())]);
-        let path = Path(steps.list());
+        let path = Path(steps.collect());
         let is_default = |term: &&Term| term.word == Word::Scope(Scope::BackendDefault);
-        self.covering(&path).filter(is_default).list().into_iter()
+        self.covering(&path).filter(is_default).collect::<Vec<_>>().into_iter()
     }
 
     fn covering(&self, path: &Path) -> impl Iterator<Item = &Term> + Clone {
         let covers = |rule: &&Rc<Rule>| rule.pattern.contains(path);
-        let mut rules: Vec<&Rc<Rule>> = self.rules.rules().iter().filter(covers).list();
-        sorted::sort_by_key(&mut rules, |rule| std::cmp::Reverse(rule.pattern.0.len()));
+        let mut rules: Vec<&Rc<Rule>> = self.rules.rules().iter().filter(covers).collect();
+        rules.sort_by_key(|rule| std::cmp::Reverse(rule.pattern.0.len()));
         rules.into_iter().flat_map(|rule| &rule.words)
     }
 }
@@ -147,14 +146,14 @@ pub fn join(local: &Differences, drift: Option<&Differences>) -> Vec<JoinedDiffe
     };
     let by_program = differences(local);
     let by_service = drift.map(differences).unwrap_or_default();
-    let of_remote: SortedMap<String, &PathDifference> =
+    let of_remote: BTreeMap<String, &PathDifference> =
         by_service.iter().map(|found| (found.path.to_string(), found)).collect();
-    let of_program: SortedSet<String> = by_program.iter().map(|found| found.path.to_string()).collect();
+    let of_program: BTreeSet<String> = by_program.iter().map(|found| found.path.to_string()).collect();
     let local = by_program
         .iter()
         .map(|found| sides.joined(Some(found), of_remote.get(&found.path.to_string()).copied()));
     let is_new = |found: &&PathDifference| !of_program.contains(&found.path.to_string());
-    local.chain(by_service.iter().filter(is_new).map(|found| sides.joined(None, Some(found)))).list()
+    local.chain(by_service.iter().filter(is_new).map(|found| sides.joined(None, Some(found)))).collect()
 }
 
 /// A change of a plan as one difference, in documents that hold nothing else.
@@ -283,9 +282,9 @@ pub fn node_at(document: &Document, path: &Path) -> Option<NodeId> {
 /// The paths at which two documents differ, each once. A list that goes by position and has another length differs as a whole.
 fn differences(differences: &Differences) -> Vec<PathDifference> {
     let mut all: Vec<PathDifference> = Vec::new();
-    let mut seen: Table<String, usize> = Table::default();
+    let mut seen: IndexMap<String, usize> = IndexMap::new();
     for found in differences.all.iter().filter_map(|difference| path_difference(differences, difference)) {
-        let index = *seen.get_or_insert(found.path.to_string(), all.len());
+        let index = *seen.entry(found.path.to_string()).or_insert(all.len());
         match all.get_mut(index) {
             None => all.push(found),
             // Of several differences at one path the strongest counts.
@@ -324,7 +323,7 @@ fn path_difference(differences: &Differences, difference: &Difference) -> Option
             differences.rule_state(id).resolved.equality.as_ref().map(|rule| {
                 let reason = rule.equalities.iter().find_map(stated_reason);
                 let words = rule.equalities.iter().map(ToString::to_string);
-                reason.unwrap_or_else(|| words.list().join(", "))
+                reason.unwrap_or_else(|| words.collect::<Vec<_>>().join(", "))
             })
         }
         Classification::Same(_) => return None,

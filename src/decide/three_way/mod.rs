@@ -26,7 +26,6 @@ use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{DiffSite, NodePair, PathId};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value::Scalar;
@@ -180,7 +179,7 @@ impl ThreeWay {
             None => policy::decide(&difference, policy, None, stated)
                 .map(|decision| FieldDecision::new(difference, decision, policy, stated)),
         };
-        let fields = field.into_iter().list();
+        let fields = field.into_iter().collect();
         let change = Some((path, by_plan));
         ThreeWay { remote, drift: Some(drift), fields, unmanaged: 0, option_problems: Vec::new(), change }
     }
@@ -211,7 +210,7 @@ impl ThreeWay {
     /// Differences of the state alone: the service has what the program asks for.
     pub fn outdated_in_state<'d>(&'d self, local: &'d ResourceDecision) -> Vec<SiteContext<'d>> {
         let wanted = self.fields.iter().filter(|field| field.decision.step == PolicyStep::AlreadySet);
-        wanted.filter_map(|field| self.contexts(local, &field.difference)[0]).list()
+        wanted.filter_map(|field| self.contexts(local, &field.difference)[0]).collect()
     }
 
     pub fn is_gone(&self) -> bool {
@@ -304,7 +303,7 @@ impl ThreeWay {
     /// The paths at which something is done.
     pub fn changed_paths(&self) -> Vec<Path> {
         let changed = self.fields.iter().filter(|field| field.decision.action != FieldAction::Skip);
-        changed.map(|field| field.difference.path.clone()).list()
+        changed.map(|field| field.difference.path.clone()).collect()
     }
 
     pub fn counts(&self, documents: &Documents, local: Counts) -> Counts {

@@ -7,7 +7,6 @@ use crate::rules::{EqualityWord, Scope, Term, Word};
 use crate::schema::{Grade, OldIs};
 use json_diff::json::{Decimal, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, ValueType};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value;
 use std::borrow::Cow;
 use std::sync::LazyLock;
@@ -337,7 +336,7 @@ const CANDIDATES: &[CandidateWord] = &[
 
 /// The candidates, each with its words.
 pub static WITH_TERMS: LazyLock<Vec<(&'static CandidateWord, Vec<Term>)>> =
-    LazyLock::new(|| CANDIDATES.iter().map(|candidate| (candidate, candidate.terms())).list());
+    LazyLock::new(|| CANDIDATES.iter().map(|candidate| (candidate, candidate.terms())).collect());
 
 impl CandidateWord {
     const fn then(self, word: EqualityWord) -> CandidateWord {
@@ -346,7 +345,7 @@ impl CandidateWord {
 
     fn terms(&self) -> Vec<Term> {
         let second = self.followed_by.map(|word| Term::new(Word::Equality(word), ""));
-        [Term::new(self.word, self.arguments)].into_iter().chain(second).list()
+        [Term::new(self.word, self.arguments)].into_iter().chain(second).collect()
     }
 
     /// Whether the word may be suggested for a sensitive value: it concerns absence or a hash, and never folds the content.

@@ -16,7 +16,6 @@ use crate::rules::{EqualityWord, STEPS, Term, Word, equalities, has_equality};
 use crate::schema::{Cause, Classification, Grade};
 use json_diff::diff::PathId;
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
 use std::borrow::Cow;
 use std::cell::LazyCell;
@@ -280,7 +279,7 @@ impl Explainer<'_> {
             (_, 0) if !matches => Cause::Real,
             _ => Cause::RealInNoise,
         };
-        let lines = [line].into_iter().chain(of_all(most).flat_map(|inner| inner.rules.clone())).list();
+        let lines = [line].into_iter().chain(of_all(most).flat_map(|inner| inner.rules.clone())).collect();
         let suggestion = RuleSuggestion { grade, rules: lines, cause, settles_all: is_whole };
         // Patterns may lead into what words open, and what is written there may cost more.
         let own = context.effect();

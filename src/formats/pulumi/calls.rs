@@ -5,10 +5,9 @@ use crate::formats::builder::PlanBuilder;
 use crate::formats::cursor::{Cursor, documents};
 use crate::formats::plan::{LoggedCall, SideSpans};
 use crate::schema::{CallEnd, ProviderMethod};
+use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
-use json_diff::table::Table;
 
 /// The service whose calls are about resources.
 const PROVIDER: &str = "/pulumirpc.ResourceProvider/";
@@ -35,7 +34,7 @@ impl<'d> ResourceCalls<'d> {
     /// Finds the calls of a log.
     pub fn all(builder: &mut PlanBuilder, roots: &[Cursor<'d>]) -> Vec<ResourceCalls<'d>> {
         let mut resources: Vec<ResourceCalls> = Vec::new();
-        let mut by_urn: Table<String, usize> = Table::default();
+        let mut by_urn: IndexMap<String, usize> = IndexMap::new();
         for line in documents(roots) {
             // A provider that knows no secrets gets in plain what another call marks.
             builder.scan_for_secrets(line.span());
@@ -46,7 +45,7 @@ impl<'d> ResourceCalls<'d> {
                 resources[*index].secret_outputs = names;
             }
             let Some((urn, call)) = Call::read(builder, line) else { continue };
-            let index = *by_urn.get_or_insert(urn.clone(), resources.len());
+            let index = *by_urn.entry(urn.clone()).or_insert(resources.len());
             if index == resources.len() {
                 resources.push(ResourceCalls { urn, calls: Vec::new(), secret_outputs: Vec::new() });
             }
@@ -120,7 +119,7 @@ impl<'d> Call<'d> {
     /// The properties that `Check` refused. Why it did is left out: such a text may hold a secret.
     fn refused(self) -> Vec<String> {
         let failures = self.answered("failures").map(Cursor::elements).unwrap_or_default();
-        failures.filter_map(|failure| failure.text_of("property")).list()
+        failures.filter_map(|failure| failure.text_of("property")).collect()
     }
 
     pub fn end(self) -> CallEnd {

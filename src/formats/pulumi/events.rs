@@ -6,7 +6,6 @@ use crate::formats::builder::PlanBuilder;
 use crate::formats::cursor::{Cursor, documents};
 use json_diff::diagnostic::Code;
 use json_diff::json::NodeKind;
-use json_diff::listed::Listed;
 use std::collections::BTreeMap;
 
 pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
@@ -78,7 +77,7 @@ fn lacks_steps<'d>(events: impl Iterator<Item = Cursor<'d>>) -> bool {
 }
 
 fn events_in(document: Cursor) -> Vec<Cursor> {
-    if document.has("events") { document.elements_of("events").list() } else { vec![document] }
+    if document.has("events") { document.elements_of("events").collect() } else { vec![document] }
 }
 
 fn step(builder: &mut PlanBuilder, event: Cursor, name: &str) -> Option<PreviewStep> {

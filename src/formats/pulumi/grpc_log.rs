@@ -13,7 +13,6 @@ use crate::pulumi::{DiffChanges, DiffResponse, DiffResult, language};
 use crate::schema::{Action, CallEnd, ProviderMethod, ReplaceOrder, Stated};
 use json_diff::diagnostic::Code;
 use json_diff::kinds::Dialect;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
 use std::rc::Rc;
 
@@ -70,8 +69,8 @@ fn planned_change(builder: &mut PlanBuilder, resource: &ResourceCalls) -> Resour
     let r#type = r#type.unwrap_or_else(|| type_in(urn));
     let mut change = ResourceChange::new(Section::Planned, urn.clone(), r#type);
     change.dialect = Dialect::Pulumi;
-    change.secrets = secret_outputs.iter().map(|name| Path(vec![Step::Key(name.clone())])).list();
-    change.calls = calls.iter().map(|call| call.logged(builder)).list();
+    change.secrets = secret_outputs.iter().map(|name| Path(vec![Step::Key(name.clone())])).collect();
+    change.calls = calls.iter().map(|call| call.logged(builder)).collect();
     match diff {
         Some(index) => add_answer(builder, &mut change, calls, index),
         None => add_done(&mut change, resource),

@@ -7,10 +7,9 @@ use crate::pulumi::is_replace;
 use crate::schema::{DiffKind, PropertyDiff};
 use json_diff::diagnostic::Span;
 use json_diff::json::Document;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::pulumi_value::MASK;
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 
 /// Reasons of a replacement that are no property, unless a property has that name, and their names in a report.
 const OTHER_REASONS: [(&str, &str); 5] = [
@@ -72,8 +71,8 @@ impl DiffReasons {
 
     /// What changes; nothing if nothing is named. What the detail leaves out is named by its property.
     pub fn changed_paths(&self, inputs: &Inputs) -> Option<Vec<Path>> {
-        let mut paths: Vec<Path> = self.detail.iter().map(|entry| path(&entry.path)).list();
-        let detailed: SortedSet<String> = paths.iter().map(Path::first_name).collect();
+        let mut paths: Vec<Path> = self.detail.iter().map(|entry| path(&entry.path)).collect();
+        let detailed: BTreeSet<String> = paths.iter().map(Path::first_name).collect();
         let others = self.diffs.iter().map(|name| inputs.path(name));
         paths.extend(others.filter(|path| !detailed.contains(&path.first_name())));
         (!paths.is_empty()).then_some(paths)
@@ -84,13 +83,13 @@ impl DiffReasons {
         let named = self.replaces.iter().filter(|name| self.other_reason(name, inputs).is_none());
         let named = named.map(|name| inputs.path(name));
         let replacing = self.detail.iter().filter(|entry| is_replace(entry.kind));
-        let paths: SortedSet<Path> = named.chain(replacing.map(|entry| path(&entry.path))).collect();
-        paths.into_iter().list()
+        let paths: BTreeSet<Path> = named.chain(replacing.map(|entry| path(&entry.path))).collect();
+        paths.into_iter().collect()
     }
 
     /// What forces the replacement and is no property.
     pub fn other_reasons(&self, inputs: &Inputs) -> Vec<&'static str> {
-        self.replaces.iter().filter_map(|name| self.other_reason(name, inputs)).list()
+        self.replaces.iter().filter_map(|name| self.other_reason(name, inputs)).collect()
     }
 
     /// Whether a reason may be a property or no property: it has the name of both, and nothing else is said.
@@ -105,7 +104,7 @@ impl DiffReasons {
     pub fn is_about_state(&self, builder: &mut PlanBuilder, inputs: &Inputs, recorded: Option<Span>) -> bool {
         let paths = |of_inputs: bool| {
             let entries = self.detail.iter().filter(|entry| entry.input_diff == of_inputs);
-            entries.map(|entry| path(&entry.path)).list()
+            entries.map(|entry| path(&entry.path)).collect::<Vec<_>>()
         };
         let of_state = paths(false);
         if !of_state.iter().any(|path| inputs.has(&path.first_name()))

@@ -9,11 +9,10 @@ use crate::formats::extract::with_marks;
 use crate::formats::plan::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
 use crate::formats::skipped_keys::is_skipped;
 use crate::schema::{Action, Format, Stated};
+use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{self, Document, Limits, Source};
 use json_diff::kinds::Dialect;
-use json_diff::listed::Listed;
-use json_diff::table::Table;
 
 /// Bytes at the start of a text in which an export shows that it is one: only its version and a few words stand before that.
 const HEAD: usize = 2_000;
@@ -58,7 +57,7 @@ pub fn is_export(document: &Document) -> bool {
 /// Whether the start of a text, in whatever encoding, has the word that an export has there.
 fn may_be_export(text: &[u8]) -> bool {
     const WORDS: [&[u8]; 2] = [b"\"deployment\"", b"\"checkpoint\""];
-    let head: Vec<u8> = text.iter().take(HEAD).copied().filter(|byte| *byte != 0).list();
+    let head: Vec<u8> = text.iter().take(HEAD).copied().filter(|byte| *byte != 0).collect();
     WORDS.iter().any(|word| json::find(&head, word).is_some())
 }
 
@@ -114,14 +113,15 @@ fn matched<'r, 'd>(
     old: &'r [StateResource<'d>],
     new: &'r [StateResource<'d>],
 ) -> Vec<[Option<&'r StateResource<'d>>; 2]> {
-    let mut index_of = Table::default();
+    let mut index_of = IndexMap::new();
     for (number, StateResource { urn, deposed_id, .. }) in old.iter().enumerate() {
         index_of.insert((urn.as_str(), deposed_id), number);
     }
-    let mut old = old.iter().map(Some).list();
+    let mut old = old.iter().map(Some).collect::<Vec<_>>();
     let mut take =
         |urn: &str, resource: &StateResource| old[*index_of.get(&(urn, &resource.deposed_id))?].take();
-    let mut pairs = new.iter().map(|resource| [take(&resource.urn, resource), Some(resource)]).list();
+    let mut pairs =
+        new.iter().map(|resource| [take(&resource.urn, resource), Some(resource)]).collect::<Vec<_>>();
     for ([found, _], resource) in pairs.iter_mut().zip(new).filter(|([found, _], _)| found.is_none()) {
         *found = resource.entry.texts("aliases").iter().find_map(|alias| take(alias, resource));
     }

@@ -7,10 +7,9 @@ use crate::formats::plan::{ChangeValues, Dependency, ResourceChange, Section, Se
 use crate::schema::LinkKind;
 use json_diff::diagnostic::Span;
 use json_diff::kinds::Dialect;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::{self, signature};
-use json_diff::sorted::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The type of the resource that stands for the stack.
 pub const STACK: &str = "pulumi:pulumi:Stack";
@@ -60,7 +59,7 @@ const MARKS: [(StateMark, MarkTest); 4] = [
 ];
 
 /// Where the members of an object stand.
-pub type MemberSpans = SortedMap<String, Span>;
+pub type MemberSpans = BTreeMap<String, Span>;
 
 impl ResourceState {
     pub fn has(&self, mark: StateMark) -> bool {
@@ -82,7 +81,7 @@ impl ResourceState {
             dependencies: dependencies(builder, state),
             secret_outputs: state.texts("additionalSecretOutputs"),
             trigger: state.get("replacementTrigger").map(Cursor::span),
-            marks: MARKS.iter().filter(|(_, is_set)| is_set(state)).map(|(mark, _)| *mark).list(),
+            marks: MARKS.iter().filter(|(_, is_set)| is_set(state)).map(|(mark, _)| *mark).collect(),
         };
         collect_secrets(builder, &read);
         read
@@ -121,7 +120,7 @@ fn dependencies(builder: &mut PlanBuilder, state: Cursor) -> Vec<Dependency> {
             ..Dependency::new(address, LinkKind::Property)
         }));
     }
-    let mut seen: SortedSet<String> =
+    let mut seen: BTreeSet<String> =
         dependencies.iter().map(|dependency| dependency.address.clone()).collect();
     for (name, kind) in WHOLE {
         let Some(used) = state.get(name) else { continue };
@@ -183,17 +182,17 @@ pub fn settings(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Set
 
 /// What others may use of a resource as it was.
 pub fn exported_values(old: Option<&ResourceState>) -> Vec<Span> {
-    old.into_iter().flat_map(|old| [old.id, old.outputs]).flatten().list()
+    old.into_iter().flat_map(|old| [old.id, old.outputs]).flatten().collect()
 }
 
 /// The outputs of a resource that are secret.
 pub fn secrets(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Vec<Path> {
     let names = old.into_iter().chain(new).flat_map(|state| &state.secret_outputs);
-    names.map(|name| Path(vec![Step::Key(name.clone())])).list()
+    names.map(|name| Path(vec![Step::Key(name.clone())])).collect()
 }
 
 /// The members in which something is not known yet.
-pub fn unknown(builder: &PlanBuilder, members: &MemberSpans) -> SortedSet<String> {
+pub fn unknown(builder: &PlanBuilder, members: &MemberSpans) -> BTreeSet<String> {
     const LENGTH: usize = signature::UNKNOWNS[0].len();
     // All are as long, so that few quotes are looked behind.
     let is_one = |text: &str, quote: usize| {
@@ -210,7 +209,7 @@ pub fn unknown(builder: &PlanBuilder, members: &MemberSpans) -> SortedSet<String
                     value.descendants(value.root()).any(|node| pulumi_value::has_unknown_id(&value, node))
                 })
     };
-    members.iter().filter(|(_, span)| is_unknown(*span)).map(|(name, _)| name.clone()).collect()
+    members.iter().filter(|(_, span)| is_unknown(**span)).map(|(name, _)| name.clone()).collect()
 }
 
 /// The outputs of a stack: a change for each name.
@@ -220,7 +219,7 @@ pub fn stack_outputs(
     new: Option<&ResourceState>,
 ) -> Vec<ResourceChange> {
     let [old, new] = [old, new].map(|side| members(builder, side.and_then(|side| side.outputs)));
-    let added = new.iter().filter(|(name, _)| old.get(name).is_none());
+    let added = new.iter().filter(|(name, _)| !old.contains_key(*name));
     let value =
         |side: &MemberSpans, name: &str| side.get(name).copied().filter(|span| !builder.is_null(*span));
     let entry = |name: &String| ResourceChange {
@@ -232,5 +231,5 @@ pub fn stack_outputs(
         dialect: Dialect::Pulumi,
         ..ResourceChange::new(Section::Output, name.clone(), "output".to_owned())
     };
-    old.iter().chain(added).map(|(name, _)| entry(name)).list()
+    old.iter().chain(added).map(|(name, _)| entry(name)).collect()
 }

@@ -12,13 +12,12 @@ use crate::formats::cursor::Cursor;
 use crate::formats::plan::{ChangeValues, ResourceChange, Section};
 use crate::pulumi::language;
 use crate::schema::{Action, DiffKind, PropertyDiff, ReplaceOrder, Stated};
+use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Span};
 use json_diff::json::Source;
 use json_diff::kinds::Dialect;
-use json_diff::listed::Listed;
-use json_diff::sorted::{SortedMap, SortedSet};
-use json_diff::table::Table;
 use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The part that a step plays for its resource.
@@ -210,19 +209,19 @@ fn detail(builder: &mut PlanBuilder, span: Option<Span>, spelling: Spelling) -> 
             input_diff: entry.flag("inputDiff"),
         }
     };
-    detail.iter().flat_map(|detail| Cursor::root(detail).members()).map(entry).list()
+    detail.iter().flat_map(|detail| Cursor::root(detail).members()).map(entry).collect()
 }
 
 /// The steps of a run, in the order of the text.
 #[derive(Default)]
 pub struct Steps {
     all: Vec<PreviewStep>,
-    by_urn: Table<String, Vec<usize>>,
+    by_urn: IndexMap<String, Vec<usize>>,
 }
 
 impl Steps {
     pub fn add(&mut self, step: PreviewStep) {
-        self.by_urn.get_or_insert(step.urn.clone(), Vec::new()).push(self.all.len());
+        self.by_urn.entry(step.urn.clone()).or_default().push(self.all.len());
         self.all.push(step);
     }
 
@@ -256,7 +255,7 @@ impl Steps {
     /// The steps of each resource. What happens to the old one under the name that it had belongs to the new one. What was replaced in
     /// a run before and is destroyed only now is a resource by itself: it shares its URN with the one that took its place.
     fn by_object(self, source: &Source) -> Vec<Vec<PreviewStep>> {
-        let renamed: SortedMap<&str, &str> =
+        let renamed: BTreeMap<&str, &str> =
             self.all.iter().filter_map(|step| Some((step.previous_urn()?, &*step.urn))).collect();
         let urn = |step: &PreviewStep| -> String {
             let is_of_old = matches!(step.role(), StepRole::Old | StepRole::Look);
@@ -265,18 +264,18 @@ impl Steps {
         };
         let id = |step: &PreviewStep| Some(source.slice(step.old.as_ref()?.id?));
         let replacing = self.all.iter().filter(|step| step.action() == Some(Action::Replace));
-        let replaced: SortedSet<(String, Option<&str>)> =
+        let replaced: BTreeSet<(String, Option<&str>)> =
             replacing.map(|step| (step.urn.clone(), id(step))).collect();
         let object = |step: &PreviewStep| {
             let urn = urn(step);
             let is_replaced_now = replaced.contains(&(urn.clone(), id(step)));
             (urn, step.deposed_id().filter(|_| !is_replaced_now).map(str::to_owned))
         };
-        let objects: Vec<_> = self.all.iter().map(object).list();
-        let mut index_of = Table::default();
+        let objects: Vec<_> = self.all.iter().map(object).collect::<Vec<_>>();
+        let mut index_of = IndexMap::new();
         let mut steps: Vec<Vec<PreviewStep>> = Vec::new();
         for (object, step) in objects.into_iter().zip(self.all) {
-            let index = *index_of.get_or_insert(object, steps.len());
+            let index = *index_of.entry(object).or_insert(steps.len());
             if index == steps.len() {
                 steps.push(Vec::new());
             }
@@ -366,7 +365,7 @@ fn resource_change(
         previous_address: step.previous_urn().map(str::to_owned),
         deposed: step.deposed_id().map(str::to_owned),
         stated,
-        other_reasons: other_reasons(builder, step, &inputs).into_iter().filter(|_| is_replaced).list(),
+        other_reasons: other_reasons(builder, step, &inputs).into_iter().filter(|_| is_replaced).collect(),
         replace_paths: step.reasons.replace_paths(&inputs),
         has_unknown_reason: is_replaced && step.reasons.is_ambiguous(&inputs),
         // Where nothing changes, what is masked is what it was.

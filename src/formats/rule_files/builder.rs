@@ -2,8 +2,7 @@
 
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedMap;
+use std::collections::BTreeMap;
 
 /// One rule file, and where its rules go.
 pub struct RuleFileReader<'r> {
@@ -21,11 +20,11 @@ impl RuleFileReader<'_> {
 
 /// Words by type and pattern, in the order in which they were found.
 #[derive(Debug, Default)]
-pub struct RuleSetBuilder(SortedMap<String, Vec<(String, Vec<String>)>>);
+pub struct RuleSetBuilder(BTreeMap<String, Vec<(String, Vec<String>)>>);
 
 impl RuleSetBuilder {
     pub fn add(&mut self, r#type: &str, pattern: &str, word: String) {
-        let rules = self.0.get_or_insert_with(r#type.to_owned(), Vec::new);
+        let rules = self.0.entry(r#type.to_owned()).or_default();
         let index = rules.iter().position(|(other, _)| other == pattern).unwrap_or_else(|| {
             rules.push((pattern.to_owned(), Vec::new()));
             rules.len() - 1
@@ -38,17 +37,17 @@ impl RuleSetBuilder {
     /// A rule set as JSON, a line for each pattern.
     pub fn written(&self) -> String {
         let words = |words: &[String]| {
-            let quoted: Vec<String> = words.iter().map(|word| json::quoted(word)).list();
+            let quoted: Vec<String> = words.iter().map(|word| json::quoted(word)).collect();
             if let [word] = &quoted[..] { word.clone() } else { format!("[{}]", quoted.join(", ")) }
         };
         let rule = |(pattern, of_pattern): &(String, Vec<String>)| {
             format!("    {}: {}", json::quoted(pattern), words(of_pattern))
         };
-        let of_type = |(name, rules): &(String, Vec<(String, Vec<String>)>)| {
-            let rules: Vec<String> = rules.iter().map(rule).list();
+        let of_type = |(name, rules): (&String, &Vec<(String, Vec<String>)>)| {
+            let rules: Vec<String> = rules.iter().map(rule).collect();
             format!("  {}: {{\n{}\n  }}", json::quoted(name), rules.join(",\n"))
         };
-        let types: Vec<String> = self.0.iter().map(of_type).list();
+        let types: Vec<String> = self.0.iter().map(of_type).collect();
         if types.is_empty() { "{}\n".to_owned() } else { format!("{{\n{}\n}}\n", types.join(",\n")) }
     }
 }

@@ -4,7 +4,6 @@ use super::builder::RuleFileReader;
 use super::comments::item_comments;
 use json_diff::diagnostic::Code;
 use json_diff::json::{self, Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Literal, Path, Step};
 
 /// How a category becomes a word.
@@ -141,12 +140,12 @@ fn item(
             }
             let choices = choices.iter().map(|choice| (*choice).to_owned());
             let arguments: Vec<String> =
-                choices.chain(reason).chain(generated.then(|| "generated".to_owned())).list();
+                choices.chain(reason).chain(generated.then(|| "generated".to_owned())).collect();
             written(word, &arguments)
         }
         CategoryRule::WithValues(word) => {
             let values = member("values").into_iter().flat_map(|values| document.elements(values));
-            let values: Vec<NodeId> = values.list();
+            let values: Vec<NodeId> = values.collect();
             let is_scalar = |value: &NodeId| !matches!(document.kind(*value), NodeKind::List | NodeKind::Map);
             if !values.iter().all(is_scalar) {
                 let message = format!(
@@ -155,7 +154,7 @@ fn item(
                 reader.report(Code::RuleFilePart, message);
             }
             let all = values.iter().filter(|value| is_scalar(value)).map(|value| literal(document, *value));
-            let all: Vec<String> = all.list();
+            let all: Vec<String> = all.collect();
             if all.is_empty() && !values.is_empty() {
                 return;
             }
@@ -188,7 +187,7 @@ pub fn databricks_path(text: &str) -> Result<Path, &'static str> {
         Step::Any => Step::Key("*".to_owned()),
         step => step,
     };
-    pattern(text).map(|path| Path(path.0.into_iter().map(literal).list()))
+    pattern(text).map(|path| Path(path.0.into_iter().map(literal).collect()))
 }
 
 /// A pattern in the file's own syntax. Struct fields and map keys are one to us: JSON cannot tell them apart.

@@ -4,7 +4,6 @@ use super::builder::{RuleFileReader, map_member};
 use super::replace_paths::{SchemaProperty, SchemaType, replace_on_changes};
 use json_diff::diagnostic::Code;
 use json_diff::json::{Document, Member, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
 
 /// Types inside one another that are followed.
@@ -107,7 +106,7 @@ impl Schema<'_> {
                     .is_some_and(|mark| document.kind(mark) == NodeKind::True),
             shape: self.shape(member.value, depth),
         };
-        document.members(of).map(property).list()
+        document.members(of).map(property).collect()
     }
 
     fn shape(&mut self, schema: NodeId, depth: u32) -> SchemaType {

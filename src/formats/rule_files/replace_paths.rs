@@ -1,7 +1,5 @@
 //! What a package's schema says replaces a resource (upstream: `Resource.ReplaceOnChanges`).
 
-use json_diff::sorted;
-
 /// A property of a schema.
 #[derive(Clone, Debug)]
 pub struct SchemaProperty {
@@ -27,7 +25,7 @@ pub enum SchemaType {
 pub fn replace_on_changes(properties: &[SchemaProperty]) -> Vec<String> {
     let mut paths = Vec::new();
     collect(properties, "", &mut paths);
-    sorted::sort(&mut paths);
+    paths.sort();
     paths
 }
 

@@ -3,7 +3,6 @@
 use super::builder::{RuleFileReader, map_member};
 use json_diff::diagnostic::Code;
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
 
 /// Blocks inside one another that are read.
@@ -29,7 +28,7 @@ fn is_true(document: &Document, of: NodeId, name: &str) -> bool {
 }
 
 fn below(path: &Path, key: &str, inside: Option<Step>) -> Path {
-    Path(path.0.iter().cloned().chain([Step::Key(key.to_owned())]).chain(inside).list())
+    Path(path.0.iter().cloned().chain([Step::Key(key.to_owned())]).chain(inside).collect())
 }
 
 fn block(reader: &mut RuleFileReader, r#type: &str, parent: &Path, block: NodeId, depth: u32) {

@@ -1,7 +1,6 @@
 //! Addresses of Terraform, and the instances in them: `module.m["x"].a.b[0]`.
 
 use json_diff::json;
-use json_diff::listed::Listed;
 
 /// A part of an address: `m["x"]`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,12 +37,12 @@ pub fn parts(address: &str) -> Vec<AddressPart<'_>> {
     };
     let texts = address.split(is_between_parts);
     let named = texts.map(|part| part.split_at(part.find('[').unwrap_or(part.len())));
-    named.map(|(name, instance)| AddressPart { name, instance }).list()
+    named.map(|(name, instance)| AddressPart { name, instance }).collect()
 }
 
 /// The address of which these are the parts.
 pub fn of_parts(parts: &[AddressPart]) -> String {
-    parts.iter().map(|part| format!("{}{}", part.name, part.instance)).list().join(".")
+    parts.iter().map(|part| format!("{}{}", part.name, part.instance)).collect::<Vec<_>>().join(".")
 }
 
 /// Whether a reference is what another one begins with.
@@ -53,7 +52,7 @@ pub fn is_around(reference: &str, other: &str) -> bool {
 
 /// An address without what stands in brackets: `a.b["c"].d` → `a.b.d`.
 pub fn without_instances(address: &str) -> String {
-    parts(address).into_iter().map(|part| part.name).list().join(".")
+    parts(address).into_iter().map(|part| part.name).collect::<Vec<_>>().join(".")
 }
 
 /// The instance in each part of an address.
@@ -62,7 +61,7 @@ pub fn instances(address: &str) -> Vec<String> {
     if !json::contains(address, ".") && !json::contains(address, "[") {
         return vec![String::new()];
     }
-    parts(address).into_iter().map(|part| part.instance.to_owned()).list()
+    parts(address).into_iter().map(|part| part.instance.to_owned()).collect()
 }
 
 /// Whether somebody who wants these means an address, by the instances of both.

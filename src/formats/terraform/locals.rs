@@ -6,13 +6,12 @@ use crate::formats::builder::PlanBuilder;
 use crate::formats::cursor::Cursor;
 use crate::formats::plan::{ChangeValues, Dependency, ResourceChange};
 use crate::schema::LinkKind;
+use indexmap::IndexMap;
 use json_diff::json::{Document, NodeKind};
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedSet;
-use json_diff::table::Table;
+use std::collections::BTreeSet;
 
 /// Which attribute had a value that is unknown now; nothing if those of several resources had it.
-type Sources = Table<String, Option<Dependency>>;
+type Sources = IndexMap<String, Option<Dependency>>;
 
 /// Adds the resources from which properties have their values through something that cannot be followed. `top` names those that
 /// contribute to changes at all.
@@ -27,8 +26,8 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
         let attribute = each.texts("attribute").into_iter().next().unwrap_or_default();
         Some((without_instances(&each.text_of("resource")?), attribute))
     });
-    let relevant: SortedSet<(String, String)> = relevant.collect();
-    let names: SortedSet<&String> = relevant.iter().map(|(name, _)| name).collect();
+    let relevant: BTreeSet<(String, String)> = relevant.collect();
+    let names: BTreeSet<&String> = relevant.iter().map(|(name, _)| name).collect();
     let mut sources = Sources::default();
     for index in positions(builder, |change| names.contains(&&change.name) && !change.unknown.is_empty()) {
         let Some(old) = old(builder, index) else { continue };
@@ -44,7 +43,7 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
 
 fn positions(builder: &PlanBuilder, holds: impl Fn(&ResourceChange) -> bool) -> Vec<usize> {
     let changes = builder.changes.iter().enumerate();
-    changes.filter(|(_, change)| holds(change)).map(|(index, _)| index).list()
+    changes.filter(|(_, change)| holds(change)).map(|(index, _)| index).collect()
 }
 
 fn old(builder: &mut PlanBuilder, index: usize) -> Option<Document> {
@@ -58,10 +57,10 @@ fn add(
     sources: &mut Sources,
     change: &ResourceChange,
     old: &Document,
-    relevant: &SortedSet<(String, String)>,
+    relevant: &BTreeSet<(String, String)>,
 ) {
     let source = Dependency {
-        instances: instances(&change.address).into_iter().map(WantedInstance::This).list(),
+        instances: instances(&change.address).into_iter().map(WantedInstance::This).collect(),
         ..Dependency::new(change.name.clone(), LinkKind::Reference)
     };
     let is_set = |name: &String| change.configured.as_ref().is_some_and(|set| set.contains(name));

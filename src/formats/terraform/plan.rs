@@ -9,9 +9,8 @@ use crate::formats::plan::{ChangeValues, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, ReplaceOrder, Stated};
 use json_diff::diagnostic::{Code, Span};
 use json_diff::json::NodeKind;
-use json_diff::listed::Listed;
 use json_diff::path::{Path, Step};
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// What a list of actions comes to, and the order where it is a replacement.
@@ -107,9 +106,9 @@ fn version(builder: &mut PlanBuilder, top: Cursor) {
         builder.report(Code::PlanIncomplete, message, top.span_of("errored"));
     }
     let actions = top.elements_of("action_invocations").filter_map(|action| action.text_of("address"));
-    let actions: SortedSet<String> = actions.map(|address| format!("`{address}`")).collect();
+    let actions: BTreeSet<String> = actions.map(|address| format!("`{address}`")).collect();
     if !actions.is_empty() {
-        let actions = actions.into_iter().list().join(", ");
+        let actions = actions.into_iter().collect::<Vec<_>>().join(", ");
         let message = format!("the apply also runs actions, and what these do is not told here: {actions}");
         builder.report(Code::PlanActions, message, top.span_of("action_invocations"));
     }
@@ -148,7 +147,7 @@ fn resource(builder: &mut PlanBuilder, resource: Cursor, section: Section) -> Op
         .iter()
         .filter(|(name, _)| reason.as_deref() == Some(*name))
         .map(|(_, reason)| *reason)
-        .list();
+        .collect();
     if let Some(stated) = &mut entry.stated {
         let is_known = |reason: &str| reason == CANNOT_UPDATE || !entry.other_reasons.is_empty();
         entry.has_unknown_reason |= reason.as_deref().is_some_and(|reason| !is_known(reason));
@@ -186,7 +185,7 @@ fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> R
     });
     let secrets =
         ["before_sensitive", "after_sensitive"].map(|name| sensitive(builder, change.span_of(name)));
-    let paths: Vec<Option<Path>> = change.elements_of("replace_paths").map(path).list();
+    let paths: Vec<Option<Path>> = change.elements_of("replace_paths").map(path).collect();
     let has_unreadable_reason = paths.contains(&None) || change.is_no_list("replace_paths");
     if has_unreadable_reason {
         let message =
@@ -197,10 +196,10 @@ fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> R
     ResourceChange {
         stated,
         changes_secrecy: is_update && secrets[0] != secrets[1],
-        secrets: secrets.into_iter().flatten().list(),
+        secrets: secrets.into_iter().flatten().collect(),
         unknown_is_computed: true,
         unknown: Rc::new(unknown(builder, change.span_of("after_unknown"))),
-        replace_paths: paths.into_iter().flatten().list(),
+        replace_paths: paths.into_iter().flatten().collect(),
         has_unknown_reason: has_unreadable_reason,
         values: ChangeValues::Pair(SideSpans {
             old: change.span_of("before").filter(|span| !builder.is_null(*span)),
@@ -225,17 +224,17 @@ fn path(steps: Cursor) -> Option<Path> {
 }
 
 /// The top-level properties in which something is unknown.
-fn unknown(builder: &mut PlanBuilder, tree: Option<Span>) -> SortedSet<String> {
+fn unknown(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<String> {
     let tree = tree.filter(|span| builder.holds_true(*span)).and_then(|span| builder.read_part(span));
     let members = tree.iter().flat_map(|tree| Cursor::root(tree).members());
     members.filter(|(_, member)| member.holds_true()).map(|(name, _)| name).collect()
 }
 
 /// The paths at which a tree is true. An element stands for all of its list: lists are matched in other orders than this.
-fn sensitive(builder: &mut PlanBuilder, tree: Option<Span>) -> SortedSet<Path> {
-    let Some(span) = tree.filter(|span| builder.holds_true(*span)) else { return SortedSet::default() };
+fn sensitive(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<Path> {
+    let Some(span) = tree.filter(|span| builder.holds_true(*span)) else { return BTreeSet::default() };
     // Where it cannot be read, everything may be sensitive.
-    let Some(tree) = builder.read_part(span) else { return SortedSet::from_iter([Path::default()]) };
+    let Some(tree) = builder.read_part(span) else { return BTreeSet::from_iter([Path::default()]) };
     let mut paths = Vec::new();
     // Each with the length of the path around it, so that one path is enough for all.
     let mut open: Vec<(Cursor, usize, Option<Step>)> = vec![(Cursor::root(&tree), 0, None)];
@@ -255,7 +254,7 @@ fn sensitive(builder: &mut PlanBuilder, tree: Option<Span>) -> SortedSet<Path> {
             _ => {}
         }
     }
-    paths.into()
+    paths.into_iter().collect()
 }
 
 impl Configuration {

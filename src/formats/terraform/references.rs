@@ -6,10 +6,9 @@ use super::written::{Providers, written};
 use crate::formats::cursor::Cursor;
 use crate::formats::plan::{Dependency, Settings, WrittenResource};
 use crate::schema::LinkKind;
+use indexmap::{IndexMap, IndexSet};
 use json_diff::json::{Document, NodeKind};
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedSet;
-use json_diff::table::Table;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Modules inside one another, and references through variables and outputs, that are followed.
@@ -22,7 +21,7 @@ const FOLLOWED: usize = 1_000;
 /// What the configuration says of each resource, by its address without instances.
 #[derive(Default)]
 pub struct Configuration {
-    resources: Table<String, ConfiguredResource>,
+    resources: IndexMap<String, ConfiguredResource>,
     pub providers: Providers,
 }
 
@@ -30,9 +29,9 @@ pub struct Configuration {
 #[derive(Debug, Default)]
 pub struct ConfiguredResource {
     /// Top-level properties that refer to something or call a function: others that are unknown are set by the provider.
-    pub configured: Rc<SortedSet<String>>,
+    pub configured: Rc<BTreeSet<String>>,
     /// Those that refer to something that cannot be followed: a local value, say, of which a plan says nothing.
-    pub open_references: Rc<SortedSet<String>>,
+    pub open_references: Rc<BTreeSet<String>>,
     /// Resources that it refers to.
     pub dependencies: Vec<Dependency>,
     pub written: Rc<WrittenResource>,
@@ -46,7 +45,7 @@ impl Configuration {
         let top = Cursor::root(document);
         let Some(root) = top.get("root_module") else { return Configuration::default() };
         let mut configuration =
-            Configuration { resources: Table::default(), providers: Providers::new(top, variables) };
+            Configuration { resources: IndexMap::new(), providers: Providers::new(top, variables) };
         let module = Module { prefix: String::new(), instances: Vec::new(), cursor: root, calls: None };
         configuration.module(&module, DEPTH);
         configuration
@@ -98,7 +97,7 @@ impl<'m> Module<'m> {
         let around = self.instances.iter().cloned();
         Module {
             prefix: format!("{}module.{name}.", self.prefix),
-            instances: around.chain([WantedInstance::Any, instance]).list(),
+            instances: around.chain([WantedInstance::Any, instance]).collect(),
             cursor,
             calls: Some((self, call)),
         }
@@ -112,12 +111,12 @@ struct Referenced {
     /// Some of them cannot be followed.
     is_open: bool,
     /// Those that were followed, with the module that they stand in and its instances.
-    followed: Table<(String, Vec<WantedInstance>, String)>,
+    followed: IndexSet<(String, Vec<WantedInstance>, String)>,
 }
 
 fn configured(module: &Module, resource: Cursor) -> ConfiguredResource {
     let mut all = ConfiguredResource::default();
-    let (mut set, mut open) = (SortedSet::default(), SortedSet::default());
+    let (mut set, mut open) = (BTreeSet::default(), BTreeSet::default());
     let each = resource.get("for_each_expression").map(references).unwrap_or_default();
     for (property, expression) in resource.members_of("expressions") {
         // An expression of which a plan shows nothing calls a function: `timestamp()`, say.
@@ -132,18 +131,18 @@ fn configured(module: &Module, resource: Cursor) -> ConfiguredResource {
         }
         let uses =
             referenced.uses.into_iter().map(|used| Dependency { property: Some(property.clone()), ..used });
-        let mut seen = Table::default();
-        all.dependencies.extend(uses.filter(|used| seen.insert(used.clone(), ())));
+        let mut seen = IndexSet::new();
+        all.dependencies.extend(uses.filter(|used| seen.insert(used.clone())));
         set.insert(property);
     }
     let count = resource.get("count_expression").map(references).unwrap_or_default();
-    let whole: Vec<String> = each.into_iter().chain(count).chain(resource.texts("depends_on")).list();
-    let mut used = Table::default();
+    let whole: Vec<String> = each.into_iter().chain(count).chain(resource.texts("depends_on")).collect();
+    let mut used = IndexSet::new();
     for dependency in &all.dependencies {
-        used.insert(dependency.address.clone(), ());
+        used.insert(dependency.address.clone());
     }
     let uses = referenced(module, &whole, LinkKind::Dependency).uses.into_iter();
-    all.dependencies.extend(uses.filter(|other| used.insert(other.address.clone(), ())));
+    all.dependencies.extend(uses.filter(|other| used.insert(other.address.clone())));
     ConfiguredResource { configured: Rc::new(set), open_references: Rc::new(open), ..all }
 }
 
@@ -186,7 +185,7 @@ fn references(expression: Cursor) -> Vec<String> {
             _ => {}
         }
     }
-    SortedSet::from(found).into_iter().list()
+    BTreeSet::from_iter(found).into_iter().collect()
 }
 
 /// Adds the resources that a reference leads to: through variables to what the caller gives, and through outputs of modules to
@@ -197,10 +196,7 @@ fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: L
         referenced.is_open = true;
         return;
     };
-    if !referenced
-        .followed
-        .insert((module.prefix.clone(), module.instances.clone(), reference.to_owned()), ())
-    {
+    if !referenced.followed.insert((module.prefix.clone(), module.instances.clone(), reference.to_owned())) {
         return;
     }
     let parts = parts(reference);
@@ -235,11 +231,11 @@ fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: L
         (Some("local" | "ephemeral" | "action") | None, ..) | (_, None, _) => referenced.is_open = true,
         (Some(first), Some(_), _) => {
             let length = if first == "data" { 3 } else { 2 };
-            let names: Vec<&str> = parts.iter().take(length).map(|part| part.name).list();
+            let names: Vec<&str> = parts.iter().take(length).map(|part| part.name).collect();
             let before = names.len().saturating_sub(1);
             let around = module.instances.iter().cloned().chain(vec![WantedInstance::Any; before]);
             referenced.uses.push(Dependency {
-                instances: around.chain([wanted(parts.get(before))]).list(),
+                instances: around.chain([wanted(parts.get(before))]).collect(),
                 attribute: parts.get(length).map(|part| part.name.to_owned()),
                 ..Dependency::new(format!("{}{}", module.prefix, names.join(".")), kind)
             });

@@ -6,7 +6,6 @@ use crate::formats::builder::PlanBuilder;
 use crate::formats::cursor::Cursor;
 use json_diff::diagnostic::Span;
 use json_diff::json::Document;
-use json_diff::listed::Listed;
 
 /// Collects all of them. `top` is the object that has `resource_changes`.
 pub fn collect(builder: &mut PlanBuilder, top: Cursor, configuration: Option<&Document>) {
@@ -23,7 +22,7 @@ pub fn collect(builder: &mut PlanBuilder, top: Cursor, configuration: Option<&Do
 fn variables(builder: &mut PlanBuilder, top: Cursor, root: Option<Cursor>) {
     let values = top.span_of("variables").filter(|_| root.is_some()).and_then(|span| builder.read_part(span));
     let given_to_root = |name: &str| Cursor::root(values.as_ref()?).get(name)?.span_of("value");
-    let mut open: Vec<(Cursor, Option<Cursor>)> = root.map(|root| (root, None)).into_iter().list();
+    let mut open: Vec<(Cursor, Option<Cursor>)> = root.map(|root| (root, None)).into_iter().collect();
     while let Some((module, call)) = open.pop() {
         let declared = module.members_of("variables");
         for (name, variable) in declared.filter(|(_, variable)| variable.flag("sensitive")) {

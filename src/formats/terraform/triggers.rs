@@ -7,11 +7,10 @@ use crate::formats::builder::PlanBuilder;
 use crate::formats::cursor::Cursor;
 use crate::formats::plan::{Dependency, ResourceChange};
 use crate::schema::{Action, LinkKind};
-use json_diff::listed::Listed;
-use json_diff::sorted::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Resources by name, each with all that it depends on, and what that depends on.
-type Recorded = SortedMap<String, SortedSet<String>>;
+type Recorded = BTreeMap<String, BTreeSet<String>>;
 
 /// Dependencies up to which the one is looked for: each is held against all others.
 const FEW: usize = 100;
@@ -37,10 +36,10 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
     let changing = builder.changes.iter().filter(|change| {
         change.stated.as_ref().is_some_and(|stated| matches!(stated.action, Action::Update | Action::Replace))
     });
-    let changing: SortedSet<String> = changing.map(|change| change.name.clone()).collect();
+    let changing: BTreeSet<String> = changing.map(|change| change.name.clone()).collect();
     for change in builder.changes.iter_mut().filter(|change| is_triggered(change)) {
         let used = change.dependencies.iter().map(|used| used.address.as_str());
-        if let Some(trigger) = trigger(&change.name, &used.list(), &recorded, &changing) {
+        if let Some(trigger) = trigger(&change.name, &used.collect::<Vec<_>>(), &recorded, &changing) {
             change.dependencies.push(Dependency::new(trigger, LinkKind::Trigger));
         }
     }
@@ -48,7 +47,7 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
 
 /// The one resource that changes and on which another one depends for no other reason. Where one changes that it uses besides, that may
 /// trigger it as well.
-fn trigger(name: &str, used: &[&str], recorded: &Recorded, changing: &SortedSet<String>) -> Option<String> {
+fn trigger(name: &str, used: &[&str], recorded: &Recorded, changing: &BTreeSet<String>) -> Option<String> {
     if used.iter().any(|used| changing.contains(*used)) {
         return None;
     }
@@ -56,7 +55,7 @@ fn trigger(name: &str, used: &[&str], recorded: &Recorded, changing: &SortedSet<
     let all = recorded.get(name).filter(|all| all.len() <= FEW && used.len() <= FEW)?.iter();
     let all = all.filter(|other| changing.contains(*other) && *other != name);
     let unexplained = all.filter(|other| !used.iter().any(|used| used == other || is_behind(other, used)));
-    let unexplained: Vec<&String> = unexplained.list();
+    let unexplained: Vec<&String> = unexplained.collect();
     let mut nearest = unexplained.iter().filter(|other| !unexplained.iter().any(|one| is_behind(other, one)));
     nearest.next().filter(|_| nearest.next().is_none()).map(|nearest| (*nearest).clone())
 }

@@ -4,8 +4,7 @@ use super::address::is_around;
 use crate::formats::cursor::Cursor;
 use crate::formats::plan::{Settings, WrittenResource};
 use json_diff::json::NodeKind;
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedMap;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Blocks inside one another that are looked for: no provider has that many.
@@ -13,7 +12,7 @@ const DEPTH: usize = 20;
 
 /// The settings of each provider by its key in the configuration.
 #[derive(Default)]
-pub struct Providers(SortedMap<String, Rc<Settings>>);
+pub struct Providers(BTreeMap<String, Rc<Settings>>);
 
 impl Providers {
     /// `variables` are those of the plan: a region is often one of them.
@@ -33,7 +32,7 @@ impl Providers {
     }
 
     fn named(&self, key: &str) -> Rc<Settings> {
-        self.0.get(&key.to_owned()).cloned().unwrap_or_default()
+        self.0.get(key).cloned().unwrap_or_default()
     }
 }
 
@@ -55,14 +54,15 @@ fn settings(provider: Cursor, variables: Option<Cursor>) -> Settings {
             settings.push((format!("provider.{}", path.join(".")), value.json().to_owned()));
         }
     }
-    settings.into()
+    settings.into_iter().collect()
 }
 
 /// What is written of one resource.
 pub fn written(resource: Cursor) -> WrittenResource {
     let expressions = resource.get("expressions");
     let mut paths = Vec::new();
-    let mut open: Vec<(Vec<String>, Cursor)> = expressions.iter().flat_map(|all| members(&[], *all)).list();
+    let mut open: Vec<(Vec<String>, Cursor)> =
+        expressions.iter().flat_map(|all| members(&[], *all)).collect();
     while let Some((path, expression)) = open.pop() {
         if is_value(expression) || path.len() > DEPTH {
             continue;
@@ -75,7 +75,7 @@ pub fn written(resource: Cursor) -> WrittenResource {
     let top = || expressions.iter().flat_map(|all| all.members());
     WrittenResource {
         properties: top().map(|(name, _)| name).collect(),
-        blocks: paths.into(),
+        blocks: paths.into_iter().collect(),
         sources: top().filter_map(|(name, expression)| Some((name, source(expression)?))).collect(),
     }
 }
@@ -91,11 +91,11 @@ fn source(expression: Cursor) -> Option<String> {
 
 /// The blocks of one kind: there may be several.
 fn blocks(expression: Cursor) -> Vec<Cursor> {
-    if expression.kind() == NodeKind::List { expression.elements().list() } else { vec![expression] }
+    if expression.kind() == NodeKind::List { expression.elements().collect() } else { vec![expression] }
 }
 
 fn members<'d>(path: &[String], block: Cursor<'d>) -> Vec<(Vec<String>, Cursor<'d>)> {
-    block.members().map(|(name, member)| ([path, &[name]].concat(), member)).list()
+    block.members().map(|(name, member)| ([path, &[name]].concat(), member)).collect()
 }
 
 /// Whether an expression is a value and no block. One of which a plan shows nothing calls a function.

@@ -2,8 +2,6 @@
 //! digits.
 
 use json_diff::json::{Decimal, Document, NodeId, NodeKind, quoted};
-use json_diff::listed::Listed;
-use json_diff::sorted;
 
 /// A value as it is.
 pub fn exact(document: &Document, node: NodeId) -> String {
@@ -27,8 +25,8 @@ pub fn map(document: &Document, map: NodeId, form: &dyn Fn(&str, NodeId) -> Opti
             text.push_str(&form);
             Some(text)
         })
-        .list();
-    sorted::sort(&mut members);
+        .collect();
+    members.sort();
     ["{", &members.join(","), "}"].concat()
 }
 
@@ -38,7 +36,7 @@ pub fn elements(
     list: NodeId,
     form: &dyn Fn(&Document, NodeId) -> String,
 ) -> Vec<String> {
-    document.elements(list).map(|element| form(document, element)).list()
+    document.elements(list).map(|element| form(document, element)).collect()
 }
 
 /// A list whose order matters.
@@ -48,7 +46,7 @@ pub fn list(elements: &[String]) -> String {
 
 /// A list whose order does not matter; how often each element is in it does.
 pub fn set(mut elements: Vec<String>) -> String {
-    sorted::sort(&mut elements);
+    elements.sort();
     list(&elements)
 }
 
@@ -59,9 +57,9 @@ pub fn by_name(document: &Document, list: NodeId, form: &dyn Fn(&Document, NodeI
         _ => None,
     };
     let mut elements: Vec<(Option<String>, NodeId)> =
-        document.elements(list).map(|element| (name(element), element)).list();
-    sorted::sort_by(&mut elements, |(a, _), (b, _)| a.cmp(b));
-    let forms: Vec<String> = elements.into_iter().map(|(_, element)| form(document, element)).list();
+        document.elements(list).map(|element| (name(element), element)).collect();
+    elements.sort_by(|(a, _), (b, _)| a.cmp(b));
+    let forms: Vec<String> = elements.into_iter().map(|(_, element)| form(document, element)).collect();
     self::list(&forms)
 }
 

@@ -5,9 +5,7 @@
 
 use super::form;
 use json_diff::json::{Document, NodeId, NodeKind, quoted};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::Scalar;
-use json_diff::sorted;
 use std::borrow::Cow;
 
 /// The meaning of a policy, a list of bindings, one binding or a list of members.
@@ -70,14 +68,14 @@ fn bindings(document: &Document, bindings: impl Iterator<Item = NodeId>) -> Opti
         });
         all.push((others, binding, members(document, list)));
     }
-    sorted::sort_by(&mut all, |(a, ..), (b, ..)| a.cmp(b));
+    all.sort_by(|(a, ..), (b, ..)| a.cmp(b));
     let merged = |same: &[(String, NodeId, Vec<String>)]| {
-        let members = form::set(same.iter().flat_map(|(.., members)| members).cloned().list());
+        let members = form::set(same.iter().flat_map(|(.., members)| members).cloned().collect());
         form::map(document, same[0].1, &|key, value| {
             Some(if key == "members" { members.clone() } else { form::exact(document, value) })
         })
     };
-    Some(all.chunk_by(|(a, ..), (b, ..)| a == b).map(merged).list())
+    Some(all.chunk_by(|(a, ..), (b, ..)| a == b).map(merged).collect())
 }
 
 #[cfg(test)]

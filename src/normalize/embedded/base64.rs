@@ -1,10 +1,8 @@
 //! Base64 (RFC 4648), read strictly: one alphabet, padding right or left out, no unused bit set.
 
-use json_diff::listed::Listed;
-
 /// The bytes that a text stands for. Line breaks are passed over.
 pub fn base64_decoded(text: &str) -> Option<Vec<u8>> {
-    let symbols: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\r' | b'\n')).list();
+    let symbols: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\r' | b'\n')).collect();
     let data = symbols.strip_suffix(b"==").or_else(|| symbols.strip_suffix(b"=")).unwrap_or(&symbols);
     let is_padded = data.len() < symbols.len();
     let has = |either: [u8; 2]| data.iter().any(|symbol| either.contains(symbol));

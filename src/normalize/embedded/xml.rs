@@ -4,8 +4,6 @@
 //! matter; all other text, comments and processing instructions do. What is not well formed has no spelling, nor
 //! has a text with a DOCTYPE: what that makes of the text is not in the text alone.
 
-use json_diff::sorted;
-
 /// Whether a document declares entities: what they stand for may be endless, or elsewhere.
 pub fn declares_entities(text: &str) -> bool {
     text.contains("<!DOCTYPE") && text.contains("<!ENTITY")
@@ -109,7 +107,7 @@ impl<'t> XmlReader<'t> {
             let is_apart = self.blanks();
             let is_empty = self.eat("/>");
             if is_empty || self.eat(">") {
-                sorted::sort(&mut attributes);
+                attributes.sort();
                 let is_repeated = attributes.windows(2).any(|pair| pair[0].0 == pair[1].0);
                 return (!is_repeated).then_some(Tag { name, attributes, is_empty });
             }

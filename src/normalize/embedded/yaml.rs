@@ -8,9 +8,9 @@ use super::document;
 use crate::normalize::normal_value::NormalValue;
 use json_diff::diagnostic::Code;
 use json_diff::pulumi_value::Scalar;
-use json_diff::sorted::SortedMap;
 use saphyr_parser::{Event, Parser, ScalarStyle, Tag};
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// A text that is a YAML list or map becomes it. Scalars stay texts, as they do with `json`.
@@ -68,7 +68,7 @@ struct YamlWriter {
     out: String,
     open: Vec<Container>,
     /// Where in `out` the node with an anchor stands. One that is still open has no place yet.
-    anchors: SortedMap<usize, Range<usize>>,
+    anchors: BTreeMap<usize, Range<usize>>,
     /// How many more bytes aliases may write.
     left: usize,
 }
@@ -85,7 +85,7 @@ impl YamlWriter {
     /// Aliases may make a text ten times longer, and a short one longer still.
     fn new(length: usize) -> YamlWriter {
         let left = length.saturating_mul(10).saturating_add(10_000);
-        YamlWriter { out: String::new(), open: Vec::new(), anchors: SortedMap::default(), left }
+        YamlWriter { out: String::new(), open: Vec::new(), anchors: BTreeMap::default(), left }
     }
 
     fn scalar(&mut self, anchor: usize, json: &str) -> Option<()> {
@@ -138,7 +138,7 @@ impl YamlWriter {
     fn anchored(&mut self, anchor: usize, start: usize) {
         // Zero is no anchor.
         if anchor > 0 {
-            self.anchors.get_or_insert_with(anchor, || start..self.out.len());
+            self.anchors.entry(anchor).or_insert_with(|| start..self.out.len());
         }
     }
 }

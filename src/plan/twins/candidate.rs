@@ -5,10 +5,9 @@ use crate::formats::{Plan, ResourceChange, Section, Settings, WrittenResource, a
 use crate::plan::cascade::DependencyGraph;
 use crate::plan::resource;
 use crate::schema::Action;
+use indexmap::IndexMap;
 use json_diff::json::{Document, Limits, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value;
-use json_diff::table::Table;
 
 /// One change of a plan, with the values of its object before and after.
 pub struct Candidate<'p> {
@@ -53,7 +52,7 @@ impl<'p> Candidate<'p> {
         let exported = change.exported_values.iter();
         let exported = exported.filter_map(|span| pulumi_value::read_part(&plan.source, *span, limits).ok());
         let identities = exported.flat_map(|document| identities_in(&document));
-        let identities = identities.chain(identities_in(&documents.old)).list();
+        let identities = identities.chain(identities_in(&documents.old)).collect();
         let action = action(change)?;
         let users = graph.users(index).filter(|_| action == Action::Create).take(USERS);
         let recorded = |user: usize| {
@@ -71,8 +70,8 @@ impl<'p> Candidate<'p> {
             identities,
             written: change.written.as_deref(),
             settings: &change.settings,
-            uses: uses.list(),
-            users: users.filter_map(recorded).list(),
+            uses: uses.collect(),
+            users: users.filter_map(recorded).collect(),
         })
     }
 
@@ -110,7 +109,7 @@ pub const IDENTITIES: [&str; 3] = ["id", "arn", "self_link"];
 fn identities_in(document: &Document) -> Vec<String> {
     let members = IDENTITIES.iter().filter_map(|name| document.member(document.root(), name));
     let texts = members.chain([document.root()]).filter(|node| document.kind(*node) == NodeKind::String);
-    texts.map(|node| document.text(node)).list()
+    texts.map(|node| document.text(node)).collect()
 }
 
 /// What happens to an object that may have another address than before; nothing for one that has its own story.
@@ -129,7 +128,7 @@ pub fn is_successor(before: &str, after: &str) -> bool {
 }
 
 /// Numbers of candidates by a text.
-pub type Index = Table<String, Vec<usize>>;
+pub type Index = IndexMap<String, Vec<usize>>;
 
 /// All objects that may have another address, and where to find them.
 pub struct Candidates<'p> {
@@ -148,11 +147,11 @@ impl<'p> Candidates<'p> {
         let (mut by_resource, mut by_text) = (Index::default(), [Index::default(), Index::default()]);
         for (number, candidate) in all.iter().enumerate() {
             by_change[candidate.index] = Some(number);
-            by_resource.get_or_insert(candidate.resource(), Vec::new()).push(number);
+            by_resource.entry(candidate.resource()).or_default().push(number);
             for (index, values) in by_text.iter_mut().zip([&candidate.old, &candidate.new]) {
                 for text in values.iter().flat_map(|(_, value)| &value.texts) {
                     // An id is often the name, too.
-                    let owners = index.get_or_insert(text_of(candidate.r#type, text), Vec::new());
+                    let owners = index.entry(text_of(candidate.r#type, text)).or_default();
                     if owners.last() != Some(&number) {
                         owners.push(number);
                     }

@@ -4,7 +4,6 @@ use super::candidate::{Candidate, Candidates};
 use super::evidence::RenameEvidence;
 use super::table::Twins;
 use crate::schema::Grade;
-use json_diff::listed::Listed;
 
 /// Pairs the items of each resource that has several.
 pub fn find(candidates: &Candidates, twins: &mut Twins) {
@@ -13,7 +12,7 @@ pub fn find(candidates: &Candidates, twins: &mut Twins) {
             && candidates.instances(item).next().is_some_and(|first| first.index == item.index)
     };
     let lists: Vec<Vec<&Candidate>> =
-        candidates.all.iter().filter(is_first).map(|item| candidates.instances(item).list()).list();
+        candidates.all.iter().filter(is_first).map(|item| candidates.instances(item).collect()).collect();
     for list in &lists {
         for (before, after, grade) in shift(list, candidates) {
             twins.pair(before, after, grade);

@@ -21,8 +21,7 @@ use crate::formats::{Plan, ResourceChange};
 use crate::schema::Action;
 use candidate::{Candidate, Candidates, action, is_successor};
 use json_diff::json::Limits;
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 
 /// Finds them.
 pub fn twins(plan: &Plan, graph: &DependencyGraph, limits: Limits) -> Twins {
@@ -37,7 +36,7 @@ pub fn twins(plan: &Plan, graph: &DependencyGraph, limits: Limits) -> Twins {
 /// The changes of all types of which an object may have another address: something of them goes and something comes, or they have lists.
 fn candidates<'p>(plan: &'p Plan, graph: &DependencyGraph, limits: Limits) -> Vec<Candidate<'p>> {
     let changes = || plan.changes.iter().enumerate();
-    let types = |wanted: Action| -> SortedSet<&str> {
+    let types = |wanted: Action| -> BTreeSet<&str> {
         let found = changes().filter(|(_, change)| action(change) == Some(wanted));
         found.map(|(_, change)| change.r#type.as_str()).collect()
     };
@@ -45,7 +44,7 @@ fn candidates<'p>(plan: &'p Plan, graph: &DependencyGraph, limits: Limits) -> Ve
     let is_in_list = |change: &&ResourceChange| {
         change.address.ends_with(']') && matches!(action(change), Some(Action::Replace | Action::Update))
     };
-    let mut wanted: SortedSet<&str> =
+    let mut wanted: BTreeSet<&str> =
         plan.changes.iter().filter(is_in_list).map(|change| change.r#type.as_str()).collect();
     for before in going {
         for after in coming.iter().filter(|after| is_successor(before, after)) {
@@ -54,5 +53,5 @@ fn candidates<'p>(plan: &'p Plan, graph: &DependencyGraph, limits: Limits) -> Ve
         }
     }
     let found = changes().filter(|(_, change)| wanted.contains(change.r#type.as_str()));
-    found.filter_map(|(index, _)| Candidate::new(plan, graph, index, limits)).list()
+    found.filter_map(|(index, _)| Candidate::new(plan, graph, index, limits)).collect()
 }

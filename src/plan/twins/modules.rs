@@ -4,7 +4,6 @@ use super::candidate::{Candidate, Candidates, Index};
 use super::evidence::RenameEvidence;
 use super::table::Twins;
 use crate::schema::{Action, Grade};
-use json_diff::listed::Listed;
 
 /// A module to whose objects one thing happens.
 struct ModuleChange<'c, 'p> {
@@ -17,15 +16,15 @@ pub fn find(candidates: &Candidates, twins: &mut Twins) {
     let mut objects = Index::default();
     for (number, candidate) in candidates.all.iter().enumerate() {
         for path in around(&candidate.place.module) {
-            objects.get_or_insert(path.to_owned(), Vec::new()).push(number);
+            objects.entry(path.to_owned()).or_default().push(number);
         }
     }
     let modules = |action: Action| -> Vec<ModuleChange> {
         let all = objects.iter().map(|(path, inside)| ModuleChange {
             path: path.clone(),
-            objects: inside.iter().map(|number| &candidates.all[*number]).list(),
+            objects: inside.iter().map(|number| &candidates.all[*number]).collect(),
         });
-        all.filter(|module| module.objects.iter().all(|each| each.action == action)).list()
+        all.filter(|module| module.objects.iter().all(|each| each.action == action)).collect()
     };
     let going = modules(Action::Delete);
     for coming in modules(Action::Create) {

@@ -5,8 +5,6 @@ use super::evidence::{RenameEvidence, Surroundings};
 use super::table::Twins;
 use super::values::Values;
 use crate::schema::{Action, Grade};
-use json_diff::listed::Listed;
-use json_diff::sorted;
 
 /// Pairs up to which each object that goes is held against each that comes.
 const COMPARED: usize = 100_000;
@@ -25,10 +23,8 @@ pub fn find(candidates: &Candidates, twins: &mut Twins) {
         pairs.retain(|pair| twins.is_free(pair.before.index, pair.after.index));
         let graded =
             pairs.iter().filter_map(|pair| Some((pair.grade(candidates, twins)?, pair.rank(), pair)));
-        let mut graded: Vec<(Grade, [usize; 6], &Pair)> = graded.list();
-        sorted::sort_by_key(&mut graded, |(grade, rank, _)| {
-            (*grade as u8, rank.map(|part| usize::MAX - part))
-        });
+        let mut graded: Vec<(Grade, [usize; 6], &Pair)> = graded.collect();
+        graded.sort_by_key(|(grade, rank, _)| (*grade as u8, rank.map(|part| usize::MAX - part)));
         let Some((surest, ..)) = graded.first() else { return };
         let surest = *surest;
         for (grade, rank, Pair { before, after, .. }) in graded.iter().filter(|(grade, ..)| *grade == surest)
@@ -57,7 +53,7 @@ fn pairs<'c, 'p>(candidates: &'c Candidates<'p>, twins: &Twins) -> Vec<Pair<'c, 
     let mut pairs = Vec::new();
     for after in with(Action::Create) {
         let former: Vec<&Candidate> =
-            if is_small { with(Action::Delete).list() } else { with_shared_text(after, candidates) };
+            if is_small { with(Action::Delete).collect() } else { with_shared_text(after, candidates) };
         let fitting = former.into_iter().filter(|before| {
             before.address != after.address
                 && is_successor(before.r#type, after.r#type)
@@ -74,12 +70,12 @@ fn with_shared_text<'c, 'p>(after: &Candidate, candidates: &'c Candidates<'p>) -
     let mut found: Vec<&Candidate> = Vec::new();
     for text in after.new.iter().flat_map(|(_, value)| &value.texts) {
         let owners = candidates.owners(after.r#type, text);
-        let few: Vec<&Candidate> = owners.take(FEW + 1).list();
+        let few: Vec<&Candidate> = owners.take(FEW + 1).collect();
         let is_new = |before: &&Candidate| {
             before.action == Action::Delete && found.iter().all(|other| other.index != before.index)
         };
         let new: Vec<&Candidate> =
-            few.iter().filter(|before| few.len() <= FEW && is_new(before)).copied().list();
+            few.iter().filter(|before| few.len() <= FEW && is_new(before)).copied().collect();
         found.extend(new);
     }
     found
@@ -99,10 +95,10 @@ impl Pair<'_, '_> {
         let created = |change: &&usize| {
             candidates.of_change(**change).is_some_and(|used| used.action == Action::Create)
         };
-        let new: Vec<usize> = after.uses.iter().filter(created).copied().list();
+        let new: Vec<usize> = after.uses.iter().filter(created).copied().collect();
         let former = |used: &usize| candidates.of_change(twins.former[*used]?.change);
         let has = |id: Option<&str>, of: &Values| id.is_some_and(|id| of.has(id));
-        let keys = |of| -> Vec<&String> { candidates.instances(of).map(|each| &each.place.key).list() };
+        let keys = |of| -> Vec<&String> { candidates.instances(of).map(|each| &each.place.key).collect() };
         let surroundings = Surroundings {
             has_place: new.iter().filter_map(former).any(|used| has(used.old.first("id"), &before.old))
                 || after.users.iter().any(|user| has(before.old.first("id"), user)),

@@ -1,9 +1,7 @@
 //! What is known of the values of an object, so that two objects can be held against one another.
 
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value;
-use json_diff::sorted;
 
 /// Documents inside texts inside documents that are looked into.
 const EMBEDDED: u32 = 3;
@@ -25,7 +23,7 @@ impl Values {
         let members = document.members(root);
         let members = members.map(|member| (document.text(member.key), member.value));
         let written = members.filter(|(name, _)| !is_default(name));
-        Values(written.map(|(name, value)| (name, known(document, value))).list())
+        Values(written.map(|(name, value)| (name, known(document, value))).collect())
     }
 
     pub fn get(&self, name: &str) -> Option<&KnownValue> {
@@ -46,7 +44,7 @@ impl Values {
         let list = document.member(document.root(), property);
         let list = list.filter(|list| document.kind(*list) == NodeKind::List);
         let items = list.into_iter().flat_map(|list| document.elements(list));
-        items.map(|item| known(document, item)).list()
+        items.map(|item| known(document, item)).collect()
     }
 
     /// The first text of a property.
@@ -84,7 +82,7 @@ impl KnownValue {
 fn known(document: &Document, node: NodeId) -> KnownValue {
     let mut texts = Vec::new();
     collect(document, node, EMBEDDED, &mut texts);
-    sorted::sort(&mut texts);
+    texts.sort();
     let is_open = document.descendants(node).any(|inner| pulumi_value::is_unknown(document, inner));
     KnownValue { texts, is_open }
 }

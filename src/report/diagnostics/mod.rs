@@ -17,9 +17,7 @@ use crate::schema::{Action, Diagnostic, Input};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{DocumentRefs, Side};
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::signature;
-use json_diff::sorted;
 use old_state::state_problems;
 use std::rc::Rc;
 
@@ -108,14 +106,14 @@ impl ResourceDecision {
             );
             Problem::new(Code::ResetInPart, message, None)
         };
-        ignore_changes(&old, &new, paths).1.into_iter().map(problem).list()
+        ignore_changes(&old, &new, paths).1.into_iter().map(problem).collect()
     }
 
     /// Overrides for a comparison without a remote side.
     pub fn unused_overrides(&self) -> Vec<Problem> {
         let message = "overrides are for a comparison with a remote side; without one they are not used";
         let is_any = !self.options.overrides.is_empty();
-        is_any.then(|| Problem::new(Code::OverrideUnused, message, None)).into_iter().list()
+        is_any.then(|| Problem::new(Code::OverrideUnused, message, None)).into_iter().collect()
     }
 
     /// The language of the provider, if it is a dynamic one.
@@ -133,9 +131,9 @@ impl ResourceDecision {
 
     fn repeated_keys(&self, document: &Document, side: Side) -> Vec<Problem> {
         let of_side = self.differences.repeated_keys.iter().filter(|key| key.side == side);
-        let mut keys: Vec<_> = of_side.map(|key| key.node).list();
+        let mut keys: Vec<_> = of_side.map(|key| key.node).collect();
         // Containers that words match are looked into again.
-        sorted::sort(&mut keys);
+        keys.sort();
         keys.dedup();
         let message = "this key stands again later in the same object; the last one counts";
         let problem = |key: &NodeId| Problem::new(Code::DuplicateKey, message, document.span(*key));
@@ -162,7 +160,7 @@ fn malformed(document: &Document) -> Vec<Problem> {
     };
     let problem = |node| Property::read(document, node, WireForm::Wire).err();
     let mut problems: Vec<Problem> =
-        document.descendants(document.root()).filter(is_signed).filter_map(problem).list();
+        document.descendants(document.root()).filter(is_signed).filter_map(problem).collect();
     // What is wrong inside something is wrong with that too.
     problems.dedup();
     first_of(problems.into_iter(), "such values follow.")

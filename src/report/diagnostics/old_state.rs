@@ -11,7 +11,6 @@ use crate::schema::{Cause, Classification, OldIs};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::NodeKind;
 use json_diff::kinds::{ChangeKind, Dialect};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value::{Equality, Scalar};
 
 /// How many properties are compared with one another to find a new name.
@@ -24,7 +23,7 @@ const TELLING: usize = 5;
 pub fn state_problems(decision: &ResourceDecision, three_way: Option<&ThreeWay>) -> Vec<Problem> {
     let is_about_state = decision.options.old_is == OldIs::State || three_way.is_some();
     let renamed = if is_about_state { renamed(decision) } else { Vec::new() };
-    let mut problems: Vec<Problem> = renamed.iter().map(renamed_problem).list();
+    let mut problems: Vec<Problem> = renamed.iter().map(renamed_problem).collect();
     let is_renamed =
         |context: &SiteContext| renamed.iter().any(|(_, added)| added.site.path == context.site.path);
     let mut recorded: Vec<SiteContext> =
@@ -35,7 +34,7 @@ pub fn state_problems(decision: &ResourceDecision, three_way: Option<&ThreeWay>)
     let retyped: Vec<&SiteContext> = retyped
         .into_iter()
         .filter(|context| explain::cause(context, Classification::Different, None) == Cause::Type)
-        .list();
+        .collect();
     let groups = [
         (
             Code::StateMissing,
@@ -49,7 +48,7 @@ pub fn state_problems(decision: &ResourceDecision, three_way: Option<&ThreeWay>)
         ),
     ];
     for (code, contexts, what) in groups.iter().filter(|(_, contexts, _)| !contexts.is_empty()) {
-        let paths: Vec<String> = contexts.iter().map(|context| context.path().to_string()).list();
+        let paths: Vec<String> = contexts.iter().map(|context| context.path().to_string()).collect();
         let names = listed(paths.iter().map(String::as_str), ", ");
         problems.push(Problem::new(*code, format!("{names} {what}"), None));
     }
@@ -61,7 +60,7 @@ pub fn state_problems(decision: &ResourceDecision, three_way: Option<&ThreeWay>)
 fn renamed(decision: &ResourceDecision) -> Vec<(SiteContext<'_>, SiteContext<'_>)> {
     let of_kind = |kind| -> Vec<SiteContext> {
         let sites = decision.site_decisions().map(|(_, site)| site).filter(|site| site.kind == kind);
-        sites.take(MANY).map(|site| decision.context(site)).list()
+        sites.take(MANY).map(|site| decision.context(site)).collect()
     };
     let (gone, added) = (of_kind(ChangeKind::Delete), of_kind(ChangeKind::Add));
     let parent = |context: &SiteContext| decision.differences.paths.parent(context.site.path);
@@ -70,7 +69,7 @@ fn renamed(decision: &ResourceDecision) -> Vec<(SiteContext<'_>, SiteContext<'_>
             added.iter().filter(|added| parent(added) == parent(gone) && is_one_value(gone, added)).copied();
         same.next().filter(|_| same.next().is_none())
     };
-    gone.iter().filter_map(|gone| Some((*gone, only(gone)?))).list()
+    gone.iter().filter_map(|gone| Some((*gone, only(gone)?))).collect()
 }
 
 fn renamed_problem((gone, added): &(SiteContext, SiteContext)) -> Problem {

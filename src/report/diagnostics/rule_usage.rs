@@ -4,7 +4,6 @@ use crate::compare::{Differences, reach};
 use crate::rules::{Rule, Scope, Word};
 use crate::schema::Family;
 use json_diff::json::{Document, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::pulumi_value;
 use std::rc::Rc;
 
@@ -45,9 +44,9 @@ impl RuleUsage {
         differences.reach_old(&mut |level| patterns.ending_at(level).for_each(|index| is_used[index] = true));
         let those = |is_wanted: Vec<bool>| {
             let wanted = rules.rules().iter().zip(is_wanted).filter(|(_, is_wanted)| *is_wanted);
-            wanted.map(|(rule, _)| Rc::clone(rule)).list()
+            wanted.map(|(rule, _)| Rc::clone(rule)).collect()
         };
-        let is_unused = is_used.iter().map(|is_used| !is_used).list();
+        let is_unused = is_used.iter().map(|is_used| !is_used).collect();
         RuleUsage { unused: those(is_unused), computed_and_set: those(is_set) }
     }
 }

@@ -7,8 +7,7 @@ use crate::decide::{Documents, ResourceDecision, SiteDecision};
 use crate::schema::{OldIs, Options};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::Document;
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 pub fn output_problems(
@@ -41,7 +40,7 @@ fn lost_outputs(
         );
         Problem::new(Code::OutputLost, message, None)
     };
-    lost.map(problem).list()
+    lost.map(problem).collect()
 }
 
 /// What the program sets and the update returned otherwise, or not at all.
@@ -68,7 +67,7 @@ fn returned_differences(
             format!("`{name}` is set by the program and was not returned: every preview shows it as new");
         Problem::new(Code::OutputLost, message, None)
     };
-    next.properties(SiteDecision::is_real).into_iter().map(problem).list()
+    next.properties(SiteDecision::is_real).into_iter().map(problem).collect()
 }
 
 /// What is called stable, and has another value now.
@@ -83,7 +82,7 @@ fn changed_stables(
     let changed = ResourceDecision::new(&both, rules, decision.options.clone(), Rc::default())
         .properties(SiteDecision::has_effect);
     let returned = update_outputs.property_names();
-    let broken: SortedSet<String> =
+    let broken: BTreeSet<String> =
         stables.filter(|name| returned.contains(name) && changed.contains(name)).collect();
     let problem = |name| {
         let message = format!(
@@ -91,5 +90,5 @@ fn changed_stables(
         );
         Problem::new(Code::StableChanged, message, None)
     };
-    broken.into_iter().map(problem).list()
+    broken.into_iter().map(problem).collect()
 }

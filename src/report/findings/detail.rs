@@ -9,7 +9,6 @@ use crate::rules::{Term, equalities};
 use crate::schema::{AlignedElements, CanonicalValues, Finding, FindingDetail};
 use json_diff::diff::DiffSite;
 use json_diff::kinds::ChangeKind;
-use json_diff::listed::Listed;
 
 impl ExplainedDecision {
     /// The views of a finding; none if there is no such finding.
@@ -70,5 +69,5 @@ fn aligned(alignment: &ListAlignment) -> Vec<AlignedElements> {
         let is_pair = old.is_some() && new.is_some();
         AlignedElements { old, new, matched_by: if is_pair { matched_by.clone() } else { Vec::new() } }
     };
-    of_old.chain(of_new).map(pair).list()
+    of_old.chain(of_new).map(pair).collect()
 }

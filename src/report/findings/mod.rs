@@ -20,7 +20,6 @@ use crate::schema::{
 use json_diff::diff::{self, DiffSite, DocumentRefs};
 use json_diff::json::{Document, LineIndex};
 use json_diff::kinds::{ChangeKind, Range};
-use json_diff::listed::Listed;
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
 use std::cell::OnceCell;
@@ -81,7 +80,7 @@ impl ExplainedDecision {
             ids.push(next);
             next += u32::from(decision.is_finding());
         }
-        (0..).zip(&explanation.groups).map(|(id, group)| reading.group(id, group, &ids)).list()
+        (0..).zip(&explanation.groups).map(|(id, group)| reading.group(id, group, &ids)).collect()
     }
 
     /// The ranges of both values in the texts of the input.
@@ -128,10 +127,10 @@ impl<'d> FindingReader<'d> {
     pub fn findings(&self, decisions: &[SiteDecision], first: u32) -> Vec<Finding> {
         // Of a long list this walks all elements, and each of them may be a finding.
         let of_group = |group| (explain::group_reason(group, &self.path_of(group)), self.assess_group(group));
-        let groups: Vec<(String, Assessment)> = self.explanation.groups.iter().map(of_group).list();
+        let groups: Vec<(String, Assessment)> = self.explanation.groups.iter().map(of_group).collect();
         let found = (first..).zip(decisions.iter().enumerate().filter(|(_, decision)| decision.is_finding()));
         let listed = found.filter(|(_, (index, _))| self.is_listed(*index));
-        listed.map(|(id, (index, decision))| self.finding(id, index, *decision, &groups)).list()
+        listed.map(|(id, (index, decision))| self.finding(id, index, *decision, &groups)).collect()
     }
 
     fn is_listed(&self, index: usize) -> bool {
@@ -271,7 +270,7 @@ impl<'d> FindingReader<'d> {
             new: new.filter(|_| is_small),
             forces_replace: replace_reason.is_some(),
             message,
-            findings: group.members.iter().take(LISTED).map(|index| ids[*index]).list(),
+            findings: group.members.iter().take(LISTED).map(|index| ids[*index]).collect(),
             total: group.members.len() as u32,
             moved,
             keys,
@@ -363,7 +362,7 @@ pub fn described_suggestion(
     outcome: Option<Outcome>,
 ) -> Suggestion {
     let RuleSuggestion { grade, rules: lines, settles_all: is_whole, .. } = suggestion;
-    let words = |line: &SuggestedRule| line.words.iter().map(ToString::to_string).list();
+    let words = |line: &SuggestedRule| line.words.iter().map(ToString::to_string).collect();
     let (own, nested) = lines.split_first().map_or((None, &[][..]), |(own, nested)| (Some(own), nested));
     Suggestion {
         grade: *grade,
@@ -377,7 +376,7 @@ pub fn described_suggestion(
                 rule: words(line),
                 same_if: line.same_if.clone(),
             })
-            .list(),
+            .collect(),
         left: if *is_whole { 0 } else { left as u32 },
         outcome,
     }

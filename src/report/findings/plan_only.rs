@@ -8,7 +8,6 @@ use crate::schema::{
 };
 use json_diff::json::{Document, LineIndex, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, ValueType};
-use json_diff::listed::Listed;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
 use std::rc::Rc;
@@ -21,7 +20,7 @@ pub fn findings(decision: &ResourceDecision, documents: &Documents) -> Vec<Findi
     let PlanMismatch { unseen_replace_paths, unseen_changed_paths, .. } = &decision.mismatch;
     let replacing = unseen_replace_paths.iter().map(|path| finding(decision, documents, path, true));
     let others = unseen_changed_paths.iter().map(|path| finding(decision, documents, path, false));
-    replacing.chain(others).list()
+    replacing.chain(others).collect()
 }
 
 fn finding(decision: &ResourceDecision, documents: &Documents, path: &Path, forces_replace: bool) -> Finding {

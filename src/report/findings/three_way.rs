@@ -14,7 +14,6 @@ use crate::schema::{
 };
 use json_diff::json::{Document, LineIndex, NodeId};
 use json_diff::kinds::{ChangeKind, Range};
-use json_diff::listed::Listed;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
 
@@ -24,7 +23,7 @@ pub fn findings(sides: ThreeSides, display: &DisplayContext) -> Vec<Finding> {
         [Some(masking(local, display)), three_way.drift.as_ref().map(|drift| masking(drift, display))];
     let assessors = [Assessor::new(local), Assessor::new(local)];
     let reader = ThreeWayReader { three_way, local, assessors, masking, lines: ThreeLineIndexes::default() };
-    (0..).zip(&three_way.fields).map(|(id, field)| reader.finding(id, field)).list()
+    (0..).zip(&three_way.fields).map(|(id, field)| reader.finding(id, field)).collect()
 }
 
 struct ThreeWayReader<'d> {

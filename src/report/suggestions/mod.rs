@@ -12,10 +12,9 @@ use crate::rules::{EqualityWord, Term, has_equality};
 use crate::schema::{Grade, Outcome, SuggestedOutcomes};
 use json_diff::diff::DiffSite;
 use json_diff::json::Document;
-use json_diff::listed::Listed;
 use json_diff::path::Path;
 use json_diff::path_set::{PatternSet, Patterns};
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// How many suggestions get an outcome, and how many bytes are compared again for them: where suggestions have to do with one another, each
@@ -57,7 +56,7 @@ impl ExplainedDecision {
         let ties = self.ties();
         let up_to = |grade| {
             let is_accepted = |index: usize| suggestions[index].grade <= grade;
-            let accepted: Vec<usize> = (0..suggestions.len()).filter(|index| is_accepted(*index)).list();
+            let accepted: Vec<usize> = (0..suggestions.len()).filter(|index| is_accepted(*index)).collect();
             let mut remaining = self.remaining(documents, &ties, &accepted);
             for ((decision, site), by) in self.decision.site_decisions().zip(&ties.settled_by) {
                 if by.is_some_and(|by| !is_accepted(by)) {
@@ -135,13 +134,14 @@ impl ExplainedDecision {
             }
             if decision.has_effect() {
                 let near = patterns.meeting(&self.decision.context(site).path());
-                let near: Vec<usize> = near.into_iter().map(|line| owners[line]).list();
+                let near: Vec<usize> = near.into_iter().map(|line| owners[line]).collect();
                 if near.iter().any(|index| Some(*index) != sites.suggestion) {
                     near.into_iter().chain(sites.suggestion).for_each(|index| is_tied[index] = true);
                 }
             }
         }
-        let settled_by = sites.iter().map(|sites| sites.suggestion.filter(|index| !is_tied[*index])).list();
+        let settled_by =
+            sites.iter().map(|sites| sites.suggestion.filter(|index| !is_tied[*index])).collect();
         Ties { settled_by, is_tied }
     }
 
@@ -170,7 +170,7 @@ impl ExplainedDecision {
             return Remaining { again: None, outcome };
         }
         let settled = sites().filter(|(_, by)| by.is_some());
-        let settled: SortedSet<Path> =
+        let settled: BTreeSet<Path> =
             settled.map(|((_, site), _)| self.decision.context(site).path()).collect();
         let rules = Rc::new(self.decision.differences.rules().behind(rules));
         let again = ResourceDecision::new(

@@ -7,7 +7,6 @@ use crate::report::explained_decision::{DisplayContext, ExplainedDecision};
 use crate::report::findings::described_suggestion;
 use crate::schema::{FieldAction, Finding, Grade, Outcome, ReallyChanges};
 use json_diff::diff::PathId;
-use json_diff::listed::Listed;
 use std::rc::Rc;
 
 /// How many suggestions get an outcome: each is a decision about the whole resource.
@@ -99,7 +98,7 @@ fn candidates(three_way: &ThreeWay, display: &DisplayContext) -> Vec<(usize, Rul
         })?;
         Some((index, suggestions[suggestion].clone()))
     };
-    wanted().filter_map(suggestion).list()
+    wanted().filter_map(suggestion).collect()
 }
 
 /// The suggestions that settle findings of these sides. `at_least_minimum` adds to an outcome what holds whatever the values say.
@@ -109,7 +108,7 @@ pub fn suggestions(
     at_least_minimum: &dyn Fn(Outcome) -> Outcome,
 ) -> Vec<ThreeWaySuggestion> {
     let useful = useful_suggestions(all, display);
-    let mut trials: Vec<SidesTrial> = all.iter().map(SidesTrial::new).list();
+    let mut trials: Vec<SidesTrial> = all.iter().map(SidesTrial::new).collect();
     let mut outcomes = Vec::new();
     for found in useful.iter().take(OUTCOMES) {
         for (part, trial) in trials.iter_mut().enumerate() {
@@ -125,7 +124,7 @@ pub fn suggestions(
         suggestion,
         outcome,
     };
-    useful.into_iter().zip(outcomes).map(with_outcome).list()
+    useful.into_iter().zip(outcomes).map(with_outcome).collect()
 }
 
 /// The outcome with the suggestions up to a grade accepted.
