@@ -1,4 +1,4 @@
-// Generated from src/schema.rs by `UPDATE=1 cargo test`. Do not edit.
+// Generated from src/schema/ by `UPDATE=1 cargo test`. Do not edit.
 
 /**
  * What happens to a resource, weakest first.

@@ -1,0 +1,96 @@
+//! Input formats and diagnostics.
+
+use json_diff::kinds::{Range, Severity};
+use json_diff::words;
+use serde::Serialize;
+#[cfg(test)]
+use ts_rs::TS;
+
+words! { (test)
+    /// What the input was read as.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Format {
+        /// An old and a new document.
+        Pair = "pair",
+        /// A list of pairs of old and new documents.
+        Pairs = "pairs",
+        /// `pulumi preview --json`.
+        PulumiPreview = "pulumi-preview",
+        /// Pulumi engine events.
+        PulumiEvents = "pulumi-events",
+        /// `pulumi stack export`.
+        PulumiExport = "pulumi-export",
+        /// A log of provider calls.
+        PulumiGrpcLog = "pulumi-grpc-log",
+        /// `terraform show -json` of a plan.
+        TerraformPlan = "terraform-plan",
+        /// `databricks bundle plan -o json`.
+        DatabricksPlan = "databricks-plan",
+        /// Lines that a provider printed while comparing.
+        DiffLog = "diff-log",
+        /// Not read; the diagnostics say why.
+        Refused = "refused",
+    }
+}
+
+/// What a text is, found out without reading all of it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct DetectedFormat {
+    /// The format; `refused` if it is none that can be read.
+    pub format: Format,
+    pub confidence: Confidence,
+    /// If it cannot be read: what it is, and what to run instead. Empty otherwise.
+    pub hint: String,
+}
+
+words! { (test)
+    /// How sure it is what a text is.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Confidence {
+        /// It has the members that only this format has.
+        Certain = "certain",
+        /// It looks like it.
+        Likely = "likely",
+        /// It is nothing that is known.
+        None = "none",
+    }
+}
+
+/// A problem or remark about an input.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct Diagnostic {
+    /// A stable name for this kind of problem.
+    pub code: &'static str,
+    pub severity: Severity,
+    /// One sentence; it never quotes a value.
+    pub message: String,
+    /// The input that it is about.
+    pub document: Input,
+    /// Where in that input, if it is about a place.
+    pub range: Option<Range>,
+    /// Further sentences.
+    pub notes: Vec<String>,
+}
+
+words! { (test)
+    /// An input of a call.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Input {
+        /// The old document.
+        Old = "old",
+        /// The new document.
+        New = "new",
+        /// What the service reports.
+        Remote = "remote",
+        /// A plan.
+        Plan = "plan",
+        /// The rule set.
+        Rules = "rules",
+        /// What a provider answered to `Diff`.
+        ProviderDiff = "provider-diff",
+        /// What an update returned.
+        UpdateOutputs = "update-outputs",
+    }
+}
