@@ -30,16 +30,18 @@ mod equivalence;
 mod explain;
 mod fix;
 mod formats;
+mod input;
 #[cfg(any(test, target_family = "wasm"))]
 mod json_text;
+mod model;
 mod normalize;
 mod options;
 mod plan;
-mod pulumi;
 mod report;
 mod rule_sets;
 mod rules;
 pub mod schema;
+mod tools;
 #[cfg(target_family = "wasm")]
 mod wasm;
 
@@ -51,13 +53,13 @@ pub use rules::{WrittenRule, WrittenType, merged, with_words, written_rules};
 /// What the project's own tests look into. It is no part of the interface.
 #[doc(hidden)]
 pub mod internals {
-    pub use crate::formats::{SchemaProperty, SchemaType, replace_on_changes};
     pub use crate::normalize::{NormalValue, canonical};
     pub use crate::options::read_options;
-    pub use crate::pulumi::{
+    pub use crate::rules::{Arguments, CATALOGUE, EqualityWord, Term, Word};
+    pub use crate::tools::pulumi::engine::{
         AssetContent, ContentSource, DiffChanges, DiffResult, Output, Property, PropertyChange, PropertyMap,
         Reference, Special, UnknownKind, WireForm, as_replace, detailed_diff, ignore_changes, is_replace,
         property_changes, reset,
     };
-    pub use crate::rules::{Arguments, CATALOGUE, EqualityWord, Term, Word};
+    pub use crate::tools::pulumi::replace_paths::{SchemaProperty, SchemaType, replace_on_changes};
 }

@@ -1,6 +1,6 @@
 //! Options as JSON → [`Options`].
 
-use crate::formats::Cursor;
+use crate::input::cursor::Cursor;
 use crate::schema::{FieldAction, LimitOptions, OldIs, Options, Override, ThreeWayPolicy};
 use json_diff::json::{self, Limits};
 use json_diff::kinds::Dialect;

@@ -5,13 +5,15 @@ use std::fs;
 use std::path::Path;
 
 /// The stages, lowest first.
-const STAGES: [&str; 19] = [
+const STAGES: &[&str] = &[
     "json_diff",
     "schema",
     "diagnostics",
     "rules",
     "normalize",
-    "pulumi",
+    "model",
+    "input",
+    "tools",
     "compare",
     "formats",
     "decide",

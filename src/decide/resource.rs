@@ -9,11 +9,11 @@ use super::option_path::option_path;
 use super::plan_facts::{MinimumAction, PlanFacts, PlanMismatch};
 use super::plan_mismatch::plan_mismatch;
 use crate::compare::{Difference, Differences, OptionPaths};
-use crate::pulumi::diff_kind;
 use crate::rules::{Flag, Rules, Word};
 use crate::schema::{
     Action, Certainty, Classification, Counts, OldIs, Options, Outcome, PropertyDiff, Resource, Verdict,
 };
+use crate::tools::pulumi::engine::diff_kind;
 use json_diff::diagnostic::Problem;
 use json_diff::diff::{self, DiffSite, DocumentPairs, ListMode, PairId};
 use json_diff::json::{self, Document, NodeId, NodeKind};

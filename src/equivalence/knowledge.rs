@@ -1,6 +1,6 @@
 //! The provider knowledge base in `data/equivalence/`. `data/README.md` describes the format, and `tests/knowledge.rs` validates it.
 
-use crate::formats::Cursor;
+use crate::input::cursor::Cursor;
 use crate::rules::Term;
 use crate::schema::{Cause, Evidence};
 use json_diff::diff::DocumentRefs;

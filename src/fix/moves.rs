@@ -3,7 +3,7 @@
 use super::properties::named;
 use super::step::step;
 use crate::decide::Documents;
-use crate::formats::{AddressPart, address_of, address_parts};
+use crate::model::{AddressPart, address_of, address_parts};
 use crate::plan::{ReviewedPlan, Twin, Values};
 use crate::schema::{Action, AddressMove, Fix, FixKind, FixedProperty};
 use json_diff::json::Document;

@@ -2,7 +2,7 @@
 
 use super::step::step;
 use crate::decide::SiteDecision;
-use crate::formats::{ResourceChange, WrittenResource};
+use crate::model::{ResourceChange, WrittenResource};
 use crate::plan::{ChangeCause, ReviewedPlan, is_derived};
 use crate::report::ReviewedResource;
 use crate::schema::{Action, ChangedBy, Event, Fix, FixKind, FixedProperty, Format};

@@ -1,6 +1,6 @@
 //! What every step has.
 
-use crate::formats::ResourceChange;
+use crate::model::ResourceChange;
 use crate::plan::{Place, ReviewedPlan};
 use crate::schema::{Fix, FixKind, Grade};
 

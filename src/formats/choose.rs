@@ -1,7 +1,7 @@
 //! The documents of a text → the plan to read: one document, or all of one format.
 
-use super::cursor::{Cursor, documents};
 use super::detect::{self, DocumentShape, Hint};
+use crate::input::cursor::{Cursor, documents};
 use crate::schema::Format;
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, NodeKind, Source};

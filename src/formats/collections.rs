@@ -1,7 +1,8 @@
 //! Recognizes documents that describe many resources. Compared as one resource, a deleted database in them looks like an update.
 
-use super::cursor::Cursor;
-use super::detect::{deployment, is_plan};
+use super::detect::is_plan;
+use crate::input::cursor::Cursor;
+use crate::tools::pulumi::stack_export::deployment;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::Document;
 

@@ -1,9 +1,10 @@
 //! A document → its format, by its shape; or a hint at what to run, where it is known and holds no plan.
 
-use super::cursor::Cursor;
-use super::databricks;
-use crate::formats::terraform::plan;
+use crate::input::cursor::Cursor;
 use crate::schema::{Confidence, DetectedFormat, Format};
+use crate::tools::databricks;
+use crate::tools::pulumi::stack_export::deployment;
+use crate::tools::terraform::plan;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, NodeKind};
 
@@ -101,7 +102,7 @@ const SHAPES: &[ShapeTest] = &[
         |document| document.has("result") && document.elements_of("resources").any(|each| each.has("urn")),
         DocumentShape::Hint(SUMMARY),
     ),
-    (databricks::is_plan, DocumentShape::Read(Format::DatabricksPlan)),
+    (databricks::plan::is_plan, DocumentShape::Read(Format::DatabricksPlan)),
     (is_pair, DocumentShape::Read(Format::Pairs)),
     (|document| document.has("provider_schemas"), DocumentShape::Hint(SCHEMA)),
     (|document| document.has("lineage") && document.has("resources"), DocumentShape::Hint(STATE)),
@@ -252,18 +253,13 @@ fn is_event(document: Cursor) -> bool {
     document.has("timestamp") && EVENTS.iter().any(|name| document.has(name))
 }
 
-/// The resources of an export or of a checkpoint.
-pub fn deployment(document: Cursor<'_>) -> Option<Cursor<'_>> {
-    let deployment = document.get("deployment").or_else(|| document.get("checkpoint")?.get("latest"))?;
-    (deployment.has("manifest") || deployment.has("resources")).then_some(deployment)
-}
-
 /// Plans that stand inside something else, with what leads there: `{"plan": ...}`, and the mocks of policy tests.
 pub fn wrapped(document: Cursor<'_>) -> Vec<Cursor<'_>> {
     const DEPTH: usize = 4;
     // One entry of a plan is one only where it stands alone.
-    let is_entry =
-        |document: Cursor| databricks::is_entry(document) || document.elements().any(databricks::is_entry);
+    let is_entry = |document: Cursor| {
+        databricks::plan::is_entry(document) || document.elements().any(databricks::plan::is_entry)
+    };
     let mut open = vec![(document, 0)];
     let mut found = Vec::new();
     while let Some((document, depth)) = open.pop() {

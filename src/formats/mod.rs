@@ -7,43 +7,26 @@
 //! decided about, so that a large plan costs little and positions are those of what was pasted. Texts that had to be repaired,
 //! and the mark for unknown values, stand behind the pasted text and have no position.
 
-mod builder;
 mod choose;
 mod collections;
-mod cursor;
-mod databricks;
 mod detect;
-mod extract;
-mod pairs;
-mod plan;
-mod printed_diff;
-mod pulumi;
-mod python_literal;
 mod rule_files;
-mod skipped_keys;
-mod terraform;
 mod unread;
 
+pub use crate::tools::custom::printed_diff::printed_document;
+pub use crate::tools::pulumi::stack_export::{exports, is_export};
 pub use collections::many_resources_warning;
-pub use cursor::Cursor;
 pub use detect::{is_plan, may_hold_many};
-pub use plan::{
-    ChangeValues, Dependency, LoggedCall, Plan, ResourceChange, Section, Settings, SideSpans, StatedChange,
-    WrittenResource,
-};
-pub use printed_diff::printed_document;
-pub use pulumi::stack_export::{exports, is_export};
-pub use pulumi::state::STACK;
-pub use rule_files::replace_paths::{SchemaProperty, SchemaType, replace_on_changes};
 pub use rule_files::{ReadFile, RuleFileFormat, read_rules};
-pub use terraform::address::{
-    AddressPart, WantedInstance, are_meant, instances, of_parts as address_of, parts as address_parts,
-};
 
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::{Cursor, documents};
+use crate::input::extract::{self, ExtractedDocuments};
+use crate::model::Plan;
 use crate::schema::{Confidence, DetectedFormat, Format, Severity};
-use builder::PlanBuilder;
+use crate::tools::custom::{pairs, printed_diff};
+use crate::tools::{databricks, pulumi, terraform};
 use choose::{ChosenPlan, choose, first_hint, has_plan};
-use extract::ExtractedDocuments;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
 
@@ -66,7 +49,7 @@ pub fn read(bytes: Vec<u8>, limits: Limits) -> Result<Plan, ParseFailure> {
     read_documents(&mut builder, &chosen);
     builder.leave_out_lone_sides();
     if chosen.format == Format::Pairs {
-        pairs::report_others(&mut builder, &extracted.documents);
+        report_non_pairs(&mut builder, &extracted.documents);
     }
     extracted.documents.iter().for_each(|document| builder.report_repeated_keys(document));
     report_several(&mut builder, &chosen);
@@ -178,7 +161,7 @@ fn read_documents(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
     let documents = &chosen.documents[..];
     match chosen.format {
         Format::TerraformPlan => documents.iter().for_each(|plan| terraform::plan::read(builder, *plan)),
-        Format::DatabricksPlan => documents.iter().for_each(|plan| databricks::read(builder, *plan)),
+        Format::DatabricksPlan => documents.iter().for_each(|plan| databricks::plan::read(builder, *plan)),
         Format::Pairs => documents.iter().for_each(|pair| pairs::read(builder, *pair)),
         Format::PulumiPreview => pulumi::preview::read(builder, documents),
         Format::PulumiEvents => pulumi::events::read(builder, documents),
@@ -207,5 +190,14 @@ fn report_several(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
         let times = chosen.repeated + 1;
         let message = format!("the same plan stands in the text {times} times; it is read once");
         builder.report(Code::PlanSeveral, message, None);
+    }
+}
+
+/// Reports what stands beside the pairs, in a list or by itself, and is none.
+fn report_non_pairs(builder: &mut PlanBuilder, roots: &[Document]) {
+    let roots: Vec<Cursor> = roots.iter().map(Cursor::root).collect();
+    let is_read = |element: &Cursor| matches!(detect::shape(*element), Some(detect::DocumentShape::Read(_)));
+    for element in documents(&roots).into_iter().filter(|element| !is_read(element)) {
+        builder.report(Code::PlanEntry, "an element has no `old` and `new`; it is left out", element.span());
     }
 }

@@ -4,9 +4,9 @@
 //! fragments are therefore checked against the plan that was read. They are an error only if they mention a change that the plan
 //! lacks, or if they end before their summary.
 
-use super::cursor::Cursor;
-use super::extract::ExtractedDocuments;
-use super::plan::{ResourceChange, Section};
+use crate::input::cursor::Cursor;
+use crate::input::extract::ExtractedDocuments;
+use crate::model::{ResourceChange, Section};
 use crate::schema::Action;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::Source;
@@ -101,12 +101,12 @@ impl<'p> ActionIndex<'p> {
         // Pulumi prints the results of a refresh like planned changes.
         let is_printed = |change: &&ResourceChange| {
             change.section == Section::Planned
-                || change.section == Section::Drift && change.dialect == Dialect::Pulumi
+                || change.section == Section::Drift && change.tool.dialect == Dialect::Pulumi
         };
         for change in changes.iter().filter(is_printed) {
             let Some(stated) = &change.stated else { continue };
             // Pulumi prints the removal of a retained resource as a deletion.
-            let is_retained = stated.action == Action::Forget && change.dialect == Dialect::Pulumi;
+            let is_retained = stated.action == Action::Forget && change.tool.dialect == Dialect::Pulumi;
             let action = if is_retained { Action::Delete } else { stated.action };
             index.named.extend([(change.address.as_str(), action), (change.r#type.as_str(), action)]);
             *index.counts.entry(action).or_default() += 1;
@@ -274,7 +274,7 @@ impl<'p> UnreadScanner<'p> {
         let kind = UnreadKind::PreviewText;
         if line.contains("Previewing update") || line.contains("Previewing destroy") {
             // Next to Pulumi's own JSON, the banner alone is log noise.
-            if self.changes.first().is_none_or(|change| change.dialect != Dialect::Pulumi) {
+            if self.changes.first().is_none_or(|change| change.tool.dialect != Dialect::Pulumi) {
                 self.awaiting_summary.entry(kind).or_insert(span);
             }
         } else if line.trim_end().ends_with("Resources:") {

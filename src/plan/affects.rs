@@ -1,7 +1,7 @@
 //! Who else is hit because of a resource of a plan.
 
 use super::cascade::{DependencyGraph, NamedUse, PlanOutcomes};
-use crate::formats::Dependency;
+use crate::model::Dependency;
 use crate::schema::{Action, Affected, Affects, Format, Link};
 
 /// A resource that is hit because of another one.

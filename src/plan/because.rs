@@ -5,10 +5,11 @@ use super::change_causes::ChangeCause;
 use super::fixpoint::PlanInputs;
 use super::twins::{Twin, Twins, Values, twins};
 use crate::decide::limits;
-use crate::formats::{Plan, ResourceChange, STACK, Section};
+use crate::model::{Plan, ResourceChange, Section};
 use crate::schema::{
     Action, Because, ChangedBy, Classification, Event, Format, Grade, LinkKind, ReallyChanges,
 };
+use crate::tools::pulumi::state::STACK;
 use json_diff::diagnostic::Code;
 use json_diff::path::{Path, PathSyntax};
 use std::collections::BTreeSet;

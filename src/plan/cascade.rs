@@ -4,7 +4,7 @@
 use super::resource::{DependencyEffects, ResourceOutcome, documents};
 use super::unchanged_inputs;
 use crate::decide::{UPSTREAM_REASONS, Upstream};
-use crate::formats::{
+use crate::model::{
     ChangeValues, Dependency, Plan, ResourceChange, Section, SideSpans, WantedInstance, are_meant, instances,
 };
 use crate::schema::{Action, CausedBy, Certainty, Format, Verdict};

@@ -7,7 +7,7 @@ use super::same_content::{is_same_content, is_same_file};
 use super::twins::{ENOUGH, Values};
 use crate::decide::limits;
 use crate::equivalence::is_generated_value;
-use crate::formats::{ChangeValues, Dependency, ResourceChange, Section, SideSpans};
+use crate::model::{ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::report::{CountedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Grade, ReallyChanges};
 use json_diff::json::{Document, NodeKind};

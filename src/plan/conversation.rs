@@ -8,7 +8,7 @@ use super::resource::DependencyEffects;
 use crate::decide::limits;
 use crate::diagnostics::first_of;
 use crate::explain;
-use crate::formats::{ChangeValues, LoggedCall, ResourceChange, Section, SideSpans};
+use crate::model::{ChangeValues, LoggedCall, ResourceChange, Section, SideSpans};
 use crate::report::{ProviderAnswers, ReviewedResource};
 use crate::rules::Flag;
 use crate::schema::{
@@ -93,8 +93,12 @@ impl ReviewedPlan {
             // The provider knows what replaces its resource; the rules need not say it again.
             replace_paths: change.replace_paths.iter().filter(|_| is_diff).cloned().collect(),
             secrets: change.secrets.clone(),
-            dialect: change.dialect,
-            ..ResourceChange::new(Section::Planned, change.address.clone(), change.r#type.clone())
+            ..ResourceChange::new(
+                change.tool,
+                Section::Planned,
+                change.address.clone(),
+                change.r#type.clone(),
+            )
         };
         self.inputs.review_change(&exchange, &DependencyEffects::default()).ok()
     }

@@ -9,7 +9,7 @@ use super::no_op;
 use super::resource::{self, DependencyEffects, ResourceOutcome};
 use crate::decide::{PlanRules, limits};
 use crate::explain::SecretTexts;
-use crate::formats::{Plan, ResourceChange, Section};
+use crate::model::{Plan, ResourceChange, Section};
 use crate::report::ReviewedResource;
 use crate::schema::{Options, Resource};
 use json_diff::diagnostic::Problem;

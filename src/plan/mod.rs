@@ -29,7 +29,8 @@ pub use twins::{Place, Twin, Values};
 use crate::decide::{PlanRules, limits};
 use crate::diagnostics::diagnostics;
 use crate::explain::SecretTexts;
-use crate::formats::{ChangeValues, Plan, ResourceChange, Section, many_resources_warning};
+use crate::formats::many_resources_warning;
+use crate::model::{ChangeValues, Plan, ResourceChange, Section};
 use crate::report::ReviewedResource;
 use crate::schema::{
     Action, AddressMove, Affects, Diagnostic, Fix, Format, Input, Options, Outcome, ReallyChanges, Report,

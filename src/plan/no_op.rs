@@ -1,6 +1,6 @@
 //! Most resources of a plan have one text on both sides. Their outcome is known without reading it into a tree.
 
-use crate::formats::{ChangeValues, Plan, ResourceChange, SideSpans};
+use crate::model::{ChangeValues, Plan, ResourceChange, SideSpans};
 use crate::schema::{Action, Counts, Outcome, Resource};
 use json_diff::json::{self, Limits};
 use json_diff::pulumi_value;

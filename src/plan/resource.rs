@@ -3,7 +3,7 @@
 use super::state_values::with_state_values;
 use crate::decide::{Documents, NewIs, PlanFacts, ResourceDecision, StatedChanges, Upstream, limits};
 use crate::explain::{SecretTexts, SideLabels};
-use crate::formats::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
+use crate::model::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
 use crate::report::{DisplayContext, ExplainedDecision, ReviewedResource};
 use crate::rules::Rules;
 use crate::schema::{Action, Certainty, Counts, Format, Options, Outcome, ReplaceOrder, Resource, Verdict};
@@ -80,7 +80,7 @@ pub fn decide(
     let options = Options {
         r#type: Some(change.r#type.clone()),
         old_is: change.old_is(),
-        dialect: change.dialect,
+        dialect: change.tool.dialect,
         ignore_changes: change.ignore_changes.clone(),
         reveal: options.reveal.clone(),
         limits: options.limits,
@@ -258,7 +258,7 @@ fn certainty(plan: &Plan, change: &ResourceChange, action: Action, resource: &Re
         return Certainty::Past;
     }
     let Counts { real, spurious, masked, unknown, .. } = resource.counts;
-    let is_open = match change.dialect {
+    let is_open = match change.tool.dialect {
         Dialect::Json => action == Action::Update && real + spurious + masked == 0,
         Dialect::Pulumi => matches!(action, Action::Update | Action::Replace),
     };

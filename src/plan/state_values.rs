@@ -3,7 +3,7 @@
 //! Each entry of a Pulumi detailed diff names its own baseline: the old inputs, or with `inputDiff: false` the old outputs. One
 //! resource can have entries of both kinds.
 
-use crate::formats::SideSpans;
+use crate::model::SideSpans;
 use json_diff::diagnostic::Span;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind, Source};
 use json_diff::path::{Path, Step};

@@ -5,7 +5,7 @@
 //! that a function made of it stays unknown.
 
 use super::resource;
-use crate::formats::{ChangeValues, Dependency, Plan, ResourceChange, StatedChange};
+use crate::model::{ChangeValues, Dependency, Plan, ResourceChange, StatedChange};
 use json_diff::json::{Document, Limits, NodeId, NodeKind};
 use json_diff::kinds::Dialect;
 use json_diff::pulumi_value;
@@ -73,7 +73,7 @@ pub fn gives_value(
         let follows = |texts: &BTreeSet<Vec<u8>>, others: &BTreeSet<Vec<u8>>, document: &Document| {
             texts.iter().any(|text| !others.contains(text) && has(document, text))
         };
-        return source.dialect == Dialect::Pulumi
+        return source.tool.dialect == Dialect::Pulumi
             && follows(&before, &after, &taken.old)
             && follows(&after, &before, &taken.new);
     };

@@ -2,8 +2,8 @@
 
 use crate::decide::ResourceDecision;
 use crate::explain::{Explainer, Explanation, Masking, SecretTexts, SideLabels, state_secrets};
-use crate::pulumi;
 use crate::schema::Outcome;
+use crate::tools::pulumi::engine;
 use json_diff::diff::PairId;
 
 use json_diff::path_set::PatternSet;
@@ -63,8 +63,8 @@ fn secret_paths(decision: &ResourceDecision) -> PatternSet {
     let mut paths = BTreeSet::new();
     for document in [pair.old, pair.new] {
         paths.extend(state_secrets(document).into_iter().map(|secret| secret.pattern));
-        if decision.options.r#type.as_deref() == Some(pulumi::STACK_REFERENCE) {
-            paths.extend(pulumi::secret_outputs(document));
+        if decision.options.r#type.as_deref() == Some(engine::STACK_REFERENCE) {
+            paths.extend(engine::secret_outputs(document));
         }
     }
     let secrets = &decision.plan_facts.secrets;

@@ -9,7 +9,7 @@ use crate::decide::documents::Documents;
 use crate::decide::effect::insert_sorted;
 use crate::decide::plan_facts::PlanFacts;
 use crate::decide::resource::ResourceDecision;
-use crate::formats::{Plan, StatedChange};
+use crate::model::{Plan, StatedChange};
 use crate::rules::Rules;
 use crate::schema::{Certainty, Classification, Counts, FieldAction, Options, Outcome, SettledBy};
 use json_diff::diagnostic::{Problem, Span};

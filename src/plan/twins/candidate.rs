@@ -1,7 +1,7 @@
 //! Objects that may have another address than before.
 
 use super::values::Values;
-use crate::formats::{Plan, ResourceChange, Section, Settings, WrittenResource, address_of, address_parts};
+use crate::model::{Plan, ResourceChange, Section, Settings, WrittenResource, address_of, address_parts};
 use crate::plan::cascade::DependencyGraph;
 use crate::plan::resource;
 use crate::schema::Action;

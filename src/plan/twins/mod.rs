@@ -17,7 +17,7 @@ pub use table::{Twin, Twins};
 pub use values::Values;
 
 use super::cascade::DependencyGraph;
-use crate::formats::{Plan, ResourceChange};
+use crate::model::{Plan, ResourceChange};
 use crate::schema::Action;
 use candidate::{Candidate, Candidates, action, is_successor};
 use json_diff::json::Limits;

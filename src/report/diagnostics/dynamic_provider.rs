@@ -2,8 +2,8 @@
 //! (upstream: `sdk/python/lib/pulumi/dynamic`, `sdk/nodejs/dynamic`).
 
 use crate::decide::{Documents, ResourceDecision, SiteContext, SiteDecision};
-use crate::pulumi::{DiffChanges, DiffResponse, Language};
 use crate::schema::OldIs;
+use crate::tools::pulumi::engine::{DiffChanges, DiffResponse, Language};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;

@@ -11,9 +11,9 @@ pub mod update_outputs;
 
 use crate::decide::{Documents, ResourceDecision, SiteDecision, ThreeWay};
 use crate::diagnostics::{diagnostics, first_of};
-use crate::pulumi::{self, Language, Property, WireForm, ignore_changes};
 use crate::rules::{Flag, Rule};
 use crate::schema::{Action, Diagnostic, Input};
+use crate::tools::pulumi::engine::{self, Language, Property, WireForm, ignore_changes};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::{DocumentRefs, Side};
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -118,7 +118,7 @@ impl ResourceDecision {
 
     /// The language of the provider, if it is a dynamic one.
     pub fn language(&self) -> Option<Language> {
-        self.options.r#type.as_deref().and_then(pulumi::language)
+        self.options.r#type.as_deref().and_then(engine::language)
     }
 
     /// What is wrong with one document by itself.

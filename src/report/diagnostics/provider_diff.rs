@@ -2,8 +2,8 @@
 
 use crate::decide::{Documents, ResourceDecision, SiteDecision};
 use crate::diagnostics::listed;
-use crate::pulumi::{DiffChanges, DiffResponse, PropertyName};
 use crate::schema::{Action, OldIs, Stated};
+use crate::tools::pulumi::engine::{DiffChanges, DiffResponse, PropertyName};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::Document;
 

@@ -1,0 +1,118 @@
+//! Rule files of other tools → the text of a rule set, and what in them no rule says.
+//!
+//! What JSON cannot know is a rule with a default: fields of structs and keys of maps are one here, a list is compared by position
+//! unless it is `keyed`, and the service returns a property unless it is `write-only`.
+
+use crate::input::rule_builder::{RuleFileReader, RuleSetBuilder};
+use crate::normalize::{self, NormalValue};
+use crate::rules::{EqualityWord, Term, Word};
+use crate::tools::{databricks, pulumi, terraform};
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
+use json_diff::pulumi_value::Scalar;
+use std::rc::Rc;
+
+/// What a rule file is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RuleFileFormat {
+    /// `resources.yml` of Databricks' direct engine, or the rules of one resource of it.
+    Databricks,
+    PulumiSchema,
+    TerraformSchema,
+}
+
+impl RuleFileFormat {
+    /// The names in the programming interface.
+    const NAMES: [(&'static str, RuleFileFormat); 3] = [
+        ("databricks-resources", RuleFileFormat::Databricks),
+        ("pulumi-schema", RuleFileFormat::PulumiSchema),
+        ("terraform-schema", RuleFileFormat::TerraformSchema),
+    ];
+
+    /// The kind of this name.
+    pub fn named(name: &str) -> Option<RuleFileFormat> {
+        Self::NAMES.iter().find(|(known, _)| *known == name).map(|(_, file)| *file)
+    }
+}
+
+/// A rule file that was read, to say where in it something is wrong.
+pub struct ReadFile {
+    pub source: Source,
+    /// What is to be said of it.
+    pub problems: Vec<Problem>,
+}
+
+/// Reads rule files as one: what the first one says comes before what the others say, as rules by hand come before generated
+/// ones. Gives the text of a rule set, and for each file what it says that no rule does.
+pub fn read_rules(texts: Vec<Vec<u8>>, file: Option<RuleFileFormat>) -> (String, Vec<ReadFile>) {
+    let mut rules = RuleSetBuilder::default();
+    let mut read = Vec::new();
+    for (index, text) in texts.into_iter().enumerate() {
+        let is_generated = index > 0;
+        match document(text) {
+            Ok((document, source)) => {
+                let mut problems = Vec::new();
+                let mut reader = RuleFileReader {
+                    document: &document,
+                    is_generated,
+                    rules: &mut rules,
+                    problems: &mut problems,
+                };
+                match file.or_else(|| kind(&document)) {
+                    Some(RuleFileFormat::Databricks) => databricks::rule_file::read(&mut reader, source.text()),
+                    Some(RuleFileFormat::PulumiSchema) => pulumi::rule_file::read(&mut reader),
+                    Some(RuleFileFormat::TerraformSchema) => terraform::rule_file::read(&mut reader),
+                    None => reader.report(
+                        Code::RuleFileUnknown,
+                        "this is no rule file that can be read; there are: resources.yml of Databricks, a Pulumi package schema, and the output of terraform providers schema -json".to_owned(),
+                    ),
+                }
+                read.push(ReadFile { source, problems });
+            }
+            Err(ParseFailure { source, problem, .. }) => {
+                read.push(ReadFile { source, problems: vec![problem] });
+            }
+        }
+    }
+    (rules.written(), read)
+}
+
+/// A document in JSON, or in YAML.
+fn document(text: Vec<u8>) -> Result<(Rc<Document>, Source), ParseFailure> {
+    let refused = match json::read(text.clone(), Limits::default()) {
+        Ok(document) => {
+            let source = document.source().clone();
+            return Ok((Rc::new(document), source));
+        }
+        Err(refused) => refused,
+    };
+    let yaml = [Term::new(Word::Equality(EqualityWord::Yaml), "")];
+    match normalize::canonical(&yaml, NormalValue::Scalar(Scalar::Text(text.into()))) {
+        Ok(NormalValue::Container(document, NodeId::ROOT)) => Ok((document, refused.source)),
+        _ if is_yaml_like(&refused.source) => {
+            let message = "this is neither JSON nor YAML that can be read: YAML needs one document without tags of its own";
+            Err(ParseFailure { problem: Problem::new(Code::RuleFileUnknown, message, None), ..refused })
+        }
+        _ => Err(refused),
+    }
+}
+
+/// Whether a text does not begin as JSON does.
+fn is_yaml_like(source: &Source) -> bool {
+    let text = source.text().trim_start();
+    !text.is_empty() && !text.starts_with(['{', '['])
+}
+
+/// What a document is, by its shape.
+fn kind(document: &Document) -> Option<RuleFileFormat> {
+    let has = |name| document.member(document.root(), name).is_some();
+    if has("provider_schemas") {
+        Some(RuleFileFormat::TerraformSchema)
+    } else if has("resources") && (has("name") || has("provider")) {
+        Some(RuleFileFormat::PulumiSchema)
+    } else if has("resources") || databricks::rule_file::CATEGORIES.iter().any(|(name, _)| has(name)) {
+        Some(RuleFileFormat::Databricks)
+    } else {
+        None
+    }
+}

@@ -1,0 +1,157 @@
+//! The builder that every format reads into: the changes, secrets and problems of a plan so far.
+
+use super::cursor::Cursor;
+use super::extract::empty_behind;
+use super::skipped_keys::is_skipped;
+use crate::diagnostics::first_of;
+use crate::model::{ChangeValues, Plan, ResourceChange, Section};
+use crate::schema::{Action, Format};
+use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::diff;
+use json_diff::json::{self, Document, Limits, NO_MARKS, NodeId, Source};
+use json_diff::pulumi_value::signature;
+use std::collections::BTreeSet;
+
+/// The text that is read, and what has been read of it.
+pub struct PlanBuilder<'s> {
+    pub source: &'s Source,
+    pub limits: Limits,
+    /// Where a text stands that marks a value as unknown.
+    mark: Span,
+    /// Where an empty object stands, for what is left out because it is one.
+    pub empty: Span,
+    /// Where damaged documents end.
+    pub cuts: Vec<u32>,
+    pub changes: Vec<ResourceChange>,
+    pub secrets: Vec<Span>,
+    pub marked: Vec<Span>,
+    pub problems: Vec<Problem>,
+    pub is_past: bool,
+}
+
+impl<'s> PlanBuilder<'s> {
+    pub fn new(source: &'s Source, mark: Span, limits: Limits) -> PlanBuilder<'s> {
+        PlanBuilder {
+            source,
+            limits,
+            mark,
+            empty: empty_behind(mark),
+            cuts: Vec::new(),
+            changes: Vec::new(),
+            secrets: Vec::new(),
+            marked: Vec::new(),
+            problems: Vec::new(),
+            is_past: false,
+        }
+    }
+
+    pub fn finish(self, format: Format) -> Plan {
+        let PlanBuilder { source, mark, changes, secrets, marked, problems, is_past, .. } = self;
+        Plan { source: source.clone(), mark, format, changes, secrets, marked, problems, is_past }
+    }
+
+    pub fn report(&mut self, code: Code, message: impl Into<String>, span: impl Into<Option<Span>>) {
+        self.problems.push(Problem::new(code, message, span));
+    }
+
+    /// Reports syntax errors in skipped sections, except those that a reader has already reported.
+    pub fn report_malformed(&mut self, problems: impl Iterator<Item = Problem>) {
+        let reported: BTreeSet<_> = self.problems.iter().map(Problem::identity).collect();
+        self.problems.extend(problems.filter(|problem| !reported.contains(&problem.identity())));
+    }
+
+    /// Reports a member that should be a list and is something else.
+    pub fn expect_list(&mut self, map: Cursor, name: &str) {
+        if map.is_no_list(name) {
+            let message = format!("`{name}` is no list; nothing of it is read");
+            self.report(Code::PlanEntry, message, map.span_of(name));
+        }
+    }
+
+    /// Whether all of a value stands in the text. One that is cut off is left out: what says that it is secret may be missing.
+    pub fn is_whole(&mut self, value: Cursor, what: &str) -> bool {
+        let ends_there = self.cuts.contains(&value.span().end);
+        let is_cut =
+            ends_there && json::skim(self.source, value.span(), self.limits, is_skipped).problem.is_some();
+        if is_cut {
+            self.report(Code::PlanEntry, format!("{what} is cut off; it is left out"), value.span());
+        }
+        !is_cut
+    }
+
+    /// Reads a stretch with everything in it, and reports what is wrong there.
+    pub fn read_part(&mut self, span: Span) -> Option<Document> {
+        match json::read_part(self.source, span, self.limits, NO_MARKS) {
+            Ok(document) => Some(document),
+            Err(failure) => {
+                self.problems.push(failure.problem);
+                None
+            }
+        }
+    }
+
+    /// What is no JSON in a stretch whose values are not needed.
+    pub fn damage_in(&self, span: Span) -> Option<Problem> {
+        if json::plain_members(self.source, span, self.limits, NO_MARKS).is_some() {
+            return None;
+        }
+        json::read_part(self.source, span, self.limits, NO_MARKS).err().map(|failure| failure.problem)
+    }
+
+    /// Reads a stretch in outline.
+    pub fn read_outline(&mut self, span: Span) -> Option<Document> {
+        let skimmed = json::skim(self.source, span, self.limits, is_skipped);
+        self.problems.extend(skimmed.problem);
+        skimmed.document
+    }
+
+    /// Remembers a stretch in which something may be marked as secret.
+    pub fn scan_for_secrets(&mut self, span: Span) {
+        if json::contains(self.source.slice(span), signature::SECRET) {
+            self.marked.push(span);
+        }
+    }
+
+    /// Leaves out the values of what is said to live on and has no values on one side: they would say that it is created or deleted.
+    pub fn leave_out_lone_sides(&mut self) {
+        for change in self.changes.iter_mut().filter(|change| change.section != Section::Output) {
+            let (ChangeValues::Pair(sides), Some(stated)) = (&change.values, &change.stated) else {
+                continue;
+            };
+            let (has_old, has_new) = (sides.old.is_some(), sides.new.or(sides.unknown).is_some());
+            let is_missing = match stated.action {
+                Action::NoOp | Action::Update => has_old != has_new,
+                Action::Replace => has_old && !has_new,
+                _ => false,
+            };
+            if is_missing {
+                let side = if has_old { "after" } else { "before" };
+                let message = format!(
+                    "the plan has no values of `{}` {side} the change; what changes in it cannot be told",
+                    change.address
+                );
+                self.problems.push(Problem::new(Code::PlanEntry, message, None));
+                change.values = ChangeValues::None;
+                change.changes_secrecy = false;
+            }
+        }
+    }
+
+    /// Reports keys of the plan itself that stand more than once in an object. Those of values are found when these are compared.
+    pub fn report_repeated_keys(&mut self, document: &Document) {
+        let repeated = diff::repeated_keys(document);
+        let message = "this key stands again later in the same object; the last one counts";
+        let problem = |key: NodeId| Problem::new(Code::DuplicateKey, message, document.span(key));
+        self.problems.extend(first_of(repeated.into_iter().map(problem), "repeated keys follow."));
+    }
+
+    /// Whether a stretch is null.
+    pub fn is_null(&self, span: Span) -> bool {
+        self.source.slice(span) == "null"
+    }
+
+    /// Whether `true` may stand in a stretch.
+    pub fn holds_true(&self, span: Span) -> bool {
+        json::contains(self.source.slice(span), "tru")
+    }
+}

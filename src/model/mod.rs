@@ -1,0 +1,16 @@
+//! The tool-independent plan model. Readers produce it, and all later stages consume it.
+
+pub mod address;
+mod change;
+mod plan;
+mod profile;
+
+pub use address::{
+    AddressPart, WantedInstance, are_meant, instances, of_parts as address_of, parts as address_parts,
+};
+pub use change::{
+    ChangeValues, Dependency, LoggedCall, OldObject, ResourceChange, Section, Settings, SideSpans,
+    StatedChange, WrittenResource,
+};
+pub use plan::Plan;
+pub use profile::ToolProfile;

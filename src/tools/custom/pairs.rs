@@ -1,0 +1,45 @@
+//! A list of resources, each as `{"old", "new"}`, with what a tool knows of it beside: `oldIs`, and the addresses in `dependsOn`.
+
+use super::profile::PROFILE;
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use crate::model::{ChangeValues, Dependency, ResourceChange, Section, SideSpans};
+use crate::schema::LinkKind;
+use crate::tools::pulumi::state::{members, unknown};
+use json_diff::diagnostic::Code;
+use std::rc::Rc;
+
+/// Members that name a resource, the best first.
+const NAMES: [&str; 4] = ["address", "urn", "name", "id"];
+
+pub fn read(builder: &mut PlanBuilder, pair: Cursor) {
+    if !builder.is_whole(pair, "an element") {
+        return;
+    }
+    let number = builder.changes.len() + 1;
+    let named = NAMES.iter().find_map(|name| pair.get(name)?.written());
+    let side = |builder: &PlanBuilder, name| pair.span_of(name).filter(|span| !builder.is_null(*span));
+    let old = side(builder, "old");
+    let old_is = pair.get("oldIs").map_or("\"inputs\"", Cursor::json);
+    if !["\"inputs\"", "\"state\""].contains(&old_is) {
+        let message = "`oldIs` is neither \"inputs\" nor \"state\"; old is taken for inputs";
+        builder.report(Code::PlanEntry, message, pair.span_of("oldIs"));
+    }
+    let is_state = old_is == "\"state\"";
+    let sides = SideSpans { old, new: side(builder, "new"), state: old, is_state, ..SideSpans::default() };
+    let dependencies = pair.texts("dependsOn").into_iter();
+    // Unknown values matter only for tracing them to a dependency.
+    let properties = members(builder, sides.new.filter(|_| pair.has("dependsOn")));
+    let entry = ResourceChange {
+        unknown: Rc::new(unknown(builder, &properties)),
+        values: ChangeValues::Pair(sides),
+        dependencies: dependencies.map(|address| Dependency::new(address, LinkKind::Dependency)).collect(),
+        ..ResourceChange::new(
+            &PROFILE,
+            Section::Planned,
+            named.unwrap_or_else(|| format!("#{number}")),
+            pair.text_of("type").unwrap_or_default(),
+        )
+    };
+    builder.changes.push(entry);
+}

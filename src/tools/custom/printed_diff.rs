@@ -1,0 +1,255 @@
+//! What people print while they look for a cause → a plan of one resource: lines of a log that name a key with both values, or
+//! two dictionaries as Python prints them, or as JSON.
+//!
+//! Whatever holds two objects would look like the second, so that is one only if the text says so, or holds nothing else.
+
+use super::profile::PROFILE;
+use super::python_literal::literal;
+use crate::model::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
+use crate::schema::Format;
+use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::diff::Side;
+use json_diff::json::{self, Document, Limits, ParseFailure, Source, quoted};
+use json_diff::pulumi_value;
+
+/// A side of one resource that was printed by Python where JSON was expected: its quotes tell.
+///
+/// # Errors
+/// The failure as it was, if the text is something else.
+pub fn printed_document(failure: ParseFailure, limits: Limits) -> Result<Document, ParseFailure> {
+    if failure.problem.code != Code::Quotes {
+        return Err(failure);
+    }
+    let text = failure.source.text();
+    match literal(text).filter(|(_, length)| text[*length..].trim().is_empty()) {
+        Some((json, _)) => pulumi_value::read(json.into_bytes(), limits),
+        None => Err(failure),
+    }
+}
+
+/// Two sides that were found in a text, behind it: as JSON they have no place in what was pasted.
+pub struct PrintedDiff {
+    pub source: Source,
+    pub change: ResourceChange,
+    /// Lines that name a key and whose values cannot be read.
+    pub unread: usize,
+}
+
+impl PrintedDiff {
+    /// The plan that says this and nothing else.
+    pub fn into_plan(self) -> Plan {
+        let PrintedDiff { source, change, unread } = self;
+        let mut problems = Vec::new();
+        if unread > 0 {
+            let lines = if unread == 1 { "one line".to_owned() } else { format!("{unread} lines") };
+            let message = format!("the values in {lines} cannot be read");
+            problems.push(Problem::new(Code::PlanEntry, message, None));
+        }
+        Plan {
+            source,
+            mark: Span::default(),
+            format: Format::DiffLog,
+            changes: vec![change],
+            secrets: Vec::new(),
+            marked: Vec::new(),
+            is_past: false,
+            problems,
+        }
+    }
+}
+
+/// Finds both sides of one resource in a text; nothing if it is no such log.
+pub fn find(text: &str) -> Option<PrintedDiff> {
+    let found = lines(text).or_else(|| {
+        let (old, new) = dictionaries(text)?;
+        Some(PrintedSides { old, new, ..PrintedSides::default() })
+    });
+    // What is JSON as a whole is no log, whatever stands in it.
+    let PrintedSides { old, new, unread, is_state } =
+        found.filter(|_| json::read(text.into(), Limits::default()).is_err())?;
+    let (source, tail) = Source::with_tail(text.to_owned(), &[&old, &new]);
+    let middle = tail.start + old.len() as u32;
+    let old = Some(Span { start: tail.start, end: middle });
+    let sides = SideSpans {
+        old,
+        state: old,
+        new: Some(Span { start: middle, end: tail.end }),
+        is_state,
+        ..SideSpans::default()
+    };
+    let change = ResourceChange {
+        values: ChangeValues::Pair(sides),
+        ..ResourceChange::new(&PROFILE, Section::Planned, String::new(), String::new())
+    };
+    Some(PrintedDiff { source, change, unread })
+}
+
+/// Both sides as JSON.
+#[derive(Default)]
+struct PrintedSides {
+    old: String,
+    new: String,
+    /// Lines whose values cannot be read.
+    unread: usize,
+    /// Old is what the provider recorded.
+    is_state: bool,
+}
+
+/// `DIFF key: old='3' (str) new=3 (int)`, a line for each key.
+fn lines(text: &str) -> Option<PrintedSides> {
+    let (mut old, mut new, mut unread, mut is_state) = (Vec::new(), Vec::new(), 0, true);
+    for line in text.lines() {
+        let Some((_, rest)) = line.split_once("DIFF ") else { continue };
+        match values(rest) {
+            Some((key, before, after)) => {
+                is_state &= after.is_some();
+                // Python's `dict.get` returns `None` for an absent key.
+                let [before, after] = [before, after].map(|value| value.filter(|json| json != "null"));
+                old.extend(before.map(|value| format!("{}:{value}", quoted(key))));
+                new.extend(after.map(|value| format!("{}:{value}", quoted(key))));
+            }
+            None => unread += 1,
+        }
+    }
+    let is_any = !old.is_empty() || !new.is_empty();
+    let object = |members: &[String]| format!("{{{}}}", members.join(","));
+    is_any.then(|| PrintedSides { old: object(&old), new: object(&new), unread, is_state })
+}
+
+/// The key of a line and both values; `None` for a value printed as missing.
+fn values(line: &str) -> Option<(&str, Option<String>, Option<String>)> {
+    let (key, rest) = line.split_once(": old=")?;
+    let (old, rest) = value(rest)?;
+    let (_, rest) = rest.split_once("new=")?;
+    let (new, _) = value(rest)?;
+    Some((key.trim(), old, new))
+}
+
+/// Words for a key that is not there.
+const MISSING: [&str; 4] = ["<missing>", "missing", "<undefined>", "undefined"];
+
+fn value(text: &str) -> Option<(Option<String>, &str)> {
+    if let Some(missing) = MISSING.iter().find(|word| text.starts_with(**word)) {
+        return Some((None, text.get(missing.len()..)?));
+    }
+    let (json, length) = literal(text)?;
+    Some((Some(json), text.get(length..)?))
+}
+
+/// Two dictionaries as they are printed, the old one first.
+fn dictionaries(text: &str) -> Option<(String, String)> {
+    let (before, first, rest) = next_dictionary(text)?;
+    let (between, second, after) = next_dictionary(rest)?;
+    let are_alone = !after.contains('{') && between.trim().lines().count() <= 1;
+    let sides = [before, between].map(named_side);
+    match sides.map(|side| side.filter(|_| are_alone)) {
+        [Some(Side::Old), Some(Side::New)] => Some((first, second)),
+        [Some(Side::New), Some(Side::Old)] => Some((second, first)),
+        // One thing may have been printed before both: `diff {'a': 1} {'a': 2}`.
+        _ => {
+            let is_all = before.trim().lines().count() <= 1 && !before.contains('[');
+            let is_bare = |text: &str| !text.contains(char::is_alphanumeric);
+            let is_pair = is_all && is_bare(between) && is_bare(after) && are_states_of_one(&first, &second);
+            is_pair.then_some((first, second))
+        }
+    }
+}
+
+/// What stands before the first dictionary, the dictionary as JSON, and what comes after it.
+fn next_dictionary(text: &str) -> Option<(&str, String, &str)> {
+    let (before, rest) = text.split_at(text.find('{')?);
+    let (json, length) = literal(rest)?;
+    Some((before, json, rest.get(length..)?))
+}
+
+/// How words begin that say which side follows: `olds=`, `new inputs:`.
+const SIDES: [(&str, Side); 5] = [
+    ("old", Side::Old),
+    ("before", Side::Old),
+    ("previous", Side::Old),
+    ("new", Side::New),
+    ("after", Side::New),
+];
+
+/// The side that the last two words before a dictionary name.
+fn named_side(before: &str) -> Option<Side> {
+    let line = before.trim_end().lines().last()?.to_ascii_lowercase();
+    let mut words = line.rsplit(|mark: char| !mark.is_alphanumeric()).filter(|word| !word.is_empty()).take(2);
+    words.find_map(|word| SIDES.iter().find(|(start, _)| word.starts_with(start))).map(|(_, side)| *side)
+}
+
+/// Members by which a line of a log is known: when or how bad, and what.
+const LOG: [&[&str]; 2] =
+    [&["level", "severity", "time", "timestamp", "@timestamp", "ts"], &["msg", "message", "event"]];
+
+/// Members that are the same as long as a thing is the same.
+const IDENTITY: [&str; 3] = ["id", "urn", "address"];
+
+/// Whether two objects look like one thing at two times: they share most of their keys, and are no lines of a log.
+fn are_states_of_one(old: &str, new: &str) -> bool {
+    let [Ok(old), Ok(new)] = [old, new].map(|text| json::read(text.into(), Limits::default())) else {
+        return false;
+    };
+    let (in_old, in_new) = (old.property_names(), new.property_names());
+    let shared = in_old.iter().filter(|name| in_new.contains(*name)).count();
+    let is_log = LOG.iter().all(|names| names.iter().any(|name| in_old.contains(*name)));
+    let value = |document: &Document, name| {
+        document.member(document.root(), name).map(|value| document.raw(value).to_owned())
+    };
+    let are_two = IDENTITY
+        .iter()
+        .any(|name| value(&old, name).zip(value(&new, name)).is_some_and(|(old, new)| old != new));
+    shared > 0 && 2 * shared >= in_old.len().min(in_new.len()) && !is_log && !are_two
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::ChangeValues;
+
+    #[test]
+    fn both_sides() {
+        let table = [
+            (
+                "DIFF retention_ms: old='604800000' (str) new=604800000 (int)\nother\n  DIFF tags: old={'a': 1} (dict) new=<missing>\n",
+                Some((
+                    "{\"retention_ms\":\"604800000\",\"tags\":{\"a\":1}}",
+                    "{\"retention_ms\":604800000}",
+                    0,
+                )),
+            ),
+            ("DIFF a: old=1 new=2\nDIFF b: old=<object at 0x1> new=2", Some(("{\"a\":1}", "{\"a\":2}", 1))),
+            ("olds={'a': '3'}\nnews={'a': 3}", Some(("{\"a\":\"3\"}", "{\"a\":3}", 0))),
+            ("[app] new inputs: {'a': 3}\n[app] Old inputs:\n{}\ndone", Some(("{}", "{\"a\":3}", 0))),
+            ("old {\"a\": null}\nnew {\"a\": true}", Some(("{\"a\":null}", "{\"a\":true}", 0))),
+            ("diff {'a': 1} -> {'a': 2, 'b': 3}", Some(("{\"a\":1}", "{\"a\":2,\"b\":3}", 0))),
+            // Two objects that are no comparison.
+            ("{\"level\": \"info\", \"msg\": \"start\"}\n{\"level\": \"error\", \"msg\": \"stop\"}", None),
+            ("config: {} env: {}", None),
+            ("config: {'region': 'x'} env: {'region': 'y'}", None),
+            ("config loaded: {}\nenv: {}\nError: no credentials", None),
+            ("{'id': 1, 'name': 'a'}\n{'id': 2, 'name': 'b'}", None),
+            ("{'a': 1}\n{'b': 1}", None),
+            ("{'a': 1}\n{'a': 2}\n{'a': 3}", None),
+            ("old {'a': 1}\nsome\nlines\nnew {'a': 2}", None),
+            ("old {'a': 1}\nnew {'a': 2}\nthen {3}", None),
+            // JSON is what it is.
+            ("{\"on\": true, \"old\": {\"a\": 1}, \"new\": {\"a\": 2}}", None),
+            ("[{\"a\": 1}, {\"a\": 2}]", None),
+            ("[\"old\", {\"a\": 1}, \"new\", {\"a\": 2}]", None),
+            ("[\"DIFF a: old=1 new=2\"]", None),
+            ("{'a': 1}", None),
+            ("DIFF nothing here", None),
+            ("", None),
+        ];
+        for (text, expected) in table {
+            let found = find(text).map(|found| {
+                let ChangeValues::Pair(sides) = &found.change.values else { panic!("a log has two sides") };
+                let side = |span: Option<_>| found.source.slice(span.unwrap()).to_owned();
+                (side(sides.old), side(sides.new), found.unread)
+            });
+            let found = found.as_ref().map(|(old, new, unread)| (old.as_str(), new.as_str(), *unread));
+            assert_eq!(found, expected, "{text}");
+        }
+    }
+}

@@ -1,0 +1,219 @@
+//! The calls of providers in a log, resource by resource: what each got, what it gave, and how it ended.
+
+use super::state::members;
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::{Cursor, documents};
+use crate::model::{LoggedCall, SideSpans};
+use crate::schema::{CallEnd, ProviderMethod};
+use indexmap::IndexMap;
+use json_diff::diagnostic::Code;
+use json_diff::path::{Path, Step};
+
+/// The service whose calls are about resources.
+const PROVIDER: &str = "/pulumirpc.ResourceProvider/";
+
+/// The call in which a program says which outputs are secret.
+const REGISTRATION: &str = "/pulumirpc.ResourceMonitor/RegisterResource";
+
+/// A call about a resource.
+#[derive(Clone, Copy)]
+pub struct Call<'d> {
+    pub method: ProviderMethod,
+    line: Cursor<'d>,
+}
+
+/// All calls about one resource, in the order in which they began.
+pub struct ResourceCalls<'d> {
+    pub urn: String,
+    pub calls: Vec<Call<'d>>,
+    /// Outputs that are secret, whatever their values look like.
+    pub secret_outputs: Vec<String>,
+}
+
+impl<'d> ResourceCalls<'d> {
+    /// Finds the calls of a log.
+    pub fn all(builder: &mut PlanBuilder, roots: &[Cursor<'d>]) -> Vec<ResourceCalls<'d>> {
+        let mut resources: Vec<ResourceCalls> = Vec::new();
+        let mut by_urn: IndexMap<String, usize> = IndexMap::new();
+        for line in documents(roots) {
+            // A provider that knows no secrets gets in plain what another call marks.
+            builder.scan_for_secrets(line.span());
+            // The program hears of a resource once its provider is done.
+            if let Some((urn, names)) = registered_secrets(line)
+                && let Some(index) = by_urn.get(&urn)
+            {
+                resources[*index].secret_outputs = names;
+            }
+            let Some((urn, call)) = Call::read(builder, line) else { continue };
+            let index = *by_urn.entry(urn.clone()).or_insert(resources.len());
+            if index == resources.len() {
+                resources.push(ResourceCalls { urn, calls: Vec::new(), secret_outputs: Vec::new() });
+            }
+            resources[index].add(call);
+        }
+        for resource in &resources {
+            resource.collect_secrets(builder);
+        }
+        resources
+    }
+
+    /// Adds a call, whose request may have had a line of its own before.
+    fn add(&mut self, call: Call<'d>) {
+        let is_begun = |other: &Call| other.method == call.method && other.end() == CallEnd::Open;
+        match self.calls.iter_mut().rfind(|other| is_begun(other)) {
+            Some(begun) if call.end() != CallEnd::Open => *begun = call,
+            _ => self.calls.push(call),
+        }
+    }
+
+    /// Collects the values of secret outputs, which may stand elsewhere, too.
+    fn collect_secrets(&self, builder: &mut PlanBuilder) {
+        let calls = self.calls.iter().filter(|_| !self.secret_outputs.is_empty());
+        let states = calls
+            .flat_map(|call| [call.asked("olds"), call.asked("properties"), call.answered("properties")]);
+        for state in states.flatten() {
+            let outputs = members(builder, Some(state.span()));
+            builder.secrets.extend(self.secret_outputs.iter().filter_map(|name| outputs.get(name)));
+        }
+    }
+}
+
+/// The outputs that a program declares secret, by the URN of their resource.
+fn registered_secrets(line: Cursor) -> Option<(String, Vec<String>)> {
+    let request = line.get("request").filter(|_| line.text_of("method").as_deref() == Some(REGISTRATION))?;
+    Some((line.get("response")?.text_of("urn")?, request.texts("additionalSecretOutputs")))
+}
+
+impl<'d> Call<'d> {
+    /// Reads a line, if it is a call about a resource, with the URN of that.
+    fn read(builder: &mut PlanBuilder, line: Cursor<'d>) -> Option<(String, Call<'d>)> {
+        let name = line.text_of("method")?.strip_prefix(PROVIDER)?.to_owned();
+        let method = ProviderMethod::ALL.iter().find(|method| name.eq_ignore_ascii_case(method.as_str()))?;
+        let call = Call { method: *method, line };
+        let Some(urn) = call.asked("urn").and_then(Cursor::text) else {
+            builder.report(
+                Code::PlanEntry,
+                format!("a call of {name} has no URN; it is left out"),
+                line.span(),
+            );
+            return None;
+        };
+        builder.is_whole(line, &format!("a call about `{urn}`")).then_some((urn, call))
+    }
+
+    /// A member of the request.
+    pub fn asked(self, name: &str) -> Option<Cursor<'d>> {
+        self.line.get("request")?.get(name)
+    }
+
+    /// The response.
+    pub fn answer(self) -> Option<Cursor<'d>> {
+        self.line.get("response")
+    }
+
+    /// A member of the response.
+    pub fn answered(self, name: &str) -> Option<Cursor<'d>> {
+        self.answer()?.get(name)
+    }
+
+    /// The properties that `Check` refused. Why it did is left out: such a text may hold a secret.
+    fn refused(self) -> Vec<String> {
+        let failures = self.answered("failures").map(Cursor::elements).unwrap_or_default();
+        failures.filter_map(|failure| failure.text_of("property")).collect()
+    }
+
+    pub fn end(self) -> CallEnd {
+        let has_failed = self.line.elements_of("errors").next().is_some()
+            || self.answered("failures").is_some_and(|failures| failures.elements().next().is_some());
+        match self.answer() {
+            _ if has_failed => CallEnd::Failed,
+            Some(_) => CallEnd::Answered,
+            None => CallEnd::Open,
+        }
+    }
+
+    /// Whether the provider is told what there is so far.
+    pub fn has_old(self) -> bool {
+        let name = match self.method {
+            ProviderMethod::Create => return false,
+            ProviderMethod::Read | ProviderMethod::Delete => "properties",
+            ProviderMethod::Check | ProviderMethod::Diff | ProviderMethod::Update => "olds",
+        };
+        // An empty object has no quote in it.
+        self.asked(name).is_some_and(|old| old.json().contains('"'))
+    }
+
+    /// Whether nothing is done yet.
+    pub fn is_preview(self) -> bool {
+        self.asked("preview").is_some_and(Cursor::is_true)
+    }
+
+    /// Whether it is a look at a resource that is recorded.
+    pub fn is_refresh(self) -> bool {
+        self.method == ProviderMethod::Read && self.has_old()
+    }
+
+    /// Whether the service does not have the resource any more.
+    fn finds_nothing(self) -> bool {
+        let has_id = || self.answered("id").and_then(Cursor::text).is_some_and(|id| !id.is_empty());
+        self.method == ProviderMethod::Read && self.end() == CallEnd::Answered && !has_id()
+    }
+
+    /// What the provider got and what it gave; of `Diff`, the inputs that it got.
+    fn exchange(self) -> [Option<Cursor<'d>>; 2] {
+        match self.method {
+            ProviderMethod::Check => [self.asked("news"), self.answered("inputs")],
+            ProviderMethod::Diff => [self.asked("oldInputs"), self.asked("news")],
+            ProviderMethod::Update => [self.asked("news"), self.answered("properties")],
+            ProviderMethod::Create | ProviderMethod::Read => {
+                [self.asked("properties"), self.answered("properties")]
+            }
+            ProviderMethod::Delete => [None, None],
+        }
+    }
+
+    /// The properties that only the state has before a completed `Update`. The response should carry them over.
+    fn prior_outputs(self, builder: &mut PlanBuilder) -> Vec<Path> {
+        if self.method != ProviderMethod::Update || self.is_preview() || self.end() != CallEnd::Answered {
+            return Vec::new();
+        }
+        let [state, old, new] =
+            ["olds", "oldInputs", "news"].map(|name| members(builder, self.asked(name).map(Cursor::span)));
+        let outputs = state.into_iter().filter(|(name, _)| old.get(name).or(new.get(name)).is_none());
+        outputs.map(|(name, _)| Path(vec![Step::Key(name)])).collect()
+    }
+
+    /// The call as a plan keeps it.
+    pub fn logged(self, builder: &mut PlanBuilder) -> LoggedCall {
+        let end = self.end();
+        let [got, gave] = self.exchange().map(|side| Some(side.map_or(builder.empty, Cursor::span)));
+        let is_exchange = end == CallEnd::Answered && !self.finds_nothing();
+        let answer = self.answer().filter(|_| self.method == ProviderMethod::Diff);
+        let state = self.asked("olds").map(Cursor::span);
+        LoggedCall {
+            method: self.method,
+            end,
+            is_preview: self.is_preview(),
+            has_old: self.has_old(),
+            refused: self.refused(),
+            ignore_changes: self
+                .line
+                .get("request")
+                .map_or_else(Vec::new, |request| request.texts("ignoreChanges")),
+            values: SideSpans {
+                old: got,
+                new: gave.filter(|_| is_exchange),
+                state,
+                // Older engines send no `oldInputs`.
+                is_state: self.method == ProviderMethod::Diff
+                    && state.is_some()
+                    && self.asked("oldInputs").is_none(),
+                state_paths: self.prior_outputs(builder),
+                new_has_outputs: self.method == ProviderMethod::Update,
+                ..SideSpans::default()
+            },
+            provider_diff: answer.map(Cursor::span),
+            stables: answer.map_or_else(Vec::new, |answer| answer.texts("stables")),
+        }
+    }
+}

@@ -1,0 +1,113 @@
+//! The events of the engine: one on a line, or in `{"events": [...]}` (upstream: `sdk/go/common/apitype/events.go`).
+
+use super::preview::incomplete;
+use super::step::{PreviewStep, Spelling, Steps};
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::{Cursor, documents};
+use json_diff::diagnostic::Code;
+use json_diff::json::NodeKind;
+use std::collections::BTreeMap;
+
+pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
+    let mut steps = Steps::default();
+    let events = || documents(roots).into_iter().flat_map(events_in);
+    for event in events() {
+        if let Some(step) = step(builder, event, "resourcePreEvent") {
+            steps.add(step);
+        } else if let Some(step) = step(builder, event, "resOutputsEvent") {
+            done(builder, &mut steps, step);
+        }
+    }
+    let errors = events().filter(|event| is_error(*event)).count();
+    incomplete(builder, errors);
+    // Every stream ends with this event; one that was broken off has no summary before it.
+    let has = |name| events().any(|event| event.has(name));
+    if has("cancelEvent") && !has("summaryEvent") {
+        let message = "the run was broken off: the plan holds only what was planned before that";
+        builder.report(Code::PlanIncomplete, message, None);
+    } else if errors == 0 && is_truncated(events()) {
+        let message = "the event stream is truncated: a run has no summary event, so changes may be missing";
+        builder.report(Code::PlanIncomplete, message, None);
+    } else if lacks_steps(events()) {
+        let message = "the event stream is incomplete: its summary counts more changes than it contains";
+        builder.report(Code::PlanIncomplete, message, None);
+    }
+    // Of several runs the last one is what is asked about.
+    builder.is_past =
+        events().filter_map(|event| event.get("summaryEvent")).last().is_some_and(is_of_whole_run);
+    steps.push_changes(builder);
+}
+
+/// Whether any run in the stream ends without a summary.
+fn is_truncated<'d>(events: impl Iterator<Item = Cursor<'d>>) -> bool {
+    let (mut is_running, mut has_summary) = (false, false);
+    for event in events {
+        if event.has("summaryEvent") {
+            (is_running, has_summary) = (false, true);
+        } else if event.has("preludeEvent") && is_running {
+            return true;
+        } else if event.has("preludeEvent") || event.has("resourcePreEvent") {
+            is_running = true;
+        }
+    }
+    is_running || !has_summary
+}
+
+/// Whether a summary counts changes that have no event, as when a log keeps only its last lines.
+fn lacks_steps<'d>(events: impl Iterator<Item = Cursor<'d>>) -> bool {
+    // A step has up to two events, and a refresh changes its operation between them.
+    let mut seen: BTreeMap<String, [usize; 2]> = BTreeMap::new();
+    for event in events {
+        for (index, name) in ["resourcePreEvent", "resOutputsEvent"].into_iter().enumerate() {
+            if let Some(op) = event.get(name).and_then(|payload| payload.get("metadata")?.text_of("op")) {
+                seen.entry(op).or_default()[index] += 1;
+            }
+        }
+        let Some(summary) = event.get("summaryEvent") else { continue };
+        for op in ["create", "update", "replace", "delete"] {
+            let counted =
+                summary.get("resourceChanges").and_then(|counts| counts.get(op)?.json().parse().ok());
+            let [begun, done] = seen.remove(op).unwrap_or_default();
+            if counted > Some(begun.max(done)) {
+                return true;
+            }
+        }
+    }
+    false
+}
+
+fn events_in(document: Cursor) -> Vec<Cursor> {
+    if document.has("events") { document.elements_of("events").collect() } else { vec![document] }
+}
+
+fn step(builder: &mut PlanBuilder, event: Cursor, name: &str) -> Option<PreviewStep> {
+    let payload = event.get(name)?;
+    let Some(metadata) = payload.get("metadata") else {
+        builder.report(Code::PlanEntry, "an event says nothing of its step; it is left out", payload.span());
+        return None;
+    };
+    PreviewStep::read(builder, metadata, Spelling::Events)
+}
+
+fn is_error(event: Cursor) -> bool {
+    let severity = event.get("diagnosticEvent").and_then(|diagnostic| diagnostic.text_of("severity"));
+    severity.as_deref() == Some("error") || event.has("errorEvent") || event.has("resOpFailedEvent")
+}
+
+/// Whether a summary is that of a run that did all that it wanted, and was no preview.
+fn is_of_whole_run(summary: Cursor) -> bool {
+    summary.get("isPreview").is_some_and(|is_preview| is_preview.kind() == NodeKind::False)
+        && summary.text_of("result").as_deref() == Some("succeeded")
+}
+
+/// What a step that is done adds to the same step before it was done: outputs. After a look at a resource, it is what was found.
+fn done(builder: &mut PlanBuilder, steps: &mut Steps, step: PreviewStep) {
+    match steps.begun(&step) {
+        None => steps.add(step),
+        Some(begun) if begun.op == "refresh" && matches!(&*step.op, "update" | "delete") => {
+            let drift = step.drift(builder);
+            builder.changes.push(drift);
+        }
+        Some(begun) => begun.add_outputs(builder, step),
+    }
+}

@@ -1,0 +1,222 @@
+//! The log of the calls of providers that `PULUMI_DEBUG_GRPC` asks for (upstream: `sdk/go/pulumi-internal/rpcdebug`).
+//!
+//! A resource of which a provider was asked what changes has that answer. Of others, what was done tells what happens.
+
+use super::calls::{Call, ResourceCalls};
+use super::profile::PROFILE;
+use super::reasons::{DiffReasons, Inputs};
+use super::state::{members, unchanged, unknown};
+use super::urn::type_in;
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use crate::model::{ChangeValues, ResourceChange, Section, SideSpans};
+use crate::schema::{Action, CallEnd, ProviderMethod, ReplaceOrder, Stated};
+use crate::tools::pulumi::engine::{DiffChanges, DiffResponse, DiffResult, language};
+use json_diff::diagnostic::Code;
+use json_diff::path::{Path, Step};
+use std::rc::Rc;
+
+/// Reads a log: a change for each resource about which a provider was asked anything.
+pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
+    let resources = ResourceCalls::all(builder, roots);
+    if resources.is_empty() {
+        let message = "the log has no call about a resource: no provider was asked anything";
+        builder.report(Code::PlanIncomplete, message, None);
+    } else if resources.iter().any(is_unfinished) || is_program_running(roots) {
+        let message = "the provider log ends in the middle of a run, so changes may be missing";
+        builder.report(Code::PlanIncomplete, message, None);
+    }
+    if resources.iter().any(|resource| is_asked_again(resource)) {
+        let message = "providers were asked more than once about the same resource; the last answer counts";
+        builder.report(Code::PlanSeveral, message, None);
+    }
+    for resource in &resources {
+        let planned = planned_change(builder, resource);
+        let drift = drift(builder, resource, &planned);
+        builder.changes.push(planned);
+        builder.changes.extend(drift);
+    }
+}
+
+/// Whether a call has no response, or an existing resource was checked but never diffed.
+fn is_unfinished(ResourceCalls { calls, .. }: &ResourceCalls) -> bool {
+    let awaits_diff = |call: &Call| call.method == ProviderMethod::Check && call.has_old();
+    calls.iter().any(|call| call.end() == CallEnd::Open) || calls.iter().all(awaits_diff)
+}
+
+/// Whether the log records the start of the program but not its end.
+fn is_program_running(lines: &[Cursor]) -> bool {
+    let is_run = |line: &&Cursor| line.text_of("method").as_deref() == Some("/pulumirpc.LanguageRuntime/Run");
+    lines.iter().rfind(is_run).and_then(|run| run.text_of("progress")).as_deref() == Some("request_started")
+}
+
+/// Places of the calls of `Diff` that ask what the program changes. One behind a look at the resource asks what somebody else changed.
+fn diffs(ResourceCalls { calls, .. }: &ResourceCalls) -> impl Iterator<Item = usize> {
+    let is_look = |index: usize| index > 0 && calls[index - 1].is_refresh();
+    (0..calls.len()).filter(move |index| calls[*index].method == ProviderMethod::Diff && !is_look(*index))
+}
+
+/// Whether there are several answers to what the program changes.
+fn is_asked_again(resource: &ResourceCalls) -> bool {
+    diffs(resource).filter(|index| resource.calls[*index].answer().is_some()).count() > 1
+}
+
+fn planned_change(builder: &mut PlanBuilder, resource: &ResourceCalls) -> ResourceChange {
+    let ResourceCalls { urn, calls, secret_outputs } = resource;
+    // Of several answers, the engine goes by the last one.
+    let diff = diffs(resource).max_by_key(|index| (calls[*index].answer().is_some(), *index));
+    let r#type = calls.iter().find_map(|call| call.asked("type")?.text()).filter(|text| !text.is_empty());
+    let r#type = r#type.unwrap_or_else(|| type_in(urn));
+    let mut change = ResourceChange::new(&PROFILE, Section::Planned, urn.clone(), r#type);
+    change.secrets = secret_outputs.iter().map(|name| Path(vec![Step::Key(name.clone())])).collect();
+    change.calls = calls.iter().map(|call| call.logged(builder)).collect();
+    match diff {
+        Some(index) => add_answer(builder, &mut change, calls, index),
+        None => add_done(&mut change, resource),
+    }
+    change
+}
+
+/// Adds what the provider answered to the question what changes, and the values that it compared.
+fn add_answer(builder: &mut PlanBuilder, change: &mut ResourceChange, calls: &[Call], index: usize) {
+    let diff = calls[index];
+    let answer = diff.answer().and_then(|response| diff_result(builder, response));
+    let [old, new] = ["oldInputs", "news"].map(|name| diff.asked(name).map(Cursor::span));
+    let inputs = Inputs { old: members(builder, old), new: members(builder, new) };
+    let reasons = answer.as_ref().map(diff_reasons).unwrap_or_default();
+    let state = diff.asked("olds").map(Cursor::span);
+    let is_state = state.is_some()
+        && (old.is_none()
+            || language(&change.r#type).is_some()
+            || reasons.is_about_state(builder, &inputs, state));
+    let stated = decided(calls, index, answer.as_ref().and_then(stated));
+    let is_same = stated.as_ref().is_some_and(|stated| stated.action == Action::NoOp);
+    // `ignoreChanges` needs nothing more: the engine has put the old values into the new inputs before it asks.
+    let values = SideSpans {
+        old: Some(old.or(state).unwrap_or(builder.empty)),
+        new: Some(new.unwrap_or(builder.empty)),
+        state,
+        is_state,
+        state_paths: reasons.state_paths(),
+        ..SideSpans::default()
+    };
+    change.calls[index].values = values.clone();
+    change.stated = stated;
+    change.replace_paths = if is_same { Vec::new() } else { reasons.replace_paths(&inputs) };
+    change.changed_paths = if is_same { Some(Vec::new()) } else { reasons.changed_paths(&inputs) };
+    change.unknown = Rc::new(unknown(builder, &inputs.new));
+    change.values = ChangeValues::Pair(if is_same { unchanged(values) } else { values });
+}
+
+/// What the engine does. It has reasons beside the answer: an import, or options such as `replaceOnChanges`.
+fn decided(calls: &[Call], diff: usize, answered: Option<Stated>) -> Option<Stated> {
+    if is_imported(calls) {
+        return Some(Stated::of(Action::Import));
+    }
+    let after = &calls[diff + 1..];
+    let is_new = |call: &Call| {
+        matches!(call.method, ProviderMethod::Check | ProviderMethod::Create) && !call.has_old()
+    };
+    let is_replace = answered.as_ref().is_some_and(|stated| stated.action == Action::Replace);
+    let is_replaced = !is_replace && after.iter().any(is_new);
+    let stated = if is_replaced { Some(Stated::of(Action::Replace)) } else { answered };
+    stated.map(|stated| Stated { order: order(after).or(stated.order), ..stated })
+}
+
+/// Whether something that was not recorded was looked up, and then checked against the program.
+fn is_imported(calls: &[Call]) -> bool {
+    let is_found = |call: &Call| call.method == ProviderMethod::Read && !call.has_old();
+    let found = calls.iter().position(is_found);
+    found.is_some_and(|found| calls[found..].iter().any(|call| call.method == ProviderMethod::Check))
+}
+
+/// The order of a replacement, if it was done.
+fn order(calls: &[Call]) -> Option<ReplaceOrder> {
+    let place = |method| calls.iter().position(|call| call.method == method && !call.is_preview());
+    let (created, deleted) = place(ProviderMethod::Create).zip(place(ProviderMethod::Delete))?;
+    Some(if deleted < created { ReplaceOrder::DeleteFirst } else { ReplaceOrder::CreateFirst })
+}
+
+/// What a call does to a resource of which no provider was asked what changes, the strongest first.
+const DONE: [(ProviderMethod, Action); 5] = [
+    (ProviderMethod::Create, Action::Create),
+    (ProviderMethod::Delete, Action::Delete),
+    (ProviderMethod::Update, Action::Update),
+    (ProviderMethod::Read, Action::Read),
+    // A preview ends here.
+    (ProviderMethod::Check, Action::Create),
+];
+
+/// Adds what happens to a resource of which no provider was asked what changes: what was done says it.
+fn add_done(change: &mut ResourceChange, resource: &ResourceCalls) {
+    let last = |method| resource.calls.iter().rfind(|call| call.method == method);
+    let state = last(ProviderMethod::Delete).and_then(|call| call.asked("properties")).map(Cursor::span);
+    let done = DONE.iter().find_map(|(method, action)| Some((last(*method)?, *action)));
+    let (action, new) = match done {
+        _ if is_imported(&resource.calls) => (Action::Import, None),
+        Some((call, Action::Create)) if !call.has_old() => {
+            let action = if state.is_some() { Action::Replace } else { Action::Create };
+            (action, call.asked("properties").or_else(|| call.answered("inputs")).map(Cursor::span))
+        }
+        Some((_, action)) if action != Action::Create => (action, None),
+        _ => return,
+    };
+    let order = order(&resource.calls).filter(|_| action == Action::Replace);
+    let values = SideSpans { old: state, new, state, is_state: state.is_some(), ..SideSpans::default() };
+    change.stated = Some(Stated { order, ..Stated::of(action) });
+    if state.or(new).is_some() {
+        change.values = ChangeValues::Pair(values);
+    }
+}
+
+/// What a look at a resource found otherwise than it is recorded.
+fn drift(
+    builder: &mut PlanBuilder,
+    resource: &ResourceCalls,
+    planned: &ResourceChange,
+) -> Option<ResourceChange> {
+    let is_look = |call: &&Call| call.is_refresh() && call.end() == CallEnd::Answered;
+    let values = resource.calls.iter().rfind(is_look)?.logged(builder).values;
+    let [old, new] = [values.old, values.new].map(|side| side.map(|span| builder.source.slice(span)));
+    let differs = old != new;
+    differs.then(|| ResourceChange {
+        stated: new.is_none().then(|| Stated::of(Action::Delete)),
+        values: ChangeValues::Pair(values),
+        secrets: planned.secrets.clone(),
+        ..ResourceChange::new(&PROFILE, Section::Drift, planned.address.clone(), planned.r#type.clone())
+    })
+}
+
+/// What the provider answered, as the engine reads it.
+fn diff_result(builder: &mut PlanBuilder, response: Cursor) -> Option<DiffResult> {
+    let document = builder.read_part(response.span())?;
+    let (DiffResponse { result, .. }, problems) = DiffResponse::read(&document);
+    builder.problems.extend(problems);
+    // Without the flag, the engine does not look at the detail.
+    let detailed = result.detailed.filter(|_| response.flag("hasDetailedDiff"));
+    Some(DiffResult { detailed, ..result })
+}
+
+fn diff_reasons(result: &DiffResult) -> DiffReasons {
+    DiffReasons {
+        replaces: result.replace_keys.clone(),
+        diffs: result.changed_keys.clone(),
+        detail: result.detailed.clone().unwrap_or_default(),
+        by_engine: false,
+    }
+}
+
+/// What the engine makes of an answer: that nothing changes comes before everything else. Where the provider leaves it to the
+/// engine, the values decide.
+fn stated(result: &DiffResult) -> Option<Stated> {
+    let action = match result.changes {
+        DiffChanges::Unknown => return None,
+        DiffChanges::None => Action::NoOp,
+        DiffChanges::Some if result.replaces() => Action::Replace,
+        DiffChanges::Some => Action::Update,
+    };
+    let order =
+        if result.delete_before_replace { ReplaceOrder::DeleteFirst } else { ReplaceOrder::CreateFirst };
+    let order = (action == Action::Replace).then_some(order);
+    Some(Stated { action, reasons: result.replace_keys.clone(), order })
+}

@@ -1,0 +1,145 @@
+//! A Pulumi package schema: what replaces a resource, and what is secret (upstream: `pkg/codegen/schema`).
+
+use super::replace_paths::{SchemaProperty, SchemaType, replace_on_changes};
+use crate::input::rule_builder::{RuleFileReader, map_member};
+use json_diff::diagnostic::Code;
+use json_diff::json::{Document, Member, NodeId, NodeKind};
+use json_diff::path::{Path, PathSyntax};
+
+/// Types inside one another that are followed.
+const DEPTH: u32 = 50;
+
+/// Properties that are looked at for one resource: types may refer to one another in ever more ways.
+const MANY: u32 = 20_000;
+
+/// What a schema says of a property.
+#[derive(Clone, Copy)]
+struct SchemaMark {
+    /// The member that says it.
+    name: &'static str,
+    /// Where properties are that say it.
+    of: &'static str,
+    word: &'static str,
+}
+
+/// `willReplaceOnChanges` is documentation upstream, and says what the provider does.
+const MARKS: [SchemaMark; 3] = [
+    SchemaMark { name: "replaceOnChanges", of: "properties", word: "immutable(\"replaceOnChanges\")" },
+    SchemaMark {
+        name: "willReplaceOnChanges",
+        of: "inputProperties",
+        word: "immutable(\"willReplaceOnChanges\")",
+    },
+    SchemaMark { name: "secret", of: "inputProperties", word: "secret" },
+];
+
+pub fn read(reader: &mut RuleFileReader) {
+    let document = reader.document;
+    let Some(resources) = map_member(document, document.root(), "resources") else {
+        return reader.report(Code::RuleFileKey, "the schema has no resources".to_owned());
+    };
+    let types = map_member(document, document.root(), "types");
+    for member in document.members(resources) {
+        let r#type = document.text(member.key);
+        let mut is_cut = false;
+        left_out(reader, &r#type, member.value);
+        for mark in MARKS {
+            let Some(properties) = map_member(document, member.value, mark.of) else { continue };
+            let mut tree = Schema { document, types, mark, open: Vec::new(), left: MANY, is_cut: false };
+            let properties = tree.properties(properties, DEPTH);
+            is_cut |= tree.is_cut;
+            for path in replace_on_changes(&properties) {
+                if Path::parse(&path, PathSyntax::Own).is_ok() {
+                    reader.rules.add(&r#type, &path, mark.word.to_owned());
+                } else {
+                    reader.report(Code::PathSyntax, format!("invalid path `{path}` in `{type}`"));
+                }
+            }
+        }
+        if is_cut {
+            let message = format!(
+                "`{type}` has types that hold themselves, or too many inside one another; that part of them is left out"
+            );
+            reader.report(Code::RuleFilePart, message);
+        }
+    }
+}
+
+/// What a schema says of inputs that no rule does: a constant or a default is written by the SDK, and stands in the values.
+const LEFT_OUT: [&str; 2] = ["const", "default"];
+
+fn left_out(reader: &mut RuleFileReader, r#type: &str, resource: NodeId) {
+    let document = reader.document;
+    let Some(inputs) = map_member(document, resource, "inputProperties") else { return };
+    for name in LEFT_OUT {
+        let says = |member: &Member| document.member(member.value, name).is_some();
+        let count = document.members(inputs).filter(says).count();
+        if count > 0 {
+            let message = format!(
+                "`{name}` of {count} input{} of `{type}` is no rule: the SDK writes it into the values that are compared",
+                if count == 1 { "" } else { "s" }
+            );
+            reader.report(Code::RuleFilePart, message);
+        }
+    }
+}
+
+struct Schema<'d> {
+    document: &'d Document,
+    types: Option<NodeId>,
+    mark: SchemaMark,
+    /// The types that are being looked into.
+    open: Vec<String>,
+    /// How many more properties are looked at.
+    left: u32,
+    is_cut: bool,
+}
+
+impl Schema<'_> {
+    fn properties(&mut self, of: NodeId, depth: u32) -> Vec<SchemaProperty> {
+        let document = self.document;
+        let property = |member: Member| SchemaProperty {
+            name: document.text(member.key),
+            replaces: document.kind(member.value) == NodeKind::Map
+                && document
+                    .member(member.value, self.mark.name)
+                    .is_some_and(|mark| document.kind(mark) == NodeKind::True),
+            shape: self.shape(member.value, depth),
+        };
+        document.members(of).map(property).collect()
+    }
+
+    fn shape(&mut self, schema: NodeId, depth: u32) -> SchemaType {
+        let document = self.document;
+        if document.kind(schema) != NodeKind::Map {
+            return SchemaType::Scalar;
+        }
+        let (Some(depth), Some(left)) = (depth.checked_sub(1), self.left.checked_sub(1)) else {
+            self.is_cut = true;
+            return SchemaType::Scalar;
+        };
+        self.left = left;
+        if let Some(items) = map_member(document, schema, "items") {
+            return SchemaType::List(Box::new(self.shape(items, depth)));
+        }
+        if let Some(values) = map_member(document, schema, "additionalProperties") {
+            return SchemaType::Map(Box::new(self.shape(values, depth)));
+        }
+        let reference = document.member(schema, "$ref").map(|reference| document.text(reference));
+        let Some(name) = reference.as_deref().and_then(|reference| reference.strip_prefix("#/types/")) else {
+            return SchemaType::Scalar;
+        };
+        if self.open.iter().any(|open| open == name) {
+            self.is_cut = true;
+            return SchemaType::Scalar;
+        }
+        let of_type = self
+            .types
+            .and_then(|types| map_member(document, map_member(document, types, name)?, "properties"));
+        let Some(properties) = of_type else { return SchemaType::Scalar };
+        self.open.push(name.to_owned());
+        let properties = self.properties(properties, depth);
+        self.open.pop();
+        SchemaType::Object(properties)
+    }
+}

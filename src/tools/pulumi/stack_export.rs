@@ -1,0 +1,213 @@
+//! Two exports of a state → the changes between them, resource by resource. The texts are what `pulumi stack export` and
+//! checkpoints write (upstream: `sdk/go/common/apitype/core.go`).
+
+use super::profile::PROFILE;
+use super::state::{
+    ResourceState, STACK, deposed_id, input_sides, old_object, output_sides, secrets, stack_outputs,
+};
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use crate::input::extract::with_marks;
+use crate::input::skipped_keys::is_skipped;
+use crate::model::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
+use crate::schema::{Action, Format, Stated};
+use indexmap::IndexMap;
+use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::json::{self, Document, Limits, Source};
+
+/// Bytes at the start of a text in which an export shows that it is one: only its version and a few words stand before that.
+const HEAD: usize = 2_000;
+
+/// Versions of exports that are read.
+const VERSIONS: [&str; 2] = ["3", "4"];
+
+/// Two states of a stack, resource by resource; nothing if the texts are anything else, or damaged.
+pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
+    let is_like_one = |text: &[u8]| may_be_export(text) && text.len() <= limits.bytes as usize;
+    if !is_like_one(&old) || !is_like_one(&new) {
+        return None;
+    }
+    let [old, new] = [old, new].map(|text| Source::read(text).ok());
+    let (source, of_old, mark) = with_marks(new?, &old?);
+    let of_new = Span { start: 0, end: of_old.start };
+    let [old, new] = [of_old, of_new].map(|span| whole(&source, span, limits));
+    let ((old, old_problem), (new, new_problem)) = (old?, new?);
+    let (old, new) = (Cursor::root(&old), Cursor::root(&new));
+    let mut builder = PlanBuilder::new(&source, mark, limits);
+    builder.is_past = true;
+    for export in [old, new] {
+        version(&mut builder, export);
+    }
+    let [old, new] = [deployment(old)?, deployment(new)?].map(|state| resources(&mut builder, state));
+    builder.changes.reserve(new.len());
+    for [old, new] in matched(&old, &new) {
+        push_pair(&mut builder, old, new);
+    }
+    // The readers above name the resource, so their errors take precedence.
+    let is_reported = |problem: &Problem| builder.problems.iter().any(|other| other.code == problem.code);
+    let malformed = new_problem.or(old_problem).filter(|problem| !is_reported(problem));
+    builder.problems.extend(malformed);
+    Some(builder.finish(Format::PulumiExport))
+}
+
+/// Whether a document is one of the texts that [`exports`] reads.
+pub fn is_export(document: &Document) -> bool {
+    deployment(Cursor::root(document)).is_some() && may_be_export(document.source().bytes())
+}
+
+/// Whether the start of a text, in whatever encoding, has the word that an export has there.
+fn may_be_export(text: &[u8]) -> bool {
+    const WORDS: [&[u8]; 2] = [b"\"deployment\"", b"\"checkpoint\""];
+    let head: Vec<u8> = text.iter().take(HEAD).copied().filter(|byte| *byte != 0).collect();
+    WORDS.iter().any(|word| json::find(&head, word).is_some())
+}
+
+/// The document that a stretch is, if it is one and nothing else, and the first syntax error in its skipped sections.
+fn whole(source: &Source, span: Span, limits: Limits) -> Option<(Document, Option<Problem>)> {
+    let text = source.slice(span);
+    let start = span.start + (text.len() - text.trim_start_matches('\u{feff}').len()) as u32;
+    let skimmed = json::skim_validating(source, Span { start, ..span }, limits, is_skipped);
+    let rest = source.slice(Span { start: skimmed.end, ..span });
+    let is_whole = skimmed.problem.is_none() && rest.trim().is_empty();
+    Some((skimmed.document.filter(|_| is_whole)?, skimmed.skipped_problem))
+}
+
+fn version(builder: &mut PlanBuilder, export: Cursor) {
+    let version = export.get("version").and_then(Cursor::written);
+    if let Some(version) = version.filter(|version| !VERSIONS.contains(&version.as_str())) {
+        let message =
+            format!("the state has version {version}; it is read as version 4, and what is new in it is not");
+        builder.report(Code::PlanVersion, message, None);
+    }
+}
+
+/// A resource in a state.
+struct StateResource<'d> {
+    entry: Cursor<'d>,
+    urn: String,
+    /// What tells it from the others with its URN: one that waits to be destroyed shares it with the one that replaced it.
+    deposed_id: Option<String>,
+}
+
+impl StateResource<'_> {
+    /// Whether nothing of it changed, not even how it is written.
+    fn is_same(&self, other: &StateResource) -> bool {
+        json::are_same(self.entry.json().as_bytes(), other.entry.json().as_bytes())
+    }
+}
+
+fn resources<'d>(builder: &mut PlanBuilder, deployment: Cursor<'d>) -> Vec<StateResource<'d>> {
+    builder.expect_list(deployment, "resources");
+    let mut resources = Vec::new();
+    for entry in deployment.elements_of("resources") {
+        match entry.text_of("urn") {
+            Some(urn) => resources.push(StateResource { entry, urn, deposed_id: deposed_id(entry) }),
+            None => builder.report(Code::PlanEntry, "a resource has no URN; it is left out", None),
+        }
+    }
+    resources
+}
+
+/// The same resources of both states: by URN, else by a URN that the new one had before. In the order of the new state, then
+/// those that are gone.
+fn matched<'r, 'd>(
+    old: &'r [StateResource<'d>],
+    new: &'r [StateResource<'d>],
+) -> Vec<[Option<&'r StateResource<'d>>; 2]> {
+    let mut index_of = IndexMap::new();
+    for (number, StateResource { urn, deposed_id, .. }) in old.iter().enumerate() {
+        index_of.insert((urn.as_str(), deposed_id), number);
+    }
+    let mut old = old.iter().map(Some).collect::<Vec<_>>();
+    let mut take =
+        |urn: &str, resource: &StateResource| old[*index_of.get(&(urn, &resource.deposed_id))?].take();
+    let mut pairs =
+        new.iter().map(|resource| [take(&resource.urn, resource), Some(resource)]).collect::<Vec<_>>();
+    for ([found, _], resource) in pairs.iter_mut().zip(new).filter(|([found, _], _)| found.is_none()) {
+        *found = resource.entry.texts("aliases").iter().find_map(|alias| take(alias, resource));
+    }
+    pairs.extend(old.into_iter().flatten().map(|resource| [Some(resource), None]));
+    pairs
+}
+
+/// Reads both sides of a resource. Most are what they were: then one side is read, and stands for both.
+fn push_pair(builder: &mut PlanBuilder, old: Option<&StateResource>, new: Option<&StateResource>) {
+    let is_same = old.zip(new).is_some_and(|(old, new)| old.is_same(new));
+    let mut read = |side: &StateResource| ResourceState::read(builder, side.entry, &side.urn);
+    let new = new.map(&mut read);
+    let changed = old.filter(|_| !is_same).map(read);
+    push_changes(builder, if is_same { &new } else { &changed }.as_ref(), new.as_ref());
+}
+
+/// What became of a resource between two states. With another id it is another object.
+fn what_happened(
+    source: &Source,
+    old: Option<&ResourceState>,
+    new: Option<&ResourceState>,
+    differs: bool,
+) -> Action {
+    let id = |state: &ResourceState| state.id.map(|id| source.slice(id));
+    match (old, new) {
+        (None, _) => Action::Create,
+        (_, None) => Action::Delete,
+        (Some(old), Some(new)) if old.id != new.id && id(old) != id(new) => Action::Replace,
+        _ if differs => Action::Update,
+        _ => Action::NoOp,
+    }
+}
+
+fn push_changes(builder: &mut PlanBuilder, old: Option<&ResourceState>, new: Option<&ResourceState>) {
+    let Some(resource) = new.or(old) else { return };
+    let ResourceState { urn, r#type, deposed_id, .. } = resource;
+    let change = |section, values| ResourceChange {
+        previous_address: old
+            .map(|old| &old.urn)
+            .filter(|before| !json::are_same(before.as_bytes(), urn.as_bytes()))
+            .cloned(),
+        old_object: old_object(old),
+        deposed: deposed_id.clone(),
+        values: ChangeValues::Pair(values),
+        dependencies: resource.dependencies.clone(),
+        ..ResourceChange::new(&PROFILE, section, urn.clone(), r#type.clone())
+    };
+    let outputs = output_sides(builder, old, new);
+    let inputs = input_sides(builder, old, new);
+    let differ = |sides: &SideSpans| {
+        let [old, new] = [sides.old, sides.new].map(|span| span.map(|span| builder.source.slice(span)));
+        old.zip(new).is_some_and(|(old, new)| !json::are_same(old.as_bytes(), new.as_bytes()))
+    };
+    // Outputs that change while the inputs do not were changed outside Pulumi. Those of a stack are listed by name.
+    let is_drift = r#type != STACK && !differ(&inputs) && differ(&outputs);
+    let stated = Some(Stated::of(what_happened(builder.source, old, new, differ(&inputs))));
+    if !is_drift && r#type != STACK {
+        check_outputs(builder, urn, &outputs);
+    }
+    let drift =
+        is_drift.then(|| ResourceChange { secrets: secrets(old, new), ..change(Section::Drift, outputs) });
+    let planned = ResourceChange { stated, ..change(Section::Planned, inputs) };
+    builder.changes.push(planned);
+    builder.changes.extend(drift);
+    if r#type == STACK {
+        let outputs = stack_outputs(builder, old, new);
+        builder.changes.extend(outputs);
+    }
+}
+
+/// Reports damage in outputs that are not compared.
+fn check_outputs(builder: &mut PlanBuilder, urn: &str, outputs: &SideSpans) {
+    for (side, span) in [("old", outputs.old.filter(|_| outputs.old != outputs.new)), ("new", outputs.new)] {
+        let Some(problem) = span.and_then(|span| builder.damage_in(span)) else { continue };
+        // The search for secret outputs may have met it.
+        builder.problems.pop_if(|last| *last == problem);
+        let message =
+            format!("the outputs of `{urn}` in the {side} state cannot be read: {}", problem.message);
+        let span = problem.span.filter(|span| builder.source.has(*span));
+        builder.problems.push(Problem { message, span, ..problem });
+    }
+}
+
+/// The resources of an export or of a checkpoint.
+pub fn deployment(document: Cursor<'_>) -> Option<Cursor<'_>> {
+    let deployment = document.get("deployment").or_else(|| document.get("checkpoint")?.get("latest"))?;
+    (deployment.has("manifest") || deployment.has("resources")).then_some(deployment)
+}

@@ -1,0 +1,252 @@
+//! A resource on one side, as a state, a step or an event has it, and two of them side by side.
+
+use super::profile::PROFILE;
+use super::urn::{provider_in, type_in};
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use crate::model::{ChangeValues, Dependency, OldObject, ResourceChange, Section, Settings, SideSpans};
+use crate::schema::LinkKind;
+use json_diff::diagnostic::Span;
+use json_diff::path::{Path, Step};
+use json_diff::pulumi_value::{self, signature};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The type of the resource that stands for the stack.
+pub const STACK: &str = "pulumi:pulumi:Stack";
+
+/// A resource on one side.
+#[derive(Clone, Debug)]
+pub struct ResourceState {
+    pub urn: String,
+    pub r#type: String,
+    /// Left out where they are empty.
+    pub inputs: Option<Span>,
+    /// Left out where they are empty or not known yet.
+    pub outputs: Option<Span>,
+    /// What the service calls it.
+    pub id: Option<Span>,
+    /// The same, if it was replaced and waits to be destroyed: it shares its URN with the new one.
+    pub deposed_id: Option<String>,
+    pub dependencies: Vec<Dependency>,
+    /// Outputs that are secret, whatever their values look like.
+    pub secret_outputs: Vec<String>,
+    /// What replaces it when it changes.
+    pub trigger: Option<Span>,
+    pub marks: Vec<StateMark>,
+}
+
+/// What is said of a resource beside its values.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StateMark {
+    /// It is to be replaced.
+    Tainted,
+    /// Its creation or last update did not end well.
+    Failed,
+    /// It may not be destroyed.
+    Protected,
+    /// The object lives on where the resource is deleted.
+    Retained,
+    /// Read with `get`, not managed by this stack.
+    External,
+    /// A component resource, which has no cloud object.
+    Component,
+}
+
+/// Whether a state has a mark.
+type MarkTest = fn(Cursor) -> bool;
+
+const MARKS: [(StateMark, MarkTest); 6] = [
+    (StateMark::External, |state| state.flag("external")),
+    // Events omit `custom: false` and write an empty ID. Previews and exports do the opposite.
+    (StateMark::Component, |state| {
+        let [custom, id] = ["custom", "id"].map(|name| state.get(name).map(Cursor::json));
+        matches!((custom, id), (Some("false"), None) | (Some("false") | None, Some("\"\"")))
+    }),
+    (StateMark::Tainted, |state| state.flag("taint")),
+    (StateMark::Failed, |state| state.elements_of("initErrors").next().is_some()),
+    (StateMark::Protected, |state| state.flag("protect")),
+    (StateMark::Retained, |state| state.flag("retainOnDelete")),
+];
+
+/// Where the members of an object stand.
+pub type MemberSpans = BTreeMap<String, Span>;
+
+impl ResourceState {
+    pub fn has(&self, mark: StateMark) -> bool {
+        self.marks.contains(&mark)
+    }
+
+    /// Reads the state of a resource that has this URN, unless it had another one.
+    pub fn read(builder: &mut PlanBuilder, state: Cursor, urn: &str) -> ResourceState {
+        let read = ResourceState {
+            urn: state.text_of("urn").unwrap_or_else(|| urn.to_owned()),
+            r#type: state.text_of("type").unwrap_or_else(|| type_in(urn)),
+            inputs: state.get("inputs").map(Cursor::span),
+            outputs: state
+                .get("outputs")
+                .map(Cursor::span)
+                .filter(|span| builder.source.slice(*span) != "{}"),
+            id: state.get("id").map(Cursor::span),
+            deposed_id: deposed_id(state),
+            dependencies: dependencies(builder, state),
+            secret_outputs: state.texts("additionalSecretOutputs"),
+            trigger: state.get("replacementTrigger").map(Cursor::span),
+            marks: MARKS.iter().filter(|(_, is_set)| is_set(state)).map(|(mark, _)| *mark).collect(),
+        };
+        collect_secrets(builder, &read);
+        read
+    }
+}
+
+/// What the service calls a resource that was replaced and waits to be destroyed.
+pub fn deposed_id(state: Cursor) -> Option<String> {
+    state.flag("delete").then(|| state.text_of("id").unwrap_or_default())
+}
+
+/// Collects what is secret of a resource, whether its values are compared or not.
+fn collect_secrets(builder: &mut PlanBuilder, state: &ResourceState) {
+    for side in [state.inputs, state.outputs].into_iter().flatten() {
+        builder.scan_for_secrets(side);
+    }
+    if !state.secret_outputs.is_empty() {
+        let outputs = members(builder, state.outputs);
+        builder.secrets.extend(state.secret_outputs.iter().filter_map(|name| outputs.get(name)));
+    }
+}
+
+/// What a resource uses: by property where that is known, else as a whole.
+fn dependencies(builder: &mut PlanBuilder, state: Cursor) -> Vec<Dependency> {
+    const WHOLE: [(&str, LinkKind); 3] = [
+        ("dependencies", LinkKind::Dependency),
+        ("deletedWith", LinkKind::Dependency),
+        ("replaceWith", LinkKind::Trigger),
+    ];
+    let mut dependencies = Vec::new();
+    let by_property = state.get("propertyDependencies").and_then(|uses| builder.read_part(uses.span()));
+    for (property, urns) in by_property.iter().flat_map(|uses| Cursor::root(uses).members()) {
+        let used = urns.elements().filter_map(Cursor::text);
+        dependencies.extend(used.map(|address| Dependency {
+            property: Some(property.clone()),
+            ..Dependency::new(address, LinkKind::Property)
+        }));
+    }
+    let mut seen: BTreeSet<String> =
+        dependencies.iter().map(|dependency| dependency.address.clone()).collect();
+    for (name, kind) in WHOLE {
+        let Some(used) = state.get(name) else { continue };
+        for address in used.elements().chain([used]).filter_map(Cursor::text) {
+            if seen.insert(address.clone()) {
+                dependencies.push(Dependency::new(address, kind));
+            }
+        }
+    }
+    let provider = state.text_of("provider").and_then(|reference| provider_in(&reference));
+    dependencies.extend(provider.map(|address| Dependency::new(address, LinkKind::Provider)));
+    dependencies
+}
+
+/// Where the members of an object stand; of nothing, there are none.
+pub fn members(builder: &mut PlanBuilder, object: Option<Span>) -> MemberSpans {
+    let outline = object.and_then(|span| builder.read_outline(span));
+    let members = outline.iter().flat_map(|outline| Cursor::root(outline).members());
+    members.map(|(name, member)| (name, member.span())).collect()
+}
+
+/// Both sides of a resource: its inputs.
+pub fn input_sides(
+    builder: &PlanBuilder,
+    old: Option<&ResourceState>,
+    new: Option<&ResourceState>,
+) -> SideSpans {
+    let inputs = |state: &ResourceState| state.inputs.unwrap_or(builder.empty);
+    SideSpans {
+        old: old.map(inputs),
+        new: new.map(inputs),
+        state: old.and_then(|old| old.outputs),
+        ..SideSpans::default()
+    }
+}
+
+/// Both sides of a resource: its outputs.
+pub fn output_sides(
+    builder: &PlanBuilder,
+    old: Option<&ResourceState>,
+    new: Option<&ResourceState>,
+) -> SideSpans {
+    let outputs = |state: &ResourceState| state.outputs.unwrap_or(builder.empty);
+    SideSpans { old: old.map(outputs), new: new.map(outputs), ..SideSpans::default() }
+}
+
+/// Both sides of a resource to which nothing happens: who decides that has compared them, and any difference is one of spelling.
+pub fn unchanged(SideSpans { old, new, .. }: SideSpans) -> SideSpans {
+    let both = old.or(new);
+    SideSpans { old: both, new: both, ..SideSpans::default() }
+}
+
+/// Options that decide whether a resource is destroyed. One that is replaced may be, unless it is protected before and after.
+pub fn settings(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Settings {
+    let is_protected = |state: &ResourceState| state.has(StateMark::Protected);
+    let is_refused = old.is_some_and(is_protected) && new.is_none_or(is_protected);
+    is_refused.then(|| ("protect".to_owned(), "true".to_owned())).into_iter().collect()
+}
+
+/// What others may use of a resource as it was.
+pub fn exported_values(old: Option<&ResourceState>) -> Vec<Span> {
+    old.into_iter().flat_map(|old| [old.id, old.outputs]).flatten().collect()
+}
+
+/// The outputs of a resource that are secret.
+pub fn secrets(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Vec<Path> {
+    let names = old.into_iter().chain(new).flat_map(|state| &state.secret_outputs);
+    names.map(|name| Path(vec![Step::Key(name.clone())])).collect()
+}
+
+/// The members in which something is not known yet.
+pub fn unknown(builder: &PlanBuilder, members: &MemberSpans) -> BTreeSet<String> {
+    const LENGTH: usize = signature::UNKNOWNS[0].len();
+    // All are as long, so that few quotes are looked behind.
+    let is_one = |text: &str, quote: usize| {
+        text.as_bytes().get(quote + LENGTH + 1) == Some(&b'"')
+            && text
+                .get(quote + 1..=quote + LENGTH)
+                .is_some_and(|content| signature::UNKNOWNS.contains(&content))
+    };
+    let is_unknown = |span: Span| {
+        let text = builder.source.slice(span);
+        text.match_indices('"').any(|(quote, _)| is_one(text, quote))
+            || text.contains(signature::REFERENCE)
+                && pulumi_value::read_part(builder.source, span, builder.limits).is_ok_and(|value| {
+                    value.descendants(value.root()).any(|node| pulumi_value::has_unknown_id(&value, node))
+                })
+    };
+    members.iter().filter(|(_, span)| is_unknown(**span)).map(|(name, _)| name.clone()).collect()
+}
+
+/// The outputs of a stack: a change for each name.
+pub fn stack_outputs(
+    builder: &mut PlanBuilder,
+    old: Option<&ResourceState>,
+    new: Option<&ResourceState>,
+) -> Vec<ResourceChange> {
+    let [old, new] = [old, new].map(|side| members(builder, side.and_then(|side| side.outputs)));
+    let added = new.iter().filter(|(name, _)| !old.contains_key(*name));
+    let value =
+        |side: &MemberSpans, name: &str| side.get(name).copied().filter(|span| !builder.is_null(*span));
+    let entry = |name: &String| ResourceChange {
+        values: ChangeValues::Pair(SideSpans {
+            old: value(&old, name),
+            new: value(&new, name),
+            ..SideSpans::default()
+        }),
+        ..ResourceChange::new(&PROFILE, Section::Output, name.clone(), "output".to_owned())
+    };
+    old.iter().chain(added).map(|(name, _)| entry(name)).collect()
+}
+
+pub fn old_object(old: Option<&ResourceState>) -> OldObject {
+    match old {
+        Some(old) if old.has(StateMark::Component) => OldObject::Absent,
+        Some(old) if old.has(StateMark::External) || old.has(StateMark::Retained) => OldObject::Survives,
+        _ => OldObject::Managed,
+    }
+}

@@ -1,0 +1,398 @@
+//! The steps of a run, as the digest of a preview and the engine's events have them (upstream: `pkg/display/json.go`,
+//! `sdk/go/common/apitype/events.go`), and the one change that they make for each resource.
+
+use super::profile::PROFILE;
+use super::reasons::{DiffReasons, Inputs};
+use super::state::{
+    MemberSpans, ResourceState, STACK, StateMark, exported_values, input_sides, members, old_object,
+    output_sides, secrets, settings, stack_outputs, unchanged, unknown,
+};
+use super::urn::type_in;
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use crate::model::{ChangeValues, ResourceChange, Section};
+use crate::schema::{Action, DiffKind, PropertyDiff, ReplaceOrder, Stated};
+use crate::tools::pulumi::engine::language;
+use indexmap::IndexMap;
+use json_diff::diagnostic::{Code, Span};
+use json_diff::json::Source;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// The part that a step plays for its resource.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum StepRole {
+    /// All that happens to it.
+    Whole,
+    /// The new one of a replacement.
+    New,
+    /// The old one of a replacement.
+    Old,
+    /// A look at it before anything is planned.
+    Look,
+}
+
+/// What the engine does, what that comes to, and which part of it the step is. Without `--show-replacement-steps` a preview has
+/// `replace` alone.
+const OPS: [(&str, Action, StepRole); 15] = [
+    ("same", Action::NoOp, StepRole::Whole),
+    ("create", Action::Create, StepRole::Whole),
+    ("update", Action::Update, StepRole::Whole),
+    ("delete", Action::Delete, StepRole::Whole),
+    ("replace", Action::Replace, StepRole::Whole),
+    ("read", Action::Read, StepRole::Whole),
+    ("import", Action::Import, StepRole::Whole),
+    // Someone else owns it: it leaves the state only.
+    ("discard", Action::Forget, StepRole::Whole),
+    // It was destroyed in a run before: only its place in the state goes.
+    ("remove-pending-replace", Action::Forget, StepRole::Whole),
+    ("create-replacement", Action::Replace, StepRole::New),
+    ("read-replacement", Action::Replace, StepRole::New),
+    ("import-replacement", Action::Replace, StepRole::New),
+    // Without a new one, these end a replacement of a run before.
+    ("delete-replaced", Action::Delete, StepRole::Old),
+    ("discard-replaced", Action::Forget, StepRole::Old),
+    // What it finds comes in another step.
+    ("refresh", Action::Read, StepRole::Look),
+];
+
+/// What one thing is called in the digest of a preview, and in events.
+const NAMES: [(&str, &str); 5] = [
+    ("oldState", "old"),
+    ("newState", "new"),
+    ("diffReasons", "diffs"),
+    ("replaceReasons", "keys"),
+    ("kind", "diffKind"),
+];
+
+/// Who writes a step, and so what its members are called.
+#[derive(Clone, Copy, Debug)]
+pub enum Spelling {
+    Preview,
+    Events,
+}
+
+impl Spelling {
+    /// What is called this in a preview.
+    fn of(self, name: &'static str) -> &'static str {
+        match self {
+            Spelling::Preview => name,
+            Spelling::Events => {
+                NAMES.iter().find(|(preview, _)| *preview == name).map_or(name, |(_, event)| event)
+            }
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct PreviewStep {
+    pub op: String,
+    pub urn: String,
+    r#type: String,
+    old: Option<ResourceState>,
+    new: Option<ResourceState>,
+    reasons: DiffReasons,
+}
+
+impl PreviewStep {
+    /// Reads a step; one without a URN is reported and left out.
+    pub fn read(builder: &mut PlanBuilder, step: Cursor, spelling: Spelling) -> Option<PreviewStep> {
+        let Some(urn) = step.text_of("urn") else {
+            builder.report(Code::PlanEntry, "a step has no URN; it is left out", step.span());
+            return None;
+        };
+        if !builder.is_whole(step, &format!("a step of `{urn}`")) {
+            return None;
+        }
+        let [old, new] = ["oldState", "newState"].map(|name| {
+            let outline = step.get(spelling.of(name)).and_then(|state| builder.read_outline(state.span()))?;
+            Some(ResourceState::read(builder, Cursor::root(&outline), &urn))
+        });
+        let of_state = new.as_ref().or(old.as_ref()).map(|state| state.r#type.clone());
+        Some(PreviewStep {
+            op: step.text_of("op").unwrap_or_default(),
+            r#type: of_state.unwrap_or_else(|| type_in(&urn)),
+            urn,
+            old,
+            new,
+            reasons: DiffReasons {
+                replaces: step.texts(spelling.of("replaceReasons")),
+                diffs: step.texts(spelling.of("diffReasons")),
+                detail: detail(builder, step.get("detailedDiff").map(Cursor::span), spelling),
+                by_engine: true,
+            },
+        })
+    }
+
+    /// Adds the outputs, which are there only once the step is done.
+    pub fn add_outputs(&mut self, builder: &PlanBuilder, done: PreviewStep) {
+        for (side, done) in [(&mut self.old, done.old), (&mut self.new, done.new)] {
+            match (side, done) {
+                (Some(side), Some(done)) => {
+                    side.outputs = done.outputs.or(side.outputs).or(Some(builder.empty));
+                }
+                (side, done) => *side = side.take().or(done),
+            }
+        }
+    }
+
+    /// Whether it says which property uses which resource.
+    fn has_property_dependencies(&self) -> bool {
+        let state = self.new.as_ref().or(self.old.as_ref());
+        state.is_some_and(|state| state.dependencies.iter().any(|link| link.property.is_some()))
+    }
+
+    fn known(&self) -> Option<(Action, StepRole)> {
+        OPS.iter().find(|(op, ..)| *op == self.op).map(|(_, action, role)| (*action, *role))
+    }
+
+    fn action(&self) -> Option<Action> {
+        self.known().map(|(action, _)| action)
+    }
+
+    fn role(&self) -> StepRole {
+        self.known().map_or(StepRole::Whole, |(_, role)| role)
+    }
+
+    /// How much it does to its resource: the strongest step says what happens. A replacement has steps that delete, too.
+    fn strength(&self) -> (bool, bool, Action, Reverse<StepRole>) {
+        let action = self.action().unwrap_or(Action::Update);
+        (self.role() != StepRole::Look, action == Action::Replace, action, Reverse(self.role()))
+    }
+
+    /// Whether the object had another URN.
+    fn previous_urn(&self) -> Option<&str> {
+        self.old.as_ref().map(|old| &*old.urn).filter(|urn| *urn != self.urn)
+    }
+
+    /// The id of what it destroys, if that was replaced before, in this run or in an earlier one.
+    fn deposed_id(&self) -> Option<&str> {
+        let is_gone = matches!(self.action(), Some(Action::Delete | Action::Forget));
+        self.old.as_ref().filter(|_| is_gone)?.deposed_id.as_deref()
+    }
+
+    /// Whether it is a look at a resource that had other outputs before.
+    pub fn finds_drift(&self, source: &Source) -> bool {
+        let outputs = |state: &Option<ResourceState>| Some(source.slice(state.as_ref()?.outputs?));
+        let sides = outputs(&self.old).zip(outputs(&self.new));
+        self.role() == StepRole::Look && sides.is_some_and(|(old, new)| old != new)
+    }
+
+    /// The drift that a refresh found: what the service returned, old and new.
+    pub fn drift(self, builder: &mut PlanBuilder) -> ResourceChange {
+        let (old, new) = (self.old.as_ref(), self.new.as_ref());
+        // A look that found something is the update of what is recorded.
+        let action = if self.role() == StepRole::Look { Some(Action::Update) } else { self.action() };
+        let new = new.filter(|_| action != Some(Action::Delete));
+        let inputs = Inputs { old: MemberSpans::default(), new: MemberSpans::default() };
+        ResourceChange {
+            stated: action.map(|action| Stated { action, reasons: Vec::new(), order: None }),
+            values: ChangeValues::Pair(output_sides(builder, old, new)),
+            changed_paths: self.reasons.changed_paths(&inputs),
+            secrets: secrets(old, new),
+            ..ResourceChange::new(&PROFILE, Section::Drift, self.urn, self.r#type)
+        }
+    }
+}
+
+/// `{path: {kind, inputDiff}}`. A kind that is not known is an update, as for the engine.
+fn detail(builder: &mut PlanBuilder, span: Option<Span>, spelling: Spelling) -> Vec<PropertyDiff> {
+    let detail = span.and_then(|span| builder.read_part(span));
+    let entry = |(path, entry): (String, Cursor)| {
+        let kind = entry.text_of(spelling.of("kind"));
+        let kind = DiffKind::ALL.iter().find(|known| Some(known.as_str()) == kind.as_deref());
+        PropertyDiff {
+            path,
+            kind: kind.copied().unwrap_or(DiffKind::Update),
+            input_diff: entry.flag("inputDiff"),
+        }
+    };
+    detail.iter().flat_map(|detail| Cursor::root(detail).members()).map(entry).collect()
+}
+
+/// The steps of a run, in the order of the text.
+#[derive(Default)]
+pub struct Steps {
+    all: Vec<PreviewStep>,
+    by_urn: IndexMap<String, Vec<usize>>,
+}
+
+impl Steps {
+    pub fn add(&mut self, step: PreviewStep) {
+        self.by_urn.entry(step.urn.clone()).or_default().push(self.all.len());
+        self.all.push(step);
+    }
+
+    /// What became the step that is done now: the same one, or a look at the resource.
+    pub fn begun(&mut self, done: &PreviewStep) -> Option<&mut PreviewStep> {
+        let before = self.by_urn.get(&done.urn)?;
+        let has_op = |op: &str| before.iter().rev().find(|index| self.all[**index].op == op);
+        let index = *has_op(&done.op).or_else(|| has_op("refresh"))?;
+        Some(&mut self.all[index])
+    }
+
+    /// Adds a change for each resource, and for each output of the stack.
+    pub fn push_changes(self, builder: &mut PlanBuilder) {
+        for steps in self.by_object(builder.source) {
+            if let Some(odd) = steps.iter().find(|step| step.known().is_none()) {
+                let message = format!("`{}` has an op that is not known; its values decide", odd.urn);
+                builder.report(Code::PlanEntry, message, None);
+            }
+            let order = order(&steps);
+            let Some(step) = merged(steps) else { continue };
+            // The outputs of a stack may not be known yet.
+            if step.r#type == STACK && step.new.as_ref().is_none_or(|new| new.outputs.is_some()) {
+                let outputs = stack_outputs(builder, step.old.as_ref(), step.new.as_ref());
+                builder.changes.extend(outputs);
+            }
+            let change = resource_change(builder, &step, order);
+            builder.changes.push(change);
+        }
+    }
+
+    /// The steps of each resource. What happens to the old one under the name that it had belongs to the new one. What was replaced in
+    /// a run before and is destroyed only now is a resource by itself: it shares its URN with the one that took its place.
+    fn by_object(self, source: &Source) -> Vec<Vec<PreviewStep>> {
+        let renamed: BTreeMap<&str, &str> =
+            self.all.iter().filter_map(|step| Some((step.previous_urn()?, &*step.urn))).collect();
+        let urn = |step: &PreviewStep| -> String {
+            let is_of_old = matches!(step.role(), StepRole::Old | StepRole::Look);
+            let new = renamed.get(&*step.urn).filter(|_| is_of_old);
+            (*new.unwrap_or(&&*step.urn)).to_owned()
+        };
+        let id = |step: &PreviewStep| Some(source.slice(step.old.as_ref()?.id?));
+        let replacing = self.all.iter().filter(|step| step.action() == Some(Action::Replace));
+        let replaced: BTreeSet<(String, Option<&str>)> =
+            replacing.map(|step| (step.urn.clone(), id(step))).collect();
+        let object = |step: &PreviewStep| {
+            let urn = urn(step);
+            let is_replaced_now = replaced.contains(&(urn.clone(), id(step)));
+            (urn, step.deposed_id().filter(|_| !is_replaced_now).map(str::to_owned))
+        };
+        let objects: Vec<_> = self.all.iter().map(object).collect::<Vec<_>>();
+        let mut index_of = IndexMap::new();
+        let mut steps: Vec<Vec<PreviewStep>> = Vec::new();
+        for (object, step) in objects.into_iter().zip(self.all) {
+            let index = *index_of.entry(object).or_insert(steps.len());
+            if index == steps.len() {
+                steps.push(Vec::new());
+            }
+            steps[index].push(step);
+        }
+        steps
+    }
+}
+
+/// The order of a replacement, as far as the steps show it. `replace` itself stands after what is done first.
+fn order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
+    let is_part =
+        |step: &&PreviewStep| step.role() == StepRole::Old || step.action() == Some(Action::Replace);
+    let mut parts = steps.iter().filter(is_part).map(PreviewStep::role);
+    match (parts.next()?, parts.next()) {
+        (StepRole::New, _) | (StepRole::Whole, Some(StepRole::Old)) => Some(ReplaceOrder::CreateFirst),
+        (StepRole::Old, _) | (StepRole::Whole, Some(StepRole::New)) => Some(ReplaceOrder::DeleteFirst),
+        _ => None,
+    }
+}
+
+/// The step that says what happens to a resource; of a replacement, with what only its other parts have.
+fn merged(mut steps: Vec<PreviewStep>) -> Option<PreviewStep> {
+    let strongest = (0..steps.len()).max_by_key(|index| steps[*index].strength())?;
+    let mut strongest = steps.remove(strongest);
+    if strongest.action() != Some(Action::Replace) {
+        return Some(strongest);
+    }
+    for step in steps.into_iter().filter(|step| matches!(step.role(), StepRole::New | StepRole::Old)) {
+        // A resource that is replaced because another one is has its reason at the new one, unless its dependencies tell it.
+        let is_silent = strongest.reasons.is_empty() && !strongest.has_property_dependencies();
+        if step.role() == StepRole::New && is_silent {
+            strongest.reasons.replaces = step.reasons.replaces;
+        }
+        strongest.old = strongest.old.or(step.old);
+        strongest.new = strongest.new.or(step.new);
+    }
+    Some(strongest)
+}
+
+fn resource_change(
+    builder: &mut PlanBuilder,
+    step: &PreviewStep,
+    order: Option<ReplaceOrder>,
+) -> ResourceChange {
+    let (old, new) = (step.old.as_ref(), step.new.as_ref());
+    let action = step.action();
+    let inputs = Inputs {
+        old: members(builder, old.and_then(|old| old.inputs)),
+        new: members(builder, new.and_then(|new| new.inputs)),
+    };
+    let is_update_of_stack = step.r#type == STACK && action == Some(Action::Update);
+    let mut values = input_sides(builder, old, new);
+    values.is_state = values.state.is_some()
+        && (language(&step.r#type).is_some() || step.reasons.is_about_state(builder, &inputs, values.state));
+    values.state_paths = step.reasons.state_paths();
+    if is_update_of_stack && new.is_some_and(|new| new.outputs.is_some()) {
+        // It has no provider and nothing but outputs.
+        values = output_sides(builder, old, new);
+    }
+    let is_same = action == Some(Action::NoOp);
+    if is_same {
+        values = unchanged(values);
+    }
+    let mut secrets = secrets(old, new);
+    secrets.retain(|secret| values.is_state || values.state_paths.iter().any(|path| secret.contains(path)));
+    let is_replaced = action == Some(Action::Replace);
+    let is_retained = old.is_some_and(|old| old.has(StateMark::Retained));
+    let mut reasons = step.reasons.replaces.clone();
+    if is_replaced && is_retained {
+        reasons.push("forget".to_owned());
+    }
+    let text = |state: &ResourceState| state.inputs.map(|span| builder.source.slice(span));
+    if action == Some(Action::Update)
+        && old.is_some_and(|old| old.has(StateMark::Failed))
+        && old.map(text) == new.map(text)
+    {
+        reasons.push("#initerror".to_owned());
+    }
+    let stated = action.map(|action| Stated {
+        // What is retained is only forgotten.
+        action: if action == Action::Delete && is_retained { Action::Forget } else { action },
+        reasons,
+        order: order.filter(|_| is_replaced),
+    });
+    ResourceChange {
+        previous_address: step.previous_urn().map(str::to_owned),
+        deposed: step.deposed_id().map(str::to_owned),
+        stated,
+        other_reasons: other_reasons(builder, step, &inputs).into_iter().filter(|_| is_replaced).collect(),
+        replace_paths: step.reasons.replace_paths(&inputs),
+        has_unknown_reason: is_replaced && step.reasons.is_ambiguous(&inputs),
+        // Where nothing changes, what is masked is what it was.
+        changed_paths: if is_same { Some(Vec::new()) } else { step.reasons.changed_paths(&inputs) },
+        secrets,
+        unknown: Rc::new(unknown(builder, &inputs.new)),
+        dependencies: new.or(old).map(|state| state.dependencies.clone()).unwrap_or_default(),
+        old_object: old_object(old),
+        exported_values: exported_values(old),
+        settings: Rc::new(settings(old, new)),
+        values: ChangeValues::Pair(values),
+        ..ResourceChange::new(&PROFILE, Section::Planned, step.urn.clone(), step.r#type.clone())
+    }
+}
+
+/// Why a resource is replaced, where that is no property.
+fn other_reasons(builder: &PlanBuilder, step: &PreviewStep, inputs: &Inputs) -> Vec<&'static str> {
+    let mut reasons = step.reasons.other_reasons(inputs);
+    if step.old.as_ref().is_some_and(|old| old.has(StateMark::Tainted)) {
+        for reason in reasons.iter_mut().filter(|reason| **reason == "request") {
+            *reason = "taint";
+        }
+    }
+    // A trigger that changes is no reason in words; without one on a side it asks for nothing.
+    let [old, new] = [&step.old, &step.new]
+        .map(|side| side.as_ref().and_then(|state| state.trigger).map(|span| builder.source.slice(span)));
+    if step.reasons.is_empty() && old.zip(new).is_some_and(|(old, new)| old != new) {
+        reasons.push("trigger");
+    }
+    reasons
+}

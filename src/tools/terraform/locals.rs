@@ -1,0 +1,96 @@
+//! What stands behind local values, of which a plan says nothing: a property that had the id of a resource, and is unknown now that this id
+//! is, has it from there.
+
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use crate::model::address::{WantedInstance, instances, without_instances};
+use crate::model::{ChangeValues, Dependency, ResourceChange};
+use crate::schema::LinkKind;
+use indexmap::IndexMap;
+use json_diff::json::{Document, NodeKind};
+use std::collections::BTreeSet;
+
+/// Which attribute had a value that is unknown now; nothing if those of several resources had it.
+type Sources = IndexMap<String, Option<Dependency>>;
+
+/// Adds the resources from which properties have their values through something that cannot be followed. `top` names those that
+/// contribute to changes at all.
+pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
+    let is_open =
+        |change: &ResourceChange| change.open_references.iter().any(|name| change.unknown.contains(name));
+    let open = positions(builder, is_open);
+    if open.is_empty() {
+        return;
+    }
+    let relevant = top.elements_of("relevant_attributes").filter_map(|each| {
+        let attribute = each.texts("attribute").into_iter().next().unwrap_or_default();
+        Some((without_instances(&each.text_of("resource")?), attribute))
+    });
+    let relevant: BTreeSet<(String, String)> = relevant.collect();
+    let names: BTreeSet<&String> = relevant.iter().map(|(name, _)| name).collect();
+    let mut sources = Sources::default();
+    for index in positions(builder, |change| names.contains(&&change.name) && !change.unknown.is_empty()) {
+        let Some(old) = old(builder, index) else { continue };
+        add(&mut sources, &builder.changes[index], &old, &relevant);
+    }
+    for index in open {
+        let Some(old) = old(builder, index) else { continue };
+        let change = &builder.changes[index];
+        let found = followed(change, &old, &sources);
+        builder.changes[index].dependencies.extend(found);
+    }
+}
+
+fn positions(builder: &PlanBuilder, holds: impl Fn(&ResourceChange) -> bool) -> Vec<usize> {
+    let changes = builder.changes.iter().enumerate();
+    changes.filter(|(_, change)| holds(change)).map(|(index, _)| index).collect()
+}
+
+fn old(builder: &mut PlanBuilder, index: usize) -> Option<Document> {
+    let ChangeValues::Pair(sides) = &builder.changes[index].values else { return None };
+    builder.read_part(sides.old?)
+}
+
+/// Adds the texts that a provider set at a resource and that are unknown now. What the program sets comes from somewhere else. Where a program
+/// takes a whole resource, its id is what others have of it.
+fn add(
+    sources: &mut Sources,
+    change: &ResourceChange,
+    old: &Document,
+    relevant: &BTreeSet<(String, String)>,
+) {
+    let source = Dependency {
+        instances: instances(&change.address).into_iter().map(WantedInstance::This).collect(),
+        ..Dependency::new(change.name.clone(), LinkKind::Reference)
+    };
+    let is_set = |name: &String| change.configured.as_ref().is_some_and(|set| set.contains(name));
+    let is_taken = |attribute: &str| relevant.contains(&(change.name.clone(), attribute.to_owned()));
+    let is_wanted = |name: &String| is_taken(name) || name == "id" && is_taken("");
+    let is_lost = |name: &String| change.unknown.contains(name) && !is_set(name) && is_wanted(name);
+    for (attribute, value) in Cursor::root(old).members().filter(|(name, _)| is_lost(name)) {
+        let Some(text) = value.text().filter(|text| !text.is_empty()) else { continue };
+        let is_other =
+            |known: &Dependency| (&known.address, &known.instances) != (&source.address, &source.instances);
+        let is_shared = sources.get(&text).is_some_and(|known| known.as_ref().is_none_or(is_other));
+        let source = Dependency { attribute: Some(attribute), ..source.clone() };
+        sources.insert(text, (!is_shared).then_some(source));
+    }
+}
+
+/// The resources whose texts stood in a property that is unknown now, and refers to something that cannot be followed.
+fn followed(change: &ResourceChange, old: &Document, sources: &Sources) -> Vec<Dependency> {
+    let mut found: Vec<Dependency> = Vec::new();
+    let is_open = |name: &String| change.unknown.contains(name) && change.open_references.contains(name);
+    for member in old.members(old.root()) {
+        let property = old.text(member.key);
+        let texts = old.descendants(member.value).filter(|node| old.kind(*node) == NodeKind::String);
+        for text in texts.filter(|_| is_open(&property)) {
+            let Some(Some(source)) = sources.get(&old.text(text)) else { continue };
+            let source = Dependency { property: Some(property.clone()), ..source.clone() };
+            if source.address != change.name && !found.contains(&source) {
+                found.push(source);
+            }
+        }
+    }
+    found
+}

@@ -1,0 +1,305 @@
+//! The plan of Terraform and `OpenTofu`, as `show -json` writes it (upstream: `internal/command/jsonplan`).
+
+use super::profile::PROFILE;
+use super::references::Configuration;
+use super::{locals, secrets, triggers};
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use crate::model::address::without_instances;
+use crate::model::{ChangeValues, OldObject, ResourceChange, Section, SideSpans};
+use crate::schema::{Action, ReplaceOrder, Stated};
+use json_diff::diagnostic::{Code, Span};
+use json_diff::json::NodeKind;
+use json_diff::path::{Path, Step};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// What a list of actions comes to, and the order where it is a replacement.
+const ACTIONS: [(&[&str], Action, Option<ReplaceOrder>); 10] = [
+    (&["no-op"], Action::NoOp, None),
+    (&["create"], Action::Create, None),
+    (&["read"], Action::Read, None),
+    (&["update"], Action::Update, None),
+    (&["delete"], Action::Delete, None),
+    (&["forget"], Action::Forget, None),
+    (&["delete", "create"], Action::Replace, Some(ReplaceOrder::DeleteFirst)),
+    (&["create", "delete"], Action::Replace, Some(ReplaceOrder::CreateFirst)),
+    // The old one stays in the world; OpenTofu forgets it first.
+    (&["create", "forget"], Action::Replace, Some(ReplaceOrder::CreateFirst)),
+    (&["forget", "create"], Action::Replace, Some(ReplaceOrder::DeleteFirst)),
+];
+
+/// Action reasons of a replacement that are no property, and their names in a report.
+const OTHER_REASONS: [(&str, &str); 3] = [
+    ("replace_because_tainted", "taint"),
+    ("replace_by_request", "request"),
+    ("replace_by_triggers", "trigger"),
+];
+
+/// The action reason where properties force the replacement: their paths stand in `replace_paths`.
+const CANNOT_UPDATE: &str = "replace_because_cannot_update";
+
+/// Reads a plan; `top` is the object that has `resource_changes`.
+pub fn read(builder: &mut PlanBuilder, top: Cursor) {
+    version(builder, top);
+    let configuration = top.span_of("configuration").and_then(|span| builder.read_part(span));
+    secrets::collect(builder, top, configuration.as_ref());
+    let variables = top.span_of("variables").and_then(|span| builder.read_part(span));
+    let variables = variables.as_ref().map(Cursor::root);
+    let configuration = configuration.as_ref().map(|document| Configuration::new(document, variables));
+    let configuration = configuration.unwrap_or_default();
+    for name in ["resource_changes", "deferred_changes", "resource_drift"] {
+        builder.expect_list(top, name);
+    }
+    for change in top.elements_of("resource_changes") {
+        let change = resource(builder, change, Section::Planned);
+        builder.changes.extend(change.map(|change| configuration.applied_to(change)));
+    }
+    for deferred in top.elements_of("deferred_changes") {
+        let Some(change) = deferred.get("resource_change") else {
+            builder.report(
+                Code::PlanEntry,
+                "what was put off has no resource; it is left out",
+                deferred.span(),
+            );
+            continue;
+        };
+        let change = resource(builder, change, Section::Planned);
+        let deferred = Some(deferred.text_of("reason").unwrap_or_else(|| "unknown".to_owned()));
+        if let Some(change) = change {
+            builder.changes.push(ResourceChange { deferred, ..configuration.applied_to(change) });
+        }
+    }
+    locals::follow(builder, top);
+    triggers::follow(builder, top);
+    for change in top.elements_of("resource_drift") {
+        let change = resource(builder, change, Section::Drift);
+        builder.changes.extend(change);
+    }
+    let outputs = top.span_of("output_changes").and_then(|span| builder.read_part(span));
+    if let Some(no_map) = outputs
+        .as_ref()
+        .map(Cursor::root)
+        .filter(|outputs| !outputs.is_map() && outputs.kind() != NodeKind::Null)
+    {
+        builder.report(Code::PlanEntry, "`output_changes` is no object; it is left out", no_map.span());
+    }
+    for (name, change) in outputs.iter().flat_map(|outputs| Cursor::root(outputs).members()) {
+        let entry = ResourceChange::new(&PROFILE, Section::Output, name, "output".to_owned());
+        let entry = values(builder, entry, change);
+        builder.changes.push(entry);
+    }
+}
+
+/// Reports what the plan says of itself: an unknown version, or that it is not complete.
+fn version(builder: &mut PlanBuilder, top: Cursor) {
+    let version = top.text_of("format_version").or_else(|| top.text_of("plan_format_version"));
+    let is_known = |version: &str| version.starts_with("0.") || version.starts_with("1.");
+    if let Some(version) = version.filter(|version| !is_known(version)) {
+        let message = format!(
+            "the plan has format version {version}; it is read as version 1, and what is new in it is not"
+        );
+        builder.report(Code::PlanVersion, message, top.span_of("format_version"));
+    }
+    if top.flag("errored") {
+        let message =
+            "planning failed: this plan cannot be applied, and holds only what was planned before that";
+        builder.report(Code::PlanIncomplete, message, top.span_of("errored"));
+    }
+    let actions = top.elements_of("action_invocations").filter_map(|action| action.text_of("address"));
+    let actions: BTreeSet<String> = actions.map(|address| format!("`{address}`")).collect();
+    if !actions.is_empty() {
+        let actions = actions.into_iter().collect::<Vec<_>>().join(", ");
+        let message = format!("the apply also runs actions, and what these do is not told here: {actions}");
+        builder.report(Code::PlanActions, message, top.span_of("action_invocations"));
+    }
+    let is_false = |name| top.get(name).is_some_and(|flag| flag.kind() == NodeKind::False);
+    if is_false("complete") && !top.flag("errored") {
+        let message = "the plan is not complete: another run is needed for what was put off or left out";
+        builder.report(Code::PlanContinued, message, top.span_of("complete"));
+    }
+}
+
+fn resource(builder: &mut PlanBuilder, resource: Cursor, section: Section) -> Option<ResourceChange> {
+    let address = resource.text_of("address");
+    let Some(address) = address else {
+        builder.report(Code::PlanEntry, "a resource has no address; it is left out", resource.span());
+        return None;
+    };
+    if !builder.is_whole(resource, &format!("`{address}`")) {
+        return None;
+    }
+    let r#type = resource.text_of("type").unwrap_or_else(|| type_in(&address));
+    let has_actions = |change: &Cursor| change.elements_of("actions").next().is_some();
+    let Some(change) = resource.get("change").filter(has_actions) else {
+        let message = format!("the plan does not say what is done to `{address}`; it is not listed here");
+        builder.report(Code::PlanEntry, message, resource.span());
+        return None;
+    };
+    let entry = ResourceChange {
+        previous_address: resource.text_of("previous_address").filter(|before| *before != address),
+        deposed: resource.text_of("deposed"),
+        name: without_instances(&address),
+        ..ResourceChange::new(&PROFILE, section, address, r#type)
+    };
+    let mut entry = values(builder, entry, change);
+    let reason = resource.text_of("action_reason");
+    entry.other_reasons = OTHER_REASONS
+        .iter()
+        .filter(|(name, _)| reason.as_deref() == Some(*name))
+        .map(|(_, reason)| *reason)
+        .collect();
+    if let Some(stated) = &mut entry.stated {
+        let is_known = |reason: &str| reason == CANNOT_UPDATE || !entry.other_reasons.is_empty();
+        entry.has_unknown_reason |= reason.as_deref().is_some_and(|reason| !is_known(reason));
+        stated.reasons.splice(0..0, reason);
+    }
+    Some(entry)
+}
+
+/// `module.a.aws_instance.b["c"]` → `aws_instance`
+fn type_in(address: &str) -> String {
+    let plain = address.split('[').next().unwrap_or_default();
+    plain.rsplit('.').nth(1).unwrap_or(plain).to_owned()
+}
+
+/// The change with everything that its `change` object says.
+fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> ResourceChange {
+    let actions = change.texts("actions");
+    let known = ACTIONS.iter().find(|(names, ..)| *names == actions);
+    let known = known.filter(|_| change.elements_of("actions").count() == actions.len());
+    let mut reasons = Vec::new();
+    if known.is_none() {
+        let message = format!("`{}` has actions that are not known; its values decide", entry.address);
+        builder.report(Code::PlanEntry, message, change.span());
+    }
+    if actions == ["create", "forget"] || actions == ["forget", "create"] {
+        reasons.push("forget".to_owned());
+    }
+    let is_imported = change.get("importing").is_some();
+    let stated = known.map(|(_, action, order)| {
+        let action = if is_imported && *action == Action::NoOp { Action::Import } else { *action };
+        if is_imported && action != Action::Import {
+            reasons.push("importing".to_owned());
+        }
+        Stated { action, reasons, order: *order }
+    });
+    let secrets =
+        ["before_sensitive", "after_sensitive"].map(|name| sensitive(builder, change.span_of(name)));
+    let paths: Vec<Option<Path>> = change.elements_of("replace_paths").map(path).collect();
+    let has_unreadable_reason = paths.contains(&None) || change.is_no_list("replace_paths");
+    if has_unreadable_reason {
+        let message =
+            format!("what forces the replacement of `{}` cannot be read: a path is no list", entry.address);
+        builder.report(Code::PlanEntry, message, change.span_of("replace_paths"));
+    }
+    let is_update = stated.as_ref().is_some_and(|stated| stated.action == Action::Update);
+    let is_forgotten = known.is_some_and(|(names, ..)| names.contains(&"forget"));
+    ResourceChange {
+        stated,
+        old_object: if is_forgotten { OldObject::Survives } else { OldObject::Managed },
+        changes_secrecy: is_update && secrets[0] != secrets[1],
+        secrets: secrets.into_iter().flatten().collect(),
+        unknown_is_computed: true,
+        unknown: Rc::new(unknown(builder, change.span_of("after_unknown"))),
+        replace_paths: paths.into_iter().flatten().collect(),
+        has_unknown_reason: has_unreadable_reason,
+        values: ChangeValues::Pair(SideSpans {
+            old: change.span_of("before").filter(|span| !builder.is_null(*span)),
+            new: change.span_of("after").filter(|span| !builder.is_null(*span)),
+            unknown: change.span_of("after_unknown").filter(|span| builder.holds_true(*span)),
+            ..SideSpans::default()
+        }),
+        ..entry
+    }
+}
+
+/// A path as a list of steps: a text is a key, a number a position. Nothing if it is none.
+fn path(steps: Cursor) -> Option<Path> {
+    let step = |step: Cursor| match step.kind() {
+        NodeKind::String => step.text().map(Step::Key),
+        NodeKind::Number => step.written()?.parse().ok().map(Step::Index),
+        _ => None,
+    };
+    let steps =
+        (steps.kind() == NodeKind::List).then(|| steps.elements().map(step).collect::<Option<_>>())??;
+    Some(Path(steps))
+}
+
+/// The top-level properties in which something is unknown.
+fn unknown(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<String> {
+    let tree = tree.filter(|span| builder.holds_true(*span)).and_then(|span| builder.read_part(span));
+    let members = tree.iter().flat_map(|tree| Cursor::root(tree).members());
+    members.filter(|(_, member)| member.holds_true()).map(|(name, _)| name).collect()
+}
+
+/// The paths at which a tree is true. An element stands for all of its list: lists are matched in other orders than this.
+fn sensitive(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<Path> {
+    let Some(span) = tree.filter(|span| builder.holds_true(*span)) else { return BTreeSet::default() };
+    // Where it cannot be read, everything may be sensitive.
+    let Some(tree) = builder.read_part(span) else { return BTreeSet::from_iter([Path::default()]) };
+    let mut paths = Vec::new();
+    // Each with the length of the path around it, so that one path is enough for all.
+    let mut open: Vec<(Cursor, usize, Option<Step>)> = vec![(Cursor::root(&tree), 0, None)];
+    let mut path = Vec::new();
+    while let Some((node, around, step)) = open.pop() {
+        path.truncate(around);
+        path.extend(step);
+        let length = path.len();
+        match node.kind() {
+            NodeKind::Map => {
+                open.extend(node.members().map(|(key, member)| (member, length, Some(Step::Key(key)))));
+            }
+            NodeKind::List => {
+                open.extend(node.elements().map(|element| (element, length, Some(Step::AnyElement))));
+            }
+            NodeKind::True => paths.push(Path(path.clone())),
+            _ => {}
+        }
+    }
+    paths.into_iter().collect()
+}
+
+impl Configuration {
+    /// The change with what the configuration says of its resource.
+    fn applied_to(&self, entry: ResourceChange) -> ResourceChange {
+        // What is no longer in the code still has a provider, whose settings decide how it ends.
+        let Some(resource) = self.of(&entry.name) else {
+            return ResourceChange { settings: self.providers.of_type(&entry.r#type), ..entry };
+        };
+        ResourceChange {
+            configured: Some(Rc::clone(&resource.configured)),
+            open_references: Rc::clone(&resource.open_references),
+            dependencies: resource.dependencies.clone(),
+            written: Some(Rc::clone(&resource.written)),
+            settings: Rc::clone(&resource.settings),
+            ..entry
+        }
+    }
+}
+
+/// Where a plan stands that is wrapped in something else.
+pub fn is_plan(document: Cursor) -> bool {
+    let has_version = document.has("format_version") || document.has("plan_format_version");
+    document.has("resource_changes")
+        || has_version && (document.has("planned_values") || document.has("output_changes"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn types_in_addresses() {
+        let table = [
+            ("aws_instance.a", "aws_instance"),
+            ("module.m.aws_instance.a[0]", "aws_instance"),
+            ("aws_instance.a[\"x.y\"]", "aws_instance"),
+            ("data.aws_ami.a", "aws_ami"),
+            ("odd", "odd"),
+        ];
+        for (address, expected) in table {
+            assert_eq!(type_in(address), expected, "{address}");
+        }
+    }
+}

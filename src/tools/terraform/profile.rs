@@ -1,0 +1,6 @@
+//! The tool's semantics.
+
+use crate::model::ToolProfile;
+use json_diff::kinds::Dialect;
+
+pub static PROFILE: ToolProfile = ToolProfile { id: "terraform", dialect: Dialect::Json };

@@ -1,0 +1,367 @@
+//! The configuration in a Terraform plan → for each resource, which properties the program sets to a reference, and which
+//! resources these lead to, through variables, modules and their outputs (upstream: `internal/command/jsonconfig`).
+
+use super::written::{Providers, written};
+use crate::input::cursor::Cursor;
+use crate::model::address::{AddressPart, WantedInstance, is_around, parts};
+use crate::model::{Dependency, Settings, WrittenResource};
+use crate::schema::LinkKind;
+use indexmap::{IndexMap, IndexSet};
+use json_diff::json::{Document, NodeKind};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// Modules inside one another, and references through variables and outputs, that are followed.
+const DEPTH: u32 = 20;
+
+/// References that are followed for one property. Each is followed once for each instance of its module that is meant, and
+/// instances multiply with each module inside another.
+const FOLLOWED: usize = 1_000;
+
+/// What the configuration says of each resource, by its address without instances.
+#[derive(Default)]
+pub struct Configuration {
+    resources: IndexMap<String, ConfiguredResource>,
+    pub providers: Providers,
+}
+
+/// What the configuration says of one resource.
+#[derive(Debug, Default)]
+pub struct ConfiguredResource {
+    /// Top-level properties that refer to something or call a function: others that are unknown are set by the provider.
+    pub configured: Rc<BTreeSet<String>>,
+    /// Those that refer to something that cannot be followed: a local value, say, of which a plan says nothing.
+    pub open_references: Rc<BTreeSet<String>>,
+    /// Resources that it refers to.
+    pub dependencies: Vec<Dependency>,
+    pub written: Rc<WrittenResource>,
+    /// Those of its provider.
+    pub settings: Rc<Settings>,
+}
+
+impl Configuration {
+    /// `variables` are the values that the plan was made with.
+    pub fn new(document: &Document, variables: Option<Cursor>) -> Configuration {
+        let top = Cursor::root(document);
+        let Some(root) = top.get("root_module") else { return Configuration::default() };
+        let mut configuration =
+            Configuration { resources: IndexMap::new(), providers: Providers::new(top, variables) };
+        let module = Module { prefix: String::new(), instances: Vec::new(), cursor: root, calls: None };
+        configuration.module(&module, DEPTH);
+        configuration
+    }
+
+    /// What is said of a resource, by its address without instances.
+    pub fn of(&self, name: &str) -> Option<&ConfiguredResource> {
+        self.resources.get(name)
+    }
+
+    fn module(&mut self, module: &Module, depth: u32) {
+        for resource in module.cursor.elements_of("resources") {
+            let Some(address) = resource.text_of("address") else { continue };
+            let configured = ConfiguredResource {
+                written: Rc::new(written(resource)),
+                settings: self.providers.of(resource),
+                ..configured(module, resource)
+            };
+            self.resources.insert(format!("{}{address}", module.prefix), configured);
+        }
+        let Some(depth) = depth.checked_sub(1) else { return };
+        for (name, call) in module.cursor.members_of("module_calls") {
+            let Some(cursor) = call.get("module") else { continue };
+            self.module(&module.inner(&name, WantedInstance::Same, call, cursor), depth);
+        }
+    }
+}
+
+/// A module of the configuration.
+struct Module<'m> {
+    /// What its addresses begin with.
+    prefix: String,
+    /// Which of its instances it is, and which of those around it.
+    instances: Vec<WantedInstance>,
+    cursor: Cursor<'m>,
+    /// The module that calls it, and the call.
+    calls: Option<(&'m Module<'m>, Cursor<'m>)>,
+}
+
+impl<'m> Module<'m> {
+    /// A module that this one calls.
+    fn inner(
+        &'m self,
+        name: &str,
+        instance: WantedInstance,
+        call: Cursor<'m>,
+        cursor: Cursor<'m>,
+    ) -> Module<'m> {
+        let around = self.instances.iter().cloned();
+        Module {
+            prefix: format!("{}module.{name}.", self.prefix),
+            instances: around.chain([WantedInstance::Any, instance]).collect(),
+            cursor,
+            calls: Some((self, call)),
+        }
+    }
+}
+
+/// What references lead to.
+#[derive(Default)]
+struct Referenced {
+    uses: Vec<Dependency>,
+    /// Some of them cannot be followed.
+    is_open: bool,
+    /// Those that were followed, with the module that they stand in and its instances.
+    followed: IndexSet<(String, Vec<WantedInstance>, String)>,
+}
+
+fn configured(module: &Module, resource: Cursor) -> ConfiguredResource {
+    let mut all = ConfiguredResource::default();
+    let (mut set, mut open) = (BTreeSet::default(), BTreeSet::default());
+    let each = resource.get("for_each_expression").map(references).unwrap_or_default();
+    for (property, expression) in resource.members_of("expressions") {
+        // An expression of which a plan shows nothing calls a function: `timestamp()`, say.
+        let is_call = expression.kind() == NodeKind::Map && expression.members().next().is_none();
+        let references = references_of(expression, resource);
+        if references.is_empty() && !is_call {
+            continue;
+        }
+        let referenced = referenced(module, &references, LinkKind::Reference);
+        if referenced.is_open {
+            open.insert(property.clone());
+        }
+        let uses =
+            referenced.uses.into_iter().map(|used| Dependency { property: Some(property.clone()), ..used });
+        let mut seen = IndexSet::new();
+        all.dependencies.extend(uses.filter(|used| seen.insert(used.clone())));
+        set.insert(property);
+    }
+    let count = resource.get("count_expression").map(references).unwrap_or_default();
+    let whole: Vec<String> = each.into_iter().chain(count).chain(resource.texts("depends_on")).collect();
+    let mut used = IndexSet::new();
+    for dependency in &all.dependencies {
+        used.insert(dependency.address.clone());
+    }
+    let uses = referenced(module, &whole, LinkKind::Dependency).uses.into_iter();
+    all.dependencies.extend(uses.filter(|other| used.insert(other.address.clone())));
+    ConfiguredResource { configured: Rc::new(set), open_references: Rc::new(open), ..all }
+}
+
+fn referenced(module: &Module, references: &[String], kind: LinkKind) -> Referenced {
+    let mut referenced = Referenced::default();
+    for reference in references {
+        follow(&mut referenced, module, reference, kind, DEPTH);
+    }
+    referenced
+}
+
+/// What an expression of a resource or a module call refers to: `each.value` is what its `for_each` refers to.
+fn references_of(expression: Cursor, of: Cursor) -> Vec<String> {
+    let mut found = references(expression);
+    if found.iter().any(|reference| reference.starts_with("each.value")) {
+        found.extend(of.get("for_each_expression").map(references).unwrap_or_default());
+    }
+    found
+}
+
+/// Everything that an expression, or a block of them, refers to. What is referred to stands there several times: with its
+/// attribute, its instance, and without; the first of them says all.
+fn references(expression: Cursor) -> Vec<String> {
+    let mut found: Vec<String> = Vec::new();
+    let mut open = vec![expression];
+    while let Some(expression) = open.pop() {
+        match expression.kind() {
+            NodeKind::Map if expression.has("references") => {
+                let all = expression.texts("references");
+                let previous = std::iter::once(None).chain(all.iter().map(Some));
+                let whole = all.iter().zip(previous).filter(|(reference, previous)| {
+                    previous.is_none_or(|previous| !is_around(reference, previous))
+                });
+                found.extend(whole.map(|(reference, _)| reference.clone()));
+            }
+            NodeKind::Map => open.extend(
+                expression.members().filter(|(name, _)| name != "constant_value").map(|(_, member)| member),
+            ),
+            NodeKind::List => open.extend(expression.elements()),
+            _ => {}
+        }
+    }
+    BTreeSet::from_iter(found).into_iter().collect()
+}
+
+/// Adds the resources that a reference leads to: through variables to what the caller gives, and through outputs of modules to
+/// what they refer to.
+fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: LinkKind, depth: u32) {
+    let depth = depth.checked_sub(1).filter(|_| referenced.followed.len() < FOLLOWED);
+    let Some(depth) = depth else {
+        referenced.is_open = true;
+        return;
+    };
+    if !referenced.followed.insert((module.prefix.clone(), module.instances.clone(), reference.to_owned())) {
+        return;
+    }
+    let parts = parts(reference);
+    let name = |index: usize| parts.get(index).map(|part| part.name);
+    match (name(0), name(1), name(2)) {
+        (Some("var"), Some(name), _) => {
+            let Some((caller, call)) = module.calls else { return };
+            let given = call.get("expressions").and_then(|expressions| expressions.get(name));
+            for reference in given.map(|given| references_of(given, call)).unwrap_or_default() {
+                follow(referenced, caller, &reference, kind, depth);
+            }
+        }
+        (Some("module"), Some(name), output) => {
+            let call = module.cursor.get("module_calls").and_then(|calls| calls.get(name));
+            let Some((call, cursor)) = call.and_then(|call| Some((call, call.get("module")?))) else {
+                referenced.is_open = true;
+                return;
+            };
+            let inner = module.inner(name, wanted(parts.get(1)), call, cursor);
+            let outputs = cursor.get("outputs");
+            referenced.is_open |=
+                output.is_some_and(|output| outputs.and_then(|outputs| outputs.get(output)).is_none());
+            let outputs = outputs.into_iter().flat_map(Cursor::members);
+            for (_, value) in outputs.filter(|(name, _)| output.is_none_or(|output| output == name)) {
+                for reference in value.get("expression").map(references).unwrap_or_default() {
+                    follow(referenced, &inner, &reference, kind, depth);
+                }
+            }
+        }
+        // What `each.value` is stands elsewhere; the others are known.
+        (Some("each" | "count" | "path" | "terraform" | "self"), ..) => {}
+        (Some("local" | "ephemeral" | "action") | None, ..) | (_, None, _) => referenced.is_open = true,
+        (Some(first), Some(_), _) => {
+            let length = if first == "data" { 3 } else { 2 };
+            let names: Vec<&str> = parts.iter().take(length).map(|part| part.name).collect();
+            let before = names.len().saturating_sub(1);
+            let around = module.instances.iter().cloned().chain(vec![WantedInstance::Any; before]);
+            referenced.uses.push(Dependency {
+                instances: around.chain([wanted(parts.get(before))]).collect(),
+                attribute: parts.get(length).map(|part| part.name.to_owned()),
+                ..Dependency::new(format!("{}{}", module.prefix, names.join(".")), kind)
+            });
+        }
+    }
+}
+
+/// Which instance a part of a reference means.
+fn wanted(part: Option<&AddressPart>) -> WantedInstance {
+    let instance = part.map_or("", |part| part.instance);
+    if instance.is_empty() { WantedInstance::Any } else { WantedInstance::This(instance.to_owned()) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use json_diff::json::Limits;
+    use serde_json::Map;
+    use serde_json::Value;
+    use serde_json::json;
+
+    /// `*` any instance, `=` the same one, or which.
+    fn shown(instances: &[WantedInstance]) -> String {
+        let mark = |wanted: &WantedInstance| match wanted {
+            WantedInstance::Any => "*".to_owned(),
+            WantedInstance::Same => "=".to_owned(),
+            WantedInstance::This(instance) => instance.clone(),
+        };
+        instances.iter().map(mark).collect()
+    }
+
+    #[test]
+    fn references_lead_through_modules() {
+        let text = r#"{"root_module": {
+            "resources": [
+                {"address": "a.one", "expressions": {"x": {"references": ["module.m.out", "module.m"]}, "y": {"constant_value": 1},
+                    "z": {"references": ["local.z", "each.value"]}}, "for_each_expression": {"references": ["a.five"]}},
+                {"address": "a.two", "expressions": {"block": [{"z": {"references": ["a.one.id", "a.one"]}}]}, "depends_on": ["a.three"]},
+                {"address": "a.four", "expressions": {
+                    "x": {"references": ["a.one[\"k\"].id", "a.one[\"k\"]", "a.one", "data.d.b.v", "data.d.b"]},
+                    "y": {"references": ["module.m[1].out", "module.m"]}, "z": {"references": ["module.m.none", "module.m"]},
+                    "w": {"references": ["var.root", "path.module", "count.index"]}}}
+            ],
+            "module_calls": {"m": {
+                "expressions": {"in": {"references": ["a.two.id", "a.two"]}},
+                "module": {
+                    "outputs": {"out": {"expression": {"references": ["a.inner.id", "a.inner"]}}},
+                    "resources": [{"address": "a.inner", "expressions": {
+                        "v": {"references": ["var.in"]}, "w": {"references": ["a.other"]}}}]
+                }
+            }}
+        }}"#;
+        let document = json_diff::json::read(text.as_bytes().to_vec(), Limits::default()).unwrap();
+        let configuration = Configuration::new(&document, None);
+        let uses = |address: &str| {
+            let configured = configuration.of(&crate::model::address::without_instances(address)).unwrap();
+            let dependency = |used: &Dependency| {
+                let [property, attribute] =
+                    [&used.property, &used.attribute].map(|name| name.as_deref().unwrap_or("-"));
+                format!("{property}: {} {} {attribute}", used.address, shown(&used.instances))
+            };
+            let open = configured.open_references.iter().map(|name| format!("{name}: open"));
+            configured.dependencies.iter().map(dependency).chain(open).collect::<Vec<_>>()
+        };
+        let table: [(&str, &[&str]); 4] = [
+            ("a.one[3]", &["x: module.m.a.inner **** id", "z: a.five ** -", "z: open"]),
+            ("a.two", &["block: a.one ** id", "-: a.three ** -"]),
+            (
+                "a.four",
+                &["x: a.one *[\"k\"] id", "x: data.d.b *** v", "y: module.m.a.inner *[1]** id", "z: open"],
+            ),
+            ("module.m[0].a.inner", &["v: a.two ** id", "w: module.m.a.other *=** -"]),
+        ];
+        for (address, expected) in table {
+            assert_eq!(uses(address), expected, "{address}");
+        }
+        let set: Vec<&str> =
+            configuration.of("a.one").unwrap().configured.iter().map(String::as_str).collect();
+        assert_eq!(set, ["x", "z"]);
+    }
+
+    /// A resource that refers to modules inside one another, each of which refers to the next in nine ways.
+    fn wide(reference: impl Fn(usize) -> String) -> Value {
+        let references: Vec<String> = (0..9).map(reference).collect();
+        let innermost = json!({"outputs": {"o": {"expression": {"references": ["a.end.id"]}}}});
+        let module = (0..9).fold(innermost, |inner, _| {
+            json!({
+                "outputs": {"o": {"expression": {"references": references}}},
+                "module_calls": {"m": {"module": inner}}
+            })
+        });
+        json!({"resources": [{"address": "a.b", "expressions": {"x": {"references": ["module.m.o"]}}}],
+            "module_calls": {"m": {"module": module}}})
+    }
+
+    /// The same for variables and outputs that lead round in a circle.
+    fn circle() -> Value {
+        let names: Vec<String> = (0..30).map(|number| format!("v{number}")).collect();
+        let given: Map<String, Value> =
+            names.iter().map(|name| (name.clone(), json!({"references": ["module.m.o"]}))).collect();
+        let used = names.iter().map(|name| format!("var.{name}"));
+        let used: Vec<String> = used.chain(["a.end.id".to_owned()]).collect();
+        json!({"resources": [{"address": "a.b", "expressions": {"x": {"references": ["module.m.o"]}}}],
+            "module_calls": {"m": {"expressions": given, "module": {
+                "outputs": {"o": {"expression": {"references": used}}}, "resources": []}}}})
+    }
+
+    /// Followed one by one, the ways of each would take years.
+    #[test]
+    fn ways_that_multiply_are_not_all_followed() {
+        let table = [
+            ("circle", circle(), 1..=1, false),
+            ("attributes", wide(|number| format!("module.m.o[{number}]")), 1..=1, false),
+            ("instances", wide(|number| format!("module.m[{number}].o")), 1..=FOLLOWED, true),
+        ];
+        for (name, root_module, uses, is_open) in table {
+            let text = json!({"root_module": root_module}).to_string();
+            let document = json_diff::json::read(text.into_bytes(), Limits::default()).unwrap();
+            let configuration = Configuration::new(&document, None);
+            let configured = configuration.of("a.b").unwrap();
+            assert!(
+                uses.contains(&configured.dependencies.len()),
+                "{name}: {}",
+                configured.dependencies.len()
+            );
+            assert_eq!(!configured.open_references.is_empty(), is_open, "{name}");
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! The sensitive values that a Terraform plan has beside its changes: in variables, outputs and states. A copy of one may stand in
+//! a change unmarked, so it is masked there too.
+
+use super::state;
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use json_diff::diagnostic::Span;
+use json_diff::json::Document;
+
+/// Collects all of them. `top` is the object that has `resource_changes`.
+pub fn collect(builder: &mut PlanBuilder, top: Cursor, configuration: Option<&Document>) {
+    let root = configuration.and_then(|document| Cursor::root(document).get("root_module"));
+    variables(builder, top, root);
+    // What was read while planning, such as a data source, stands in the state before, and nowhere else.
+    let states = ["planned_values", "prior_state"].map(|name| top.span_of(name));
+    for state in states.into_iter().flatten() {
+        values(builder, state);
+    }
+}
+
+/// What variables are given that a module declares sensitive, and what they are if nothing is given.
+fn variables(builder: &mut PlanBuilder, top: Cursor, root: Option<Cursor>) {
+    let values = top.span_of("variables").filter(|_| root.is_some()).and_then(|span| builder.read_part(span));
+    let given_to_root = |name: &str| Cursor::root(values.as_ref()?).get(name)?.span_of("value");
+    let mut open: Vec<(Cursor, Option<Cursor>)> = root.map(|root| (root, None)).into_iter().collect();
+    while let Some((module, call)) = open.pop() {
+        let declared = module.members_of("variables");
+        for (name, variable) in declared.filter(|(_, variable)| variable.flag("sensitive")) {
+            let given = match call {
+                Some(call) => {
+                    call.get("expressions").and_then(|given| given.get(&name)?.span_of("constant_value"))
+                }
+                None => given_to_root(&name),
+            };
+            builder.secrets.extend(given.into_iter().chain(variable.span_of("default")));
+        }
+        let calls = module.members_of("module_calls");
+        open.extend(calls.filter_map(|(_, call)| Some((call.get("module")?, Some(call)))));
+    }
+}
+
+/// What is sensitive in a state: outputs, and values of the resources of each module.
+fn values(builder: &mut PlanBuilder, state: Span) {
+    let outline = Some(state).filter(|state| builder.holds_true(*state));
+    let Some(outline) = outline.and_then(|span| state::outline(builder, span)) else { return };
+    let outputs = Cursor::root(&outline).members_of("outputs");
+    let outputs = outputs.filter(|(_, output)| output.flag("sensitive"));
+    builder.secrets.extend(outputs.filter_map(|(_, output)| output.span_of("value")));
+    for resource in state::resources(&outline) {
+        let sensitive = resource.span_of("sensitive_values").filter(|tree| builder.holds_true(*tree));
+        if let (Some(tree), Some(values)) = (sensitive, resource.span_of("values")) {
+            let secrets = marked(builder, values, tree);
+            builder.secrets.extend(secrets);
+        }
+    }
+}
+
+/// What stands in a value where a tree of the same shape is true.
+fn marked(builder: &mut PlanBuilder, value: Span, tree: Span) -> Vec<Span> {
+    // Where it cannot be read, everything may be sensitive.
+    let (Some(values), Some(tree)) = (builder.read_part(value), builder.read_part(tree)) else {
+        return vec![value];
+    };
+    let mut marked = Vec::new();
+    let mut open = vec![(Cursor::root(&values), Cursor::root(&tree))];
+    while let Some((value, tree)) = open.pop() {
+        if tree.is_true() {
+            marked.push(value.span());
+        }
+        open.extend(tree.members().filter_map(|(name, tree)| Some((value.get(&name)?, tree))));
+        open.extend(value.elements().zip(tree.elements()));
+    }
+    marked
+}

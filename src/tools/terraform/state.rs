@@ -1,0 +1,27 @@
+//! A state in a Terraform plan, read in outline: the values of its resources are passed over.
+
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use json_diff::diagnostic::Span;
+use json_diff::json::{self, Document};
+
+/// What has the outputs and the resources of a state.
+pub fn outline(builder: &PlanBuilder, state: Span) -> Option<Document> {
+    let is_skipped = |key: &[u8]| matches!(key, b"values" | b"sensitive_values");
+    let outline = |span| json::skim(builder.source, span, builder.limits, is_skipped).document;
+    let state = outline(state)?;
+    // The state before is one with a version around its values.
+    let inner = Cursor::root(&state).span_of("values").and_then(outline);
+    Some(inner.unwrap_or(state))
+}
+
+/// The resources of all modules.
+pub fn resources(outline: &Document) -> impl Iterator<Item = Cursor<'_>> {
+    let mut open = Vec::from_iter(Cursor::root(outline).get("root_module"));
+    let modules = std::iter::from_fn(move || {
+        let module = open.pop()?;
+        open.extend(module.elements_of("child_modules"));
+        Some(module)
+    });
+    modules.flat_map(|module| module.elements_of("resources"))
+}

@@ -1,0 +1,61 @@
+//! What a `replace_triggered_by` names. A plan has nothing of it but that it came true; the state knows on what a resource depended when it
+//! was applied, whatever for.
+
+use super::state;
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use crate::model::address::without_instances;
+use crate::model::{Dependency, ResourceChange};
+use crate::schema::{Action, LinkKind};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Resources by name, each with all that it depends on, and what that depends on.
+type Recorded = BTreeMap<String, BTreeSet<String>>;
+
+/// Dependencies up to which the one is looked for: each is held against all others.
+const FEW: usize = 100;
+
+/// Adds to each resource that is triggered what triggers it, where the plan leaves no choice.
+pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
+    let is_triggered = |change: &ResourceChange| {
+        change.other_reasons.contains(&"trigger")
+            && change.configured.is_some()
+            && change.open_references.is_empty()
+    };
+    if !builder.changes.iter().any(is_triggered) {
+        return;
+    }
+    let state = top.span_of("prior_state").and_then(|span| state::outline(builder, span));
+    let recorded = state.iter().flat_map(state::resources).filter_map(|resource| {
+        Some((
+            without_instances(&resource.text_of("address")?),
+            resource.texts("depends_on").into_iter().collect(),
+        ))
+    });
+    let recorded: Recorded = recorded.collect();
+    let changing = builder.changes.iter().filter(|change| {
+        change.stated.as_ref().is_some_and(|stated| matches!(stated.action, Action::Update | Action::Replace))
+    });
+    let changing: BTreeSet<String> = changing.map(|change| change.name.clone()).collect();
+    for change in builder.changes.iter_mut().filter(|change| is_triggered(change)) {
+        let used = change.dependencies.iter().map(|used| used.address.as_str());
+        if let Some(trigger) = trigger(&change.name, &used.collect::<Vec<_>>(), &recorded, &changing) {
+            change.dependencies.push(Dependency::new(trigger, LinkKind::Trigger));
+        }
+    }
+}
+
+/// The one resource that changes and on which another one depends for no other reason. Where one changes that it uses besides, that may
+/// trigger it as well.
+fn trigger(name: &str, used: &[&str], recorded: &Recorded, changing: &BTreeSet<String>) -> Option<String> {
+    if used.iter().any(|used| changing.contains(*used)) {
+        return None;
+    }
+    let is_behind = |other: &str, one: &str| recorded.get(one).is_some_and(|behind| behind.contains(other));
+    let all = recorded.get(name).filter(|all| all.len() <= FEW && used.len() <= FEW)?.iter();
+    let all = all.filter(|other| changing.contains(*other) && *other != name);
+    let unexplained = all.filter(|other| !used.iter().any(|used| used == other || is_behind(other, used)));
+    let unexplained: Vec<&String> = unexplained.collect();
+    let mut nearest = unexplained.iter().filter(|other| !unexplained.iter().any(|one| is_behind(other, one)));
+    nearest.next().filter(|_| nearest.next().is_none()).map(|nearest| (*nearest).clone())
+}
