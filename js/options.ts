@@ -191,14 +191,28 @@ export function checkedOptions(given?: Options, isOfPlan = false): OptionDocumen
   const { rules, providerDiff, updateOutputs, remote, ...rest } = options;
   const optional = (value: JsonInput | null | undefined, name: string) =>
     value === undefined ? undefined : encodedSide(value, name);
-  const others = JSON.stringify(rest);
   return [
     optional(rules, "rules"),
     optional(providerDiff, "providerDiff"),
     optional(updateOutputs, "updateOutputs"),
     optional(remote, "remote"),
-    others === "{}" ? undefined : others,
+    coreOptions(rest),
   ];
+}
+
+/** Copies the options that are set. An evicted comparison is rebuilt from the copy, so later changes by the caller must not reach it. */
+function coreOptions(options: Options): Record<string, unknown> | undefined {
+  let copy: Record<string, unknown> | undefined;
+  for (const name of Object.keys(options)) {
+    const value = Reflect.get(options, name);
+    if (value === undefined || (name === "updateMask" && value === "*")) continue;
+    copy ??= {};
+    if (name === "limits") copy[name] = { ...value };
+    else if (name === "overrides")
+      copy[name] = value.flatMap(({ path, action, reason }: Override) => ({ path, action, reason }));
+    else copy[name] = Array.isArray(value) ? value.filter((path) => path !== undefined) : value;
+  }
+  return copy;
 }
 
 function checkHoldForPlan(options: Options) {

@@ -19,7 +19,7 @@ import type { ComparisonHandle } from "./wasm/whyreplace.js";
 export type PlanSource = (
   module: typeof import("./wasm/whyreplace.js"),
   rules: Pointer,
-  options: Pointer,
+  options: object | undefined,
 ) => ComparisonHandle;
 
 /** @internal */

@@ -11,8 +11,8 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { createRequire } from "node:module";
 import { basename, join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { bindingsFolder, noticesFile, packageFolder, pageFolder, scriptsFolder, wasmFile } from "./built.mjs";
 import { buildDocumentation } from "./documentation.mjs";
 import { npm, output, root, run, runAsScript, runTool, toolPath } from "./process.mjs";
@@ -130,15 +130,9 @@ function placeModule() {
   copyFileSync(join(folder, "module-text.js"), join(packageFolder, "module-text.js"));
 }
 
-/** The optimised module in Base64 as js/core/lzma.ts unpacks it. To pack it takes ten seconds, so that is done once. */
+/** Returns the module gzipped and Base64-encoded, as js/core/packed.ts expects it. */
 function packedModule() {
-  const bytes = readFileSync(optimisedModule);
-  const file = join(bindingsFolder, `${createHash("sha256").update(bytes).digest("hex")}.lzma`);
-  if (!existsSync(file)) {
-    const { LZMA } = createRequire(import.meta.url)("lzma/src/lzma_worker.js");
-    writeFileSync(file, Uint8Array.from(LZMA.compress(bytes, 9)));
-  }
-  return readFileSync(file, "base64");
+  return gzipSync(readFileSync(optimisedModule), { level: 9 }).toString("base64");
 }
 
 /** The types of what users import, and no others. */

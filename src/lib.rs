@@ -31,11 +31,8 @@ mod explain;
 mod fix;
 mod formats;
 mod input;
-#[cfg(any(test, target_family = "wasm"))]
-mod json_text;
 mod model;
 mod normalize;
-mod options;
 mod plan;
 mod report;
 mod rule_sets;
@@ -54,7 +51,6 @@ pub use rules::{WrittenRule, WrittenType, merged, with_words, written_rules};
 #[doc(hidden)]
 pub mod internals {
     pub use crate::normalize::{NormalValue, canonical};
-    pub use crate::options::read_options;
     pub use crate::rules::{Arguments, CATALOGUE, EqualityWord, Term, Word};
     pub use crate::tools::pulumi::engine::{
         AssetContent, ContentSource, DiffChanges, DiffResult, Output, Property, PropertyChange, PropertyMap,

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use std::path::Path;
 use std::{env, fs};
 use whyreplace::schema::{Cause, Finding, Group, Options};
-use whyreplace::{Comparison, ExtraInputs, internals};
+use whyreplace::{Comparison, ExtraInputs};
 
 /// A member of a case, or else of the file's defaults.
 fn member(file: &Document, case: NodeId, name: &str) -> Option<NodeId> {
@@ -50,7 +50,10 @@ fn options(value: &Value) -> Options {
     for name in value.as_object().into_iter().flatten().map(|(name, _)| name) {
         assert!(known.contains(&name.as_str()), "the runner does not know the option {name}");
     }
-    internals::read_options(value.to_string().into_bytes())
+    let mut fields = value.as_object().cloned().unwrap_or_default();
+    // The package passes `"*"` as no mask.
+    fields.retain(|name, value| name != "updateMask" || value != "*");
+    serde_json::from_value(fields.into()).unwrap()
 }
 
 fn group_outcome(group: &Group) -> Value {

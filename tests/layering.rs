@@ -24,8 +24,6 @@ const STAGES: &[&str] = &[
     "fix",
     "rule_sets",
     "comparison",
-    "options",
-    "json_text",
     "wasm",
 ];
 

@@ -25,18 +25,21 @@ export type EncodedDocument = string | Uint8Array;
 export const SHORT = 1_000_000;
 
 /** How long documents are together; 0 if one of them is bytes that may be others when they are read again. */
-export function rereadableLength(documents: readonly (EncodedDocument | undefined)[]): number {
+export function rereadableLength(documents: readonly OptionDocuments[number][]): number {
   const isBorrowed = documents.some((each) => each instanceof Uint8Array && each.length > SHORT);
   return isBorrowed ? 0 : documents.reduce((sum, each) => sum + (each?.length ?? 0), 0);
 }
 
-/** The documents among the options, in the order of the module, and all other options as one more. */
+/** The options that are not documents, as `Options` in src/schema/options.rs deserializes them. */
+type CoreOptions = { readonly [name: string]: unknown; readonly length?: never };
+
+/** Validated options, in the order of the module's parameters. */
 export type OptionDocuments = readonly [
   rules: EncodedDocument | undefined,
   providerDiff: EncodedDocument | undefined,
   updateOutputs: EncodedDocument | undefined,
   remote: EncodedDocument | undefined,
-  others: EncodedDocument | undefined,
+  others: CoreOptions | undefined,
 ];
 
 /**

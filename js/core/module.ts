@@ -134,7 +134,7 @@ export function optionBuffers([rules, providerDiff, updateOutputs, remote, other
     optional(providerDiff),
     optional(updateOutputs),
     optional(remote),
-    optional(others),
+    others,
   ] as const;
 }
 

@@ -1,18 +1,15 @@
-// The module as text in a script. So nothing has to be found when it runs: bundlers take scripts along by themselves, and no policy
-// forbids a page its own.
+// Loads the module from a script that embeds it as gzipped Base64. Unlike a .wasm file, a script needs neither bundler configuration
+// nor a `connect-src` in the Content Security Policy.
 
-import { unpacker } from "./lzma.js";
-
-/** Bytes that are unpacked at a time: in between a page answers. */
-const AT_ONCE = 200_000;
-
-/** The script is not where it was: it is another file than this one. */
+/** module-text.js could not be loaded. */
 export class NoModule extends Error {}
 
 export async function packedModule(): Promise<WebAssembly.Module> {
-  const { bytes, more } = unpacker(Uint8Array.from(atob(await text()), (letter) => letter.charCodeAt(0)));
-  while (more(AT_ONCE)) await new Promise((resolve) => setTimeout(resolve));
-  return WebAssembly.compile(bytes);
+  const binary = atob(await text());
+  const gzipped = new Uint8Array(binary.length);
+  for (let index = 0; index < binary.length; index++) gzipped[index] = binary.charCodeAt(index);
+  const stream = new Response(gzipped).body?.pipeThrough(new DecompressionStream("gzip"));
+  return WebAssembly.compile(await new Response(stream).arrayBuffer());
 }
 
 async function text(): Promise<string> {

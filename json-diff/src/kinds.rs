@@ -1,6 +1,6 @@
 //! The closed enums of a report that this crate speaks in, and positions in a text.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 #[cfg(feature = "typescript")]
 use ts_rs::TS;
 
@@ -110,9 +110,9 @@ words! { (feature = "typescript")
 }
 
 /// What equal means without rules.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(TS))]
-#[cfg_attr(feature = "typescript", ts(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
 pub enum Dialect {
     /// Null differs from a missing key, and numbers are decimals.
     #[default]

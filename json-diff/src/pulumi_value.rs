@@ -473,10 +473,10 @@ pub fn secret_variable(document: &Document, node: NodeId) -> Option<NodeId> {
     }
     let member = |names: &[&str]| {
         let is_one = |key: &str| names.iter().any(|name| key.eq_ignore_ascii_case(name));
-        document.members(node).find(|member| is_one(&document.text(member.key))).map(|member| member.value)
+        document.members(node).find(|member| is_one(&document.str(member.key))).map(|member| member.value)
     };
     let name = member(&["name", "key"]).filter(|name| document.kind(*name) == NodeKind::String)?;
-    member(&["value"]).filter(|_| is_secret_name(&document.text(name)))
+    member(&["value"]).filter(|_| is_secret_name(&document.str(name)))
 }
 
 #[cfg(test)]

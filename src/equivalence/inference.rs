@@ -42,7 +42,11 @@ const STRING_FORMATS: [StringFormat; 12] = [
         EqualityWord::SshKey,
         "Both are the same SSH public key.",
     ),
-    format(is_azure_id, EqualityWord::CaseInsensitive, "Azure resource IDs are case-insensitive."),
+    format(
+        |text| text.starts_with('/') && is_azure_id(text),
+        EqualityWord::CaseInsensitive,
+        "Azure resource IDs are case-insensitive.",
+    ),
     format(
         is_google_link,
         EqualityWord::GcpLink,

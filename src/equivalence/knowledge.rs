@@ -1,11 +1,11 @@
 //! The provider knowledge base in `data/equivalence/`. `data/README.md` describes the format, and `tests/knowledge.rs` validates it.
 
-use crate::input::cursor::Cursor;
 use crate::rules::Term;
 use crate::schema::{Cause, Evidence};
 use json_diff::diff::DocumentRefs;
-use json_diff::json::{self, Document, Limits, NodeKind};
+use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
+use serde::Deserialize;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -22,20 +22,29 @@ const FILES: [&str; 5] = [
 const PULUMI_PACKAGES: [(&str, &str); 2] = [("gcp", "google"), ("azure", "azurerm")];
 
 static FACTS: LazyLock<Vec<AttributeFact>> = LazyLock::new(|| {
-    let documents =
-        FILES.iter().filter_map(|file| json::read(file.as_bytes().to_vec(), Limits::default()).ok());
-    documents
-        .flat_map(|document| {
-            Cursor::root(&document).elements().filter_map(AttributeFact::read).collect::<Vec<_>>()
-        })
-        .collect()
+    let parse = |file| serde_json::from_str::<Vec<KnowledgeEntry>>(file).expect("valid knowledge base");
+    FILES.into_iter().flat_map(parse).filter_map(AttributeFact::new).collect()
 });
 
 thread_local! {
     static FACTS_BY_TYPE: RefCell<BTreeMap<String, Vec<&'static AttributeFact>>> = RefCell::default();
 }
 
-/// One entry of the knowledge base.
+/// An entry as it is written in a data file.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct KnowledgeEntry {
+    types: Vec<String>,
+    paths: Vec<String>,
+    when: BTreeMap<String, Vec<String>>,
+    equal: Vec<String>,
+    matters: Vec<String>,
+    added_by_service: bool,
+    reason: String,
+    source: Option<String>,
+}
+
+/// An entry with its names folded and its normalizers parsed.
 pub struct AttributeFact {
     types: Vec<String>,
     paths: Vec<Vec<String>>,
@@ -47,22 +56,15 @@ pub struct AttributeFact {
 }
 
 impl AttributeFact {
-    fn read(entry: Cursor) -> Option<AttributeFact> {
-        let condition = |(name, values): (String, Cursor)| {
-            (fold_name(&name), values.elements().filter_map(Cursor::text).collect())
-        };
+    fn new(entry: KnowledgeEntry) -> Option<AttributeFact> {
         Some(AttributeFact {
-            types: entry.texts("types").iter().map(|name| terraform_type_key(name)).collect(),
-            paths: entry.texts("paths").iter().map(|path| path.split('.').map(fold_name).collect()).collect(),
-            conditions: entry.members_of("when").map(condition).collect(),
-            matters: entry.texts("matters"),
-            normalizers: entry
-                .texts("equal")
-                .iter()
-                .map(|word| Term::parse(word).ok())
-                .collect::<Option<_>>()?,
-            is_added_by_service: entry.flag("addedByService"),
-            evidence: Evidence { reason: entry.text_of("reason")?, source: entry.text_of("source") },
+            types: entry.types.iter().map(|name| terraform_type_key(name)).collect(),
+            paths: entry.paths.iter().map(|path| path.split('.').map(fold_name).collect()).collect(),
+            conditions: entry.when.into_iter().map(|(name, values)| (fold_name(&name), values)).collect(),
+            matters: entry.matters,
+            normalizers: entry.equal.iter().map(|word| Term::parse(word).ok()).collect::<Option<_>>()?,
+            is_added_by_service: entry.added_by_service,
+            evidence: Evidence { reason: entry.reason, source: entry.source },
         })
     }
 

@@ -152,12 +152,12 @@ impl Assessor {
         {
             return None;
         }
-        equivalence(
-            &self.knowledge,
-            attribute_names(&context.path()),
-            &[value(Side::Old, context.old)?, value(Side::New, context.new)?],
-            origin,
-        )
+        let values = [value(Side::Old, context.old)?, value(Side::New, context.new)?];
+        // Without knowledge, names can only withhold evidence, so most real changes are rejected before the path is built.
+        if self.knowledge.is_empty() && matches!(values, [NormalValue::Scalar(_), NormalValue::Scalar(_)]) {
+            equivalence(&self.knowledge, Vec::new(), &values, origin)?;
+        }
+        equivalence(&self.knowledge, attribute_names(&context.path()), &values, origin)
     }
 
     /// Checks the sets and documents around a difference: the knowledge base may equate one of them as a whole.

@@ -203,7 +203,7 @@ pub fn holds_secret(document: &Document, node: NodeId) -> bool {
 fn holds_secret_name(document: &Document, node: NodeId, embedded: u32) -> bool {
     document.descendants(node).any(|node| match document.kind(node) {
         NodeKind::Map => {
-            let mut keys = document.members(node).map(|member| document.text(member.key));
+            let mut keys = document.members(node).map(|member| document.str(member.key));
             !pulumi_value::is_special(document, node) && keys.any(|key| pulumi_value::is_secret_name(&key))
                 || pulumi_value::secret_variable(document, node).is_some()
         }

@@ -4,11 +4,10 @@
 
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
-use memchr::memmem::Finder;
-use std::sync::LazyLock;
 
-/// Part of every mark's key. Most documents lack it and are not walked.
-static MARK: LazyLock<Finder> = LazyLock::new(|| Finder::new("sensitive"));
+/// Part of every mark's key. Most documents lack it and are not walked. The search filters on the first and last byte, so the
+/// common final `e` is left out.
+const MARK: &[u8] = b"sensitiv";
 
 /// Members that hold values, each with the member that marks them in a tree of the same shape.
 const MARK_TREES: [(&str, &str); 4] = [
@@ -30,7 +29,7 @@ pub struct StateSecret {
 
 pub fn state_secrets(document: &Document) -> Vec<StateSecret> {
     let mut search = SecretSearch { document, steps: Vec::new(), found: Vec::new() };
-    if MARK.find(document.bytes(document.root())).is_some() {
+    if json::find(document.bytes(document.root()), MARK).is_some() {
         search.visit(document.root());
     }
     search.found

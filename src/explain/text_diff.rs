@@ -1,90 +1,58 @@
-//! The difference of two texts, part by part.
+//! Diffs two strings by word or by line, with Myers' O(ND) algorithm.
 
 use crate::schema::{TextOp, TextPart};
+use similar::DiffTag;
+use similar::algorithms::{Capture, Replace, myers};
 
-/// The most parts that are compared. Longer texts are cut into lines and not into words; if there are more lines than this, all between the
-/// first difference and the last counts as exchanged.
-const MOST: usize = 2_000;
+/// Bounds the running time; a deadline would make the output depend on the machine. Strings with more words are diffed by line. If more
+/// lines lie between the first and the last difference, they are all reported as replaced.
+const MAX_TOKENS: usize = 2_000;
 
-/// Both texts as one sequence of parts: those that stay, are deleted and are inserted.
-pub fn difference<'t>(old: &'t str, new: &'t str) -> Vec<TextPart> {
-    let (mut olds, mut news) = (parts(old, false), parts(new, false));
-    if olds.len().max(news.len()) > MOST {
-        (olds, news) = (parts(old, true), parts(new, true));
+/// Returns the unchanged, deleted and inserted parts in order.
+pub fn difference(old: &str, new: &str) -> Vec<TextPart> {
+    let mut tokens = [old, new].map(words);
+    if tokens.iter().any(|words| words.len() > MAX_TOKENS) {
+        tokens = [old, new].map(|text| text.split_inclusive('\n').collect());
     }
-    let start = olds.iter().zip(&news).take_while(|(old, new)| old == new).count();
-    let rest = olds.len().min(news.len()) - start;
-    let end = olds.iter().rev().zip(news.iter().rev()).take(rest).take_while(|(old, new)| old == new).count();
-    let (a, b) = (&olds[start..olds.len() - end], &news[start..news.len() - end]);
-    let mut all: Vec<TextPart> = Vec::new();
-    let mut push = |op, text: &str| match all.last_mut() {
-        Some(last) if last.op == op => last.text.push_str(text),
-        _ => all.push(TextPart { op, text: text.to_owned() }),
-    };
-    let of = |op, parts: &[&'t str]| parts.iter().map(|part| (op, *part)).collect();
-    let exchanged = || [of(TextOp::Delete, a), of(TextOp::Insert, b)].concat();
-    let middle = script(a, b).unwrap_or_else(exchanged);
-    for (op, part) in
-        [of(TextOp::Same, &olds[..start]), middle, of(TextOp::Same, &olds[olds.len() - end..])].concat()
-    {
-        push(op, part);
-    }
-    all
-}
-
-/// Lines with their ends, or words and what is between them.
-fn parts(text: &str, is_lines: bool) -> Vec<&str> {
-    if is_lines {
-        return text.split_inclusive('\n').collect();
-    }
-    let mut parts = Vec::new();
-    let mut start = 0;
-    let mut last = None;
-    for (index, character) in text.char_indices() {
-        let kind =
-            if character.is_alphanumeric() { Some(true) } else { character.is_whitespace().then_some(false) };
-        // Marks stand alone.
-        if index > start && (kind.is_none() || last != Some(kind)) {
-            parts.extend(text.get(start..index));
-            start = index;
-        }
-        last = Some(kind);
-    }
-    parts.extend(text.get(start..).filter(|rest| !rest.is_empty()));
-    parts
-}
-
-/// The parts of both texts in order, as many as possible of them as the same. Nothing where there are too many.
-fn script<'t>(old: &[&'t str], new: &[&'t str]) -> Option<Vec<(TextOp, &'t str)>> {
-    if old.len().max(new.len()) > MOST {
-        return None;
-    }
-    // For the rests of both texts from two places on, how many parts they have in common in order.
-    let width = new.len() + 1;
-    let mut common = vec![0_u16; (old.len() + 1) * width];
-    for (x, y) in (0..old.len()).rev().flat_map(|x| (0..new.len()).rev().map(move |y| (x, y))) {
-        common[x * width + y] = if old[x] == new[y] {
-            common[(x + 1) * width + y + 1] + 1
-        } else {
-            common[(x + 1) * width + y].max(common[x * width + y + 1])
-        };
-    }
-    let (mut x, mut y) = (0, 0);
-    let mut script = Vec::new();
-    while x < old.len() || y < new.len() {
-        if x < old.len() && y < new.len() && old[x] == new[y] {
-            script.push((TextOp::Same, old[x]));
-            (x, y) = (x + 1, y + 1);
-        } else if y == new.len() || x < old.len() && common[(x + 1) * width + y] >= common[x * width + y + 1]
-        {
-            script.push((TextOp::Delete, old[x]));
-            x += 1;
-        } else {
-            script.push((TextOp::Insert, new[y]));
-            y += 1;
+    let [old, new] = &tokens;
+    let prefix = old.iter().zip(new).take_while(|(a, b)| a == b).count();
+    let suffix =
+        old[prefix..].iter().rev().zip(new[prefix..].iter().rev()).take_while(|(a, b)| a == b).count();
+    let (a, b) = (&old[prefix..old.len() - suffix], &new[prefix..new.len() - suffix]);
+    let mut runs = vec![(TextOp::Same, &old[..prefix])];
+    if a.len().max(b.len()) > MAX_TOKENS {
+        runs.extend([(TextOp::Delete, a), (TextOp::Insert, b)]);
+    } else {
+        let mut hook = Replace::new(Capture::new());
+        let Ok(()) = myers::diff_deadline_raw(&mut hook, a, 0..a.len(), b, 0..b.len(), None);
+        for op in hook.into_inner().ops() {
+            match op.as_tag_tuple() {
+                (DiffTag::Equal, same, _) => runs.push((TextOp::Same, &a[same])),
+                (_, deleted, inserted) => {
+                    runs.extend([(TextOp::Delete, &a[deleted]), (TextOp::Insert, &b[inserted])])
+                }
+            }
         }
     }
-    Some(script)
+    runs.push((TextOp::Same, &old[old.len() - suffix..]));
+    runs.into_iter()
+        .filter(|(_, run)| !run.is_empty())
+        .map(|(op, run)| TextPart { op, text: run.concat() })
+        .collect()
+}
+
+/// Splits into words, runs of whitespace and single punctuation marks.
+fn words(mut text: &str) -> Vec<&str> {
+    let mut words = Vec::new();
+    while let Some(first) = text.chars().next() {
+        let class = [char::is_alphanumeric, char::is_whitespace].into_iter().find(|class| class(first));
+        let length =
+            class.map_or(first.len_utf8(), |class| text.len() - text.trim_start_matches(class).len());
+        let (word, rest) = text.split_at(length);
+        words.push(word);
+        text = rest;
+    }
+    words
 }
 
 #[cfg(test)]
@@ -117,6 +85,19 @@ mod tests {
         }
     }
 
+    #[test]
+    fn only_the_changed_region_counts_toward_the_limit() {
+        let lines = "line\n".repeat(MAX_TOKENS);
+        let ops = |template: &str| -> Vec<TextOp> {
+            difference(template, &template.replace('a', "b")).iter().map(|part| part.op).collect()
+        };
+        assert_eq!(ops(&format!("a\n{lines}a")), [TextOp::Delete, TextOp::Insert]);
+        assert_eq!(
+            ops(&format!("{lines}a\nline\na")),
+            [TextOp::Same, TextOp::Delete, TextOp::Insert].repeat(2)
+        );
+    }
+
     proptest! {
         #[test]
         fn both_texts_are_in_it(old in "[ab \\n-]{0,40}", new in "[ab \\n-]{0,40}") {
@@ -124,6 +105,7 @@ mod tests {
             let side = |other| -> String {
                 parts.iter().filter(|part| part.op != other).map(|part| part.text.as_str()).collect()
             };
+            prop_assert!(parts.windows(2).all(|pair| pair[0].op != pair[1].op));
             prop_assert_eq!(side(TextOp::Insert), old);
             prop_assert_eq!(side(TextOp::Delete), new);
         }

@@ -5,7 +5,6 @@
 //! but for the exceptions that `tests/words.rs` lists.
 
 mod absence;
-mod composition;
 mod documents;
 mod embedded;
 mod folding;

@@ -1,9 +1,9 @@
 //! The family of text.
 
-use super::composition::composed;
 use super::folding::folded;
 use json_diff::pulumi_value::Scalar;
 use std::borrow::Cow;
+use unicode_normalization::UnicodeNormalization;
 
 /// A text with its content mapped; anything else, and half characters, stay.
 pub fn mapped(value: Scalar, map: fn(&str) -> String) -> Scalar {
@@ -84,7 +84,7 @@ fn without_single(text: &str, mark: char) -> String {
     }
 }
 
-/// Unicode's composed form, of canonical equivalents only.
+/// Unicode Normalization Form C.
 pub fn nfc(text: &str) -> String {
-    composed(text)
+    if text.is_ascii() { text.to_owned() } else { text.nfc().collect() }
 }

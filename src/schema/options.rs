@@ -2,13 +2,14 @@
 
 use super::outcome::FieldAction;
 use json_diff::kinds::Dialect;
+use serde::Deserialize;
 #[cfg(test)]
 use ts_rs::TS;
 
 /// Which rules decide about a difference of three sides, and in which order: those of Databricks' command line.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(TS))]
-#[cfg_attr(test, ts(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
 pub enum ThreeWayPolicy {
     /// The current ones: what the service never returns is no drift, and a map with nothing but defaults is none either.
     #[default]
@@ -18,7 +19,7 @@ pub enum ThreeWayPolicy {
 }
 
 /// The user's own decision about the differences at a path, for where no rule says it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct Override {
     /// The property path; it covers what lies below.
@@ -30,9 +31,9 @@ pub struct Override {
 }
 
 /// What `old` is.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(TS))]
-#[cfg_attr(test, ts(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
 pub enum OldIs {
     /// The inputs of the last run.
     #[default]
@@ -42,7 +43,8 @@ pub enum OldIs {
 }
 
 /// Options of a comparison. Documents and rules are texts beside them.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
 pub struct Options {
     /// The resource type, which selects the rules.
     pub r#type: Option<String>,
@@ -71,7 +73,7 @@ pub struct Options {
 }
 
 /// Limits of a comparison.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct LimitOptions {
     /// The most lists and maps inside one another; default 10,000.

@@ -30,7 +30,8 @@ words! { (test)
 
 words! { (test)
     /// What is done about one difference of a three-way comparison, weakest first.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Deserialize)]
+    #[serde(rename_all = "kebab-case")]
     pub enum FieldAction {
         /// Nothing is done.
         Skip = "skip",

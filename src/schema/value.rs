@@ -33,13 +33,31 @@ impl Serialize for PathStep {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match &self.0 {
             Step::Key(key) => serializer.serialize_str(key),
-            Step::Index(index) => serializer.serialize_i64(*index),
+            Step::Index(index) => serialize_number(*index, serializer),
             Step::Match(members) => {
-                serializer.collect_map(members.iter().map(|(key, value)| (key, KeyValue(value))))
+                let entries = members.iter().map(|(key, value)| (key, KeyValue(value)));
+                // serde-wasm-bindgen assigns properties, and assigning `__proto__` does not create one.
+                #[cfg(target_family = "wasm")]
+                if members.iter().any(|(key, _)| key == "__proto__") {
+                    let entries: Vec<_> = entries.collect();
+                    let entries = entries.serialize(&serde_wasm_bindgen::Serializer::json_compatible()).ok();
+                    let object = entries.and_then(|entries| js_sys::Object::from_entries(&entries).ok());
+                    return serde_wasm_bindgen::preserve::serialize(&object.unwrap_or_default(), serializer);
+                }
+                serializer.collect_map(entries)
             }
             // Only patterns have such steps.
             pattern => serializer.collect_str(&Path(vec![pattern.clone()])),
         }
+    }
+}
+
+#[expect(clippy::cast_precision_loss, reason = "serde-wasm-bindgen rejects integers from 2^53 on")]
+fn serialize_number<S: Serializer>(number: i64, serializer: S) -> Result<S::Ok, S::Error> {
+    if cfg!(target_family = "wasm") {
+        serializer.serialize_f64(number as f64)
+    } else {
+        serializer.serialize_i64(number)
     }
 }
 
@@ -56,7 +74,7 @@ impl Serialize for KeyValue<'_> {
                 serializer.serialize_bool(word == "true")
             }
             Literal::Bare(word) => match word.parse() {
-                Ok(number) if (-SAFE..=SAFE).contains(&number) => serializer.serialize_i64(number),
+                Ok(number) if (-SAFE..=SAFE).contains(&number) => serialize_number(number, serializer),
                 _ => serializer.serialize_str(word),
             },
             Literal::Text(text) => serializer.serialize_str(text),

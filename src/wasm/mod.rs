@@ -1,21 +1,18 @@
-//! The JavaScript boundary: converts and does nothing else.
+//! The JavaScript boundary. It only converts arguments and results.
 //!
-//! Documents and rule sets come in as pointers to [`buffers`] that JavaScript has written UTF-8 or UTF-16 into,
-//! options as JSON, where there are some; the report's own structs go out as JSON, too, which JavaScript reads faster than
-//! it makes objects field by field. A user's keys are always values there, never field names.
+//! Documents and rule sets arrive as pointers to [`buffers`] that JavaScript has filled with UTF-8 or UTF-16. Options and results
+//! cross as JavaScript values through `serde-wasm-bindgen`, which measures faster than `serde_json` followed by `JSON.parse`.
 
 mod buffers;
 mod rows;
 
-use crate::json_text::json_text;
-use crate::options::read_options;
 use crate::report::ExtraInputs;
 use crate::schema::{Family, Options, UnlistedKind};
 use crate::{comparison, rule_sets, rules};
 use buffers::{optional, take};
-use js_sys::JSON;
+use js_sys::Object;
 use serde::Serialize;
-use serde_wasm_bindgen::{Error, Serializer};
+use serde_wasm_bindgen::Serializer;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use wasm_bindgen::prelude::*;
@@ -62,21 +59,21 @@ impl ComparisonHandle {
         provider_diff: u32,
         update_outputs: u32,
         remote: u32,
-        options: u32,
+        options: Option<Object>,
     ) -> ComparisonHandle {
         let extra = extra_inputs([rules, provider_diff, update_outputs, remote]);
         ComparisonHandle(comparison::Comparison::new(take(old), take(new), extra, self::options(options)))
     }
 
     /// See [`comparison::Comparison::review`].
-    pub fn review(plan: u32, rules: u32, options: u32) -> ComparisonHandle {
+    pub fn review(plan: u32, rules: u32, options: Option<Object>) -> ComparisonHandle {
         let rules = optional(rules);
         ComparisonHandle(comparison::Comparison::review(take(plan), rules, self::options(options)))
     }
 
     /// See [`comparison::Comparison::review_exports`].
     #[wasm_bindgen(js_name = reviewExports)]
-    pub fn review_exports(old: u32, new: u32, rules: u32, options: u32) -> ComparisonHandle {
+    pub fn review_exports(old: u32, new: u32, rules: u32, options: Option<Object>) -> ComparisonHandle {
         let (rules, options) = (optional(rules), self::options(options));
         ComparisonHandle(comparison::Comparison::review_exports(take(old), take(new), rules, options))
     }
@@ -88,7 +85,7 @@ impl ComparisonHandle {
         provider_diff: u32,
         update_outputs: u32,
         remote: u32,
-        options: u32,
+        options: Option<Object>,
     ) -> ComparisonHandle {
         let extra = extra_inputs([rules, provider_diff, update_outputs, remote]);
         ComparisonHandle(self.0.decide(extra, self::options(options)))
@@ -158,10 +155,10 @@ impl ComparisonHandle {
         to_js(&self.0.conversation(resource))
     }
 
-    /// What is recorded of one resource under these names. These are JSON already, which another JSON text would quote.
+    /// Returns the named attributes of a resource's prior state, each as JSON.
     #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
-    pub fn settings(&self, resource: u32, names: Vec<String>) -> Result<JsValue, Error> {
-        self.0.settings(resource, &names).serialize(&Serializer::json_compatible())
+    pub fn settings(&self, resource: u32, names: Vec<String>) -> Answer {
+        to_js(&self.0.settings(resource, &names))
     }
 
     /// Whether anything of one resource changes that somebody cares about.
@@ -245,11 +242,14 @@ fn extra_inputs(buffers: [u32; 4]) -> ExtraInputs {
     ExtraInputs { rules, provider_diff, update_outputs, remote }
 }
 
-fn options(given: u32) -> Options {
-    optional(given).map_or_else(Options::default, read_options)
+/// `js/options.ts` has already validated the options.
+fn options(given: Option<Object>) -> Options {
+    given.map_or_else(Options::default, |given| {
+        serde_wasm_bindgen::from_value(given.into()).expect_throw("invalid options")
+    })
 }
 
-/// Plain objects, and `null` for what is absent.
+/// Serializes to plain objects and arrays, with `null` for absent values.
 fn to_js(value: &impl Serialize) -> Answer {
-    JSON::parse(&json_text(value))
+    Ok(value.serialize(&Serializer::json_compatible())?)
 }

@@ -13,8 +13,9 @@ pub fn pair_row(comparison: &Comparison) -> impl Serialize {
 
 /// What is answered at once of a plan.
 pub fn plan_row<'r>(comparison: &'r Comparison) -> impl Serialize {
-    let rows =
-        |resources: &'r [Resource]| resources.iter().map(|each| resource_row(comparison, each)).collect();
+    let rows = |resources: &'r [Resource]| {
+        resources.iter().map(|each| resource_row(comparison, each)).collect::<Vec<_>>()
+    };
     let Report { schema, format, summary, resources, drift, outputs, identical: _ } = comparison.report();
     (schema, format, summary, rows(resources), rows(drift), rows(outputs))
 }

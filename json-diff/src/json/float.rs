@@ -1,162 +1,32 @@
-//! The binary floating-point number nearest to a decimal, exactly and without any float.
-//!
-//! A decimal is multiplied with powers of two, or divided by them, until its leading bits are its integer part. The standard library's
-//! tables would be a tenth of the module.
+//! Rounds decimals to IEEE 754 binary floats.
 
 use super::number::Decimal;
 
-/// A binary floating-point format of IEEE 754.
+/// An IEEE 754 binary format.
 #[derive(Clone, Copy, Debug)]
 pub struct Float {
-    /// Bits of a mantissa.
-    bits: i32,
-    /// The exponent of the smallest number above zero, as a power of two.
-    least: i32,
-    /// The exponent of the first power of two that is too large.
-    beyond: i32,
+    /// Every integer with at most this many digits is representable.
+    exact_digits: u32,
+    parse: fn(&str) -> Option<f64>,
 }
 
 impl Float {
-    pub const DOUBLE: Float = Float { bits: 53, least: -1074, beyond: 1024 };
-    pub const SINGLE: Float = Float { bits: 24, least: -149, beyond: 128 };
+    pub const DOUBLE: Float = Float { exact_digits: f64::DIGITS, parse: |text| text.parse().ok() };
+    pub const SINGLE: Float =
+        Float { exact_digits: f32::DIGITS, parse: |text| text.parse::<f32>().ok().map(f64::from) };
 }
-
-/// Digits that can matter: the midpoint between two doubles has fewer. Of further ones it matters only that they are.
-const DIGITS: usize = 800;
-
-/// The largest power of two in one step: a digit times it is no more than 64 bits.
-const STEP: i32 = 56;
-
-/// Decimal exponents beyond which every number of any format is infinite, or zero.
-const EXPONENT: i64 = 400;
 
 impl Decimal {
-    /// The value of the nearest float, of two equally near ones the even one; none if it is infinite.
+    /// Returns the exact value of the nearest float, with ties to even, or `None` on overflow.
     pub fn rounded(&self, float: Float) -> Option<Decimal> {
         let (negative, digits, exponent) = self.parts();
-        if exponent > EXPONENT {
-            return None;
+        if self.is_integer() && exponent <= i64::from(float.exact_digits) {
+            return Some(self.clone());
         }
-        if digits.is_empty() || exponent < -EXPONENT {
-            return Some(Decimal::from_parts(false, Vec::new(), 0));
-        }
-        if digits.len() as i64 <= exponent && exponent < i64::from(float.bits) * 3 / 10 {
-            // 2^10 is more than 10^3: an integer with so few digits is a float itself.
-            return Some(Decimal::from_parts(negative, digits.to_vec(), exponent));
-        }
-        let mut value = Digits { digits: digits.to_vec(), point: exponent as i32 };
-        if value.digits.len() > DIGITS {
-            value.digits.truncate(DIGITS);
-            value.digits.push(b'1');
-        }
-        let power = value.normalise();
-        let unit = (power - float.bits).max(float.least);
-        value.scale(power - unit);
-        let mantissa = value.rounded_integer();
-        if mantissa >= 1 << float.bits && unit + float.bits >= float.beyond || power > float.beyond {
-            return None;
-        }
-        let mut nearest = Digits::from_integer(mantissa);
-        nearest.scale(unit);
-        Some(Decimal::from_parts(negative, nearest.digits, i64::from(nearest.point)))
-    }
-}
-
-/// `0.DIGITS × 10^point`; no zero at either end.
-struct Digits {
-    digits: Vec<u8>,
-    point: i32,
-}
-
-impl Digits {
-    fn from_integer(value: u64) -> Digits {
-        let digits = value.to_string().into_bytes();
-        let point = digits.len() as i32;
-        let mut digits = Digits { digits, point };
-        digits.strip();
-        digits
-    }
-
-    /// Brings the value into [0.5, 1) and returns the power of two that it was divided by.
-    fn normalise(&mut self) -> i32 {
-        let mut power = 0;
-        // A decimal digit is more than three bits, so that no step is too long.
-        while self.point > 0 {
-            power += self.divide((3 * (self.point - 1)).clamp(1, STEP));
-        }
-        while self.point < 0 || self.digits[0] < b'5' {
-            power -= self.multiply((3 * -self.point).clamp(1, STEP));
-        }
-        power
-    }
-
-    /// Multiplies by a power of two.
-    fn scale(&mut self, power: i32) {
-        let mut left = power;
-        while left > 0 {
-            left -= self.multiply(left.min(STEP));
-        }
-        while left < 0 {
-            left += self.divide((-left).min(STEP));
-        }
-    }
-
-    /// Divides by two to the power of `bits`, and returns these.
-    fn divide(&mut self, bits: i32) -> i32 {
-        let mut rest = 0;
-        let mut digits = std::mem::take(&mut self.digits).into_iter();
-        loop {
-            let digit = match digits.next() {
-                Some(digit) => digit - b'0',
-                None if rest > 0 => 0,
-                None => break,
-            };
-            let value = rest * 10 + u64::from(digit);
-            self.digits.push(b'0' + (value >> bits) as u8);
-            rest = value % (1 << bits);
-        }
-        let zeros = self.digits.iter().take_while(|digit| **digit == b'0').count();
-        self.digits.drain(..zeros);
-        self.point -= zeros as i32;
-        bits
-    }
-
-    /// Multiplies by two to the power of `bits`, and returns these.
-    fn multiply(&mut self, bits: i32) -> i32 {
-        let mut carry = 0;
-        for digit in self.digits.iter_mut().rev() {
-            let value = (u64::from(*digit - b'0') << bits) + carry;
-            *digit = b'0' + (value % 10) as u8;
-            carry = value / 10;
-        }
-        if carry > 0 {
-            let leading = carry.to_string();
-            self.point += leading.len() as i32;
-            self.digits.splice(..0, leading.bytes());
-        }
-        self.strip();
-        bits
-    }
-
-    fn strip(&mut self) {
-        while self.digits.last() == Some(&b'0') {
-            self.digits.pop();
-        }
-        if self.digits.is_empty() {
-            self.point = 0;
-        }
-    }
-
-    /// The nearest integer, of two equally near ones the even one.
-    fn rounded_integer(&self) -> u64 {
-        let point = usize::try_from(self.point).unwrap_or(0);
-        let digit = |at| u64::from(self.digits.get(at).map_or(0, |digit| digit - b'0'));
-        let integer = (0..point).fold(0, |integer, at| integer * 10 + digit(at));
-        // A value below a tenth has a zero after its point.
-        let half = if self.point < 0 { 0 } else { digit(point) };
-        let is_exact_half = half == 5 && self.digits.len() == point + 1;
-        let is_up = half > 5 || half == 5 && (!is_exact_half || integer % 2 == 1);
-        integer + u64::from(is_up)
+        let sign = if negative { "-" } else { "" };
+        let nearest = (float.parse)(&format!("{sign}0.{}e{exponent}", str::from_utf8(digits).ok()?))?;
+        // A double has at most 767 significant digits. `inf` is not a decimal.
+        Decimal::parse(&format!("{nearest:.766e}"))
     }
 }
 

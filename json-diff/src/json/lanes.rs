@@ -54,6 +54,14 @@ impl Block {
         let part = |index: usize| u64::from(self.0[index].are(byte).bits()) << (16 * index);
         part(0) | part(1) | part(2) | part(3)
     }
+
+    /// Equivalent to `self.are(byte) & other.are(other_byte)`, but faster when nothing matches.
+    #[inline(always)]
+    pub fn both_are(self, byte: Lanes, other: Block, other_byte: Lanes) -> u64 {
+        let part = |index: usize| self.0[index].are(byte).and(other.0[index].are(other_byte));
+        let any = part(0).or(part(1)).or(part(2)).or(part(3));
+        if any.bits() == 0 { 0 } else { self.are(byte) & other.are(other_byte) }
+    }
 }
 
 #[cold]

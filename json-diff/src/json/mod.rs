@@ -42,7 +42,7 @@ pub use search::{are_same, contains, find};
 pub(crate) use string::have_same_content;
 pub use string::{escape_length, unescape};
 pub use unknowns::{holds_true, with_unknowns};
-pub use write::{edited, push_ascii, push_key, push_number, push_quoted, quoted};
+pub use write::{edited, push_quoted, quoted};
 
 /// Grows or cuts a text on its way in to `length` bytes; what is new is zero. False if there is no memory for it.
 pub fn resize(text: &mut Vec<u8>, length: usize) -> bool {

@@ -103,11 +103,6 @@ impl Decimal {
         (self.negative, &self.digits, self.exponent)
     }
 
-    /// The value of such parts; digits neither begin nor end with a zero.
-    pub fn from_parts(negative: bool, digits: Vec<u8>, exponent: i64) -> Decimal {
-        Decimal { negative: negative && !digits.is_empty(), digits, exponent }
-    }
-
     /// One spelling for each value, as a JSON number: an integer without zeros at its end, and an exponent.
     pub fn normal(&self) -> String {
         let sign = if self.negative { "-" } else { "" };

@@ -69,10 +69,7 @@ pub fn find(text: &[u8], part: &[u8]) -> Option<usize> {
     let mut offset = 0;
     for (starts, ends) in text.as_chunks::<64>().0.iter().zip(text.get(part.len() - 1..)?.as_chunks::<64>().0)
     {
-        let mut candidates = Block::new(starts).are(first);
-        if candidates != 0 {
-            candidates &= Block::new(ends).are(last);
-        }
+        let mut candidates = Block::new(starts).both_are(first, Block::new(ends), last);
         while candidates != 0 {
             let candidate = offset + candidates.trailing_zeros() as usize;
             if is_there(&candidate) {

@@ -34,24 +34,8 @@ pub fn push_quoted(out: &mut String, content: &str) {
     push_ascii(out, b'"');
 }
 
-/// Writes a key that needs no escape, and its colon.
-pub fn push_key(out: &mut String, key: &str) {
-    push_ascii(out, b'"');
-    out.push_str(key);
-    push_ascii(out, b'"');
-    push_ascii(out, b':');
-}
-
-/// Writes one character of ASCII.
-pub fn push_ascii(out: &mut String, byte: u8) {
+fn push_ascii(out: &mut String, byte: u8) {
     out.push(char::from(byte & 0x7f));
-}
-
-pub fn push_number(out: &mut String, number: u32) {
-    if number >= 10 {
-        push_number(out, number / 10);
-    }
-    push_ascii(out, b'0' + (number % 10) as u8);
 }
 
 /// The first byte that needs an escape.

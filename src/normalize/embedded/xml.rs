@@ -1,136 +1,31 @@
-//! XML 1.0: one spelling for texts that say the same.
+//! Canonicalizes XML 1.0.
 //!
-//! Blanks between tags, the order of attributes, quotes, `<a/>` for `<a></a>`, references and CDATA do not
-//! matter; all other text, comments and processing instructions do. What is not well formed has no spelling, nor
-//! has a text with a DOCTYPE: what that makes of the text is not in the text alone.
+//! Whitespace between tags, attribute order, quoting, `<a/>` versus `<a></a>`, references and CDATA are normalized. Other text,
+//! namespace prefixes, comments and processing instructions are significant. Malformed documents have no canonical form, nor do
+//! those with a DOCTYPE, which can change their meaning.
+//!
+//! This uses a tokenizer because a DOM does not distinguish indentation from whitespace written as a reference or CDATA.
 
-/// Whether a document declares entities: what they stand for may be endless, or elsewhere.
+use std::collections::BTreeMap;
+use xmlparser::{ElementEnd, Token, Tokenizer, XmlCharExt};
+
+const WHITESPACE: [char; 4] = [' ', '\t', '\n', '\r'];
+
+/// Whether a document declares entities, which may be external or expand without bound.
 pub fn declares_entities(text: &str) -> bool {
     text.contains("<!DOCTYPE") && text.contains("<!ENTITY")
 }
 
-/// The one spelling of a document.
+/// Returns the canonical form of a document.
 pub fn xml(text: &str) -> Option<String> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text).replace("\r\n", "\n").replace('\r', "\n");
-    if !text.chars().all(is_character) {
-        return None;
-    }
-    let mut reader = XmlReader { rest: &text };
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let start = if text.starts_with('\u{feff}') { '\u{feff}'.len_utf8() } else { 0 };
     let mut writer = XmlWriter::default();
-    while !reader.rest.is_empty() {
-        if reader.eat("<![CDATA[") {
-            writer.verbatim(reader.until("]]>")?)?;
-        } else if reader.eat("<!--") {
-            let comment = reader.until("-->")?;
-            if comment.contains("--") || comment.ends_with('-') {
-                return None;
-            }
-            writer.markup(["<!--", comment, "-->"]);
-        } else if reader.eat("<?") {
-            let is_first = reader.rest.len() + 2 == text.len();
-            let instruction = reader.until("?>")?;
-            let (target, data) = instruction.split_once(is_blank).unwrap_or((instruction, ""));
-            if !is_name(target) || target.eq_ignore_ascii_case("xml") && !is_first {
-                return None;
-            }
-            let data = data.trim_start_matches(is_blank);
-            writer.markup(["<?", target, if data.is_empty() { "" } else { " " }]);
-            writer.out.extend([data, "?>"]);
-        } else if reader.eat("</") {
-            let name = reader.name()?;
-            reader.blanks();
-            if !reader.eat(">") {
-                return None;
-            }
-            writer.end(name)?;
-        } else if reader.eat("<") {
-            let tag = reader.start_tag()?;
-            writer.start(&tag)?;
-            if tag.is_empty {
-                writer.end(tag.name)?;
-            }
-        } else {
-            let raw = reader.rest.split('<').next()?;
-            reader.rest = reader.rest.get(raw.len()..)?;
-            writer.text(raw)?;
-        }
+    for token in Tokenizer::from(text.as_str()) {
+        let token = token.ok()?;
+        writer.write(token, token.span().start() == start)?;
     }
-    writer.finished()
-}
-
-/// What is still to be read.
-struct XmlReader<'t> {
-    rest: &'t str,
-}
-
-struct Tag<'t> {
-    name: &'t str,
-    /// Names and values, by name.
-    attributes: Vec<(&'t str, String)>,
-    is_empty: bool,
-}
-
-impl<'t> XmlReader<'t> {
-    fn eat(&mut self, start: &str) -> bool {
-        let rest = self.rest.strip_prefix(start);
-        self.rest = rest.unwrap_or(self.rest);
-        rest.is_some()
-    }
-
-    /// What stands before an end, which is read too.
-    fn until(&mut self, end: &str) -> Option<&'t str> {
-        let (before, rest) = self.rest.split_once(end)?;
-        self.rest = rest;
-        Some(before)
-    }
-
-    fn blanks(&mut self) -> bool {
-        let rest = self.rest.trim_start_matches(is_blank);
-        let is_any = rest.len() < self.rest.len();
-        self.rest = rest;
-        is_any
-    }
-
-    fn name(&mut self) -> Option<&'t str> {
-        let ends = |character: char| is_blank(character) || matches!(character, '/' | '>' | '=' | '<' | '?');
-        let end = self.rest.find(ends)?;
-        let (name, rest) = self.rest.split_at_checked(end)?;
-        self.rest = rest;
-        Some(name).filter(|name| is_name(name))
-    }
-
-    /// What follows the `<` of a start tag.
-    fn start_tag(&mut self) -> Option<Tag<'t>> {
-        let name = self.name()?;
-        let mut attributes: Vec<(&str, String)> = Vec::new();
-        loop {
-            let is_apart = self.blanks();
-            let is_empty = self.eat("/>");
-            if is_empty || self.eat(">") {
-                attributes.sort();
-                let is_repeated = attributes.windows(2).any(|pair| pair[0].0 == pair[1].0);
-                return (!is_repeated).then_some(Tag { name, attributes, is_empty });
-            }
-            if !is_apart {
-                return None;
-            }
-            attributes.push(self.attribute()?);
-        }
-    }
-
-    fn attribute(&mut self) -> Option<(&'t str, String)> {
-        let name = self.name()?;
-        self.blanks();
-        if !self.eat("=") {
-            return None;
-        }
-        self.blanks();
-        let quote = if self.eat("\"") { "\"" } else { self.eat("'").then_some("'")? };
-        let raw = self.until(quote)?;
-        // Blanks in an attribute are spaces, unless they are written as references.
-        let value = resolved(raw, |literal| literal.replace(is_blank, " "))?;
-        (!raw.contains('<')).then_some((name, value))
-    }
+    (writer.has_root && writer.open.is_empty()).then_some(writer.out)
 }
 
 #[derive(Default)]
@@ -138,97 +33,121 @@ struct XmlWriter<'t> {
     out: String,
     open: Vec<OpenElement<'t>>,
     has_root: bool,
+    /// Attributes of the current start tag.
+    attributes: BTreeMap<&'t str, String>,
     /// Text since the last markup.
     text: String,
-    /// Whether a part of that text was written as a reference or CDATA, so that its blanks are meant.
-    is_meant: bool,
+    /// Whether `text` includes a reference or CDATA, which makes its whitespace significant.
+    is_explicit: bool,
 }
 
-/// An element that has not ended.
 struct OpenElement<'t> {
     name: &'t str,
-    /// The length of what was written before its content.
-    content: usize,
-    /// Whether `xml:space` says that all blanks in it are meant.
-    keeps_blanks: bool,
+    /// Offset of the element's content in the output.
+    content_start: usize,
+    /// Whether `xml:space="preserve"` applies.
+    preserves_space: bool,
 }
 
 impl<'t> XmlWriter<'t> {
-    fn text(&mut self, raw: &str) -> Option<()> {
-        if raw.contains("]]>") {
-            return None;
-        }
-        self.is_meant |= raw.contains('&');
-        let text = resolved(raw, str::to_owned)?;
-        self.push_text(&text)
-    }
-
-    fn verbatim(&mut self, text: &str) -> Option<()> {
-        self.is_meant = true;
-        self.push_text(text)
-    }
-
-    fn push_text(&mut self, text: &str) -> Option<()> {
-        self.text.push_str(text);
-        // Around the root there are blanks only.
-        (!self.open.is_empty() || !self.is_meant && text.chars().all(is_blank)).then_some(())
-    }
-
-    fn markup(&mut self, parts: [&str; 3]) {
-        self.flush(false);
-        self.out.extend(parts);
-    }
-
-    fn start(&mut self, tag: &Tag<'t>) -> Option<()> {
-        if self.open.is_empty() && std::mem::replace(&mut self.has_root, true) {
-            return None;
-        }
-        self.markup(["<", tag.name, ""]);
-        let mut keeps_blanks = self.open.last().is_some_and(|open| open.keeps_blanks);
-        for (name, value) in &tag.attributes {
-            if *name == "xml:space" {
-                keeps_blanks = value == "preserve";
+    fn write(&mut self, token: Token<'t>, is_first: bool) -> Option<()> {
+        // Names come from the source, because the tokenizer reports `:a` and `a` alike.
+        let source = token.span().as_str();
+        match token {
+            Token::Text { .. } => {
+                self.is_explicit |= source.contains('&');
+                self.text.push_str(&unescape(source)?);
             }
-            self.out.extend([" ", name, "=\""]);
-            push_escaped(&mut self.out, value, |character| matches!(character, '"' | '\t' | '\n' | '\r'));
-            self.out.push('"');
+            Token::Cdata { text, .. } => {
+                self.is_explicit = true;
+                self.text.push_str(&text);
+            }
+            Token::Comment { .. } => self.markup(source),
+            Token::Declaration { .. } | Token::ProcessingInstruction { .. } => {
+                let body = source.strip_prefix("<?")?.strip_suffix("?>")?;
+                let (target, data) = body.split_once(WHITESPACE).unwrap_or((body, ""));
+                let is_misplaced = target.eq_ignore_ascii_case("xml") && !is_first;
+                if is_misplaced || !target.chars().all(|character| character.is_xml_name()) {
+                    return None;
+                }
+                let data = data.trim_start_matches(WHITESPACE);
+                self.markup(&["<?", target, if data.is_empty() { "" } else { " " }, data, "?>"].concat());
+            }
+            Token::ElementStart { .. } => {
+                self.markup(source);
+                self.has_root = true;
+                let preserves_space = self.preserves_space();
+                self.open.push(OpenElement { name: source.get(1..)?, content_start: 0, preserves_space });
+            }
+            Token::Attribute { value, .. } => {
+                let name = source.split_once('=')?.0.trim_matches(WHITESPACE);
+                if self.attributes.insert(name, unescape(&value.replace(WHITESPACE, " "))?).is_some() {
+                    return None;
+                }
+            }
+            Token::ElementEnd { end: ElementEnd::Close(..), .. } => {
+                let name = source.strip_prefix("</")?.strip_suffix('>')?.trim_matches(WHITESPACE);
+                self.close().filter(|opened| *opened == name)?;
+            }
+            Token::ElementEnd { end, .. } => {
+                self.finish_start_tag()?;
+                if end == ElementEnd::Empty {
+                    self.close()?;
+                }
+            }
+            _ => return None,
         }
-        self.out.push('>');
-        self.open.push(OpenElement { name: tag.name, content: self.out.len(), keeps_blanks });
         Some(())
     }
 
-    fn end(&mut self, name: &str) -> Option<()> {
-        let is_all = self.open.last()?.content == self.out.len();
-        self.flush(is_all);
-        let open = self.open.pop()?;
-        self.out.extend(["</", name, ">"]);
-        (open.name == name).then_some(())
+    fn markup(&mut self, markup: &str) {
+        self.flush_text(false);
+        self.out.push_str(markup);
     }
 
-    /// Writes the text that has gathered: what is not blank, and blanks that are all that an element has.
-    fn flush(&mut self, is_all: bool) {
-        let is_blank_text = self.text.chars().all(is_blank);
-        let is_kept = self.open.last().is_some_and(|open| open.keeps_blanks);
-        if !is_blank_text {
-            push_escaped(&mut self.out, &self.text, |character| character == '\r');
-        } else if is_all || is_kept || self.is_meant {
-            push_escaped(&mut self.out, &self.text, |_| true);
+    fn finish_start_tag(&mut self) -> Option<()> {
+        let element = self.open.last_mut()?;
+        for (name, value) in std::mem::take(&mut self.attributes) {
+            if name == "xml:space" {
+                element.preserves_space = value == "preserve";
+            }
+            self.out.extend([" ", name, "=\""]);
+            push_escaped(&mut self.out, &value, &['"', '\t', '\n', '\r']);
+            self.out.push('"');
+        }
+        self.out.push('>');
+        element.content_start = self.out.len();
+        Some(())
+    }
+
+    /// Closes the innermost element and returns its name.
+    fn close(&mut self) -> Option<&'t str> {
+        self.flush_text(self.open.last()?.content_start == self.out.len());
+        let name = self.open.pop()?.name;
+        self.out.extend(["</", name, ">"]);
+        Some(name)
+    }
+
+    /// Writes the pending text, unless it is only indentation.
+    fn flush_text(&mut self, is_whole_content: bool) {
+        if !self.text.trim_matches(WHITESPACE).is_empty() {
+            push_escaped(&mut self.out, &self.text, &['\r']);
+        } else if is_whole_content || self.is_explicit || self.preserves_space() {
+            push_escaped(&mut self.out, &self.text, &WHITESPACE);
         }
         self.text.clear();
-        self.is_meant = false;
+        self.is_explicit = false;
     }
 
-    fn finished(self) -> Option<String> {
-        (self.has_root && self.open.is_empty()).then_some(self.out)
+    fn preserves_space(&self) -> bool {
+        self.open.last().is_some_and(|element| element.preserves_space)
     }
 }
 
-/// A text with its references resolved, and what stands between them mapped. Only the five entities that XML
-/// itself has are known.
-fn resolved(raw: &str, literal: fn(&str) -> String) -> Option<String> {
+/// Resolves character references and the five predefined entities. The tokenizer's resolver would equate invalid code points.
+fn unescape(raw: &str) -> Option<String> {
     let mut parts = raw.split('&');
-    let mut text = literal(parts.next()?);
+    let mut text = parts.next()?.to_owned();
     for part in parts {
         let (name, rest) = part.split_once(';')?;
         text.push(match name {
@@ -237,52 +156,28 @@ fn resolved(raw: &str, literal: fn(&str) -> String) -> Option<String> {
             "amp" => '&',
             "apos" => '\'',
             "quot" => '"',
-            number => numbered(number.strip_prefix('#')?)?,
+            _ => {
+                let number = name.strip_prefix('#').filter(|number| !number.contains('+'))?;
+                let (digits, radix) = number.strip_prefix('x').map_or((number, 10), |digits| (digits, 16));
+                char::from_u32(u32::from_str_radix(digits, radix).ok()?).filter(XmlCharExt::is_xml_char)?
+            }
         });
-        text.push_str(&literal(rest));
+        text.push_str(rest);
     }
     Some(text)
 }
 
-/// The character of a numeric reference.
-fn numbered(number: &str) -> Option<char> {
-    let (digits, radix) = number.strip_prefix('x').map_or((number, 10), |digits| (digits, 16));
-    let mut code: u32 = 0;
-    for digit in digits.chars() {
-        code = code.checked_mul(radix)?.checked_add(digit.to_digit(radix)?)?;
-    }
-    char::from_u32(code).filter(|character| is_character(*character))
-}
-
-/// Text with references for what would be markup, and for more characters on request.
-fn push_escaped(out: &mut String, text: &str, is_escaped: fn(char) -> bool) {
+/// Appends text, escaping markup and the `extra` characters.
+fn push_escaped(out: &mut String, text: &str, extra: &[char]) {
     for character in text.chars() {
         match character {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
-            _ if is_escaped(character) => out.extend(["&#", &u32::from(character).to_string(), ";"]),
+            _ if extra.contains(&character) => out.extend(["&#", &u32::from(character).to_string(), ";"]),
             _ => out.push(character),
         }
     }
-}
-
-fn is_blank(character: char) -> bool {
-    matches!(character, ' ' | '\t' | '\n' | '\r')
-}
-
-/// A character that may stand in a document.
-fn is_character(character: char) -> bool {
-    is_blank(character) || character >= ' ' && !matches!(character, '\u{fffe}' | '\u{ffff}')
-}
-
-fn is_name(name: &str) -> bool {
-    let is_start = |character: char| {
-        character.is_ascii_alphabetic() || "_:".contains(character) || !character.is_ascii()
-    };
-    let is_inner =
-        |character: char| is_start(character) || character.is_ascii_digit() || "-.".contains(character);
-    name.starts_with(is_start) && name.chars().all(is_inner)
 }
 
 #[cfg(test)]
@@ -316,6 +211,7 @@ mod tests {
             ),
             ("<!-- c  --><a/><!----> ", "<!-- c  --><a></a><!---->"),
             ("<?xml  version='1.0'?>\n<a><?p?><?q  r ?></a>", "<?xml version='1.0'?><a><?p?><?q r ?></a>"),
+            ("<:a :b=''/>", "<:a :b=\"\"></:a>"),
             ("<é:b/>", "<é:b></é:b>"),
         ];
         for (text, expected) in table {
@@ -370,6 +266,11 @@ mod tests {
             "<!DOCTYPE a><a/>",
             "<!DOCTYPE a [<!ENTITY b 'c'>]><a>&b;</a>",
             "<a><!b></a>",
+            "<:a></a>",
+            "<a><?p'q'?></a>",
+            "<a b='\u{1}'/>",
+            "<a>\u{ffff}</a>",
+            "\u{feff}\u{feff}<a/>",
         ];
         for text in table {
             assert_eq!(xml(text), None, "{text}");
