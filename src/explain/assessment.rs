@@ -39,7 +39,8 @@ pub struct Observation<'a> {
     pub class: Classification,
     pub cause: Cause,
     pub suggestion: Option<&'a RuleSuggestion>,
-    pub is_masked: bool,
+    /// Lazy, because it searches the whole value.
+    pub is_masked: &'a dyn Fn() -> bool,
 }
 
 /// Assesses the differences of one `Differences`.
@@ -129,7 +130,7 @@ impl Assessor {
         Some(fact.evidence.clone())
     }
 
-    fn equivalence(&self, context: &SiteContext, is_masked: bool) -> Option<Equivalence> {
+    fn equivalence(&self, context: &SiteContext, is_masked: &dyn Fn() -> bool) -> Option<Equivalence> {
         let value = |side, node: Option<NodeId>| {
             let known_output = || {
                 pulumi_value::opened(context.documents.side(side), node?, |document, node| {
@@ -141,11 +142,8 @@ impl Assessor {
             let value = context.differences.normal_value(context.site, side).map(|(value, _)| value);
             value.or_else(|| known_output().map(NormalValue::Scalar))
         };
-        let origin = match (context.differences.is_in_text(context.site.path), is_masked) {
-            (true, _) => ValueOrigin::Embedded,
-            (false, true) => ValueOrigin::Sensitive,
-            (false, false) => ValueOrigin::Attribute,
-        };
+        let is_embedded = context.differences.is_in_text(context.site.path);
+        let origin = if is_embedded { ValueOrigin::Embedded } else { ValueOrigin::Attribute };
         // An absent list element is not an absent attribute, although both have the same name.
         if context.site.kind != ChangeKind::Update
             && !context.differences.paths.ends_with_key(context.site.path)
@@ -157,11 +155,18 @@ impl Assessor {
         if self.knowledge.is_empty() && matches!(values, [NormalValue::Scalar(_), NormalValue::Scalar(_)]) {
             equivalence(&self.knowledge, Vec::new(), &values, origin)?;
         }
-        equivalence(&self.knowledge, attribute_names(&context.path()), &values, origin)
+        let check = |origin| equivalence(&self.knowledge, attribute_names(&context.path()), &values, origin);
+        let found = check(origin)?;
+        // Masking, too, can only withhold evidence.
+        if !is_embedded && is_masked() { check(ValueOrigin::Sensitive) } else { Some(found) }
     }
 
     /// Checks the sets and documents around a difference: the knowledge base may equate one of them as a whole.
-    fn enclosing_equivalence(&self, context: &SiteContext, is_masked: bool) -> Option<Equivalence> {
+    fn enclosing_equivalence(
+        &self,
+        context: &SiteContext,
+        is_masked: &dyn Fn() -> bool,
+    ) -> Option<Equivalence> {
         if self.knowledge.is_empty() {
             return None;
         }

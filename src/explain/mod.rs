@@ -31,7 +31,7 @@ pub use message::{
 };
 pub use quoted::value_names;
 pub use secret_texts::SecretTexts;
-pub use state_secrets::state_secrets;
+pub use state_secrets::{may_have_state_secrets, state_secrets};
 
 use crate::decide::SiteContext;
 use crate::schema::TextPart;

@@ -27,9 +27,13 @@ pub struct StateSecret {
     pub node: NodeId,
 }
 
+pub fn may_have_state_secrets(document: &Document) -> bool {
+    json::find(document.bytes(document.root()), MARK).is_some()
+}
+
 pub fn state_secrets(document: &Document) -> Vec<StateSecret> {
     let mut search = SecretSearch { document, steps: Vec::new(), found: Vec::new() };
-    if json::find(document.bytes(document.root()), MARK).is_some() {
+    if may_have_state_secrets(document) {
         search.visit(document.root());
     }
     search.found

@@ -134,6 +134,7 @@ pub fn decide(
     let display = DisplayContext {
         labels: side_labels(plan.format, change.section),
         secret_texts: Rc::clone(secret_texts),
+        lacks_state_secrets: false,
     };
     Ok(ReviewedResource {
         documents,

@@ -17,6 +17,8 @@ pub struct DisplayContext {
     pub labels: SideLabels,
     /// Contents of the secret values of the whole plan.
     pub secret_texts: Rc<SecretTexts>,
+    /// Whether all documents were already searched for Terraform's sensitivity marks, and have none.
+    pub lacks_state_secrets: bool,
 }
 
 /// A decision with what explains it, which is found when it is first read.
@@ -54,15 +56,22 @@ impl ExplainedDecision {
 /// Which values of a decision may be shown.
 pub fn masking(decision: &ResourceDecision, display: &DisplayContext) -> Masking {
     let r#type = decision.options.r#type.as_deref().unwrap_or_default();
-    Masking::new(&decision.options.reveal, secret_paths(decision), Rc::clone(&display.secret_texts), r#type)
+    Masking::new(
+        &decision.options.reveal,
+        secret_paths(decision, display),
+        Rc::clone(&display.secret_texts),
+        r#type,
+    )
 }
 
 /// Paths that are marked as secret elsewhere than at the value: by the plan, a Terraform state or a stack reference.
-fn secret_paths(decision: &ResourceDecision) -> PatternSet {
+fn secret_paths(decision: &ResourceDecision, display: &DisplayContext) -> PatternSet {
     let pair = decision.differences.pairs.documents(PairId::MAIN);
     let mut paths = BTreeSet::new();
     for document in [pair.old, pair.new] {
-        paths.extend(state_secrets(document).into_iter().map(|secret| secret.pattern));
+        if !display.lacks_state_secrets {
+            paths.extend(state_secrets(document).into_iter().map(|secret| secret.pattern));
+        }
         if decision.options.r#type.as_deref() == Some(engine::STACK_REFERENCE) {
             paths.extend(engine::secret_outputs(document));
         }

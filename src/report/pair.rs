@@ -5,7 +5,7 @@ use super::resource::ReviewedResource;
 use super::update_body::{self, UpdateMask, update_body};
 use crate::decide::{Documents, PairRules, ResourceDecision, ThreeWay, limits};
 use crate::diagnostics::diagnostics;
-use crate::explain::SecretTexts;
+use crate::explain::{SecretTexts, may_have_state_secrets};
 use crate::formats::many_resources_warning;
 use crate::report::diagnostics::provider_answers::ProviderAnswers;
 use crate::report::diagnostics::remote_diagnostics;
@@ -69,10 +69,7 @@ impl ReviewedPair {
             let changed = three_way.as_ref().map_or_else(of_pair, ThreeWay::changed_paths);
             resource.update_body = Some(update_body(&changed, &documents.new, &mask));
         }
-        let display = DisplayContext {
-            secret_texts: Rc::new(secret_texts(&documents, three_way.as_ref(), decision.differences.rules())),
-            ..DisplayContext::default()
-        };
+        let display = display_context(&documents, three_way.as_ref(), decision.differences.rules());
         let reviewed = ReviewedResource {
             documents,
             explained: ExplainedDecision::new(decision, display),
@@ -135,15 +132,18 @@ fn list_mode(extra: &ExtraInputs, has_remote: bool, options: &Options) -> ListMo
     if has_remote || has_answers || has_paths { ListMode::Positions } else { ListMode::Shifts }
 }
 
-/// What is secret in the documents of a pair, wherever it is.
-fn secret_texts(documents: &Documents, three_way: Option<&ThreeWay>, rules: &Rules) -> SecretTexts {
+/// Collects the secrets of all documents.
+fn display_context(documents: &Documents, three_way: Option<&ThreeWay>, rules: &Rules) -> DisplayContext {
+    let searches_state = !documents.identical || three_way.is_some();
+    let mut lacks_state_secrets = searches_state;
     let mut texts = SecretTexts::default();
     let beside = [three_way.map(|three_way| &three_way.remote), documents.update_outputs.as_ref()];
     for document in [&documents.old, &documents.new].into_iter().chain(beside.into_iter().flatten()) {
         texts.add_of(document, rules);
-        if !documents.identical || three_way.is_some() {
+        if searches_state && may_have_state_secrets(document) {
+            lacks_state_secrets = false;
             texts.add_state(document);
         }
     }
-    texts
+    DisplayContext { secret_texts: Rc::new(texts), lacks_state_secrets, ..DisplayContext::default() }
 }

@@ -158,7 +158,7 @@ impl<'d> FindingReader<'d> {
             None if class == Classification::Different && self.is_never_returned(context) => Cause::Contract,
             None => explain::cause(context, class, suggested),
         };
-        let is_masked = [&old, &new].into_iter().flatten().any(|value| value.masked.is_some());
+        let is_masked = &|| [&old, &new].into_iter().flatten().any(|value| value.masked.is_some());
         let assessment = match group {
             Some(group) => groups[*group].1.clone(),
             None => {
@@ -292,7 +292,7 @@ impl<'d> FindingReader<'d> {
             class: Classification::Different,
             cause: group.cause,
             suggestion: group.suggestion.map(|index| &self.explanation.suggestions[index]),
-            is_masked: self.explained.masking.reason(context).is_some(),
+            is_masked: &|| self.explained.masking.reason(context).is_some(),
         })
     }
 

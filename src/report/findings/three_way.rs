@@ -52,7 +52,7 @@ impl<'d> ThreeWayReader<'d> {
                 class: *class,
                 cause,
                 suggestion: None,
-                is_masked: masked.is_some(),
+                is_masked: &|| masked.is_some(),
             }))
         };
         let assessments = contexts.iter().zip(&self.assessors).filter_map(assess);

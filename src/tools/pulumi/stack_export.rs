@@ -41,7 +41,7 @@ pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
     let [old, new] = [deployment(old)?, deployment(new)?].map(|state| resources(&mut builder, state));
     builder.changes.reserve(new.len());
     for [old, new] in matched(&old, &new) {
-        push_pair(&mut builder, old, new);
+        push_pair(&mut builder, old, new, old_problem.is_some() || new_problem.is_some());
     }
     // The readers above name the resource, so their errors take precedence.
     let is_reported = |problem: &Problem| builder.problems.iter().any(|other| other.code == problem.code);
@@ -131,12 +131,17 @@ fn matched<'r, 'd>(
 }
 
 /// Reads both sides of a resource. Most are what they were: then one side is read, and stands for both.
-fn push_pair(builder: &mut PlanBuilder, old: Option<&StateResource>, new: Option<&StateResource>) {
+fn push_pair(
+    builder: &mut PlanBuilder,
+    old: Option<&StateResource>,
+    new: Option<&StateResource>,
+    is_malformed: bool,
+) {
     let is_same = old.zip(new).is_some_and(|(old, new)| old.is_same(new));
     let mut read = |side: &StateResource| ResourceState::read(builder, side.entry, &side.urn);
     let new = new.map(&mut read);
     let changed = old.filter(|_| !is_same).map(read);
-    push_changes(builder, if is_same { &new } else { &changed }.as_ref(), new.as_ref());
+    push_changes(builder, if is_same { &new } else { &changed }.as_ref(), new.as_ref(), is_malformed);
 }
 
 /// What became of a resource between two states. With another id it is another object.
@@ -156,7 +161,12 @@ fn what_happened(
     }
 }
 
-fn push_changes(builder: &mut PlanBuilder, old: Option<&ResourceState>, new: Option<&ResourceState>) {
+fn push_changes(
+    builder: &mut PlanBuilder,
+    old: Option<&ResourceState>,
+    new: Option<&ResourceState>,
+    is_malformed: bool,
+) {
     let Some(resource) = new.or(old) else { return };
     let ResourceState { urn, r#type, deposed_id, .. } = resource;
     let change = |section, values| ResourceChange {
@@ -179,7 +189,8 @@ fn push_changes(builder: &mut PlanBuilder, old: Option<&ResourceState>, new: Opt
     // Outputs that change while the inputs do not were changed outside Pulumi. Those of a stack are listed by name.
     let is_drift = r#type != STACK && !differ(&inputs) && differ(&outputs);
     let stated = Some(Stated::of(what_happened(builder.source, old, new, differ(&inputs))));
-    if !is_drift && r#type != STACK {
+    // Both exports are already validated. This only attributes an error to its resource.
+    if is_malformed && !is_drift && r#type != STACK {
         check_outputs(builder, urn, &outputs);
     }
     let drift =
