@@ -1,17 +1,17 @@
 // Generated from src/schema/ by `UPDATE=1 cargo test`. Do not edit.
 
 /**
- * What happens to a resource, weakest first.
+ * The action on a resource, from weakest to strongest.
  */
 export type Action = "no-op" | "read" | "forget" | "import" | "create" | "update" | "replace" | "delete";
 
 /**
- * What is done about one difference of a three-way comparison, weakest first.
+ * The action for one difference in a three-way comparison, from weakest to strongest.
  */
 export type FieldAction = "skip" | "resize" | "update" | "update-id" | "recreate";
 
 /**
- * Whether unknown or masked values leave the outcome open.
+ * Whether unknown or masked values can change the outcome.
  */
 export type Certainty = "past" | "definite" | "possible";
 
@@ -84,19 +84,19 @@ spuriousUpdates: number, };
 export type ActionCounts = Record<Action, number>;
 
 /**
- * What happens to a resource by its values.
+ * The action that a resource's values imply.
  */
 export type Outcome = { 
 /**
- * The strongest action that the values allow: what happens if every unknown and masked value has changed.
+ * The strongest possible action, assuming that every unknown or masked value has changed.
  */
 action: Action, 
 /**
- * The weakest action that they allow: what happens if none of these values has changed.
+ * The weakest possible action, assuming that no unknown or masked value has changed.
  */
 atLeast: Action, 
 /**
- * "possible" where the two actions differ.
+ * "possible" if `action` and `atLeast` differ.
  */
 certainty: Certainty, 
 /**
@@ -105,19 +105,19 @@ certainty: Certainty,
 replaces: Array<string>, };
 
 /**
- * What happens to a resource with the rules in force: an outcome, and all that a provider's `DiffResult` says.
+ * The outcome under the active rules, with all fields of a provider's `DiffResult`.
  */
 export type VerdictFields = { 
 /**
- * The strongest action that the values allow: what happens if every unknown and masked value has changed.
+ * The strongest possible action, assuming that every unknown or masked value has changed.
  */
 action: Action, 
 /**
- * The weakest action that they allow: what happens if none of these values has changed.
+ * The weakest possible action, assuming that no unknown or masked value has changed.
  */
 atLeast: Action, 
 /**
- * "possible" where the two actions differ.
+ * "possible" if `action` and `atLeast` differ.
  */
 certainty: Certainty, 
 /**
@@ -125,7 +125,7 @@ certainty: Certainty,
  */
 replaces: Array<string>, 
 /**
- * Whether anything happens.
+ * Whether the resource changes.
  */
 changes: boolean, 
 /**
@@ -133,38 +133,38 @@ changes: boolean,
  */
 deleteBeforeReplace: boolean, 
 /**
- * Names of top-level properties whose values are known during a preview although an update is pending, sorted.
+ * Names of the top-level properties that remain known during the preview of an update, sorted.
  */
 stables: Array<string>, 
 /**
- * Reasons that are no properties: `id`, `provider`, `trigger`, `taint`, `request`, `sensitivity`, `#initerror`, `replaceWith`,
+ * Reasons other than properties: `id`, `provider`, `trigger`, `taint`, `request`, `sensitivity`, `#initerror`, `replaceWith`,
  * `deletedWith`.
  */
 reasons: Array<string>, 
 /**
- * Whether the resource has another id after the update.
+ * Whether the update changes the resource's ID.
  */
 changesId: boolean, };
 
 /**
- * One entry of a detailed diff, as Pulumi's engine has it.
+ * One entry of a detailed diff, in the Pulumi engine's format.
  */
 export type PropertyDiff = { 
 /**
- * The property path, as the engine writes it.
+ * The property path, in the engine's syntax.
  */
 path: string, 
 /**
- * What changes, and whether that forces the replacement.
+ * The kind of change, and whether it forces replacement.
  */
 kind: DiffKind, 
 /**
- * Whether the old side is the old inputs, and not the old state.
+ * Whether the comparison used the old inputs rather than the old state.
  */
 inputDiff: boolean, };
 
 /**
- * The kinds of a detailed diff (upstream: `plugin.DiffKind`).
+ * The kind of a detailed diff entry (Pulumi's `plugin.DiffKind`).
  */
 export type DiffKind = "add" | "add-replace" | "delete" | "delete-replace" | "update" | "update-replace";
 
@@ -222,7 +222,7 @@ causedBy: CausedBy | null,
 updateBody: UpdateBody | null, };
 
 /**
- * What a plan does to a resource: a fact that no rule changes.
+ * The planned action on a resource. Rules never change it.
  */
 export type Happens = { action: Action, 
 /**
@@ -230,59 +230,59 @@ export type Happens = { action: Action,
  */
 order: ReplaceOrder | null, 
 /**
- * "possible" where values that are not known yet may make it less.
+ * "possible" if unknown values may result in a weaker action.
  */
 certainty: Certainty, 
 /**
- * The reasons, as the plan words them.
+ * The reasons, verbatim from the plan.
  */
 reasons: Array<string>, };
 
 /**
- * What the engine asks a provider about a resource.
+ * A provider RPC method that the engine calls for a resource.
  */
 export type ProviderMethod = "check" | "diff" | "create" | "update" | "read" | "delete";
 
 /**
- * How a call of a provider ended.
+ * The result of a provider call.
  */
 export type CallEnd = "answered" | "failed" | "open";
 
 /**
- * One call of a resource's provider, as a log of Pulumi has it.
+ * One provider call for a resource, from a Pulumi log.
  */
 export type ProviderCall = { method: ProviderMethod, end: CallEnd, 
 /**
- * Whether `create` or `update` was only to say what it would return.
+ * Whether `create` or `update` was a dry run that only predicts its outputs.
  */
 preview: boolean, 
 /**
- * Whether the provider was told what there is so far. For a replacement `check` is asked a second time without that.
+ * Whether the request included prior values. For a replacement, `check` is called a second time without them.
  */
 hasOld: boolean, 
 /**
- * The properties that `check` refused.
+ * The properties that `check` rejected.
  */
 refused: Array<string>, 
 /**
- * The paths of `ignoreChanges` that were sent.
+ * The `ignoreChanges` paths in the request.
  */
 ignoreChanges: Array<string>, 
 /**
- * What the engine makes of the answer to `diff`; of `read`, a deletion if the service does not have it any more.
+ * The action that the engine derives from a `diff` response. For `read`, a deletion if the resource no longer exists.
  */
 happens: Happens | null, 
 /**
- * Where that answer and the values disagree, in a sentence each.
+ * Inconsistencies between the response and the values, one sentence each.
  */
 disagreements: Array<string>, 
 /**
- * What differs between what the provider got and what it gave; of `diff`, between what it got of old and new.
+ * Differences between the request and the response. For `diff`, between the old and new values in the request.
  */
 changes: Array<ValueChange>, };
 
 /**
- * A value that is another one than before.
+ * A changed value.
  */
 export type ValueChange = { 
 /**
@@ -291,85 +291,85 @@ export type ValueChange = {
 path: string, kind: ChangeKind, old: ShownValue | null, new: ShownValue | null, };
 
 /**
- * Why something happens to a resource: a property that changes, or an event.
+ * The cause of a resource's action: a changed property or an event.
  */
 export type Because = { 
 /**
- * The path of the property; null for an event.
+ * The property path; null for an event.
  */
 path: string | null, event: Event | null, 
 /**
- * The resource at the root, where it is another one: the value is taken from it. With `other-name`, a property.
+ * The root resource that supplies the value, if it is another resource. For `other-name`, a property.
  */
 of: string | null, 
 /**
- * Who changed it: the program, somebody outside, or both.
+ * Whether the change came from the configuration, from drift, or from both.
  */
 by: ChangedBy, };
 
 /**
- * Why something happens to a resource, where that is no property.
+ * A cause of an action other than a changed property.
  */
 export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "count-index" | "each-key" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "other-name" | "unreturned" | "read-late" | "shifted";
 
 /**
- * A step that a reader can take about a change.
+ * A fix that the user can apply to a planned change.
  */
 export type FixFields = { kind: FixKind, 
 /**
- * The resource that it is about: of a cascade, the root.
+ * The resource to fix. For a cascade, this is the root.
  */
 address: string, type: string, 
 /**
- * Its name in the program.
+ * The resource's name in the configuration.
  */
 name: string, 
 /**
- * The modules around it, or the types of its parents; empty for none.
+ * The enclosing modules or the parent types; empty if there are none.
  */
 module: string, 
 /**
- * Another resource that it names, or what gives a property its value.
+ * Another resource that the fix refers to, or the source of a property's value.
  */
 other: string | null, 
 /**
- * How sure it is that it fits; "certain" but for objects that are only likely the same.
+ * Confidence that the fix applies: "certain", unless two objects are only likely to be the same.
  */
 grade: Grade, 
 /**
- * The properties that it is about.
+ * The properties that the fix applies to.
  */
 properties: Array<FixedProperty>, 
 /**
- * The addresses that it changes, in this order. Of a list with more than 100 items none are listed.
+ * The address changes, in the order to apply them. Empty for a list of more than 100 items.
  */
 moves: Array<AddressMove>, };
 
 /**
- * What a step does about a change.
+ * The kind of a fix.
  */
 export type FixKind = "move" | "renumber" | "adopt" | "keep" | "in-place" | "read-early" | "rename" | "return" | "yield" | "ignore" | "untaint" | "plan-again" | "trigger" | "forget" | "forget-instance" | "finish" | "protect";
 
 /**
- * A property that a step is about.
+ * A property that a fix applies to.
  */
 export type FixedProperty = { 
 /**
- * The blocks around it in the configuration, the outermost first.
+ * The enclosing configuration blocks, outermost first.
  */
 blocks: Array<string>, name: string, 
 /**
- * What is recorded, as JSON; null where that is not known, or secret.
+ * The value in state, as JSON; null if it is unknown or sensitive.
  */
 recorded: string | null, };
 
 /**
- * An object that is to have another address.
+ * A change of an object's address.
  */
 export type AddressMove = { from: string, to: string, };
 
 /**
- * Whether anything changes that somebody cares about, the least first.
+ * Whether a change is real, from least to most significant.
  */
 export type ReallyChanges = "no" | "probably-not" | "unknown" | "yes";
 
@@ -379,7 +379,7 @@ export type ReallyChanges = "no" | "probably-not" | "unknown" | "yes";
 export type ReplaceOrder = "create-first" | "delete-first";
 
 /**
- * What happens to a resource once suggestions are accepted. Without suggestions it is the verdict.
+ * The outcomes if suggestions are accepted. Without suggestions, they equal the verdict.
  */
 export type SuggestedOutcomes = { 
 /**
@@ -392,39 +392,39 @@ certain: Outcome,
 likely: Outcome, };
 
 /**
- * How many differences of each class a resource has. Of one that is created or deleted, each property counts as real.
+ * A resource's differences, counted by class. Every property of a created or deleted resource counts as real.
  */
 export type Counts = { 
 /**
- * Findings that really differ.
+ * Findings whose values differ.
  */
 real: number, 
 /**
- * Findings whose two sides are the same value, by a rule or without one.
+ * Findings whose values are equivalent, with or without a rule.
  */
 spurious: number, 
 /**
- * Findings with a value that is known only after the apply.
+ * Findings with a value that is known after apply.
  */
 unknown: number, 
 /**
- * Findings with a value that cannot be seen.
+ * Findings with a masked value.
  */
 masked: number, 
 /**
- * Differences that a scope rule, an option or an override leaves out.
+ * Differences excluded by a scope rule, an option or an override.
  */
 ignored: number, 
 /**
- * Top-level keys of the state that the program does not set.
+ * Top-level keys in state that the configuration does not set.
  */
 unmanaged: number, 
 /**
- * Values that are the same on both sides; a list or map that is the same as a whole counts once.
+ * Values that are equal on both sides. An entirely equal list or map counts once.
  */
 unchanged: number, 
 /**
- * Values that are the same and written in another way: `42` and `42.0`, `"A"` and `"\u0041"`.
+ * Equal values in different notation, such as `42` and `42.0`, or `"A"` and `"\u0041"`.
  */
 spelling: number, };
 
@@ -433,15 +433,15 @@ spelling: number, };
  */
 export type Affects = { 
 /**
- * How many there are.
+ * The number of affected resources.
  */
 total: number, 
 /**
- * There are more than that: a plan has so many dependencies that they were not all followed.
+ * Whether `total` is a lower bound, because the plan has too many dependencies to follow.
  */
 hasMore: boolean, 
 /**
- * The first of those that are at most 8 links away, strongest action first and nearest first. Together they have at most 300 links.
+ * The first resources within 8 links, ordered by strongest action and then distance. Limited to 300 links in total.
  */
 listed: Array<Affected>, };
 
@@ -450,11 +450,11 @@ listed: Array<Affected>, };
  */
 export type Affected = { address: string, 
 /**
- * What happens to it.
+ * The action on the resource.
  */
 action: Action, 
 /**
- * The links that lead to it, at most the last 8.
+ * The dependency chain to the resource, limited to the last 8 links.
  */
 via: Array<Link>, };
 
@@ -463,16 +463,16 @@ via: Array<Link>, };
  */
 export type Link = { 
 /**
- * The address of the resource that is used.
+ * The address of the dependency.
  */
 from: string, 
 /**
- * The property that uses it, if known.
+ * The property that references the dependency, if known.
  */
 property: string | null, kind: LinkKind, };
 
 /**
- * What ties one resource to another.
+ * The kind of dependency between two resources.
  */
 export type LinkKind = "property" | "dependency" | "provider" | "reference" | "trigger";
 
@@ -481,41 +481,41 @@ export type LinkKind = "property" | "dependency" | "provider" | "reference" | "t
  */
 export type CausedBy = { address: string, 
 /**
- * The property of it that forces the replacement, if known.
+ * The property that forces the root's replacement, if known.
  */
 property: string | null, };
 
 /**
- * What an update would send to the service.
+ * The request that an update would send to the service.
  */
 export type UpdateBody = { 
 /**
- * Property paths that it sets.
+ * Property paths that the update sets.
  */
 set: Array<string>, 
 /**
- * Property paths that it clears.
+ * Property paths that the update clears.
  */
 unset: Array<string>, 
 /**
- * Property paths that change and that it does not send.
+ * Property paths that change but are not sent.
  */
 withheld: Array<string>, };
 
 /**
- * A top-level property that needs something done.
+ * A top-level property that requires an action.
  */
 export type ChangedPropertyFields = { 
 /**
- * Its name.
+ * The property name.
  */
 property: string, 
 /**
- * Its value as JSON; null if there is none, and if it is masked.
+ * The old value as JSON; null if it is absent or masked.
  */
 oldValue: string | null, 
 /**
- * The same of the new side.
+ * The new value as JSON; null if it is absent or masked.
  */
 newValue: string | null, action: PropertyAction, 
 /**
@@ -524,12 +524,12 @@ newValue: string | null, action: PropertyAction,
 masked: boolean, };
 
 /**
- * What is to be done about a property.
+ * The action on a property.
  */
 export type PropertyAction = "add" | "update" | "delete" | "replace";
 
 /**
- * One step of a property path: a key, a position, or the members by which an element is known: `{ name: "PORT" }`.
+ * One segment of a property path: a key, an index, or the keys that identify an element, such as `{ name: "PORT" }`.
  */
 export type PathStep = string | number | { [member: string]: string | number | boolean | null };
 
@@ -538,15 +538,15 @@ export type PathStep = string | number | { [member: string]: string | number | b
  */
 export type Finding = { 
 /**
- * Unique in the report; details are read by it.
+ * Unique within the report. Use it to request details.
  */
 id: number, 
 /**
- * The property path: `containers[name="web"].image` names an element by its key where a rule says that it has one.
+ * The property path. Elements of a list that a rule declares as keyed appear by key: `containers[name="web"].image`.
  */
 path: string, 
 /**
- * The same path step by step: `["containers", { name: "web" }, "image"]`.
+ * The path as segments: `["containers", { name: "web" }, "image"]`.
  */
 steps: Array<PathStep>, 
 /**
@@ -554,19 +554,19 @@ steps: Array<PathStep>,
  */
 kind: ChangeKind, old: ShownValue | null, new: ShownValue | null, 
 /**
- * What the service has now, in a three-way comparison.
+ * The live value, in a three-way comparison.
  */
 remote: ShownValue | null, 
 /**
- * Who changed it, in a three-way comparison.
+ * The side that changed the value, in a three-way comparison.
  */
 side: ChangedBy, 
 /**
- * Whether it is a real difference, a spurious one, or open.
+ * Whether the difference is real, spurious or undetermined.
  */
 class: Classification, 
 /**
- * Why it differs.
+ * The cause of the difference.
  */
 cause: Cause, 
 /**
@@ -578,39 +578,39 @@ reallyChanges: ReallyChanges,
  */
 evidence: Evidence | null, 
 /**
- * What is done about it, in a three-way comparison.
+ * The action for this difference, in a three-way comparison.
  */
 action: FieldAction | null, 
 /**
- * Why, in a three-way comparison.
+ * The reason for `action`, in a three-way comparison.
  */
 reason: string | null, 
 /**
- * Whether it forces the replacement.
+ * Whether the difference forces replacement.
  */
 forcesReplace: boolean, 
 /**
- * Whether the value is unknown only because something else changes the resource: then it is no cause of the change.
+ * Whether the value is unknown only as a result of another change to the resource, and so is not a cause.
  */
 consequence: boolean, 
 /**
- * Why it does not count, if it does not.
+ * Why the difference has no effect; null otherwise.
  */
 settledBy: Settlement | null, 
 /**
- * The format of the text that the path leads into: JSON in a string, say.
+ * The format of the embedded document that the path enters, such as JSON in a string.
  */
 embedded: Embedded | null, 
 /**
- * One sentence for a person.
+ * A human-readable description in one sentence.
  */
 message: string, 
 /**
- * The `id` of the group that explains it.
+ * The `id` of the group that explains this finding.
  */
 group: number | null, 
 /**
- * The weakest rule that would settle it, or its group.
+ * The least permissive rule that would resolve this finding or its group.
  */
 suggestion: Suggestion | null, };
 
@@ -620,12 +620,12 @@ suggestion: Suggestion | null, };
 export type ChangeKind = "add" | "delete" | "update" | "move";
 
 /**
- * Who changed a value, in a three-way comparison; `local` in any other.
+ * The side that changed a value in a three-way comparison. Always `local` in other comparisons.
  */
 export type ChangedBy = "local" | "remote" | "both";
 
 /**
- * What a difference is.
+ * The classification of a difference.
  */
 export type Classification = "real" | "spurious" | "unknown" | "masked" | "ignored";
 
@@ -648,7 +648,7 @@ reason: string,
 source: string | null, };
 
 /**
- * Why a finding does not count.
+ * Why a finding has no effect.
  */
 export type Settlement = { kind: SettledBy, 
 /**
@@ -657,7 +657,7 @@ export type Settlement = { kind: SettledBy,
 text: string, };
 
 /**
- * What says that a finding does not count.
+ * The mechanism that resolved a finding.
  */
 export type SettledBy = "rule" | "built-in" | "scope" | "option";
 
@@ -667,7 +667,7 @@ export type SettledBy = "rule" | "built-in" | "scope" | "option";
 export type Embedded = "json" | "yaml" | "xml" | "base64" | "url";
 
 /**
- * Where a list element stood and stands.
+ * The old and new positions of a moved list element.
  */
 export type MovedElement = { 
 /**
@@ -679,12 +679,12 @@ from: string,
  */
 to: string, 
 /**
- * The members that identify it.
+ * The keys that identify the element.
  */
 matchedBy: Array<string>, };
 
 /**
- * A list or map in which many findings are one difference: elements that stand in another order, say.
+ * A list or map whose findings amount to a single difference, such as reordered elements.
  */
 export type Group = { 
 /**
@@ -696,7 +696,7 @@ id: number,
  */
 path: string, 
 /**
- * Why it differs.
+ * The cause of the difference.
  */
 cause: Cause, 
 /**
@@ -716,19 +716,19 @@ old: ShownValue | null,
  */
 new: ShownValue | null, 
 /**
- * One sentence for a person.
+ * A human-readable description in one sentence.
  */
 message: string, 
 /**
- * The ids of its findings, of more than a hundred the first.
+ * The IDs of the group's findings, limited to the first 100.
  */
 findings: Array<number>, 
 /**
- * How many differences it stands for.
+ * The total number of differences in the group.
  */
 total: number, 
 /**
- * Whether one of its findings forces the replacement.
+ * Whether any of the group's findings forces replacement.
  */
 forcesReplace: boolean, 
 /**
@@ -736,154 +736,154 @@ forcesReplace: boolean,
  */
 moved: MovedElement | null, 
 /**
- * Members that identify the elements of the list, the best choice first; the suggested rule uses the first.
+ * Candidate keys that identify the list's elements, best first. The suggested rule uses the first.
  */
 keys: Array<Array<string>>, 
 /**
- * The weakest rule that would settle it.
+ * The least permissive rule that would resolve the group.
  */
 suggestion: Suggestion | null, };
 
 /**
- * The expensive views of a finding, made when they are asked for. Of masked values there are none.
+ * Details of a finding that are expensive and computed on request. Masked values have none.
  */
 export type FindingDetail = { 
 /**
- * Both values as the words that settle it see them.
+ * Both values after the normalizers that resolve the finding.
  */
 canonical: CanonicalValues | null, 
 /**
- * The old and the new text as one sequence of parts.
+ * A text diff of the old and new strings.
  */
 text: Array<TextPart> | null, 
 /**
- * What differs inside it: in the document that a text holds or, for a list of a group, once its elements are matched.
+ * Nested differences: in an embedded document or, for a group's list, between matched elements.
  */
 inner: Array<Finding>, 
 /**
- * Which elements of the list belong together; for a part of a group, those of the group's list.
+ * The matching of old and new list elements. For a finding in a group, it covers the group's list.
  */
 alignment: Array<AlignedElements> | null, };
 
 /**
- * Two values in canonical form, as JSON; null for none.
+ * Both values in canonical form, as JSON; null for an absent value.
  */
 export type CanonicalValues = { 
 /**
- * The old one.
+ * The old value.
  */
 old: string | null, 
 /**
- * The new one.
+ * The new value.
  */
 new: string | null, };
 
 /**
- * A part of an old or new text, or of both.
+ * One segment of a text diff.
  */
 export type TextPart = { 
 /**
- * Which of the texts has it.
+ * Whether the segment is unchanged, deleted or inserted.
  */
 op: TextOp, text: string, };
 
 /**
- * Which of two texts has a part.
+ * The operation of a text diff segment.
  */
 export type TextOp = "same" | "delete" | "insert";
 
 /**
- * Elements of two lists that belong together, or one that belongs to none.
+ * A matched pair of list elements, or one unmatched element.
  */
 export type AlignedElements = { 
 /**
- * The position in the old list.
+ * The index in the old list.
  */
 old: number | null, 
 /**
- * The position in the new list.
+ * The index in the new list.
  */
 new: number | null, 
 /**
- * The members that identify the two; none if whole values were compared.
+ * The keys used to match the elements; empty if whole values were compared.
  */
 matchedBy: Array<string>, };
 
 /**
- * The weakest rule that would settle a finding or group.
+ * The least permissive rule that would resolve a finding or group.
  */
 export type Suggestion = { 
 /**
- * How sure it is that nothing real is hidden.
+ * Confidence that the rule hides no real change.
  */
 grade: Grade, 
 /**
- * The path pattern that the rule is for.
+ * The path pattern that the rule applies to.
  */
 path: string, 
 /**
- * The words of the rule.
+ * The rule's keywords.
  */
 rule: Array<string>, 
 /**
- * The fact under which the rule is right, for the user to confirm; null if it is always right.
+ * The condition that the user must confirm for the rule to be valid; null if it is always valid.
  */
 sameIf: string | null, 
 /**
- * Further rules for what is inside, which are part of the suggestion.
+ * Additional rules for nested values, which are part of the suggestion.
  */
 inside: Array<InnerRule>, 
 /**
- * How many findings still differ with it.
+ * The number of findings that still differ with the rule applied.
  */
 left: number, 
 /**
- * What happens to the resource with this suggestion and all before it accepted; null if finding out would take too long.
+ * The outcome if this and all preceding suggestions are accepted; null if it is too expensive to compute.
  */
 outcome: Outcome | null, };
 
 /**
- * A rule for something inside what a suggestion is about.
+ * A rule for a value nested under a suggestion's path.
  */
 export type InnerRule = { 
 /**
- * The path pattern that the rule is for.
+ * The path pattern that the rule applies to.
  */
 path: string, 
 /**
- * The words of the rule.
+ * The rule's keywords.
  */
 rule: Array<string>, 
 /**
- * The fact under which the rule is right, for the user to confirm; null if it is always right.
+ * The condition that the user must confirm for the rule to be valid; null if it is always valid.
  */
 sameIf: string | null, };
 
 /**
- * How sure a suggestion is.
+ * The confidence of a suggestion.
  */
 export type Grade = "certain" | "likely" | "ask";
 
 /**
- * Which keys to list that are counted and are no findings.
+ * A category of keys that are counted but not reported as findings.
  */
 export type UnlistedKind = "unchanged" | "unmanaged" | "ignored";
 
 /**
- * Some of the keys that are counted and are no findings.
+ * A page of keys that are counted but not reported as findings.
  */
 export type UnlistedKeys = { 
 /**
- * How many there are.
+ * The total number of keys.
  */
 total: number, 
 /**
- * The keys from the requested number on, at most 500.
+ * Up to 500 keys, starting at the requested offset.
  */
 keys: Array<UnlistedKey>, };
 
 /**
- * A key that is counted and is no finding. Its values are not shown.
+ * A key that is counted but not reported as a finding. Its values are omitted.
  */
 export type UnlistedKey = { path: string, 
 /**
@@ -896,23 +896,23 @@ old: ValueType | null,
 new: ValueType | null, };
 
 /**
- * A value as it is shown.
+ * A value prepared for display.
  */
 export type ShownValue = { 
 /**
- * Its type; for a secret, the type of the value inside if that is known.
+ * The value's type. For a secret, the type of the wrapped value, if known.
  */
 type: ValueType, 
 /**
- * The value as it is written in the input; null if it is masked.
+ * The value's source text; null if it is masked.
  */
 text: string | null, 
 /**
- * Why it is masked, if it is. Masking by name hides the value here and does not change how it is compared.
+ * Why the value is masked; null if it is not. Masking by name affects only display, not comparison.
  */
 masked: MaskReason | null, 
 /**
- * Where it stands in the input.
+ * The value's location in the input.
  */
 range: Range | null, };
 
@@ -1010,56 +1010,56 @@ hint: string, };
 export type Confidence = "certain" | "likely" | "none";
 
 /**
- * One word of the rule language.
+ * A keyword of the rule language.
  */
 export type WordDescription = { 
 /**
- * The word as it is written in a rule.
+ * The keyword as written in a rule.
  */
 name: string, family: Family, 
 /**
- * How an equality word compares; null for other words.
+ * How an equality keyword compares values; null for other keywords.
  */
 kind: EqualityKind | null, 
 /**
- * What may stand in brackets after it; empty where nothing may.
+ * The arguments accepted in parentheses; empty if there are none.
  */
 arguments: string, 
 /**
- * Whether it can be written without brackets.
+ * Whether the keyword is valid without arguments.
  */
 standsAlone: boolean, 
 /**
- * What the word says, in one sentence.
+ * The keyword's meaning, in one sentence.
  */
 meaning: string, 
 /**
- * When it is safe, in one sentence.
+ * When the keyword is safe to use, in one sentence.
  */
 safe: string, 
 /**
- * When it would hide a real change, in one sentence.
+ * When the keyword would hide a real change, in one sentence.
  */
 unsafeWhen: string, 
 /**
- * Whose definition it is; empty where it is our own.
+ * The source of the definition; empty if whyreplace defines it.
  */
 source: string, 
 /**
- * The word as it is written in the examples.
+ * The keyword as used for the examples.
  */
 written: string, 
 /**
- * Two values that it calls equal, as JSON; an empty text is a missing value.
+ * Two example values that compare equal, as JSON. An empty string denotes a missing value.
  */
 equal: [string, string] | null, 
 /**
- * Two values that it does not call equal.
+ * Two example values that compare unequal.
  */
 different: [string, string] | null, };
 
 /**
- * The families of words; for each the most specific pattern is found separately.
+ * A keyword family. The most specific pattern is resolved separately for each family.
  */
 export type Family = "cost" | "scope" | "flag" | "equality";
 
@@ -1074,29 +1074,29 @@ export type EqualityKind = "canonical" | "relation";
 export type Dialect = "json" | "pulumi";
 
 /**
- * Which rules decide about a difference of three sides, and in which order: those of Databricks' command line.
+ * The version of the Databricks CLI's rules, and their order, for classifying three-way differences.
  */
 export type ThreeWayPolicy = "latest" | "earlier";
 
 /**
- * The user's own decision about the differences at a path, for where no rule says it.
+ * An explicit action for the differences at a path, for cases that no rule covers.
  */
 export type Override = { 
 /**
- * The property path; it covers what lies below.
+ * The property path, including its descendants.
  */
 path: string, 
 /**
- * What is to be done.
+ * The action to take.
  */
 action: FieldAction, 
 /**
- * Why; an override without a reason is not used.
+ * The justification. An override without one is ignored.
  */
 reason: string, };
 
 /**
- * What `old` is.
+ * Whether `old` holds inputs or state.
  */
 export type OldIs = "inputs" | "state";
 
@@ -1105,10 +1105,10 @@ export type OldIs = "inputs" | "state";
  */
 export type LimitOptions = { 
 /**
- * The most lists and maps inside one another; default 10,000.
+ * The maximum nesting depth of lists and maps. Defaults to 10,000.
  */
 depth: number | null, 
 /**
- * The largest document, in bytes; default 512 MiB.
+ * The maximum document size in bytes. Defaults to 512 MiB.
  */
 bytes: number | null, };

@@ -7,68 +7,68 @@ use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// Why something happens to a resource: a property that changes, or an event.
+/// The cause of a resource's action: a changed property or an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct Because {
-    /// The path of the property; null for an event.
+    /// The property path; null for an event.
     pub path: Option<String>,
     pub event: Option<Event>,
-    /// The resource at the root, where it is another one: the value is taken from it. With `other-name`, a property.
+    /// The root resource that supplies the value, if it is another resource. For `other-name`, a property.
     pub of: Option<String>,
-    /// Who changed it: the program, somebody outside, or both.
+    /// Whether the change came from the configuration, from drift, or from both.
     pub by: ChangedBy,
 }
 
 words! { (test)
-    /// Why something happens to a resource, where that is no property.
+    /// A cause of an action other than a changed property.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Event {
-        /// It is new in the program.
+        /// The resource was added to the configuration.
         New = "new",
-        /// It is recorded and was not found: somebody deleted it outside, or the provider looks elsewhere.
+        /// The resource is in state but was not found: it was deleted externally, or the provider is looking in another location.
         Gone = "gone",
-        /// It is no longer in the program.
+        /// The resource was removed from the configuration.
         Removed = "removed",
-        /// It is in the program and was given `count` or `for_each`, or lost them.
+        /// `count` or `for_each` was added to or removed from the resource.
         Repetition = "repetition",
-        /// It is left over from an earlier replacement.
+        /// The object is left over from an earlier replacement.
         Deposed = "deposed",
-        /// `count` has no such index any more.
+        /// The index is no longer within `count`.
         CountIndex = "count-index",
-        /// `for_each` has no such key any more.
+        /// The key is no longer in `for_each`.
         EachKey = "each-key",
-        /// All of it is to be destroyed.
+        /// The plan destroys everything.
         Destroy = "destroy",
-        /// It is marked as tainted: it was not created completely, or somebody said so.
+        /// The resource is tainted, by a failed creation or manually.
         Taint = "taint",
-        /// The replacement was asked for.
+        /// The replacement was explicitly requested.
         Request = "request",
-        /// Something that `replace_triggered_by` names changed.
+        /// A reference in `replace_triggered_by` changed.
         Trigger = "trigger",
-        /// Only which of its values are secret changes.
+        /// Only the sensitivity of values changes.
         Sensitivity = "sensitivity",
-        /// Its provider changes.
+        /// The resource's provider changes.
         Provider = "provider",
-        /// Another resource is replaced or deleted, and it goes with that.
+        /// The action follows from the replacement or deletion of another resource.
         Dependency = "dependency",
-        /// Its last creation or update did not end well.
+        /// The last create or update failed.
         Incomplete = "incomplete",
-        /// Only its address changes.
+        /// Only the address changes.
         Moved = "moved",
-        /// It is likely the same object under another address, and nothing says so: one goes and the other comes.
+        /// A likely undeclared rename: the object is deleted at one address and created at another.
         Renamed = "renamed",
-        /// Another resource sets the same thing.
+        /// Another resource manages the same setting.
         Rival = "rival",
-        /// A function gives another value at each run, as `timestamp()` does.
+        /// A function such as `timestamp()` returns a different value on each run.
         EachRun = "each-run",
-        /// The service has what the property is set to under the name of another one.
+        /// The service reports the configured value under another property name.
         OtherName = "other-name",
-        /// The program has set the property before, and the provider did not return it.
+        /// The property was configured before, but the provider did not return it.
         Unreturned = "unreturned",
-        /// A data source is read only during the apply, since something changes that it depends on.
+        /// Reading a data source is deferred until apply because one of its dependencies changes.
         ReadLate = "read-late",
-        /// Items of its list moved up or down: it gets what another one had.
+        /// List indexes shifted, so the instance receives another instance's values.
         Shifted = "shifted",
     }
 }
@@ -78,11 +78,11 @@ words! { (test)
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Affects {
-    /// How many there are.
+    /// The number of affected resources.
     pub total: u32,
-    /// There are more than that: a plan has so many dependencies that they were not all followed.
+    /// Whether `total` is a lower bound, because the plan has too many dependencies to follow.
     pub has_more: bool,
-    /// The first of those that are at most 8 links away, strongest action first and nearest first. Together they have at most 300 links.
+    /// The first resources within 8 links, ordered by strongest action and then distance. Limited to 300 links in total.
     pub listed: Vec<Affected>,
 }
 
@@ -91,9 +91,9 @@ pub struct Affects {
 #[cfg_attr(test, derive(TS))]
 pub struct Affected {
     pub address: String,
-    /// What happens to it.
+    /// The action on the resource.
     pub action: Action,
-    /// The links that lead to it, at most the last 8.
+    /// The dependency chain to the resource, limited to the last 8 links.
     pub via: Vec<Link>,
 }
 
@@ -101,15 +101,15 @@ pub struct Affected {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct Link {
-    /// The address of the resource that is used.
+    /// The address of the dependency.
     pub from: String,
-    /// The property that uses it, if known.
+    /// The property that references the dependency, if known.
     pub property: Option<String>,
     pub kind: LinkKind,
 }
 
 words! { (test)
-    /// What ties one resource to another.
+    /// The kind of dependency between two resources.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
     pub enum LinkKind {
         /// A property that uses an output.
@@ -130,6 +130,6 @@ words! { (test)
 #[cfg_attr(test, derive(TS))]
 pub struct CausedBy {
     pub address: String,
-    /// The property of it that forces the replacement, if known.
+    /// The property that forces the root's replacement, if known.
     pub property: Option<String>,
 }

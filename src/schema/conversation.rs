@@ -8,54 +8,54 @@ use serde::Serialize;
 use ts_rs::TS;
 
 words! { (test)
-    /// What the engine asks a provider about a resource.
+    /// A provider RPC method that the engine calls for a resource.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum ProviderMethod {
-        /// What the inputs are, with the provider's defaults and names.
+        /// Returns the inputs with the provider's defaults and generated names.
         Check = "check",
-        /// What changes, and whether that replaces the resource.
+        /// Returns the changes and whether they require a replacement.
         Diff = "diff",
-        /// To create it.
+        /// Creates the resource.
         Create = "create",
-        /// To update it in place.
+        /// Updates the resource in place.
         Update = "update",
-        /// What the service has.
+        /// Reads the live state from the service.
         Read = "read",
-        /// To delete it.
+        /// Deletes the resource.
         Delete = "delete",
     }
 
-    /// How a call of a provider ended.
+    /// The result of a provider call.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum CallEnd {
-        /// With an answer.
+        /// The provider responded.
         Answered = "answered",
-        /// With an error; of `check`, the inputs are not valid.
+        /// The provider returned an error. For `check`, the inputs are invalid.
         Failed = "failed",
-        /// The log has no answer.
+        /// The log contains no response.
         Open = "open",
     }
 }
 
-/// One call of a resource's provider, as a log of Pulumi has it.
+/// One provider call for a resource, from a Pulumi log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct ProviderCall {
     pub method: ProviderMethod,
     pub end: CallEnd,
-    /// Whether `create` or `update` was only to say what it would return.
+    /// Whether `create` or `update` was a dry run that only predicts its outputs.
     pub preview: bool,
-    /// Whether the provider was told what there is so far. For a replacement `check` is asked a second time without that.
+    /// Whether the request included prior values. For a replacement, `check` is called a second time without them.
     pub has_old: bool,
-    /// The properties that `check` refused.
+    /// The properties that `check` rejected.
     pub refused: Vec<String>,
-    /// The paths of `ignoreChanges` that were sent.
+    /// The `ignoreChanges` paths in the request.
     pub ignore_changes: Vec<String>,
-    /// What the engine makes of the answer to `diff`; of `read`, a deletion if the service does not have it any more.
+    /// The action that the engine derives from a `diff` response. For `read`, a deletion if the resource no longer exists.
     pub happens: Option<Happens>,
-    /// Where that answer and the values disagree, in a sentence each.
+    /// Inconsistencies between the response and the values, one sentence each.
     pub disagreements: Vec<String>,
-    /// What differs between what the provider got and what it gave; of `diff`, between what it got of old and new.
+    /// Differences between the request and the response. For `diff`, between the old and new values in the request.
     pub changes: Vec<ValueChange>,
 }

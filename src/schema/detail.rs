@@ -6,62 +6,62 @@ use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// The expensive views of a finding, made when they are asked for. Of masked values there are none.
+/// Details of a finding that are expensive and computed on request. Masked values have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct FindingDetail {
-    /// Both values as the words that settle it see them.
+    /// Both values after the normalizers that resolve the finding.
     pub canonical: Option<CanonicalValues>,
-    /// The old and the new text as one sequence of parts.
+    /// A text diff of the old and new strings.
     pub text: Option<Vec<TextPart>>,
-    /// What differs inside it: in the document that a text holds or, for a list of a group, once its elements are matched.
+    /// Nested differences: in an embedded document or, for a group's list, between matched elements.
     pub inner: Vec<Finding>,
-    /// Which elements of the list belong together; for a part of a group, those of the group's list.
+    /// The matching of old and new list elements. For a finding in a group, it covers the group's list.
     pub alignment: Option<Vec<AlignedElements>>,
 }
 
-/// Two values in canonical form, as JSON; null for none.
+/// Both values in canonical form, as JSON; null for an absent value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct CanonicalValues {
-    /// The old one.
+    /// The old value.
     pub old: Option<String>,
-    /// The new one.
+    /// The new value.
     pub new: Option<String>,
 }
 
-/// A part of an old or new text, or of both.
+/// One segment of a text diff.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct TextPart {
-    /// Which of the texts has it.
+    /// Whether the segment is unchanged, deleted or inserted.
     pub op: TextOp,
     pub text: String,
 }
 
 words! { (test)
-    /// Which of two texts has a part.
+    /// The operation of a text diff segment.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum TextOp {
-        /// Both.
+        /// Present in both strings.
         Same = "same",
-        /// Only the old one.
+        /// Present only in the old string.
         Delete = "delete",
-        /// Only the new one.
+        /// Present only in the new string.
         Insert = "insert",
     }
 }
 
-/// Elements of two lists that belong together, or one that belongs to none.
+/// A matched pair of list elements, or one unmatched element.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct AlignedElements {
-    /// The position in the old list.
+    /// The index in the old list.
     pub old: Option<u32>,
-    /// The position in the new list.
+    /// The index in the new list.
     pub new: Option<u32>,
-    /// The members that identify the two; none if whole values were compared.
+    /// The keys used to match the elements; empty if whole values were compared.
     pub matched_by: Vec<String>,
 }

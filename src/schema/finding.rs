@@ -11,7 +11,7 @@ use serde::{Serialize, Serializer};
 use ts_rs::TS;
 
 words! { (test)
-    /// Whether anything changes that somebody cares about, the least first.
+    /// Whether a change is real, from least to most significant.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum ReallyChanges {
         /// A lossless type mismatch, or equal by the user's own rule.
@@ -20,30 +20,30 @@ words! { (test)
         ProbablyNot = "probably-not",
         /// A value is unknown or sensitive, or nothing shows whether the difference matters.
         Unknown = "unknown",
-        /// Something else is asked for than before.
+        /// The desired value has changed.
         Yes = "yes",
     }
 }
 
-/// How many differences of each class a resource has. Of one that is created or deleted, each property counts as real.
+/// A resource's differences, counted by class. Every property of a created or deleted resource counts as real.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct Counts {
-    /// Findings that really differ.
+    /// Findings whose values differ.
     pub real: u32,
-    /// Findings whose two sides are the same value, by a rule or without one.
+    /// Findings whose values are equivalent, with or without a rule.
     pub spurious: u32,
-    /// Findings with a value that is known only after the apply.
+    /// Findings with a value that is known after apply.
     pub unknown: u32,
-    /// Findings with a value that cannot be seen.
+    /// Findings with a masked value.
     pub masked: u32,
-    /// Differences that a scope rule, an option or an override leaves out.
+    /// Differences excluded by a scope rule, an option or an override.
     pub ignored: u32,
-    /// Top-level keys of the state that the program does not set.
+    /// Top-level keys in state that the configuration does not set.
     pub unmanaged: u32,
-    /// Values that are the same on both sides; a list or map that is the same as a whole counts once.
+    /// Values that are equal on both sides. An entirely equal list or map counts once.
     pub unchanged: u32,
-    /// Values that are the same and written in another way: `42` and `42.0`, `"A"` and `"\u0041"`.
+    /// Equal values in different notation, such as `42` and `42.0`, or `"A"` and `"\u0041"`.
     pub spelling: u32,
 }
 
@@ -61,7 +61,7 @@ impl Counts {
         } += 1;
     }
 
-    /// Adds what another part of the same resource has.
+    /// Adds the counts from another part of the same resource.
     pub fn add(&mut self, other: &Counts) {
         self.real += other.real;
         self.spurious += other.spurious;
@@ -73,7 +73,7 @@ impl Counts {
         self.spelling += other.spelling;
     }
 
-    /// Whether nothing differs, and nothing may.
+    /// Whether there are no actual or possible differences.
     pub fn is_empty(&self) -> bool {
         [self.real, self.spurious, self.unknown, self.masked, self.ignored, self.unmanaged]
             .iter()
@@ -86,49 +86,49 @@ impl Counts {
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Finding {
-    /// Unique in the report; details are read by it.
+    /// Unique within the report. Use it to request details.
     pub id: u32,
-    /// The property path: `containers[name="web"].image` names an element by its key where a rule says that it has one.
+    /// The property path. Elements of a list that a rule declares as keyed appear by key: `containers[name="web"].image`.
     pub path: String,
-    /// The same path step by step: `["containers", { name: "web" }, "image"]`.
+    /// The path as segments: `["containers", { name: "web" }, "image"]`.
     pub steps: Vec<PathStep>,
     /// Whether the value is added, deleted or updated.
     pub kind: ChangeKind,
     pub old: Option<ShownValue>,
     pub new: Option<ShownValue>,
-    /// What the service has now, in a three-way comparison.
+    /// The live value, in a three-way comparison.
     pub remote: Option<ShownValue>,
-    /// Who changed it, in a three-way comparison.
+    /// The side that changed the value, in a three-way comparison.
     pub side: ChangedBy,
-    /// Whether it is a real difference, a spurious one, or open.
+    /// Whether the difference is real, spurious or undetermined.
     pub class: Classification,
-    /// Why it differs.
+    /// The cause of the difference.
     pub cause: Cause,
     /// Whether this is a real change. A suggested rule without evidence makes it "unknown".
     pub really_changes: ReallyChanges,
     /// Why the values are likely equivalent, or why a difference that resembles noise matters.
     pub evidence: Option<Evidence>,
-    /// What is done about it, in a three-way comparison.
+    /// The action for this difference, in a three-way comparison.
     pub action: Option<FieldAction>,
-    /// Why, in a three-way comparison.
+    /// The reason for `action`, in a three-way comparison.
     pub reason: Option<String>,
-    /// Whether it forces the replacement.
+    /// Whether the difference forces replacement.
     pub forces_replace: bool,
-    /// Whether the value is unknown only because something else changes the resource: then it is no cause of the change.
+    /// Whether the value is unknown only as a result of another change to the resource, and so is not a cause.
     pub consequence: bool,
-    /// Why it does not count, if it does not.
+    /// Why the difference has no effect; null otherwise.
     pub settled_by: Option<Settlement>,
-    /// The format of the text that the path leads into: JSON in a string, say.
+    /// The format of the embedded document that the path enters, such as JSON in a string.
     pub embedded: Option<Embedded>,
-    /// One sentence for a person.
+    /// A human-readable description in one sentence.
     pub message: String,
-    /// The `id` of the group that explains it.
+    /// The `id` of the group that explains this finding.
     pub group: Option<u32>,
-    /// The weakest rule that would settle it, or its group.
+    /// The least permissive rule that would resolve this finding or its group.
     pub suggestion: Option<Suggestion>,
 }
 
-/// A list or map in which many findings are one difference: elements that stand in another order, say.
+/// A list or map whose findings amount to a single difference, such as reordered elements.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
@@ -137,7 +137,7 @@ pub struct Group {
     pub id: u32,
     /// The property path of the list or map.
     pub path: String,
-    /// Why it differs.
+    /// The cause of the difference.
     pub cause: Cause,
     /// Whether this is a real change. A suggested rule without evidence makes it "unknown".
     pub really_changes: ReallyChanges,
@@ -147,76 +147,76 @@ pub struct Group {
     pub old: Option<ShownValue>,
     /// The whole new list or map, with the same limit.
     pub new: Option<ShownValue>,
-    /// One sentence for a person.
+    /// A human-readable description in one sentence.
     pub message: String,
-    /// The ids of its findings, of more than a hundred the first.
+    /// The IDs of the group's findings, limited to the first 100.
     pub findings: Vec<u32>,
-    /// How many differences it stands for.
+    /// The total number of differences in the group.
     pub total: u32,
-    /// Whether one of its findings forces the replacement.
+    /// Whether any of the group's findings forces replacement.
     pub forces_replace: bool,
     /// The element that moved, if only one did.
     pub moved: Option<MovedElement>,
-    /// Members that identify the elements of the list, the best choice first; the suggested rule uses the first.
+    /// Candidate keys that identify the list's elements, best first. The suggested rule uses the first.
     pub keys: Vec<Vec<String>>,
-    /// The weakest rule that would settle it.
+    /// The least permissive rule that would resolve the group.
     pub suggestion: Option<Suggestion>,
 }
 
 words! { (test)
-    /// Who changed a value, in a three-way comparison; `local` in any other.
+    /// The side that changed a value in a three-way comparison. Always `local` in other comparisons.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum ChangedBy {
-        /// The program changed it.
+        /// The configuration changed.
         Local = "local",
-        /// The service changed it.
+        /// The live value changed.
         Remote = "remote",
-        /// Both did.
+        /// Both changed.
         Both = "both",
     }
 }
 
-/// What a difference is.
+/// The classification of a difference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(test, derive(TS))]
 #[cfg_attr(test, ts(type = "\"real\" | \"spurious\" | \"unknown\" | \"masked\" | \"ignored\""))]
 pub enum Classification {
-    /// The same value on both sides, and what says so.
+    /// The values are equivalent, on the given basis.
     Same(SettledBy),
     /// Two different values.
     Different,
-    /// A side is known only after the apply, or cannot be compared.
+    /// A value is known after apply or cannot be compared.
     Unknown,
-    /// A side cannot be seen.
+    /// A value is masked.
     Masked,
-    /// A difference that a scope rule, an option or an override leaves out.
+    /// The difference is excluded by a scope rule, an option or an override.
     Ignored(SettledBy),
-    /// No finding: the service sets it, and the program does not, or Pulumi keeps it for itself.
+    /// Not a finding: the value is set only by the service, or is internal to Pulumi.
     Computed,
-    /// No finding: the state has it, and the program does not manage it.
+    /// Not a finding: the value is in state but not managed by the configuration.
     Unmanaged,
-    /// No finding: it cannot be seen, and the plan, which names what changes, does not name it.
+    /// Not a finding: the value is masked, and the plan's list of changes omits it.
     Unchanged,
 }
 
 impl Classification {
-    /// Whether it may change the resource.
+    /// Whether the difference can change the resource.
     #[inline]
     pub fn has_effect(self) -> bool {
         matches!(self, Classification::Different | Classification::Unknown | Classification::Masked)
     }
 
-    /// Whether it is listed, and not only counted.
+    /// Whether the difference is listed as well as counted.
     pub fn is_finding(self) -> bool {
         !matches!(self, Classification::Computed | Classification::Unmanaged | Classification::Unchanged)
     }
 
-    /// Whether something says that it is one value.
+    /// Whether the values are equivalent.
     pub fn is_same(self) -> bool {
         matches!(self, Classification::Same(_))
     }
 
-    /// What settled it.
+    /// Returns the mechanism that resolved the difference.
     pub fn settled_by(self) -> Option<SettledBy> {
         match self {
             Classification::Same(by) | Classification::Ignored(by) => Some(by),
@@ -224,7 +224,7 @@ impl Classification {
         }
     }
 
-    /// The word for it in a report.
+    /// Returns the name used in reports.
     pub fn as_str(self) -> &'static str {
         match self {
             Classification::Same(_) => "spurious",
@@ -238,7 +238,7 @@ impl Classification {
     }
 }
 
-/// Of two values without any rule.
+/// Classifies two values that were compared without rules.
 impl From<Equality> for Classification {
     fn from(equality: Equality) -> Classification {
         match equality {
@@ -260,67 +260,67 @@ words! { (test)
     /// Why two sides differ.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Cause {
-        /// One value in two types: `"3"` and `3`.
+        /// A type mismatch, such as `"3"` and `3`.
         Type = "type",
-        /// Null against a missing key.
+        /// Null versus a missing key.
         NullMissing = "null-missing",
-        /// Two values without content: null, an empty text, an empty list or object.
+        /// Two empty values: null, or an empty string, list or object.
         Empty = "empty",
-        /// A default against a missing value.
+        /// A default versus a missing value.
         Default = "default",
-        /// The service filled it in.
+        /// The service added the value.
         BackendFilled = "backend-filled",
-        /// The service never returns it.
+        /// The service never returns the value.
         WriteOnly = "write-only",
-        /// The same members in another order.
+        /// The same elements in a different order.
         Order = "order",
-        /// The same keyed elements in another order.
+        /// The same keyed elements in a different order.
         KeyedOrder = "keyed-order",
         /// Letter case.
         Case = "case",
-        /// Spaces and other blanks.
+        /// Whitespace.
         Whitespace = "whitespace",
-        /// Line ends.
+        /// Line endings.
         LineEnd = "line-end",
-        /// A slash or dot at the end.
+        /// A trailing slash or dot.
         EndMark = "end-mark",
-        /// The layout of an embedded document.
+        /// The formatting of an embedded document.
         Layout = "layout",
         /// Real differences among spurious ones in one document or list.
         RealInNoise = "real-in-noise",
-        /// A value against a list of it.
+        /// A value versus a list that contains only that value.
         OneOrMany = "one-or-many",
-        /// One quantity in two units.
+        /// The same quantity in different units.
         Quantity = "quantity",
-        /// One address in two notations.
+        /// The same network address in different notations.
         Network = "network",
-        /// Two names of one thing.
+        /// Different identifiers for the same object.
         Identity = "identity",
-        /// One content in two encodings.
+        /// The same content in different encodings.
         Encoding = "encoding",
-        /// One text in two Unicode forms.
+        /// The same string in different Unicode normalization forms.
         Unicode = "unicode",
-        /// An object against its id.
+        /// An object versus its ID.
         Reference = "reference",
-        /// A record of the tool's own, as the code of a dynamic provider.
+        /// The tool's internal data, such as the code of a dynamic provider.
         Bookkeeping = "bookkeeping",
-        /// A property that no rule for the type names.
+        /// A property that no rule for the resource type declares.
         Undeclared = "undeclared",
-        /// A property that the state lacks: new in the program, or in a newer version of the provider.
+        /// A property missing from state: it is new in the configuration or in a newer provider version.
         SchemaAdded = "schema-added",
-        /// Only the secret mark differs.
+        /// Only the sensitivity differs.
         SecretMark = "secret-mark",
-        /// A value that cannot be seen.
+        /// A masked value.
         Masked = "masked",
-        /// A value known only after the apply.
+        /// A value that is known after apply.
         Unknown = "unknown",
         /// The content of a file or archive.
         Asset = "asset",
-        /// Two decimals that round to one floating-point number.
+        /// Two decimals that round to the same floating-point number.
         Precision = "precision",
-        /// The provider does not keep to its contract: it never returns the value, say.
+        /// The provider violates its contract, for example by never returning the value.
         Contract = "contract",
-        /// It really changes.
+        /// A real change.
         Real = "real",
     }
 }
@@ -335,7 +335,7 @@ pub struct Evidence {
     pub source: Option<String>,
 }
 
-/// Why a finding does not count.
+/// Why a finding has no effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct Settlement {
@@ -345,21 +345,21 @@ pub struct Settlement {
 }
 
 words! { (test)
-    /// What says that a finding does not count.
+    /// The mechanism that resolved a finding.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum SettledBy {
-        /// An equality word.
+        /// An equality rule.
         Rule = "rule",
-        /// The comparison itself, without any rule.
+        /// The built-in comparison, without any rule.
         BuiltIn = "built-in",
-        /// A scope word.
+        /// A scope rule.
         Scope = "scope",
-        /// An option of the call.
+        /// An option passed to the call.
         Option = "option",
     }
 }
 
-/// Where a list element stood and stands.
+/// The old and new positions of a moved list element.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
@@ -368,6 +368,6 @@ pub struct MovedElement {
     pub from: String,
     /// The new path.
     pub to: String,
-    /// The members that identify it.
+    /// The keys that identify the element.
     pub matched_by: Vec<String>,
 }

@@ -7,81 +7,81 @@ use serde::Serialize;
 use ts_rs::TS;
 
 words! { (test)
-    /// What a step does about a change.
+    /// The kind of a fix.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum FixKind {
-        /// Says that an object that goes and one that comes are the same.
+        /// Declares that a deleted object and a created one are the same.
         Move = "move",
-        /// Gives the items of a list their own places in the state again.
+        /// Moves list instances to their new indexes in state.
         Renumber = "renumber",
-        /// Forgets an object under its old type, and imports it under the new one.
+        /// Removes an object from state under its old type and imports it under the new one.
         Adopt = "adopt",
-        /// Writes properties as they are recorded.
+        /// Sets properties to their values in state.
         Keep = "keep",
-        /// Lets a property change in place, by a switch of the resource.
+        /// Enables a resource setting that allows an in-place update of the property.
         InPlace = "in-place",
-        /// Lets a data source be read before the plan is made.
+        /// Allows a data source to be read at plan time.
         ReadEarly = "read-early",
-        /// Writes a property under the name that the service has for it.
+        /// Uses the service's name for a property.
         Rename = "rename",
-        /// Lets a provider return what it was given.
+        /// Makes the provider return its inputs.
         Return = "return",
-        /// Leaves a property to the other resource that sets it.
+        /// Leaves a property to the other resource that manages it.
         Yield = "yield",
-        /// Ignores properties from now on.
+        /// Ignores future changes to properties.
         Ignore = "ignore",
-        /// Takes the mark off an object that is to be replaced.
+        /// Untaints an object that is marked for replacement.
         Untaint = "untaint",
-        /// Plans again without the option that asks for it.
+        /// Plans again without the option that requested the action.
         PlanAgain = "plan-again",
-        /// Names less in what triggers a replacement.
+        /// Narrows the replacement trigger.
         Trigger = "trigger",
-        /// Lets an object live on that is no longer in the program.
+        /// Retains an object that was removed from the configuration.
         Forget = "forget",
-        /// The same for one instance of a resource.
+        /// Retains one removed instance of a resource.
         ForgetInstance = "forget-instance",
-        /// Lets an earlier replacement finish.
+        /// Completes an earlier replacement.
         Finish = "finish",
-        /// Refuses every plan that destroys it.
+        /// Rejects any plan that destroys the resource.
         Protect = "protect",
     }
 }
 
-/// A step that a reader can take about a change.
+/// A fix that the user can apply to a planned change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[cfg_attr(test, ts(rename = "FixFields"))]
 pub struct Fix {
     pub kind: FixKind,
-    /// The resource that it is about: of a cascade, the root.
+    /// The resource to fix. For a cascade, this is the root.
     pub address: String,
     pub r#type: String,
-    /// Its name in the program.
+    /// The resource's name in the configuration.
     pub name: String,
-    /// The modules around it, or the types of its parents; empty for none.
+    /// The enclosing modules or the parent types; empty if there are none.
     pub module: String,
-    /// Another resource that it names, or what gives a property its value.
+    /// Another resource that the fix refers to, or the source of a property's value.
     pub other: Option<String>,
-    /// How sure it is that it fits; "certain" but for objects that are only likely the same.
+    /// Confidence that the fix applies: "certain", unless two objects are only likely to be the same.
     pub grade: Grade,
-    /// The properties that it is about.
+    /// The properties that the fix applies to.
     pub properties: Vec<FixedProperty>,
-    /// The addresses that it changes, in this order. Of a list with more than 100 items none are listed.
+    /// The address changes, in the order to apply them. Empty for a list of more than 100 items.
     pub moves: Vec<AddressMove>,
 }
 
-/// A property that a step is about.
+/// A property that a fix applies to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct FixedProperty {
-    /// The blocks around it in the configuration, the outermost first.
+    /// The enclosing configuration blocks, outermost first.
     pub blocks: Vec<String>,
     pub name: String,
-    /// What is recorded, as JSON; null where that is not known, or secret.
+    /// The value in state, as JSON; null if it is unknown or sensitive.
     pub recorded: Option<String>,
 }
 
-/// An object that is to have another address.
+/// A change of an object's address.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct AddressMove {

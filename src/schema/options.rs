@@ -6,31 +6,31 @@ use serde::Deserialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// Which rules decide about a difference of three sides, and in which order: those of Databricks' command line.
+/// The version of the Databricks CLI's rules, and their order, for classifying three-way differences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum ThreeWayPolicy {
-    /// The current ones: what the service never returns is no drift, and a map with nothing but defaults is none either.
+    /// The current rules: neither values that the service never returns nor maps that contain only defaults count as drift.
     #[default]
     Latest,
-    /// Those before that.
+    /// The previous rules.
     Earlier,
 }
 
-/// The user's own decision about the differences at a path, for where no rule says it.
+/// An explicit action for the differences at a path, for cases that no rule covers.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct Override {
-    /// The property path; it covers what lies below.
+    /// The property path, including its descendants.
     pub path: String,
-    /// What is to be done.
+    /// The action to take.
     pub action: FieldAction,
-    /// Why; an override without a reason is not used.
+    /// The justification. An override without one is ignored.
     pub reason: String,
 }
 
-/// What `old` is.
+/// Whether `old` holds inputs or state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "kebab-case")]
@@ -38,37 +38,37 @@ pub enum OldIs {
     /// The inputs of the last run.
     #[default]
     Inputs,
-    /// What create, update or read returned.
+    /// The outputs of create, update or read.
     State,
 }
 
-/// Options of a comparison. Documents and rules are texts beside them.
+/// Options of a comparison. Documents and rules are passed separately, as text.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Options {
     /// The resource type, which selects the rules.
     pub r#type: Option<String>,
-    /// What `old` is.
+    /// Whether `old` holds inputs or state.
     pub old_is: OldIs,
-    /// Which values are equal without any rule.
+    /// The definition of equality when no rule applies.
     pub dialect: Dialect,
-    /// Property paths, as Pulumi writes them, at which the new value is reset to the old one before anything is compared.
+    /// Pulumi property paths whose new values are reset to the old ones before comparing.
     pub ignore_changes: Vec<String>,
-    /// Property paths, as Pulumi writes them, whose changes replace the resource.
+    /// Pulumi property paths whose changes force replacement.
     pub replace_on_changes: Vec<String>,
-    /// Whether a replacement deletes the old resource first; it overrules the rules and the provider.
+    /// Whether a replacement deletes the old resource first. Overrides the rules and the provider.
     pub delete_before_replace: Option<bool>,
-    /// For three sides: which rules decide, and in which order.
+    /// The classification rules and their order, for a three-way comparison.
     pub three_way_policy: ThreeWayPolicy,
-    /// For three sides: the user's own decisions.
+    /// Explicit actions, for a three-way comparison.
     pub overrides: Vec<Override>,
-    /// Property paths that an update may send; `*` for all, as without a mask.
+    /// Property paths that an update may send. `*` allows all, as does omitting the mask.
     pub update_mask: Option<Vec<String>>,
-    /// Property paths that no update sends.
+    /// Property paths that an update never sends.
     pub excluded_from_update: Vec<String>,
     /// Paths of secret values to show.
     pub reveal: Vec<String>,
-    /// Other limits than the defaults.
+    /// Overrides for the default limits.
     pub limits: LimitOptions,
 }
 
@@ -76,8 +76,8 @@ pub struct Options {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct LimitOptions {
-    /// The most lists and maps inside one another; default 10,000.
+    /// The maximum nesting depth of lists and maps. Defaults to 10,000.
     pub depth: Option<u32>,
-    /// The largest document, in bytes; default 512 MiB.
+    /// The maximum document size in bytes. Defaults to 512 MiB.
     pub bytes: Option<u32>,
 }

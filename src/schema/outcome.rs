@@ -6,40 +6,40 @@ use serde::Serialize;
 use ts_rs::TS;
 
 words! { (test)
-    /// What happens to a resource, weakest first.
+    /// The action on a resource, from weakest to strongest.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
     pub enum Action {
-        /// Nothing happens.
+        /// No change.
         NoOp = "no-op",
-        /// Its data is read from the service.
+        /// The resource's data is read from the service.
         Read = "read",
-        /// It leaves the state and goes on to exist.
+        /// The resource is removed from state but not destroyed.
         Forget = "forget",
-        /// It exists already and enters the state.
+        /// An existing resource is added to state.
         Import = "import",
-        /// It is created.
+        /// The resource is created.
         Create = "create",
-        /// It is updated in place.
+        /// The resource is updated in place.
         Update = "update",
-        /// A new one is created and the old one deleted.
+        /// A new resource is created and the old one is deleted.
         Replace = "replace",
-        /// It is deleted.
+        /// The resource is deleted.
         Delete = "delete",
     }
 }
 
 words! { (test)
-    /// What is done about one difference of a three-way comparison, weakest first.
+    /// The action for one difference in a three-way comparison, from weakest to strongest.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Deserialize)]
     #[serde(rename_all = "kebab-case")]
     pub enum FieldAction {
-        /// Nothing is done.
+        /// No action.
         Skip = "skip",
         /// A change of size only.
         Resize = "resize",
-        /// An update in place.
+        /// An in-place update.
         Update = "update",
-        /// An update after which the resource has another id.
+        /// An update that changes the resource's ID.
         UpdateId = "update-id",
         /// A replacement of the resource.
         Recreate = "recreate",
@@ -47,34 +47,34 @@ words! { (test)
 }
 
 words! { (test)
-    /// Whether unknown or masked values leave the outcome open.
+    /// Whether unknown or masked values can change the outcome.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Certainty {
-        /// It has happened already: what is read is no plan, but what became of one.
+        /// The action has already happened: the input records a result rather than a plan.
         Past = "past",
-        /// The values that are known decide it.
+        /// The known values determine the outcome.
         Definite = "definite",
-        /// A value that is unknown or masked may decide otherwise.
+        /// An unknown or masked value may change the outcome.
         Possible = "possible",
     }
 }
 
-/// What happens to a resource by its values.
+/// The action that a resource's values imply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Outcome {
-    /// The strongest action that the values allow: what happens if every unknown and masked value has changed.
+    /// The strongest possible action, assuming that every unknown or masked value has changed.
     pub action: Action,
-    /// The weakest action that they allow: what happens if none of these values has changed.
+    /// The weakest possible action, assuming that no unknown or masked value has changed.
     pub at_least: Action,
-    /// "possible" where the two actions differ.
+    /// "possible" if `action` and `atLeast` differ.
     pub certainty: Certainty,
     /// Names of the top-level properties that force the replacement, sorted.
     pub replaces: Vec<String>,
 }
 
-/// Nothing, for sure.
+/// A definite no-op.
 impl Default for Outcome {
     fn default() -> Outcome {
         let action = Action::NoOp;
@@ -82,30 +82,30 @@ impl Default for Outcome {
     }
 }
 
-/// What happens to a resource with the rules in force: an outcome, and all that a provider's `DiffResult` says.
+/// The outcome under the active rules, with all fields of a provider's `DiffResult`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[cfg_attr(test, ts(rename = "VerdictFields"))]
 #[serde(rename_all = "camelCase")]
 pub struct Verdict {
-    /// The strongest action that the values allow: what happens if every unknown and masked value has changed.
+    /// The strongest possible action, assuming that every unknown or masked value has changed.
     pub action: Action,
-    /// The weakest action that they allow: what happens if none of these values has changed.
+    /// The weakest possible action, assuming that no unknown or masked value has changed.
     pub at_least: Action,
-    /// "possible" where the two actions differ.
+    /// "possible" if `action` and `atLeast` differ.
     pub certainty: Certainty,
     /// Names of the top-level properties that force the replacement, sorted.
     pub replaces: Vec<String>,
-    /// Whether anything happens.
+    /// Whether the resource changes.
     pub changes: bool,
     /// Whether the old resource is deleted before the new one is created.
     pub delete_before_replace: bool,
-    /// Names of top-level properties whose values are known during a preview although an update is pending, sorted.
+    /// Names of the top-level properties that remain known during the preview of an update, sorted.
     pub stables: Vec<String>,
-    /// Reasons that are no properties: `id`, `provider`, `trigger`, `taint`, `request`, `sensitivity`, `#initerror`, `replaceWith`,
+    /// Reasons other than properties: `id`, `provider`, `trigger`, `taint`, `request`, `sensitivity`, `#initerror`, `replaceWith`,
     /// `deletedWith`.
     pub reasons: Vec<String>,
-    /// Whether the resource has another id after the update.
+    /// Whether the update changes the resource's ID.
     pub changes_id: bool,
 }
 
@@ -116,56 +116,56 @@ impl From<&Verdict> for Outcome {
     }
 }
 
-/// One entry of a detailed diff, as Pulumi's engine has it.
+/// One entry of a detailed diff, in the Pulumi engine's format.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct PropertyDiff {
-    /// The property path, as the engine writes it.
+    /// The property path, in the engine's syntax.
     pub path: String,
-    /// What changes, and whether that forces the replacement.
+    /// The kind of change, and whether it forces replacement.
     pub kind: DiffKind,
-    /// Whether the old side is the old inputs, and not the old state.
+    /// Whether the comparison used the old inputs rather than the old state.
     pub input_diff: bool,
 }
 
 words! { (test)
-    /// The kinds of a detailed diff (upstream: `plugin.DiffKind`).
+    /// The kind of a detailed diff entry (Pulumi's `plugin.DiffKind`).
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum DiffKind {
-        /// Only the new side has it.
+        /// The property is added.
         Add = "add",
-        /// Only the new side has it, and that forces a replacement.
+        /// The property is added, which forces replacement.
         AddReplace = "add-replace",
-        /// Only the old side has it.
+        /// The property is removed.
         Delete = "delete",
-        /// Only the old side has it, and that forces a replacement.
+        /// The property is removed, which forces replacement.
         DeleteReplace = "delete-replace",
-        /// Both have it, and differ.
+        /// The value changes.
         Update = "update",
-        /// Both have it, differ, and that forces a replacement.
+        /// The value changes, which forces replacement.
         UpdateReplace = "update-replace",
     }
 }
 
-/// What a plan does to a resource: a fact that no rule changes.
+/// The planned action on a resource. Rules never change it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct Happens {
     pub action: Action,
     /// The order of the replacement, if the plan shows it.
     pub order: Option<ReplaceOrder>,
-    /// "possible" where values that are not known yet may make it less.
+    /// "possible" if unknown values may result in a weaker action.
     pub certainty: Certainty,
-    /// The reasons, as the plan words them.
+    /// The reasons, verbatim from the plan.
     pub reasons: Vec<String>,
 }
 
-/// What a plan says of a resource beside its values.
+/// The plan's metadata for a resource, excluding its values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stated {
     pub action: Action,
-    /// The reasons, as the plan words them.
+    /// The reasons, verbatim from the plan.
     pub reasons: Vec<String>,
     /// The order of the replacement, if the plan shows it.
     pub order: Option<ReplaceOrder>,
@@ -194,7 +194,7 @@ words! { (test)
     }
 }
 
-/// What happens to a resource once suggestions are accepted. Without suggestions it is the verdict.
+/// The outcomes if suggestions are accepted. Without suggestions, they equal the verdict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct SuggestedOutcomes {
@@ -204,29 +204,29 @@ pub struct SuggestedOutcomes {
     pub likely: Outcome,
 }
 
-/// What an update would send to the service.
+/// The request that an update would send to the service.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct UpdateBody {
-    /// Property paths that it sets.
+    /// Property paths that the update sets.
     pub set: Vec<String>,
-    /// Property paths that it clears.
+    /// Property paths that the update clears.
     pub unset: Vec<String>,
-    /// Property paths that change and that it does not send.
+    /// Property paths that change but are not sent.
     pub withheld: Vec<String>,
 }
 
-/// A top-level property that needs something done.
+/// A top-level property that requires an action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[cfg_attr(test, ts(rename = "ChangedPropertyFields"))]
 #[serde(rename_all = "camelCase")]
 pub struct ChangedProperty {
-    /// Its name.
+    /// The property name.
     pub property: String,
-    /// Its value as JSON; null if there is none, and if it is masked.
+    /// The old value as JSON; null if it is absent or masked.
     pub old_value: Option<String>,
-    /// The same of the new side.
+    /// The new value as JSON; null if it is absent or masked.
     pub new_value: Option<String>,
     pub action: PropertyAction,
     /// Whether the values are withheld as sensitive. If so, a missing `newValue` does not mean that the property was removed.
@@ -234,16 +234,16 @@ pub struct ChangedProperty {
 }
 
 words! { (test)
-    /// What is to be done about a property.
+    /// The action on a property.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum PropertyAction {
-        /// The resource gets it.
+        /// The property is added.
         Add = "add",
-        /// Its value changes in place.
+        /// The value is updated in place.
         Update = "update",
-        /// The resource loses it.
+        /// The property is removed.
         Delete = "delete",
-        /// Its change forces the replacement of the resource.
+        /// The value changes, which forces replacement.
         Replace = "replace",
     }
 }

@@ -6,49 +6,49 @@ use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// The weakest rule that would settle a finding or group.
+/// The least permissive rule that would resolve a finding or group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Suggestion {
-    /// How sure it is that nothing real is hidden.
+    /// Confidence that the rule hides no real change.
     pub grade: Grade,
-    /// The path pattern that the rule is for.
+    /// The path pattern that the rule applies to.
     pub path: String,
-    /// The words of the rule.
+    /// The rule's keywords.
     pub rule: Vec<String>,
-    /// The fact under which the rule is right, for the user to confirm; null if it is always right.
+    /// The condition that the user must confirm for the rule to be valid; null if it is always valid.
     pub same_if: Option<String>,
-    /// Further rules for what is inside, which are part of the suggestion.
+    /// Additional rules for nested values, which are part of the suggestion.
     pub inside: Vec<InnerRule>,
-    /// How many findings still differ with it.
+    /// The number of findings that still differ with the rule applied.
     pub left: u32,
-    /// What happens to the resource with this suggestion and all before it accepted; null if finding out would take too long.
+    /// The outcome if this and all preceding suggestions are accepted; null if it is too expensive to compute.
     pub outcome: Option<Outcome>,
 }
 
-/// A rule for something inside what a suggestion is about.
+/// A rule for a value nested under a suggestion's path.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct InnerRule {
-    /// The path pattern that the rule is for.
+    /// The path pattern that the rule applies to.
     pub path: String,
-    /// The words of the rule.
+    /// The rule's keywords.
     pub rule: Vec<String>,
-    /// The fact under which the rule is right, for the user to confirm; null if it is always right.
+    /// The condition that the user must confirm for the rule to be valid; null if it is always valid.
     pub same_if: Option<String>,
 }
 
 words! { (test)
-    /// How sure a suggestion is.
+    /// The confidence of a suggestion.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
     pub enum Grade {
         /// The rule never hides a real change.
         Certain = "certain",
-        /// The rule is right if the service reads the value as `sameIf` says.
+        /// The rule is valid if the service interprets the value as `sameIf` describes.
         Likely = "likely",
-        /// Only the user can know: the values do not tell.
+        /// The values are inconclusive, so the user must decide.
         Ask = "ask",
     }
 }

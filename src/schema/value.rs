@@ -7,7 +7,7 @@ use serde::{Serialize, Serializer};
 #[cfg(test)]
 use ts_rs::TS;
 
-/// A value that is another one than before.
+/// A changed value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct ValueChange {
@@ -18,13 +18,13 @@ pub struct ValueChange {
     pub new: Option<ShownValue>,
 }
 
-/// One step of a property path: a key, a position, or the members by which an element is known: `{ name: "PORT" }`.
+/// One segment of a property path: a key, an index, or the keys that identify an element, such as `{ name: "PORT" }`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(test, derive(TS))]
 #[cfg_attr(test, ts(type = "string | number | { [member: string]: string | number | boolean | null }"))]
 pub struct PathStep(pub Step);
 
-/// The steps of a path.
+/// Returns the segments of a path.
 pub fn steps(path: &Path) -> Vec<PathStep> {
     path.0.iter().cloned().map(PathStep).collect()
 }
@@ -61,12 +61,12 @@ fn serialize_number<S: Serializer>(number: i64, serializer: S) -> Result<S::Ok, 
     }
 }
 
-/// What a member of a keyed element is; a number that JavaScript may not hold is a text.
+/// The value of an element's key. Numbers that JavaScript may not represent exactly are serialized as strings.
 struct KeyValue<'v>(&'v Literal);
 
 impl Serialize for KeyValue<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        /// JavaScript holds each integer up to here.
+        /// JavaScript represents every integer up to this one exactly.
         const SAFE: i64 = 1 << 53;
         match self.0 {
             Literal::Bare(word) if word == "null" => serializer.serialize_unit(),
@@ -83,29 +83,29 @@ impl Serialize for KeyValue<'_> {
 }
 
 words! { (test)
-    /// Which keys to list that are counted and are no findings.
+    /// A category of keys that are counted but not reported as findings.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum UnlistedKind {
-        /// The same on both sides, in whatever spelling.
+        /// Equal on both sides, regardless of notation.
         Unchanged = "unchanged",
-        /// Of the state, and not of the program.
+        /// Present in state but not in the configuration.
         Unmanaged = "unmanaged",
-        /// Left out of the comparison.
+        /// Excluded from the comparison.
         Ignored = "ignored",
     }
 }
 
-/// Some of the keys that are counted and are no findings.
+/// A page of keys that are counted but not reported as findings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct UnlistedKeys {
-    /// How many there are.
+    /// The total number of keys.
     pub total: u32,
-    /// The keys from the requested number on, at most 500.
+    /// Up to 500 keys, starting at the requested offset.
     pub keys: Vec<UnlistedKey>,
 }
 
-/// A key that is counted and is no finding. Its values are not shown.
+/// A key that is counted but not reported as a finding. Its values are omitted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct UnlistedKey {
@@ -116,17 +116,17 @@ pub struct UnlistedKey {
     pub new: Option<ValueType>,
 }
 
-/// A value as it is shown.
+/// A value prepared for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct ShownValue {
-    /// Its type; for a secret, the type of the value inside if that is known.
+    /// The value's type. For a secret, the type of the wrapped value, if known.
     pub r#type: ValueType,
-    /// The value as it is written in the input; null if it is masked.
+    /// The value's source text; null if it is masked.
     pub text: Option<String>,
-    /// Why it is masked, if it is. Masking by name hides the value here and does not change how it is compared.
+    /// Why the value is masked; null if it is not. Masking by name affects only display, not comparison.
     pub masked: Option<MaskReason>,
-    /// Where it stands in the input.
+    /// The value's location in the input.
     pub range: Option<Range>,
 }
 
@@ -134,9 +134,9 @@ words! { (test)
     /// Why a value is masked.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum MaskReason {
-        /// The input marks it as secret.
+        /// The input marks the value as sensitive.
         Declared = "declared",
-        /// Its name is that of a secret, as `password` is.
+        /// The property name suggests a secret, such as `password`.
         Guessed = "guessed",
     }
 }

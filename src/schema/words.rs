@@ -5,47 +5,47 @@ use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// One word of the rule language.
+/// A keyword of the rule language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct WordDescription {
-    /// The word as it is written in a rule.
+    /// The keyword as written in a rule.
     pub name: &'static str,
     pub family: Family,
-    /// How an equality word compares; null for other words.
+    /// How an equality keyword compares values; null for other keywords.
     pub kind: Option<EqualityKind>,
-    /// What may stand in brackets after it; empty where nothing may.
+    /// The arguments accepted in parentheses; empty if there are none.
     pub arguments: String,
-    /// Whether it can be written without brackets.
+    /// Whether the keyword is valid without arguments.
     pub stands_alone: bool,
-    /// What the word says, in one sentence.
+    /// The keyword's meaning, in one sentence.
     pub meaning: &'static str,
-    /// When it is safe, in one sentence.
+    /// When the keyword is safe to use, in one sentence.
     pub safe: &'static str,
-    /// When it would hide a real change, in one sentence.
+    /// When the keyword would hide a real change, in one sentence.
     pub unsafe_when: &'static str,
-    /// Whose definition it is; empty where it is our own.
+    /// The source of the definition; empty if whyreplace defines it.
     pub source: &'static str,
-    /// The word as it is written in the examples.
+    /// The keyword as used for the examples.
     pub written: &'static str,
-    /// Two values that it calls equal, as JSON; an empty text is a missing value.
+    /// Two example values that compare equal, as JSON. An empty string denotes a missing value.
     pub equal: Option<(&'static str, &'static str)>,
-    /// Two values that it does not call equal.
+    /// Two example values that compare unequal.
     pub different: Option<(&'static str, &'static str)>,
 }
 
 words! { (test)
-    /// The families of words; for each the most specific pattern is found separately.
+    /// A keyword family. The most specific pattern is resolved separately for each family.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Family {
-        /// What a real difference costs: an update or a replacement.
+        /// Whether a real difference causes an update or a replacement.
         Cost = "cost",
-        /// What is compared at all.
+        /// Which values are compared.
         Scope = "scope",
-        /// Marks of a property.
+        /// Flags on a property.
         Flag = "flag",
-        /// What counts as the same value.
+        /// Which values are equivalent.
         Equality = "equality",
     }
 }
@@ -56,7 +56,7 @@ words! { (test)
     pub enum EqualityKind {
         /// Maps a value to its canonical form.
         Canonical = "canonical",
-        /// Answers whether two values are the same.
+        /// Tests two values for equivalence.
         Relation = "relation",
     }
 }
