@@ -226,8 +226,12 @@ fn one_name_means_one_thing() {
 
 #[test]
 fn words_of_the_boundary_stay_in_their_files() {
-    let table: [(&str, &[&str]); 3] =
-        [("JsValue", &["wasm"]), ("wasm_bindgen", &["wasm", "wasm::buffers"]), ("js_sys", &["wasm"])];
+    // `schema::value` builds the only object whose keys come from the input.
+    let table: [(&str, &[&str]); 3] = [
+        ("JsValue", &["wasm"]),
+        ("wasm_bindgen", &["schema::value", "wasm", "wasm::buffers"]),
+        ("js_sys", &["schema::value", "wasm"]),
+    ];
     for (word, homes) in table {
         let mut users: Vec<String> = sources()
             .into_iter()

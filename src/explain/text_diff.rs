@@ -29,7 +29,7 @@ pub fn difference(old: &str, new: &str) -> Vec<TextPart> {
             match op.as_tag_tuple() {
                 (DiffTag::Equal, same, _) => runs.push((TextOp::Same, &a[same])),
                 (_, deleted, inserted) => {
-                    runs.extend([(TextOp::Delete, &a[deleted]), (TextOp::Insert, &b[inserted])])
+                    runs.extend([(TextOp::Delete, &a[deleted]), (TextOp::Insert, &b[inserted])]);
                 }
             }
         }
