@@ -4,6 +4,7 @@
 import type { Diagnostic, Input } from "./generated/types.js";
 import { priorAttributes, withSecretsOf } from "./lazy-report.js";
 import type { PlainPlan, Resource } from "./report.js";
+import { toolOf } from "./stacks.js";
 import { happensTo, isPast } from "./text/answer.js";
 import { isIncomplete } from "./text/plan.js";
 import { isDestroyed } from "./text/resource.js";
@@ -70,11 +71,16 @@ export function comparePlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
 function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   const [before, after] = [byObject(old), byObject(now)];
   const obstacle = OBSTACLES.find(([, holds]) => holds(old, now))?.[0] ?? null;
-  // A preview of Pulumi leaves out what stays as it is; in other plans, what is missing may be anything.
-  const missing = now.format === "pulumi-preview" && obstacle === null ? "gone" : "open";
+  // An empty preview does not name its stack.
+  const covers = (was: Resource | null) =>
+    now.stacks.some(
+      ({ name, omitsUnchanged }) =>
+        omitsUnchanged && (name === was?.stack || (now.resources.length === 0 && old.stacks.length === 1)),
+    );
+  const missing = (was: Resource | null) => (obstacle === null && covers(was) ? "gone" : "open");
   const losses = [...new Set([...after.keys(), ...before.keys()])].flatMap((object): Loss[] => {
     const [was, is] = [before.get(object) ?? null, after.get(object) ?? null];
-    return isLost(was) || isLost(is) ? [{ fate: fateOf(was, is, missing), old: was, new: is }] : [];
+    return isLost(was) || isLost(is) ? [{ fate: fateOf(was, is, missing(was)), old: was, new: is }] : [];
   });
   const newChanges = [...after].filter(([object, is]) => isMore(before.get(object), is));
   return {
@@ -89,27 +95,14 @@ function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   };
 }
 
-/** Whose plan a text is. What only lists values is no plan of a tool. */
-const TOOL = {
-  "terraform-plan": "terraform",
-  "pulumi-preview": "pulumi",
-  "pulumi-events": "pulumi",
-  "pulumi-export": "pulumi",
-  "pulumi-grpc-log": "pulumi",
-  "databricks-plan": "databricks",
-  pairs: null,
-  "diff-log": null,
-  refused: null,
-} as const satisfies Record<PlainPlan["format"], string | null>;
-
 /** Whether a text is a plan for sure, and no resource with a property that looks like an empty one. */
 export const isOfTool = (plan: PlainPlan): boolean =>
-  TOOL[plan.format] !== null && (plan.resources.length > 0 || !isIncomplete(plan));
+  toolOf(plan)?.cli != null && (plan.resources.length > 0 || !isIncomplete(plan));
 
 /** The first that holds is told. */
 const OBSTACLES: readonly (readonly [Obstacle, (old: PlainPlan, now: PlainPlan) => boolean])[] = [
   ["refused", (old, now) => old.format === "refused" || now.format === "refused"],
-  ["other-tool", (old, now) => TOOL[old.format] !== TOOL[now.format]],
+  ["other-tool", (old, now) => toolOf(old)?.id !== toolOf(now)?.id],
   ["other-stack", (old, now) => areStrangers(old, now) || haveOtherObjects(old, now)],
   ["incomplete", (old, now) => isIncomplete(old) || isIncomplete(now)],
   ["applied", wasApplied],
@@ -153,12 +146,10 @@ function wasApplied(old: PlainPlan, now: PlainPlan): boolean {
   });
 }
 
-/** Whether two plans have resources, and none in common. Previews of Pulumi may have none in common: there the stack counts. */
+/** Whether two plans have resources, and none in common. If the input names its stacks, a common stack is enough. */
 function areStrangers(old: PlainPlan, now: PlainPlan): boolean {
   const placesIn = (plan: PlainPlan) =>
-    [...byObject(plan)].map(
-      ([object, { address }]) => /^urn:pulumi:[^:]+::[^:]+/.exec(address)?.[0] ?? object,
-    );
+    [...byObject(plan)].map(([object, { stack }]) => (toolOf(plan)?.namesStacks ? stack : object));
   const [before, after] = [new Set(placesIn(old)), placesIn(now)];
   return before.size > 0 && after.length > 0 && !after.some((place) => before.has(place));
 }
@@ -168,12 +159,17 @@ function areStrangers(old: PlainPlan, now: PlainPlan): boolean {
  * created comes last, since another object may have had its address. One text can hold several plans with the same addresses.
  */
 function byObject({ resources }: PlainPlan): Map<string, Resource> {
+  const origin = (each: Resource) => each.previousAddress ?? each.address;
+  const lastStack = new Map(resources.map((each) => [origin(each), each.stack]));
+  const shared = new Set(resources.filter((each) => lastStack.get(origin(each)) !== each.stack).map(origin));
   const counts = new Map<string, number>();
   const sorted = [...resources].sort((a, b) => Number(isCreated(a)) - Number(isCreated(b)));
   return new Map(
     sorted.map((resource) => {
       const { address, previousAddress, deposed } = resource;
-      const name = JSON.stringify([previousAddress ?? address, deposed]);
+      // Concatenated plans may change order, so the stack counts only where the address is ambiguous.
+      const stack = shared.has(previousAddress ?? address) ? resource.stack : "";
+      const name = JSON.stringify([stack, previousAddress ?? address, deposed]);
       const count = (counts.get(name) ?? 0) + 1;
       counts.set(name, count);
       return [`${name} ${count}`, resource];

@@ -24,6 +24,7 @@ import type {
   Resource,
 } from "./report.js";
 import { countsOf, fieldsOf, isUnchanged, type ResourceRow } from "./rows.js";
+import { qualify, toolOf } from "./stacks.js";
 import type { StakeReader } from "./stakes/stakes.js";
 import { addEmptyParts, unchangedResource } from "./unchanged.js";
 
@@ -82,11 +83,12 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
  * @internal
  */
 export function planOf(handle: Handle, stakeOf: StakeReader): Plan {
-  const [schema, format, summary, resources, drift, outputs] = handle.report();
+  const [schema, format, summary, resources, drift, outputs, stacks] = handle.report();
+  const tool = toolOf({ stacks })?.id;
   const sections = sectionsOf({ resources, drift, outputs }, (row: ResourceRow) => {
-    const fields = fieldsOf(row);
+    const fields = qualify(fieldsOf(row), stacks);
     if (isUnchanged(row)) return unchangedResource(fields);
-    const source: PartSource = { handle, id: fields.id, stakeOf, format };
+    const source: PartSource = { handle, id: fields.id, stakeOf, format, tool };
     aliasResource(fields);
     withParts(fields.verdict, VERDICT_PARTS, source);
     return withParts(fields, RESOURCE_PARTS, source);
@@ -98,6 +100,7 @@ export function planOf(handle: Handle, stakeOf: StakeReader): Plan {
       format,
       identical: false,
       summary: aliasSummary(summary),
+      stacks,
       ...sections,
     }),
     REPORT_PARTS,
@@ -127,6 +130,7 @@ interface PartSource {
   /** Who knows what holds data. */
   stakeOf: StakeReader;
   format: Format;
+  tool?: string | undefined;
   /** Of two documents: what they were compared with. */
   options?: Options;
 }
@@ -148,8 +152,8 @@ const LAZY = {
       resource as Resource,
       (names) => handle.use((held) => held.settings(id, names)) as (string | null)[],
     ),
-  fixes: ({ handle, id, format }) =>
-    (handle.use((held) => held.fixes(id)) as FixFields[]).map((fix) => fixOf(fix, format)),
+  fixes: ({ handle, id, tool }) =>
+    (handle.use((held) => held.fixes(id)) as FixFields[]).map((fix) => fixOf(fix, tool)),
   diagnostics: ({ handle, options }) =>
     aliasDiagnostics(
       handle.use((held) => held.diagnostics()),

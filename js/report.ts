@@ -14,6 +14,7 @@ import type {
   ProviderCall,
   ReallyChanges,
   ResourceFields,
+  Stack,
   SuggestedOutcomes,
   Summary,
   UnlistedKeys,
@@ -32,6 +33,8 @@ export interface Verdict extends VerdictFields {
 
 /** One resource of a plan. Its findings and suggestions are made when first read. */
 export interface Resource extends ResourceFields {
+  /** A display name such as `[plan-2] db.main`. Present only if the report has several stacks. */
+  readonly qualifiedAddress?: string;
   readonly verdict: Verdict;
   /** Why that happens: what weighs most comes first. */
   readonly because: Because[];
@@ -56,7 +59,9 @@ export interface Resource extends ResourceFields {
 /** What a resource has only in a plan. */
 export type PlaceInPlan =
   | "id"
+  | "stack"
   | "address"
+  | "qualifiedAddress"
   | "previousAddress"
   | "deposed"
   | "deferred"
@@ -91,6 +96,8 @@ export interface PlainPlan {
   /** What the text was read as; `"refused"` if it is no plan: then the diagnostics say which command gives one. */
   readonly format: Exclude<Format, "pair">;
   readonly summary: Summary;
+  /** At least one, unless the input was refused. */
+  readonly stacks: Stack[];
   /** In the order of the plan. */
   readonly resources: Resource[];
   /** Resources that were changed outside the tool, as the plan lists them. */

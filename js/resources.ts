@@ -29,6 +29,7 @@ function resourceOf(comparison: PlainComparison): Resource {
     Object.getOwnPropertyDescriptors(comparison);
   const place: Pick<Resource, PlaceInPlan> = {
     id: 0,
+    stack: "",
     address: "",
     previousAddress: null,
     deposed: null,

@@ -6,6 +6,7 @@ import type {
   Happens,
   Outcome,
   ResourceFields,
+  Stack,
   Summary,
   VerdictFields,
 } from "./generated/types.js";
@@ -20,6 +21,7 @@ export type PlanRow = [
   resources: ResourceRow[],
   drift: ResourceRow[],
   outputs: ResourceRow[],
+  stacks: Stack[],
 ];
 
 /** An unchanged resource has no `change`. */
@@ -30,6 +32,7 @@ export type ResourceRow = [
   happens: HappensRow | null,
   unchanged: number,
   change: ChangeRow | null,
+  stack: string,
 ];
 
 /** The values of these fields, in this order. */
@@ -51,11 +54,20 @@ type CountsRow = [number, number, number, number, number, number, number, number
 
 export const isUnchanged = ([, , , , , change]: ResourceRow) => change === null;
 
-export function fieldsOf([id, address, type, happens, unchanged, change]: ResourceRow): ResourceFields {
+export function fieldsOf([
+  id,
+  address,
+  type,
+  happens,
+  unchanged,
+  change,
+  stack,
+]: ResourceRow): ResourceFields {
   const [plain, verdict, counts, updateBody, causedBy, previousAddress, deposed, deferred] =
     change ?? noChange(unchanged);
   return {
     id,
+    stack,
     address,
     type,
     previousAddress,

@@ -267,3 +267,31 @@ fn no_function_of_the_boundary_returns_a_bare_value() {
     let text = fs::read_to_string("src/wasm/mod.rs").unwrap();
     assert!(text.contains("-> Answer") && !text.contains("-> JsValue"));
 }
+
+#[test]
+fn generic_stages_do_not_identify_the_tool() {
+    const GENERIC: [&str; 9] =
+        ["model", "input", "compare", "decide", "explain", "report", "plan", "fix", "impact"];
+    const FORBIDDEN: [&str; 9] = [
+        "Format::",
+        ".format ==",
+        ".format !=",
+        "info.id ==",
+        "info.id !=",
+        "tool.dialect ==",
+        "urn:pulumi",
+        "\"aws_",
+        "\"arn\"",
+    ];
+    let mut violations = Vec::new();
+    for source in sources().iter().filter(|source| GENERIC.contains(&source.stage())) {
+        for line in source.text.lines().filter(|line| !line.trim_start().starts_with("//")) {
+            // The engine implements `detailedDiff` and `providerDiff`, which are public for every input.
+            let line = line.replace("Format::Refused", "").replace("tools::pulumi::engine", "");
+            if line.contains("crate::tools") || FORBIDDEN.iter().any(|text| line.contains(text)) {
+                violations.push(format!("{}: {}", source.module, line.trim()));
+            }
+        }
+    }
+    assert!(violations.is_empty(), "use ToolProfile or data/ instead: {violations:#?}");
+}

@@ -91,3 +91,10 @@ test("no file imports itself through others", () => {
     [...left].map(([file, imported]) => [file, [...imported].filter((other) => left.has(other))]),
   ).toEqual([]);
 });
+
+test("only js/tools and js/compat identify a tool", () => {
+  const exempt = /^js.(?:tools|compat|generated).|example/;
+  const toolTest =
+    /urn:pulumi|"(?:terraform|databricks)-plan"|"pulumi-(?:preview|events|export|grpc-log)"|\.(?:id|cli) [!=]== "(?:terraform|tofu|pulumi|databricks)"/;
+  expect(files.filter((file) => !exempt.test(file) && toolTest.test(readFileSync(file, "utf8")))).toEqual([]);
+});

@@ -10,8 +10,7 @@ import { happensTo, isPast } from "../text/answer.js";
 import { losesData } from "../text/stakes.js";
 import { firstOf, joined } from "../text/strings.js";
 import { actionRank } from "../text/verdict.js";
-import { displayName } from "./documents.js";
-import { type Exception, exceptionsIn } from "./exceptions.js";
+import { applyExceptions, exceptionsIn } from "./exceptions.js";
 import { EXIT, type Exit, SEVERAL_PLANS, UserError } from "./exit.js";
 
 /** What a run can be told to fail for, and what that means. */
@@ -104,8 +103,7 @@ export async function passGate(
   const isMeant = (resource: Resource) =>
     failOn.some((named) => isNamed(resource, named)) &&
     (patterns.length === 0 || patterns.some((matches) => matches(resource)));
-  const isAllowed = (resource: Resource) =>
-    exceptions.some((exception) => !isOver(exception) && isAbout(exception, resource));
+  const { isAllowed, unused } = applyExceptions(exceptions, report);
   const isFailing = (resource: Resource) => isMeant(resource) && !isAllowed(resource);
   const failing = resources.filter(isFailing);
   const unread = [
@@ -114,7 +112,7 @@ export async function passGate(
   ];
   const messages = [
     ...idle.map((pattern) => `--only ${pattern} matches no resource of the plan.`),
-    ...exceptions.flatMap((each) => aboutException(each, resources, displayName(each.file))),
+    ...unused,
     ...(failing.length === 0 ? [] : [`failed, as --fail-on asks: ${listed(failing)}.`]),
     ...(failOn.includes("data-loss") ? unknownTypes(failing.filter(mayLoseData)) : []),
     ...unread,
@@ -194,25 +192,12 @@ function matcher(pattern: string): (resource: Resource) => boolean {
   return ({ type, address }) => expression.test(type) || expression.test(address);
 }
 
-const isOver = ({ until }: Exception) => until < new Date().toISOString().slice(0, 10);
-
-const isAbout = ({ address, action }: Exception, resource: Resource) =>
-  address === resource.address && action === actionOf(resource);
-
-/** What is to be done about an exception that allows nothing. */
-function aboutException(exception: Exception, resources: readonly Resource[], file: string): string[] {
-  const { action, address, until } = exception;
-  if (isOver(exception)) {
-    return [`${file}: ${action} ${address} was allowed until ${until}, and is not any more.`];
-  }
-  if (resources.some((resource) => isAbout(exception, resource))) return [];
-  return [`${file}: ${action} ${address} is allowed, and the plan has no such change: take it out.`];
-}
-
 /** The first of the resources, the most dangerous changes first. */
 function listed(resources: readonly Resource[]): string {
   const rank = (resource: Resource) => actionRank(actionOf(resource));
   const sorted = [...resources].sort((a, b) => rank(b) - rank(a));
-  const names = sorted.map((resource) => `${actionOf(resource)} ${resource.address}`.trim());
+  const names = sorted.map((resource) =>
+    `${actionOf(resource)} ${resource.qualifiedAddress ?? resource.address}`.trim(),
+  );
   return firstOf(names, NAMED).join(", ");
 }

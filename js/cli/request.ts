@@ -60,7 +60,7 @@ const OPTIONS = {
     type: "string",
     multiple: true,
     value: "FILE",
-    help: "of --fail-on: exceptions, a JSON list of {address, action, reason, until}; may be repeated",
+    help: "of --fail-on: exceptions, a JSON list of {address, action, reason, until, stack?}; may be repeated",
   },
   type: { type: "string", value: "TYPE", help: "of OLD and NEW: the resource type, which selects rules" },
   "old-is": {

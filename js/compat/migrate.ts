@@ -9,6 +9,7 @@ import type { ComparedResource, PlainReport, Resource } from "../report.js";
 import { actionCounts } from "./aliases.js";
 import { deriveExplanations, findingReallyChanges, pairReallyChanges } from "./derive.js";
 import { pathSteps } from "./path-steps.js";
+import { withStacks } from "./stacks.js";
 import type { AliasedPlan, AliasedResource, AliasedSummary, FindingAliases } from "./types.js";
 
 const SCHEMA = 1;
@@ -51,13 +52,14 @@ export function migrateReport(stored: unknown): PlainReport {
     return { ...fields, identical, ...unwrapPair(sections.resources), diagnostics } as PlainReport;
   }
   if ([resources, drift, outputs].some((section) => section.some(isLegacy))) deriveExplanations(sections);
-  return { ...fields, summary: migrateSummary(summary), ...sections, diagnostics };
+  return withStacks({ ...fields, summary: migrateSummary(summary), ...sections, diagnostics });
 }
 
 /** Migrates one resource that was stored apart from its plan. */
 export function migrateResource(stored: Resource): Resource {
   const resource = migrateFields(requireObject(stored as AliasedResource, "resource"), "resource");
   if (isLegacy(stored)) deriveExplanations({ resources: [resource], drift: [], outputs: [] });
+  resource.stack ??= "default";
   return resource;
 }
 
@@ -139,6 +141,7 @@ function unwrapPair([resource, ...others]: readonly Resource[]): ComparedResourc
     throw new InvalidReport("resources", "a list of one resource");
   const {
     id,
+    stack,
     address,
     previousAddress,
     deposed,

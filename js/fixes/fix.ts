@@ -24,4 +24,9 @@ export interface Snippet {
 }
 
 /** What a tool has to copy for each kind of step; for those that are missing, the text says all. */
-export type SnippetTable = Partial<Record<FixKind, (fix: FixFields) => Snippet[]>>;
+export type SnippetTable = Partial<Record<FixKind, (fix: FixFields) => Snippet[]>> & {
+  /** The options that force a replacement, as Markdown. */
+  replaceOptions?: string;
+  /** How to stop a trigger from replacing the resource. */
+  triggerAdvice?: string;
+};

@@ -1,28 +1,18 @@
 // What can be done about a change, in the language of the reader's tool.
 
-import type { FixFields, FixKind, Format } from "../generated/types.js";
+import type { FixFields, FixKind } from "../generated/types.js";
 import { joined } from "../text/strings.js";
-import { DATABRICKS } from "./databricks.js";
+import { SNIPPETS } from "../tools/index.js";
 import type { Fix, Snippet, SnippetTable } from "./fix.js";
-import { PULUMI } from "./pulumi.js";
-import { TERRAFORM } from "./terraform.js";
-
-const SNIPPETS: Partial<Record<Format, SnippetTable>> = {
-  "terraform-plan": TERRAFORM,
-  "databricks-plan": DATABRICKS,
-  "pulumi-preview": PULUMI,
-  "pulumi-events": PULUMI,
-  "pulumi-grpc-log": PULUMI,
-};
 
 /** For a tool whose language is not known. */
 const OTHER: SnippetTable = { keep: (fix) => [json(fix)] };
 
 /** A step for a reader, out of what the core says of it. */
-export function fixOf(fix: FixFields, format: Format): Fix {
+export function fixOf(fix: FixFields, tool = ""): Fix {
   const { kind, address, grade } = fix;
-  const table = SNIPPETS[format] ?? OTHER;
-  const [text, cost = ""] = SENTENCES[kind](fix, table === PULUMI);
+  const table = SNIPPETS[tool] ?? OTHER;
+  const [text, cost = ""] = SENTENCES[kind](fix, table);
   return { kind, address, text, cost, grade, snippets: table[kind]?.(fix) ?? [] };
 }
 
@@ -83,18 +73,16 @@ const SENTENCES = {
   },
   adopt: () => ["Its type has another name now. Let go of the old one, and import it under the new one."],
   untaint: (fix) => ["Take its mark off, if the object is fine.", ...besides(fix)],
-  "plan-again": (fix, isOfPulumi) => [
-    `Plan again, without the option that asks for it, such as ${isOfPulumi ? "`--replace`" : "`-destroy` or `-replace`"}.`,
+  "plan-again": (fix, { replaceOptions }) => [
+    `Plan again, without the option that asks for it${replaceOptions ? `, such as ${replaceOptions}` : ""}.`,
     ...besides(fix),
   ],
-  trigger: (fix, isOfPulumi) => [
-    isOfPulumi
-      ? "Leave its `replacementTrigger` as it was."
-      : "Take out of `replace_triggered_by` what need not replace it: of a whole resource, one attribute may be enough.",
+  trigger: (fix, { triggerAdvice = "Leave its replacement trigger unchanged." }) => [
+    triggerAdvice,
     ...besides(fix),
   ],
   forget: () => ["Keep it, and only take it out of the state.", "Nothing manages it from then on."],
   "forget-instance": () => ["Keep it, and only take it out of the state.", "The state changes at once."],
   finish: () => ["Nothing: an earlier replacement ends with it, and its successor is there."],
   protect: () => ["Refuse to destroy it.", "Every plan that would do so fails as a whole."],
-} satisfies Record<FixKind, (fix: FixFields, isOfPulumi: boolean) => [text: string, cost?: string]>;
+} satisfies Record<FixKind, (fix: FixFields, tool: SnippetTable) => [text: string, cost?: string]>;

@@ -21,6 +21,56 @@ export type Certainty = "past" | "definite" | "possible";
 export type Format = "pair" | "pairs" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "pulumi-grpc-log" | "terraform-plan" | "databricks-plan" | "diff-log" | "refused";
 
 /**
+ * One state with its own address space. Renames, drift and cascades never cross stacks.
+ */
+export type Stack = { 
+/**
+ * Unique in the report: `project/stack` for Pulumi, `plan-1`, `plan-2`, … for concatenated plans, otherwise `default`.
+ */
+name: string, tool: Tool, 
+/**
+ * The tool's version, if the input records it.
+ */
+version: string | null, 
+/**
+ * False if changes may be missing: the plan is partial or failed, or part of the input was not read.
+ */
+complete: boolean, 
+/**
+ * Whether a resource that is not listed is known to be unchanged.
+ */
+omitsUnchanged: boolean, };
+
+/**
+ * The tool that planned a stack.
+ */
+export type Tool = { 
+/**
+ * For example `terraform` (also for `tofu`), `pulumi` or `custom`.
+ */
+id: string, 
+/**
+ * The executable. Null for a custom tool, whose input has values but no planned actions.
+ */
+cli: string | null, 
+/**
+ * Whether the plan itself is applied, so that a failed plan blocks every change.
+ */
+appliesPlan: boolean, 
+/**
+ * Whether the number of unchanged resources is meaningful.
+ */
+countsUnchanged: boolean, 
+/**
+ * Whether an import fails unless the configuration matches the existing object.
+ */
+strictImports: boolean, 
+/**
+ * Whether addresses include the name of their stack. Otherwise stacks are named by position.
+ */
+namesStacks: boolean, };
+
+/**
  * What happens to each resource of the input. Findings, suggestions and diagnostics are read apart from it.
  */
 export type ReportFields = { 
@@ -40,6 +90,10 @@ identical: boolean,
  * Counts over the resources.
  */
 summary: Summary, 
+/**
+ * At least one for a plan. Empty for a pair of documents and for refused input.
+ */
+stacks: Array<Stack>, 
 /**
  * The resources in the order of the input; of a pair of documents, one.
  */
@@ -176,6 +230,10 @@ export type ResourceFields = {
  * Unique in the report, over resources, drift and outputs.
  */
 id: number, 
+/**
+ * The name of its stack; empty for a pair of documents.
+ */
+stack: string, 
 /**
  * Its address or URN; empty for a pair of documents.
  */

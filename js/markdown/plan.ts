@@ -1,6 +1,7 @@
 // The Markdown of a whole plan.
 
 import type { PlainPlan } from "../report.js";
+import { toolOf } from "../stacks.js";
 import { CONVERSATION, conversationLines, conversing } from "../text/conversation.js";
 import { changedOutputs, outsideLines, planSentence, type ToldPlan, toldPlan } from "../text/plan.js";
 import {
@@ -18,7 +19,7 @@ const RESOURCES = ["resource", "resources"] as const;
 
 /** What happens and why, each resource with what differs in it, and apart from them what was changed outside, and outputs. */
 export function planMarkdown(report: PlainPlan, limit: number): string {
-  const plan = toldPlan(report.resources, NOTATION);
+  const plan = toldPlan(report.resources, NOTATION, toolOf(report));
   const sections = [
     changesSection("What changes", plan),
     list("Besides", plan.others, ["count", "counts"], (line) => line),

@@ -4,6 +4,7 @@ import type { ComparedPlans } from "../compared-plans.js";
 import type { Action, Diagnostic } from "../generated/types.js";
 import type { PlainPlan, PlainReport, Resource } from "../report.js";
 import { isWholePlan, resourcesOf, spellingsOf } from "../resources.js";
+import { toolOf } from "../stacks.js";
 import { happensTo, isPast } from "../text/answer.js";
 import { toldPlans } from "../text/compared-plans.js";
 import { CONVERSATION, conversationLines, conversing } from "../text/conversation.js";
@@ -117,7 +118,7 @@ const paragraphs = (blocks: readonly Line[][]): Line[] =>
 const opened = (sentence: string): Line[] => [[{ text: sentence, style: "strong" }]];
 
 function planBlocks(report: PlainPlan): Line[][] {
-  const plan = toldPlan(report.resources, PLAIN);
+  const plan = toldPlan(report.resources, PLAIN, toolOf(report));
   const outputs = changedOutputs(report);
   const output = (resource: Resource) =>
     block({ resource, alike: [], followers: [] }, outputSentence(resource, PLAIN));

@@ -2,6 +2,7 @@
 
 import type { Action, Because, Event, Happens } from "../generated/types.js";
 import type { Resource } from "../report.js";
+import { shortAddress } from "../tools/names.js";
 import type { Notation } from "./differences.js";
 import { capitalised, joined, unlessEmpty } from "./strings.js";
 
@@ -14,9 +15,6 @@ const DETAILED = {
   replace: "will be destroyed and created again",
   delete: "will be destroyed",
 } as const satisfies Partial<Record<Action, string>>;
-
-/** An address. Of a URN, stack and project are the same in all of a plan. */
-export const shortAddress = (address: string): string => address.replace(/^urn:pulumi:[^:]+::[^:]+::/, "");
 
 /** What a plan does to a resource; where it does not say, what its values come to. */
 export function happensTo({ happens, verdict }: Pick<Resource, "happens" | "verdict">): Happens {

@@ -1,7 +1,8 @@
 // What a whole plan comes to: what is destroyed and why comes first, and one cause in many resources is told once.
 
-import type { Action, Event } from "../generated/types.js";
+import type { Action, Event, Tool } from "../generated/types.js";
 import type { PlainPlan, Resource } from "../report.js";
+import { addressKey, toolOf } from "../stacks.js";
 import { isLookedAt } from "../stakes/names.js";
 import { avoidableIf, happensTo, isAvoidable, isDetailed, isPast, verbOf } from "./answer.js";
 import type { Notation } from "./differences.js";
@@ -39,19 +40,19 @@ function leaderOf({ because }: Resource): string | null {
   return follows ? first.of : null;
 }
 
-export function toldPlan(resources: readonly Resource[], notation: Notation): ToldPlan {
+export function toldPlan(resources: readonly Resource[], notation: Notation, tool?: Tool): ToldPlan {
   const all = resources
     .filter((resource) => resource.deferred === null && isDetailed(resource))
     .map((resource): ToldResource => ({ resource, alike: [], followers: [] }));
   // A deposed object has the address of the living one.
   const living = new Map(
-    all.filter(({ resource }) => resource.deposed === null).map((told) => [told.resource.address, told]),
+    all.filter(({ resource }) => resource.deposed === null).map((told) => [addressKey(told.resource), told]),
   );
   const changes: ToldResource[] = [];
   const sentences = new Map<string, ToldResource>();
   for (const told of all) {
     const { resource } = told;
-    const leader = living.get(leaderOf(resource) ?? "");
+    const leader = living.get(addressKey(resource, leaderOf(resource) ?? ""));
     const isLed = leader !== undefined && leader !== told && leaderOf(leader.resource) === null;
     // In a circle each follows another one: then each is told by itself. So is what holds data.
     if (isLed && stakeWeight(resource) === 0) {
@@ -62,7 +63,7 @@ export function toldPlan(resources: readonly Resource[], notation: Notation): To
     const details = isDestroyed(resource) ? "" : differenceLines(resource, notation).join("\n");
     const stake = stakeText(resource, true, notation);
     const sentence = [
-      ...[resource.type, predicateOf(resource, notation), stake],
+      ...[resource.stack, resource.type, predicateOf(resource, notation), stake],
       ...[resource.reallyChanges, details],
     ].join("\n");
     const like = sentences.get(sentence);
@@ -73,7 +74,7 @@ export function toldPlan(resources: readonly Resource[], notation: Notation): To
   }
   // Those who follow one of several that are alike follow all of them.
   for (const { alike, followers } of changes) {
-    followers.push(...alike.flatMap(({ address }) => living.get(address)?.followers ?? []));
+    followers.push(...alike.flatMap((each) => living.get(addressKey(each))?.followers ?? []));
   }
   changes.sort(byDanger);
   const lost = changes.filter(hasLoss);
@@ -82,7 +83,7 @@ export function toldPlan(resources: readonly Resource[], notation: Notation): To
   const careful = changes.filter(({ resource }) => isCareful(resource));
   const isFew = careful.length <= FEW;
   if (isFew) for (const told of careful) told.safeOrder = safeOrderText(told.resource);
-  const others = othersOf(resources, notation);
+  const others = othersOf(resources, notation, tool);
   return { changes, named, others: isFew ? others : [SAFE_ORDER, ...others] };
 }
 
@@ -106,7 +107,7 @@ function byDanger(a: ToldResource, b: ToldResource): number {
 }
 
 /** What is created, imported, forgotten, put off, moved or unchanged, in a line for each kind. */
-function othersOf(resources: readonly Resource[], notation: Notation): string[] {
+function othersOf(resources: readonly Resource[], notation: Notation, tool?: Tool): string[] {
   const has = ({ because }: Resource, wanted: Event) => because.some(({ event }) => event === wanted);
   const lines = OTHERS.map(([action, what]) => {
     const found = resources.filter(
@@ -124,22 +125,18 @@ function othersOf(resources: readonly Resource[], notation: Notation): string[] 
     return `${before} is now ${notation.code(nameOf(resource))}.`;
   });
   const otherMoved = countedNames(moved.slice(FOLLOWERS), "more with another address", notation);
-  // Pulumi's previews leave out most of what stays.
-  const stay = resources.filter(
-    (resource) => happensTo(resource).action === "no-op" && !resource.address.startsWith("urn:pulumi:"),
-  );
-  const unchanged = stay.length;
+  const stay = resources.filter((resource) => happensTo(resource).action === "no-op");
+  const unchanged = tool?.countsUnchanged ? stay.length : 0;
   const stays = unchanged === 0 ? "" : `${unchanged} unchanged.`;
   const putOff = countedNames(deferred, "put off to a later run", notation);
-  const refused = refusedImports(resources, notation);
+  const refused = tool?.strictImports ? refusedImports(resources, notation) : [];
   return [...lines, ...refused, putOff, ...movedLines, otherMoved, stays].flatMap(unlessEmpty);
 }
 
-/** Pulumi imports only what the program describes as it is. */
+/** Imports whose configuration differs from the existing object. */
 function refusedImports(resources: readonly Resource[], notation: Notation): string[] {
   const refused = resources.filter(
     (resource) =>
-      resource.address.startsWith("urn:pulumi:") &&
       happensTo(resource).action === "import" &&
       resource.findings.some((finding) => finding.class === "real"),
   );
@@ -185,9 +182,8 @@ export function planSentences(report: PlainPlan, { named }: ToldPlan, notation: 
   const [will, has] = isSame ? ["changes", "changed"] : ["is destroyed", "left the state"];
   const nothing = `${isWhole ? "Nothing" : "In the rest nothing"} ${isOver ? has : will}.`;
   const more = lost.length > 0 ? ", and may destroy more" : "";
-  // Pulumi makes no plan to be applied, only to be seen.
-  const isOfTerraform = report.format === "terraform-plan";
-  const hasFailed = isOfTerraform && report.diagnostics.some(({ code }) => code === "plan-incomplete");
+  const hasFailed =
+    toolOf(report)?.appliesPlan && report.diagnostics.some(({ code }) => code === "plan-incomplete");
   const missing = isWhole || hasFailed ? [] : [`A part of this plan is missing or cannot be read${more}.`];
   const isHarmless = ({ type, atStake }: Resource) =>
     (atStake?.holdsData ?? "no") === "no" && isLookedAt(type);
@@ -313,8 +309,8 @@ export function changedOutputs({ outputs }: PlainPlan): Resource[] {
 /** What somebody else changed and the plan leaves as it is: the rest is told where it is taken back. */
 export function outsideLines({ drift, resources }: PlainPlan, notation: Notation): string[] {
   const changing = resources.filter((resource) => !isUnchanged(resource));
-  const addresses = new Set(changing.map(({ address }) => address));
-  const real = drift.filter((resource) => !addresses.has(resource.address) && isNotableDrift(resource));
+  const addresses = new Set(changing.map((each) => addressKey(each)));
+  const real = drift.filter((resource) => !addresses.has(addressKey(resource)) && isNotableDrift(resource));
   const lines = real.slice(0, LISTED).map((resource) => {
     const changes = differenceLines(resource, notation).join(" ");
     return `${notation.code(nameOf(resource))} was ${happensTo(resource).action === "delete" ? "deleted" : "changed"} outside. ${changes}`.trim();

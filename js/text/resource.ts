@@ -2,7 +2,8 @@
 
 import type { Action } from "../generated/types.js";
 import type { Resource } from "../report.js";
-import { becauseOf, happensTo, isPast, reallyText, shortAddress, verbOf } from "./answer.js";
+import { configuredPath, shortAddress } from "../tools/names.js";
+import { becauseOf, happensTo, isPast, reallyText, verbOf } from "./answer.js";
 import {
   type Difference,
   diagnosisOf,
@@ -23,8 +24,8 @@ export const FOLLOWERS = 8;
 export const LISTED = 10;
 
 /** A resource by its address, and by the key of a deposed object. */
-export function nameOf({ address, deposed }: Resource): string {
-  const name = shortAddress(address);
+export function nameOf({ address, qualifiedAddress, deposed }: Resource): string {
+  const name = qualifiedAddress ?? shortAddress(address);
   return deposed === null ? name : `${name} (deposed ${deposed})`;
 }
 
@@ -78,7 +79,7 @@ export function resourceSentence(told: ToldResource, notation: Notation): string
 
 export function outputSentence(output: Resource, { code }: Notation): string {
   const { action } = happensTo(output);
-  return `${code(output.address)} ${action === "create" ? "is new" : action === "delete" ? "goes" : "changes"}.`;
+  return `${code(output.qualifiedAddress ?? output.address)} ${action === "create" ? "is new" : action === "delete" ? "goes" : "changes"}.`;
 }
 
 /** What differs in a resource, and who changes because of it. */
@@ -100,10 +101,9 @@ export function differenceLines(resource: Resource, notation: Notation): string[
   // What several resources set, and what AWS has twice, is told by its cause.
   const shared = resource.because.flatMap(({ event, path }) => (event === "rival" ? (path ?? []) : []));
   const isShared = shared.length > 0;
-  const tag = (path: string | null) => path?.replace(/^tags_?all/i, "tags");
   const isTold = (path: string) =>
     shared.some((name) => path === name || [".", "["].some((next) => path.startsWith(name + next))) ||
-    resource.because.some((cause) => tag(cause.path) === tag(path));
+    resource.because.some((cause) => configuredPath(cause.path) === configuredPath(path));
   const isReal = (difference: Difference) => mayBeRealChange(difference) && !isTold(difference.path);
   const wanted = [...all.filter(({ path }) => causes.has(path)), ...all.filter(isReal)];
   const shown = wanted.slice(0, LISTED).map((difference) => differenceText(difference, notation));

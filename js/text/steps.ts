@@ -41,7 +41,7 @@ function stepOf(
     .slice(0, WRITTEN)
     .flatMap(({ fixes }) => fixes.find(({ kind }) => kind === wanted?.kind) ?? []);
   // One block may hold for all instances of a resource.
-  const fixes = same.filter((fix) => claim(codeOf(fix) || fix.text));
+  const fixes = same.filter((fix) => claim(`${resource.stack}\n${codeOf(fix) || fix.text}`));
   const [fix] = fixes;
   if (fix === undefined) return null;
   const more = fixes.length === WRITTEN ? alike.length + 1 - WRITTEN : 0;

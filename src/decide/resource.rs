@@ -238,6 +238,7 @@ impl ResourceDecision {
     pub fn resource(&self, documents: &Documents) -> Resource {
         Resource {
             id: 0,
+            stack: String::new(),
             address: String::new(),
             r#type: self.options.r#type.clone().unwrap_or_default(),
             previous_address: None,

@@ -3,15 +3,12 @@
 use super::properties::named;
 use super::step::step;
 use crate::decide::Documents;
-use crate::model::{AddressPart, address_of, address_parts};
+use crate::model::{ATTRIBUTES, AddressPart, address_of, address_parts};
 use crate::plan::{ReviewedPlan, Twin, Values};
 use crate::schema::{Action, AddressMove, Fix, FixKind, FixedProperty};
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
 use std::collections::BTreeSet;
-
-/// What the id of an import is made of, with `/` between the parts, where it is not the `id` that is recorded.
-const IMPORTED: [(&str, &[&str]); 1] = [("aws_s3_object", &["bucket", "key"])];
 
 /// Items of a list up to which their moves are listed: of more, nobody makes each by hand.
 const ITEMS: usize = 100;
@@ -28,19 +25,15 @@ fn moved(plan: &ReviewedPlan, index: usize, twin: Twin) -> Fix {
     let [before, after] = [index, twin.change].map(|change| &plan.changes()[change]);
     let own = AddressMove { from: before.address.clone(), to: after.address.clone() };
     if before.r#type == after.r#type {
-        let moves = vec![widest(plan, &own).unwrap_or(own)];
+        let moves = vec![widest(plan, before.stack, &own).unwrap_or(own)];
         let properties = differing(plan, index, twin.change).iter().map(|name| named(name, None)).collect();
         return Fix { grade: twin.grade, moves, properties, ..step(plan, FixKind::Move, index) };
     }
-    let parts =
-        IMPORTED.iter().find(|(name, _)| *name == after.r#type).map_or(["id"].as_slice(), |(_, parts)| parts);
+    let parts = ATTRIBUTES.import_ids.get(&after.r#type).cloned().unwrap_or_else(|| vec!["id".to_owned()]);
     let reviewed = plan.resource(index as u32);
-    let recorded = |name: &&str| reviewed.as_ref()?.recorded(&Path(vec![Step::Key((*name).to_owned())]));
-    let property = |name: &&str| FixedProperty {
-        blocks: Vec::new(),
-        name: (*name).to_owned(),
-        recorded: recorded(name),
-    };
+    let recorded = |name: &String| reviewed.as_ref()?.recorded(&Path(vec![Step::Key(name.clone())]));
+    let property =
+        |name: &String| FixedProperty { blocks: Vec::new(), name: name.clone(), recorded: recorded(name) };
     let properties = parts.iter().map(property).collect();
     Fix { grade: twin.grade, moves: vec![own], properties, ..step(plan, FixKind::Adopt, index) }
 }
@@ -60,7 +53,7 @@ fn differing(plan: &ReviewedPlan, index: usize, successor: usize) -> Vec<String>
 }
 
 /// The move of the whole module, or else of the whole resource, if all that is in it moves along.
-fn widest(plan: &ReviewedPlan, AddressMove { from, to }: &AddressMove) -> Option<AddressMove> {
+fn widest(plan: &ReviewedPlan, stack: usize, AddressMove { from, to }: &AddressMove) -> Option<AddressMove> {
     let (from, to) = (address_parts(from), address_parts(to));
     let shared = from.iter().rev().zip(to.iter().rev()).take_while(|(one, other)| one == other).count();
     // A module and its name are two parts, as a type and its name are; both ends must be modules.
@@ -71,13 +64,13 @@ fn widest(plan: &ReviewedPlan, AddressMove { from, to }: &AddressMove) -> Option
     let is_one_key = from.last()?.instance == to.last()?.instance && !from.last()?.instance.is_empty();
     let resource = is_one_key.then(|| (without_last_key(&from), without_last_key(&to)));
     let mut candidates = modules.chain(resource).map(|(from, to)| AddressMove { from, to });
-    candidates.find(|whole| plan.is_whole(whole, || moves_as_a_whole(plan, whole)))
+    candidates.find(|whole| plan.is_whole(stack, whole, || moves_as_a_whole(plan, stack, whole)))
 }
 
 /// Whether everything under one address goes, each to the same place under the other.
-fn moves_as_a_whole(plan: &ReviewedPlan, whole: &AddressMove) -> bool {
+fn moves_as_a_whole(plan: &ReviewedPlan, stack: usize, whole: &AddressMove) -> bool {
     let mut inside = plan.changes().iter().enumerate().filter_map(|(index, change)| {
-        let rest = change.address.strip_prefix(&whole.from)?;
+        let rest = change.address.strip_prefix(&whole.from).filter(|_| change.stack == stack)?;
         (rest.is_empty() || rest.starts_with(['.', '['])).then_some((index, rest))
     });
     inside.all(|(index, rest)| {
@@ -104,36 +97,34 @@ fn renumbered(plan: &ReviewedPlan, index: usize) -> Option<Fix> {
         return None;
     }
     let step = step(plan, FixKind::Renumber, index);
-    let mut names = vec![plan.changes()[index].name.clone()];
-    if plan.instances_of(&names[0]).len() > ITEMS {
+    if plan.instances_of(index).len() > ITEMS {
         return Some(step);
     }
+    let mut lists = vec![plan.instances_of(index)];
     let mut next = 0;
-    while let Some(name) = names.get(next).cloned() {
-        let linked: BTreeSet<usize> =
-            plan.instances_of(&name).iter().flat_map(|item| plan.linked(*item)).collect();
+    while let Some(list) = lists.get(next) {
+        let linked: BTreeSet<usize> = list.iter().flat_map(|item| plan.linked(*item)).collect();
         for other in linked.into_iter().filter(|other| is_shifted(*other)) {
-            let name = &plan.changes()[other].name;
-            if !names.contains(name) {
-                names.push(name.clone());
+            if !lists.contains(&plan.instances_of(other)) {
+                lists.push(plan.instances_of(other));
             }
         }
         next += 1;
     }
-    // The step is the same at each of them.
-    names.sort_by_key(|name| plan.instances_of(name).iter().copied().min());
-    let moves = names.iter().flat_map(|name| moves_of_list(plan, name)).collect();
+    // Every linked list gets the same fix.
+    lists.sort_unstable();
+    let moves = lists.iter().flat_map(|list| moves_of_list(plan, list)).collect();
     Some(Fix { moves, ..step })
 }
 
 /// The moves of one list in an order in which each place is free when something comes to it: first what really goes gets out of the way.
-fn moves_of_list(plan: &ReviewedPlan, name: &str) -> Vec<AddressMove> {
+fn moves_of_list(plan: &ReviewedPlan, list: &[usize]) -> Vec<AddressMove> {
     let twins = plan.twins();
     let address = |change: usize| plan.changes()[change].address.clone();
     let (mut moves, mut removed) = (Vec::new(), 0);
     let mut is_moved = BTreeSet::default();
     // Chains begin where something comes in whose own object has no later place, or at a place that was free.
-    let items = || plan.instances_of(name).iter().copied();
+    let items = || list.iter().copied();
     for end in items().filter(|item| twins.former[*item].is_some() && twins.later[*item].is_none()) {
         if plan.happens(end) != Action::Create {
             removed += 1;

@@ -2,10 +2,10 @@
 
 use super::step::step;
 use crate::decide::SiteDecision;
-use crate::model::{ResourceChange, WrittenResource};
+use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange, WrittenResource};
 use crate::plan::{ChangeCause, ReviewedPlan, is_derived};
 use crate::report::ReviewedResource;
-use crate::schema::{Action, ChangedBy, Event, Fix, FixKind, FixedProperty, Format};
+use crate::schema::{Action, ChangedBy, Event, Fix, FixKind, FixedProperty};
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, PathSyntax, Step};
 use std::collections::BTreeSet;
@@ -18,12 +18,6 @@ const PROPERTIES: usize = 100;
 
 /// Instances of one resource that are held against one another; of more, nobody writes down one value.
 const INSTANCES: usize = 100;
-
-/// Behind the name of a property: whether its change replaces the resource.
-const REPLACES: &str = "_replace_on_change";
-
-/// Properties of which only a hash is recorded.
-const HASHED: [&str; 1] = ["user_data"];
 
 /// The steps about what differs and is not taken from another resource.
 pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
@@ -62,7 +56,7 @@ pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
         is_taken && text().is_some_and(|text| plan.has_lost_id(index, &text))
     };
     let is_bound = is_given || names.iter().any(is_lost);
-    let recorded = if is_bound { None } else { recorded(plan, change, &reviewed, &causes) };
+    let recorded = if is_bound { None } else { recorded(plan, index, &reviewed, &causes) };
     let rival = causes.iter().find_map(|cause| cause.rival);
     let mut fixes = Vec::new();
     if let Some(rival) = rival {
@@ -107,7 +101,7 @@ pub fn named(name: &str, recorded: Option<String>) -> FixedProperty {
 /// The switch that lets a property change in place, if it is the other way now.
 fn switch(reviewed: &ReviewedResource, property: &str) -> Option<FixedProperty> {
     let document = &reviewed.documents.new;
-    let name = format!("{property}{REPLACES}");
+    let name = format!("{property}{}", ATTRIBUTES.replace_switch_suffix);
     let switch = Path(vec![Step::Key(name.clone())]).find(document)?;
     (document.kind(switch) == NodeKind::True).then(|| named(&name, Some("false".to_owned())))
 }
@@ -115,14 +109,15 @@ fn switch(reviewed: &ReviewedResource, property: &str) -> Option<FixedProperty> 
 /// What is recorded of the properties that differ; nothing unless all of it can be written.
 fn recorded(
     plan: &ReviewedPlan,
-    change: &ResourceChange,
+    index: usize,
     reviewed: &ReviewedResource,
     causes: &[&ChangeCause],
 ) -> Option<Vec<FixedProperty>> {
+    let change = &plan.changes()[index];
     let mut attributes = Vec::new();
     for cause in causes {
         let path = Path::parse(&cause.difference.path, PathSyntax::Own).ok()?;
-        let attribute = attribute(plan.format(), change.written.as_deref(), &path)?;
+        let attribute = attribute(change.tool.syntax, change.written.as_deref(), &path)?;
         if attributes.contains(&attribute) {
             continue;
         }
@@ -133,7 +128,7 @@ fn recorded(
     }
     let mut all: Vec<FixedProperty> = Vec::new();
     for attribute in attributes {
-        if is_derived(&attribute.first_name()) || may_be_block(plan.format(), change, reviewed, &attribute) {
+        if is_derived(&attribute.first_name()) || may_be_block(change, reviewed, &attribute) {
             return None;
         }
         let recorded = reviewed.recorded(&attribute)?;
@@ -145,10 +140,10 @@ fn recorded(
         let mut blocks: Vec<String> = attribute.0.iter().filter_map(key).collect();
         let property = FixedProperty { name: blocks.pop()?, blocks, recorded: Some(recorded) };
         let is_long = property.recorded.as_ref().is_some_and(|value| value.len() > LONGEST);
-        if is_long || HASHED.contains(&property.name.as_str()) {
+        if is_long || ATTRIBUTES.hashed.contains(&property.name) {
             return None;
         }
-        if !is_same_for_all(plan, change, &attribute) {
+        if !is_same_for_all(plan, index, &attribute) {
             return None;
         }
         all.push(property);
@@ -157,12 +152,7 @@ fn recorded(
 }
 
 /// Whether something is recorded as blocks are, and the program does not show that it is none: all of its blocks may have been taken out.
-fn may_be_block(
-    format: Format,
-    change: &ResourceChange,
-    reviewed: &ReviewedResource,
-    attribute: &Path,
-) -> bool {
+fn may_be_block(change: &ResourceChange, reviewed: &ReviewedResource, attribute: &Path) -> bool {
     let old = &reviewed.documents.old;
     let is_written = || {
         let written = change.written.as_ref();
@@ -172,12 +162,14 @@ fn may_be_block(
     let has_objects = |list| {
         old.kind(list) == NodeKind::List && old.elements(list).any(|item| old.kind(item) == NodeKind::Map)
     };
-    format == Format::TerraformPlan && attribute.find(old).is_some_and(has_objects) && !is_written()
+    change.tool.syntax == ConfigSyntax::Blocks
+        && attribute.find(old).is_some_and(has_objects)
+        && !is_written()
 }
 
 /// Whether all instances of a resource have the same recorded: what is written of one is written of all.
-fn is_same_for_all(plan: &ReviewedPlan, change: &ResourceChange, path: &Path) -> bool {
-    let instances = plan.instances_of(&change.name);
+fn is_same_for_all(plan: &ReviewedPlan, index: usize, path: &Path) -> bool {
+    let instances = plan.instances_of(index);
     let existing = instances.iter().filter(|index| plan.happens(**index) != Action::Create);
     let mut recorded = existing.map(|index| plan.old_text(*index, path));
     let first = recorded.next();
@@ -186,11 +178,11 @@ fn is_same_for_all(plan: &ReviewedPlan, change: &ResourceChange, path: &Path) ->
 
 /// The attribute that a difference is in, with the blocks around it; nothing if it is a whole block. In YAML everything can be written by
 /// itself, in a program of Pulumi an object: what else its property holds may have changed on purpose.
-fn attribute(format: Format, written: Option<&WrittenResource>, path: &Path) -> Option<Path> {
+fn attribute(syntax: ConfigSyntax, written: Option<&WrittenResource>, path: &Path) -> Option<Path> {
     let is_plain = !path.0.is_empty() && path.0.iter().all(|step| key(step).is_some());
-    match format {
-        Format::DatabricksPlan if is_plain => return Some(path.clone()),
-        Format::PulumiPreview | Format::PulumiEvents | Format::PulumiGrpcLog if is_plain => {
+    match syntax {
+        ConfigSyntax::Yaml if is_plain => return Some(path.clone()),
+        ConfigSyntax::Program if is_plain => {
             return Some(Path(path.0[..path.0.len().saturating_sub(1).max(1)].to_vec()));
         }
         _ => {}

@@ -1,13 +1,13 @@
 //! What every step has.
 
-use crate::model::ResourceChange;
-use crate::plan::{Place, ReviewedPlan};
+use crate::model::{Place, ResourceChange};
+use crate::plan::ReviewedPlan;
 use crate::schema::{Fix, FixKind, Grade};
 
 /// A step that needs nothing but the address.
 pub fn step(plan: &ReviewedPlan, kind: FixKind, index: usize) -> Fix {
-    let ResourceChange { address, r#type, .. } = &plan.changes()[index];
-    let Place { module, name, .. } = Place::new(address);
+    let ResourceChange { address, r#type, tool, .. } = &plan.changes()[index];
+    let Place { module, name, .. } = (tool.parse_address)(address);
     Fix {
         kind,
         address: address.clone(),

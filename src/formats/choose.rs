@@ -1,15 +1,18 @@
 //! The documents of a text → the plan to read: one document, or all of one format.
 
-use super::detect::{self, DocumentShape, Hint};
+use super::detect;
 use crate::input::cursor::{Cursor, documents};
+use crate::input::reader::{DocumentUnit, Hint, PlanReader};
 use crate::schema::Format;
 use json_diff::diagnostic::Span;
 use json_diff::json::{Document, NodeKind, Source};
 
-/// The plan of a text.
+const MAX_WRAPPER_DEPTH: usize = 4;
+
+/// The documents to read.
 pub struct ChosenPlan<'d> {
-    /// The format of the first plan. Log lines that resemble pairs come last.
-    pub format: Format,
+    /// The reader of the first plan. Log lines that resemble pairs come last.
+    pub reader: &'static PlanReader,
     pub documents: Vec<Cursor<'d>>,
     /// How many documents were left out because they say the same as another one.
     pub repeated: usize,
@@ -22,26 +25,26 @@ pub fn choose<'d>(source: &Source, documents: &'d [Document]) -> Option<ChosenPl
     let mut candidates = Vec::new();
     for root in documents.iter().map(Cursor::root) {
         for document in plans(root) {
-            if let Some(DocumentShape::Read(format)) = detect::shape(document) {
-                candidates.push((format, document, document.span() == root.span()));
+            if let Some(reader) = detect::reader(document) {
+                candidates.push((reader, document, document.span() == root.span()));
             }
         }
     }
     // For example, `{"msg": "log level changed", "old": "info", "new": "debug"}`.
-    let is_log_line = |(format, document, is_root): (Format, Cursor, bool)| {
+    let is_log_line = |(reader, document, is_root): (&PlanReader, Cursor, bool)| {
         let has_object = ["old", "new"].iter().any(|side| document.get(side).is_some_and(Cursor::is_map));
-        format == Format::Pairs
+        reader.unit == DocumentUnit::Item
             && is_root
             && !(has_object && ["address", "urn", "type"].iter().any(|name| document.has(name)))
     };
-    let (format, ..) = *candidates.iter().min_by_key(|candidate| is_log_line(**candidate))?;
-    let mut chosen = ChosenPlan { format, documents: Vec::new(), repeated: 0, others: Vec::new() };
-    for (format, document, is_root) in candidates {
+    let (reader, ..) = *candidates.iter().min_by_key(|candidate| is_log_line(**candidate))?;
+    let mut chosen = ChosenPlan { reader, documents: Vec::new(), repeated: 0, others: Vec::new() };
+    for (reader, document, is_root) in candidates {
         // CI logs echo a command's output. Equal plans inside one document are separate plans.
-        let may_be_echo = format == Format::TerraformPlan && is_root;
+        let may_be_echo = is_root && reader.unit == DocumentUnit::Plan { skip_echo: true };
         let is_again = |other: &Cursor| source.slice(other.span()) == source.slice(document.span());
-        if format != chosen.format {
-            chosen.others.push((format, document.span(), is_log_line((format, document, is_root))));
+        if reader.format != chosen.reader.format {
+            chosen.others.push((reader.format, document.span(), is_log_line((reader, document, is_root))));
         } else if may_be_echo && chosen.documents.iter().any(is_again) {
             chosen.repeated += 1;
         } else {
@@ -53,18 +56,13 @@ pub fn choose<'d>(source: &Source, documents: &'d [Document]) -> Option<ChosenPl
 
 /// Whether a document is or wraps a plan in a supported format.
 pub fn has_plan(document: &Document) -> bool {
-    plans(Cursor::root(document))
-        .into_iter()
-        .any(|plan| matches!(detect::shape(plan), Some(DocumentShape::Read(_))))
+    plans(Cursor::root(document)).into_iter().any(|plan| detect::reader(plan).is_some())
 }
 
 /// What the first document is that is known and holds no plan, and where it stands.
 pub fn first_hint(documents: &[Document]) -> Option<(Hint, Span)> {
     let mut candidates = documents.iter().map(Cursor::root).flat_map(plans);
-    candidates.find_map(|document| match detect::shape(document)? {
-        DocumentShape::Hint(hint) => Some((hint, document.span())),
-        DocumentShape::Read(_) => None,
-    })
+    candidates.find_map(|document| Some((detect::hint(document)?, document.span())))
 }
 
 /// The plans of a document: itself, or what it wraps.
@@ -72,9 +70,12 @@ fn plans(root: Cursor<'_>) -> Vec<Cursor<'_>> {
     if root.kind() == NodeKind::List {
         return root.elements().filter(|element| element.is_map()).flat_map(plans).collect();
     }
-    if detect::shape(root).is_some() {
+    if detect::reader(root).is_some() || detect::hint(root).is_some() {
         vec![root]
     } else {
-        documents(&detect::wrapped(root)).into_iter().filter(|plan| plan.is_map()).collect()
+        documents(&detect::wrapped(root, MAX_WRAPPER_DEPTH))
+            .into_iter()
+            .filter(|plan| plan.is_map())
+            .collect()
     }
 }

@@ -1,11 +1,7 @@
-//! The text of a plan, of whatever tool → a [`Plan`]: what it says of each resource, and where in the text the values stand.
+//! Turns input text into a [`Plan`]: extracts the JSON documents, chooses a reader from the registry, runs it, and scans the rest of
+//! the input for changes that it did not read.
 //!
-//! [`read`] goes four steps: *extract* the documents from a text that may be a build log, *detect* what each is, *choose* those
-//! that are the plan, and *read* them, format by format, into [`ResourceChange`]s.
-//!
-//! A plan is read in outline: values are passed over here, and each resource's are read as parts of the one text when it is
-//! decided about, so that a large plan costs little and positions are those of what was pasted. Texts that had to be repaired,
-//! and the mark for unknown values, stand behind the pasted text and have no position.
+//! Values are skipped and kept as spans of the input, so large plans are cheap and positions stay exact.
 
 mod choose;
 mod collections;
@@ -22,10 +18,11 @@ pub use rule_files::{ReadFile, RuleFileFormat, read_rules};
 use crate::input::builder::PlanBuilder;
 use crate::input::cursor::{Cursor, documents};
 use crate::input::extract::{self, ExtractedDocuments};
-use crate::model::Plan;
+use crate::input::reader::DocumentUnit;
+use crate::model::{Plan, Segment, ToolProfile};
 use crate::schema::{Confidence, DetectedFormat, Format, Severity};
-use crate::tools::custom::{pairs, printed_diff};
-use crate::tools::{databricks, pulumi, terraform};
+use crate::tools::TOOLS;
+use crate::tools::terraform::formats::binary_hint;
 use choose::{ChosenPlan, choose, first_hint, has_plan};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
@@ -35,10 +32,11 @@ use json_diff::json::{Document, Limits, ParseFailure, Source};
 /// # Errors
 /// Why the text is none, and what to do about it.
 pub fn read(bytes: Vec<u8>, limits: Limits) -> Result<Plan, ParseFailure> {
-    let extracted = extract::find(decoded(bytes, limits)?, limits);
+    let extracted = extract_documents(decoded(bytes, limits)?, limits);
     let Some(chosen) = choose(&extracted.source, &extracted.documents) else {
         if is_empty_list(extracted.source.slice(extracted.searched)) {
-            return Ok(PlanBuilder::new(&extracted.source, extracted.mark, limits).finish(Format::Pairs));
+            return Ok(PlanBuilder::new(&extracted.source, extracted.mark, limits)
+                .finish(Format::Pairs, &ToolProfile::DEFAULT));
         }
         return without_documents(extracted);
     };
@@ -46,15 +44,15 @@ pub fn read(bytes: Vec<u8>, limits: Limits) -> Result<Plan, ParseFailure> {
     builder.cuts.clone_from(&extracted.cuts);
     builder.problems.clone_from(&extracted.problems);
     report_others(&mut builder, &chosen);
-    read_documents(&mut builder, &chosen);
+    (chosen.reader.read)(&mut builder, &chosen.documents);
     builder.leave_out_lone_sides();
-    if chosen.format == Format::Pairs {
+    if chosen.reader.unit == DocumentUnit::Item {
         report_non_pairs(&mut builder, &extracted.documents);
     }
     extracted.documents.iter().for_each(|document| builder.report_repeated_keys(document));
-    report_several(&mut builder, &chosen);
-    report_unread(&mut builder, &extracted, &chosen);
-    refuse_if_unreadable(builder.finish(chosen.format))
+    report_echoes(&mut builder, &chosen);
+    let segments = report_unread(&mut builder, &extracted, &chosen);
+    refuse_if_unreadable(Plan { segments, ..builder.finish(chosen.reader.format, chosen.reader.tool) })
 }
 
 fn is_empty_list(text: &str) -> bool {
@@ -65,15 +63,15 @@ fn is_empty_list(text: &str) -> bool {
 }
 
 /// Reports malformed JSON in skipped sections, a missing beginning, and other plans in the input.
-fn report_unread(builder: &mut PlanBuilder, extracted: &ExtractedDocuments, chosen: &ChosenPlan) {
+fn report_unread(
+    builder: &mut PlanBuilder,
+    extracted: &ExtractedDocuments,
+    chosen: &ChosenPlan,
+) -> Vec<Segment> {
     let malformed =
         extracted.skipped_problems.iter().filter(|(index, _)| has_plan(&extracted.documents[*index]));
     builder.report_malformed(malformed.map(|(_, problem)| problem.clone()));
-    let others = chosen.others.iter().map(|(_, span, _)| *span);
-    let mut handled: Vec<Span> =
-        chosen.documents.iter().map(|document| document.span()).chain(others).collect();
-    handled.sort_by_key(|span| span.start);
-    let unread = unread::problems(extracted, &handled, &builder.changes);
+    let (segments, unread) = unread::scan(extracted, Some(chosen), &builder.changes);
     builder.problems.extend(unread);
     // In `…, {"old": 1, "new": 2}]`, the document is the last child of a container that never opened.
     let is_orphan = |document: &&Document| {
@@ -88,6 +86,7 @@ fn report_unread(builder: &mut PlanBuilder, extracted: &ExtractedDocuments, chos
         let message = "unmatched closing bracket after this value: the input is truncated or malformed";
         builder.report(Code::PlanIncomplete, message, Cursor::root(orphan).span());
     }
+    segments
 }
 
 /// Refuses a plan with read errors and no resources, which would otherwise be reported as having no changes.
@@ -110,26 +109,26 @@ pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
     let unknown = || DetectedFormat {
         format: Format::Refused,
         confidence: Confidence::None,
-        hint: detect::FORMATS.to_owned(),
+        hint: detect::supported_formats(),
     };
-    if let Some(hint) = detect::of_bytes(&bytes) {
+    if let Some(hint) = binary_hint(&bytes) {
         return hint.detected(Confidence::Certain);
     }
     let Ok(text) = Source::read(bytes) else { return unknown() };
-    let ExtractedDocuments { source, documents, .. } = extract::find(text, Limits::default());
+    let ExtractedDocuments { source, documents, .. } = extract_documents(text, Limits::default());
     if let Some(chosen) = choose(&source, &documents) {
-        known(chosen.format, Confidence::Certain)
+        known(chosen.reader.format, Confidence::Certain)
     } else if let Some((hint, _)) = first_hint(&documents) {
         hint.detected(Confidence::Certain)
-    } else if printed_diff::find(source.text()).is_some() {
-        known(Format::DiffLog, Confidence::Likely)
+    } else if let Some(plan) = read_text(source.text()) {
+        known(plan.format, Confidence::Likely)
     } else {
-        detect::of_text(source.text()).map_or_else(unknown, |hint| hint.detected(Confidence::Likely))
+        detect::text_hint(source.text()).map_or_else(unknown, |hint| hint.detected(Confidence::Likely))
     }
 }
 
 fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<String, ParseFailure> {
-    if let Some(hint) = detect::of_bytes(&bytes) {
+    if let Some(hint) = binary_hint(&bytes) {
         return Err(ParseFailure::new(Source::default(), hint.problem(None)));
     }
     if bytes.len() > limits.bytes as usize {
@@ -142,9 +141,8 @@ fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<String, ParseFailure> {
 /// The plan of a text in which no document is one: what somebody printed of one resource.
 fn without_documents(extracted: ExtractedDocuments) -> Result<Plan, ParseFailure> {
     let hint = first_hint(&extracted.documents);
-    if let (None, Some(printed)) = (hint, printed_diff::find(extracted.source.text())) {
-        let mut plan = printed.into_plan();
-        let unread = unread::problems(&extracted, &[], &plan.changes);
+    if let (None, Some(mut plan)) = (hint, read_text(extracted.source.text())) {
+        let (_, unread) = unread::scan(&extracted, None, &plan.changes);
         plan.problems.extend(unread.into_iter().map(|problem| Problem { span: None, ..problem }));
         return Ok(plan);
     }
@@ -156,19 +154,13 @@ fn without_documents(extracted: ExtractedDocuments) -> Result<Plan, ParseFailure
     Err(ParseFailure { source, problem, earlier })
 }
 
-/// Reads the documents of a plan, all together: what one says of a resource may go on in the next.
-fn read_documents(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
-    let documents = &chosen.documents[..];
-    match chosen.format {
-        Format::TerraformPlan => documents.iter().for_each(|plan| terraform::plan::read(builder, *plan)),
-        Format::DatabricksPlan => documents.iter().for_each(|plan| databricks::plan::read(builder, *plan)),
-        Format::Pairs => documents.iter().for_each(|pair| pairs::read(builder, *pair)),
-        Format::PulumiPreview => pulumi::preview::read(builder, documents),
-        Format::PulumiEvents => pulumi::events::read(builder, documents),
-        Format::PulumiGrpcLog => pulumi::grpc_log::read(builder, documents),
-        // These are read elsewhere: `detect::shape` gives none of them.
-        Format::Pair | Format::PulumiExport | Format::DiffLog | Format::Refused => {}
-    }
+fn extract_documents(text: String, limits: Limits) -> ExtractedDocuments {
+    let first_keys: Vec<&str> = TOOLS.iter().flat_map(|tool| tool.first_keys).copied().collect();
+    extract::find(text, limits, &first_keys)
+}
+
+fn read_text(text: &str) -> Option<Plan> {
+    TOOLS.iter().find_map(|tool| (tool.read_text)(text))
 }
 
 fn report_others(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
@@ -180,12 +172,7 @@ fn report_others(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
     }
 }
 
-fn report_several(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
-    let count = chosen.documents.len();
-    if count > 1 && matches!(chosen.format, Format::TerraformPlan | Format::PulumiPreview) {
-        let message = format!("the text holds {count} plans; all of them are read");
-        builder.report(Code::PlanSeveral, message, None);
-    }
+fn report_echoes(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
     if chosen.repeated > 0 {
         let times = chosen.repeated + 1;
         let message = format!("the same plan stands in the text {times} times; it is read once");
@@ -193,10 +180,10 @@ fn report_several(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
     }
 }
 
-/// Reports what stands beside the pairs, in a list or by itself, and is none.
+/// Reports list items and documents that no reader recognizes.
 fn report_non_pairs(builder: &mut PlanBuilder, roots: &[Document]) {
     let roots: Vec<Cursor> = roots.iter().map(Cursor::root).collect();
-    let is_read = |element: &Cursor| matches!(detect::shape(*element), Some(detect::DocumentShape::Read(_)));
+    let is_read = |element: &Cursor| detect::reader(*element).is_some();
     for element in documents(&roots).into_iter().filter(|element| !is_read(element)) {
         builder.report(Code::PlanEntry, "an element has no `old` and `new`; it is left out", element.span());
     }

@@ -4,13 +4,15 @@
 //! fragments are therefore checked against the plan that was read. They are an error only if they mention a change that the plan
 //! lacks, or if they end before their summary.
 
+use super::choose::ChosenPlan;
 use crate::input::cursor::Cursor;
 use crate::input::extract::ExtractedDocuments;
-use crate::model::{ResourceChange, Section};
+use crate::model::{ResourceChange, Section, Segment, SegmentStatus};
 use crate::schema::Action;
+use crate::tools::terraform::formats::BANNERS;
+use crate::tools::{TOOLS, pulumi};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::Source;
-use json_diff::kinds::Dialect;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,17 +25,6 @@ const HEADERS: [(&str, Action); 7] = [
     (" will be created", Action::Create),
     (" will no longer be managed", Action::Forget),
     (" will be removed from", Action::Forget),
-];
-
-/// Keys that identify a JSON plan in text that was not parsed.
-const PLAN_KEYS: [&str; 7] = [
-    "\"resource_changes\":",
-    "\"planned_values\":",
-    "\"prior_state\":",
-    "\"changeSummary\":",
-    "\"resourcePreEvent\":",
-    "\"plan_version\":",
-    "\"ResourceChange\":",
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -60,31 +51,58 @@ impl UnreadKind {
     }
 }
 
-/// One error for each kind of unread plan. `handled` are the documents that were already read or reported, in input order.
-pub fn problems(
+/// Classifies every segment of the input, and returns one error for each kind of unread plan.
+pub fn scan(
     extracted: &ExtractedDocuments,
-    handled: &[Span],
+    chosen: Option<&ChosenPlan>,
     changes: &[ResourceChange],
-) -> Vec<Problem> {
+) -> (Vec<Segment>, Vec<Problem>) {
+    let read = chosen.iter().flat_map(|chosen| &chosen.documents).map(|document| document.span());
+    let others = chosen.iter().flat_map(|chosen| &chosen.others);
+    let mut handled: Vec<Span> = read.clone().chain(others.clone().map(|(_, span, _)| *span)).collect();
+    handled.sort_by_key(|span| span.start);
     let mut scanner = UnreadScanner {
         changes,
         index: OnceCell::new(),
-        handled,
+        handled: &handled,
         source: &extracted.source,
         handled_text: OnceCell::new(),
         awaiting_summary: BTreeMap::new(),
-        unread: BTreeMap::new(),
+        unread: Vec::new(),
     };
+    let mut spans = Vec::new();
     let mut start = extracted.searched.start;
     for root in extracted.documents.iter().map(Cursor::root) {
-        scanner.gap(extracted, Span { start, end: root.span().start });
+        let gap = Span { start, end: root.span().start };
+        scanner.gap(extracted, gap);
         scanner.document(root);
+        spans.extend([gap, root.span()]);
         start = root.span().end;
     }
-    scanner.gap(extracted, Span { start, ..extracted.searched });
-    let mut unread = scanner.awaiting_summary;
-    unread.extend(scanner.unread);
-    unread.into_iter().map(|(kind, span)| kind.problem(span)).collect()
+    let tail = Span { start, ..extracted.searched };
+    scanner.gap(extracted, tail);
+    let spans = spans.into_iter().chain([tail]).filter(|span| span.start < span.end);
+    let mut segments: Vec<Segment> =
+        spans.map(|span| Segment { span, status: SegmentStatus::Ignored }).collect();
+    let mut mark = |offset: u32, status| {
+        let index = segments.partition_point(|segment| segment.span.end <= offset);
+        if let Some(segment) = segments.get_mut(index) {
+            segment.status = status;
+        }
+    };
+    read.for_each(|span| mark(span.start, SegmentStatus::Read));
+    // The first occurrence of each kind comes last, so that it is the one reported.
+    let unread: Vec<_> =
+        scanner.awaiting_summary.into_iter().chain(scanner.unread.into_iter().rev()).collect();
+    let other_plans = others.filter(|(.., is_log_line)| !is_log_line).map(|(_, span, _)| span.start);
+    for offset in
+        unread.iter().map(|(_, span)| span.start).chain(other_plans).chain(extracted.cuts.iter().copied())
+    {
+        mark(offset, SegmentStatus::Unread);
+    }
+    let mut by_kind = BTreeMap::new();
+    by_kind.extend(unread);
+    (segments, by_kind.into_iter().map(|(kind, span)| kind.problem(span)).collect())
 }
 
 /// The planned actions that were read.
@@ -101,12 +119,12 @@ impl<'p> ActionIndex<'p> {
         // Pulumi prints the results of a refresh like planned changes.
         let is_printed = |change: &&ResourceChange| {
             change.section == Section::Planned
-                || change.section == Section::Drift && change.tool.dialect == Dialect::Pulumi
+                || change.section == Section::Drift && change.tool.prints_state_changes
         };
         for change in changes.iter().filter(is_printed) {
             let Some(stated) = &change.stated else { continue };
             // Pulumi prints the removal of a retained resource as a deletion.
-            let is_retained = stated.action == Action::Forget && change.tool.dialect == Dialect::Pulumi;
+            let is_retained = stated.action == Action::Forget && change.tool.prints_state_changes;
             let action = if is_retained { Action::Delete } else { stated.action };
             index.named.extend([(change.address.as_str(), action), (change.r#type.as_str(), action)]);
             *index.counts.entry(action).or_default() += 1;
@@ -129,7 +147,7 @@ struct UnreadScanner<'p> {
     source: &'p Source,
     handled_text: OnceCell<BTreeSet<&'p str>>,
     awaiting_summary: BTreeMap<UnreadKind, Span>,
-    unread: BTreeMap<UnreadKind, Span>,
+    unread: Vec<(UnreadKind, Span)>,
 }
 
 impl<'p> UnreadScanner<'p> {
@@ -144,7 +162,7 @@ impl<'p> UnreadScanner<'p> {
     }
 
     fn report(&mut self, kind: UnreadKind, span: Span) {
-        self.unread.entry(kind).or_insert(span);
+        self.unread.push((kind, span));
     }
 
     fn expect_change(&mut self, name: &str, action: Option<Action>, kind: UnreadKind, span: Span) {
@@ -228,7 +246,7 @@ impl<'p> UnreadScanner<'p> {
 
     /// Patterns match anywhere in a line, because Terragrunt and CI systems add prefixes.
     fn line(&mut self, line: &str, span: Span) {
-        if PLAN_KEYS.iter().any(|key| line.contains(key)) {
+        if TOOLS.iter().flat_map(|tool| tool.markers).any(|key| line.contains(key)) {
             let json = line.find('{').zip(line.rfind('}')).and_then(|(start, end)| line.get(start..=end));
             if !json.is_some_and(|json| self.is_echo(json)) {
                 self.report(UnreadKind::Fragment, span);
@@ -240,12 +258,6 @@ impl<'p> UnreadScanner<'p> {
     }
 
     fn plan_line(&mut self, line: &str, span: Span) {
-        const BANNERS: [&str; 4] = [
-            "Terraform will perform the following actions",
-            "OpenTofu will perform the following actions",
-            "Terraform used the selected providers",
-            "OpenTofu used the selected providers",
-        ];
         let kind = UnreadKind::PlanText;
         if BANNERS.iter().any(|banner| line.contains(banner)) {
             self.awaiting_summary.entry(kind).or_insert(span);
@@ -274,7 +286,7 @@ impl<'p> UnreadScanner<'p> {
         let kind = UnreadKind::PreviewText;
         if line.contains("Previewing update") || line.contains("Previewing destroy") {
             // Next to Pulumi's own JSON, the banner alone is log noise.
-            if self.changes.first().is_none_or(|change| change.tool.dialect != Dialect::Pulumi) {
+            if self.changes.first().is_none_or(|change| change.tool.info != pulumi::profile::PROFILE.info) {
                 self.awaiting_summary.entry(kind).or_insert(span);
             }
         } else if line.trim_end().ends_with("Resources:") {

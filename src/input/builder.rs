@@ -4,15 +4,21 @@ use super::cursor::Cursor;
 use super::extract::empty_behind;
 use super::skipped_keys::is_skipped;
 use crate::diagnostics::first_of;
-use crate::model::{ChangeValues, Plan, ResourceChange, Section};
-use crate::schema::{Action, Format};
+use crate::model::{
+    ChangeValues, ComparedSides, Plan, ResourceChange, Section, Segment, SegmentStatus, ToolProfile,
+};
+use crate::schema::{Action, Format, Stack};
+use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::diff;
 use json_diff::json::{self, Document, Limits, NO_MARKS, NodeId, Source};
 use json_diff::pulumi_value::signature;
 use std::collections::BTreeSet;
 
-/// The text that is read, and what has been read of it.
+/// The name of a single stack that the input does not name.
+pub const DEFAULT_STACK: &str = "default";
+
+/// A plan under construction.
 pub struct PlanBuilder<'s> {
     pub source: &'s Source,
     pub limits: Limits,
@@ -22,6 +28,7 @@ pub struct PlanBuilder<'s> {
     pub empty: Span,
     /// Where damaged documents end.
     pub cuts: Vec<u32>,
+    pub stacks: IndexMap<String, Stack>,
     pub changes: Vec<ResourceChange>,
     pub secrets: Vec<Span>,
     pub marked: Vec<Span>,
@@ -37,6 +44,7 @@ impl<'s> PlanBuilder<'s> {
             mark,
             empty: empty_behind(mark),
             cuts: Vec::new(),
+            stacks: IndexMap::new(),
             changes: Vec::new(),
             secrets: Vec::new(),
             marked: Vec::new(),
@@ -45,9 +53,74 @@ impl<'s> PlanBuilder<'s> {
         }
     }
 
-    pub fn finish(self, format: Format) -> Plan {
-        let PlanBuilder { source, mark, changes, secrets, marked, problems, is_past, .. } = self;
-        Plan { source: source.clone(), mark, format, changes, secrets, marked, problems, is_past }
+    pub fn finish(mut self, format: Format, tool: &ToolProfile) -> Plan {
+        if self.stacks.is_empty() {
+            self.stack(DEFAULT_STACK.to_owned(), tool);
+        }
+        let PlanBuilder { source, mark, stacks, changes, secrets, marked, problems, is_past, .. } = self;
+        let stacks = stacks.into_values().collect();
+        let span = Span { start: 0, end: source.text().len() as u32 };
+        let segments = vec![Segment { span, status: SegmentStatus::Read }];
+        let sides = ComparedSides::Planned;
+        Plan {
+            source: source.clone(),
+            mark,
+            format,
+            stacks,
+            changes,
+            secrets,
+            marked,
+            segments,
+            problems,
+            is_past,
+            sides,
+        }
+    }
+
+    /// Returns the index of the stack with this name, adding it if necessary.
+    pub fn stack(&mut self, name: String, tool: &ToolProfile) -> usize {
+        let entry = self.stacks.entry(name);
+        let index = entry.index();
+        entry.or_insert_with_key(|name| Stack {
+            name: name.clone(),
+            tool: tool.info,
+            version: None,
+            complete: true,
+            omits_unchanged: false,
+        });
+        index
+    }
+
+    /// Reads each unnamed plan as its own stack. `read` gets the stack's index, and sees only that stack's changes.
+    pub fn read_stacks<T: Copy>(
+        &mut self,
+        tool: &ToolProfile,
+        plans: &[T],
+        read: fn(&mut PlanBuilder, T, usize),
+    ) {
+        let mut all = std::mem::take(&mut self.changes);
+        for (index, plan) in plans.iter().enumerate() {
+            let name =
+                if plans.len() == 1 { DEFAULT_STACK.to_owned() } else { format!("plan-{}", index + 1) };
+            let stack = self.stack(name, tool);
+            read(self, *plan, stack);
+            self.changes.iter_mut().for_each(|change| change.stack = stack);
+            if all.is_empty() {
+                std::mem::swap(&mut all, &mut self.changes);
+            }
+            all.append(&mut self.changes);
+        }
+        self.changes = all;
+    }
+
+    pub fn report_plan_count(&mut self, count: usize) {
+        if count > 1 {
+            self.report(
+                Code::PlanSeveral,
+                format!("the text holds {count} plans; all of them are read"),
+                None,
+            );
+        }
     }
 
     pub fn report(&mut self, code: Code, message: impl Into<String>, span: impl Into<Option<Span>>) {

@@ -26,7 +26,7 @@ pub struct ExtractedDocuments {
 }
 
 /// Finds the documents in a text. Of a damaged one, what stands before the damage is found.
-pub fn find(text: String, limits: Limits) -> ExtractedDocuments {
+pub fn find(text: String, limits: Limits, first_keys: &[&str]) -> ExtractedDocuments {
     let repaired = repaired(&text);
     let (source, made, mark) = with_marks(text, repaired.as_ref().map_or("", |(clean, _)| clean));
     let searched = if repaired.is_some() { made } else { Span { start: 0, end: made.start } };
@@ -43,7 +43,7 @@ pub fn find(text: String, limits: Limits) -> ExtractedDocuments {
         let message = format!("the text had {what}; they were taken out, and places in it are not shown");
         found.problems.push(Problem::new(Code::PlanRepaired, message, None));
     }
-    found.documents(searched, limits);
+    found.documents(searched, limits, first_keys);
     found
 }
 
@@ -65,7 +65,7 @@ pub fn empty_behind(mark: Span) -> Span {
 }
 
 impl ExtractedDocuments {
-    fn documents(&mut self, within: Span, limits: Limits) {
+    fn documents(&mut self, within: Span, limits: Limits, first_keys: &[&str]) {
         let source = self.source.clone();
         let text = source.slice(within);
         let mut at = 0;
@@ -81,7 +81,7 @@ impl ExtractedDocuments {
                 skimmed.document.as_ref().zip(filled).map(|(document, node)| document.span(node).start);
             let document = skimmed.document.filter(|document| filled == Some(document.root()));
             let Some(document) = document else {
-                if truncated.is_none() && is_truncated_start(text, at..start, end) {
+                if truncated.is_none() && is_truncated_start(text, at..start, end, first_keys) {
                     truncated = skimmed.problem;
                 }
                 // A line of a log may begin with a bracket. What was read in vain is not read again.
@@ -129,28 +129,9 @@ fn is_hcl_list(text: &str, parsed: std::ops::Range<usize>) -> bool {
         && line.split_whitespace().take(3).any(|word| word == "=")
 }
 
-/// Keys with which plans, events and logged calls begin.
-const FIRST_KEYS: [&str; 15] = [
-    "format_version",
-    "plan_format_version",
-    "terraform_version",
-    "resource_changes",
-    "applyable",
-    "config",
-    "steps",
-    "sequence",
-    "events",
-    "method",
-    "plan_version",
-    "plan",
-    "@level",
-    "Changes",
-    "ChangeSetName",
-];
-
 /// Whether the bracket after `gap` opens a document that was cut off within its first member (`{"format_version":"1.`), as opposed
 /// to log noise (`${name}`, `[id=1]`, `{"Name" = "x"}`). Parsing stopped at `stop`.
-fn is_truncated_start(text: &str, gap: std::ops::Range<usize>, stop: usize) -> bool {
+fn is_truncated_start(text: &str, gap: std::ops::Range<usize>, stop: usize, first_keys: &[&str]) -> bool {
     let begins_line = text[gap.clone()].rsplit('\n').next().is_some_and(|line| line.trim().is_empty());
     let (bracket, body) = text[gap.end..].split_at(1);
     let Some(member) = body.trim_start().strip_prefix('"').filter(|_| bracket == "{") else {
@@ -158,8 +139,8 @@ fn is_truncated_start(text: &str, gap: std::ops::Range<usize>, stop: usize) -> b
     };
     let (key, rest) = member.split_at(member.find(['"', '\r', '\n', '{']).unwrap_or(member.len()));
     let is_plan_key = match rest.strip_prefix('"') {
-        Some(rest) => FIRST_KEYS.contains(&key) && !rest.trim_start().starts_with('='),
-        None => FIRST_KEYS.iter().any(|known| known.starts_with(key)),
+        Some(rest) => first_keys.contains(&key) && !rest.trim_start().starts_with('='),
+        None => first_keys.iter().any(|known| known.starts_with(key)),
     };
     let token = text.get(stop..).unwrap_or_default();
     let string = token.strip_prefix('"').map(|string| string.lines().next().unwrap_or_default());
@@ -284,7 +265,7 @@ mod tests {
     use super::*;
 
     fn found(text: &str) -> (Vec<String>, Vec<&'static str>) {
-        let found = find(text.to_owned(), Limits::default());
+        let found = find(text.to_owned(), Limits::default(), &["format_version"]);
         let raw = |document: &Document| document.raw(document.root()).to_owned();
         let codes = found.problems.iter().map(|problem| problem.code.as_str()).collect();
         (found.documents.iter().map(raw).collect(), codes)

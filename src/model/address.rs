@@ -73,9 +73,40 @@ pub fn are_meant(wanted: &[WantedInstance], of_user: &[String], of_used: &[Strin
     })
 }
 
+/// A resource's location in the configuration.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Place {
+    /// The enclosing modules or parent types.
+    pub module: String,
+    pub name: String,
+    /// The instance key, with its brackets.
+    pub key: String,
+}
+
+impl Place {
+    /// Parses `module.a["x"].type.name[0]`.
+    pub fn dotted(address: &str) -> Place {
+        let mut parts = parts(address);
+        let last = parts.pop().unwrap_or_default();
+        parts.pop();
+        Place { module: of_parts(&parts), name: last.name.to_owned(), key: last.instance.to_owned() }
+    }
+
+    /// Whether the key is a string, which identifies the object, rather than an index.
+    pub fn has_text_key(&self) -> bool {
+        self.key.starts_with("[\"")
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn parses_places() {
+        let Place { module, name, key } = Place::dotted("module.a[\"x.y\"].t.b[0]");
+        assert_eq!([module, name, key], ["module.a[\"x.y\"]", "b", "[0]"]);
+    }
 
     #[test]
     fn addresses_without_instances() {

@@ -2,7 +2,7 @@
 
 use super::address::WantedInstance;
 use super::profile::ToolProfile;
-use crate::schema::{CallEnd, LinkKind, OldIs, ProviderMethod, Stated};
+use crate::schema::{Action, CallEnd, Event, LinkKind, OldIs, ProviderMethod, Stated};
 use json_diff::diagnostic::Span;
 use json_diff::path::Path;
 use std::collections::{BTreeMap, BTreeSet};
@@ -50,7 +50,11 @@ pub struct ResourceChange {
     pub other_reasons: Vec<&'static str>,
     pub values: ChangeValues,
     pub tool: &'static ToolProfile,
+    /// An index into `Plan::stacks`.
+    pub stack: usize,
     pub old_object: OldObject,
+    /// The reason for a deletion that has no stated reason.
+    pub delete_event: Option<Event>,
     /// What the plan says that forces the replacement. It counts as an `immutable` rule behind all rules of the user.
     pub replace_paths: Vec<Path>,
     /// What the plan says that changes; nothing where this kind of plan names nothing.
@@ -133,6 +137,9 @@ pub struct SideSpans {
     pub new: Option<Span>,
     /// Of the new one, what is not known yet: `true` at the same places.
     pub unknown: Option<Span>,
+    /// Set if the input hides values. They are unknown on both sides, never absent. The mask has the shape of `unknown`, and is
+    /// empty if the input hides even their names.
+    pub elided: Option<Span>,
     /// The old one as the service returned it, which is what some providers compare with.
     pub state: Option<Span>,
     /// `state` is what the provider compares with.
@@ -199,7 +206,9 @@ impl ResourceChange {
             other_reasons: Vec::new(),
             values: ChangeValues::None,
             tool,
+            stack: 0,
             old_object: OldObject::Managed,
+            delete_event: Some(Event::Removed),
             replace_paths: Vec::new(),
             changed_paths: None,
             ignore_changes: Vec::new(),
@@ -218,7 +227,16 @@ impl ResourceChange {
         }
     }
 
-    /// What `old` is.
+    pub fn stated_action(&self) -> Option<Action> {
+        self.stated.as_ref().map(|stated| stated.action)
+    }
+
+    /// Whether a missing attribute may be hidden rather than unset.
+    pub fn has_elided_values(&self) -> bool {
+        matches!(self.values, ChangeValues::Pair(SideSpans { elided: Some(_), .. }))
+    }
+
+    /// The kind of values on the old side.
     pub fn old_is(&self) -> OldIs {
         match &self.values {
             ChangeValues::Pair(SideSpans { is_state: true, .. }) => OldIs::State,

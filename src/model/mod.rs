@@ -1,16 +1,18 @@
 //! The tool-independent plan model. Readers produce it, and all later stages consume it.
 
 pub mod address;
+mod attributes;
 mod change;
 mod plan;
 mod profile;
 
 pub use address::{
-    AddressPart, WantedInstance, are_meant, instances, of_parts as address_of, parts as address_parts,
+    AddressPart, Place, WantedInstance, are_meant, instances, of_parts as address_of, parts as address_parts,
 };
+pub use attributes::ATTRIBUTES;
 pub use change::{
     ChangeValues, Dependency, LoggedCall, OldObject, ResourceChange, Section, Settings, SideSpans,
     StatedChange, WrittenResource,
 };
-pub use plan::Plan;
-pub use profile::ToolProfile;
+pub use plan::{ComparedSides, Plan, Segment, SegmentStatus};
+pub use profile::{ConfigSyntax, ReferenceDetail, ToolProfile};

@@ -1,31 +1,61 @@
-//! A plan and its stacks.
+//! A plan and its stacks. Values stay in the source text until a stage needs them.
 
 use super::change::{ResourceChange, Section};
-use crate::schema::Format;
+use crate::schema::{Format, Stack};
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::json::Source;
 
-/// A plan, read in outline: what it says of each resource, and where the values stand.
 #[derive(Debug)]
 pub struct Plan {
     pub source: Source,
-    /// Where a text stands that marks a value as unknown.
+    /// The sentinel string that represents an unknown value.
     pub mark: Span,
+    /// A label for the report. Semantics come from each change's profile.
     pub format: Format,
-    /// In the order of the text.
+    pub stacks: Vec<Stack>,
+    /// The changes of all stacks, in input order.
     pub changes: Vec<ResourceChange>,
-    /// Secret values beside those of the resources.
+    /// Sensitive values outside the compared values.
     pub secrets: Vec<Span>,
-    /// Values beside those of the resources that may have marks of secrets in them.
+    /// Values outside the compared values that may contain secret markers.
     pub marked: Vec<Span>,
+    /// A partition of the input, without gaps or overlaps.
+    pub segments: Vec<Segment>,
     pub problems: Vec<Problem>,
-    /// All of it has happened already.
+    /// Whether the changes were already applied.
     pub is_past: bool,
+    pub sides: ComparedSides,
 }
 
 impl Plan {
-    /// Whether a change has happened already: somebody else's has.
     pub fn has_happened(&self, change: &ResourceChange) -> bool {
         self.is_past || change.section == Section::Drift
     }
+}
+
+/// The origin of old and new values.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ComparedSides {
+    /// Prior and desired values.
+    Planned,
+    /// Two snapshots of a state.
+    States,
+    /// Exactly what a provider compared, so a key that only the old side has is a difference.
+    Printed,
+}
+
+/// One JSON document of the input, or the text between two.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Segment {
+    pub span: Span,
+    pub status: SegmentStatus,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SegmentStatus {
+    Read,
+    /// Scanned, and found to be log output or a repetition of changes that were read.
+    Ignored,
+    /// May contain changes that the plan lacks. An error diagnostic reports it.
+    Unread,
 }

@@ -1,10 +1,79 @@
-//! Everything that generic stages need to know about a tool.
+//! Everything that generic stages need to know about a tool. They consult the profile, never the format or an address prefix.
 
+use super::address::Place;
+use crate::schema::{Event, Tool};
 use json_diff::kinds::Dialect;
 
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent properties of a tool")]
 pub struct ToolProfile {
-    /// The folder name under `src/tools/`. Use it as a key into data, never to branch.
-    pub id: &'static str,
+    /// The part that reports expose. Use its `id` as a key into data, never to branch.
+    pub info: Tool,
     pub dialect: Dialect,
+    pub parse_address: fn(&str) -> Place,
+    pub syntax: ConfigSyntax,
+    pub references: ReferenceDetail,
+    /// The tool's action reasons and the events they stand for.
+    pub reasons: &'static [(&'static str, Event)],
+    /// The action reason of a data source that waits for a dependency.
+    pub late_read_reason: Option<&'static str>,
+    /// Whether the new side is the whole planned state, not only the inputs.
+    pub plans_state: bool,
+    /// Whether the apply diffs again once unknown values are known, which can cancel a replacement.
+    pub diffs_on_apply: bool,
+    /// Whether a replacement can propagate to dependents without a stated reason.
+    pub cascades_silently: bool,
+    /// Whether a replacement trigger is a resource rather than a value.
+    pub triggers_by_resource: bool,
+    /// Whether text output lists drift like planned changes, and retained resources like deletions.
+    pub prints_state_changes: bool,
+}
+
+impl ToolProfile {
+    /// A tool without special semantics. Profiles override what differs.
+    pub const DEFAULT: ToolProfile = ToolProfile {
+        info: Tool {
+            id: "custom",
+            cli: None,
+            applies_plan: false,
+            counts_unchanged: true,
+            strict_imports: false,
+            names_stacks: false,
+        },
+        dialect: Dialect::Json,
+        parse_address: Place::dotted,
+        syntax: ConfigSyntax::Unknown,
+        references: ReferenceDetail::Attribute,
+        reasons: &[],
+        late_read_reason: None,
+        plans_state: false,
+        diffs_on_apply: false,
+        cascades_silently: true,
+        triggers_by_resource: false,
+        prints_state_changes: false,
+    };
+}
+
+/// The configuration language, which determines the smallest value that a fix can assign.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ConfigSyntax {
+    /// An attribute inside nested blocks.
+    Blocks,
+    /// The enclosing object literal.
+    Program,
+    /// Any nested key.
+    Yaml,
+    /// A top-level property.
+    Unknown,
+}
+
+/// How precisely the input describes a dependency.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReferenceDetail {
+    /// Only the two resources. Dependents may still show values that are about to change.
+    Resource,
+    /// Also the property that holds the reference.
+    Property,
+    /// Also the referenced attribute, where known.
+    Attribute,
 }

@@ -1,8 +1,8 @@
 //! Who else is hit because of a resource of a plan.
 
 use super::cascade::{DependencyGraph, NamedUse, PlanOutcomes};
-use crate::model::Dependency;
-use crate::schema::{Action, Affected, Affects, Format, Link};
+use crate::model::{Dependency, ReferenceDetail};
+use crate::schema::{Action, Affected, Affects, Link};
 
 /// A resource that is hit because of another one.
 struct FoundUser {
@@ -36,7 +36,7 @@ impl DependencyGraph {
         }
         // A custom resource list still has the old ID where a replacement will produce a new one, so every dependent is affected.
         let is_destroyed = matches!(outcomes.verdict(index).action, Action::Replace | Action::Delete);
-        let affects_all = is_destroyed && outcomes.plan.format == Format::Pairs;
+        let affects_all = is_destroyed && outcomes.change(index).tool.references == ReferenceDetail::Resource;
         let is_affected = |action| is_change(action) || action == Action::Create || affects_all;
         let (found, has_more) = self.followers(index, outcomes, &is_affected, FOLLOWED);
         let action = |last: usize| outcomes.verdict(found[last].user).action;

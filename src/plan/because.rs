@@ -5,12 +5,8 @@ use super::change_causes::ChangeCause;
 use super::fixpoint::PlanInputs;
 use super::twins::{Twin, Twins, Values, twins};
 use crate::decide::limits;
-use crate::model::{Plan, ResourceChange, Section};
-use crate::schema::{
-    Action, Because, ChangedBy, Classification, Event, Format, Grade, LinkKind, ReallyChanges,
-};
-use crate::tools::pulumi::state::STACK;
-use json_diff::diagnostic::Code;
+use crate::model::{ReferenceDetail, ResourceChange};
+use crate::schema::{Action, Because, ChangedBy, Classification, Event, Grade, LinkKind, ReallyChanges};
 use json_diff::path::{Path, PathSyntax};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -19,13 +15,7 @@ use std::rc::Rc;
 const TOLD: usize = 20;
 
 /// The reasons of plans, in their words and in those of `other_reasons`, that are events.
-const EVENTS: [(&str, Event); 14] = [
-    ("delete_because_no_resource_config", Event::Removed),
-    ("delete_because_no_module", Event::Removed),
-    ("delete_because_no_move_target", Event::Removed),
-    ("delete_because_wrong_repetition", Event::Repetition),
-    ("delete_because_count_index", Event::CountIndex),
-    ("delete_because_each_key", Event::EachKey),
+const EVENTS: [(&str, Event); 8] = [
     ("taint", Event::Taint),
     ("request", Event::Request),
     ("trigger", Event::Trigger),
@@ -88,7 +78,9 @@ impl ReviewedPlan {
             let answer = || self.really_changes_with(root as u32, &|_| ReallyChanges::Unknown);
             let answer = *self.caches[root].really_changes.get_or_init(answer);
             // `dependsOn` does not prove where an unknown value comes from, so it cannot clear a change.
-            if self.format() == Format::Pairs && answer != ReallyChanges::Yes {
+            if self.changes()[root].tool.references == ReferenceDetail::Resource
+                && answer != ReallyChanges::Yes
+            {
                 ReallyChanges::Unknown
             } else {
                 answer
@@ -218,8 +210,7 @@ impl ReviewedPlan {
         let root = self.roots[index];
         let of = match event {
             Event::Dependency => Some(root).filter(|root| *root != index),
-            // Of Pulumi, a value is the trigger.
-            Event::Trigger if self.format() == Format::TerraformPlan => {
+            Event::Trigger if self.changes()[index].tool.triggers_by_resource => {
                 self.changing(index, LinkKind::Trigger)
             }
             Event::Provider => self.changing(index, LinkKind::Provider),
@@ -262,31 +253,19 @@ impl ReviewedPlan {
         });
         found.map(|(used, _)| used)
     }
-
-    /// Whether somebody asked for a plan that destroys what there is. One of Terraform that is to be continued has only a part of that: there
-    /// it is known of what is still in the code. In one of Pulumi the stack goes, too.
-    fn is_destroy(&self, change: &ResourceChange) -> bool {
-        let Plan { changes, problems, format, .. } = &*self.inputs.plan;
-        let action = |change: &ResourceChange| change.stated.as_ref().map(|stated| stated.action);
-        if *format != Format::TerraformPlan {
-            return changes.iter().any(|each| each.r#type == STACK && action(each) == Some(Action::Delete));
-        }
-        let is_continued = problems.iter().any(|problem| problem.code == Code::PlanContinued);
-        let mut planned = changes.iter().filter(|change| change.section == Section::Planned);
-        (!is_continued || change.written.is_some())
-            && planned.all(|each| matches!(action(each), Some(Action::Delete | Action::Read)))
-    }
 }
 
 /// Whether a data source waits for a change of something that it only depends on.
 fn is_read_late(change: &ResourceChange) -> bool {
     let reasons = change.stated.iter().flat_map(|stated| &stated.reasons);
-    reasons.into_iter().any(|reason| reason == "read_because_dependency_pending")
+    reasons.into_iter().any(|reason| Some(reason.as_str()) == change.tool.late_read_reason)
 }
 
 /// What happened to a resource that is no property.
 fn events(change: &ResourceChange, action: Action, plan: &ReviewedPlan) -> Vec<Event> {
-    let known = |reason: &str| EVENTS.iter().find(|(name, _)| *name == reason).map(|(_, event)| *event);
+    let known = |reason: &str| {
+        EVENTS.iter().chain(change.tool.reasons).find(|(name, _)| *name == reason).map(|(_, event)| *event)
+    };
     let stated = change.stated.iter().flat_map(|stated| &stated.reasons).map(String::as_str);
     let mut events: Vec<Event> =
         change.other_reasons.iter().copied().chain(stated).filter_map(known).collect();
@@ -298,10 +277,7 @@ fn events(change: &ResourceChange, action: Action, plan: &ReviewedPlan) -> Vec<E
             Action::Delete if change.deposed.is_some() => Some(Event::Deposed),
             // Nobody knows why something is gone.
             Action::Delete if plan.has_happened(change) => None,
-            // Such a plan names no reason.
-            Action::Delete if plan.is_destroy(change) => Some(Event::Destroy),
-            // Terraform says it where it is so.
-            Action::Delete if plan.format() != Format::TerraformPlan => Some(Event::Removed),
+            Action::Delete => change.delete_event,
             Action::NoOp if change.previous_address.is_some() => Some(Event::Moved),
             _ => None,
         };

@@ -5,9 +5,10 @@ use super::resource::{DependencyEffects, ResourceOutcome, documents};
 use super::unchanged_inputs;
 use crate::decide::{UPSTREAM_REASONS, Upstream};
 use crate::model::{
-    ChangeValues, Dependency, Plan, ResourceChange, Section, SideSpans, WantedInstance, are_meant, instances,
+    ChangeValues, Dependency, Plan, ReferenceDetail, ResourceChange, Section, SideSpans, WantedInstance,
+    are_meant, instances,
 };
-use crate::schema::{Action, CausedBy, Certainty, Format, Verdict};
+use crate::schema::{Action, CausedBy, Certainty, Verdict};
 use indexmap::IndexMap;
 use json_diff::json::Limits;
 use json_diff::path::Path;
@@ -16,13 +17,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// For each resource of a plan what it uses, and what uses it.
 pub struct DependencyGraph {
-    /// The number of each resource by its address without instances.
-    by_name: IndexMap<String, usize>,
     resources: Vec<NamedResource>,
     /// Of which resource each change is an instance.
     resource_of: Vec<usize>,
-    /// The numbers of what was changed outside, by address.
-    drift: IndexMap<String, Vec<usize>>,
+    /// Indexes of drift entries, by stack and address.
+    drift: IndexMap<(usize, String), Vec<usize>>,
     uses: Vec<Vec<DependencyEdge>>,
     /// The keys of `count` and `for_each` in the address of each.
     instances: Vec<Vec<String>>,
@@ -80,7 +79,7 @@ impl PlanOutcomes<'_> {
     }
 
     fn stated(&self, index: usize) -> Option<Action> {
-        stated(self.change(index))
+        self.change(index).stated_action()
     }
 
     /// Whether the outputs of a resource may change, by what the plan says.
@@ -120,7 +119,8 @@ impl DependencyGraph {
         let (mut by_name, mut resources) = (IndexMap::new(), Vec::new());
         let mut resource_of = vec![0; entries.len()];
         for (index, change) in entries.iter().enumerate() {
-            resource_of[index] = *by_name.entry(change.name.clone()).or_insert(resources.len());
+            resource_of[index] =
+                *by_name.entry((change.stack, change.name.as_str())).or_insert(resources.len());
             if resource_of[index] == resources.len() {
                 resources.push(NamedResource::default());
             }
@@ -128,14 +128,13 @@ impl DependencyGraph {
                 resources[resource_of[index]].instances.push(index);
             }
         }
-        let mut drift: IndexMap<String, Vec<usize>> = IndexMap::new();
+        let mut drift: IndexMap<(usize, String), Vec<usize>> = IndexMap::new();
         for (index, change) in
             entries.iter().enumerate().filter(|(_, change)| change.section == Section::Drift)
         {
-            drift.entry(change.address.clone()).or_default().push(index);
+            drift.entry((change.stack, change.address.clone())).or_default().push(index);
         }
         let mut graph = DependencyGraph {
-            by_name,
             resources,
             resource_of,
             drift,
@@ -148,7 +147,7 @@ impl DependencyGraph {
         for (index, change) in planned() {
             for (dependency, Dependency { address, instances, .. }) in change.dependencies.iter().enumerate()
             {
-                let Some(used) = graph.by_name.get(address).copied() else { continue };
+                let Some(used) = by_name.get(&(change.stack, address.as_str())).copied() else { continue };
                 let is_meant = |to: &usize| {
                     *to != index && are_meant(instances, &graph.instances[index], &graph.instances[*to])
                 };
@@ -172,14 +171,14 @@ impl DependencyGraph {
         self.uses[index].iter().map(|edge| (edge.to, edge.dependency))
     }
 
-    /// The instances of a resource, by its address without them.
-    pub fn instances_of(&self, name: &str) -> &[usize] {
-        self.by_name.get(name).map_or(&[], |resource| &self.resources[*resource].instances)
+    /// All instances of the resource that a change belongs to.
+    pub fn instances_of(&self, index: usize) -> &[usize] {
+        &self.resources[self.resource_of[index]].instances
     }
 
     /// What was changed outside at an address.
-    pub fn drift_of(&self, address: &str) -> &[usize] {
-        self.drift.get(address).map_or(&[], Vec::as_slice)
+    pub fn drift_of(&self, change: &ResourceChange) -> &[usize] {
+        self.drift.get(&(change.stack, change.address.clone())).map_or(&[], Vec::as_slice)
     }
 
     pub fn users(&self, index: usize) -> impl Iterator<Item = usize> {
@@ -259,8 +258,8 @@ impl DependencyGraph {
             }
         });
         let becomes = becomes.min_by_key(|upstream| *upstream as u8)?;
-        // Terraform has no cascades without a reason: a plan that gives none is an old one, which does not say what is tainted.
-        let may_have_reason = outcomes.plan.format == Format::TerraformPlan && becomes == Upstream::Kept;
+        // Otherwise the plan omits the real reason, as old plans do for tainted resources.
+        let may_have_reason = !change.tool.cascades_silently && becomes == Upstream::Kept;
         Some(if may_have_reason { Upstream::MaybeReplaced } else { becomes })
     }
 
@@ -284,7 +283,7 @@ impl DependencyGraph {
         outcomes: &PlanOutcomes,
     ) -> Option<usize> {
         let change = outcomes.change(index);
-        if outcomes.plan.format == Format::Pairs {
+        if change.tool.references == ReferenceDetail::Resource {
             let property = change.unknown.iter().find(|property| is_wanted(property))?;
             return self.declared_source(index, property, outcomes);
         }
@@ -338,7 +337,7 @@ impl DependencyGraph {
     /// The next resource on the way to the root.
     fn upstream_of(&self, index: usize, outcomes: &PlanOutcomes) -> Option<usize> {
         let change = outcomes.change(index);
-        if outcomes.plan.format == Format::Pairs {
+        if change.tool.references == ReferenceDetail::Resource {
             let Verdict { action, replaces, .. } = outcomes.verdict(index);
             let has_unknowns = outcomes.resources[index].resource.counts.unknown > 0;
             let is_cause = |property: &str| {
@@ -372,18 +371,14 @@ fn strongest_first(resource: &NamedResource, entries: &[ResourceChange]) -> Vec<
     instances
 }
 
-fn stated(change: &ResourceChange) -> Option<Action> {
-    change.stated.as_ref().map(|stated| stated.action)
-}
-
 /// Whether the outputs of a resource may change, by what the plan says.
 fn may_change(change: &ResourceChange) -> bool {
-    !matches!(stated(change), Some(Action::NoOp | Action::Import | Action::Delete | Action::Forget))
+    !matches!(change.stated_action(), Some(Action::NoOp | Action::Import | Action::Delete | Action::Forget))
 }
 
 /// How much the plan does to a resource; what changes most comes first.
 fn strength(change: &ResourceChange) -> u8 {
-    match stated(change) {
+    match change.stated_action() {
         None | Some(Action::Replace) => 0,
         Some(Action::Update) => 1,
         _ if may_change(change) => 2,

@@ -7,7 +7,7 @@ use super::same_content::{is_same_content, is_same_file};
 use super::twins::{ENOUGH, Values};
 use crate::decide::limits;
 use crate::equivalence::is_generated_value;
-use crate::model::{ChangeValues, Dependency, ResourceChange, Section, SideSpans};
+use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::report::{CountedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Grade, ReallyChanges};
 use json_diff::json::{Document, NodeKind};
@@ -185,7 +185,7 @@ impl ReviewedPlan {
 
     /// The number of what the plan lists as changed outside at a planned resource.
     pub fn drift_of(&self, change: &ResourceChange) -> Option<u32> {
-        let at_address = self.inputs.graph.drift_of(&change.address).iter();
+        let at_address = self.inputs.graph.drift_of(change).iter();
         let mut same = at_address.filter(|index| self.changes()[**index].deposed == change.deposed);
         same.next().filter(|_| change.section == Section::Planned).map(|index| *index as u32)
     }
@@ -272,24 +272,17 @@ fn is_within(path: &str, paths: &PatternSet) -> bool {
     Path::parse(path, PathSyntax::Own).is_ok_and(|path| paths.meet(&path))
 }
 
-/// Properties that providers make of another one and of their own settings: no program can set them.
-const DERIVED: [(&str, &str); 5] = [
-    ("tags_all", "tags"),
-    ("tagsAll", "tags"),
-    ("terraform_labels", "labels"),
-    ("effective_labels", "labels"),
-    ("effective_annotations", "annotations"),
-];
-
 pub fn is_derived(property: &str) -> bool {
-    DERIVED.iter().any(|(derived, _)| *derived == property)
+    ATTRIBUTES.derived.contains_key(property)
 }
 
-/// AWS has all tags twice, once with those of the provider, and Google its labels three times.
+/// Drops differences that a derived attribute only repeats.
 fn leave_out_repeated(differences: &mut Vec<CountedDifference>) {
     let repeated = differences.iter().filter_map(|all| {
-        let (rest, name) =
-            DERIVED.iter().find_map(|(derived, name)| Some((all.path.strip_prefix(derived)?, name)))?;
+        let (rest, name) = ATTRIBUTES
+            .derived
+            .iter()
+            .find_map(|(derived, name)| Some((all.path.strip_prefix(derived)?, name)))?;
         let own = differences.iter().find(|other| other.path.strip_prefix(name) == Some(rest))?;
         // Where the two change otherwise, the provider's own tags do: the others only moved from one to the other.
         Some(if own.kind == all.kind { all.path.clone() } else { own.path.clone() })

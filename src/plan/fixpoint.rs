@@ -108,15 +108,19 @@ impl PlanInputs {
     /// Resources whose unknown values come from nobody knows where: from anything else that changes, perhaps.
     fn open_unknowns(&self, resources: &[ResourceOutcome]) -> BTreeSet<usize> {
         let outcomes = self.outcomes(resources);
-        let changing: BTreeSet<usize> =
-            (0..resources.len()).filter(|index| outcomes.may_still_change(*index)).collect();
+        let mut changing = vec![0; self.plan.stacks.len()];
+        for index in (0..resources.len()).filter(|index| outcomes.may_still_change(*index)) {
+            changing[outcomes.change(index).stack] += 1;
+        }
         let has_open_unknowns = |change: &ResourceChange| {
             change.section == Section::Planned
                 && change.configured.is_none()
                 && change.unknown_is_computed
                 && !change.unknown.is_empty()
         };
-        let others_change = |index: usize| changing.len() > usize::from(changing.contains(&index));
+        let others_change = |index: usize| {
+            changing[outcomes.change(index).stack] > usize::from(outcomes.may_still_change(index))
+        };
         let changes = self.plan.changes.iter().enumerate();
         let open = changes.filter(|(index, change)| has_open_unknowns(change) && others_change(*index));
         open.map(|(index, _)| index).collect()

@@ -24,17 +24,17 @@ mod unchanged_inputs;
 pub use affects::is_change;
 pub use change_causes::{ChangeCause, is_derived};
 pub use summary::summary;
-pub use twins::{Place, Twin, Values};
+pub use twins::{Twin, Values};
 
 use crate::decide::{PlanRules, limits};
 use crate::diagnostics::diagnostics;
 use crate::explain::SecretTexts;
 use crate::formats::many_resources_warning;
-use crate::model::{ChangeValues, Plan, ResourceChange, Section};
+use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SegmentStatus};
 use crate::report::ReviewedResource;
 use crate::schema::{
-    Action, AddressMove, Affects, Diagnostic, Fix, Format, Input, Options, Outcome, ReallyChanges, Report,
-    Resource, SuggestedOutcomes,
+    Action, AddressMove, Affects, Diagnostic, Fix, Input, Options, Outcome, ReallyChanges, Report, Resource,
+    Severity, Stack, SuggestedOutcomes,
 };
 use cascade::{DependencyGraph, caused_by};
 use fixpoint::PlanInputs;
@@ -71,7 +71,7 @@ pub struct ReviewedPlan {
     /// The numbers of the changes whose objects go, and what the service calls these; found when it is first asked for.
     lost_ids: OnceCell<Vec<(usize, String)>>,
     /// Moves of whole modules and resources, and whether everything in them moves along.
-    whole_moves: RefCell<IndexMap<AddressMove, bool>>,
+    whole_moves: RefCell<IndexMap<(usize, AddressMove), bool>>,
 }
 
 #[derive(Default)]
@@ -177,10 +177,6 @@ impl ReviewedPlan {
         &self.inputs.plan.changes
     }
 
-    pub fn format(&self) -> Format {
-        self.inputs.plan.format
-    }
-
     pub fn has_happened(&self, change: &ResourceChange) -> bool {
         self.inputs.plan.has_happened(change)
     }
@@ -191,18 +187,19 @@ impl ReviewedPlan {
     }
 
     /// Whether everything under an address moves along, checked once.
-    pub fn is_whole(&self, whole: &AddressMove, check: impl FnOnce() -> bool) -> bool {
-        if let Some(is_whole) = self.whole_moves.borrow().get(whole) {
+    pub fn is_whole(&self, stack: usize, whole: &AddressMove, check: impl FnOnce() -> bool) -> bool {
+        let key = (stack, whole.clone());
+        if let Some(is_whole) = self.whole_moves.borrow().get(&key) {
             return *is_whole;
         }
         let is_whole = check();
-        self.whole_moves.borrow_mut().insert(whole.clone(), is_whole);
+        self.whole_moves.borrow_mut().insert(key, is_whole);
         is_whole
     }
 
-    /// The numbers of the instances of a resource, by its address without them.
-    pub fn instances_of(&self, name: &str) -> &[usize] {
-        self.inputs.graph.instances_of(name)
+    /// All instances of the resource that a change belongs to.
+    pub fn instances_of(&self, index: usize) -> &[usize] {
+        self.inputs.graph.instances_of(index)
     }
 
     /// The numbers of the changes that use one, and of those that it uses.
@@ -276,6 +273,17 @@ impl ReviewedPlan {
         &self.inputs.secret_texts
     }
 
+    /// An error makes every stack incomplete, because unread input could belong to any of them.
+    fn stacks(&self) -> Vec<Stack> {
+        let Plan { stacks, segments, problems, .. } = &*self.inputs.plan;
+        let is_read = segments.iter().all(|segment| segment.status != SegmentStatus::Unread)
+            && problems
+                .iter()
+                .chain(&self.problems)
+                .all(|problem| problem.code.severity() != Severity::Error);
+        stacks.iter().map(|stack| Stack { complete: stack.complete && is_read, ..stack.clone() }).collect()
+    }
+
     pub fn report(&self) -> Report {
         let Plan { changes, format, .. } = &*self.inputs.plan;
         let in_section = |section| -> Vec<Resource> {
@@ -285,6 +293,7 @@ impl ReviewedPlan {
         let resources = in_section(Section::Planned);
         Report {
             format: *format,
+            stacks: self.stacks(),
             summary: summary(&resources),
             resources,
             drift: in_section(Section::Drift),
@@ -298,8 +307,10 @@ impl ReviewedPlan {
         let plan = &self.inputs.plan;
         let names: BTreeSet<&str> =
             plan.changes.iter().flat_map(|change| [change.address.as_str(), &change.r#type]).collect();
-        let updated = plan.changes.iter().zip(&self.resources).filter(|(_, decided)| {
-            plan.format == Format::Pairs && decided.resource.verdict.action == Action::Update
+        let updated = plan.changes.iter().zip(&self.resources).filter(|(change, decided)| {
+            change.tool.info.cli.is_none()
+                && plan.sides == ComparedSides::Planned
+                && decided.resource.verdict.action == Action::Update
         });
         let by_rules =
             updated.map(|(change, _)| (change.address.as_str(), change.r#type.as_str())).collect::<Vec<_>>();
@@ -313,7 +324,7 @@ impl ReviewedPlan {
         for (change, decided) in
             plan.changes.iter().zip(&self.resources).filter(|(_, decided)| decided.is_readable)
         {
-            problems.extend(contradiction(change, &decided.resource, plan.format));
+            problems.extend(contradiction(change, &decided.resource));
         }
         all.extend(diagnostics(problems, Input::Plan, &plan.source));
         all
@@ -359,7 +370,7 @@ fn unreadable(change: &ResourceChange, problem: &Problem) -> Problem {
 }
 
 /// What a plan says that its own values contradict.
-fn contradiction(change: &ResourceChange, resource: &Resource, format: Format) -> Option<Problem> {
+fn contradiction(change: &ResourceChange, resource: &Resource) -> Option<Problem> {
     let stated = change.stated.as_ref()?.action;
     let (code, message) = match (stated, resource.verdict.action) {
         (Action::NoOp, action) if action > stated => (
@@ -379,7 +390,8 @@ fn contradiction(change: &ResourceChange, resource: &Resource, format: Format) -
         ),
         (Action::Update, Action::Update)
             if resource.counts.is_empty()
-                && format == Format::TerraformPlan
+                && change.tool.plans_state
+                && !change.has_elided_values()
                 && !matches!(change.values, ChangeValues::None) =>
         {
             (
@@ -401,5 +413,42 @@ fn with_article(action: Action) -> &'static str {
         Action::Update => "an update",
         Action::Replace => "a replacement",
         _ => "a change",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::formats;
+
+    const PLAN: &str = r#"{"resource_changes":[{"address":"a.b","change":{"actions":["update"],
+        "before":{"n":1,"size":1},"after":{"n":1},"after_unknown":{"size":true,"zone":true}}}]}"#;
+
+    fn read(text: &str) -> Plan {
+        formats::read(text.into(), Limits::default()).ok().unwrap()
+    }
+
+    #[test]
+    fn elided_values_are_unknown() {
+        let mut plan = read(PLAN);
+        let ChangeValues::Pair(sides) = &mut plan.changes[0].values else { panic!("no values") };
+        sides.elided = sides.unknown.take();
+        let plan = ReviewedPlan::new(Rc::new(plan), None, Options::default());
+        let Resource { counts, verdict, .. } = &plan.report().resources[0];
+        assert_eq!((counts.unknown, counts.real, counts.unchanged), (2, 0, 1));
+        assert_eq!(verdict.action, Action::Update);
+        assert!(matches!(plan.really_changes(0), ReallyChanges::Unknown | ReallyChanges::Yes));
+    }
+
+    #[test]
+    fn segments_cover_the_input() {
+        use SegmentStatus::{Ignored, Read, Unread};
+        let text = format!("starting\n{PLAN}\n# db.main will be destroyed\n{{\"msg\":\"done\"}}");
+        let Plan { segments, source, .. } = read(&text);
+        assert_eq!(segments.iter().map(|each| source.slice(each.span)).collect::<String>(), text);
+        assert_eq!(
+            segments.iter().map(|each| each.status).collect::<Vec<_>>(),
+            [Ignored, Read, Unread, Ignored]
+        );
     }
 }

@@ -29,4 +29,5 @@ fn says_more(change: &ResourceChange) -> bool {
         || !change.other_reasons.is_empty()
         || !change.secrets.is_empty()
         || change.changes_secrecy
+        || change.has_elided_values()
 }

@@ -3,13 +3,12 @@
 use super::state_values::with_state_values;
 use crate::decide::{Documents, NewIs, PlanFacts, ResourceDecision, StatedChanges, Upstream, limits};
 use crate::explain::{SecretTexts, SideLabels};
-use crate::model::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
+use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
 use crate::report::{DisplayContext, ExplainedDecision, ReviewedResource};
 use crate::rules::Rules;
-use crate::schema::{Action, Certainty, Counts, Format, Options, Outcome, ReplaceOrder, Resource, Verdict};
+use crate::schema::{Action, Certainty, Counts, Options, Outcome, ReplaceOrder, Resource, Verdict};
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
-use json_diff::kinds::Dialect;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
@@ -99,7 +98,7 @@ pub fn decide(
         configured: change.configured.clone(),
         new_is: match change.section {
             Section::Output => NewIs::Output,
-            Section::Planned if plan.format != Format::TerraformPlan => NewIs::Inputs,
+            Section::Planned if !change.tool.plans_state => NewIs::Inputs,
             Section::Planned => NewIs::Planned,
             Section::Drift => NewIs::Service,
         },
@@ -113,7 +112,7 @@ pub fn decide(
         upstream: effects.upstream,
         unknowns_may_change: effects.unknowns_may_change,
         has_unknown_reason: change.has_unknown_reason,
-        counts_removed_keys: plan.format == Format::DiffLog,
+        counts_removed_keys: plan.sides == ComparedSides::Printed,
     };
     let plan_facts = Rc::new(plan_facts);
     let changes = match &change.values {
@@ -132,7 +131,7 @@ pub fn decide(
     };
     let decision = Rc::new(ResourceDecision::new(&documents, rules, options, plan_facts));
     let display = DisplayContext {
-        labels: side_labels(plan.format, change.section),
+        labels: side_labels(plan, change),
         secret_texts: Rc::clone(secret_texts),
         lacks_state_secrets: false,
     };
@@ -153,11 +152,13 @@ fn for_changes(plan_facts: &PlanFacts) -> PlanFacts {
 }
 
 /// How messages name the two sides of a change.
-fn side_labels(format: Format, section: Section) -> SideLabels {
-    let whole = if section == Section::Output { "The value" } else { SideLabels::default().whole };
-    let (old, new) = match (format, section) {
-        (Format::TerraformPlan, Section::Planned) => ("in state", "in your program"),
-        (Format::PulumiExport, _) => ("in the old state", "in the new state"),
+fn side_labels(plan: &Plan, change: &ResourceChange) -> SideLabels {
+    let whole = if change.section == Section::Output { "The value" } else { SideLabels::default().whole };
+    let (old, new) = match (plan.sides, change.section) {
+        (ComparedSides::Planned, Section::Planned) if change.tool.plans_state => {
+            ("in state", "in your program")
+        }
+        (ComparedSides::States, _) => ("in the old state", "in the new state"),
         (_, Section::Drift) => ("in state", "at the service"),
         (_, Section::Output) => ("before", "after"),
         _ => (SideLabels::default().old, SideLabels::default().new),
@@ -185,13 +186,15 @@ pub fn documents(plan: &Plan, change: &ResourceChange, limits: Limits) -> Result
     let state = read(part(state.filter(|_| !is_state && !state_paths.is_empty())))?;
     let resolved = || with_state_values([old.as_ref()?, new.as_ref()?, state.as_ref()?], sides, limits);
     let old = resolved().or(old);
-    let new = match unknown {
-        Some(unknown) if json::holds_true(&unknown, unknown.root()) => {
-            Some(json::with_unknowns(new.as_ref(), &unknown, plan.mark))
+    let overlay = |side: Option<Document>, mask: Option<&Document>| match mask {
+        Some(mask) if json::holds_true(mask, mask.root()) => {
+            Some(json::with_unknowns(side.as_ref(), mask, plan.mark))
         }
-        _ => new,
+        _ => side,
     };
-    let [old, new] = [old, new].map(|side| side.map_or_else(none, Rc::new));
+    let elided = read(part(sides.elided))?;
+    let [old, new] = [old, overlay(new, unknown.as_ref())]
+        .map(|side| side.and_then(|side| overlay(Some(side), elided.as_ref())).map_or_else(none, Rc::new));
     Ok(Documents::new(old, new))
 }
 
@@ -207,7 +210,10 @@ fn nothing() -> Document {
 /// that may be unknown.
 fn consequences(documents: &Documents, change: &ResourceChange) -> PatternSet {
     let new = &documents.new;
-    if new.kind(new.root()) != json::NodeKind::Map || new.marks_within(new.root()).is_empty() {
+    if change.has_elided_values()
+        || new.kind(new.root()) != json::NodeKind::Map
+        || new.marks_within(new.root()).is_empty()
+    {
         return PatternSet::default();
     }
     let is_unknown = |node: NodeId| {
@@ -234,6 +240,7 @@ fn described(plan: &Plan, index: usize, resource: Resource) -> Resource {
     let answered = change.calls.iter().rev().map(|call| &call.stables).find(|stables| !stables.is_empty());
     Resource {
         id: index as u32,
+        stack: plan.stacks[change.stack].name.clone(),
         address: change.address.clone(),
         r#type: change.r#type.clone(),
         previous_address: change.previous_address.clone(),
@@ -259,9 +266,10 @@ fn certainty(plan: &Plan, change: &ResourceChange, action: Action, resource: &Re
         return Certainty::Past;
     }
     let Counts { real, spurious, masked, unknown, .. } = resource.counts;
-    let is_open = match change.tool.dialect {
-        Dialect::Json => action == Action::Update && real + spurious + masked == 0,
-        Dialect::Pulumi => matches!(action, Action::Update | Action::Replace),
+    let is_open = if change.tool.diffs_on_apply {
+        matches!(action, Action::Update | Action::Replace)
+    } else {
+        action == Action::Update && real + spurious + masked == 0
     };
     if is_open && unknown > 0 { Certainty::Possible } else { Certainty::Definite }
 }

@@ -5,9 +5,8 @@
 //! that a function made of it stays unknown.
 
 use super::resource;
-use crate::model::{ChangeValues, Dependency, Plan, ResourceChange, StatedChange};
+use crate::model::{ChangeValues, Dependency, Plan, ReferenceDetail, ResourceChange, StatedChange};
 use json_diff::json::{Document, Limits, NodeId, NodeKind};
-use json_diff::kinds::Dialect;
 use json_diff::pulumi_value;
 use std::collections::BTreeSet;
 
@@ -73,7 +72,7 @@ pub fn gives_value(
         let follows = |texts: &BTreeSet<Vec<u8>>, others: &BTreeSet<Vec<u8>>, document: &Document| {
             texts.iter().any(|text| !others.contains(text) && has(document, text))
         };
-        return source.tool.dialect == Dialect::Pulumi
+        return source.tool.references == ReferenceDetail::Property
             && follows(&before, &after, &taken.old)
             && follows(&after, &before, &taken.new);
     };

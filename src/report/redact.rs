@@ -8,8 +8,8 @@ use crate::schema::{
     DiffKind, Embedded, Event, Evidence, FieldAction, Finding, FindingDetail, Fix, FixKind, FixedProperty,
     Format, Grade, Group, Happens, InnerRule, Input, Link, LinkKind, MovedElement, Outcome, PathStep,
     PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder, Report, Resource,
-    SettledBy, Settlement, Severity, ShownValue, SuggestedOutcomes, Suggestion, Summary, TextPart,
-    UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueType, Verdict,
+    SettledBy, Settlement, Severity, ShownValue, Stack, SuggestedOutcomes, Suggestion, Summary, TextPart,
+    Tool, UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueType, Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -81,7 +81,7 @@ macro_rules! without_names {
 without_names! {
     bool u32 &'static str
     Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind Format Grade Input LinkKind ProviderMethod Range
-    ReallyChanges ReplaceOrder SettledBy Severity Summary ValueType
+    ReallyChanges ReplaceOrder SettledBy Severity Summary Tool ValueType
     CanonicalValues Evidence ShownValue TextPart
 }
 
@@ -175,8 +175,9 @@ structs! {
     Outcome: action at_least certainty replaces;
     PropertyDiff: path kind input_diff;
     ProviderCall: method end preview has_old refused ignore_changes happens disagreements changes;
-    Report: schema format identical summary resources drift outputs;
-    Resource: id address r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
+    Report: schema format identical summary stacks resources drift outputs;
+    Resource: id stack address r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
+    Stack: name tool version complete omits_unchanged;
     Settlement: kind text;
     Because: path event of by;
     Happens: action order certainty reasons;

@@ -12,6 +12,7 @@ mod input;
 mod options;
 mod outcome;
 mod report;
+mod stack;
 mod suggestion;
 mod value;
 mod words;
@@ -32,6 +33,7 @@ pub use outcome::{
     PropertyDiff, ReplaceOrder, Stated, SuggestedOutcomes, UpdateBody, Verdict,
 };
 pub use report::{ActionCounts, Report, Resource, Summary};
+pub use stack::{Stack, Tool};
 pub use suggestion::{Grade, InnerRule, Suggestion};
 pub use value::{
     MaskReason, PathStep, ShownValue, UnlistedKey, UnlistedKeys, UnlistedKind, ValueChange, steps,
@@ -60,7 +62,7 @@ mod tests {
     fn the_types_of_the_package_are_fresh() {
         let config = Config::default();
         let declarations = declarations!(&config;
-            Action FieldAction Certainty Format Report Summary ActionCounts Outcome Verdict PropertyDiff DiffKind
+            Action FieldAction Certainty Format Stack Tool Report Summary ActionCounts Outcome Verdict PropertyDiff DiffKind
             Resource Happens ProviderMethod CallEnd ProviderCall ValueChange Because Event Fix FixKind FixedProperty AddressMove ReallyChanges ReplaceOrder SuggestedOutcomes Counts Affects Affected Link LinkKind CausedBy UpdateBody ChangedProperty PropertyAction PathStep Finding ChangeKind ChangedBy Classification
             Cause Evidence Settlement SettledBy Embedded MovedElement Group FindingDetail CanonicalValues TextPart TextOp AlignedElements Suggestion InnerRule Grade UnlistedKind UnlistedKeys UnlistedKey ShownValue ValueType MaskReason Diagnostic Severity Input
             Range Position DetectedFormat Confidence WordDescription Family EqualityKind Dialect ThreeWayPolicy Override OldIs LimitOptions

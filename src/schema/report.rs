@@ -4,6 +4,7 @@ use super::cascade::CausedBy;
 use super::finding::Counts;
 use super::input::Format;
 use super::outcome::{Action, Happens, Outcome, UpdateBody, Verdict};
+use super::stack::Stack;
 use serde::{Serialize, Serializer};
 #[cfg(test)]
 use ts_rs::TS;
@@ -22,6 +23,8 @@ pub struct Report {
     pub identical: bool,
     /// Counts over the resources.
     pub summary: Summary,
+    /// At least one for a plan. Empty for a pair of documents and for refused input.
+    pub stacks: Vec<Stack>,
     /// The resources in the order of the input; of a pair of documents, one.
     pub resources: Vec<Resource>,
     /// Resources that were changed outside the tool, as a plan lists them.
@@ -41,6 +44,7 @@ impl Default for Report {
             format: Format::Pair,
             identical: false,
             summary: Summary::default(),
+            stacks: Vec::new(),
             resources: Vec::new(),
             drift: Vec::new(),
             outputs: Vec::new(),
@@ -102,6 +106,8 @@ impl Serialize for ActionCounts {
 pub struct Resource {
     /// Unique in the report, over resources, drift and outputs.
     pub id: u32,
+    /// The name of its stack; empty for a pair of documents.
+    pub stack: String,
     /// Its address or URN; empty for a pair of documents.
     pub address: String,
     /// Its type; for a pair, that of the options.
@@ -149,6 +155,7 @@ impl From<Outcome> for Resource {
     fn from(plain: Outcome) -> Resource {
         Resource {
             id: 0,
+            stack: String::new(),
             address: String::new(),
             r#type: String::new(),
             previous_address: None,

@@ -1,6 +1,18 @@
 //! One folder per tool, with its readers and its profile.
 
+pub mod cloudformation;
 pub mod custom;
 pub mod databricks;
 pub mod pulumi;
 pub mod terraform;
+
+use crate::input::reader::ToolFormats;
+
+/// The reader registry. The first match wins.
+pub static TOOLS: &[&ToolFormats] = &[
+    &terraform::formats::FORMATS,
+    &pulumi::formats::FORMATS,
+    &databricks::formats::FORMATS,
+    &cloudformation::formats::FORMATS,
+    &custom::formats::FORMATS,
+];

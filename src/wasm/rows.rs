@@ -16,14 +16,16 @@ pub fn plan_row<'r>(comparison: &'r Comparison) -> impl Serialize {
     let rows = |resources: &'r [Resource]| {
         resources.iter().map(|each| resource_row(comparison, each)).collect::<Vec<_>>()
     };
-    let Report { schema, format, summary, resources, drift, outputs, identical: _ } = comparison.report();
-    (schema, format, summary, rows(resources), rows(drift), rows(outputs))
+    let Report { schema, format, summary, stacks, resources, drift, outputs, identical: _ } =
+        comparison.report();
+    (schema, format, summary, rows(resources), rows(drift), rows(outputs), stacks)
 }
 
 /// Most resources are unchanged, and have only the beginning of it.
 fn resource_row(comparison: &Comparison, resource: &Resource) -> impl Serialize {
     let Resource {
         id,
+        stack,
         address,
         r#type,
         previous_address,
@@ -50,7 +52,7 @@ fn resource_row(comparison: &Comparison, resource: &Resource) -> impl Serialize 
             deferred,
         )
     });
-    (id, address, r#type, happens, counts.unchanged, change)
+    (id, address, r#type, happens, counts.unchanged, change, stack)
 }
 
 fn outcome_row(Outcome { action, at_least, certainty, replaces }: &Outcome) -> impl Serialize {

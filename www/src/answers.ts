@@ -209,6 +209,7 @@ function item({ section, resource }: Placed): Item {
     id,
     section,
     address,
+    ...(resource.qualifiedAddress && { stack: resource.stack }),
     type,
     action,
     deposed,

@@ -137,6 +137,8 @@ export interface Item {
   id: number;
   section: PlanSection;
   address: string;
+  /** Set only if the plan has several stacks. */
+  stack?: string;
   type: string;
   /** What the plan does; where it says nothing, what the values come to. */
   action: Action;

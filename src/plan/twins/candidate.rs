@@ -1,7 +1,7 @@
 //! Objects that may have another address than before.
 
 use super::values::Values;
-use crate::model::{Plan, ResourceChange, Section, Settings, WrittenResource, address_of, address_parts};
+use crate::model::{ATTRIBUTES, Place, Plan, ResourceChange, Section, Settings, WrittenResource};
 use crate::plan::cascade::DependencyGraph;
 use crate::plan::resource;
 use crate::schema::Action;
@@ -64,7 +64,7 @@ impl<'p> Candidate<'p> {
             action,
             address: &change.address,
             r#type: &change.r#type,
-            place: Place::new(&change.address),
+            place: (change.tool.parse_address)(&change.address),
             old,
             new,
             identities,
@@ -102,12 +102,9 @@ impl<'p> Candidate<'p> {
     }
 }
 
-/// Names that a service gives to an object.
-pub const IDENTITIES: [&str; 3] = ["id", "arn", "self_link"];
-
 /// Those of an object by its values, or the one that a document is.
 fn identities_in(document: &Document) -> Vec<String> {
-    let members = IDENTITIES.iter().filter_map(|name| document.member(document.root(), name));
+    let members = ATTRIBUTES.identities.iter().filter_map(|name| document.member(document.root(), name));
     let texts = members.chain([document.root()]).filter(|node| document.kind(*node) == NodeKind::String);
     texts.map(|node| document.text(node)).collect()
 }
@@ -132,9 +129,8 @@ pub type Index = IndexMap<String, Vec<usize>>;
 
 /// All objects that may have another address, and where to find them.
 pub struct Candidates<'p> {
+    /// Sorted by change index.
     pub all: Vec<Candidate<'p>>,
-    /// For each change of the plan its number.
-    by_change: Vec<Option<usize>>,
     /// The instances of each resource.
     by_resource: Index,
     /// By what they have before, and afterwards.
@@ -142,11 +138,9 @@ pub struct Candidates<'p> {
 }
 
 impl<'p> Candidates<'p> {
-    pub fn new(all: Vec<Candidate<'p>>, changes: usize) -> Candidates<'p> {
-        let mut by_change = vec![None; changes];
+    pub fn new(all: Vec<Candidate<'p>>) -> Candidates<'p> {
         let (mut by_resource, mut by_text) = (Index::default(), [Index::default(), Index::default()]);
         for (number, candidate) in all.iter().enumerate() {
-            by_change[candidate.index] = Some(number);
             by_resource.entry(candidate.resource()).or_default().push(number);
             for (index, values) in by_text.iter_mut().zip([&candidate.old, &candidate.new]) {
                 for text in values.iter().flat_map(|(_, value)| &value.texts) {
@@ -158,11 +152,14 @@ impl<'p> Candidates<'p> {
                 }
             }
         }
-        Candidates { all, by_change, by_resource, by_text }
+        Candidates { all, by_resource, by_text }
     }
 
     pub fn of_change(&self, change: usize) -> Option<&Candidate<'p>> {
-        self.by_change[change].map(|number| &self.all[number])
+        self.all
+            .binary_search_by_key(&change, |candidate| candidate.index)
+            .ok()
+            .map(|number| &self.all[number])
     }
 
     /// The instances of the resource that one is of, in the order of the plan.
@@ -184,55 +181,4 @@ impl<'p> Candidates<'p> {
 
 fn text_of(r#type: &str, text: &str) -> String {
     format!("{type}\n{text}")
-}
-
-/// Where an object stands in the program.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Place {
-    /// The modules around it; for Pulumi, the types of its parents.
-    pub module: String,
-    pub name: String,
-    /// The key of `count` or `for_each`.
-    pub key: String,
-}
-
-impl Place {
-    /// `module.a["x"].aws_instance.b[0]`, or a URN.
-    pub fn new(address: &str) -> Place {
-        if let Some((parents, name)) = address.strip_prefix("urn:pulumi:").and_then(|urn| {
-            let mut parts = urn.splitn(4, "::").skip(2);
-            parts.next().zip(parts.next())
-        }) {
-            let module = parents.rsplit_once('$').map_or("", |(module, _)| module);
-            return Place { module: module.to_owned(), name: name.to_owned(), key: String::new() };
-        }
-        let mut parts = address_parts(address);
-        let last = parts.pop().unwrap_or_default();
-        parts.pop();
-        Place { module: address_of(&parts), name: last.name.to_owned(), key: last.instance.to_owned() }
-    }
-
-    /// Whether it is one of `for_each`: such a key names the object.
-    pub fn has_text_key(&self) -> bool {
-        self.key.starts_with("[\"")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn places_of_addresses() {
-        let table = [
-            ("aws_instance.b", ["", "b", ""]),
-            ("module.a[\"x.y\"].aws_instance.b[0]", ["module.a[\"x.y\"]", "b", "[0]"]),
-            ("urn:pulumi:dev::app::my:Site$aws:s3/bucket:Bucket::logs::x", ["my:Site", "logs::x", ""]),
-            ("urn:pulumi:dev::app::aws:s3/bucket:Bucket::logs", ["", "logs", ""]),
-        ];
-        for (address, [module, name, key]) in table {
-            let expected = Place { module: module.to_owned(), name: name.to_owned(), key: key.to_owned() };
-            assert_eq!(Place::new(address), expected, "{address}");
-        }
-    }
 }

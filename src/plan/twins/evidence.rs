@@ -1,7 +1,8 @@
 //! What speaks for two objects being one, and how sure that makes it.
 
-use super::candidate::{Candidate, Candidates, IDENTITIES, Place};
+use super::candidate::{Candidate, Candidates};
 use super::values::KnownValue;
+use crate::model::{ATTRIBUTES, Place};
 use crate::schema::Grade;
 
 /// Characters of one value that count.
@@ -9,12 +10,6 @@ const COUNTED: usize = 12;
 
 /// Equal characters that are enough where nothing else speaks for a pair; shorter texts are no names.
 pub const ENOUGH: usize = 5;
-
-/// Properties that name an object for people: two may have the same name in two places.
-const NAMES: [&str; 3] = ["name", "identifier", "domain_name"];
-
-/// Values that many objects have.
-const COMMON: [&str; 6] = ["true", "1", "Managed by Terraform", "0.0.0.0/0", "::/0", "Enabled"];
 
 /// What the rest of a plan says of a pair.
 pub struct Surroundings {
@@ -53,7 +48,9 @@ impl RenameEvidence {
             return evidence;
         }
         let asked = after.new.iter().filter(|(name, _)| after.is_written(name));
-        for (name, value) in asked.filter(|(name, _)| !IDENTITIES.contains(name)) {
+        for (name, value) in
+            asked.filter(|(name, _)| !ATTRIBUTES.identities.iter().any(|known| known == name))
+        {
             let recorded = before.old.get(name);
             let is_equal = value.fits(recorded);
             let names =
@@ -64,10 +61,12 @@ impl RenameEvidence {
                     |value: &KnownValue| value.texts.iter().any(|text| ends_one(text, &before.identities));
                 if !is_equal {
                     evidence.is_same_identity = Some(false);
-                } else if NAMES.contains(&name) || recorded.is_some_and(is_last) {
+                } else if ATTRIBUTES.names.iter().any(|known| known.as_str() == name)
+                    || recorded.is_some_and(is_last)
+                {
                     evidence.is_same_identity.get_or_insert(true);
                 }
-            } else if NAMES.contains(&name) && !value.is_open {
+            } else if ATTRIBUTES.names.iter().any(|known| known.as_str() == name) && !value.is_open {
                 evidence.has_same_name |= is_equal;
                 if !is_equal {
                     evidence.is_same_identity = Some(false);
@@ -77,7 +76,11 @@ impl RenameEvidence {
                 evidence.different += 1;
                 continue;
             }
-            for text in value.texts.iter().filter(|text| !COMMON.contains(&text.as_str())) {
+            for text in value
+                .texts
+                .iter()
+                .filter(|text| !ATTRIBUTES.common_values.iter().any(|known| known.as_str() == text.as_str()))
+            {
                 let weight = text.len().min(COUNTED);
                 evidence.weight += weight;
                 evidence.distinct += if candidates.is_distinct(before.r#type, text) { weight } else { 0 };
@@ -152,9 +155,11 @@ fn ends_one(text: &str, identities: &[String]) -> bool {
 
 /// Whether the new object comes into another region than that of the old one: an address that is moved would leave the old one behind.
 fn is_elsewhere(before: &Candidate, after: &Candidate) -> bool {
-    // arn:aws:sqs:REGION:ACCOUNT:NAME
-    let of_arn = before.old.first("arn").and_then(|arn| arn.split(':').nth(3));
-    let old = of_arn.filter(|region| !region.is_empty()).or_else(|| before.old.first("region"));
+    let in_identifier = ATTRIBUTES
+        .region_fields
+        .iter()
+        .find_map(|(name, field)| before.old.first(name)?.split(':').nth(*field));
+    let old = in_identifier.filter(|region| !region.is_empty()).or_else(|| before.old.first("region"));
     let new = after.new.first("region").or(after.region());
     old.zip(new).is_some_and(|(old, new)| old != new)
 }

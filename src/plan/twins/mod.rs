@@ -11,7 +11,6 @@ mod renamed;
 mod table;
 mod values;
 
-pub use candidate::Place;
 pub use evidence::ENOUGH;
 pub use table::{Twin, Twins};
 pub use values::Values;
@@ -23,13 +22,18 @@ use candidate::{Candidate, Candidates, action, is_successor};
 use json_diff::json::Limits;
 use std::collections::BTreeSet;
 
-/// Finds them.
+/// Searches each stack separately: a move cannot cross states.
 pub fn twins(plan: &Plan, graph: &DependencyGraph, limits: Limits) -> Twins {
     let mut twins = Twins::new(plan.changes.len());
-    let candidates = Candidates::new(candidates(plan, graph, limits), plan.changes.len());
-    lists::find(&candidates, &mut twins);
-    modules::find(&candidates, &mut twins);
-    renamed::find(&candidates, &mut twins);
+    let mut stacks: Vec<_> = plan.stacks.iter().map(|_| Vec::new()).collect();
+    for candidate in candidates(plan, graph, limits) {
+        stacks[plan.changes[candidate.index].stack].push(candidate);
+    }
+    for candidates in stacks.into_iter().map(Candidates::new) {
+        lists::find(&candidates, &mut twins);
+        modules::find(&candidates, &mut twins);
+        renamed::find(&candidates, &mut twins);
+    }
     twins
 }
 

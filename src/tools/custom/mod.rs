@@ -1,5 +1,6 @@
 //! Input from a custom tool: lists of old and new values, and printed diffs.
 
+pub mod formats;
 pub mod pairs;
 pub mod printed_diff;
 mod profile;

@@ -6,13 +6,27 @@ use crate::input::cursor::Cursor;
 use crate::model::{ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::schema::LinkKind;
 use crate::tools::pulumi::state::{members, unknown};
-use json_diff::diagnostic::Code;
+use json_diff::diagnostic::{Code, Span};
 use std::rc::Rc;
 
 /// Members that name a resource, the best first.
 const NAMES: [&str; 4] = ["address", "urn", "name", "id"];
 
-pub fn read(builder: &mut PlanBuilder, pair: Cursor) {
+/// Each list is a stack. Pairs outside a list share one.
+pub fn read(builder: &mut PlanBuilder, pairs: &[Cursor]) {
+    let continues_list = |one: &Cursor, next: &Cursor| {
+        let gap = Span { start: one.span().end, end: next.span().start };
+        !builder.source.slice(gap).trim_start().starts_with(']')
+    };
+    let lists: Vec<_> = pairs.chunk_by(continues_list).collect();
+    builder.read_stacks(&PROFILE, &lists, |builder, pairs, _| {
+        for pair in pairs {
+            read_pair(builder, *pair);
+        }
+    });
+}
+
+fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
     if !builder.is_whole(pair, "an element") {
         return;
     }

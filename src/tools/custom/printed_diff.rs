@@ -5,9 +5,10 @@
 
 use super::profile::PROFILE;
 use super::python_literal::literal;
-use crate::model::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
+use crate::input::builder::PlanBuilder;
+use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
 use crate::schema::Format;
-use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::diagnostic::{Code, Span};
 use json_diff::diff::Side;
 use json_diff::json::{self, Document, Limits, ParseFailure, Source, quoted};
 use json_diff::pulumi_value;
@@ -39,22 +40,14 @@ impl PrintedDiff {
     /// The plan that says this and nothing else.
     pub fn into_plan(self) -> Plan {
         let PrintedDiff { source, change, unread } = self;
-        let mut problems = Vec::new();
+        let mut builder = PlanBuilder::new(&source, Span::default(), Limits::default());
         if unread > 0 {
             let lines = if unread == 1 { "one line".to_owned() } else { format!("{unread} lines") };
             let message = format!("the values in {lines} cannot be read");
-            problems.push(Problem::new(Code::PlanEntry, message, None));
+            builder.report(Code::PlanEntry, message, None);
         }
-        Plan {
-            source,
-            mark: Span::default(),
-            format: Format::DiffLog,
-            changes: vec![change],
-            secrets: Vec::new(),
-            marked: Vec::new(),
-            is_past: false,
-            problems,
-        }
+        builder.changes.push(change);
+        Plan { sides: ComparedSides::Printed, ..builder.finish(Format::DiffLog, &PROFILE) }
     }
 }
 

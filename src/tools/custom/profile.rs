@@ -1,6 +1,11 @@
-//! The tool's semantics.
+//! The semantics of custom resource lists.
 
-use crate::model::ToolProfile;
-use json_diff::kinds::Dialect;
+use crate::model::{ReferenceDetail, ToolProfile};
+use crate::tools::pulumi::urn;
 
-pub static PROFILE: ToolProfile = ToolProfile { id: "custom", dialect: Dialect::Json };
+pub static PROFILE: ToolProfile = ToolProfile {
+    // A list may name its resources by URN.
+    parse_address: urn::place,
+    references: ReferenceDetail::Resource,
+    ..ToolProfile::DEFAULT
+};

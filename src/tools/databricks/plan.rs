@@ -27,8 +27,19 @@ const ACTIONS: [(&str, Action); 9] = [
 /// The version that is known.
 const VERSION: &str = "2";
 
-/// Reads a plan; `top` is the object that has `plan`, or what somebody cut out of it: the entries, or one of them.
-pub fn read(builder: &mut PlanBuilder, top: Cursor) {
+/// Each plan is a stack. Consecutive single entries share one.
+pub fn read(builder: &mut PlanBuilder, documents: &[Cursor]) {
+    let plans: Vec<_> = documents.chunk_by(|one, next| is_entry(*one) && is_entry(*next)).collect();
+    builder.read_stacks(&PROFILE, &plans, |builder, documents, stack| {
+        for document in documents {
+            builder.stacks[stack].version = document.text_of("cli_version");
+            read_document(builder, *document);
+        }
+    });
+}
+
+/// Reads a whole plan, its `plan` member, or one entry.
+fn read_document(builder: &mut PlanBuilder, top: Cursor) {
     if let Some(version) =
         top.get("plan_version").and_then(Cursor::written).filter(|version| version != VERSION)
     {
@@ -184,11 +195,13 @@ fn has_entries(document: Cursor) -> bool {
 
 /// Whether a document is such a plan, or a part of it.
 pub fn is_plan(document: Cursor) -> bool {
-    if is_entry(document) || has_entries(document) {
+    if has_entries(document) {
         return true;
     }
     let Some(plan) = document.get("plan").filter(|plan| plan.kind() == NodeKind::Map) else { return false };
-    document.has("plan_version") || has_entries(plan)
+    // The Terraform engine omits `plan_version`.
+    let is_empty_plan = document.has("cli_version") && plan.members().len() == 0;
+    document.has("plan_version") || is_empty_plan || has_entries(plan)
 }
 
 #[cfg(test)]

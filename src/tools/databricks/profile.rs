@@ -1,6 +1,10 @@
-//! The tool's semantics.
+//! The semantics of Databricks bundles.
 
-use crate::model::ToolProfile;
-use json_diff::kinds::Dialect;
+use crate::model::{ConfigSyntax, ToolProfile};
+use crate::schema::Tool;
 
-pub static PROFILE: ToolProfile = ToolProfile { id: "databricks", dialect: Dialect::Json };
+pub static PROFILE: ToolProfile = ToolProfile {
+    info: Tool { id: "databricks", cli: Some("databricks"), ..ToolProfile::DEFAULT.info },
+    syntax: ConfigSyntax::Yaml,
+    ..ToolProfile::DEFAULT
+};

@@ -5,6 +5,7 @@
 use super::calls::{Call, ResourceCalls};
 use super::profile::PROFILE;
 use super::reasons::{DiffReasons, Inputs};
+use super::stacks::assign_stacks;
 use super::state::{members, unchanged, unknown};
 use super::urn::type_in;
 use crate::input::builder::PlanBuilder;
@@ -36,6 +37,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
         builder.changes.push(planned);
         builder.changes.extend(drift);
     }
+    assign_stacks(builder);
 }
 
 /// Whether a call has no response, or an existing resource was checked but never diffed.

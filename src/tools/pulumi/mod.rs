@@ -6,13 +6,15 @@
 pub mod calls;
 pub mod engine;
 pub mod events;
+pub mod formats;
 pub mod grpc_log;
 pub mod preview;
-mod profile;
+pub mod profile;
 pub mod reasons;
 pub mod replace_paths;
 pub mod rule_file;
 pub mod stack_export;
+mod stacks;
 pub mod state;
 pub mod step;
 pub mod urn;

@@ -4,20 +4,24 @@ use super::step::{PreviewStep, Spelling, Steps};
 use crate::input::builder::PlanBuilder;
 use crate::input::cursor::{Cursor, documents};
 use json_diff::diagnostic::Code;
+use std::collections::BTreeSet;
 
 pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let mut steps = Steps::default();
     let mut errors = 0;
     for digest in documents(roots) {
         builder.expect_list(digest, "steps");
-        for step in digest.elements_of("steps") {
-            match PreviewStep::read(builder, step, Spelling::Preview) {
-                Some(step) if step.finds_drift(builder.source) => {
-                    let drift = step.drift(builder);
-                    builder.changes.push(drift);
-                }
-                Some(step) => steps.add(step),
-                None => {}
+        let read: Vec<_> = digest
+            .elements_of("steps")
+            .filter_map(|step| PreviewStep::read(builder, step, Spelling::Preview))
+            .collect();
+        let gone = refresh_deletions(&read, digest);
+        for (index, step) in read.into_iter().enumerate() {
+            if gone.contains(&index) || step.finds_drift(builder.source) {
+                let drift = step.drift(builder);
+                builder.changes.push(drift);
+            } else {
+                steps.add(step);
             }
         }
         errors += digest
@@ -27,6 +31,27 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     }
     incomplete(builder, errors);
     steps.push_changes(builder);
+    builder.stacks.values_mut().for_each(|stack| stack.omits_unchanged = true);
+    builder.report_plan_count(roots.len());
+}
+
+/// Finds `delete` steps that precede a `create` of the same URN: a refresh found the object gone. The summary must confirm this by
+/// not counting them as deletions.
+fn refresh_deletions(steps: &[PreviewStep], digest: Cursor) -> BTreeSet<usize> {
+    let (mut created, mut gone, mut planned) = (BTreeSet::new(), BTreeSet::new(), 0);
+    for (index, step) in steps.iter().enumerate().rev() {
+        if step.op == "create" {
+            created.insert(&step.urn);
+        } else if step.op == "delete" && step.deposed_id().is_none() && created.contains(&step.urn) {
+            gone.insert(index);
+        } else if step.op == "delete" {
+            planned += 1;
+        }
+    }
+    let counted = digest
+        .get("changeSummary")
+        .and_then(|summary| summary.get("delete").map_or("0", Cursor::json).parse::<usize>().ok());
+    if counted.is_some_and(|counted| counted <= planned) { gone } else { BTreeSet::new() }
 }
 
 /// Says that a run failed. What its errors say may hold secrets.

@@ -1,6 +1,24 @@
-//! The tool's semantics.
+//! The semantics of Pulumi.
 
-use crate::model::ToolProfile;
+use super::urn;
+use crate::model::{ConfigSyntax, ReferenceDetail, ToolProfile};
+use crate::schema::Tool;
 use json_diff::kinds::Dialect;
 
-pub static PROFILE: ToolProfile = ToolProfile { id: "pulumi", dialect: Dialect::Pulumi };
+pub static PROFILE: ToolProfile = ToolProfile {
+    info: Tool {
+        id: "pulumi",
+        cli: Some("pulumi"),
+        counts_unchanged: false,
+        strict_imports: true,
+        names_stacks: true,
+        ..ToolProfile::DEFAULT.info
+    },
+    dialect: Dialect::Pulumi,
+    parse_address: urn::place,
+    syntax: ConfigSyntax::Program,
+    references: ReferenceDetail::Property,
+    diffs_on_apply: true,
+    prints_state_changes: true,
+    ..ToolProfile::DEFAULT
+};

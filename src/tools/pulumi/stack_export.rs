@@ -2,14 +2,15 @@
 //! checkpoints write (upstream: `sdk/go/common/apitype/core.go`).
 
 use super::profile::PROFILE;
+use super::stacks::{STACK, assign_stacks};
 use super::state::{
-    ResourceState, STACK, deposed_id, input_sides, old_object, output_sides, secrets, stack_outputs,
+    ResourceState, deposed_id, input_sides, old_object, output_sides, secrets, stack_outputs,
 };
 use crate::input::builder::PlanBuilder;
 use crate::input::cursor::Cursor;
 use crate::input::extract::with_marks;
 use crate::input::skipped_keys::is_skipped;
-use crate::model::{ChangeValues, Plan, ResourceChange, Section, SideSpans};
+use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, Format, Stated};
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
@@ -47,7 +48,8 @@ pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
     let is_reported = |problem: &Problem| builder.problems.iter().any(|other| other.code == problem.code);
     let malformed = new_problem.or(old_problem).filter(|problem| !is_reported(problem));
     builder.problems.extend(malformed);
-    Some(builder.finish(Format::PulumiExport))
+    assign_stacks(&mut builder);
+    Some(Plan { sides: ComparedSides::States, ..builder.finish(Format::PulumiExport, &PROFILE) })
 }
 
 /// Whether a document is one of the texts that [`exports`] reads.

@@ -1,6 +1,7 @@
 //! A resource on one side, as a state, a step or an event has it, and two of them side by side.
 
 use super::profile::PROFILE;
+use super::stacks::stack_of;
 use super::urn::{provider_in, type_in};
 use crate::input::builder::PlanBuilder;
 use crate::input::cursor::Cursor;
@@ -10,9 +11,6 @@ use json_diff::diagnostic::Span;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::{self, signature};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The type of the resource that stands for the stack.
-pub const STACK: &str = "pulumi:pulumi:Stack";
 
 /// A resource on one side.
 #[derive(Clone, Debug)]
@@ -228,11 +226,14 @@ pub fn stack_outputs(
     old: Option<&ResourceState>,
     new: Option<&ResourceState>,
 ) -> Vec<ResourceChange> {
+    let Some(root) = new.or(old) else { return Vec::new() };
+    let stack = stack_of(builder, &root.urn);
     let [old, new] = [old, new].map(|side| members(builder, side.and_then(|side| side.outputs)));
     let added = new.iter().filter(|(name, _)| !old.contains_key(*name));
     let value =
         |side: &MemberSpans, name: &str| side.get(name).copied().filter(|span| !builder.is_null(*span));
     let entry = |name: &String| ResourceChange {
+        stack,
         values: ChangeValues::Pair(SideSpans {
             old: value(&old, name),
             new: value(&new, name),

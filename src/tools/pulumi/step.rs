@@ -3,9 +3,10 @@
 
 use super::profile::PROFILE;
 use super::reasons::{DiffReasons, Inputs};
+use super::stacks::{STACK, assign_stacks};
 use super::state::{
-    MemberSpans, ResourceState, STACK, StateMark, exported_values, input_sides, members, old_object,
-    output_sides, secrets, settings, stack_outputs, unchanged, unknown,
+    MemberSpans, ResourceState, StateMark, exported_values, input_sides, members, old_object, output_sides,
+    secrets, settings, stack_outputs, unchanged, unknown,
 };
 use super::urn::type_in;
 use crate::input::builder::PlanBuilder;
@@ -98,6 +99,11 @@ pub struct PreviewStep {
 impl PreviewStep {
     /// Reads a step; one without a URN is reported and left out.
     pub fn read(builder: &mut PlanBuilder, step: Cursor, spelling: Spelling) -> Option<PreviewStep> {
+        let op = step.text_of("op").unwrap_or_default();
+        // An internal step that configures a provider and concerns no resource.
+        if op == "extend-parameterize" {
+            return None;
+        }
         let Some(urn) = step.text_of("urn") else {
             builder.report(Code::PlanEntry, "a step has no URN; it is left out", step.span());
             return None;
@@ -111,7 +117,7 @@ impl PreviewStep {
         });
         let of_state = new.as_ref().or(old.as_ref()).map(|state| state.r#type.clone());
         Some(PreviewStep {
-            op: step.text_of("op").unwrap_or_default(),
+            op,
             r#type: of_state.unwrap_or_else(|| type_in(&urn)),
             urn,
             old,
@@ -167,7 +173,7 @@ impl PreviewStep {
     }
 
     /// The id of what it destroys, if that was replaced before, in this run or in an earlier one.
-    fn deposed_id(&self) -> Option<&str> {
+    pub fn deposed_id(&self) -> Option<&str> {
         let is_gone = matches!(self.action(), Some(Action::Delete | Action::Forget));
         self.old.as_ref().filter(|_| is_gone)?.deposed_id.as_deref()
     }
@@ -249,6 +255,7 @@ impl Steps {
             let change = resource_change(builder, &step, order);
             builder.changes.push(change);
         }
+        assign_stacks(builder);
     }
 
     /// The steps of each resource. What happens to the old one under the name that it had belongs to the new one. What was replaced in

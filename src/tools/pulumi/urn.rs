@@ -1,5 +1,19 @@
 //! Names of resources: `urn:pulumi:STACK::PROJECT::PARENT$TYPE::NAME`.
 
+use crate::model::Place;
+
+/// Splits a URN into stack, project, qualified type and name.
+pub fn fields(urn: &str) -> Option<[&str; 4]> {
+    let mut fields = urn.strip_prefix("urn:pulumi:")?.splitn(4, "::");
+    Some([fields.next()?, fields.next()?, fields.next()?, fields.next()?])
+}
+
+pub fn place(urn: &str) -> Place {
+    let Some([_, _, types, name]) = fields(urn) else { return Place::dotted(urn) };
+    let parents = types.rsplit_once('$').map_or("", |(parents, _)| parents);
+    Place { module: parents.to_owned(), name: name.to_owned(), key: String::new() }
+}
+
 /// The type of a resource: without the types of its parents.
 pub fn type_in(urn: &str) -> String {
     let qualified = urn.split("::").nth(2).unwrap_or(urn);
@@ -14,6 +28,12 @@ pub fn provider_in(reference: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn parses_places() {
+        let Place { module, name, key } = place("urn:pulumi:dev::app::my:Site$a:b:C::logs::x");
+        assert_eq!([module, name, key], ["my:Site", "logs::x", ""]);
+    }
 
     #[test]
     fn types_in_urns() {

@@ -5,6 +5,7 @@
 //! configuration to the resources that a property uses; where that ends, [`locals`] goes by the values, and
 //! [`triggers`] by what the state says.
 
+pub mod formats;
 mod locals;
 pub mod plan;
 mod profile;

@@ -7,7 +7,7 @@ use crate::input::builder::PlanBuilder;
 use crate::input::cursor::Cursor;
 use crate::model::address::without_instances;
 use crate::model::{ChangeValues, OldObject, ResourceChange, Section, SideSpans};
-use crate::schema::{Action, ReplaceOrder, Stated};
+use crate::schema::{Action, Event, ReplaceOrder, Stated};
 use json_diff::diagnostic::{Code, Span};
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
@@ -15,7 +15,9 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// What a list of actions comes to, and the order where it is a replacement.
-const ACTIONS: [(&[&str], Action, Option<ReplaceOrder>); 10] = [
+const ACTIONS: [(&[&str], Action, Option<ReplaceOrder>); 11] = [
+    // OpenTofu 1.11 lists ephemeral resources, which are never stored.
+    (&["open"], Action::NoOp, None),
     (&["no-op"], Action::NoOp, None),
     (&["create"], Action::Create, None),
     (&["read"], Action::Read, None),
@@ -39,8 +41,23 @@ const OTHER_REASONS: [(&str, &str); 3] = [
 /// The action reason where properties force the replacement: their paths stand in `replace_paths`.
 const CANNOT_UPDATE: &str = "replace_because_cannot_update";
 
-/// Reads a plan; `top` is the object that has `resource_changes`.
-pub fn read(builder: &mut PlanBuilder, top: Cursor) {
+pub fn read(builder: &mut PlanBuilder, plans: &[Cursor]) {
+    builder.read_stacks(&PROFILE, plans, read_stack);
+    builder.report_plan_count(plans.len());
+}
+
+fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
+    let stack = &mut builder.stacks[stack];
+    stack.version = top.text_of("terraform_version");
+    stack.complete = !is_partial(top);
+    let is_from_opentofu = |name: Cursor| name.json().starts_with("\"registry.opentofu.org/");
+    if top
+        .elements_of("resource_changes")
+        .filter_map(|change| change.get("provider_name"))
+        .any(is_from_opentofu)
+    {
+        stack.tool.cli = Some("tofu");
+    }
     version(builder, top);
     let configuration = top.span_of("configuration").and_then(|span| builder.read_part(span));
     secrets::collect(builder, top, configuration.as_ref());
@@ -89,6 +106,23 @@ pub fn read(builder: &mut PlanBuilder, top: Cursor) {
         let entry = values(builder, entry, change);
         builder.changes.push(entry);
     }
+    infer_destroy(&mut builder.changes, is_partial(top));
+}
+
+/// Whether `-target` or a deferral left changes for another run.
+fn is_partial(top: Cursor) -> bool {
+    top.get("complete").is_some_and(|flag| flag.kind() == NodeKind::False) && !top.flag("errored")
+}
+
+/// Recognizes `-destroy`, which deletes everything without a reason. A partial plan proves it only for resources still configured.
+fn infer_destroy(changes: &mut [ResourceChange], is_partial: bool) {
+    let mut planned = changes.iter().filter(|change| change.section == Section::Planned);
+    let deletes_all =
+        planned.all(|change| matches!(change.stated_action(), Some(Action::Delete | Action::Read)));
+    for change in changes {
+        change.delete_event =
+            (deletes_all && (!is_partial || change.written.is_some())).then_some(Event::Destroy);
+    }
 }
 
 /// Reports what the plan says of itself: an unknown version, or that it is not complete.
@@ -113,8 +147,7 @@ fn version(builder: &mut PlanBuilder, top: Cursor) {
         let message = format!("the apply also runs actions, and what these do is not told here: {actions}");
         builder.report(Code::PlanActions, message, top.span_of("action_invocations"));
     }
-    let is_false = |name| top.get(name).is_some_and(|flag| flag.kind() == NodeKind::False);
-    if is_false("complete") && !top.flag("errored") {
+    if is_partial(top) {
         let message = "the plan is not complete: another run is needed for what was put off or left out";
         builder.report(Code::PlanContinued, message, top.span_of("complete"));
     }
@@ -195,6 +228,10 @@ fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> R
     }
     let is_update = stated.as_ref().is_some_and(|stated| stated.action == Action::Update);
     let is_forgotten = known.is_some_and(|(names, ..)| names.contains(&"forget"));
+    if actions == ["open"] {
+        // Ephemeral values are often credentials, and there is nothing to compare them with.
+        return ResourceChange { stated, ..entry };
+    }
     ResourceChange {
         stated,
         old_object: if is_forgotten { OldObject::Survives } else { OldObject::Managed },

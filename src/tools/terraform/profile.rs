@@ -1,6 +1,22 @@
-//! The tool's semantics.
+//! The semantics of Terraform and `OpenTofu`.
 
-use crate::model::ToolProfile;
-use json_diff::kinds::Dialect;
+use crate::model::{ConfigSyntax, ToolProfile};
+use crate::schema::{Event, Tool};
 
-pub static PROFILE: ToolProfile = ToolProfile { id: "terraform", dialect: Dialect::Json };
+pub static PROFILE: ToolProfile = ToolProfile {
+    info: Tool { id: "terraform", cli: Some("terraform"), applies_plan: true, ..ToolProfile::DEFAULT.info },
+    syntax: ConfigSyntax::Blocks,
+    reasons: &[
+        ("delete_because_no_resource_config", Event::Removed),
+        ("delete_because_no_module", Event::Removed),
+        ("delete_because_no_move_target", Event::Removed),
+        ("delete_because_wrong_repetition", Event::Repetition),
+        ("delete_because_count_index", Event::CountIndex),
+        ("delete_because_each_key", Event::EachKey),
+    ],
+    late_read_reason: Some("read_because_dependency_pending"),
+    plans_state: true,
+    cascades_silently: false,
+    triggers_by_resource: true,
+    ..ToolProfile::DEFAULT
+};

@@ -1,21 +1,10 @@
 // Sentences that no verdict waits for.
 
-import type { Format, Grade, SettledBy, ValueType } from "whyreplace";
+import type { Grade, SettledBy, ValueType } from "whyreplace";
 import { counted, number, size } from "../messages.js";
 import type { Takeaway } from "../protocol.js";
 
-export const FORMAT = {
-  "terraform-plan": "Terraform plan",
-  "pulumi-preview": "Pulumi preview",
-  "pulumi-events": "Pulumi engine events",
-  "pulumi-export": "Pulumi export",
-  "pulumi-grpc-log": "Pulumi provider log",
-  "databricks-plan": "Databricks plan",
-  "diff-log": "log of differences",
-  pairs: "list of pairs",
-  pair: "pair",
-  refused: "not a plan",
-} satisfies Record<Format, string>;
+export { FORMAT } from "#package/tools/index.js";
 
 /** How sure a suggestion is; what must be true for it, in front of and behind the core's words; what its button says. */
 export const GRADE = {

@@ -68,12 +68,13 @@ function ofResources(
     const { schema, format, identical } = report;
     return { ...compared(report), schema, format, identical, diagnostics };
   }
-  const { schema, format, summary } = report;
+  const { schema, format, summary, stacks } = report;
   const reduced = (resource: Resource): Resource => ({ ...place(resource), ...compared(resource) });
   return {
     schema,
     format,
     summary,
+    stacks,
     diagnostics,
     resources: report.resources.map(reduced),
     drift: report.drift.map(reduced),
@@ -136,6 +137,8 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     id,
     deferred,
     address: names.address(address),
+    stack: resource.stack,
+    ...(resource.qualifiedAddress && { qualifiedAddress: names.address(resource.qualifiedAddress) }),
     previousAddress: previousAddress && names.address(previousAddress),
     deposed: deposed && LAZY_TEXT.leftOut,
     because: because.map(({ event, by, ...cause }) => ({

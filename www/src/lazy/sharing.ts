@@ -10,6 +10,7 @@ import {
   toMarkdown,
 } from "whyreplace";
 import { withOthers } from "#package/resources.js";
+import { qualifiedName } from "#package/stacks.js";
 import { type ComparisonController, sizeOfAll } from "../comparison.js";
 import { isEmpty, textOf } from "../documents.js";
 import type { Page } from "../navigation.js";
@@ -142,7 +143,9 @@ export class Sharing {
     const known = FILTER_NAMES.find((name) => name === filter);
     const resources = this.resources();
     if (known !== undefined && resources !== undefined) resources.filter = known;
-    return items.find(({ address }) => address === resource);
+    return items.find(
+      ({ stack = "", address }) => address === resource || qualifiedName(stack, address) === resource,
+    );
   }
 
   /** Something else takes the place of what came with a link. */
@@ -203,8 +206,11 @@ export class Sharing {
     if (shown === undefined || report === undefined) return undefined;
     const { view } = this.#viewed;
     // Its address may be another one there.
-    const index = withOthers(shown).findIndex(({ address }) => address === view?.resource);
-    const resource = withOthers(report)[index]?.address;
+    const index = withOthers(shown).findIndex(
+      (each) => (each.qualifiedAddress ?? each.address) === view?.resource,
+    );
+    const viewed = withOthers(report)[index];
+    const resource = viewed?.qualifiedAddress ?? viewed?.address;
     return { report, ...(resource === undefined ? {} : { view: { ...view, resource } }) };
   }
 
@@ -212,7 +218,12 @@ export class Sharing {
   get #viewed(): Pick<Shared, "view"> {
     const { plan, resource } = this.comparison.answer ?? {};
     return plan && resource
-      ? { view: { filter: this.resources()?.filter ?? "changes", resource: resource.address } }
+      ? {
+          view: {
+            filter: this.resources()?.filter ?? "changes",
+            resource: resource.qualifiedAddress ?? resource.address,
+          },
+        }
       : {};
   }
 

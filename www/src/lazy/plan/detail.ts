@@ -5,12 +5,12 @@ import type { Fix, Snippet } from "whyreplace";
 import { stakeWeight } from "#package/text/stakes.js";
 import { capitalised } from "#package/text/strings.js";
 import { ACTION } from "#package/text/verdict.js";
+import { addressParts } from "#package/tools/names.js";
 import { type Decided, outcomeOf, TONE } from "../../headline.js";
 import { ACTION_GLYPH, counted, number, orderOf, UNLISTED } from "../../messages.js";
 import { breakable, marked, sentence } from "../../view/text.js";
 import { conversation } from "./conversation.js";
 import { BOX, type Graph, type GraphBox, graphOf } from "./graph.js";
-import { partsOf } from "./list.js";
 
 export interface Detail {
   answer: Decided;
@@ -36,12 +36,14 @@ function opening({ answer, alike, go }: Detail): TemplateResult {
   const { resource, told } = answer;
   const { address, type, happens, plain, deposed } = resource;
   const { action } = happens ?? plain;
-  const { module, name } = partsOf(address);
+  const { module, name } = addressParts(address);
   const isNamed = address.includes(type);
-  const about = [module, isNamed ? "" : type, deposed === null ? "" : `deposed ${deposed}`];
+  const stack = resource.qualifiedAddress ? resource.stack : "";
+  const about = [stack, module, isNamed ? "" : type, deposed === null ? "" : `deposed ${deposed}`];
   const { change = "", stake = "", really = "" } = told ?? {};
   // What the headline says is not said again.
-  const isSaid = answer.plan?.opening[0]?.includes(`\`${address}\` ${change}`) ?? false;
+  const isSaid =
+    answer.plan?.opening[0]?.includes(`\`${resource.qualifiedAddress ?? address}\` ${change}`) ?? false;
   return html`<section role="group" class="verdict ${TONE[action]}" data-region tabindex="-1" aria-label="Verdict">
     ${about.join("") === "" ? nothing : html`<p class="about" dir="auto">${marked(about.filter((part) => part !== "").join(" · "))}</p>`}
     <h2 class="address" title=${address}><span class="sign ${action}" aria-hidden="true">${ACTION_GLYPH[action]}</span> <code dir="auto">${breakable(name)}</code></h2>
@@ -145,7 +147,7 @@ function line({ from, x, y }: GraphBox): string {
 }
 
 function node({ addresses: [first = "", ...others], action, property, from }: GraphBox, go: Detail["go"]) {
-  const { name } = partsOf(first);
+  const { name } = addressParts(first);
   const why = from === null ? "" : ` through ${property ?? "a dependency"}`;
   return html`<button class="node ${TONE[action]}" title="${first}${why}" @click=${() => go(first)}>
     <span class="sign ${action}" aria-hidden="true">${ACTION_GLYPH[action]}</span>

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
+import { addressParts } from "#package/tools/names.js";
 import { TONE } from "../../headline.js";
 import { ACTION_GLYPH, FILTER, number, TEXT } from "../../messages.js";
 import type { Item, Why } from "../../protocol.js";
@@ -125,7 +126,8 @@ function group(view: List, name: string, rows: readonly ListRow[], all: readonly
 
 function option({ chosen, whys }: List, row: ListRow, all: readonly ListRow[]): TemplateResult {
   const { item, alike } = row;
-  const { module, name } = partsOf(item.address);
+  const { module, name } = addressParts(item.address);
+  const context = [item.stack, module].filter(Boolean).join(" · ");
   return html`<li
     id="item-${item.id}"
     role="option"
@@ -134,7 +136,7 @@ function option({ chosen, whys }: List, row: ListRow, all: readonly ListRow[]): 
     aria-posinset=${all.indexOf(row) + 1}
     aria-setsize=${all.length}
   >
-    ${module === "" ? nothing : html`<small class="module" dir="auto">${marked(module)}</small>`}
+    ${context === "" ? nothing : html`<small class="module" dir="auto">${marked(context)}</small>`}
     <span class="sign ${item.action}" aria-hidden="true">${ACTION_GLYPH[item.action]}</span>
     <code class="name" dir="auto" title=${item.address}>${breakable(name)}</code>
     ${alike.length === 0 ? nothing : html`<span class="alike">and ${number(alike.length)} more</span>`}
@@ -171,15 +173,4 @@ function pages({ items, resources, turned }: List, count: number, all: number) {
     ${TEXT.page(from + 1, from + count, all)}
     <button class="small" aria-disabled=${from + count >= all} @click=${() => turned(page + 1)}>Later</button>
   </p>`;
-}
-
-/** An address in two parts, so that the name is seen first: the modules around it, or the type of a URN. */
-export function partsOf(address: string): { module: string; name: string } {
-  if (address.startsWith("urn:pulumi:")) {
-    const end = address.lastIndexOf("::");
-    const before = address.slice(0, end);
-    return { module: before.slice(before.lastIndexOf("::") + 2), name: address.slice(end + 2) };
-  }
-  const modules = /^(?:module\.[^.[]+(?:\[(?:"(?:[^"\\]|\\.)*"|\d+)\])?\.)+/.exec(address)?.[0] ?? "";
-  return { module: modules.slice(0, -1), name: address.slice(modules.length) };
 }

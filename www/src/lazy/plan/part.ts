@@ -129,7 +129,8 @@ export class PlanPart {
   }
 
   goTo(address: string) {
-    const item = this.items.find((item) => item.address === address);
+    const stack = this.items.find(({ id }) => id === this.comparison.chosen)?.stack;
+    const item = this.items.find((item) => item.stack === stack && item.address === address);
     if (item === undefined) return;
     // The link that had the focus goes.
     this.#focus("#list");

@@ -113,8 +113,8 @@ export class Resources {
     const { query } = this;
     if (this.#found?.items !== items || this.#found.query !== query) {
       const words = query.toLowerCase().split(/\s+/);
-      const has = ({ address, type }: Item) => {
-        const text = `${address} ${type}`.toLowerCase();
+      const has = ({ stack = "", address, type }: Item) => {
+        const text = `${stack} ${address} ${type}`.toLowerCase();
         return words.every((word) => text.includes(word));
       };
       const found = items.filter(has);
@@ -130,5 +130,14 @@ function commonOf(item: Item): string {
   const { section, address, type, action, stake, replaces, reasons, causedBy } = item;
   // What holds data is told by itself, and so is an update, of which the cause is not known yet.
   const isAlone = stake > 0 || (action === "update" && causedBy === null);
-  return JSON.stringify([section, type, action, replaces, reasons, causedBy, isAlone ? address : ""]);
+  return JSON.stringify([
+    item.stack,
+    section,
+    type,
+    action,
+    replaces,
+    reasons,
+    causedBy,
+    isAlone ? address : "",
+  ]);
 }

@@ -1,8 +1,8 @@
 // Steps in the languages of Pulumi programs, and for its command line.
 
+import type { Snippet, SnippetTable } from "../fixes/fix.js";
+import { PYTHON, shellWord, TYPESCRIPT, valueIn } from "../fixes/syntax.js";
 import type { FixFields } from "../generated/types.js";
-import type { Snippet, SnippetTable } from "./fix.js";
-import { PYTHON, shellWord, TYPESCRIPT, valueIn } from "./syntax.js";
 
 /** The same option of a resource in TypeScript and Python. */
 const option = (name: string, inTypeScript: string, inPython: string): Snippet[] => [
@@ -20,6 +20,8 @@ const listed = ({ properties }: FixFields) =>
 const ignored = (fix: FixFields) => option("ignoreChanges", listed(fix), listed(fix));
 
 export const PULUMI: SnippetTable = {
+  replaceOptions: "`--replace`",
+  triggerAdvice: "Leave its `replacementTrigger` as it was.",
   keep: recorded,
   "in-place": recorded,
   ignore: ignored,

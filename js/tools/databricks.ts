@@ -1,8 +1,8 @@
 // Steps for a Databricks bundle: lines of `databricks.yml`, and for authors of the command line's resources an entry of `resources.yml`.
 
+import type { Snippet, SnippetTable } from "../fixes/fix.js";
+import { shellWord, valueIn, YAML } from "../fixes/syntax.js";
 import type { FixedProperty, FixFields } from "../generated/types.js";
-import type { Snippet, SnippetTable } from "./fix.js";
-import { shellWord, valueIn, YAML } from "./syntax.js";
 
 export const DATABRICKS: SnippetTable = {
   keep: (fix) => [yaml(fix, fix.properties.flatMap(lines))],

@@ -1,14 +1,17 @@
 // Steps in the language of Terraform and OpenTofu. Each `resource` block is whole: in a file whose name ends in `_override.tf` it can be
 // tried without touching any other.
 
+import type { Snippet, SnippetTable } from "../fixes/fix.js";
+import { HCL, shellWord, valueIn } from "../fixes/syntax.js";
 import type { FixedProperty, FixFields } from "../generated/types.js";
-import type { Snippet, SnippetTable } from "./fix.js";
-import { HCL, shellWord, valueIn } from "./syntax.js";
 
 const hcl = (code: string): Snippet[] => [{ language: "hcl", code }];
 const shell = (...commands: string[]): Snippet[] => [{ language: "shell", code: commands.join("\n") }];
 
 export const TERRAFORM: SnippetTable = {
+  replaceOptions: "`-destroy` or `-replace`",
+  triggerAdvice:
+    "Take out of `replace_triggered_by` what need not replace it: of a whole resource, one attribute may be enough.",
   keep: (fix) => resource(fix, fix.properties.map(property)),
   "in-place": (fix) => resource(fix, fix.properties.map(property)),
   ignore: (fix) => resource(fix, [lifecycle(`ignore_changes = [${names(fix)}]`)]),

@@ -1,0 +1,28 @@
+// The presentation of each tool. Its semantics are in the report, as `Stack.tool`.
+
+import type { SnippetTable } from "../fixes/fix.js";
+import type { Format } from "../generated/types.js";
+import { DATABRICKS } from "./databricks.js";
+import { PULUMI } from "./pulumi.js";
+import { TERRAFORM } from "./terraform.js";
+
+/** By tool ID. */
+export const SNIPPETS: Readonly<Record<string, SnippetTable>> = {
+  terraform: TERRAFORM,
+  pulumi: PULUMI,
+  databricks: DATABRICKS,
+};
+
+/** Display names. */
+export const FORMAT = {
+  "terraform-plan": "Terraform plan",
+  "pulumi-preview": "Pulumi preview",
+  "pulumi-events": "Pulumi engine events",
+  "pulumi-export": "Pulumi export",
+  "pulumi-grpc-log": "Pulumi provider log",
+  "databricks-plan": "Databricks plan",
+  "diff-log": "log of differences",
+  pairs: "list of pairs",
+  pair: "pair",
+  refused: "not a plan",
+} satisfies Record<Format, string>;

@@ -1,0 +1,31 @@
+//! Providers' attribute conventions. This type is the schema of `data/attributes.json`.
+
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+pub static ATTRIBUTES: LazyLock<AttributeConventions> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../data/attributes.json"))
+        .unwrap_or_else(|_| unreachable!("invalid data/attributes.json"))
+});
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct AttributeConventions {
+    /// Unique identifiers assigned by the service.
+    pub identities: Vec<String>,
+    /// Display names, which need not be unique.
+    pub names: Vec<String>,
+    /// Values too common to be evidence of a rename.
+    pub common_values: Vec<String>,
+    /// Colon-separated identifiers, and the index of their region field.
+    pub region_fields: BTreeMap<String, usize>,
+    /// Read-only attributes, and the attribute that each merges with provider defaults.
+    pub derived: BTreeMap<String, String>,
+    /// Attributes that the state records only as a hash.
+    pub hashed: Vec<String>,
+    /// The suffix of a flag that makes changes to an attribute force replacement.
+    pub replace_switch_suffix: String,
+    /// By resource type, the attributes that form an import ID, if not `id`.
+    pub import_ids: BTreeMap<String, Vec<String>>,
+}

@@ -1,0 +1,37 @@
+//! Format detection, and hints for unsupported input.
+
+use super::profile::PROFILE;
+use super::{pairs, printed_diff};
+use crate::input::cursor::Cursor;
+use crate::input::reader::{DocumentUnit, PlanReader, ToolFormats};
+use crate::schema::Format;
+
+pub static FORMATS: ToolFormats = ToolFormats {
+    description: Some("a list of {\"old\", \"new\"}"),
+    readers: &[PlanReader {
+        format: Format::Pairs,
+        tool: &PROFILE,
+        matches: is_pair,
+        read: pairs::read,
+        unit: DocumentUnit::Item,
+    }],
+    read_text: |text| printed_diff::find(text).map(printed_diff::PrintedDiff::into_plan),
+    ..ToolFormats::NONE
+};
+
+/// `{"old", "new"}`. A named resource may omit one side, as `JSON.stringify` does for `undefined`.
+fn is_pair(document: Cursor) -> bool {
+    let (present, misspellings) = match (document.has("old"), document.has("new")) {
+        (true, true) => return true,
+        (false, false) => return false,
+        (false, true) => ("new", ["old", "before", "prev", "state"]),
+        (true, false) => ("old", ["new", "after", "next", "now"]),
+    };
+    // Reading `{"olds", "new"}` as a creation would hide a replacement.
+    let is_misspelled_side = |(key, value): (String, Cursor)| {
+        value.is_map() && misspellings.iter().any(|start| key.to_ascii_lowercase().starts_with(start))
+    };
+    document.get(present).is_some_and(Cursor::is_map)
+        && ["address", "urn", "name", "id", "type"].iter().any(|name| document.has(name))
+        && !document.members().any(is_misspelled_side)
+}

@@ -1,0 +1,81 @@
+//! Format detection, and hints for unsupported input.
+
+use super::profile::PROFILE;
+use super::stack_export::deployment;
+use super::{events, grpc_log, preview};
+use crate::input::cursor::Cursor;
+use crate::input::reader::{DocumentUnit, Hint, PlanReader, ToolFormats};
+use crate::schema::Format;
+
+pub static FORMATS: ToolFormats = ToolFormats {
+    description: Some("pulumi preview --json, engine events and provider logs of Pulumi"),
+    readers: &[
+        PlanReader {
+            format: Format::PulumiPreview,
+            tool: &PROFILE,
+            matches: is_preview,
+            read: preview::read,
+            unit: DocumentUnit::Plan { skip_echo: false },
+        },
+        PlanReader {
+            format: Format::PulumiEvents,
+            tool: &PROFILE,
+            matches: |root| is_event(root) || root.elements_of("events").any(is_event),
+            read: events::read,
+            unit: DocumentUnit::Record,
+        },
+        PlanReader {
+            format: Format::PulumiGrpcLog,
+            tool: &PROFILE,
+            matches: |root| {
+                root.text_of("method").is_some_and(|method| method.starts_with('/')) && root.has("request")
+            },
+            read: grpc_log::read,
+            unit: DocumentUnit::Record,
+        },
+    ],
+    hints: &[
+        (|root| deployment(root).is_some(), EXPORT),
+        (|root| root.has("result") && root.elements_of("resources").any(|each| each.has("urn")), SUMMARY),
+    ],
+    text_hint: |text| {
+        let markers = ["Previewing update", "pulumi:pulumi:Stack", "[urn=urn:pulumi:"];
+        markers.iter().any(|marker| text.contains(marker)).then_some(TEXT_PREVIEW)
+    },
+    root_keys: &["changeSummary", "steps", "diagnostics", "deployment", "checkpoint"],
+    first_keys: &["config", "steps", "sequence", "events", "method"],
+    markers: &["\"changeSummary\":", "\"resourcePreEvent\":"],
+    ..ToolFormats::NONE
+};
+
+const PREVIEW: &str = "Run `pulumi preview --json > plan.json` and use plan.json.";
+const TEXT_PREVIEW: Hint = Hint {
+    what: "a preview of Pulumi as text, in which values are cut and types are missing",
+    todo: PREVIEW,
+};
+const EXPORT: Hint = Hint {
+    what: "a state of Pulumi, which says nothing of a plan",
+    todo: "Run `pulumi preview --json > plan.json` and use plan.json; or export the state a second time, later, and compare the two as old and new.",
+};
+const SUMMARY: Hint = Hint { what: "the summary of a run of Pulumi, which has no values", todo: PREVIEW };
+
+fn is_preview(document: Cursor) -> bool {
+    let has_messages = || document.elements_of("diagnostics").any(|each| each.has("message"));
+    document.has("changeSummary")
+        || has_messages()
+        || document.elements_of("steps").any(|step| step.has("op") && step.has("urn"))
+}
+
+fn is_event(document: Cursor) -> bool {
+    const EVENTS: [&str; 8] = [
+        "resourcePreEvent",
+        "resOutputsEvent",
+        "resOpFailedEvent",
+        "errorEvent",
+        "preludeEvent",
+        "summaryEvent",
+        "diagnosticEvent",
+        "cancelEvent",
+    ];
+    document.has("timestamp") && EVENTS.iter().any(|name| document.has(name))
+}
