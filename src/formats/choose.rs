@@ -1,4 +1,4 @@
-//! The documents of a text → the plan to read: one document, or all of one format.
+//! Selects the reader and the documents that it receives.
 
 use super::detect;
 use crate::input::cursor::{Cursor, documents};
@@ -14,13 +14,13 @@ pub struct ChosenPlan<'d> {
     /// The reader of the first plan. Log lines that resemble pairs come last.
     pub reader: &'static PlanReader,
     pub documents: Vec<Cursor<'d>>,
-    /// How many documents were left out because they say the same as another one.
+    /// The number of skipped duplicates.
     pub repeated: usize,
     /// Documents of other formats, which are not read, and whether each is probably a log line.
     pub others: Vec<(Format, Span, bool)>,
 }
 
-/// Chooses the documents to read; nothing if none is of a format that is read.
+/// Returns `None` if no document has a supported format.
 pub fn choose<'d>(source: &Source, documents: &'d [Document]) -> Option<ChosenPlan<'d>> {
     let mut candidates = Vec::new();
     for root in documents.iter().map(Cursor::root) {
@@ -59,13 +59,13 @@ pub fn has_plan(document: &Document) -> bool {
     plans(Cursor::root(document)).into_iter().any(|plan| detect::reader(plan).is_some())
 }
 
-/// What the first document is that is known and holds no plan, and where it stands.
+/// The hint for the first recognized but unsupported document.
 pub fn first_hint(documents: &[Document]) -> Option<(Hint, Span)> {
     let mut candidates = documents.iter().map(Cursor::root).flat_map(plans);
     candidates.find_map(|document| Some((detect::hint(document)?, document.span())))
 }
 
-/// The plans of a document: itself, or what it wraps.
+/// Unwraps lists and wrapper objects.
 fn plans(root: Cursor<'_>) -> Vec<Cursor<'_>> {
     if root.kind() == NodeKind::List {
         return root.elements().filter(|element| element.is_map()).flat_map(plans).collect();

@@ -103,7 +103,7 @@ fn refuse_if_unreadable(plan: Plan) -> Result<Plan, ParseFailure> {
     Err(ParseFailure { source: plan.source, problem, earlier: plan.problems })
 }
 
-/// What a text is.
+/// Identifies the input format.
 pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
     let known = |format, confidence| DetectedFormat { format, confidence, hint: String::new() };
     let unknown = || DetectedFormat {
@@ -138,7 +138,7 @@ fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<String, ParseFailure> {
     Source::read(bytes)
 }
 
-/// The plan of a text in which no document is one: what somebody printed of one resource.
+/// Tries the text readers, or explains why the input is unsupported.
 fn without_documents(extracted: ExtractedDocuments) -> Result<Plan, ParseFailure> {
     let hint = first_hint(&extracted.documents);
     if let (None, Some(mut plan)) = (hint, read_text(extracted.source.text())) {

@@ -22,9 +22,9 @@ pub const DEFAULT_STACK: &str = "default";
 pub struct PlanBuilder<'s> {
     pub source: &'s Source,
     pub limits: Limits,
-    /// Where a text stands that marks a value as unknown.
+    /// The sentinel string for unknown values.
     mark: Span,
-    /// Where an empty object stands, for what is left out because it is one.
+    /// An empty object, for formats that omit them.
     pub empty: Span,
     /// Where damaged documents end.
     pub cuts: Vec<u32>,
@@ -141,7 +141,7 @@ impl<'s> PlanBuilder<'s> {
         }
     }
 
-    /// Whether all of a value stands in the text. One that is cut off is left out: what says that it is secret may be missing.
+    /// Reports a truncated value. Callers must skip it, because its sensitivity markers may be missing.
     pub fn is_whole(&mut self, value: Cursor, what: &str) -> bool {
         let ends_there = self.cuts.contains(&value.span().end);
         let is_cut =
@@ -152,7 +152,7 @@ impl<'s> PlanBuilder<'s> {
         !is_cut
     }
 
-    /// Reads a stretch with everything in it, and reports what is wrong there.
+    /// Parses a span fully and reports syntax errors.
     pub fn read_part(&mut self, span: Span) -> Option<Document> {
         match json::read_part(self.source, span, self.limits, NO_MARKS) {
             Ok(document) => Some(document),
@@ -163,7 +163,7 @@ impl<'s> PlanBuilder<'s> {
         }
     }
 
-    /// What is no JSON in a stretch whose values are not needed.
+    /// Validates a span whose values are not needed.
     pub fn damage_in(&self, span: Span) -> Option<Problem> {
         if json::plain_members(self.source, span, self.limits, NO_MARKS).is_some() {
             return None;
@@ -171,21 +171,21 @@ impl<'s> PlanBuilder<'s> {
         json::read_part(self.source, span, self.limits, NO_MARKS).err().map(|failure| failure.problem)
     }
 
-    /// Reads a stretch in outline.
+    /// Parses a span, skipping resource values.
     pub fn read_outline(&mut self, span: Span) -> Option<Document> {
         let skimmed = json::skim(self.source, span, self.limits, is_skipped);
         self.problems.extend(skimmed.problem);
         skimmed.document
     }
 
-    /// Remembers a stretch in which something may be marked as secret.
+    /// Records a span if it contains a secret marker.
     pub fn scan_for_secrets(&mut self, span: Span) {
         if json::contains(self.source.slice(span), signature::SECRET) {
             self.marked.push(span);
         }
     }
 
-    /// Leaves out the values of what is said to live on and has no values on one side: they would say that it is created or deleted.
+    /// Drops the values of a surviving resource with a missing side, which would look like a creation or deletion.
     pub fn leave_out_lone_sides(&mut self) {
         for change in self.changes.iter_mut().filter(|change| change.section != Section::Output) {
             let (ChangeValues::Pair(sides), Some(stated)) = (&change.values, &change.stated) else {
@@ -210,7 +210,7 @@ impl<'s> PlanBuilder<'s> {
         }
     }
 
-    /// Reports keys of the plan itself that stand more than once in an object. Those of values are found when these are compared.
+    /// Reports duplicate keys in the plan's structure. The comparison finds those inside values.
     pub fn report_repeated_keys(&mut self, document: &Document) {
         let repeated = diff::repeated_keys(document);
         let message = "this key stands again later in the same object; the last one counts";
@@ -218,12 +218,11 @@ impl<'s> PlanBuilder<'s> {
         self.problems.extend(first_of(repeated.into_iter().map(problem), "repeated keys follow."));
     }
 
-    /// Whether a stretch is null.
     pub fn is_null(&self, span: Span) -> bool {
         self.source.slice(span) == "null"
     }
 
-    /// Whether `true` may stand in a stretch.
+    /// A fast test with possible false positives.
     pub fn holds_true(&self, span: Span) -> bool {
         json::contains(self.source.slice(span), "tru")
     }

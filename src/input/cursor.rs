@@ -1,5 +1,4 @@
-//! A value of a plan's outline, for readers that go from member to member. What is in it is listed here, and not by each reader: that is less
-//! code for all of them.
+//! Navigates parsed JSON. Accessors treat a value of the wrong type as missing.
 
 use json_diff::diagnostic::Span;
 use json_diff::json::{self, Document, NodeId, NodeKind};
@@ -25,7 +24,6 @@ impl<'d> Cursor<'d> {
         self.document.kind(self.node)
     }
 
-    /// Where it stands in the text.
     pub fn span(self) -> Span {
         self.document.span(self.node)
     }
@@ -46,7 +44,7 @@ impl<'d> Cursor<'d> {
         self.document.member(self.node, name).is_some()
     }
 
-    /// Where a member stands, null or not.
+    /// The span of a member, even if it is null.
     pub fn span_of(self, name: &str) -> Option<Span> {
         self.document.member(self.node, name).map(|node| self.document.span(node))
     }
@@ -61,7 +59,6 @@ impl<'d> Cursor<'d> {
         (self.kind() == NodeKind::String).then(|| self.document.text(self.node))
     }
 
-    /// The text of a member.
     pub fn text_of(self, name: &str) -> Option<String> {
         self.get(name)?.text()
     }
@@ -89,7 +86,6 @@ impl<'d> Cursor<'d> {
         self.get(name).is_some_and(Cursor::is_true)
     }
 
-    /// The elements of a list; of anything else, none.
     pub fn elements(self) -> IntoIter<Cursor<'d>> {
         let mut elements = Vec::new();
         if self.kind() == NodeKind::List {
@@ -98,7 +94,6 @@ impl<'d> Cursor<'d> {
         elements.into_iter()
     }
 
-    /// The elements of a member that is a list.
     pub fn elements_of(self, name: &str) -> IntoIter<Cursor<'d>> {
         self.get(name).map(Cursor::elements).unwrap_or_default()
     }
@@ -108,12 +103,10 @@ impl<'d> Cursor<'d> {
         self.get(name).is_some_and(|member| member.kind() != NodeKind::List)
     }
 
-    /// The texts of a member that is a list of them.
     pub fn texts(self, name: &str) -> Vec<String> {
         self.elements_of(name).filter_map(Cursor::text).collect()
     }
 
-    /// The members of an object; of anything else, none.
     pub fn members(self) -> IntoIter<(String, Cursor<'d>)> {
         let mut members = Vec::new();
         if self.is_map() {
@@ -123,13 +116,12 @@ impl<'d> Cursor<'d> {
         members.into_iter()
     }
 
-    /// The members of a member that is an object.
     pub fn members_of(self, name: &str) -> IntoIter<(String, Cursor<'d>)> {
         self.get(name).map(Cursor::members).unwrap_or_default()
     }
 }
 
-/// The documents of a text: those that stand in a list, and those that stand by themselves.
+/// Flattens top-level lists.
 pub fn documents<'d>(roots: &[Cursor<'d>]) -> Vec<Cursor<'d>> {
     let is_list = |root: &Cursor| root.kind() == NodeKind::List;
     let of = |root: &Cursor<'d>| if is_list(root) { root.elements().collect() } else { vec![*root] };

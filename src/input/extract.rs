@@ -1,5 +1,4 @@
-//! A text as it was pasted → the JSON documents in it: between lines of a build log, with colours of a terminal or times before
-//! each line, several in one text, or cut off.
+//! Extracts JSON documents from input that may have log lines, ANSI escapes, timestamps or truncation.
 
 use super::skipped_keys::is_skipped;
 use json_diff::diagnostic::{Code, Problem, Span};
@@ -9,9 +8,9 @@ use json_diff::pulumi_value::signature;
 /// The documents in a text.
 #[derive(Debug)]
 pub struct ExtractedDocuments {
-    /// The text, and behind it what was made of it.
+    /// The input, followed by its repaired copy and the sentinels.
     pub source: Source,
-    /// Where a text stands that marks a value as unknown.
+    /// The sentinel string for unknown values.
     pub mark: Span,
     /// The part of the source that was searched: the input, or its repaired copy.
     pub searched: Span,
@@ -21,11 +20,10 @@ pub struct ExtractedDocuments {
     pub documents: Vec<Document>,
     /// Where damaged ones end.
     pub cuts: Vec<u32>,
-    /// What was passed over or repaired, and what could not be read.
     pub problems: Vec<Problem>,
 }
 
-/// Finds the documents in a text. Of a damaged one, what stands before the damage is found.
+/// Finds all documents. A malformed one is kept up to its first error.
 pub fn find(text: String, limits: Limits, first_keys: &[&str]) -> ExtractedDocuments {
     let repaired = repaired(&text);
     let (source, made, mark) = with_marks(text, repaired.as_ref().map_or("", |(clean, _)| clean));
@@ -56,10 +54,9 @@ pub fn with_marks(text: String, behind: &str) -> (Source, Span, Span) {
     (source, Span { start: tail.start, end: mark.start }, mark)
 }
 
-/// What stands behind the mark.
 const EMPTY: &str = "{}";
 
-/// Where the empty object stands that is behind a mark.
+/// The span of the empty object that follows the sentinel.
 pub fn empty_behind(mark: Span) -> Span {
     Span { start: mark.end, end: mark.end + EMPTY.len() as u32 }
 }
@@ -84,7 +81,7 @@ impl ExtractedDocuments {
                 if truncated.is_none() && is_truncated_start(text, at..start, end, first_keys) {
                     truncated = skimmed.problem;
                 }
-                // A line of a log may begin with a bracket. What was read in vain is not read again.
+                // A log line may start with a bracket. Resume after the failed parse to stay linear.
                 let inside = inside.map(|start| (start - within.start) as usize);
                 let next = inside.unwrap_or_else(|| line_end(text, start).max(end));
                 pass_over(text, at..next, &mut around);
@@ -149,11 +146,11 @@ fn is_truncated_start(text: &str, gap: std::ops::Range<usize>, stop: usize, firs
     token.is_empty() || begins_line && (is_plan_key || is_unterminated || ends_with_line)
 }
 
-/// Counts the lines of a stretch that hold something, and remembers where the first one stands.
+/// Counts skipped nonblank lines and records the offset of the first.
 fn pass_over(text: &str, stretch: std::ops::Range<usize>, around: &mut Option<(usize, usize)>) {
     let from = stretch.start;
     let stretch = text.get(stretch).unwrap_or_default();
-    // A comma or the end of a list between documents is no line.
+    // Ignore separators between documents.
     let is_something = |line: &&str| {
         !line.trim_matches(|mark: char| mark.is_whitespace() || matches!(mark, ',' | '\u{feff}')).is_empty()
     };
@@ -174,7 +171,7 @@ fn line_end(text: &str, from: usize) -> usize {
     text.get(from..).and_then(|rest| rest.find('\n')).map_or(text.len(), |at| from + at + 1)
 }
 
-/// The first list or object of a document, or of what is left of one, that has something in it.
+/// The first nonempty object, or list that contains an object.
 fn first_filled(document: &Document) -> Option<NodeId> {
     let root = document.root();
     if is_filled(document, root) {
@@ -191,7 +188,7 @@ fn is_filled(document: &Document, node: NodeId) -> bool {
     }
 }
 
-/// A text without what a terminal or a build log put into it, and what that was.
+/// Strips ANSI escapes and timestamps. Also returns a description for the diagnostic.
 fn repaired(text: &str) -> Option<(String, &'static str)> {
     let has_colour = json::contains(text, "\u{1b}[");
     let plain = if has_colour { without_colour(text) } else { String::new() };
@@ -253,7 +250,7 @@ fn stamp(line: &str) -> Option<usize> {
     Some(line.len() - rest.len())
 }
 
-/// What follows a text of a shape, in which `0` stands for any digit.
+/// Strips a prefix matching `shape`, in which `0` matches any digit.
 fn shaped<'t>(text: &'t str, shape: &str) -> Option<&'t str> {
     let fits = |(sign, wanted): (u8, u8)| if wanted == b'0' { sign.is_ascii_digit() } else { sign == wanted };
     let is_shaped = text.len() >= shape.len() && text.bytes().zip(shape.bytes()).all(fits);

@@ -1,4 +1,4 @@
-//! The keys under which a plan is passed over when it is read in outline: values, and trees whose keys are somebody's data.
+//! Keys whose values are parsed on demand. This is an optimization: a new format needs no entry.
 
 /// Whether the list or object under a key is read only when it is needed. Keys that are written with escapes are none of these.
 pub fn is_skipped(key: &[u8]) -> bool {

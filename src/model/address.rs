@@ -7,14 +7,13 @@ use json_diff::json;
 pub struct AddressPart<'a> {
     /// `m`
     pub name: &'a str,
-    /// `["x"]`; nothing where there is none.
+    /// `["x"]`, or empty.
     pub instance: &'a str,
 }
 
-/// Which instance of a part of an address is meant.
+/// Selects instances of one address part.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum WantedInstance {
-    /// That cannot be told.
     Any,
     /// The one of whoever refers to it.
     Same,
@@ -45,12 +44,12 @@ pub fn of_parts(parts: &[AddressPart]) -> String {
     parts.iter().map(|part| format!("{}{}", part.name, part.instance)).collect::<Vec<_>>().join(".")
 }
 
-/// Whether a reference is what another one begins with.
+/// Whether `reference` is a proper prefix of `other`.
 pub fn is_around(reference: &str, other: &str) -> bool {
     other.strip_prefix(reference).is_some_and(|rest| rest.starts_with(['.', '[']))
 }
 
-/// An address without what stands in brackets: `a.b["c"].d` → `a.b.d`.
+/// Removes instance keys: `a.b["c"].d` → `a.b.d`.
 pub fn without_instances(address: &str) -> String {
     parts(address).into_iter().map(|part| part.name).collect::<Vec<_>>().join(".")
 }
@@ -64,7 +63,7 @@ pub fn instances(address: &str) -> Vec<String> {
     parts(address).into_iter().map(|part| part.instance.to_owned()).collect()
 }
 
-/// Whether somebody who wants these means an address, by the instances of both.
+/// Whether the selectors match the referenced address's instance keys.
 pub fn are_meant(wanted: &[WantedInstance], of_user: &[String], of_used: &[String]) -> bool {
     wanted.iter().enumerate().all(|(index, wanted)| match wanted {
         WantedInstance::Any => true,

@@ -1,4 +1,4 @@
-//! A plan as every format comes out: what it says of each resource, whatever tool wrote it.
+//! One resource's change, independent of the tool.
 
 use super::address::WantedInstance;
 use super::profile::ToolProfile;
@@ -12,7 +12,7 @@ use std::rc::Rc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {
     Planned,
-    /// What happened outside the tool.
+    /// A change made outside the tool.
     Drift,
     /// A value that the whole gives out.
     Output,
@@ -35,18 +35,18 @@ pub struct ResourceChange {
     /// Which part of the report it belongs to.
     pub section: Section,
     pub address: String,
-    /// What others call it that use it: in Terraform, the address without the instance.
+    /// The address without instance keys, as dependencies refer to it.
     pub name: String,
     pub r#type: String,
     /// The address that it had.
     pub previous_address: Option<String>,
     /// The key of a deposed object.
     pub deposed: Option<String>,
-    /// Why it was put off.
+    /// The deferral reason.
     pub deferred: Option<String>,
-    /// What the plan says happens; nothing where it does not say.
+    /// The planned action, if the input states one.
     pub stated: Option<Stated>,
-    /// Why it is replaced, where that is no property (taint, a request, …): then it is replaced whatever its values say.
+    /// Reasons, such as taint, that force replacement regardless of the values.
     pub other_reasons: Vec<&'static str>,
     pub values: ChangeValues,
     pub tool: &'static ToolProfile,
@@ -55,21 +55,21 @@ pub struct ResourceChange {
     pub old_object: OldObject,
     /// The reason for a deletion that has no stated reason.
     pub delete_event: Option<Event>,
-    /// What the plan says that forces the replacement. It counts as an `immutable` rule behind all rules of the user.
+    /// Paths that force replacement. They act as `immutable` rules below the user's rules.
     pub replace_paths: Vec<Path>,
-    /// What the plan says that changes; nothing where this kind of plan names nothing.
+    /// Changed paths, if the format lists them.
     pub changed_paths: Option<Vec<Path>>,
     /// The `ignoreChanges` paths of a logged provider call.
     pub ignore_changes: Vec<String>,
-    /// Values that are secret, with any element for an element of a list.
+    /// Sensitive paths, with wildcards for list indexes.
     pub secrets: Vec<Path>,
-    /// Top-level properties that the program sets; nothing where that cannot be told.
+    /// Top-level properties set in the configuration, if known.
     pub configured: Option<Rc<BTreeSet<String>>>,
-    /// What the program writes of it; nothing where the plan does not say.
+    /// The resource's configuration, if the plan includes it.
     pub written: Option<Rc<WrittenResource>>,
     /// Settings beside its values: those of its provider, and options that were recorded with it.
     pub settings: Rc<Settings>,
-    /// Where nothing says what the program sets: an unknown property is one that the service sets.
+    /// Without `configured`, treat unknown properties as computed.
     pub unknown_is_computed: bool,
     /// Top-level properties of the new side with something unknown in them.
     pub unknown: Rc<BTreeSet<String>>,
@@ -80,69 +80,68 @@ pub struct ResourceChange {
     pub open_references: Rc<BTreeSet<String>>,
     /// Values of its old side that others may use, beside those that are compared.
     pub exported_values: Vec<Span>,
-    /// Something that the plan says of why it is replaced is not known, or cannot be read.
+    /// A replacement reason is unrecognized or malformed.
     pub has_unknown_reason: bool,
-    /// What its provider was asked, in the order of the log; in other plans, nothing.
+    /// Provider calls in log order. Empty for other formats.
     pub calls: Vec<LoggedCall>,
 }
 
-/// A call of a provider about a resource, and where its values stand in the log.
+/// One call in a provider log.
 #[derive(Clone, Debug)]
 pub struct LoggedCall {
     pub method: ProviderMethod,
     pub end: CallEnd,
-    /// Nothing was done yet.
     pub is_preview: bool,
-    /// The provider was told what there is so far.
+    /// Whether the request included prior values.
     pub has_old: bool,
     /// The properties that `Check` refused.
     pub refused: Vec<String>,
     pub ignore_changes: Vec<String>,
-    /// What it got and what it gave; of `Diff`, both sides that it compares.
+    /// Request and response values. For `Diff`, the two compared sides.
     pub values: SideSpans,
-    /// What it answered to `Diff`.
+    /// The `Diff` response.
     pub provider_diff: Option<Span>,
-    /// The properties that stay the same through the update, as it says there.
+    /// Properties that the response declares stable.
     pub stables: Vec<String>,
 }
 
-/// What a program writes of a resource.
+/// The shape of a resource's configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WrittenResource {
     /// Top-level properties and blocks.
     pub properties: BTreeSet<String>,
-    /// Which of them, and of what is in them, are blocks: `disk`, `disk.encryption`.
+    /// Paths of nested blocks: `disk`, `disk.encryption`.
     pub blocks: BTreeSet<String>,
-    /// Of a property that is set to something from elsewhere, what that is called: `var.size`.
+    /// The reference assigned to each property: `var.size`.
     pub sources: BTreeMap<String, String>,
 }
 
 /// Settings by name, each as JSON.
 pub type Settings = BTreeMap<String, String>;
 
-/// Where values stand in the text of the plan.
+/// The location of a change's values in the source.
 #[derive(Clone, Debug)]
 pub enum ChangeValues {
     Pair(SideSpans),
-    /// Nothing but what each change says, by path, with a third side.
+    /// Three-way values for the changed paths only.
     Changes(Vec<StatedChange>),
     /// None: the plan has an action only.
     None,
 }
 
-/// Both sides of a resource; one that does not exist is none.
+/// A side is `None` if the resource does not exist on it.
 #[derive(Clone, Debug, Default)]
 pub struct SideSpans {
     pub old: Option<Span>,
     pub new: Option<Span>,
-    /// Of the new one, what is not known yet: `true` at the same places.
+    /// A mask over `new`, with `true` for values known after apply.
     pub unknown: Option<Span>,
     /// Set if the input hides values. They are unknown on both sides, never absent. The mask has the shape of `unknown`, and is
     /// empty if the input hides even their names.
     pub elided: Option<Span>,
-    /// The old one as the service returned it, which is what some providers compare with.
+    /// The prior outputs.
     pub state: Option<Span>,
-    /// `state` is what the provider compares with.
+    /// Whether the provider compares with `state` instead of `old`.
     pub is_state: bool,
     /// Unless `is_state` is set: the paths at which `state` overrides `old`.
     pub state_paths: Vec<Path>,
@@ -154,15 +153,14 @@ pub struct SideSpans {
 #[derive(Clone, Debug)]
 pub struct StatedChange {
     pub path: Path,
-    /// What the plan says is done about it.
     pub action: Option<String>,
     /// Why, in the plan's words.
     pub reason: Option<String>,
-    /// What is recorded.
+    /// The value in state.
     pub old: Option<Span>,
-    /// What is asked for.
+    /// The desired value.
     pub new: Option<Span>,
-    /// What the service reports.
+    /// The live value.
     pub remote: Option<Span>,
 }
 
@@ -170,12 +168,12 @@ pub struct StatedChange {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Dependency {
     pub address: String,
-    /// The property that uses it, where the plan says so.
+    /// The referencing property, if known.
     pub property: Option<String>,
     pub kind: LinkKind,
-    /// What of the other one it uses, where the plan says so.
+    /// The referenced attribute, if known.
     pub attribute: Option<String>,
-    /// Which instances of it, part by part of its address; nothing where there are none.
+    /// One selector per address part. Empty matches every instance.
     pub instances: Vec<WantedInstance>,
 }
 

@@ -1,4 +1,4 @@
-//! A list of resources, each as `{"old", "new"}`, with what a tool knows of it beside: `oldIs`, and the addresses in `dependsOn`.
+//! Reads lists of `{"old", "new"}`, with optional `oldIs` and `dependsOn`.
 
 use super::profile::PROFILE;
 use crate::input::builder::PlanBuilder;

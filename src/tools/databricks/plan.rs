@@ -11,7 +11,6 @@ use json_diff::diagnostic::{Code, Span};
 use json_diff::json::NodeKind;
 use std::rc::Rc;
 
-/// What an entry says is done, and what that is here.
 const ACTIONS: [(&str, Action); 9] = [
     ("", Action::NoOp),
     ("skip", Action::NoOp),
@@ -78,7 +77,7 @@ fn resource_change(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> Resou
     let stated = known.map(|(_, action)| {
         let is_gone = entry.flag("gone");
         let reasons = if is_gone { vec!["gone".to_owned()] } else { Vec::new() };
-        // Of what is gone already only the entry in the state is left.
+        // The object is already gone, so only its state entry is removed.
         let action = if is_gone && *action == Action::Delete { Action::Forget } else { *action };
         Stated { action, reasons, order: None }
     });
@@ -119,7 +118,7 @@ fn resource_change(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> Resou
     }
 }
 
-/// What the service has of something that is destroyed, by name: some of it decides what goes with it.
+/// The live scalar attributes of a destroyed resource, for assessing data loss.
 fn settings(builder: &mut PlanBuilder, action: Option<Action>, remote: Option<Span>) -> Settings {
     let is_destroyed = matches!(action, Some(Action::Delete | Action::Replace));
     let state = remote.filter(|_| is_destroyed).and_then(|span| builder.read_part(span));

@@ -32,7 +32,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
         let message = "the event stream is incomplete: its summary counts more changes than it contains";
         builder.report(Code::PlanIncomplete, message, None);
     }
-    // Of several runs the last one is what is asked about.
+    // The last run decides.
     builder.is_past =
         events().filter_map(|event| event.get("summaryEvent")).last().is_some_and(is_of_whole_run);
     steps.push_changes(builder);
@@ -94,13 +94,13 @@ fn is_error(event: Cursor) -> bool {
     severity.as_deref() == Some("error") || event.has("errorEvent") || event.has("resOpFailedEvent")
 }
 
-/// Whether a summary is that of a run that did all that it wanted, and was no preview.
+/// Whether the summary is from a successful update rather than a preview.
 fn is_of_whole_run(summary: Cursor) -> bool {
     summary.get("isPreview").is_some_and(|is_preview| is_preview.kind() == NodeKind::False)
         && summary.text_of("result").as_deref() == Some("succeeded")
 }
 
-/// What a step that is done adds to the same step before it was done: outputs. After a look at a resource, it is what was found.
+/// Records a completed step's outputs, or the drift that a refresh found.
 fn done(builder: &mut PlanBuilder, steps: &mut Steps, step: PreviewStep) {
     match steps.begun(&step) {
         None => steps.add(step),

@@ -1,5 +1,4 @@
-//! Two exports of a state → the changes between them, resource by resource. The texts are what `pulumi stack export` and
-//! checkpoints write (upstream: `sdk/go/common/apitype/core.go`).
+//! Compares two stack exports or checkpoints (upstream: `sdk/go/common/apitype/core.go`).
 
 use super::profile::PROFILE;
 use super::stacks::{STACK, assign_stacks};
@@ -16,13 +15,13 @@ use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{self, Document, Limits, Source};
 
-/// Bytes at the start of a text in which an export shows that it is one: only its version and a few words stand before that.
+/// The number of leading bytes searched for an export's top-level key.
 const HEAD: usize = 2_000;
 
 /// Versions of exports that are read.
 const VERSIONS: [&str; 2] = ["3", "4"];
 
-/// Two states of a stack, resource by resource; nothing if the texts are anything else, or damaged.
+/// Returns `None` unless both inputs are exports.
 pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
     let is_like_one = |text: &[u8]| may_be_export(text) && text.len() <= limits.bytes as usize;
     if !is_like_one(&old) || !is_like_one(&new) {
@@ -57,14 +56,14 @@ pub fn is_export(document: &Document) -> bool {
     deployment(Cursor::root(document)).is_some() && may_be_export(document.source().bytes())
 }
 
-/// Whether the start of a text, in whatever encoding, has the word that an export has there.
+/// A fast pre-check. Dropping NUL bytes makes it work for UTF-16.
 fn may_be_export(text: &[u8]) -> bool {
     const WORDS: [&[u8]; 2] = [b"\"deployment\"", b"\"checkpoint\""];
     let head: Vec<u8> = text.iter().take(HEAD).copied().filter(|byte| *byte != 0).collect();
     WORDS.iter().any(|word| json::find(&head, word).is_some())
 }
 
-/// The document that a stretch is, if it is one and nothing else, and the first syntax error in its skipped sections.
+/// Parses a span that holds exactly one document. Also returns the first syntax error in skipped sections.
 fn whole(source: &Source, span: Span, limits: Limits) -> Option<(Document, Option<Problem>)> {
     let text = source.slice(span);
     let start = span.start + (text.len() - text.trim_start_matches('\u{feff}').len()) as u32;
@@ -87,12 +86,12 @@ fn version(builder: &mut PlanBuilder, export: Cursor) {
 struct StateResource<'d> {
     entry: Cursor<'d>,
     urn: String,
-    /// What tells it from the others with its URN: one that waits to be destroyed shares it with the one that replaced it.
+    /// Distinguishes a pending deletion from its replacement, which has the same URN.
     deposed_id: Option<String>,
 }
 
 impl StateResource<'_> {
-    /// Whether nothing of it changed, not even how it is written.
+    /// Byte-for-byte equality.
     fn is_same(&self, other: &StateResource) -> bool {
         json::are_same(self.entry.json().as_bytes(), other.entry.json().as_bytes())
     }
@@ -132,7 +131,7 @@ fn matched<'r, 'd>(
     pairs
 }
 
-/// Reads both sides of a resource. Most are what they were: then one side is read, and stands for both.
+/// Reads identical sides only once.
 fn push_pair(
     builder: &mut PlanBuilder,
     old: Option<&StateResource>,
@@ -146,7 +145,7 @@ fn push_pair(
     push_changes(builder, if is_same { &new } else { &changed }.as_ref(), new.as_ref(), is_malformed);
 }
 
-/// What became of a resource between two states. With another id it is another object.
+/// Infers the action. A changed ID means replacement.
 fn what_happened(
     source: &Source,
     old: Option<&ResourceState>,

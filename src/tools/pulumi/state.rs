@@ -21,19 +21,18 @@ pub struct ResourceState {
     pub inputs: Option<Span>,
     /// Left out where they are empty or not known yet.
     pub outputs: Option<Span>,
-    /// What the service calls it.
     pub id: Option<Span>,
     /// The same, if it was replaced and waits to be destroyed: it shares its URN with the new one.
     pub deposed_id: Option<String>,
     pub dependencies: Vec<Dependency>,
     /// Outputs that are secret, whatever their values look like.
     pub secret_outputs: Vec<String>,
-    /// What replaces it when it changes.
+    /// The `replacementTrigger` value.
     pub trigger: Option<Span>,
     pub marks: Vec<StateMark>,
 }
 
-/// What is said of a resource beside its values.
+/// A flag on a resource's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StateMark {
     /// It is to be replaced.
@@ -66,7 +65,6 @@ const MARKS: [(StateMark, MarkTest); 6] = [
     (StateMark::Retained, |state| state.flag("retainOnDelete")),
 ];
 
-/// Where the members of an object stand.
 pub type MemberSpans = BTreeMap<String, Span>;
 
 impl ResourceState {
@@ -74,7 +72,7 @@ impl ResourceState {
         self.marks.contains(&mark)
     }
 
-    /// Reads the state of a resource that has this URN, unless it had another one.
+    /// `urn` is the fallback if the state has none.
     pub fn read(builder: &mut PlanBuilder, state: Cursor, urn: &str) -> ResourceState {
         let read = ResourceState {
             urn: state.text_of("urn").unwrap_or_else(|| urn.to_owned()),
@@ -96,12 +94,12 @@ impl ResourceState {
     }
 }
 
-/// What the service calls a resource that was replaced and waits to be destroyed.
+/// The ID of a replaced object that is pending deletion.
 pub fn deposed_id(state: Cursor) -> Option<String> {
     state.flag("delete").then(|| state.text_of("id").unwrap_or_default())
 }
 
-/// Collects what is secret of a resource, whether its values are compared or not.
+/// Collects secrets, including those in values that are not compared.
 fn collect_secrets(builder: &mut PlanBuilder, state: &ResourceState) {
     for side in [state.inputs, state.outputs].into_iter().flatten() {
         builder.scan_for_secrets(side);
@@ -112,7 +110,7 @@ fn collect_secrets(builder: &mut PlanBuilder, state: &ResourceState) {
     }
 }
 
-/// What a resource uses: by property where that is known, else as a whole.
+/// Dependencies, by property where known.
 fn dependencies(builder: &mut PlanBuilder, state: Cursor) -> Vec<Dependency> {
     const WHOLE: [(&str, LinkKind); 3] = [
         ("dependencies", LinkKind::Dependency),
@@ -143,14 +141,12 @@ fn dependencies(builder: &mut PlanBuilder, state: Cursor) -> Vec<Dependency> {
     dependencies
 }
 
-/// Where the members of an object stand; of nothing, there are none.
 pub fn members(builder: &mut PlanBuilder, object: Option<Span>) -> MemberSpans {
     let outline = object.and_then(|span| builder.read_outline(span));
     let members = outline.iter().flat_map(|outline| Cursor::root(outline).members());
     members.map(|(name, member)| (name, member.span())).collect()
 }
 
-/// Both sides of a resource: its inputs.
 pub fn input_sides(
     builder: &PlanBuilder,
     old: Option<&ResourceState>,
@@ -165,7 +161,6 @@ pub fn input_sides(
     }
 }
 
-/// Both sides of a resource: its outputs.
 pub fn output_sides(
     builder: &PlanBuilder,
     old: Option<&ResourceState>,
@@ -175,7 +170,7 @@ pub fn output_sides(
     SideSpans { old: old.map(outputs), new: new.map(outputs), ..SideSpans::default() }
 }
 
-/// Both sides of a resource to which nothing happens: who decides that has compared them, and any difference is one of spelling.
+/// Uses one side for both: the provider has already found them equal.
 pub fn unchanged(SideSpans { old, new, .. }: SideSpans) -> SideSpans {
     let both = old.or(new);
     SideSpans { old: both, new: both, ..SideSpans::default() }
@@ -188,7 +183,7 @@ pub fn settings(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Set
     is_refused.then(|| ("protect".to_owned(), "true".to_owned())).into_iter().collect()
 }
 
-/// What others may use of a resource as it was.
+/// Prior values that dependents may reference.
 pub fn exported_values(old: Option<&ResourceState>) -> Vec<Span> {
     old.into_iter().flat_map(|old| [old.id, old.outputs]).flatten().collect()
 }

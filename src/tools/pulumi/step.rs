@@ -1,5 +1,5 @@
-//! The steps of a run, as the digest of a preview and the engine's events have them (upstream: `pkg/display/json.go`,
-//! `sdk/go/common/apitype/events.go`), and the one change that they make for each resource.
+//! Merges the steps of previews and events into one change per resource (upstream: `pkg/display/json.go`,
+//! `sdk/go/common/apitype/events.go`).
 
 use super::profile::PROFILE;
 use super::reasons::{DiffReasons, Inputs};
@@ -26,16 +26,14 @@ use std::rc::Rc;
 enum StepRole {
     /// All that happens to it.
     Whole,
-    /// The new one of a replacement.
+    /// Creates the replacement.
     New,
-    /// The old one of a replacement.
+    /// Removes the replaced object.
     Old,
-    /// A look at it before anything is planned.
-    Look,
+    Refresh,
 }
 
-/// What the engine does, what that comes to, and which part of it the step is. Without `--show-replacement-steps` a preview has
-/// `replace` alone.
+/// Engine operations. Without `--show-replacement-steps`, a replacement is a single `replace` step.
 const OPS: [(&str, Action, StepRole); 15] = [
     ("same", Action::NoOp, StepRole::Whole),
     ("create", Action::Create, StepRole::Whole),
@@ -51,14 +49,14 @@ const OPS: [(&str, Action, StepRole); 15] = [
     ("create-replacement", Action::Replace, StepRole::New),
     ("read-replacement", Action::Replace, StepRole::New),
     ("import-replacement", Action::Replace, StepRole::New),
-    // Without a new one, these end a replacement of a run before.
+    // On their own, these finish an earlier run's replacement.
     ("delete-replaced", Action::Delete, StepRole::Old),
     ("discard-replaced", Action::Forget, StepRole::Old),
-    // What it finds comes in another step.
-    ("refresh", Action::Read, StepRole::Look),
+    // The result arrives in a separate step.
+    ("refresh", Action::Read, StepRole::Refresh),
 ];
 
-/// What one thing is called in the digest of a preview, and in events.
+/// Field names in previews and in events.
 const NAMES: [(&str, &str); 5] = [
     ("oldState", "old"),
     ("newState", "new"),
@@ -67,7 +65,7 @@ const NAMES: [(&str, &str); 5] = [
     ("kind", "diffKind"),
 ];
 
-/// Who writes a step, and so what its members are called.
+/// The set of field names that a step uses.
 #[derive(Clone, Copy, Debug)]
 pub enum Spelling {
     Preview,
@@ -75,7 +73,7 @@ pub enum Spelling {
 }
 
 impl Spelling {
-    /// What is called this in a preview.
+    /// Translates a preview's field name.
     fn of(self, name: &'static str) -> &'static str {
         match self {
             Spelling::Preview => name,
@@ -143,7 +141,6 @@ impl PreviewStep {
         }
     }
 
-    /// Whether it says which property uses which resource.
     fn has_property_dependencies(&self) -> bool {
         let state = self.new.as_ref().or(self.old.as_ref());
         state.is_some_and(|state| state.dependencies.iter().any(|link| link.property.is_some()))
@@ -161,10 +158,10 @@ impl PreviewStep {
         self.known().map_or(StepRole::Whole, |(_, role)| role)
     }
 
-    /// How much it does to its resource: the strongest step says what happens. A replacement has steps that delete, too.
+    /// The strongest step determines the action. A replacement outranks its own delete step.
     fn strength(&self) -> (bool, bool, Action, Reverse<StepRole>) {
         let action = self.action().unwrap_or(Action::Update);
-        (self.role() != StepRole::Look, action == Action::Replace, action, Reverse(self.role()))
+        (self.role() != StepRole::Refresh, action == Action::Replace, action, Reverse(self.role()))
     }
 
     /// Whether the object had another URN.
@@ -172,24 +169,23 @@ impl PreviewStep {
         self.old.as_ref().map(|old| &*old.urn).filter(|urn| *urn != self.urn)
     }
 
-    /// The id of what it destroys, if that was replaced before, in this run or in an earlier one.
+    /// The ID of the already replaced object that this step removes.
     pub fn deposed_id(&self) -> Option<&str> {
         let is_gone = matches!(self.action(), Some(Action::Delete | Action::Forget));
         self.old.as_ref().filter(|_| is_gone)?.deposed_id.as_deref()
     }
 
-    /// Whether it is a look at a resource that had other outputs before.
+    /// Whether this is a refresh that changed the outputs.
     pub fn finds_drift(&self, source: &Source) -> bool {
         let outputs = |state: &Option<ResourceState>| Some(source.slice(state.as_ref()?.outputs?));
         let sides = outputs(&self.old).zip(outputs(&self.new));
-        self.role() == StepRole::Look && sides.is_some_and(|(old, new)| old != new)
+        self.role() == StepRole::Refresh && sides.is_some_and(|(old, new)| old != new)
     }
 
-    /// The drift that a refresh found: what the service returned, old and new.
+    /// Converts a refresh result to a drift entry.
     pub fn drift(self, builder: &mut PlanBuilder) -> ResourceChange {
         let (old, new) = (self.old.as_ref(), self.new.as_ref());
-        // A look that found something is the update of what is recorded.
-        let action = if self.role() == StepRole::Look { Some(Action::Update) } else { self.action() };
+        let action = if self.role() == StepRole::Refresh { Some(Action::Update) } else { self.action() };
         let new = new.filter(|_| action != Some(Action::Delete));
         let inputs = Inputs { old: MemberSpans::default(), new: MemberSpans::default() };
         ResourceChange {
@@ -230,7 +226,7 @@ impl Steps {
         self.all.push(step);
     }
 
-    /// What became the step that is done now: the same one, or a look at the resource.
+    /// Finds the step that `done` completes: the same operation, or a refresh.
     pub fn begun(&mut self, done: &PreviewStep) -> Option<&mut PreviewStep> {
         let before = self.by_urn.get(&done.urn)?;
         let has_op = |op: &str| before.iter().rev().find(|index| self.all[**index].op == op);
@@ -258,13 +254,12 @@ impl Steps {
         assign_stacks(builder);
     }
 
-    /// The steps of each resource. What happens to the old one under the name that it had belongs to the new one. What was replaced in
-    /// a run before and is destroyed only now is a resource by itself: it shares its URN with the one that took its place.
+    /// Groups steps by object, following aliases. A pending deletion from an earlier run is a separate object with the same URN.
     fn by_object(self, source: &Source) -> Vec<Vec<PreviewStep>> {
         let renamed: BTreeMap<&str, &str> =
             self.all.iter().filter_map(|step| Some((step.previous_urn()?, &*step.urn))).collect();
         let urn = |step: &PreviewStep| -> String {
-            let is_of_old = matches!(step.role(), StepRole::Old | StepRole::Look);
+            let is_of_old = matches!(step.role(), StepRole::Old | StepRole::Refresh);
             let new = renamed.get(&*step.urn).filter(|_| is_of_old);
             (*new.unwrap_or(&&*step.urn)).to_owned()
         };
@@ -291,7 +286,7 @@ impl Steps {
     }
 }
 
-/// The order of a replacement, as far as the steps show it. `replace` itself stands after what is done first.
+/// Infers the replacement order. The `replace` step follows whichever half runs first.
 fn order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
     let is_part =
         |step: &&PreviewStep| step.role() == StepRole::Old || step.action() == Some(Action::Replace);
@@ -303,7 +298,7 @@ fn order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
     }
 }
 
-/// The step that says what happens to a resource; of a replacement, with what only its other parts have.
+/// Returns the strongest step, completed from the other steps of a replacement.
 fn merged(mut steps: Vec<PreviewStep>) -> Option<PreviewStep> {
     let strongest = (0..steps.len()).max_by_key(|index| steps[*index].strength())?;
     let mut strongest = steps.remove(strongest);
@@ -339,7 +334,7 @@ fn resource_change(
         && (language(&step.r#type).is_some() || step.reasons.is_about_state(builder, &inputs, values.state));
     values.state_paths = step.reasons.state_paths();
     if is_update_of_stack && new.is_some_and(|new| new.outputs.is_some()) {
-        // It has no provider and nothing but outputs.
+        // The root resource has only outputs.
         values = output_sides(builder, old, new);
     }
     let is_same = action == Some(Action::NoOp);
@@ -362,7 +357,6 @@ fn resource_change(
         reasons.push("#initerror".to_owned());
     }
     let stated = action.map(|action| Stated {
-        // What is retained is only forgotten.
         action: if action == Action::Delete && is_retained { Action::Forget } else { action },
         reasons,
         order: order.filter(|_| is_replaced),
@@ -374,7 +368,7 @@ fn resource_change(
         other_reasons: other_reasons(builder, step, &inputs).into_iter().filter(|_| is_replaced).collect(),
         replace_paths: step.reasons.replace_paths(&inputs),
         has_unknown_reason: is_replaced && step.reasons.is_ambiguous(&inputs),
-        // Where nothing changes, what is masked is what it was.
+        // In a `same` step, masked values are unchanged too.
         changed_paths: if is_same { Some(Vec::new()) } else { step.reasons.changed_paths(&inputs) },
         secrets,
         unknown: Rc::new(unknown(builder, &inputs.new)),
@@ -395,7 +389,7 @@ fn other_reasons(builder: &PlanBuilder, step: &PreviewStep, inputs: &Inputs) -> 
             *reason = "taint";
         }
     }
-    // A trigger that changes is no reason in words; without one on a side it asks for nothing.
+    // The engine gives no reason for a changed trigger. Adding or removing one does not replace.
     let [old, new] = [&step.old, &step.new]
         .map(|side| side.as_ref().and_then(|state| state.trigger).map(|span| builder.source.slice(span)));
     if step.reasons.is_empty() && old.zip(new).is_some_and(|(old, new)| old != new) {

@@ -14,7 +14,7 @@ use json_diff::path::{Path, Step};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// What a list of actions comes to, and the order where it is a replacement.
+/// Action lists, with the order of a replacement.
 const ACTIONS: [(&[&str], Action, Option<ReplaceOrder>); 11] = [
     // OpenTofu 1.11 lists ephemeral resources, which are never stored.
     (&["open"], Action::NoOp, None),
@@ -31,14 +31,14 @@ const ACTIONS: [(&[&str], Action, Option<ReplaceOrder>); 11] = [
     (&["forget", "create"], Action::Replace, Some(ReplaceOrder::DeleteFirst)),
 ];
 
-/// Action reasons of a replacement that are no property, and their names in a report.
+/// Replacement reasons other than attributes, and their names in a report.
 const OTHER_REASONS: [(&str, &str); 3] = [
     ("replace_because_tainted", "taint"),
     ("replace_by_request", "request"),
     ("replace_by_triggers", "trigger"),
 ];
 
-/// The action reason where properties force the replacement: their paths stand in `replace_paths`.
+/// The action reason that accompanies `replace_paths`.
 const CANNOT_UPDATE: &str = "replace_because_cannot_update";
 
 pub fn read(builder: &mut PlanBuilder, plans: &[Cursor]) {
@@ -125,7 +125,7 @@ fn infer_destroy(changes: &mut [ResourceChange], is_partial: bool) {
     }
 }
 
-/// Reports what the plan says of itself: an unknown version, or that it is not complete.
+/// Reports an unknown version, an incomplete plan and action invocations.
 fn version(builder: &mut PlanBuilder, top: Cursor) {
     let version = top.text_of("format_version").or_else(|| top.text_of("plan_format_version"));
     let is_known = |version: &str| version.starts_with("0.") || version.starts_with("1.");
@@ -196,7 +196,7 @@ fn type_in(address: &str) -> String {
     plain.rsplit('.').nth(1).unwrap_or(plain).to_owned()
 }
 
-/// The change with everything that its `change` object says.
+/// Reads a `change` object.
 fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> ResourceChange {
     let actions = change.texts("actions");
     let known = ACTIONS.iter().find(|(names, ..)| *names == actions);
@@ -251,7 +251,7 @@ fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> R
     }
 }
 
-/// A path as a list of steps: a text is a key, a number a position. Nothing if it is none.
+/// Parses a list of keys and indexes.
 fn path(steps: Cursor) -> Option<Path> {
     let step = |step: Cursor| match step.kind() {
         NodeKind::String => step.text().map(Step::Key),
@@ -270,7 +270,7 @@ fn unknown(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<String> {
     members.filter(|(_, member)| member.holds_true()).map(|(name, _)| name).collect()
 }
 
-/// The paths at which a tree is true. An element stands for all of its list: lists are matched in other orders than this.
+/// The paths at which a mask is true. Indexes become wildcards, because list matching can reorder elements.
 fn sensitive(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<Path> {
     let Some(span) = tree.filter(|span| builder.holds_true(*span)) else { return BTreeSet::default() };
     // Where it cannot be read, everything may be sensitive.
@@ -298,9 +298,9 @@ fn sensitive(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<Path> {
 }
 
 impl Configuration {
-    /// The change with what the configuration says of its resource.
+    /// Adds the resource's configuration to a change.
     fn applied_to(&self, entry: ResourceChange) -> ResourceChange {
-        // What is no longer in the code still has a provider, whose settings decide how it ends.
+        // Provider settings also govern the deletion of a resource that is no longer configured.
         let Some(resource) = self.of(&entry.name) else {
             return ResourceChange { settings: self.providers.of_type(&entry.r#type), ..entry };
         };
@@ -315,7 +315,6 @@ impl Configuration {
     }
 }
 
-/// Where a plan stands that is wrapped in something else.
 pub fn is_plan(document: Cursor) -> bool {
     let has_version = document.has("format_version") || document.has("plan_format_version");
     document.has("resource_changes")
