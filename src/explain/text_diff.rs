@@ -1,4 +1,4 @@
-//! Diffs two strings by word or by line, with Myers' O(ND) algorithm.
+//! Diffs two strings by word or by line, with Myers' O(ND) algorithm and Git's heuristics for dissimilar inputs.
 
 use crate::schema::{TextOp, TextPart};
 use similar::DiffTag;
@@ -24,7 +24,7 @@ pub fn difference(old: &str, new: &str) -> Vec<TextPart> {
         runs.extend([(TextOp::Delete, a), (TextOp::Insert, b)]);
     } else {
         let mut hook = Replace::new(Capture::new());
-        let Ok(()) = myers::diff_deadline_raw(&mut hook, a, 0..a.len(), b, 0..b.len(), None);
+        let Ok(()) = myers::diff(&mut hook, a, 0..a.len(), b, 0..b.len());
         for op in hook.into_inner().ops() {
             match op.as_tag_tuple() {
                 (DiffTag::Equal, same, _) => runs.push((TextOp::Same, &a[same])),

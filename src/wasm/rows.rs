@@ -1,4 +1,4 @@
-//! A report on its way out. A resource crosses as a row without names, which `js/rows.ts` reads: to write and parse the names
+//! A report on its way out. A resource crosses as a row without names, which `js/rows.ts` reads: setting named fields
 //! would be a large part of a small call.
 
 use crate::comparison::Comparison;
