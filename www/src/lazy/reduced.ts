@@ -54,7 +54,9 @@ export function typesOnly(report: PlainReport): PlainReport {
     (resource) => barePlace(resource, names),
     (resource) => bareResource(resource, names),
   );
-  return { ...bare, diagnostics: bare.diagnostics.map(bareDiagnostic) };
+  const diagnostics = bare.diagnostics.map(bareDiagnostic);
+  if (!isPlan(bare)) return { ...bare, diagnostics };
+  return { ...bare, diagnostics, stacks: bare.stacks.map((stack) => ({ ...stack, version: null })) };
 }
 
 /** The report with its resources reduced: what they have in a plan, and what their values come to. */
