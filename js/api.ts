@@ -9,9 +9,7 @@ import { Handle } from "./handle.js";
 import { isIgnored } from "./ignored.js";
 import { comparisonOf } from "./lazy-report.js";
 import { checkedOptions, type Options, type PlanOptions } from "./options.js";
-import { type PlanSource, planFrom, reviewWith } from "./review.js";
-import { stakesBy } from "./stakes/stakes.js";
-import { stakesTable } from "./stakes/table.js";
+import { type PlanSource, planFrom, reviewPlan } from "./review.js";
 
 export { type ComparedPlans, comparePlans, type Fate, type Loss, type Obstacle } from "./compared-plans.js";
 export type { JsonInput } from "./core/documents.js";
@@ -35,11 +33,14 @@ export type {
   Classification,
   Confidence,
   Counts,
+  DataLoss,
+  Destruction,
   DetectedFormat,
   Diagnostic,
   Dialect,
   DiffKind,
   Embedded,
+  Ending,
   EqualityKind,
   Event,
   Evidence,
@@ -52,6 +53,8 @@ export type {
   Grade,
   Group,
   Happens,
+  HoldsData,
+  Impact,
   InnerRule,
   Input,
   Link,
@@ -75,6 +78,7 @@ export type {
   Severity,
   ShownValue,
   Stack,
+  Stake,
   SuggestedOutcomes,
   Suggestion,
   Summary,
@@ -128,7 +132,6 @@ export {
   type SharedView,
   toFragment,
 } from "./share.js";
-export type { Ending, HoldsData, Stake } from "./stakes/stake.js";
 export { replacementOrder } from "./text/verdict.js";
 
 /**
@@ -172,7 +175,7 @@ export function compare(old: JsonInput | null, now: JsonInput | null, options?: 
  * @throws TypeError for an argument or option of the wrong type, and for an option that does not exist or is about one resource.
  */
 export function review(plan: JsonInput, options?: PlanOptions): AliasedPlan {
-  return reviewWith(stakesBy(stakesTable()), plan, options) as AliasedPlan;
+  return reviewPlan(plan, options) as AliasedPlan;
 }
 
 /**
@@ -184,8 +187,7 @@ export function reviewExports(old: JsonInput, now: JsonInput, options?: PlanOpti
   const texts = { old: encoded(old, "old"), new: encoded(now, "new") };
   const read: PlanSource = ({ ComparisonHandle }, ...rest) =>
     ComparisonHandle.reviewExports(buffer(texts.old), buffer(texts.new), ...rest);
-  // What they tell has happened: nothing is at stake any more.
-  return planFrom([texts.old, texts.new], read, () => null, options) as AliasedPlan;
+  return planFrom([texts.old, texts.new], read, options) as AliasedPlan;
 }
 
 /**

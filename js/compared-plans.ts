@@ -2,12 +2,12 @@
 // Where the two do not say it, nothing is taken for safe.
 
 import type { Diagnostic, Input } from "./generated/types.js";
+import { isDestroyed, isLost } from "./impact.js";
 import { priorAttributes, withSecretsOf } from "./lazy-report.js";
 import type { PlainPlan, Resource } from "./report.js";
 import { toolOf } from "./stacks.js";
 import { happensTo, isPast } from "./text/answer.js";
 import { isIncomplete } from "./text/plan.js";
-import { isDestroyed } from "./text/resource.js";
 import { isLess } from "./text/verdict.js";
 
 /**
@@ -80,7 +80,9 @@ function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   const missing = (was: Resource | null) => (obstacle === null && covers(was) ? "gone" : "open");
   const losses = [...new Set([...after.keys(), ...before.keys()])].flatMap((object): Loss[] => {
     const [was, is] = [before.get(object) ?? null, after.get(object) ?? null];
-    return isLost(was) || isLost(is) ? [{ fate: fateOf(was, is, missing(was)), old: was, new: is }] : [];
+    return (was && isDestroyed(was)) || (is && isDestroyed(is))
+      ? [{ fate: fateOf(was, is, missing(was)), old: was, new: is }]
+      : [];
   });
   const newChanges = [...after].filter(([object, is]) => isMore(before.get(object), is));
   return {
@@ -179,12 +181,8 @@ function byObject({ resources }: PlainPlan): Map<string, Resource> {
 
 const isCreated = (resource: Resource): boolean => happensTo(resource).action === "create";
 
-/** Whether a plan destroys something, now and not in a later run. */
-const isLost = (resource: Resource | null): resource is Resource =>
-  resource !== null && resource.deferred === null && isDestroyed(resource);
-
 function fateOf(old: Resource | null, now: Resource | null, missing: Fate): Fate {
-  if (!isLost(old)) return "new";
+  if (old === null || !isDestroyed(old)) return "new";
   if (now === null) return missing;
   // Who creates it does not know the old object any more.
   if (now.deferred !== null || isCreated(now)) return "open";
@@ -197,6 +195,7 @@ function fateOf(old: Resource | null, now: Resource | null, missing: Fate): Fate
 /** Whether more happens to a resource than before, short of its loss. What comes new harms nothing that there is. */
 function isMore(old: Resource | undefined, now: Resource): boolean {
   if (now.deferred !== null || isDestroyed(now)) return false;
+  if (isLost(now) && !(old && isLost(old) && !isDestroyed(old))) return true;
   const { action } = happensTo(now);
   const earlier = old === undefined ? "no-op" : happensTo(old).action;
   return (action === "forget" || !isLess(action, "update")) && isLess(earlier, action);

@@ -10,8 +10,17 @@ import {
   PLAN_VIEW_PROTOTYPE,
 } from "./compat/aliases.js";
 import { fixOf } from "./fixes/fixes.js";
-import type { ChangedPropertyFields, FixFields, Format, Outcome, UnlistedKind } from "./generated/types.js";
+import type {
+  ChangedPropertyFields,
+  FixFields,
+  Format,
+  Impact,
+  Outcome,
+  Stake,
+  UnlistedKind,
+} from "./generated/types.js";
 import type { Handle } from "./handle.js";
+import { NO_IMPACT } from "./impact.js";
 import { checkedOptions, type Options, type PlanOptions, withCurrentNames } from "./options.js";
 import type {
   ChangedProperty,
@@ -25,7 +34,6 @@ import type {
 } from "./report.js";
 import { countsOf, fieldsOf, isUnchanged, type ResourceRow } from "./rows.js";
 import { qualify, toolOf } from "./stacks.js";
-import type { StakeReader } from "./stakes/stakes.js";
 import { addEmptyParts, unchangedResource } from "./unchanged.js";
 
 /** What happens where nothing can be read: anything may. */
@@ -60,7 +68,7 @@ const UNREAD: ComparedResource = {
 export function comparisonOf(handle: Handle, options: Options = {}): Comparison {
   const [schema, identical, resource] = handle.pairReport();
   const format = resource === null ? "refused" : "pair";
-  const source: PartSource = { handle, id: 0, stakeOf: () => null, format, options };
+  const source: PartSource = { handle, id: 0, format, options };
   if (resource === null) {
     const unread = { schema, format, identical, ...structuredClone(UNREAD) };
     return withParts(withMethods(COMPARISON_PROTOTYPE, unread), REPORT_PARTS, source);
@@ -82,18 +90,18 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
  *
  * @internal
  */
-export function planOf(handle: Handle, stakeOf: StakeReader): Plan {
+export function planOf(handle: Handle): Plan {
   const [schema, format, summary, resources, drift, outputs, stacks] = handle.report();
   const tool = toolOf({ stacks })?.id;
   const sections = sectionsOf({ resources, drift, outputs }, (row: ResourceRow) => {
     const fields = qualify(fieldsOf(row), stacks);
     if (isUnchanged(row)) return unchangedResource(fields);
-    const source: PartSource = { handle, id: fields.id, stakeOf, format, tool };
+    const source: PartSource = { handle, id: fields.id, format, tool };
     aliasResource(fields);
     withParts(fields.verdict, VERDICT_PARTS, source);
     return withParts(fields, RESOURCE_PARTS, source);
   });
-  const source: PartSource = { handle, id: 0, stakeOf, format };
+  const source: PartSource = { handle, id: 0, format };
   return withParts(
     withMethods(PLAN_PROTOTYPE, {
       schema,
@@ -127,8 +135,8 @@ interface PartSource {
   handle: Handle;
   /** The resource's number. */
   id: number;
-  /** Who knows what holds data. */
-  stakeOf: StakeReader;
+  /** The cached result of {@link assessment}. */
+  assessed?: readonly [Impact, Stake | null];
   format: Format;
   tool?: string | undefined;
   /** Of two documents: what they were compared with. */
@@ -147,11 +155,8 @@ const LAZY = {
   spellings: ({ handle, id }) => handle.use((held) => held.spellings(id)),
   groups: ({ handle, id }) => aliasFindings(handle.use((held) => held.groups(id))),
   affects: ({ handle, id }) => aliasAffects(handle.use((held) => held.affects(id))),
-  atStake: ({ handle, id, stakeOf }, resource) =>
-    stakeOf(
-      resource as Resource,
-      (names) => handle.use((held) => held.settings(id, names)) as (string | null)[],
-    ),
+  impact: (source) => assessment(source)[0],
+  atStake: (source) => assessment(source)[1],
   fixes: ({ handle, id, tool }) =>
     (handle.use((held) => held.fixes(id)) as FixFields[]).map((fix) => fixOf(fix, tool)),
   diagnostics: ({ handle, options }) =>
@@ -166,6 +171,13 @@ const LAZY = {
     return (handle.use((held) => held.changedProperties(0)) as ChangedPropertyFields[]).map(changedProperty);
   },
 } satisfies Record<string, (source: PartSource, target: object) => unknown>;
+
+function assessment(source: PartSource): readonly [Impact, Stake | null] {
+  source.assessed ??= source.handle.use(
+    (held) => held.impact(source.id) as [Impact, Stake | null] | null,
+  ) ?? [NO_IMPACT, null];
+  return source.assessed;
+}
 
 function changedProperty({
   property,
@@ -250,8 +262,7 @@ const PLAN_METHODS = {
     return handleOf(this).keys(resource, which, from);
   },
   decide(options?: PlanOptions) {
-    const { handle, stakeOf } = behind(this).source;
-    return planOf(handle.decide(checkedOptions(options, true)), stakeOf);
+    return planOf(handleOf(this).decide(checkedOptions(options, true)));
   },
   toJSON() {
     const plan = this as unknown as Plan;
@@ -264,7 +275,7 @@ const COMPARED_PARTS = lazy(["reallyChanges", "suggested", "findings", "groups"]
 const RESOURCE_PARTS = [
   ...lazy(["because", "conversation"]),
   ...COMPARED_PARTS,
-  ...lazy(["affects", "atStake", "fixes", "proposed"]),
+  ...lazy(["affects", "impact", "atStake", "fixes", "proposed"]),
 ];
 const SPELLINGS = Object.fromEntries(lazy(["spellings"]));
 const REPORT_PARTS = lazy(["diagnostics"]);
@@ -321,7 +332,7 @@ function liveSource(plan: PlainPlan): PartSource | undefined {
 export function withSecretsOf<Kind extends PlainPlan>(plan: Kind, other: PlainPlan): Kind | Plan {
   const [own, foreign] = [liveSource(plan), liveSource(other)];
   const handle = foreign && own?.handle.withSecretsOf(foreign.handle);
-  return own && handle ? planOf(handle, own.stakeOf) : plan;
+  return own && handle ? planOf(handle) : plan;
 }
 
 /**

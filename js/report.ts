@@ -10,11 +10,13 @@ import type {
   FindingDetail,
   Format,
   Group,
+  Impact,
   PropertyDiff,
   ProviderCall,
   ReallyChanges,
   ResourceFields,
   Stack,
+  Stake,
   SuggestedOutcomes,
   Summary,
   UnlistedKeys,
@@ -23,7 +25,6 @@ import type {
   VerdictFields,
 } from "./generated/types.js";
 import type { Options, PlanOptions } from "./options.js";
-import type { Stake } from "./stakes/stake.js";
 
 /** The decision with the rules in force. The detailed diff is decoded when first read. */
 export interface Verdict extends VerdictFields {
@@ -38,6 +39,8 @@ export interface Resource extends ResourceFields {
   readonly verdict: Verdict;
   /** Why that happens: what weighs most comes first. */
   readonly because: Because[];
+  /** Whether the change destroys the object or loses data. */
+  readonly impact: Impact;
   /** What its replacement or deletion does to data, or to what others know it by; null where nothing is at stake. */
   readonly atStake: Stake | null;
   /** What can be done about it, the smallest step first, ready to copy. Of what is new or stays there is none. */
@@ -66,6 +69,7 @@ export type PlaceInPlan =
   | "deposed"
   | "deferred"
   | "because"
+  | "impact"
   | "atStake"
   | "fixes"
   | "conversation"

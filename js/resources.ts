@@ -1,6 +1,7 @@
 // The resources of a report, whichever kind it is: so one text, one table and one rule set serve both.
 
 import type { ValueChange } from "./generated/types.js";
+import { assumedImpact } from "./impact.js";
 import type { PlaceInPlan, PlainComparison, PlainPlan, PlainReport, Resource } from "./report.js";
 
 export const isPlan = <Kind extends PlainReport>(report: Kind): report is Extract<Kind, PlainPlan> =>
@@ -35,6 +36,12 @@ function resourceOf(comparison: PlainComparison): Resource {
     deposed: null,
     deferred: null,
     because: [],
+    impact: assumedImpact({
+      happens: comparison.happens,
+      verdict: comparison.verdict,
+      deferred: null,
+      atStake: null,
+    }),
     atStake: null,
     fixes: [],
     conversation: [],

@@ -1,4 +1,4 @@
-// Reads plans. What is known of types comes from outside: it is large, and a page loads it after its first verdict.
+// Reads plans.
 
 import { type EncodedDocument, encoded, type JsonInput, rereadableLength, SHORT } from "./core/documents.js";
 import type { Step } from "./core/encode.js";
@@ -8,7 +8,6 @@ import { isIgnored } from "./ignored.js";
 import { planOf } from "./lazy-report.js";
 import { checkedOptions, type PlanOptions } from "./options.js";
 import type { Plan } from "./report.js";
-import type { StakeReader } from "./stakes/stakes.js";
 import type { ComparisonHandle } from "./wasm/whyreplace.js";
 
 /**
@@ -23,12 +22,11 @@ export type PlanSource = (
 ) => ComparisonHandle;
 
 /** @internal */
-export function reviewWith(stakeOf: StakeReader, plan: JsonInput, options?: PlanOptions): Plan {
+export function reviewPlan(plan: JsonInput, options?: PlanOptions): Plan {
   const text = Array.isArray(plan) ? encodedList(plan, options) : encoded(plan, "plan");
   return planFrom(
     [text],
     ({ ComparisonHandle }, ...rest) => ComparisonHandle.review(buffer(text), ...rest),
-    stakeOf,
     options,
   );
 }
@@ -60,12 +58,7 @@ function withBothSides(resource: unknown): unknown {
 }
 
 /** @internal */
-export function planFrom(
-  texts: EncodedDocument[],
-  read: PlanSource,
-  stakeOf: StakeReader,
-  options?: PlanOptions,
-): Plan {
+export function planFrom(texts: EncodedDocument[], read: PlanSource, options?: PlanOptions): Plan {
   const given = checkedOptions(options, true);
   const reviewed = () =>
     call((module) => {
@@ -74,5 +67,5 @@ export function planFrom(
     });
   // Two long plans that are read in turn would push each other out at every step.
   const length = rereadableLength([...texts, ...given]);
-  return planOf(new Handle(reviewed, length <= SHORT ? length : 0), stakeOf);
+  return planOf(new Handle(reviewed, length <= SHORT ? length : 0));
 }

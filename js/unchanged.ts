@@ -4,6 +4,7 @@
 import { aliasAffects, aliasResource } from "./compat/aliases.js";
 import type { ResourceAliases } from "./compat/types.js";
 import type { Affects, Outcome, ResourceFields } from "./generated/types.js";
+import { NO_IMPACT } from "./impact.js";
 import type { ComparedResource, Resource, Verdict } from "./report.js";
 
 type Unfinished<Kind> = { -readonly [Name in keyof Kind]: Kind[Name] };
@@ -31,6 +32,7 @@ export function unchangedResource(fields: ResourceFields): Resource {
   resource.conversation = [];
   addEmptyParts(resource);
   resource.affects = NO_AFFECTS;
+  resource.impact = NO_IMPACT;
   resource.atStake = null;
   resource.fixes = [];
   (resource as Partial<ResourceAliases>).proposed = resource.suggested;

@@ -3,13 +3,14 @@
 use crate::decide::{Documents, limits};
 use crate::explain::SecretTexts;
 use crate::fix::fixes;
+use crate::impact::assess;
 use crate::plan::{ReviewedPlan, summary};
 use crate::report::{ExtraInputs, Redact, Redacted, ReviewedPair, ReviewedResource};
 use crate::rule_sets::check_rules;
 use crate::schema::{
     Affects, Because, ChangedProperty, DetectedFormat, Diagnostic, Finding, FindingDetail, Fix, Format,
-    Group, Input, Options, PropertyDiff, ProviderCall, ReallyChanges, Report, Resource, SuggestedOutcomes,
-    UnlistedKeys, UnlistedKind, ValueChange,
+    Group, Impact, Input, Options, PropertyDiff, ProviderCall, ReallyChanges, Report, Resource, Stake,
+    SuggestedOutcomes, UnlistedKeys, UnlistedKind, ValueChange,
 };
 use crate::{diagnostics, formats};
 use json_diff::diagnostic::{Code, Problem};
@@ -219,6 +220,11 @@ impl Comparison {
     /// What the engine and a resource's provider said to each other, compared now; only a log of provider calls has that.
     pub fn conversation(&self, resource: u32) -> Vec<ProviderCall> {
         self.of_whole_plan(|plan| plan.conversation(resource))
+    }
+
+    /// Returns whether a change destroys an object or loses data, with details for known types; `None` if it has no impact.
+    pub fn impact(&self, resource: u32) -> Option<(Impact, Option<Stake>)> {
+        self.of_whole_plan(|plan| assess(plan, resource))
     }
 
     /// What is recorded of a resource under these names, each as JSON.

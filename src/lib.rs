@@ -30,6 +30,7 @@ mod equivalence;
 mod explain;
 mod fix;
 mod formats;
+mod impact;
 mod input;
 mod model;
 mod normalize;

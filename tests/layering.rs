@@ -21,6 +21,7 @@ const STAGES: &[&str] = &[
     "explain",
     "report",
     "plan",
+    "impact",
     "fix",
     "rule_sets",
     "comparison",

@@ -172,6 +172,7 @@ function item(id: number, action: Action, more: Partial<Item> = {}): Item {
     isPossible: false,
     deposed: null,
     stake: 0,
+    isLost: false,
     replaces: [],
     reasons: [],
     causedBy: null,

@@ -4,14 +4,11 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Ending, Stake } from "whyreplace";
-import { LOOKED_AT } from "#package/stakes/names.js";
-import { PULUMI_TYPES } from "#package/stakes/pulumi-types.js";
-import { stakesTable } from "#package/stakes/table.js";
+import { answer, holding } from "../www/src/answers.js";
 import { loadedPackage } from "./support/packed.js";
 import { type Planned, planOf, REPLACE } from "./support/plans.js";
 
 const whyreplace = await loadedPackage();
-const { kinds: KINDS } = stakesTable();
 
 type Settings = Readonly<Record<string, unknown>>;
 
@@ -334,28 +331,53 @@ test.each<[type: string, told: boolean]>([
   expect(opening(replacedWith(type, {}))?.includes(told)).toBe(isTold);
 });
 
-describe("the table", () => {
-  test("has only providers that were looked at", () => {
-    const providers = new Set(KINDS.flatMap(({ types }) => Object.keys(types)));
-    expect([...providers].filter((provider) => !LOOKED_AT.has(provider))).toEqual([]);
+describe("consumers of the impact", () => {
+  const retention = (days: number): Planned => ({
+    address: "aws_cloudwatch_log_group.main",
+    actions: ["update"],
+    before: '{"retention_in_days": 365}',
+    after: `{"retention_in_days": ${days}}`,
   });
 
-  const wordsIn = (text: string) => text.match(/\S+/g) ?? [];
-  const types = KINDS.flatMap(({ types }) =>
-    Object.entries(types).flatMap(([prefix, names]) => wordsIn(names).map((name) => `${prefix}_${name}`)),
-  );
-
-  test("has each type once, as Terraform writes it", () => {
-    expect(types.filter((type) => !/^[a-z][a-z0-9]*(?:_[a-z0-9]+)+$/.test(type))).toEqual([]);
-    expect(types.filter((type, index) => types.indexOf(type) !== index)).toEqual([]);
-  });
-
-  test("speaks of no type that it does not have", () => {
-    const named = KINDS.flatMap(({ endings = [], updates = [] }) =>
-      [...endings, ...updates].flatMap(({ of }) => wordsIn(of)),
+  test("the report names an unknown type", () => {
+    expect(opening(deletedWith("aws_future_store", {}))).toContain(
+      "unknown whether `aws_future_store` holds data",
     );
-    expect([...named, ...Object.values(PULUMI_TYPES)].filter((type) => !types.includes(type))).toEqual([]);
-    expect(Object.keys(PULUMI_TYPES).filter((type) => !/^[a-z-]+:[\w.]+:[A-Z]\w+$/.test(type))).toEqual([]);
+  });
+
+  test("the report mentions a deferred loss", () => {
+    const [resource_change] = JSON.parse(planOf([deletedWith("aws_ebs_volume", {})])).resource_changes;
+    const deferred_changes = [{ reason: "deferred_prereq", resource_change }];
+    const report = whyreplace.review({ format_version: "1.2", resource_changes: [], deferred_changes });
+    expect(report.resources[0]?.impact).toEqual({
+      destruction: "deferred",
+      dataLoss: "yes",
+      unknownType: false,
+    });
+    expect(whyreplace.toText(report)).toContain("1 with deferred data loss");
+  });
+
+  test("the page headline keeps a data loss among many updates", () => {
+    const others = Array.from({ length: 100 }, (_, index) => ({
+      ...retention(1),
+      address: `aws_route.r${index}`,
+    }));
+    const shape = { resource: null, shown: 1, open: [] };
+    const { plan } = answer(holding(whyreplace.review(planOf([...others, retention(1)])), shape), shape, []);
+    expect(plan?.opening[0]).toContain("aws_cloudwatch_log_group.main");
+    expect(plan?.items.filter(({ isLost }) => isLost)).toHaveLength(1);
+  });
+
+  test("plan comparison lists an update that starts to lose data", () => {
+    const review = (days: number) => whyreplace.review(planOf([retention(days)]));
+    expect(whyreplace.comparePlans(review(400), review(1)).newChanges).toHaveLength(1);
+    expect(whyreplace.comparePlans(review(1), review(1)).newChanges).toHaveLength(0);
+  });
+
+  test("a stored report without an impact is not called harmless", () => {
+    const stored = JSON.parse(JSON.stringify(whyreplace.review(planOf([deletedWith("aws_route", {})]))));
+    delete stored.resources[0].impact;
+    expect(whyreplace.toText(stored)).toContain("unknown whether `aws_route` holds data");
   });
 });
 

@@ -2,12 +2,11 @@
 
 import type { ComparedPlans } from "../compared-plans.js";
 import type { Action } from "../generated/types.js";
+import { isUnknownLoss } from "../impact.js";
 import { type DocumentNames, diagnosticText } from "../plain/diagnostics.js";
 import type { Report, Resource } from "../report.js";
 import { resourcesOf } from "../resources.js";
-import { isLookedAt } from "../stakes/names.js";
 import { happensTo, isPast } from "../text/answer.js";
-import { losesData } from "../text/stakes.js";
 import { firstOf, joined } from "../text/strings.js";
 import { actionRank } from "../text/verdict.js";
 import { applyExceptions, exceptionsIn } from "./exceptions.js";
@@ -114,7 +113,7 @@ export async function passGate(
     ...idle.map((pattern) => `--only ${pattern} matches no resource of the plan.`),
     ...unused,
     ...(failing.length === 0 ? [] : [`failed, as --fail-on asks: ${listed(failing)}.`]),
-    ...(failOn.includes("data-loss") ? unknownTypes(failing.filter(mayLoseData)) : []),
+    ...(failOn.includes("data-loss") ? unknownTypes(failing.filter(isUnknownLoss)) : []),
     ...unread,
   ];
   const exit = unread.length > 0 ? EXIT.refused : failing.length > 0 ? EXIT.failed : EXIT.fine;
@@ -152,14 +151,10 @@ function unknownTypes(resources: readonly Resource[]): string[] {
 }
 
 function isNamed(resource: Resource, named: FailOn): boolean {
-  if (named === "data-loss") return losesData(resource) || mayLoseData(resource);
+  if (named === "data-loss") return resource.impact.dataLoss === "yes" || isUnknownLoss(resource);
   const action = actionOf(resource);
   return named === action || (named === "any" && action !== "no-op");
 }
-
-/** Whether something is destroyed of which nobody here knows whether it holds data. */
-const mayLoseData = (resource: Resource): boolean =>
-  ["replace", "delete"].includes(actionOf(resource)) && !isLookedAt(resource.type);
 
 /** Whether only rules say what a change comes to. */
 const isByRules = ({ format }: Report) => format === "pair" || format === "pairs";

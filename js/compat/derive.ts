@@ -1,10 +1,7 @@
-// Derives `because`, `reallyChanges` and `atStake`, which reports of 514ee37 lack, from the findings they do have.
+// Derives `because` and `reallyChanges`, which reports of 514ee37 lack, from the findings they do have.
 
 import type { Because, Event, Finding, ReallyChanges } from "../generated/types.js";
 import type { PlainPlan, Resource } from "../report.js";
-import type { Stake } from "../stakes/stake.js";
-import { type StakeReader, stakesBy } from "../stakes/stakes.js";
-import { stakesTable } from "../stakes/table.js";
 
 const MAX_CAUSES = 20;
 
@@ -36,8 +33,6 @@ export function deriveExplanations({
     Object.assign(resource, { because: because(resource), reallyChanges: planReallyChanges(resource) });
   }
   for (const { happens } of drift) if (happens !== null) happens.certainty = "past";
-  const readStake = stakesBy(stakesTable());
-  for (const resource of resources) Object.assign(resource, { atStake: worstCase(resource, readStake) });
 }
 
 /** Whether a comparison of two documents contains a real change. */
@@ -109,12 +104,4 @@ function because(resource: Resource): Because[] {
     (event): Because => ({ path: null, event, of: event === "dependency" ? root : null, by: "local" }),
   );
   return [...byEvent, ...properties.values()].slice(0, MAX_CAUSES);
-}
-
-/** Leaving `atStake` null would claim that a deleted database holds no data. */
-function worstCase(resource: Resource, readStake: StakeReader): Stake | null {
-  const stake = readStake(resource, (settings) => settings.map(() => null));
-  if (stake === null || stake.holdsData === "no") return stake;
-  const caveat = "Worst case assumed: this saved report does not record backup or protection settings";
-  return { ...stake, note: stake.note === null ? caveat : `${stake.note}. ${caveat}` };
 }

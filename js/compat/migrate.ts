@@ -4,6 +4,7 @@
 // Every stored finding and group passes through `migrateFinding` or `migrateGroup`: give a new field its default there.
 
 import type { Diagnostic, Finding, Group, Summary } from "../generated/types.js";
+import { assumedImpact, NO_IMPACT } from "../impact.js";
 import { isLive } from "../lazy-report.js";
 import type { ComparedResource, PlainReport, Resource } from "../report.js";
 import { actionCounts } from "./aliases.js";
@@ -110,6 +111,14 @@ function isLegacy(resource: object): boolean {
 
 function migrateFields(stored: AliasedResource, path: string): Resource {
   if (isLive(stored)) return stored;
+  const resource = migrateLegacyFields(stored, path);
+  if (resource.impact !== undefined) return resource;
+  requireObject(resource.verdict, `${path}.verdict`);
+  if (resource.happens) requireList(resource.happens.reasons, `${path}.happens.reasons`);
+  return { ...resource, impact: path.startsWith("outputs") ? NO_IMPACT : assumedImpact(resource) };
+}
+
+function migrateLegacyFields(stored: AliasedResource, path: string): Resource {
   const { raw, stated, proposed, ...fields } = stored;
   const resource = migrateDifferences<Resource>(fields, `${path}.`);
   const affects = requireObject(resource.affects, `${path}.affects`);
@@ -147,6 +156,7 @@ function unwrapPair([resource, ...others]: readonly Resource[]): ComparedResourc
     deposed,
     deferred,
     because,
+    impact,
     atStake,
     fixes,
     conversation,

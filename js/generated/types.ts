@@ -1020,6 +1020,73 @@ export type Severity = "error" | "warning" | "note";
 export type Input = "old" | "new" | "remote" | "plan" | "rules" | "provider-diff" | "update-outputs";
 
 /**
+ * Whether a change destroys an object or loses data. Reports, gates and plan comparison all use this assessment.
+ */
+export type Impact = { 
+/**
+ * When the existing object is destroyed. `never` includes objects that only leave the state.
+ */
+destruction: Destruction, 
+/**
+ * `yes`: data is deleted without a copy, assuming the worst of hidden settings. `possible`: the object may hold data.
+ */
+dataLoss: DataLoss, 
+/**
+ * Whether the object is destroyed and its type does not tell whether it holds data.
+ */
+unknownType: boolean, };
+
+/**
+ * When an object is destroyed: not at all, in a later run, or in the run that the report describes.
+ */
+export type Destruction = "never" | "deferred" | "now";
+
+/**
+ * Whether a change deletes data without leaving a copy or a recovery period.
+ */
+export type DataLoss = "no" | "possible" | "yes";
+
+/**
+ * The data or identity that a change puts at risk. A deletion uses the settings of the last apply, not those of the plan.
+ */
+export type Stake = { 
+/**
+ * The category, such as "database".
+ */
+kind: string, holdsData: HoldsData, 
+/**
+ * The data that is deleted or, for a stateless resource, the identity that changes.
+ */
+lost: string, ending: Ending, 
+/**
+ * The recovery period, if known.
+ */
+days: number | null, 
+/**
+ * A remark on the ending.
+ */
+note: string | null, 
+/**
+ * The name of the final snapshot.
+ */
+snapshot: string | null, 
+/**
+ * Steps that preserve the data during an intended replacement.
+ */
+safeOrder: Array<string>, };
+
+/**
+ * Whether a kind of resource holds no data, may hold some, or exists to hold it.
+ */
+export type HoldsData = "no" | "perhaps" | "surely";
+
+/**
+ * What happens to the data, from best to worst: it is kept, the apply fails, the apply fails unless there is none, a copy remains,
+ * it can be recovered for a time, or it is deleted.
+ */
+export type Ending = "kept" | "refused" | "refused-not-empty" | "copy" | "recoverable" | "deleted";
+
+/**
  * A stretch of an input; the end is exclusive.
  */
 export type Range = { 

@@ -1,16 +1,15 @@
 // What a whole plan comes to: what is destroyed and why comes first, and one cause in many resources is told once.
 
 import type { Action, Event, Tool } from "../generated/types.js";
+import { isDestroyed, isLost, isUnknownLoss } from "../impact.js";
 import type { PlainPlan, Resource } from "../report.js";
 import { addressKey, toolOf } from "../stacks.js";
-import { isLookedAt } from "../stakes/names.js";
 import { avoidableIf, happensTo, isAvoidable, isDetailed, isPast, verbOf } from "./answer.js";
 import type { Notation } from "./differences.js";
 import {
   changeSentence,
   differenceLines,
   FOLLOWERS,
-  isDestroyed,
   LISTED,
   NAMED,
   nameOf,
@@ -19,7 +18,7 @@ import {
   type ToldResource,
 } from "./resource.js";
 import { isCareful, SAFE_ORDER, safeOrderText, stakeText, stakeWeight } from "./stakes.js";
-import { joined, unlessEmpty } from "./strings.js";
+import { firstOf, joined, unlessEmpty } from "./strings.js";
 
 /** A plan in the order in which it is told. */
 export interface ToldPlan {
@@ -89,10 +88,6 @@ export function toldPlan(resources: readonly Resource[], notation: Notation, too
 
 /** Replaces of which each is told how to keep the data; of more it is told once. */
 const FEW = 2;
-
-/** Whether something goes: an update can delete data, too. */
-const isLost = (resource: Resource) =>
-  isDestroyed(resource) || (happensTo(resource).action === "update" && resource.atStake !== null);
 
 const hasLoss = ({ resource, followers }: ToldResource) => [resource, ...followers].some(isLost);
 
@@ -180,25 +175,52 @@ export function planSentences(report: PlainPlan, { named }: ToldPlan, notation: 
   const isWhole = !isIncomplete(report);
   const isOver = resources.some(isPast);
   const [will, has] = isSame ? ["changes", "changed"] : ["is destroyed", "left the state"];
-  const nothing = `${isWhole ? "Nothing" : "In the rest nothing"} ${isOver ? has : will}.`;
+  const deferred = deferredSentences(report.resources, notation);
+  const nothing = `${isWhole ? "Nothing" : "In the rest nothing"} ${isOver ? has : will}${deferred.length > 0 ? " in this run" : ""}.`;
   const more = lost.length > 0 ? ", and may destroy more" : "";
   const hasFailed =
     toolOf(report)?.appliesPlan && report.diagnostics.some(({ code }) => code === "plan-incomplete");
   const missing = isWhole || hasFailed ? [] : [`A part of this plan is missing or cannot be read${more}.`];
-  const isHarmless = ({ type, atStake }: Resource) =>
-    (atStake?.holdsData ?? "no") === "no" && isLookedAt(type);
+  const isHarmless = ({ impact, atStake }: Resource) =>
+    impact.dataLoss === "no" && (atStake?.holdsData ?? "no") === "no";
   return [
     ...(hasFailed ? ["Planning failed: nothing happens before that is mended. As far as it got:"] : []),
     ...(lost.length > 0 ? lossSentences(named, lost, notation) : []),
     ...(lost.length > 0 && !isOver && lost.every(isHarmless)
       ? ["Nothing of this is known to hold data."]
       : []),
+    ...(isOver ? [] : unknownTypeSentence(lost, notation)),
     ...missing,
     ...(lost.length > 0 ? [] : [nothing]),
+    ...deferred,
     ...unlessEmpty(countsSentence(others, lost.length > 0)),
     ...(isOnlyOutputs ? ["Only outputs change."] : []),
     ...(drift.length > 0 && report.resources.length === 0 ? ["It only updates the state."] : []),
   ];
+}
+
+/** Names the destroyed types that may or may not hold data. */
+function unknownTypeSentence(resources: readonly Resource[], { code }: Notation): string[] {
+  const unknown = resources.filter(
+    (resource) => isUnknownLoss(resource) && resource.type !== "" && resource.atStake === null,
+  );
+  const types = [...new Set(unknown.map(({ type }) => type))].map((type) => code(type));
+  if (types.length === 0) return [];
+  return [
+    `It is unknown whether ${joined(firstOf(types, NAMED))} ${types.length === 1 ? "holds" : "hold"} data.`,
+  ];
+}
+
+/** Reports destructive changes that the plan defers. Gates count them too. */
+function deferredSentences(resources: readonly Resource[], notation: Notation): string[] {
+  const deferred = resources.filter((resource) => resource.deferred !== null);
+  const destroyed = deferred.filter(({ impact }) => impact.destruction === "deferred");
+  const lossy = deferred.filter(({ impact }) => impact.dataLoss === "yes");
+  return [
+    countedNames(destroyed, "to be destroyed in a later run", notation),
+    countedNames(lossy, "with deferred data loss", notation),
+    ...unknownTypeSentence(destroyed, notation),
+  ].flatMap(unlessEmpty);
 }
 
 /** What is lost and why: by names where there is little, or data. The rest is counted. */
@@ -211,6 +233,7 @@ export function lossSentences(
     [...named].flatMap(({ resource, alike, followers }) => [resource, ...alike, ...followers]),
   );
   const rest = lost.filter((resource) => isDestroyed(resource) && !told.has(resource));
+  const updated = lost.filter((resource) => !isDestroyed(resource) && !told.has(resource));
   const stakes = [...named].map(({ resource }) => stakeText(resource, true, notation));
   const sentences = [...named].flatMap((each, index) => {
     const { resource, alike, followers } = each;
@@ -220,7 +243,12 @@ export function lossSentences(
     const lostToo = followers.filter(isDestroyed);
     return [changeSentence(each, notation), stake, followerSentence(resource, lostToo, notation)];
   });
-  const all = [...sentences, restSentence(rest, named.size > 0), avoidableSentence(lost, notation)];
+  const all = [
+    ...sentences,
+    restSentence(rest, named.size > 0),
+    countedNames(updated, "with data deleted by an update", notation),
+    avoidableSentence(lost, notation),
+  ];
   return all.flatMap(unlessEmpty);
 }
 

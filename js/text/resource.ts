@@ -1,6 +1,7 @@
 // What is told of one resource of a plan, and of those that are like it or follow it.
 
 import type { Action } from "../generated/types.js";
+import { isDestroyed } from "../impact.js";
 import type { Resource } from "../report.js";
 import { configuredPath, shortAddress } from "../tools/names.js";
 import { becauseOf, happensTo, isPast, reallyText, verbOf } from "./answer.js";
@@ -28,13 +29,6 @@ export function nameOf({ address, qualifiedAddress, deposed }: Resource): string
   const name = qualifiedAddress ?? shortAddress(address);
   return deposed === null ? name : `${name} (deposed ${deposed})`;
 }
-
-/** Whether the object that there is goes: of some replacements it is only forgotten. */
-export function isDestroyed(resource: Resource): boolean {
-  const { action, reasons } = happensTo(resource);
-  return DESTROYED.has(action) && !reasons.includes("forget");
-}
-const DESTROYED: ReadonlySet<Action> = new Set<Action>(["replace", "delete"]);
 
 /** One resource, with those to which the same happens for the same reason, and those that change only because of it. */
 export interface ToldResource {

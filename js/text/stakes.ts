@@ -1,7 +1,7 @@
 // What a loss does to data: the worst is told first, and none is called worse than it is.
 
+import type { Ending, Stake } from "../generated/types.js";
 import type { Resource } from "../report.js";
-import type { Ending, Stake } from "../stakes/stake.js";
 import { happensTo, isAvoidable } from "./answer.js";
 import type { Notation } from "./differences.js";
 
@@ -18,12 +18,6 @@ const WEIGHT = {
 /** How much of what a resource holds is at stake: nothing where it may hold none. */
 export const stakeWeight = ({ atStake }: Pick<Resource, "atStake">): number =>
   atStake?.holdsData === "surely" ? WEIGHT[atStake.ending] : 0;
-
-/**
- * Whether a change leaves no copy of what surely holds data. What can be brought back is not lost yet, and where the apply stops unless
- * something is empty, either nothing is deleted or there is nothing to lose.
- */
-export const losesData = (resource: Resource): boolean => stakeWeight(resource) === WEIGHT.deleted;
 
 /** What becomes of the data of one resource, or of several that are alike; nothing where none is at stake. */
 export function stakeText({ atStake }: Resource, isOne: boolean, notation: Notation): string {

@@ -1,9 +1,10 @@
 // The step that is told about a change: of several resources that are alike, and of a cascade, it is told once.
 
 import type { Fix, Snippet } from "../fixes/fix.js";
+import { isDestroyed } from "../impact.js";
 import { isAvoidable } from "./answer.js";
 import type { Notation } from "./differences.js";
-import { isDestroyed, type ToldResource } from "./resource.js";
+import type { ToldResource } from "./resource.js";
 import { startOf, unlessEmpty, withNamedCharacters } from "./strings.js";
 
 /** Resources that are alike whose steps are written out; the report has all. */

@@ -167,7 +167,7 @@ fn matches_path(pattern: &[String], names: &[String]) -> bool {
     }
 }
 
-fn matches_glob(pattern: &str, name: &str) -> bool {
+pub fn matches_glob(pattern: &str, name: &str) -> bool {
     let Some((prefix, rest)) = pattern.split_once('*') else { return pattern == name };
     let (middle, suffix) = rest.rsplit_once('*').unwrap_or(("", rest));
     let inner = name.strip_prefix(prefix).and_then(|name| name.strip_suffix(suffix));

@@ -1,4 +1,4 @@
-//! Settings of a resource as the last apply left them: these decide what happens to its data when it is destroyed.
+//! Reads prior attributes that identify the object behind a resource.
 
 use super::fixpoint::PlanInputs;
 use super::twins::ENOUGH;
@@ -12,8 +12,7 @@ use json_diff::path::{Path, Step};
 const SEARCHED: usize = 1_000;
 
 impl ReviewedPlan {
-    /// What is recorded under each of these names, as JSON: of the resource by its path, or beside its values. Of several blocks one in which
-    /// it is true counts, else the first. Only scalars are settings, and none that is or may be secret.
+    /// Returns the prior scalar at each dotted path as JSON, from the first of repeated blocks. Sensitive values are withheld.
     pub fn settings(&self, id: u32, names: &[String]) -> Vec<Option<String>> {
         let Some(change) = self.changes().get(id as usize) else { return Vec::new() };
         let reviewed = self.resource(id);
@@ -22,8 +21,7 @@ impl ReviewedPlan {
             let document = &reviewed.documents.old;
             let nodes =
                 name.split('.').fold(vec![document.root()], |nodes, name| inside(document, nodes, name));
-            let is_true = |node: &&NodeId| document.kind(**node) == NodeKind::True;
-            let node = *nodes.iter().find(is_true).or(nodes.first())?;
+            let node = *nodes.first()?;
             let is_scalar = !matches!(document.kind(node), NodeKind::List | NodeKind::Map);
             let path = Path(name.split('.').map(|name| Step::Key(name.to_owned())).collect());
             let is_shown = is_scalar && !reviewed.explained.masking.hides(document, node, &path);

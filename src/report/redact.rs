@@ -6,10 +6,10 @@ use crate::schema::{
     Action, AddressMove, Affected, Affects, AlignedElements, Because, CallEnd, CanonicalValues, Cause,
     CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty, Classification, Counts, Diagnostic,
     DiffKind, Embedded, Event, Evidence, FieldAction, Finding, FindingDetail, Fix, FixKind, FixedProperty,
-    Format, Grade, Group, Happens, InnerRule, Input, Link, LinkKind, MovedElement, Outcome, PathStep,
+    Format, Grade, Group, Happens, Impact, InnerRule, Input, Link, LinkKind, MovedElement, Outcome, PathStep,
     PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder, Report, Resource,
-    SettledBy, Settlement, Severity, ShownValue, Stack, SuggestedOutcomes, Suggestion, Summary, TextPart,
-    Tool, UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueType, Verdict,
+    SettledBy, Settlement, Severity, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary,
+    TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueType, Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -83,6 +83,15 @@ without_names! {
     Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind Format Grade Input LinkKind ProviderMethod Range
     ReallyChanges ReplaceOrder SettledBy Severity Summary Tool ValueType
     CanonicalValues Evidence ShownValue TextPart
+}
+
+/// Only the snapshot name comes from the input.
+impl Redact for (Impact, Option<Stake>) {
+    fn redact(&mut self, secrets: &SecretTexts) {
+        if let Some(stake) = &mut self.1 {
+            stake.snapshot.redact(secrets);
+        }
+    }
 }
 
 impl Redact for PathStep {

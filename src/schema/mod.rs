@@ -8,6 +8,7 @@ mod conversation;
 mod detail;
 mod finding;
 mod fix;
+mod impact;
 mod input;
 mod options;
 mod outcome;
@@ -25,6 +26,7 @@ pub use finding::{
     SettledBy, Settlement,
 };
 pub use fix::{AddressMove, Fix, FixKind, FixedProperty};
+pub use impact::{DataLoss, Destruction, Ending, HoldsData, Impact, Stake};
 pub use input::{Confidence, DetectedFormat, Diagnostic, Format, Input};
 pub use json_diff::kinds::{ChangeKind, Dialect, Embedded, Position, Range, Severity, ValueType};
 pub use options::{LimitOptions, OldIs, Options, Override, ThreeWayPolicy};
@@ -65,6 +67,7 @@ mod tests {
             Action FieldAction Certainty Format Stack Tool Report Summary ActionCounts Outcome Verdict PropertyDiff DiffKind
             Resource Happens ProviderMethod CallEnd ProviderCall ValueChange Because Event Fix FixKind FixedProperty AddressMove ReallyChanges ReplaceOrder SuggestedOutcomes Counts Affects Affected Link LinkKind CausedBy UpdateBody ChangedProperty PropertyAction PathStep Finding ChangeKind ChangedBy Classification
             Cause Evidence Settlement SettledBy Embedded MovedElement Group FindingDetail CanonicalValues TextPart TextOp AlignedElements Suggestion InnerRule Grade UnlistedKind UnlistedKeys UnlistedKey ShownValue ValueType MaskReason Diagnostic Severity Input
+            Impact Destruction DataLoss Stake HoldsData Ending
             Range Position DetectedFormat Confidence WordDescription Family EqualityKind Dialect ThreeWayPolicy Override OldIs LimitOptions
         );
         let header = "// Generated from src/schema/ by `UPDATE=1 cargo test`. Do not edit.\n\n";

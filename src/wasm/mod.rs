@@ -172,6 +172,11 @@ impl ComparisonHandle {
         to_js(&self.0.affects(resource))
     }
 
+    /// See [`comparison::Comparison::impact`].
+    pub fn impact(&self, resource: u32) -> Answer {
+        to_js(&self.0.impact(resource))
+    }
+
     /// See [`comparison::Comparison::dependents`].
     pub fn dependents(&self, resource: u32) -> Answer {
         to_js(&self.0.dependents(resource))

@@ -25,7 +25,7 @@ describe.each(RELEASES)("release %s", (release) => {
     expect(resources[0]).toMatchObject({
       happens: { action: "replace", order: "delete-first", certainty: "definite" },
       because: [{ path: "port" }],
-      atStake: { kind: "database", ending: "deleted" },
+      impact: { destruction: "now", dataLoss: "possible", unknownType: true },
       affects: { total: 1, listed: [{ address: "aws_instance.web" }] },
     });
     expect(resources[1]?.because[0]?.of).toBe("aws_db_instance.main");

@@ -9,6 +9,7 @@ import {
   replacementOrder,
   type ShownValue,
 } from "whyreplace";
+import { isLost } from "#package/impact.js";
 import { isPlan, resourcesOf, spellingsOf } from "#package/resources.js";
 import { becauseOf, happensTo, isAvoidable, isDetailed, reallyText } from "#package/text/answer.js";
 import {
@@ -21,7 +22,7 @@ import {
 import { isCleared } from "#package/text/labels.js";
 import { pairSummary } from "#package/text/pair-summary.js";
 import { planSentences, toldPlan } from "#package/text/plan.js";
-import { isDestroyed, predicateOf } from "#package/text/resource.js";
+import { predicateOf } from "#package/text/resource.js";
 import { stakeText, stakeWeight } from "#package/text/stakes.js";
 import { firstOf, joined, startOf } from "#package/text/strings.js";
 import { isLess } from "#package/text/verdict.js";
@@ -120,7 +121,7 @@ const FEW_CHANGES = 100;
 function openingOf(report: PlainPlan): string[] {
   const { resources } = report;
   const isShort = resources.filter(isDetailed).length <= FEW_CHANGES;
-  const told = isShort ? resources : resources.filter(isDestroyed);
+  const told = isShort ? resources : resources.filter(isLost);
   return planSentences(report, toldPlan(told, PLAIN), PLAIN);
 }
 
@@ -215,6 +216,7 @@ function item({ section, resource }: Placed): Item {
     deposed,
     isPossible: certainty === "possible",
     stake: stakeWeight(resource),
+    isLost: section === "resources" && isLost(resource),
     replaces: plain.replaces,
     reasons: happens?.reasons ?? [],
     causedBy: causedBy?.address ?? null,

@@ -478,10 +478,10 @@ export class ComparisonController implements ReactiveController {
     return answer;
   }
 
-  /** What holds data is known to what is loaded for plans. */
+  /** Loads the plan view first, so that the answer can be rendered at once. */
   async #review(plan: Source, settings: Settings): Promise<Answer> {
-    const { stakesTable } = await loadLazy();
-    return this.#engine.run("review", plan, settings, this.#shape, stakesTable());
+    await loadLazy();
+    return this.#engine.run("review", plan, settings, this.#shape);
   }
 
   #take(inputs: Inputs, outcome: unknown) {

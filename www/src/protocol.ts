@@ -21,7 +21,6 @@ import type {
   ValueChange,
 } from "whyreplace";
 import type { Material } from "#package/normalizer/material.js";
-import type { StakesTable } from "#package/stakes/stake.js";
 import type { PairSummary } from "#package/text/pair-summary.js";
 import type { TextStart } from "#package/text/strings.js";
 import type { Excerpt } from "./excerpt.js";
@@ -148,6 +147,8 @@ export interface Item {
   deposed: string | null;
   /** How much of what it surely holds is at stake; 0 for nothing. */
   stake: number;
+  /** Whether this run destroys it or deletes its data. */
+  isLost: boolean;
   /** The properties that force a replacement. */
   replaces: string[];
   /** The reasons in the plan's own words. */
@@ -245,7 +246,7 @@ export interface Methods {
   compare(documents: Record<Side, Source>, settings: Settings, shape: Shape): Answer;
   /** Whether a document is a plan, or something else that is known and is no single resource. */
   isPlan(source: Source): boolean;
-  review(plan: Source, settings: Settings, shape: Shape, stakes: StakesTable): Answer;
+  review(plan: Source, settings: Settings, shape: Shape): Answer;
   /** Another resource of the plan. */
   choose(shape: Shape): About;
   /** For each of some resources of the plan why its sides differ, and what is suggested. */

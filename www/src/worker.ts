@@ -22,9 +22,8 @@ import { withSecretsOf } from "#package/lazy-report.js";
 import { materialOf } from "#package/normalizer/material.js";
 import type { Report } from "#package/report.js";
 import { isPlan, resourcesOf, withOthers } from "#package/resources.js";
-import { reviewWith } from "#package/review.js";
+import { reviewPlan } from "#package/review.js";
 import { readRuleFile } from "#package/rules.js";
-import { stakesBy } from "#package/stakes/stakes.js";
 import { toldPlans } from "#package/text/compared-plans.js";
 import { differencesIn, PLAIN, supportedSuggestions } from "#package/text/differences.js";
 import { about, answer, type Held, holding, rows, valueAt, whysOf } from "./answers.js";
@@ -83,10 +82,10 @@ const METHODS: { [M in Method]: (...args: Arguments<M>) => Result<M> | Promise<R
     const { format, confidence } = detect(await contentOf(source));
     return format !== "refused" || confidence !== "none";
   },
-  async review(source, settings, shape, stakes) {
+  async review(source, settings, shape) {
     const plan = await contentOf(source);
     documents = new Map([["plan", plan]]);
-    const reviewed = reviewWith(stakesBy(stakes), plan, planOptions(settings));
+    const reviewed = reviewPlan(plan, planOptions(settings));
     const progress = progressTo(reviewed);
     const previous = held?.report;
     const report =

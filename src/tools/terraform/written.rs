@@ -10,30 +10,55 @@ use std::rc::Rc;
 /// Blocks inside one another that are looked for: no provider has that many.
 const DEPTH: usize = 20;
 
-/// The settings of each provider by its key in the configuration.
+/// Provider settings. An empty string marks a value that the plan does not show.
 #[derive(Default)]
-pub struct Providers(BTreeMap<String, Rc<Settings>>);
+pub struct Providers {
+    by_key: BTreeMap<String, Rc<Settings>>,
+    /// By provider name, the settings for a resource that may use any of the provider's configurations.
+    merged: BTreeMap<String, Rc<Settings>>,
+}
 
 impl Providers {
-    /// `variables` are those of the plan: a region is often one of them.
+    /// `variables` are the plan's input variables, which often hold the region.
     pub fn new(configuration: Cursor, variables: Option<Cursor>) -> Providers {
-        let providers = configuration.members_of("provider_config");
-        Providers(providers.map(|(key, provider)| (key, Rc::new(settings(provider, variables)))).collect())
+        let mut by_key = BTreeMap::new();
+        let mut by_name: BTreeMap<String, Vec<Rc<Settings>>> = BTreeMap::new();
+        for (key, provider) in configuration.members_of("provider_config") {
+            let own = Rc::new(settings(provider, variables));
+            let source = provider.text_of("full_name").or_else(|| provider.text_of("name"));
+            let name = source.as_ref().unwrap_or(&key).rsplit('/').next().unwrap_or_default();
+            by_name.entry(name.to_owned()).or_default().push(Rc::clone(&own));
+            by_key.insert(key, own);
+        }
+        let merged = by_name.into_iter().map(|(name, all)| {
+            let merged = merge(by_key.get(&name).map(Rc::as_ref), &all);
+            (name, Rc::new(merged))
+        });
+        Providers { merged: merged.collect(), by_key }
     }
 
-    /// Those of a resource's provider.
+    /// Returns the provider settings of a configured resource.
     pub fn of(&self, resource: Cursor) -> Rc<Settings> {
-        resource.text_of("provider_config_key").map(|key| self.named(&key)).unwrap_or_default()
+        let own = resource.text_of("provider_config_key").and_then(|key| self.by_key.get(&key).cloned());
+        own.unwrap_or_else(|| self.of_type(&resource.text_of("type").unwrap_or_default()))
     }
 
-    /// Those of the provider that types belong to by their name, unless a program says otherwise.
+    /// Returns the provider settings of a removed resource, whose provider alias the plan does not record.
     pub fn of_type(&self, r#type: &str) -> Rc<Settings> {
-        self.named(r#type.split('_').next().unwrap_or_default())
+        self.merged.get(r#type.split('_').next().unwrap_or_default()).cloned().unwrap_or_default()
     }
+}
 
-    fn named(&self, key: &str) -> Rc<Settings> {
-        self.0.get(key).cloned().unwrap_or_default()
+/// Takes top-level settings from the default configuration. A setting inside a block is known only if all configurations agree.
+fn merge(default: Option<&Settings>, all: &[Rc<Settings>]) -> Settings {
+    let nested: BTreeMap<_, _> =
+        all.iter().flat_map(|own| own.iter()).filter(|(name, _)| name.matches('.').count() > 1).collect();
+    let mut merged = default.cloned().unwrap_or_default();
+    for (name, value) in nested {
+        let is_agreed = all.iter().all(|own| own.get(name) == Some(value));
+        merged.insert(name.clone(), if is_agreed { value.clone() } else { String::new() });
     }
+    merged
 }
 
 fn settings(provider: Cursor, variables: Option<Cursor>) -> Settings {
@@ -50,8 +75,12 @@ fn settings(provider: Cursor, variables: Option<Cursor>) -> Settings {
             let reference = expression.texts("references").into_iter().next()?;
             variables?.get(reference.strip_prefix("var.")?)?.get("value")
         };
-        if let Some(value) = expression.get("constant_value").or_else(of_variable) {
-            settings.push((format!("provider.{}", path.join(".")), value.json().to_owned()));
+        // A plan records `!var.x` like `var.x`, so the safeguards inside blocks are known only if they are constants.
+        let is_nested = path.len() > 1;
+        let value = expression.get("constant_value").or_else(|| of_variable().filter(|_| !is_nested));
+        if value.is_some() || is_nested {
+            let json = value.map(|value| value.json().to_owned());
+            settings.push((format!("provider.{}", path.join(".")), json.unwrap_or_default()));
         }
     }
     settings.into_iter().collect()

@@ -1,6 +1,5 @@
 // What no verdict waits for: a script of its own, which is loaded behind the first result.
 
-export { stakesTable } from "#package/stakes/table.js";
 export { copyText } from "./clipboard.js";
 export { help } from "./help.js";
 export { inside } from "./inside.js";

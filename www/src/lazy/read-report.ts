@@ -9,6 +9,7 @@ import type {
   Fix,
   Group,
   Happens,
+  Impact,
   InnerRule,
   MovedElement,
   Outcome,
@@ -33,7 +34,6 @@ import type {
 } from "whyreplace";
 import { InvalidReport, migrateReport } from "#package/compat/migrate.js";
 import type { ComparedResource, PlaceInPlan } from "#package/report.js";
-import { ENDINGS } from "#package/stakes/stake.js";
 import { EVENTS } from "#package/text/answer.js";
 import { CALL } from "#package/text/conversation.js";
 import { ACTION } from "#package/text/verdict.js";
@@ -259,11 +259,16 @@ const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
       by: oneOf("local", "remote", "both"),
     }),
   ),
+  impact: object<Impact>({
+    destruction: oneOf("never", "deferred", "now"),
+    dataLoss: oneOf("no", "possible", "yes"),
+    unknownType: flag,
+  }),
   atStake: maybe(
     object<Stake>({
       kind: text,
       holdsData: oneOf("surely", "perhaps", "no"),
-      ending: oneOf(...ENDINGS),
+      ending: oneOf("kept", "refused", "refused-not-empty", "copy", "recoverable", "deleted"),
       days: maybe(count),
       lost: text,
       note: maybe(text),

@@ -149,6 +149,7 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
       path: cause.path && names.path(cause.path),
       of: cause.of && names.address(cause.of),
     })),
+    impact: resource.impact,
     atStake: atStake && { ...atStake, snapshot: null },
     // What they tell to copy is made of values.
     fixes: [],

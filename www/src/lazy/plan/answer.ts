@@ -19,8 +19,6 @@ export interface PlanOpening {
 /** What has a part of the bar. */
 const SHARES: readonly (Filter & Action)[] = ["delete", "replace", "update", "create"];
 
-export const isLost = ({ section, action }: Item) => section === "resources" && TONE[action] === "destroy";
-
 export function planOpening(view: PlanOpening, hasList = true): TemplateResult {
   const { plan, staleness } = view;
   const [first = "", ...others] = plan.opening;
@@ -42,10 +40,10 @@ export function planOpening(view: PlanOpening, hasList = true): TemplateResult {
 
 /** The worst that happens. */
 function toneOf(items: readonly Item[]): Tone {
-  const tones = new Set(
-    items.filter(({ section }) => section === "resources").map(({ action }) => TONE[action]),
-  );
-  return tones.has("destroy") ? "destroy" : tones.has("change") ? "change" : "calm";
+  if (items.some(({ isLost }) => isLost)) return "destroy";
+  const changes = ({ section, action }: Item) =>
+    section === "resources" && ["destroy", "change"].includes(TONE[action]);
+  return items.some(changes) ? "change" : "calm";
 }
 
 /** How much of what happens is what: the counts beside the filters say the same. */

@@ -10,7 +10,7 @@ import type { Page } from "../../navigation.js";
 import type { Item, PlanAnswer } from "../../protocol.js";
 import { copyText } from "../clipboard.js";
 import type { RowsView } from "../row.js";
-import { isLost, planOpening } from "./answer.js";
+import { planOpening } from "./answer.js";
 import { planDetail } from "./detail.js";
 import { planDifferences } from "./differences.js";
 import { list } from "./list.js";
@@ -106,7 +106,7 @@ export class PlanPart {
     // What is seen comes first; of the others of a row it is only told how many need not change.
     await comparison.explain(listed.map(({ item }) => item.id));
     if (resources.shown(items)[0] !== listed[0]) return;
-    const all = listed.flatMap(({ item, alike }) => (isLost(item) ? [item, ...alike] : [item]));
+    const all = listed.flatMap(({ item, alike }) => (item.isLost ? [item, ...alike] : [item]));
     await comparison.explain(all.map(({ id }) => id));
   }
 

@@ -1,0 +1,120 @@
+//! Reads settings from a resource's unmasked values, by their Terraform paths.
+
+use super::facts::TOOLS;
+use crate::model::ResourceChange;
+use crate::report::ReviewedResource;
+use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
+use json_diff::kinds::ValueType;
+use json_diff::path::{Path, Step};
+use json_diff::pulumi_value;
+use std::rc::Rc;
+
+/// A scalar as unquoted text, so that `"7"` equals `7`.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Setting {
+    Visible(String),
+    /// Only compared with the other side or tested for presence: any other result could reveal the value.
+    Sensitive(String),
+    Unknown,
+}
+
+impl Setting {
+    pub fn visible(&self) -> Option<&str> {
+        if let Setting::Visible(text) = self { Some(text) } else { None }
+    }
+}
+
+/// A lookup returns one setting for each repeated block, and none if the attribute is absent.
+pub struct ResourceSettings<'p> {
+    pub change: &'p ResourceChange,
+    /// `None` if the values cannot be read.
+    pub reviewed: Option<Rc<ReviewedResource>>,
+}
+
+impl ResourceSettings<'_> {
+    pub fn prior(&self, name: &str) -> Vec<Setting> {
+        let has_defaults =
+            || TOOLS.get(self.change.tool.info.id).is_some_and(|tool| tool.records_provider_settings);
+        vec![match self.change.settings.get(name) {
+            Some(json) if json.is_empty() => Setting::Unknown,
+            Some(json) => Setting::Visible(json.trim_matches('"').to_owned()),
+            None if !name.starts_with("provider.") => {
+                return self.read(name, |reviewed| &reviewed.documents.old);
+            }
+            None if has_defaults() => Setting::Visible("null".to_owned()),
+            None => Setting::Unknown,
+        }]
+    }
+
+    pub fn planned(&self, name: &str) -> Vec<Setting> {
+        self.read(name, |reviewed| &reviewed.documents.new)
+    }
+
+    /// Whether the plan lists the changed attributes, and this one is not among them.
+    pub fn is_stated_unchanged(&self, name: &str) -> bool {
+        let first = name.split('.').next().unwrap_or(name);
+        let paths = self.change.changed_paths.as_deref().unwrap_or_default();
+        !paths.is_empty() && !paths.iter().any(|path| is_same_name(&path.first_name(), first))
+    }
+
+    fn read(&self, name: &str, side: fn(&ReviewedResource) -> &Document) -> Vec<Setting> {
+        let Some(reviewed) = &self.reviewed else { return vec![Setting::Unknown] };
+        let document = side(reviewed);
+        if document.kind(document.root()) != NodeKind::Map {
+            return vec![Setting::Unknown];
+        }
+        collect(reviewed, document, document.root(), &Path::default(), name)
+    }
+}
+
+/// Follows the dotted path `rest` from `node` through lists and embedded JSON.
+fn collect(
+    reviewed: &ReviewedResource,
+    document: &Document,
+    node: NodeId,
+    path: &Path,
+    rest: &str,
+) -> Vec<Setting> {
+    let descend =
+        |child, step, rest| collect(reviewed, document, child, &Path([&path.0[..], &[step]].concat()), rest);
+    let is_sensitive = || {
+        reviewed.explained.masking.hides(document, node, path)
+            || reviewed.decision().differences.rules().at(path).resolved.is_secret
+    };
+    let scalar = |text| vec![if is_sensitive() { Setting::Sensitive(text) } else { Setting::Visible(text) }];
+    match pulumi_value::type_of(document, node) {
+        // Blocks are never lists of lists, so the length of `rest` bounds the recursion.
+        ValueType::List if !matches!(path.0.last(), Some(Step::Index(_))) => document
+            .elements(node)
+            .zip(0..)
+            .flat_map(|(element, index)| descend(element, Step::Index(index), rest))
+            .collect(),
+        ValueType::Map if !rest.is_empty() => {
+            let (name, rest) = rest.split_once('.').unwrap_or((rest, ""));
+            let member =
+                document.members(node).filter(|member| is_same_name(&document.str(member.key), name)).last();
+            member.map_or_else(Vec::new, |member| {
+                descend(member.value, Step::Key(document.text(member.key)), rest)
+            })
+        }
+        ValueType::String if rest.is_empty() => scalar(document.text(node)),
+        ValueType::String if !is_sensitive() => {
+            json::read(document.content(node).into_owned(), Limits::default())
+                .map_or_else(|_| Vec::new(), |inner| collect(reviewed, &inner, inner.root(), path, rest))
+        }
+        ValueType::Null | ValueType::Boolean | ValueType::Number if !rest.is_empty() => Vec::new(),
+        ValueType::Null | ValueType::Boolean | ValueType::Number | ValueType::Asset | ValueType::Archive => {
+            scalar(document.raw(node).to_owned())
+        }
+        _ => vec![Setting::Unknown],
+    }
+}
+
+/// Whether a key spells a Terraform attribute name. Bridged providers write `column_family` as `columnFamilies`.
+fn is_same_name(key: &str, name: &str) -> bool {
+    fn letters(text: &str) -> impl Iterator<Item = u8> {
+        let stem = ["ies", "s", "y"].iter().find_map(|suffix| text.strip_suffix(suffix)).unwrap_or(text);
+        stem.bytes().filter(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase())
+    }
+    key.as_bytes().first() == name.as_bytes().first() && letters(key).eq(letters(name))
+}

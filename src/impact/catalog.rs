@@ -1,0 +1,164 @@
+//! Looks up a resource type in the provider facts, which use Terraform's names.
+
+use super::facts::{CATEGORIES, Category, LossyUpdate, TOOLS, TYPES, TokenNaming, TypeList};
+use crate::equivalence::matches_glob;
+use crate::model::ToolProfile;
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Bounds the cache in a long-running process.
+const MAX_CACHED_TYPES: usize = 4096;
+
+thread_local! {
+    static CACHE: RefCell<BTreeMap<(&'static str, String), Rc<ResourceType>>> = RefCell::default();
+}
+
+pub struct ResourceType {
+    /// The tool's own name without a version, and the corresponding Terraform name, both folded.
+    names: [String; 2],
+    /// Whether its attributes differ from those of the Terraform type.
+    pub is_native: bool,
+    pub category: Option<&'static Category>,
+    pub updates: Vec<(&'static Category, &'static LossyUpdate)>,
+    is_known: OnceCell<bool>,
+}
+
+impl ResourceType {
+    pub fn get(tool: &ToolProfile, name: &str) -> Rc<ResourceType> {
+        CACHE.with_borrow_mut(|cache| {
+            if cache.len() >= MAX_CACHED_TYPES {
+                cache.clear();
+            }
+            Rc::clone(
+                cache
+                    .entry((tool.info.id, name.to_owned()))
+                    .or_insert_with(|| Rc::new(Self::new(tool.info.id, name))),
+            )
+        })
+    }
+
+    fn new(tool: &str, name: &str) -> ResourceType {
+        let facts = TOOLS.get(tool);
+        let token = facts.and_then(|facts| parse_token(facts.tokens.as_ref()?, name));
+        let (own, derived, is_native) = token.unwrap_or_else(|| (name.to_owned(), name.to_owned(), false));
+        let alias = facts.and_then(|facts| facts.aliases.iter().find(|(from, _)| matches_glob(from, &own)));
+        let names = [fold(&own), fold(alias.map_or(&derived, |(_, to)| to))];
+        let mut found =
+            ResourceType { names, is_native, category: None, updates: Vec::new(), is_known: OnceCell::new() };
+        found.category = CATEGORIES.iter().find(|category| found.is_in(&category.types));
+        let updates = CATEGORIES
+            .iter()
+            .flat_map(|category| category.updates.iter().map(move |update| (category, update)));
+        found.updates = updates.filter(|(_, update)| found.is_one_of(&update.of)).collect();
+        found
+    }
+
+    /// Whether the type tells if the resource holds data.
+    pub fn is_known(&self) -> bool {
+        let is_in_family = || {
+            expand(&TYPES.stateless_families)
+                .any(|pattern| self.names.iter().any(|name| matches_glob(&pattern, name)))
+        };
+        *self.is_known.get_or_init(|| {
+            !self.is_in(&TYPES.opaque)
+                && (self.category.is_some() || self.is_in(&TYPES.stateless) || is_in_family())
+        })
+    }
+
+    /// Whether this is one of some space-separated Terraform types.
+    pub fn is_one_of(&self, types: &str) -> bool {
+        types.split(' ').any(|name| strip_folded(&self.names[1], name) == Some(""))
+    }
+
+    fn is_in(&self, list: &TypeList) -> bool {
+        list.iter().any(|(prefix, members)| {
+            let mut rests = self.names.iter().filter_map(|name| {
+                let rest = strip_folded(name, prefix)?;
+                if prefix.contains('_') { Some(rest) } else { rest.strip_prefix(['_', ':']) }
+            });
+            rests.any(|rest| {
+                members.split(' ').any(|member| rest.bytes().eq(member.bytes().filter(|byte| *byte != b'_')))
+            })
+        })
+    }
+}
+
+/// Removes all underscores but the first: `aws_s3_bucket` becomes `aws_s3bucket`.
+fn fold(name: &str) -> String {
+    name.split_once('_')
+        .map_or_else(|| name.to_owned(), |(provider, rest)| format!("{provider}_{}", rest.replace('_', "")))
+}
+
+/// Equivalent to `name.strip_prefix(&fold(prefix))`, without allocating.
+fn strip_folded<'n>(name: &'n str, prefix: &str) -> Option<&'n str> {
+    let mut rest = name.as_bytes();
+    let mut in_provider = true;
+    for byte in prefix.bytes() {
+        if byte != b'_' || std::mem::take(&mut in_provider) {
+            rest = rest.split_first().filter(|(first, _)| **first == byte)?.1;
+        }
+    }
+    name.get(name.len() - rest.len()..)
+}
+
+/// Returns the folded full names in a list.
+fn expand(list: &TypeList) -> impl Iterator<Item = String> {
+    list.iter().flat_map(|(prefix, members)| {
+        let separator = if prefix.contains(':') { ':' } else { '_' };
+        members.split(' ').map(move |member| fold(&format!("{prefix}{separator}{member}")))
+    })
+}
+
+/// For `aws:s3/bucket:Bucket`, returns `aws:s3:Bucket`, `aws_s3bucket` and whether the package is native.
+fn parse_token(naming: &TokenNaming, token: &str) -> Option<(String, String, bool)> {
+    let [package, module, name] = token.split(':').collect::<Vec<_>>()[..] else { return None };
+    let module = module.split('/').next()?;
+    let scope = format!("{package}:{module}");
+    let provider = naming.packages.get(package).map_or(package, String::as_str);
+    // Terraform names do not repeat the provider or module: `random:index:RandomId`, `azure:keyvault:KeyVault`.
+    let (module, lowercase) = (module.to_ascii_lowercase(), name.to_ascii_lowercase());
+    let noun = lowercase.strip_prefix(provider).unwrap_or(&lowercase);
+    let is_implicit =
+        module == "index" || noun.starts_with(&module) || naming.implicit_modules.contains(&scope);
+    let derived = format!("{provider}_{}{noun}", if is_implicit { "" } else { &module });
+    Some((format!("{scope}:{name}"), derived, naming.native_packages.iter().any(|native| native == package)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::impact::facts::GUARDS;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn each_type_is_classified_once() {
+        let mut seen = BTreeSet::new();
+        let stateless: BTreeSet<_> = expand(&TYPES.stateless).collect();
+        for name in CATEGORIES.iter().flat_map(|category| expand(&category.types)) {
+            assert!(!name.contains('*') && !name.ends_with(['_', ':']), "{name}");
+            assert!(!stateless.contains(&name) && seen.insert(name.clone()), "{name}");
+        }
+        assert_eq!(expand(&TYPES.opaque).find(|name| stateless.contains(name)), None);
+    }
+
+    #[test]
+    fn every_reference_resolves() {
+        let kind = |name| ResourceType::new("terraform", name).category.map(|category| &category.kind);
+        for category in CATEGORIES.iter() {
+            let mut seen = BTreeSet::new();
+            for name in category.endings.iter().flat_map(|behavior| behavior.of.split(' ')) {
+                assert!(kind(name) == Some(&category.kind) && seen.insert(name), "{name}");
+            }
+            let guards = category.endings.iter().flat_map(|behavior| &behavior.guards).chain(GUARDS.iter());
+            let tests = guards.flat_map(|guard| guard.r#if.iter().chain(&guard.except));
+            let lists =
+                tests.flat_map(|test| &test.of).chain(category.updates.iter().map(|update| &update.of));
+            assert_eq!(lists.flat_map(|list| list.split(' ')).find(|name| kind(name).is_none()), None);
+        }
+        for name in TOOLS.values().flat_map(|tool| tool.aliases.values()) {
+            let found = ResourceType::new("terraform", name);
+            assert!(found.is_known() || found.is_in(&TYPES.opaque), "{name}");
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! Determines what happens to the data of a destroyed resource. Only prior settings count: a safeguard that the same plan enables
+//! comes too late.
+
+use super::attributes::{ResourceSettings, Setting};
+use super::catalog::ResourceType;
+use super::facts::{Category, Disposal, GUARDS, Guard, SettingTest};
+use crate::schema::{Ending, Stake};
+use std::sync::LazyLock;
+
+const SECONDS_PER_DAY: u32 = 86_400;
+
+static DELETED: LazyLock<Disposal> = LazyLock::new(Disposal::default);
+
+/// Three-valued logic, in which `min` is conjunction and `max` is disjunction.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Truth {
+    No,
+    Maybe,
+    Yes,
+}
+
+impl From<bool> for Truth {
+    fn from(holds: bool) -> Truth {
+        if holds { Truth::Yes } else { Truth::No }
+    }
+}
+
+/// `reuses_name` tells whether a new object takes over the name in the given attribute.
+pub fn deletion_stake(
+    resource_type: &ResourceType,
+    category: &'static Category,
+    settings: &ResourceSettings,
+    reuses_name: impl Fn(&str) -> Truth,
+) -> Stake {
+    let behavior = category
+        .endings
+        .iter()
+        .find(|behavior| !resource_type.is_native && resource_type.is_one_of(&behavior.of));
+    let default = behavior.map_or(&*DELETED, |behavior| &behavior.default);
+    // Most types lack the setting of a general guard. A type's own setting is unknown if it is missing.
+    let if_absent = if settings.change.has_elided_values() { Truth::Maybe } else { Truth::No };
+    let general = GUARDS.iter().map(|guard| (guard, if_absent));
+    let own = behavior.iter().flat_map(|behavior| &behavior.guards).map(|guard| (guard, Truth::Maybe));
+    let (mut matched, mut possible) = (default, Vec::new());
+    for (guard, if_absent) in general.chain(own) {
+        match evaluate(guard, resource_type, settings, if_absent) {
+            Truth::No => {}
+            Truth::Maybe => possible.push(&guard.then),
+            Truth::Yes => {
+                matched = &guard.then;
+                break;
+            }
+        }
+    }
+    let severity =
+        |disposal: &Disposal| (disposal.ending, disposal.holds_data.unwrap_or(category.holds_data));
+    let worst = possible
+        .into_iter()
+        .fold(matched, |worst, next| if severity(next) > severity(worst) { next } else { worst });
+
+    let (mut ending, mut note) = (worst.ending, worst.note.as_deref());
+    if let Some(reuse) = behavior.and_then(|behavior| behavior.same_name.as_ref())
+        && (ending == Ending::Recoverable || ending == Ending::Deleted && std::ptr::eq(worst, default))
+        && reuses_name(&reuse.property) >= if reuse.ending > Some(ending) { Truth::Maybe } else { Truth::Yes }
+    {
+        (ending, note) = (reuse.ending.unwrap_or(ending), Some(reuse.note.as_str()));
+    }
+    let snapshot = worst.snapshot_from.as_ref().and_then(|name| settings.prior(name).pop());
+    Stake {
+        holds_data: severity(worst).1,
+        lost: worst.lost.as_ref().unwrap_or(&category.lost),
+        days: recovery_days(worst, settings).filter(|_| ending == Ending::Recoverable),
+        note,
+        snapshot: snapshot.as_ref().and_then(Setting::visible).map(str::to_owned),
+        ..category.stake(ending)
+    }
+}
+
+fn evaluate(
+    guard: &Guard,
+    resource_type: &ResourceType,
+    settings: &ResourceSettings,
+    if_absent: Truth,
+) -> Truth {
+    let test = |test: &SettingTest| {
+        if test.of.as_ref().is_some_and(|types| !resource_type.is_one_of(types)) {
+            return Truth::No;
+        }
+        let is_set = |text: &str| !["", "null", "0"].contains(&text);
+        let results = settings.prior(&test.setting).into_iter().map(|value| match (value, &test.is) {
+            (Setting::Visible(text), Some(expected)) => (text == *expected).into(),
+            (Setting::Visible(text) | Setting::Sensitive(text), None) => is_set(&text).into(),
+            _ => Truth::Maybe,
+        });
+        results.max().unwrap_or(if_absent)
+    };
+    let holds = guard.r#if.iter().map(test).min().unwrap_or(Truth::Yes);
+    match guard.except.iter().filter(|_| holds != Truth::No).map(test).max() {
+        Some(Truth::Yes) => Truth::No,
+        Some(Truth::Maybe) => Truth::Maybe,
+        _ => holds,
+    }
+}
+
+fn recovery_days(disposal: &Disposal, settings: &ResourceSettings) -> Option<u32> {
+    let Some(name) = &disposal.days_from else { return disposal.days };
+    let Some(value) = settings.prior(name).pop() else { return disposal.days };
+    let unit = if name.contains("duration") { SECONDS_PER_DAY } else { 1 };
+    let amount = value.visible()?.split(['.', 's']).next()?.parse::<u32>();
+    amount.map(|amount| amount / unit).ok().or(disposal.days)
+}

@@ -1,0 +1,145 @@
+//! The schema of `data/impact/`, documented in `data/README.md`. Each file is parsed on first use.
+
+use crate::schema::{Ending, HoldsData, Stake};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+pub static CATEGORIES: LazyLock<Vec<Category>> =
+    LazyLock::new(|| parse(include_str!("../../data/impact/categories.json")));
+pub static GUARDS: LazyLock<Vec<Guard>> =
+    LazyLock::new(|| parse(include_str!("../../data/impact/guards.json")));
+pub static TYPES: LazyLock<OtherTypes> =
+    LazyLock::new(|| parse(include_str!("../../data/impact/types.json")));
+pub static TOOLS: LazyLock<BTreeMap<String, ToolFacts>> =
+    LazyLock::new(|| parse(include_str!("../../data/impact/tools.json")));
+
+fn parse<T: DeserializeOwned>(json: &str) -> T {
+    serde_json::from_str(json).expect("tests validate the embedded data")
+}
+
+/// Space-separated type names by common prefix: `{"aws_s3": "bucket object"}`.
+pub type TypeList = BTreeMap<String, String>;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct Category {
+    pub kind: String,
+    pub holds_data: HoldsData,
+    pub lost: String,
+    pub types: TypeList,
+    #[serde(default)]
+    pub endings: Vec<DeleteBehavior>,
+    #[serde(default)]
+    pub updates: Vec<LossyUpdate>,
+    pub safe_order: Vec<String>,
+}
+
+impl Category {
+    pub fn stake(&'static self, ending: Ending) -> Stake {
+        let safe_order = self.safe_order.iter().map(String::as_str).collect();
+        let Category { kind, holds_data, lost, .. } = self;
+        Stake {
+            kind,
+            holds_data: *holds_data,
+            lost,
+            ending,
+            days: None,
+            note: None,
+            snapshot: None,
+            safe_order,
+        }
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct DeleteBehavior {
+    pub of: String,
+    #[serde(default)]
+    pub guards: Vec<Guard>,
+    pub default: Disposal,
+    pub same_name: Option<NameReuse>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct Disposal {
+    pub ending: Ending,
+    pub days: Option<u32>,
+    pub days_from: Option<String>,
+    pub snapshot_from: Option<String>,
+    pub note: Option<String>,
+    pub holds_data: Option<HoldsData>,
+    pub lost: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Guard {
+    pub r#if: Vec<SettingTest>,
+    #[serde(default)]
+    pub except: Vec<SettingTest>,
+    pub then: Disposal,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SettingTest {
+    pub of: Option<String>,
+    pub setting: String,
+    pub is: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NameReuse {
+    pub property: String,
+    pub ending: Option<Ending>,
+    pub note: String,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LossyUpdate {
+    pub of: String,
+    pub property: String,
+    pub when: LossTrigger,
+    pub default: Option<u32>,
+    pub lost: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum LossTrigger {
+    Changed,
+    Shortened,
+    Removed,
+    RemovedUnlessRenamed,
+    Becomes(String),
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct OtherTypes {
+    pub opaque: TypeList,
+    pub stateless_families: TypeList,
+    pub stateless: TypeList,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct ToolFacts {
+    pub records_provider_settings: bool,
+    pub tokens: Option<TokenNaming>,
+    pub aliases: BTreeMap<String, String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct TokenNaming {
+    pub packages: BTreeMap<String, String>,
+    pub implicit_modules: Vec<String>,
+    pub native_packages: Vec<String>,
+}

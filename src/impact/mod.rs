@@ -1,0 +1,71 @@
+//! Assesses destruction and data loss from the plan's actions, its unmasked values and the provider facts in `data/impact/`.
+//!
+//! Findings are not consulted, so no rule can hide a loss. An unknown or sensitive setting counts as its worst case.
+
+mod attributes;
+mod catalog;
+mod deletion;
+mod facts;
+mod update;
+
+use crate::model::{OldObject, Section};
+use crate::plan::ReviewedPlan;
+use crate::schema::{Action, DataLoss, Destruction, Ending, Event, HoldsData, Impact, Stake};
+use attributes::{ResourceSettings, Setting};
+use catalog::ResourceType;
+use deletion::{Truth, deletion_stake};
+use update::update_stake;
+
+/// Returns the impact of a change and its details, or `None` if it has no impact.
+pub fn assess(plan: &ReviewedPlan, id: u32) -> Option<(Impact, Option<Stake>)> {
+    let change = plan.changes().get(id as usize).filter(|change| change.section != Section::Output)?;
+    let action = plan.happens(id as usize);
+    if !matches!(action, Action::Update | Action::Replace | Action::Delete) {
+        return None;
+    }
+    let resource_type = ResourceType::get(change.tool, &change.r#type);
+    let settings = || ResourceSettings { change, reviewed: plan.resource(id) };
+    // Provider behavior is predicted only for an action that a tool has yet to apply.
+    let is_planned = change.stated.is_some() && !plan.has_happened(change);
+    if action == Action::Update {
+        let stake = resource_type
+            .updates
+            .iter()
+            .find_map(|(category, update)| update_stake(category, update, &settings()))?;
+        let data_loss = if is_planned { data_loss(&stake) } else { DataLoss::Possible };
+        return Some((Impact { data_loss, ..Impact::default() }, is_planned.then_some(stake)));
+    }
+
+    let destruction = if change.deferred.is_some() { Destruction::Deferred } else { Destruction::Now };
+    let holds_data = resource_type.category.is_some_and(|category| category.holds_data != HoldsData::No);
+    // The identity of a stateless resource matters only if another one takes its place.
+    let category = resource_type.category.filter(|_| is_planned && (holds_data || action == Action::Replace));
+    match change.old_object {
+        OldObject::Survives => return Some((Impact::default(), Some(category?.stake(Ending::Kept)))),
+        OldObject::Absent => return Some((Impact { destruction, ..Impact::default() }, None)),
+        OldObject::Managed => {}
+    }
+    let reuses_name = |property: &str| {
+        if action == Action::Delete {
+            return plan.because(id).iter().any(|because| because.event == Some(Event::Renamed)).into();
+        }
+        let (old, new) = (settings().prior(property), settings().planned(property));
+        if old.iter().chain(&new).any(|name| *name == Setting::Unknown) {
+            Truth::Maybe
+        } else {
+            (old == new).into()
+        }
+    };
+    let stake = category.map(|category| deletion_stake(&resource_type, category, &settings(), reuses_name));
+    let unknown_type = !resource_type.is_known();
+    let fallback = if unknown_type || holds_data { DataLoss::Possible } else { DataLoss::No };
+    Some((Impact { destruction, data_loss: stake.as_ref().map_or(fallback, data_loss), unknown_type }, stake))
+}
+
+fn data_loss(stake: &Stake) -> DataLoss {
+    match (stake.ending, stake.holds_data) {
+        (Ending::Deleted, HoldsData::Surely) => DataLoss::Yes,
+        (Ending::Deleted, HoldsData::Perhaps) => DataLoss::Possible,
+        _ => DataLoss::No,
+    }
+}

@@ -1,0 +1,86 @@
+//! Destruction and data loss.
+
+use serde::{Deserialize, Serialize};
+#[cfg(test)]
+use ts_rs::TS;
+
+/// Whether a change destroys an object or loses data. Reports, gates and plan comparison all use this assessment.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
+pub struct Impact {
+    /// When the existing object is destroyed. `never` includes objects that only leave the state.
+    pub destruction: Destruction,
+    /// `yes`: data is deleted without a copy, assuming the worst of hidden settings. `possible`: the object may hold data.
+    pub data_loss: DataLoss,
+    /// Whether the object is destroyed and its type does not tell whether it holds data.
+    pub unknown_type: bool,
+}
+
+/// When an object is destroyed: not at all, in a later run, or in the run that the report describes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum Destruction {
+    #[default]
+    Never,
+    Deferred,
+    Now,
+}
+
+/// Whether a change deletes data without leaving a copy or a recovery period.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum DataLoss {
+    #[default]
+    No,
+    Possible,
+    Yes,
+}
+
+/// What happens to the data, from best to worst: it is kept, the apply fails, the apply fails unless there is none, a copy remains,
+/// it can be recovered for a time, or it is deleted.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum Ending {
+    Kept,
+    Refused,
+    RefusedNotEmpty,
+    Copy,
+    Recoverable,
+    #[default]
+    Deleted,
+}
+
+/// Whether a kind of resource holds no data, may hold some, or exists to hold it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum HoldsData {
+    No,
+    Perhaps,
+    Surely,
+}
+
+/// The data or identity that a change puts at risk. A deletion uses the settings of the last apply, not those of the plan.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
+pub struct Stake {
+    /// The category, such as "database".
+    pub kind: &'static str,
+    pub holds_data: HoldsData,
+    /// The data that is deleted or, for a stateless resource, the identity that changes.
+    pub lost: &'static str,
+    pub ending: Ending,
+    /// The recovery period, if known.
+    pub days: Option<u32>,
+    /// A remark on the ending.
+    pub note: Option<&'static str>,
+    /// The name of the final snapshot.
+    pub snapshot: Option<String>,
+    /// Steps that preserve the data during an intended replacement.
+    pub safe_order: Vec<&'static str>,
+}
