@@ -10,10 +10,13 @@ import type {
   FindingDetail,
   Format,
   Group,
+  Impact,
   PropertyDiff,
   ProviderCall,
   ReallyChanges,
   ResourceFields,
+  Stack,
+  Stake,
   SuggestedOutcomes,
   Summary,
   UnlistedKeys,
@@ -22,7 +25,6 @@ import type {
   VerdictFields,
 } from "./generated/types.js";
 import type { Options, PlanOptions } from "./options.js";
-import type { Stake } from "./stakes/stake.js";
 
 /** The decision with the rules in force. The detailed diff is decoded when first read. */
 export interface Verdict extends VerdictFields {
@@ -32,9 +34,13 @@ export interface Verdict extends VerdictFields {
 
 /** One resource of a plan. Its findings and suggestions are made when first read. */
 export interface Resource extends ResourceFields {
+  /** A display name such as `[plan-2] db.main`. Present only if the report has several stacks. */
+  readonly qualifiedAddress?: string;
   readonly verdict: Verdict;
   /** Why that happens: what weighs most comes first. */
   readonly because: Because[];
+  /** Whether the change destroys the object or loses data. */
+  readonly impact: Impact;
   /** What its replacement or deletion does to data, or to what others know it by; null where nothing is at stake. */
   readonly atStake: Stake | null;
   /** What can be done about it, the smallest step first, ready to copy. Of what is new or stays there is none. */
@@ -56,11 +62,14 @@ export interface Resource extends ResourceFields {
 /** What a resource has only in a plan. */
 export type PlaceInPlan =
   | "id"
+  | "stack"
   | "address"
+  | "qualifiedAddress"
   | "previousAddress"
   | "deposed"
   | "deferred"
   | "because"
+  | "impact"
   | "atStake"
   | "fixes"
   | "conversation"
@@ -91,6 +100,8 @@ export interface PlainPlan {
   /** What the text was read as; `"refused"` if it is no plan: then the diagnostics say which command gives one. */
   readonly format: Exclude<Format, "pair">;
   readonly summary: Summary;
+  /** At least one, unless the input was refused. */
+  readonly stacks: Stack[];
   /** In the order of the plan. */
   readonly resources: Resource[];
   /** Resources that were changed outside the tool, as the plan lists them. */

@@ -5,13 +5,15 @@ use std::fs;
 use std::path::Path;
 
 /// The stages, lowest first.
-const STAGES: [&str; 19] = [
+const STAGES: &[&str] = &[
     "json_diff",
     "schema",
     "diagnostics",
     "rules",
     "normalize",
-    "pulumi",
+    "model",
+    "input",
+    "tools",
     "compare",
     "formats",
     "decide",
@@ -19,11 +21,10 @@ const STAGES: [&str; 19] = [
     "explain",
     "report",
     "plan",
+    "impact",
     "fix",
     "rule_sets",
     "comparison",
-    "options",
-    "json_text",
     "wasm",
 ];
 
@@ -226,8 +227,12 @@ fn one_name_means_one_thing() {
 
 #[test]
 fn words_of_the_boundary_stay_in_their_files() {
-    let table: [(&str, &[&str]); 3] =
-        [("JsValue", &["wasm"]), ("wasm_bindgen", &["wasm", "wasm::buffers"]), ("js_sys", &["wasm"])];
+    // `schema::value` builds the only object whose keys come from the input.
+    let table: [(&str, &[&str]); 3] = [
+        ("JsValue", &["wasm"]),
+        ("wasm_bindgen", &["schema::value", "wasm", "wasm::buffers"]),
+        ("js_sys", &["schema::value", "wasm"]),
+    ];
     for (word, homes) in table {
         let mut users: Vec<String> = sources()
             .into_iter()
@@ -262,4 +267,32 @@ fn documents_name_files_that_exist() {
 fn no_function_of_the_boundary_returns_a_bare_value() {
     let text = fs::read_to_string("src/wasm/mod.rs").unwrap();
     assert!(text.contains("-> Answer") && !text.contains("-> JsValue"));
+}
+
+#[test]
+fn generic_stages_do_not_identify_the_tool() {
+    const GENERIC: [&str; 9] =
+        ["model", "input", "compare", "decide", "explain", "report", "plan", "fix", "impact"];
+    const FORBIDDEN: [&str; 9] = [
+        "Format::",
+        ".format ==",
+        ".format !=",
+        "info.id ==",
+        "info.id !=",
+        "tool.dialect ==",
+        "urn:pulumi",
+        "\"aws_",
+        "\"arn\"",
+    ];
+    let mut violations = Vec::new();
+    for source in sources().iter().filter(|source| GENERIC.contains(&source.stage())) {
+        for line in source.text.lines().filter(|line| !line.trim_start().starts_with("//")) {
+            // The engine implements `detailedDiff` and `providerDiff`, which are public for every input.
+            let line = line.replace("Format::Refused", "").replace("tools::pulumi::engine", "");
+            if line.contains("crate::tools") || FORBIDDEN.iter().any(|text| line.contains(text)) {
+                violations.push(format!("{}: {}", source.module, line.trim()));
+            }
+        }
+    }
+    assert!(violations.is_empty(), "use ToolProfile or data/ instead: {violations:#?}");
 }

@@ -4,11 +4,13 @@
 // Every stored finding and group passes through `migrateFinding` or `migrateGroup`: give a new field its default there.
 
 import type { Diagnostic, Finding, Group, Summary } from "../generated/types.js";
+import { assumedImpact, NO_IMPACT } from "../impact.js";
 import { isLive } from "../lazy-report.js";
 import type { ComparedResource, PlainReport, Resource } from "../report.js";
 import { actionCounts } from "./aliases.js";
 import { deriveExplanations, findingReallyChanges, pairReallyChanges } from "./derive.js";
 import { pathSteps } from "./path-steps.js";
+import { withStacks } from "./stacks.js";
 import type { AliasedPlan, AliasedResource, AliasedSummary, FindingAliases } from "./types.js";
 
 const SCHEMA = 1;
@@ -51,13 +53,14 @@ export function migrateReport(stored: unknown): PlainReport {
     return { ...fields, identical, ...unwrapPair(sections.resources), diagnostics } as PlainReport;
   }
   if ([resources, drift, outputs].some((section) => section.some(isLegacy))) deriveExplanations(sections);
-  return { ...fields, summary: migrateSummary(summary), ...sections, diagnostics };
+  return withStacks({ ...fields, summary: migrateSummary(summary), ...sections, diagnostics });
 }
 
 /** Migrates one resource that was stored apart from its plan. */
 export function migrateResource(stored: Resource): Resource {
   const resource = migrateFields(requireObject(stored as AliasedResource, "resource"), "resource");
   if (isLegacy(stored)) deriveExplanations({ resources: [resource], drift: [], outputs: [] });
+  resource.stack ??= "default";
   return resource;
 }
 
@@ -108,6 +111,14 @@ function isLegacy(resource: object): boolean {
 
 function migrateFields(stored: AliasedResource, path: string): Resource {
   if (isLive(stored)) return stored;
+  const resource = migrateLegacyFields(stored, path);
+  if (resource.impact !== undefined) return resource;
+  requireObject(resource.verdict, `${path}.verdict`);
+  if (resource.happens) requireList(resource.happens.reasons, `${path}.happens.reasons`);
+  return { ...resource, impact: path.startsWith("outputs") ? NO_IMPACT : assumedImpact(resource) };
+}
+
+function migrateLegacyFields(stored: AliasedResource, path: string): Resource {
   const { raw, stated, proposed, ...fields } = stored;
   const resource = migrateDifferences<Resource>(fields, `${path}.`);
   const affects = requireObject(resource.affects, `${path}.affects`);
@@ -139,11 +150,13 @@ function unwrapPair([resource, ...others]: readonly Resource[]): ComparedResourc
     throw new InvalidReport("resources", "a list of one resource");
   const {
     id,
+    stack,
     address,
     previousAddress,
     deposed,
     deferred,
     because,
+    impact,
     atStake,
     fixes,
     conversation,

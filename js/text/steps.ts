@@ -1,9 +1,10 @@
 // The step that is told about a change: of several resources that are alike, and of a cascade, it is told once.
 
 import type { Fix, Snippet } from "../fixes/fix.js";
+import { isDestroyed } from "../impact.js";
 import { isAvoidable } from "./answer.js";
 import type { Notation } from "./differences.js";
-import { isDestroyed, type ToldResource } from "./resource.js";
+import type { ToldResource } from "./resource.js";
 import { startOf, unlessEmpty, withNamedCharacters } from "./strings.js";
 
 /** Resources that are alike whose steps are written out; the report has all. */
@@ -41,7 +42,7 @@ function stepOf(
     .slice(0, WRITTEN)
     .flatMap(({ fixes }) => fixes.find(({ kind }) => kind === wanted?.kind) ?? []);
   // One block may hold for all instances of a resource.
-  const fixes = same.filter((fix) => claim(codeOf(fix) || fix.text));
+  const fixes = same.filter((fix) => claim(`${resource.stack}\n${codeOf(fix) || fix.text}`));
   const [fix] = fixes;
   if (fix === undefined) return null;
   const more = fixes.length === WRITTEN ? alike.length + 1 - WRITTEN : 0;

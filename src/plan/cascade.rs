@@ -4,26 +4,24 @@
 use super::resource::{DependencyEffects, ResourceOutcome, documents};
 use super::unchanged_inputs;
 use crate::decide::{UPSTREAM_REASONS, Upstream};
-use crate::formats::{
-    ChangeValues, Dependency, Plan, ResourceChange, Section, SideSpans, WantedInstance, are_meant, instances,
+use crate::model::{
+    ChangeValues, Dependency, Plan, ReferenceDetail, ResourceChange, Section, SideSpans, WantedInstance,
+    are_meant, instances,
 };
-use crate::schema::{Action, CausedBy, Certainty, Format, Verdict};
+use crate::schema::{Action, CausedBy, Certainty, Verdict};
+use indexmap::IndexMap;
 use json_diff::json::Limits;
-use json_diff::listed::Listed;
 use json_diff::path::Path;
-use json_diff::sorted::{self, SortedMap, SortedSet};
-use json_diff::table::Table;
 use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// For each resource of a plan what it uses, and what uses it.
 pub struct DependencyGraph {
-    /// The number of each resource by its address without instances.
-    by_name: Table<String, usize>,
     resources: Vec<NamedResource>,
     /// Of which resource each change is an instance.
     resource_of: Vec<usize>,
-    /// The numbers of what was changed outside, by address.
-    drift: Table<String, Vec<usize>>,
+    /// Indexes of drift entries, by stack and address.
+    drift: IndexMap<(usize, String), Vec<usize>>,
     uses: Vec<Vec<DependencyEdge>>,
     /// The keys of `count` and `for_each` in the address of each.
     instances: Vec<Vec<String>>,
@@ -81,7 +79,7 @@ impl PlanOutcomes<'_> {
     }
 
     fn stated(&self, index: usize) -> Option<Action> {
-        stated(self.change(index))
+        self.change(index).stated_action()
     }
 
     /// Whether the outputs of a resource may change, by what the plan says.
@@ -118,10 +116,11 @@ impl PlanOutcomes<'_> {
 impl DependencyGraph {
     pub fn new(entries: &[ResourceChange]) -> DependencyGraph {
         let planned = || entries.iter().enumerate().filter(|(_, change)| change.section == Section::Planned);
-        let (mut by_name, mut resources) = (Table::default(), Vec::new());
+        let (mut by_name, mut resources) = (IndexMap::new(), Vec::new());
         let mut resource_of = vec![0; entries.len()];
         for (index, change) in entries.iter().enumerate() {
-            resource_of[index] = *by_name.get_or_insert(change.name.clone(), resources.len());
+            resource_of[index] =
+                *by_name.entry((change.stack, change.name.as_str())).or_insert(resources.len());
             if resource_of[index] == resources.len() {
                 resources.push(NamedResource::default());
             }
@@ -129,32 +128,31 @@ impl DependencyGraph {
                 resources[resource_of[index]].instances.push(index);
             }
         }
-        let mut drift: Table<String, Vec<usize>> = Table::default();
+        let mut drift: IndexMap<(usize, String), Vec<usize>> = IndexMap::new();
         for (index, change) in
             entries.iter().enumerate().filter(|(_, change)| change.section == Section::Drift)
         {
-            drift.get_or_insert(change.address.clone(), Vec::new()).push(index);
+            drift.entry((change.stack, change.address.clone())).or_default().push(index);
         }
         let mut graph = DependencyGraph {
-            by_name,
             resources,
             resource_of,
             drift,
             uses: vec![Vec::new(); entries.len()],
-            instances: entries.iter().map(|change| instances(&change.address)).list(),
+            instances: entries.iter().map(|change| instances(&change.address)).collect(),
             kept_values: RefCell::new(vec![Vec::new(); entries.len()]),
         };
         let strongest_first: Vec<Vec<usize>> =
-            graph.resources.iter().map(|resource| strongest_first(resource, entries)).list();
+            graph.resources.iter().map(|resource| strongest_first(resource, entries)).collect();
         for (index, change) in planned() {
             for (dependency, Dependency { address, instances, .. }) in change.dependencies.iter().enumerate()
             {
-                let Some(used) = graph.by_name.get(address).copied() else { continue };
+                let Some(used) = by_name.get(&(change.stack, address.as_str())).copied() else { continue };
                 let is_meant = |to: &usize| {
                     *to != index && are_meant(instances, &graph.instances[index], &graph.instances[*to])
                 };
                 let mut meant = strongest_first[used].iter().copied().filter(is_meant);
-                let linked: Vec<usize> = meant.by_ref().take(LINKED).list();
+                let linked: Vec<usize> = meant.by_ref().take(LINKED).collect();
                 let has_more = meant.next().is_some_and(|next| may_change(&entries[next]));
                 graph.uses[index].extend(linked.into_iter().map(|to| DependencyEdge {
                     to,
@@ -173,14 +171,14 @@ impl DependencyGraph {
         self.uses[index].iter().map(|edge| (edge.to, edge.dependency))
     }
 
-    /// The instances of a resource, by its address without them.
-    pub fn instances_of(&self, name: &str) -> &[usize] {
-        self.by_name.get(name).map_or(&[], |resource| &self.resources[*resource].instances)
+    /// All instances of the resource that a change belongs to.
+    pub fn instances_of(&self, index: usize) -> &[usize] {
+        &self.resources[self.resource_of[index]].instances
     }
 
     /// What was changed outside at an address.
-    pub fn drift_of(&self, address: &str) -> &[usize] {
-        self.drift.get(address).map_or(&[], Vec::as_slice)
+    pub fn drift_of(&self, change: &ResourceChange) -> &[usize] {
+        self.drift.get(&(change.stack, change.address.clone())).map_or(&[], Vec::as_slice)
     }
 
     pub fn users(&self, index: usize) -> impl Iterator<Item = usize> {
@@ -200,15 +198,16 @@ impl DependencyGraph {
     pub fn effects_on(&self, index: usize, outcomes: &PlanOutcomes) -> DependencyEffects {
         let change = outcomes.change(index);
         // For each property, whether all that it uses and that may change stays as it is.
-        let mut properties: SortedMap<&str, bool> = SortedMap::default();
+        let mut properties: BTreeMap<&str, bool> = BTreeMap::default();
         for edge in self.uses[index].iter().filter(|edge| outcomes.may_change(edge.to)) {
             if let Some(property) = &change.dependencies[edge.dependency].property {
-                *properties.get_or_insert_with(property, || true) &=
+                *properties.entry(property).or_insert(true) &=
                     outcomes.stays_unchanged(edge.to) && !edge.has_more;
             }
         }
         let unchanged = properties.into_iter().filter(|(_, stays)| *stays).map(|(name, _)| name.to_owned());
-        let unchanged: Vec<String> = unchanged.filter(|name| self.keeps_value(index, name, outcomes)).list();
+        let unchanged: Vec<String> =
+            unchanged.filter(|name| self.keeps_value(index, name, outcomes)).collect();
         let upstream =
             self.upstream(index, &unchanged, outcomes).or((!unchanged.is_empty()).then_some(Upstream::Kept));
         DependencyEffects { unchanged_dependencies: unchanged, upstream, unknowns_may_change: false }
@@ -259,8 +258,8 @@ impl DependencyGraph {
             }
         });
         let becomes = becomes.min_by_key(|upstream| *upstream as u8)?;
-        // Terraform has no cascades without a reason: a plan that gives none is an old one, which does not say what is tainted.
-        let may_have_reason = outcomes.plan.format == Format::TerraformPlan && becomes == Upstream::Kept;
+        // Otherwise the plan omits the real reason, as old plans do for tainted resources.
+        let may_have_reason = !change.tool.cascades_silently && becomes == Upstream::Kept;
         Some(if may_have_reason { Upstream::MaybeReplaced } else { becomes })
     }
 
@@ -268,7 +267,7 @@ impl DependencyGraph {
     /// replacement it follows without a reason of its own. One that follows nothing is its own root.
     pub fn roots(&self, outcomes: &PlanOutcomes) -> Vec<usize> {
         let next: Vec<Option<usize>> =
-            (0..self.uses.len()).map(|index| self.upstream_of(index, outcomes)).list();
+            (0..self.uses.len()).map(|index| self.upstream_of(index, outcomes)).collect();
         roots(&next)
     }
 
@@ -284,7 +283,7 @@ impl DependencyGraph {
         outcomes: &PlanOutcomes,
     ) -> Option<usize> {
         let change = outcomes.change(index);
-        if outcomes.plan.format == Format::Pairs {
+        if change.tool.references == ReferenceDetail::Resource {
             let property = change.unknown.iter().find(|property| is_wanted(property))?;
             return self.declared_source(index, property, outcomes);
         }
@@ -338,7 +337,7 @@ impl DependencyGraph {
     /// The next resource on the way to the root.
     fn upstream_of(&self, index: usize, outcomes: &PlanOutcomes) -> Option<usize> {
         let change = outcomes.change(index);
-        if outcomes.plan.format == Format::Pairs {
+        if change.tool.references == ReferenceDetail::Resource {
             let Verdict { action, replaces, .. } = outcomes.verdict(index);
             let has_unknowns = outcomes.resources[index].resource.counts.unknown > 0;
             let is_cause = |property: &str| {
@@ -360,7 +359,7 @@ impl DependencyGraph {
             };
             return self.uses[index].iter().filter(is_replaced).min_by_key(order).map(|edge| edge.to);
         }
-        let forced: SortedSet<String> = change.replace_paths.iter().map(Path::first_name).collect();
+        let forced: BTreeSet<String> = change.replace_paths.iter().map(Path::first_name).collect();
         self.source(index, &|property| action != Action::Replace || forced.contains(property), outcomes)
     }
 }
@@ -368,22 +367,18 @@ impl DependencyGraph {
 /// The instances of a resource; those to which most happens come first.
 fn strongest_first(resource: &NamedResource, entries: &[ResourceChange]) -> Vec<usize> {
     let mut instances = resource.instances.clone();
-    sorted::sort_by_key(&mut instances, |index| strength(&entries[*index]));
+    instances.sort_by_key(|index| strength(&entries[*index]));
     instances
-}
-
-fn stated(change: &ResourceChange) -> Option<Action> {
-    change.stated.as_ref().map(|stated| stated.action)
 }
 
 /// Whether the outputs of a resource may change, by what the plan says.
 fn may_change(change: &ResourceChange) -> bool {
-    !matches!(stated(change), Some(Action::NoOp | Action::Import | Action::Delete | Action::Forget))
+    !matches!(change.stated_action(), Some(Action::NoOp | Action::Import | Action::Delete | Action::Forget))
 }
 
 /// How much the plan does to a resource; what changes most comes first.
 fn strength(change: &ResourceChange) -> u8 {
-    match stated(change) {
+    match change.stated_action() {
         None | Some(Action::Replace) => 0,
         Some(Action::Update) => 1,
         _ if may_change(change) => 2,
@@ -429,7 +424,7 @@ fn roots(next: &[Option<usize>]) -> Vec<usize> {
             roots[index] = Some(root);
         }
     }
-    roots.into_iter().enumerate().map(|(index, root)| root.unwrap_or(index)).list()
+    roots.into_iter().enumerate().map(|(index, root)| root.unwrap_or(index)).collect()
 }
 
 #[cfg(test)]

@@ -7,15 +7,13 @@ use super::same_content::{is_same_content, is_same_file};
 use super::twins::{ENOUGH, Values};
 use crate::decide::limits;
 use crate::equivalence::is_generated_value;
-use crate::formats::{ChangeValues, Dependency, ResourceChange, Section, SideSpans};
+use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::report::{CountedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Grade, ReallyChanges};
 use json_diff::json::{Document, NodeKind};
-use json_diff::listed::Listed;
 use json_diff::path::{Path, PathSyntax};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
-use json_diff::sorted;
 use std::rc::Rc;
 
 /// Differences whose contents are read to see whether they are the same: one of more is a change all the same.
@@ -120,7 +118,7 @@ impl ReviewedPlan {
         retain_if_any(&mut differences, |difference| {
             !matches!(difference.class, Classification::Ignored(_)) || !reviewed.has_three_sides()
         });
-        sorted::sort_by_key(&mut differences, |difference| match difference.class {
+        differences.sort_by_key(|difference| match difference.class {
             Classification::Different if difference.suggested.is_none() => 0,
             Classification::Different | Classification::Masked => 1,
             Classification::Unknown => 2,
@@ -166,7 +164,7 @@ impl ReviewedPlan {
                 was_generated,
             }
         };
-        differences.into_iter().enumerate().map(cause).list()
+        differences.into_iter().enumerate().map(cause).collect()
     }
 
     /// What the program set before, where that is not what is compared: some providers see only what they returned.
@@ -187,7 +185,7 @@ impl ReviewedPlan {
 
     /// The number of what the plan lists as changed outside at a planned resource.
     pub fn drift_of(&self, change: &ResourceChange) -> Option<u32> {
-        let at_address = self.inputs.graph.drift_of(&change.address).iter();
+        let at_address = self.inputs.graph.drift_of(change).iter();
         let mut same = at_address.filter(|index| self.changes()[**index].deposed == change.deposed);
         same.next().filter(|_| change.section == Section::Planned).map(|index| *index as u32)
     }
@@ -274,29 +272,22 @@ fn is_within(path: &str, paths: &PatternSet) -> bool {
     Path::parse(path, PathSyntax::Own).is_ok_and(|path| paths.meet(&path))
 }
 
-/// Properties that providers make of another one and of their own settings: no program can set them.
-const DERIVED: [(&str, &str); 5] = [
-    ("tags_all", "tags"),
-    ("tagsAll", "tags"),
-    ("terraform_labels", "labels"),
-    ("effective_labels", "labels"),
-    ("effective_annotations", "annotations"),
-];
-
 pub fn is_derived(property: &str) -> bool {
-    DERIVED.iter().any(|(derived, _)| *derived == property)
+    ATTRIBUTES.derived.contains_key(property)
 }
 
-/// AWS has all tags twice, once with those of the provider, and Google its labels three times.
+/// Drops differences that a derived attribute only repeats.
 fn leave_out_repeated(differences: &mut Vec<CountedDifference>) {
     let repeated = differences.iter().filter_map(|all| {
-        let (rest, name) =
-            DERIVED.iter().find_map(|(derived, name)| Some((all.path.strip_prefix(derived)?, name)))?;
+        let (rest, name) = ATTRIBUTES
+            .derived
+            .iter()
+            .find_map(|(derived, name)| Some((all.path.strip_prefix(derived)?, name)))?;
         let own = differences.iter().find(|other| other.path.strip_prefix(name) == Some(rest))?;
         // Where the two change otherwise, the provider's own tags do: the others only moved from one to the other.
         Some(if own.kind == all.kind { all.path.clone() } else { own.path.clone() })
     });
-    let repeated: Vec<String> = repeated.list();
+    let repeated: Vec<String> = repeated.collect();
     differences.retain(|difference| !repeated.contains(&difference.path));
 }
 

@@ -1,23 +1,19 @@
-//! The JavaScript boundary: converts and does nothing else.
+//! The JavaScript boundary. It only converts arguments and results.
 //!
-//! Documents and rule sets come in as pointers to [`buffers`] that JavaScript has written UTF-8 or UTF-16 into,
-//! options as JSON, where there are some; the report's own structs go out as JSON, too, which JavaScript reads faster than
-//! it makes objects field by field. A user's keys are always values there, never field names.
+//! Documents and rule sets arrive as pointers to [`buffers`] that JavaScript has filled with UTF-8 or UTF-16. Options and results
+//! cross as JavaScript values through `serde-wasm-bindgen`, which measures faster than `serde_json` followed by `JSON.parse`.
 
 mod buffers;
 mod rows;
 
-use crate::json_text::json_text;
-use crate::options::read_options;
 use crate::report::ExtraInputs;
 use crate::schema::{Family, Options, UnlistedKind};
 use crate::{comparison, rule_sets, rules};
 use buffers::{optional, take};
-use js_sys::JSON;
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedSet;
+use js_sys::Object;
 use serde::Serialize;
-use serde_wasm_bindgen::{Error, Serializer};
+use serde_wasm_bindgen::Serializer;
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use wasm_bindgen::prelude::*;
 
@@ -63,21 +59,21 @@ impl ComparisonHandle {
         provider_diff: u32,
         update_outputs: u32,
         remote: u32,
-        options: u32,
+        options: Option<Object>,
     ) -> ComparisonHandle {
         let extra = extra_inputs([rules, provider_diff, update_outputs, remote]);
         ComparisonHandle(comparison::Comparison::new(take(old), take(new), extra, self::options(options)))
     }
 
     /// See [`comparison::Comparison::review`].
-    pub fn review(plan: u32, rules: u32, options: u32) -> ComparisonHandle {
+    pub fn review(plan: u32, rules: u32, options: Option<Object>) -> ComparisonHandle {
         let rules = optional(rules);
         ComparisonHandle(comparison::Comparison::review(take(plan), rules, self::options(options)))
     }
 
     /// See [`comparison::Comparison::review_exports`].
     #[wasm_bindgen(js_name = reviewExports)]
-    pub fn review_exports(old: u32, new: u32, rules: u32, options: u32) -> ComparisonHandle {
+    pub fn review_exports(old: u32, new: u32, rules: u32, options: Option<Object>) -> ComparisonHandle {
         let (rules, options) = (optional(rules), self::options(options));
         ComparisonHandle(comparison::Comparison::review_exports(take(old), take(new), rules, options))
     }
@@ -89,7 +85,7 @@ impl ComparisonHandle {
         provider_diff: u32,
         update_outputs: u32,
         remote: u32,
-        options: u32,
+        options: Option<Object>,
     ) -> ComparisonHandle {
         let extra = extra_inputs([rules, provider_diff, update_outputs, remote]);
         ComparisonHandle(self.0.decide(extra, self::options(options)))
@@ -159,10 +155,10 @@ impl ComparisonHandle {
         to_js(&self.0.conversation(resource))
     }
 
-    /// What is recorded of one resource under these names. These are JSON already, which another JSON text would quote.
+    /// Returns the named attributes of a resource's prior state, each as JSON.
     #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
-    pub fn settings(&self, resource: u32, names: Vec<String>) -> Result<JsValue, Error> {
-        self.0.settings(resource, &names).serialize(&Serializer::json_compatible())
+    pub fn settings(&self, resource: u32, names: Vec<String>) -> Answer {
+        to_js(&self.0.settings(resource, &names))
     }
 
     /// Whether anything of one resource changes that somebody cares about.
@@ -174,6 +170,11 @@ impl ComparisonHandle {
     /// Who else is hit because of one resource.
     pub fn affects(&self, resource: u32) -> Answer {
         to_js(&self.0.affects(resource))
+    }
+
+    /// See [`comparison::Comparison::impact`].
+    pub fn impact(&self, resource: u32) -> Answer {
+        to_js(&self.0.impact(resource))
     }
 
     /// See [`comparison::Comparison::dependents`].
@@ -214,7 +215,7 @@ pub fn check_rules(rules: u32) -> Answer {
 #[wasm_bindgen(js_name = readRules)]
 #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
 pub fn read_rules(texts: Vec<u32>, format: Option<String>) -> Answer {
-    let texts = texts.into_iter().map(take).list();
+    let texts = texts.into_iter().map(take).collect();
     to_js(&rule_sets::read_rules(texts, format.as_deref()))
 }
 
@@ -229,15 +230,15 @@ pub fn rules_in(rules: u32) -> Answer {
 #[expect(clippy::needless_pass_by_value, reason = "the boundary passes owned values")]
 pub fn with_words(rules: u32, rule: u32, families: Vec<String>) -> Option<String> {
     let is_named = |family: &&Family| families.iter().any(|name| name == family.as_str());
-    let families: Vec<Family> = Family::ALL.iter().filter(is_named).copied().list();
+    let families: Vec<Family> = Family::ALL.iter().filter(is_named).copied().collect();
     rules::with_words(take(rules), take(rule), &families)
 }
 
 /// See [`rules::merged`].
 #[wasm_bindgen(js_name = mergeRules)]
 pub fn merge_rules(rules: u32, others: Vec<u32>, types: Option<Vec<String>>) -> Option<String> {
-    let others = others.into_iter().map(take).list();
-    rules::merged(take(rules), others, types.map(SortedSet::from_iter).as_ref())
+    let others = others.into_iter().map(take).collect();
+    rules::merged(take(rules), others, types.map(BTreeSet::from_iter).as_ref())
 }
 
 /// What comes beside two documents, in the order of the facade.
@@ -246,11 +247,14 @@ fn extra_inputs(buffers: [u32; 4]) -> ExtraInputs {
     ExtraInputs { rules, provider_diff, update_outputs, remote }
 }
 
-fn options(given: u32) -> Options {
-    optional(given).map_or_else(Options::default, read_options)
+/// `js/options.ts` has already validated the options.
+fn options(given: Option<Object>) -> Options {
+    given.map_or_else(Options::default, |given| {
+        serde_wasm_bindgen::from_value(given.into()).expect_throw("invalid options")
+    })
 }
 
-/// Plain objects, and `null` for what is absent.
+/// Serializes to plain objects and arrays, with `null` for absent values.
 fn to_js(value: &impl Serialize) -> Answer {
-    JSON::parse(&json_text(value))
+    Ok(value.serialize(&Serializer::json_compatible())?)
 }

@@ -1,9 +1,8 @@
-//! A report on its way out. A resource crosses as a row without names, which `js/rows.ts` reads: to write and parse the names
+//! A report on its way out. A resource crosses as a row without names, which `js/rows.ts` reads: setting named fields
 //! would be a large part of a small call.
 
 use crate::comparison::Comparison;
 use crate::schema::{Counts, Outcome, Report, Resource, Verdict};
-use json_diff::listed::Listed;
 use serde::Serialize;
 
 /// What is answered at once of two documents; there is no resource if one of them cannot be read.
@@ -14,15 +13,19 @@ pub fn pair_row(comparison: &Comparison) -> impl Serialize {
 
 /// What is answered at once of a plan.
 pub fn plan_row<'r>(comparison: &'r Comparison) -> impl Serialize {
-    let rows = |resources: &'r [Resource]| resources.iter().map(|each| resource_row(comparison, each)).list();
-    let Report { schema, format, summary, resources, drift, outputs, identical: _ } = comparison.report();
-    (schema, format, summary, rows(resources), rows(drift), rows(outputs))
+    let rows = |resources: &'r [Resource]| {
+        resources.iter().map(|each| resource_row(comparison, each)).collect::<Vec<_>>()
+    };
+    let Report { schema, format, summary, stacks, resources, drift, outputs, identical: _ } =
+        comparison.report();
+    (schema, format, summary, rows(resources), rows(drift), rows(outputs), stacks)
 }
 
 /// Most resources are unchanged, and have only the beginning of it.
 fn resource_row(comparison: &Comparison, resource: &Resource) -> impl Serialize {
     let Resource {
         id,
+        stack,
         address,
         r#type,
         previous_address,
@@ -49,7 +52,7 @@ fn resource_row(comparison: &Comparison, resource: &Resource) -> impl Serialize 
             deferred,
         )
     });
-    (id, address, r#type, happens, counts.unchanged, change)
+    (id, address, r#type, happens, counts.unchanged, change, stack)
 }
 
 fn outcome_row(Outcome { action, at_least, certainty, replaces }: &Outcome) -> impl Serialize {

@@ -11,33 +11,36 @@ mod renamed;
 mod table;
 mod values;
 
-pub use candidate::Place;
 pub use evidence::ENOUGH;
 pub use table::{Twin, Twins};
 pub use values::Values;
 
 use super::cascade::DependencyGraph;
-use crate::formats::{Plan, ResourceChange};
+use crate::model::{Plan, ResourceChange};
 use crate::schema::Action;
 use candidate::{Candidate, Candidates, action, is_successor};
 use json_diff::json::Limits;
-use json_diff::listed::Listed;
-use json_diff::sorted::SortedSet;
+use std::collections::BTreeSet;
 
-/// Finds them.
+/// Searches each stack separately: a move cannot cross states.
 pub fn twins(plan: &Plan, graph: &DependencyGraph, limits: Limits) -> Twins {
     let mut twins = Twins::new(plan.changes.len());
-    let candidates = Candidates::new(candidates(plan, graph, limits), plan.changes.len());
-    lists::find(&candidates, &mut twins);
-    modules::find(&candidates, &mut twins);
-    renamed::find(&candidates, &mut twins);
+    let mut stacks: Vec<_> = plan.stacks.iter().map(|_| Vec::new()).collect();
+    for candidate in candidates(plan, graph, limits) {
+        stacks[plan.changes[candidate.index].stack].push(candidate);
+    }
+    for candidates in stacks.into_iter().map(Candidates::new) {
+        lists::find(&candidates, &mut twins);
+        modules::find(&candidates, &mut twins);
+        renamed::find(&candidates, &mut twins);
+    }
     twins
 }
 
 /// The changes of all types of which an object may have another address: something of them goes and something comes, or they have lists.
 fn candidates<'p>(plan: &'p Plan, graph: &DependencyGraph, limits: Limits) -> Vec<Candidate<'p>> {
     let changes = || plan.changes.iter().enumerate();
-    let types = |wanted: Action| -> SortedSet<&str> {
+    let types = |wanted: Action| -> BTreeSet<&str> {
         let found = changes().filter(|(_, change)| action(change) == Some(wanted));
         found.map(|(_, change)| change.r#type.as_str()).collect()
     };
@@ -45,7 +48,7 @@ fn candidates<'p>(plan: &'p Plan, graph: &DependencyGraph, limits: Limits) -> Ve
     let is_in_list = |change: &&ResourceChange| {
         change.address.ends_with(']') && matches!(action(change), Some(Action::Replace | Action::Update))
     };
-    let mut wanted: SortedSet<&str> =
+    let mut wanted: BTreeSet<&str> =
         plan.changes.iter().filter(is_in_list).map(|change| change.r#type.as_str()).collect();
     for before in going {
         for after in coming.iter().filter(|after| is_successor(before, after)) {
@@ -54,5 +57,5 @@ fn candidates<'p>(plan: &'p Plan, graph: &DependencyGraph, limits: Limits) -> Ve
         }
     }
     let found = changes().filter(|(_, change)| wanted.contains(change.r#type.as_str()));
-    found.filter_map(|(index, _)| Candidate::new(plan, graph, index, limits)).list()
+    found.filter_map(|(index, _)| Candidate::new(plan, graph, index, limits)).collect()
 }

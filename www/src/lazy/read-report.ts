@@ -9,6 +9,7 @@ import type {
   Fix,
   Group,
   Happens,
+  Impact,
   InnerRule,
   MovedElement,
   Outcome,
@@ -22,16 +23,17 @@ import type {
   Settlement,
   ShownValue,
   Snippet,
+  Stack,
   Stake,
   Suggestion,
   Summary,
+  Tool,
   UpdateBody,
   ValueChange,
   Verdict,
 } from "whyreplace";
 import { InvalidReport, migrateReport } from "#package/compat/migrate.js";
 import type { ComparedResource, PlaceInPlan } from "#package/report.js";
-import { ENDINGS } from "#package/stakes/stake.js";
 import { EVENTS } from "#package/text/answer.js";
 import { CALL } from "#package/text/conversation.js";
 import { ACTION } from "#package/text/verdict.js";
@@ -243,7 +245,9 @@ const happens = maybe(
 
 const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
   id: count,
+  stack: text,
   address: text,
+  qualifiedAddress: (value, path) => (value === undefined ? undefined : text(value, path)),
   previousAddress: maybe(text),
   deposed: maybe(text),
   deferred: maybe(text),
@@ -255,11 +259,16 @@ const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
       by: oneOf("local", "remote", "both"),
     }),
   ),
+  impact: object<Impact>({
+    destruction: oneOf("never", "deferred", "now"),
+    dataLoss: oneOf("no", "possible", "yes"),
+    unknownType: flag,
+  }),
   atStake: maybe(
     object<Stake>({
       kind: text,
       holdsData: oneOf("surely", "perhaps", "no"),
-      ending: oneOf(...ENDINGS),
+      ending: oneOf("kept", "refused", "refused-not-empty", "copy", "recoverable", "deleted"),
       days: maybe(count),
       lost: text,
       note: maybe(text),
@@ -372,6 +381,22 @@ const PLAN = object<PlainPlan>({
     spuriousReplaces: count,
     spuriousUpdates: count,
   }),
+  stacks: list(
+    object<Stack>({
+      name: text,
+      tool: object<Tool>({
+        id: text,
+        cli: maybe(text),
+        appliesPlan: flag,
+        countsUnchanged: flag,
+        strictImports: flag,
+        namesStacks: flag,
+      }),
+      version: maybe(text),
+      complete: flag,
+      omitsUnchanged: flag,
+    }),
+  ),
   resources: list(resource),
   drift: list(resource),
   outputs: list(resource),

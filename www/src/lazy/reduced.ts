@@ -54,7 +54,9 @@ export function typesOnly(report: PlainReport): PlainReport {
     (resource) => barePlace(resource, names),
     (resource) => bareResource(resource, names),
   );
-  return { ...bare, diagnostics: bare.diagnostics.map(bareDiagnostic) };
+  const diagnostics = bare.diagnostics.map(bareDiagnostic);
+  if (!isPlan(bare)) return { ...bare, diagnostics };
+  return { ...bare, diagnostics, stacks: bare.stacks.map((stack) => ({ ...stack, version: null })) };
 }
 
 /** The report with its resources reduced: what they have in a plan, and what their values come to. */
@@ -68,12 +70,13 @@ function ofResources(
     const { schema, format, identical } = report;
     return { ...compared(report), schema, format, identical, diagnostics };
   }
-  const { schema, format, summary } = report;
+  const { schema, format, summary, stacks } = report;
   const reduced = (resource: Resource): Resource => ({ ...place(resource), ...compared(resource) });
   return {
     schema,
     format,
     summary,
+    stacks,
     diagnostics,
     resources: report.resources.map(reduced),
     drift: report.drift.map(reduced),
@@ -136,6 +139,8 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     id,
     deferred,
     address: names.address(address),
+    stack: resource.stack,
+    ...(resource.qualifiedAddress && { qualifiedAddress: names.address(resource.qualifiedAddress) }),
     previousAddress: previousAddress && names.address(previousAddress),
     deposed: deposed && LAZY_TEXT.leftOut,
     because: because.map(({ event, by, ...cause }) => ({
@@ -144,6 +149,7 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
       path: cause.path && names.path(cause.path),
       of: cause.of && names.address(cause.of),
     })),
+    impact: resource.impact,
     atStake: atStake && { ...atStake, snapshot: null },
     // What they tell to copy is made of values.
     fixes: [],

@@ -1,0 +1,129 @@
+//! Navigates parsed JSON. Accessors treat a value of the wrong type as missing.
+
+use json_diff::diagnostic::Span;
+use json_diff::json::{self, Document, NodeId, NodeKind};
+use std::vec::IntoIter;
+
+/// A value of a document that was read in outline.
+#[derive(Clone, Copy, Debug)]
+pub struct Cursor<'d> {
+    document: &'d Document,
+    node: NodeId,
+}
+
+impl<'d> Cursor<'d> {
+    pub fn root(document: &'d Document) -> Cursor<'d> {
+        Cursor { document, node: document.root() }
+    }
+
+    fn here(self, node: NodeId) -> Cursor<'d> {
+        Cursor { node, ..self }
+    }
+
+    pub fn kind(self) -> NodeKind {
+        self.document.kind(self.node)
+    }
+
+    pub fn span(self) -> Span {
+        self.document.span(self.node)
+    }
+
+    /// Whether it is an object.
+    pub fn is_map(self) -> bool {
+        self.kind() == NodeKind::Map
+    }
+
+    /// A member of it that is something: null counts as none.
+    pub fn get(self, name: &str) -> Option<Cursor<'d>> {
+        let member = self.document.member(self.node, name).map(|node| self.here(node));
+        member.filter(|member| member.kind() != NodeKind::Null)
+    }
+
+    /// Whether it has a member, null or not.
+    pub fn has(self, name: &str) -> bool {
+        self.document.member(self.node, name).is_some()
+    }
+
+    /// The span of a member, even if it is null.
+    pub fn span_of(self, name: &str) -> Option<Span> {
+        self.document.member(self.node, name).map(|node| self.document.span(node))
+    }
+
+    /// As it is written.
+    pub fn json(self) -> &'d str {
+        self.document.raw(self.node)
+    }
+
+    /// Its text, if it is one.
+    pub fn text(self) -> Option<String> {
+        (self.kind() == NodeKind::String).then(|| self.document.text(self.node))
+    }
+
+    pub fn text_of(self, name: &str) -> Option<String> {
+        self.get(name)?.text()
+    }
+
+    /// A scalar as it is shown in an address: a text as it is, a number as written.
+    pub fn written(self) -> Option<String> {
+        match self.kind() {
+            NodeKind::List | NodeKind::Map | NodeKind::Null => None,
+            NodeKind::String => self.text(),
+            _ => Some(self.document.raw(self.node).to_owned()),
+        }
+    }
+
+    pub fn is_true(self) -> bool {
+        self.kind() == NodeKind::True
+    }
+
+    /// Whether it is true, or holds something that is.
+    pub fn holds_true(self) -> bool {
+        json::holds_true(self.document, self.node)
+    }
+
+    /// Whether a member is true.
+    pub fn flag(self, name: &str) -> bool {
+        self.get(name).is_some_and(Cursor::is_true)
+    }
+
+    pub fn elements(self) -> IntoIter<Cursor<'d>> {
+        let mut elements = Vec::new();
+        if self.kind() == NodeKind::List {
+            elements.extend(self.document.elements(self.node).map(|node| self.here(node)));
+        }
+        elements.into_iter()
+    }
+
+    pub fn elements_of(self, name: &str) -> IntoIter<Cursor<'d>> {
+        self.get(name).map(Cursor::elements).unwrap_or_default()
+    }
+
+    /// Whether there is something where a list should be, and it is none.
+    pub fn is_no_list(self, name: &str) -> bool {
+        self.get(name).is_some_and(|member| member.kind() != NodeKind::List)
+    }
+
+    pub fn texts(self, name: &str) -> Vec<String> {
+        self.elements_of(name).filter_map(Cursor::text).collect()
+    }
+
+    pub fn members(self) -> IntoIter<(String, Cursor<'d>)> {
+        let mut members = Vec::new();
+        if self.is_map() {
+            let all = self.document.members(self.node);
+            members.extend(all.map(|member| (self.document.text(member.key), self.here(member.value))));
+        }
+        members.into_iter()
+    }
+
+    pub fn members_of(self, name: &str) -> IntoIter<(String, Cursor<'d>)> {
+        self.get(name).map(Cursor::members).unwrap_or_default()
+    }
+}
+
+/// Flattens top-level lists.
+pub fn documents<'d>(roots: &[Cursor<'d>]) -> Vec<Cursor<'d>> {
+    let is_list = |root: &Cursor| root.kind() == NodeKind::List;
+    let of = |root: &Cursor<'d>| if is_list(root) { root.elements().collect() } else { vec![*root] };
+    roots.iter().flat_map(of).collect()
+}

@@ -1,0 +1,137 @@
+//! Addresses of Terraform, and the instances in them: `module.m["x"].a.b[0]`.
+
+use json_diff::json;
+
+/// A part of an address: `m["x"]`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct AddressPart<'a> {
+    /// `m`
+    pub name: &'a str,
+    /// `["x"]`, or empty.
+    pub instance: &'a str,
+}
+
+/// Selects instances of one address part.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum WantedInstance {
+    Any,
+    /// The one of whoever refers to it.
+    Same,
+    This(String),
+}
+
+/// An address, or a reference, part by part.
+pub fn parts(address: &str) -> Vec<AddressPart<'_>> {
+    let (mut is_inside, mut is_quoted, mut is_escaped) = (false, false, false);
+    let is_between_parts = |mark| {
+        match mark {
+            _ if is_escaped => is_escaped = false,
+            '\\' if is_quoted => is_escaped = true,
+            '"' if is_inside => is_quoted = !is_quoted,
+            '[' => is_inside = true,
+            ']' if !is_quoted => is_inside = false,
+            _ => {}
+        }
+        mark == '.' && !is_inside
+    };
+    let texts = address.split(is_between_parts);
+    let named = texts.map(|part| part.split_at(part.find('[').unwrap_or(part.len())));
+    named.map(|(name, instance)| AddressPart { name, instance }).collect()
+}
+
+/// The address of which these are the parts.
+pub fn of_parts(parts: &[AddressPart]) -> String {
+    parts.iter().map(|part| format!("{}{}", part.name, part.instance)).collect::<Vec<_>>().join(".")
+}
+
+/// Whether `reference` is a proper prefix of `other`.
+pub fn is_around(reference: &str, other: &str) -> bool {
+    other.strip_prefix(reference).is_some_and(|rest| rest.starts_with(['.', '[']))
+}
+
+/// Removes instance keys: `a.b["c"].d` → `a.b.d`.
+pub fn without_instances(address: &str) -> String {
+    parts(address).into_iter().map(|part| part.name).collect::<Vec<_>>().join(".")
+}
+
+/// The instance in each part of an address.
+pub fn instances(address: &str) -> Vec<String> {
+    // A URN is long, and mostly one part.
+    if !json::contains(address, ".") && !json::contains(address, "[") {
+        return vec![String::new()];
+    }
+    parts(address).into_iter().map(|part| part.instance.to_owned()).collect()
+}
+
+/// Whether the selectors match the referenced address's instance keys.
+pub fn are_meant(wanted: &[WantedInstance], of_user: &[String], of_used: &[String]) -> bool {
+    wanted.iter().enumerate().all(|(index, wanted)| match wanted {
+        WantedInstance::Any => true,
+        WantedInstance::Same => of_user.get(index) == of_used.get(index),
+        WantedInstance::This(instance) => of_used.get(index) == Some(instance),
+    })
+}
+
+/// A resource's location in the configuration.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Place {
+    /// The enclosing modules or parent types.
+    pub module: String,
+    pub name: String,
+    /// The instance key, with its brackets.
+    pub key: String,
+}
+
+impl Place {
+    /// Parses `module.a["x"].type.name[0]`.
+    pub fn dotted(address: &str) -> Place {
+        let mut parts = parts(address);
+        let last = parts.pop().unwrap_or_default();
+        parts.pop();
+        Place { module: of_parts(&parts), name: last.name.to_owned(), key: last.instance.to_owned() }
+    }
+
+    /// Whether the key is a string, which identifies the object, rather than an index.
+    pub fn has_text_key(&self) -> bool {
+        self.key.starts_with("[\"")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parses_places() {
+        let Place { module, name, key } = Place::dotted("module.a[\"x.y\"].t.b[0]");
+        assert_eq!([module, name, key], ["module.a[\"x.y\"]", "b", "[0]"]);
+    }
+
+    #[test]
+    fn addresses_without_instances() {
+        let table =
+            [("a.b", "a.b"), ("a.b[0]", "a.b"), ("module.m[\"x.y]\"].a.b[\"\\\"]\"]", "module.m.a.b")];
+        for (address, expected) in table {
+            assert_eq!(without_instances(address), expected);
+        }
+    }
+
+    #[test]
+    fn instances_that_are_meant() {
+        use WantedInstance::Any;
+        use WantedInstance::Same;
+        use WantedInstance::This;
+        let this = |instance: &str| This(instance.to_owned());
+        let table = [
+            (vec![], "a.b[0]", "a.c[1]", true),
+            (vec![Any, Any], "a.b[0]", "a.c[1]", true),
+            (vec![Any, this("[1]")], "a.b[0]", "a.c[1]", true),
+            (vec![Any, this("[\"1\"]")], "a.b[0]", "a.c[1]", false),
+            (vec![Any, Same, Any, Any], "module.m[0].a.b", "module.m[0].a.c[2]", true),
+            (vec![Any, Same, Any, Any], "module.m[0].a.b", "module.m[1].a.c", false),
+        ];
+        for (wanted, user, used, expected) in table {
+            assert_eq!(are_meant(&wanted, &instances(user), &instances(used)), expected, "{user} {used}");
+        }
+    }
+}

@@ -1,0 +1,244 @@
+//! One resource's change, independent of the tool.
+
+use super::address::WantedInstance;
+use super::profile::ToolProfile;
+use crate::schema::{Action, CallEnd, Event, LinkKind, OldIs, ProviderMethod, Stated};
+use json_diff::diagnostic::Span;
+use json_diff::path::Path;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// Which part of a report a change belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Section {
+    Planned,
+    /// A change made outside the tool.
+    Drift,
+    /// A value that the whole gives out.
+    Output,
+}
+
+/// The effect of a deletion or replacement on the existing cloud object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OldObject {
+    /// The tool destroys it.
+    Managed,
+    /// It only leaves the state: it is external, retained or forgotten.
+    Survives,
+    /// There is none: the resource only groups others, which have their own changes.
+    Absent,
+}
+
+/// One resource of a plan.
+#[derive(Clone, Debug)]
+pub struct ResourceChange {
+    /// Which part of the report it belongs to.
+    pub section: Section,
+    pub address: String,
+    /// The address without instance keys, as dependencies refer to it.
+    pub name: String,
+    pub r#type: String,
+    /// The address that it had.
+    pub previous_address: Option<String>,
+    /// The key of a deposed object.
+    pub deposed: Option<String>,
+    /// The deferral reason.
+    pub deferred: Option<String>,
+    /// The planned action, if the input states one.
+    pub stated: Option<Stated>,
+    /// Reasons, such as taint, that force replacement regardless of the values.
+    pub other_reasons: Vec<&'static str>,
+    pub values: ChangeValues,
+    pub tool: &'static ToolProfile,
+    /// An index into `Plan::stacks`.
+    pub stack: usize,
+    pub old_object: OldObject,
+    /// The reason for a deletion that has no stated reason.
+    pub delete_event: Option<Event>,
+    /// Paths that force replacement. They act as `immutable` rules below the user's rules.
+    pub replace_paths: Vec<Path>,
+    /// Changed paths, if the format lists them.
+    pub changed_paths: Option<Vec<Path>>,
+    /// The `ignoreChanges` paths of a logged provider call.
+    pub ignore_changes: Vec<String>,
+    /// Sensitive paths, with wildcards for list indexes.
+    pub secrets: Vec<Path>,
+    /// Top-level properties set in the configuration, if known.
+    pub configured: Option<Rc<BTreeSet<String>>>,
+    /// The resource's configuration, if the plan includes it.
+    pub written: Option<Rc<WrittenResource>>,
+    /// Settings beside its values: those of its provider, and options that were recorded with it.
+    pub settings: Rc<Settings>,
+    /// Without `configured`, treat unknown properties as computed.
+    pub unknown_is_computed: bool,
+    /// Top-level properties of the new side with something unknown in them.
+    pub unknown: Rc<BTreeSet<String>>,
+    /// Something is secret on one side only.
+    pub changes_secrecy: bool,
+    pub dependencies: Vec<Dependency>,
+    /// Top-level properties that use something else, too, that cannot be followed.
+    pub open_references: Rc<BTreeSet<String>>,
+    /// Values of its old side that others may use, beside those that are compared.
+    pub exported_values: Vec<Span>,
+    /// A replacement reason is unrecognized or malformed.
+    pub has_unknown_reason: bool,
+    /// Provider calls in log order. Empty for other formats.
+    pub calls: Vec<LoggedCall>,
+}
+
+/// One call in a provider log.
+#[derive(Clone, Debug)]
+pub struct LoggedCall {
+    pub method: ProviderMethod,
+    pub end: CallEnd,
+    pub is_preview: bool,
+    /// Whether the request included prior values.
+    pub has_old: bool,
+    /// The properties that `Check` refused.
+    pub refused: Vec<String>,
+    pub ignore_changes: Vec<String>,
+    /// Request and response values. For `Diff`, the two compared sides.
+    pub values: SideSpans,
+    /// The `Diff` response.
+    pub provider_diff: Option<Span>,
+    /// Properties that the response declares stable.
+    pub stables: Vec<String>,
+}
+
+/// The shape of a resource's configuration.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct WrittenResource {
+    /// Top-level properties and blocks.
+    pub properties: BTreeSet<String>,
+    /// Paths of nested blocks: `disk`, `disk.encryption`.
+    pub blocks: BTreeSet<String>,
+    /// The reference assigned to each property: `var.size`.
+    pub sources: BTreeMap<String, String>,
+}
+
+/// Settings by name, each as JSON.
+pub type Settings = BTreeMap<String, String>;
+
+/// The location of a change's values in the source.
+#[derive(Clone, Debug)]
+pub enum ChangeValues {
+    Pair(SideSpans),
+    /// Three-way values for the changed paths only.
+    Changes(Vec<StatedChange>),
+    /// None: the plan has an action only.
+    None,
+}
+
+/// A side is `None` if the resource does not exist on it.
+#[derive(Clone, Debug, Default)]
+pub struct SideSpans {
+    pub old: Option<Span>,
+    pub new: Option<Span>,
+    /// A mask over `new`, with `true` for values known after apply.
+    pub unknown: Option<Span>,
+    /// Set if the input hides values. They are unknown on both sides, never absent. The mask has the shape of `unknown`, and is
+    /// empty if the input hides even their names.
+    pub elided: Option<Span>,
+    /// The prior outputs.
+    pub state: Option<Span>,
+    /// Whether the provider compares with `state` instead of `old`.
+    pub is_state: bool,
+    /// Unless `is_state` is set: the paths at which `state` overrides `old`.
+    pub state_paths: Vec<Path>,
+    /// Whether `new` includes outputs, so that an output missing from it was removed.
+    pub new_has_outputs: bool,
+}
+
+/// A change of one path, as a plan with three sides has it.
+#[derive(Clone, Debug)]
+pub struct StatedChange {
+    pub path: Path,
+    pub action: Option<String>,
+    /// Why, in the plan's words.
+    pub reason: Option<String>,
+    /// The value in state.
+    pub old: Option<Span>,
+    /// The desired value.
+    pub new: Option<Span>,
+    /// The live value.
+    pub remote: Option<Span>,
+}
+
+/// Another resource that one uses.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Dependency {
+    pub address: String,
+    /// The referencing property, if known.
+    pub property: Option<String>,
+    pub kind: LinkKind,
+    /// The referenced attribute, if known.
+    pub attribute: Option<String>,
+    /// One selector per address part. Empty matches every instance.
+    pub instances: Vec<WantedInstance>,
+}
+
+impl Dependency {
+    /// A dependency of which no more is known.
+    pub fn new(address: String, kind: LinkKind) -> Dependency {
+        Dependency { address, property: None, kind, attribute: None, instances: Vec::new() }
+    }
+}
+
+impl ResourceChange {
+    /// A change of which no more is known than the resource.
+    pub fn new(
+        tool: &'static ToolProfile,
+        section: Section,
+        address: String,
+        r#type: String,
+    ) -> ResourceChange {
+        ResourceChange {
+            section,
+            name: address.clone(),
+            address,
+            r#type,
+            previous_address: None,
+            deposed: None,
+            deferred: None,
+            stated: None,
+            other_reasons: Vec::new(),
+            values: ChangeValues::None,
+            tool,
+            stack: 0,
+            old_object: OldObject::Managed,
+            delete_event: Some(Event::Removed),
+            replace_paths: Vec::new(),
+            changed_paths: None,
+            ignore_changes: Vec::new(),
+            secrets: Vec::new(),
+            configured: None,
+            written: None,
+            settings: Rc::default(),
+            unknown_is_computed: false,
+            unknown: Rc::default(),
+            changes_secrecy: false,
+            dependencies: Vec::new(),
+            open_references: Rc::default(),
+            exported_values: Vec::new(),
+            has_unknown_reason: false,
+            calls: Vec::new(),
+        }
+    }
+
+    pub fn stated_action(&self) -> Option<Action> {
+        self.stated.as_ref().map(|stated| stated.action)
+    }
+
+    /// Whether a missing attribute may be hidden rather than unset.
+    pub fn has_elided_values(&self) -> bool {
+        matches!(self.values, ChangeValues::Pair(SideSpans { elided: Some(_), .. }))
+    }
+
+    /// The kind of values on the old side.
+    pub fn old_is(&self) -> OldIs {
+        match &self.values {
+            ChangeValues::Pair(SideSpans { is_state: true, .. }) => OldIs::State,
+            _ => OldIs::Inputs,
+        }
+    }
+}

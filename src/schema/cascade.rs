@@ -1,0 +1,135 @@
+//! Why a resource changes, and which other resources it affects.
+
+use super::finding::ChangedBy;
+use super::outcome::Action;
+use json_diff::words;
+use serde::Serialize;
+#[cfg(test)]
+use ts_rs::TS;
+
+/// The cause of a resource's action: a changed property or an event.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct Because {
+    /// The property path; null for an event.
+    pub path: Option<String>,
+    pub event: Option<Event>,
+    /// The root resource that supplies the value, if it is another resource. For `other-name`, a property.
+    pub of: Option<String>,
+    /// Whether the change came from the configuration, from drift, or from both.
+    pub by: ChangedBy,
+}
+
+words! { (test)
+    /// A cause of an action other than a changed property.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Event {
+        /// The resource was added to the configuration.
+        New = "new",
+        /// The resource is in state but was not found: it was deleted externally, or the provider is looking in another location.
+        Gone = "gone",
+        /// The resource was removed from the configuration.
+        Removed = "removed",
+        /// `count` or `for_each` was added to or removed from the resource.
+        Repetition = "repetition",
+        /// The object is left over from an earlier replacement.
+        Deposed = "deposed",
+        /// The index is no longer within `count`.
+        CountIndex = "count-index",
+        /// The key is no longer in `for_each`.
+        EachKey = "each-key",
+        /// The plan destroys everything.
+        Destroy = "destroy",
+        /// The resource is tainted, by a failed creation or manually.
+        Taint = "taint",
+        /// The replacement was explicitly requested.
+        Request = "request",
+        /// A reference in `replace_triggered_by` changed.
+        Trigger = "trigger",
+        /// Only the sensitivity of values changes.
+        Sensitivity = "sensitivity",
+        /// The resource's provider changes.
+        Provider = "provider",
+        /// The action follows from the replacement or deletion of another resource.
+        Dependency = "dependency",
+        /// The last create or update failed.
+        Incomplete = "incomplete",
+        /// Only the address changes.
+        Moved = "moved",
+        /// A likely undeclared rename: the object is deleted at one address and created at another.
+        Renamed = "renamed",
+        /// Another resource manages the same setting.
+        Rival = "rival",
+        /// A function such as `timestamp()` returns a different value on each run.
+        EachRun = "each-run",
+        /// The service reports the configured value under another property name.
+        OtherName = "other-name",
+        /// The property was configured before, but the provider did not return it.
+        Unreturned = "unreturned",
+        /// Reading a data source is deferred until apply because one of its dependencies changes.
+        ReadLate = "read-late",
+        /// List indexes shifted, so the instance receives another instance's values.
+        Shifted = "shifted",
+    }
+}
+
+/// The resources that change because of another one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
+pub struct Affects {
+    /// The number of affected resources.
+    pub total: u32,
+    /// Whether `total` is a lower bound, because the plan has too many dependencies to follow.
+    pub has_more: bool,
+    /// The first resources within 8 links, ordered by strongest action and then distance. Limited to 300 links in total.
+    pub listed: Vec<Affected>,
+}
+
+/// A resource that changes because of another one.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct Affected {
+    pub address: String,
+    /// The action on the resource.
+    pub action: Action,
+    /// The dependency chain to the resource, limited to the last 8 links.
+    pub via: Vec<Link>,
+}
+
+/// One link of a cascade.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct Link {
+    /// The address of the dependency.
+    pub from: String,
+    /// The property that references the dependency, if known.
+    pub property: Option<String>,
+    pub kind: LinkKind,
+}
+
+words! { (test)
+    /// The kind of dependency between two resources.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub enum LinkKind {
+        /// A property that uses an output.
+        Property = "property",
+        /// A declared dependency.
+        Dependency = "dependency",
+        /// A provider.
+        Provider = "provider",
+        /// A reference in the configuration.
+        Reference = "reference",
+        /// A replacement trigger.
+        Trigger = "trigger",
+    }
+}
+
+/// The resource and property at the root of a cascade.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct CausedBy {
+    pub address: String,
+    /// The property that forces the root's replacement, if known.
+    pub property: Option<String>,
+}

@@ -1,0 +1,83 @@
+//! Options of a comparison.
+
+use super::outcome::FieldAction;
+use json_diff::kinds::Dialect;
+use serde::Deserialize;
+#[cfg(test)]
+use ts_rs::TS;
+
+/// The version of the Databricks CLI's rules, and their order, for classifying three-way differences.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum ThreeWayPolicy {
+    /// The current rules: neither values that the service never returns nor maps that contain only defaults count as drift.
+    #[default]
+    Latest,
+    /// The previous rules.
+    Earlier,
+}
+
+/// An explicit action for the differences at a path, for cases that no rule covers.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct Override {
+    /// The property path, including its descendants.
+    pub path: String,
+    /// The action to take.
+    pub action: FieldAction,
+    /// The justification. An override without one is ignored.
+    pub reason: String,
+}
+
+/// Whether `old` holds inputs or state.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum OldIs {
+    /// The inputs of the last run.
+    #[default]
+    Inputs,
+    /// The outputs of create, update or read.
+    State,
+}
+
+/// Options of a comparison. Documents and rules are passed separately, as text.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct Options {
+    /// The resource type, which selects the rules.
+    pub r#type: Option<String>,
+    /// Whether `old` holds inputs or state.
+    pub old_is: OldIs,
+    /// The definition of equality when no rule applies.
+    pub dialect: Dialect,
+    /// Pulumi property paths whose new values are reset to the old ones before comparing.
+    pub ignore_changes: Vec<String>,
+    /// Pulumi property paths whose changes force replacement.
+    pub replace_on_changes: Vec<String>,
+    /// Whether a replacement deletes the old resource first. Overrides the rules and the provider.
+    pub delete_before_replace: Option<bool>,
+    /// The classification rules and their order, for a three-way comparison.
+    pub three_way_policy: ThreeWayPolicy,
+    /// Explicit actions, for a three-way comparison.
+    pub overrides: Vec<Override>,
+    /// Property paths that an update may send. `*` allows all, as does omitting the mask.
+    pub update_mask: Option<Vec<String>>,
+    /// Property paths that an update never sends.
+    pub excluded_from_update: Vec<String>,
+    /// Paths of secret values to show.
+    pub reveal: Vec<String>,
+    /// Overrides for the default limits.
+    pub limits: LimitOptions,
+}
+
+/// Limits of a comparison.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct LimitOptions {
+    /// The maximum nesting depth of lists and maps. Defaults to 10,000.
+    pub depth: Option<u32>,
+    /// The maximum document size in bytes. Defaults to 512 MiB.
+    pub bytes: Option<u32>,
+}

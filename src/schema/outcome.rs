@@ -1,0 +1,249 @@
+//! Actions, outcomes and verdicts.
+
+use json_diff::words;
+use serde::Serialize;
+#[cfg(test)]
+use ts_rs::TS;
+
+words! { (test)
+    /// The action on a resource, from weakest to strongest.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+    pub enum Action {
+        /// No change.
+        NoOp = "no-op",
+        /// The resource's data is read from the service.
+        Read = "read",
+        /// The resource is removed from state but not destroyed.
+        Forget = "forget",
+        /// An existing resource is added to state.
+        Import = "import",
+        /// The resource is created.
+        Create = "create",
+        /// The resource is updated in place.
+        Update = "update",
+        /// A new resource is created and the old one is deleted.
+        Replace = "replace",
+        /// The resource is deleted.
+        Delete = "delete",
+    }
+}
+
+words! { (test)
+    /// The action for one difference in a three-way comparison, from weakest to strongest.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Deserialize)]
+    #[serde(rename_all = "kebab-case")]
+    pub enum FieldAction {
+        /// No action.
+        Skip = "skip",
+        /// A change of size only.
+        Resize = "resize",
+        /// An in-place update.
+        Update = "update",
+        /// An update that changes the resource's ID.
+        UpdateId = "update-id",
+        /// A replacement of the resource.
+        Recreate = "recreate",
+    }
+}
+
+words! { (test)
+    /// Whether unknown or masked values can change the outcome.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Certainty {
+        /// The action has already happened: the input records a result rather than a plan.
+        Past = "past",
+        /// The known values determine the outcome.
+        Definite = "definite",
+        /// An unknown or masked value may change the outcome.
+        Possible = "possible",
+    }
+}
+
+/// The action that a resource's values imply.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
+pub struct Outcome {
+    /// The strongest possible action, assuming that every unknown or masked value has changed.
+    pub action: Action,
+    /// The weakest possible action, assuming that no unknown or masked value has changed.
+    pub at_least: Action,
+    /// "possible" if `action` and `atLeast` differ.
+    pub certainty: Certainty,
+    /// Names of the top-level properties that force the replacement, sorted.
+    pub replaces: Vec<String>,
+}
+
+/// A definite no-op.
+impl Default for Outcome {
+    fn default() -> Outcome {
+        let action = Action::NoOp;
+        Outcome { action, at_least: action, certainty: Certainty::Definite, replaces: Vec::new() }
+    }
+}
+
+/// The outcome under the active rules, with all fields of a provider's `DiffResult`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[cfg_attr(test, ts(rename = "VerdictFields"))]
+#[serde(rename_all = "camelCase")]
+pub struct Verdict {
+    /// The strongest possible action, assuming that every unknown or masked value has changed.
+    pub action: Action,
+    /// The weakest possible action, assuming that no unknown or masked value has changed.
+    pub at_least: Action,
+    /// "possible" if `action` and `atLeast` differ.
+    pub certainty: Certainty,
+    /// Names of the top-level properties that force the replacement, sorted.
+    pub replaces: Vec<String>,
+    /// Whether the resource changes.
+    pub changes: bool,
+    /// Whether the old resource is deleted before the new one is created.
+    pub delete_before_replace: bool,
+    /// Names of the top-level properties that remain known during the preview of an update, sorted.
+    pub stables: Vec<String>,
+    /// Reasons other than properties: `id`, `provider`, `trigger`, `taint`, `request`, `sensitivity`, `#initerror`, `replaceWith`,
+    /// `deletedWith`.
+    pub reasons: Vec<String>,
+    /// Whether the update changes the resource's ID.
+    pub changes_id: bool,
+}
+
+impl From<&Verdict> for Outcome {
+    fn from(verdict: &Verdict) -> Outcome {
+        let Verdict { action, at_least, certainty, ref replaces, .. } = *verdict;
+        Outcome { action, at_least, certainty, replaces: replaces.clone() }
+    }
+}
+
+/// One entry of a detailed diff, in the Pulumi engine's format.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
+pub struct PropertyDiff {
+    /// The property path, in the engine's syntax.
+    pub path: String,
+    /// The kind of change, and whether it forces replacement.
+    pub kind: DiffKind,
+    /// Whether the comparison used the old inputs rather than the old state.
+    pub input_diff: bool,
+}
+
+words! { (test)
+    /// The kind of a detailed diff entry (Pulumi's `plugin.DiffKind`).
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum DiffKind {
+        /// The property is added.
+        Add = "add",
+        /// The property is added, which forces replacement.
+        AddReplace = "add-replace",
+        /// The property is removed.
+        Delete = "delete",
+        /// The property is removed, which forces replacement.
+        DeleteReplace = "delete-replace",
+        /// The value changes.
+        Update = "update",
+        /// The value changes, which forces replacement.
+        UpdateReplace = "update-replace",
+    }
+}
+
+/// The planned action on a resource. Rules never change it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct Happens {
+    pub action: Action,
+    /// The order of the replacement, if the plan shows it.
+    pub order: Option<ReplaceOrder>,
+    /// "possible" if unknown values may result in a weaker action.
+    pub certainty: Certainty,
+    /// The reasons, verbatim from the plan.
+    pub reasons: Vec<String>,
+}
+
+/// The plan's metadata for a resource, excluding its values.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stated {
+    pub action: Action,
+    /// The reasons, verbatim from the plan.
+    pub reasons: Vec<String>,
+    /// The order of the replacement, if the plan shows it.
+    pub order: Option<ReplaceOrder>,
+}
+
+impl Stated {
+    /// An action without reasons.
+    pub fn of(action: Action) -> Stated {
+        Stated { action, reasons: Vec::new(), order: None }
+    }
+
+    pub fn happens(&self, certainty: Certainty) -> Happens {
+        let Stated { action, reasons, order } = self.clone();
+        Happens { action, order, certainty, reasons }
+    }
+}
+
+words! { (test)
+    /// The order of a replacement.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum ReplaceOrder {
+        /// The new resource is created before the old one is deleted.
+        CreateFirst = "create-first",
+        /// The old resource is deleted first.
+        DeleteFirst = "delete-first",
+    }
+}
+
+/// The outcomes if suggestions are accepted. Without suggestions, they equal the verdict.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct SuggestedOutcomes {
+    /// With all certain suggestions.
+    pub certain: Outcome,
+    /// With all certain and likely suggestions.
+    pub likely: Outcome,
+}
+
+/// The request that an update would send to the service.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct UpdateBody {
+    /// Property paths that the update sets.
+    pub set: Vec<String>,
+    /// Property paths that the update clears.
+    pub unset: Vec<String>,
+    /// Property paths that change but are not sent.
+    pub withheld: Vec<String>,
+}
+
+/// A top-level property that requires an action.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[cfg_attr(test, ts(rename = "ChangedPropertyFields"))]
+#[serde(rename_all = "camelCase")]
+pub struct ChangedProperty {
+    /// The property name.
+    pub property: String,
+    /// The old value as JSON; null if it is absent or masked.
+    pub old_value: Option<String>,
+    /// The new value as JSON; null if it is absent or masked.
+    pub new_value: Option<String>,
+    pub action: PropertyAction,
+    /// Whether the values are withheld as sensitive. If so, a missing `newValue` does not mean that the property was removed.
+    pub masked: bool,
+}
+
+words! { (test)
+    /// The action on a property.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum PropertyAction {
+        /// The property is added.
+        Add = "add",
+        /// The value is updated in place.
+        Update = "update",
+        /// The property is removed.
+        Delete = "delete",
+        /// The value changes, which forces replacement.
+        Replace = "replace",
+    }
+}

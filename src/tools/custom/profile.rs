@@ -1,0 +1,11 @@
+//! The semantics of custom resource lists.
+
+use crate::model::{ReferenceDetail, ToolProfile};
+use crate::tools::pulumi::urn;
+
+pub static PROFILE: ToolProfile = ToolProfile {
+    // A list may name its resources by URN.
+    parse_address: urn::place,
+    references: ReferenceDetail::Resource,
+    ..ToolProfile::DEFAULT
+};

@@ -1,0 +1,137 @@
+//! What a configuration writes of a resource, which properties and blocks, and of its provider.
+
+use crate::input::cursor::Cursor;
+use crate::model::address::is_around;
+use crate::model::{Settings, WrittenResource};
+use json_diff::json::NodeKind;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Blocks inside one another that are looked for: no provider has that many.
+const DEPTH: usize = 20;
+
+/// Provider settings. An empty string marks a value that the plan does not show.
+#[derive(Default)]
+pub struct Providers {
+    by_key: BTreeMap<String, Rc<Settings>>,
+    /// By provider name, the settings for a resource that may use any of the provider's configurations.
+    merged: BTreeMap<String, Rc<Settings>>,
+}
+
+impl Providers {
+    /// `variables` are the plan's input variables, which often hold the region.
+    pub fn new(configuration: Cursor, variables: Option<Cursor>) -> Providers {
+        let mut by_key = BTreeMap::new();
+        let mut by_name: BTreeMap<String, Vec<Rc<Settings>>> = BTreeMap::new();
+        for (key, provider) in configuration.members_of("provider_config") {
+            let own = Rc::new(settings(provider, variables));
+            let source = provider.text_of("full_name").or_else(|| provider.text_of("name"));
+            let name = source.as_ref().unwrap_or(&key).rsplit('/').next().unwrap_or_default();
+            by_name.entry(name.to_owned()).or_default().push(Rc::clone(&own));
+            by_key.insert(key, own);
+        }
+        let merged = by_name.into_iter().map(|(name, all)| {
+            let merged = merge(by_key.get(&name).map(Rc::as_ref), &all);
+            (name, Rc::new(merged))
+        });
+        Providers { merged: merged.collect(), by_key }
+    }
+
+    /// Returns the provider settings of a configured resource.
+    pub fn of(&self, resource: Cursor) -> Rc<Settings> {
+        let own = resource.text_of("provider_config_key").and_then(|key| self.by_key.get(&key).cloned());
+        own.unwrap_or_else(|| self.of_type(&resource.text_of("type").unwrap_or_default()))
+    }
+
+    /// Returns the provider settings of a removed resource, whose provider alias the plan does not record.
+    pub fn of_type(&self, r#type: &str) -> Rc<Settings> {
+        self.merged.get(r#type.split('_').next().unwrap_or_default()).cloned().unwrap_or_default()
+    }
+}
+
+/// Takes top-level settings from the default configuration. A setting inside a block is known only if all configurations agree.
+fn merge(default: Option<&Settings>, all: &[Rc<Settings>]) -> Settings {
+    let nested: BTreeMap<_, _> =
+        all.iter().flat_map(|own| own.iter()).filter(|(name, _)| name.matches('.').count() > 1).collect();
+    let mut merged = default.cloned().unwrap_or_default();
+    for (name, value) in nested {
+        let is_agreed = all.iter().all(|own| own.get(name) == Some(value));
+        merged.insert(name.clone(), if is_agreed { value.clone() } else { String::new() });
+    }
+    merged
+}
+
+fn settings(provider: Cursor, variables: Option<Cursor>) -> Settings {
+    let mut settings = Vec::new();
+    let mut open = provider.get("expressions").map_or(Vec::new(), |all| members(&[], all));
+    while let Some((path, expression)) = open.pop() {
+        if !is_value(expression) && path.len() <= DEPTH {
+            for block in blocks(expression) {
+                open.extend(members(&path, block));
+            }
+            continue;
+        }
+        let of_variable = || {
+            let reference = expression.texts("references").into_iter().next()?;
+            variables?.get(reference.strip_prefix("var.")?)?.get("value")
+        };
+        // A plan records `!var.x` like `var.x`, so the safeguards inside blocks are known only if they are constants.
+        let is_nested = path.len() > 1;
+        let value = expression.get("constant_value").or_else(|| of_variable().filter(|_| !is_nested));
+        if value.is_some() || is_nested {
+            let json = value.map(|value| value.json().to_owned());
+            settings.push((format!("provider.{}", path.join(".")), json.unwrap_or_default()));
+        }
+    }
+    settings.into_iter().collect()
+}
+
+/// What is written of one resource.
+pub fn written(resource: Cursor) -> WrittenResource {
+    let expressions = resource.get("expressions");
+    let mut paths = Vec::new();
+    let mut open: Vec<(Vec<String>, Cursor)> =
+        expressions.iter().flat_map(|all| members(&[], *all)).collect();
+    while let Some((path, expression)) = open.pop() {
+        if is_value(expression) || path.len() > DEPTH {
+            continue;
+        }
+        for block in blocks(expression) {
+            open.extend(members(&path, block));
+        }
+        paths.push(path.join("."));
+    }
+    let top = || expressions.iter().flat_map(|all| all.members());
+    WrittenResource {
+        properties: top().map(|(name, _)| name).collect(),
+        blocks: paths.into_iter().collect(),
+        sources: top().filter_map(|(name, expression)| Some((name, source(expression)?))).collect(),
+    }
+}
+
+/// The one input, local value, data source or module that an expression refers to.
+fn source(expression: Cursor) -> Option<String> {
+    let references = expression.texts("references");
+    let (first, others) = references.split_first()?;
+    let is_one = others.iter().all(|other| is_around(other, first));
+    let is_source = ["var.", "local.", "data.", "module."].iter().any(|start| first.starts_with(start));
+    (is_one && is_source).then(|| first.clone())
+}
+
+/// The blocks of one kind: there may be several.
+fn blocks(expression: Cursor) -> Vec<Cursor> {
+    if expression.kind() == NodeKind::List { expression.elements().collect() } else { vec![expression] }
+}
+
+fn members<'d>(path: &[String], block: Cursor<'d>) -> Vec<(Vec<String>, Cursor<'d>)> {
+    block.members().map(|(name, member)| ([path, &[name]].concat(), member)).collect()
+}
+
+/// Whether an expression is a value and no block. One of which a plan shows nothing calls a function.
+fn is_value(expression: Cursor) -> bool {
+    let is_map = expression.kind() == NodeKind::Map;
+    is_map
+        && (expression.has("constant_value")
+            || expression.has("references")
+            || expression.members().next().is_none())
+}
