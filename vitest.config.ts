@@ -1,4 +1,4 @@
-// How the tests run, by `npm test` and by `npx vitest run tests/NAME.test.ts`.
+// How the tests run, by `npm test` and by `npx vitest run tests/package/NAME.test.ts`.
 
 import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";

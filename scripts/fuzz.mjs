@@ -82,7 +82,7 @@ function prepareManifest() {
 }
 
 function fuzzNormalizers(pairs) {
-  const args = ["run", "tests/normalizer.test.ts", "--hookTimeout=0", "--testTimeout=0"];
+  const args = ["run", "tests/package/normalizer.test.ts", "--hookTimeout=0", "--testTimeout=0"];
   runTool("vitest", "vitest", args, { env: { PAIRS: String(pairs) } });
 }
 

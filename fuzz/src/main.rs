@@ -4,21 +4,21 @@
 
 #![no_main]
 
-#[path = "../../tests/support/accept.rs"]
+#[path = "../../tests/core/support/accept.rs"]
 mod accept;
-#[path = "../../tests/support/accessors.rs"]
+#[path = "../../tests/core/support/accessors.rs"]
 mod accessors;
-#[path = "../../tests/support/broken.rs"]
+#[path = "../../tests/core/support/broken.rs"]
 mod broken;
-#[path = "../../tests/support/laws.rs"]
+#[path = "../../tests/core/support/laws.rs"]
 mod laws;
-#[path = "../../tests/support/parsers.rs"]
+#[path = "../../tests/core/support/parsers.rs"]
 mod parsers;
-#[path = "../../tests/support/paths.rs"]
+#[path = "../../tests/core/support/paths.rs"]
 mod paths;
-#[path = "../../tests/support/rule_texts.rs"]
+#[path = "../../tests/core/support/rule_texts.rs"]
 mod rule_texts;
-#[path = "../../tests/support/whole_report.rs"]
+#[path = "../../tests/core/support/whole_report.rs"]
 mod whole_report;
 
 use broken::{Dice, broken};

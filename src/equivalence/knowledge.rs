@@ -1,4 +1,4 @@
-//! The provider knowledge base in `data/equivalence/`. `data/README.md` describes the format, and `tests/knowledge.rs` validates it.
+//! The provider knowledge base in `data/equivalence/`. `data/README.md` describes the format, and `tests/core/knowledge.rs` validates it.
 
 use crate::rules::Term;
 use crate::schema::{Cause, Evidence};

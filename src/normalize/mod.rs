@@ -2,7 +2,7 @@
 //!
 //! Each word is one small function, each family of words a file. A *canonical* word maps one value to its one spelling, and does
 //! nothing the second time; a *relation* compares two. No word calls values equal that differ by a letter or digit in the middle,
-//! but for the exceptions that `tests/words.rs` lists.
+//! but for the exceptions that `tests/core/words.rs` lists.
 
 mod absence;
 mod documents;

@@ -3,7 +3,7 @@
 //!
 //! A document keeps its text and the byte span of every value; numbers, escapes, duplicate keys and the order of members
 //! survive. `serde_json::Value` would collapse repeated keys, round numbers and know no spans, so the parser is our own;
-//! serde's is the oracle of `tests/json.rs`. Positions are bytes everywhere inside and UTF-16 outside; [`LineIndex`] alone
+//! serde's is the oracle of `tests/core/json.rs`. Positions are bytes everywhere inside and UTF-16 outside; [`LineIndex`] alone
 //! converts them.
 
 mod brackets;

@@ -1,0 +1,788 @@
+// The command line as npm would install it, as a program of its own.
+
+import { type SpawnSyncReturns, spawn, spawnSync } from "node:child_process";
+import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, describe, expect, test } from "vitest";
+import type { PlainReport } from "whyreplace";
+import { HOSTILE } from "../support/harmless.js";
+import { packed } from "../support/packed.js";
+import { planOf, replaced, updated } from "../support/plans.js";
+
+const archive = packed();
+const { folder } = archive;
+const home = join(folder, "node_modules", "whyreplace");
+const { bin } = JSON.parse(readFileSync(join(home, "package.json"), "utf8")) as {
+  bin: { whyreplace: string };
+};
+const program = join(home, bin.whyreplace);
+
+beforeAll(() => {
+  for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
+});
+
+const PLAN = planOf(
+  [
+    { address: "db.same", actions: ["no-op"], before: '{"a": 1}', after: '{"a": 1}' },
+    updated("db.changed", '{"a": 1}', '{"a": 2}'),
+    replaced("db.main", "size", '"5"', "5"),
+    { address: "db.made", actions: ["create"], after: '{"a": 1}' },
+  ],
+  {
+    drift: [updated("db.main", '{"tags": {}}', '{"tags": {"a": 1}}')],
+    outputs: [{ address: "url", actions: ["update"], before: '"x"', after: '"y"' }],
+  },
+);
+
+/** A Pulumi stack with one bucket. */
+const stackOf = (acl: string) =>
+  JSON.stringify({
+    version: 3,
+    deployment: {
+      resources: [{ urn: "urn:pulumi:dev::shop::b:Bucket::logs", type: "b:Bucket", inputs: { acl } }],
+    },
+  });
+
+const FILES = {
+  "stack-old.json": stackOf("private"),
+  "stack-new.json": stackOf("public"),
+  "plan.json": PLAN,
+  "later.json": planOf([
+    updated("db.same", '{"a": 1}', '{"a": 2}'),
+    replaced("db.changed", "a", "1", "2"),
+    { address: "db.main", actions: ["no-op"], before: "{}", after: "{}" },
+  ]),
+  "failed.json": '{"format_version": "1.2", "errored": true, "resource_changes": []}',
+  "calm.json": planOf([{ address: "db.same", actions: ["no-op"], before: "{}", after: "{}" }]),
+  "gone.json": planOf([{ address: "db.gone", actions: ["delete"], before: "{}" }]),
+  "table.json": planOf([replaced("aws_dynamodb_table.main", "size", '"5"', "5")]),
+  "bucket.json": planOf([
+    { address: "aws_s3_bucket.a", actions: ["delete"], before: '{"force_destroy": false}' },
+  ]),
+  "unknown.json": planOf([
+    {
+      ...replaced("db.open", "size", '"5"', "null"),
+      change: { replace_paths: '[["size"]]', after_unknown: '{"size": true}' },
+    },
+  ]),
+  "old.json": '{"a": "1", "b": 9007199254740993}',
+  "new.json": '{"a": 1, "b": 9007199254740993}',
+  "null.json": '{"a": null}',
+  "answer.json": '{"changes": "DIFF_NONE"}',
+  "remote.json": '{"a": "2", "b": 9007199254740993}',
+  "broken.json": '{"password": "hunter2", "a": [',
+  "state.json": '{"version": 4, "lineage": "x", "resources": [], "outputs": {"p": "hunter2"}}',
+  "any-integer.json": '{"*": {"size": "integer"}}',
+  "integer.json": '{"db": {"size": "integer"}}',
+  "immutable.json": '{"*": {"a": "immutable"}}',
+  "typed.json": '{"database": {"a": "immutable"}}',
+  "mutable.json": '{"*": {"a": ["mutable", "integer"], "__proto__": "trim"}}',
+  "types.json": '{"x": {"a": "immutable"}, "y": {"b": "trim"}}',
+  "typo.json": '{"*": {"a": "imutable"}}',
+  "rules.txt": "hunter2: [",
+  "resources.yml":
+    "resources:\n  jobs:\n    odd: 1\n    recreate_on_changes:\n      - field: a\n        reason: immutable\n",
+};
+
+interface Run {
+  input?: string;
+  environment?: NodeJS.ProcessEnv;
+  /** Arguments of Node. */
+  node?: readonly string[];
+}
+
+function run(args: readonly string[], { input = "", environment = {}, node = [] }: Run = {}) {
+  const result: SpawnSyncReturns<string> = spawnSync(process.execPath, [...node, program, ...args], {
+    cwd: folder,
+    input,
+    encoding: "utf8",
+    env: { ...process.env, NO_COLOR: undefined, FORCE_COLOR: undefined, ...environment },
+    maxBuffer: 1e9,
+  });
+  return { out: result.stdout, error: result.stderr, code: result.status };
+}
+
+/** The text with each of its lines whole again. */
+function unwrapped(out: string): string {
+  const indent = (line: string) => line.length - line.trimStart().length;
+  let last = "";
+  const parts = out.split("\n").map((line) => {
+    const goesOn = indent(line) === indent(last) + 2 && /^\s*[^±~!→\s-]/.test(line);
+    if (!goesOn) last = line;
+    return goesOn ? ` ${line.trimStart()}` : `\n${line}`;
+  });
+  return parts.join("").slice(1);
+}
+
+test("npm makes it a command", () => {
+  expect(readFileSync(program, "utf8").split("\n")[0]).toBe("#!/usr/bin/env node");
+  expect(statSync(program).isFile()).toBe(true);
+});
+
+describe("as text", () => {
+  test("a plan", () => {
+    const { out, error, code } = run(["plan.json"]);
+    expect([error, code]).toEqual(["", 0]);
+    // The core's sentences are its own to word.
+    expect(
+      out.replace(/^ {4}\S.*\n(?: {6}.*\n)*/gm, "    MESSAGE\n"),
+    ).toBe(`\`db.main\` will be destroyed and created again, because \`size\` changes. This is
+avoidable: the values are equivalent. Also 1 update and 1 new.
+
+± db.main
+    MESSAGE
+    MESSAGE
+
+~ \`db.changed\` will be updated in place, because \`a\` changes.
+    MESSAGE
+
+1 new: \`db.made\`.
+1 unchanged.
+
+~ \`url\` changes.
+    MESSAGE
+`);
+  });
+
+  test("the documentation shows what is printed", () => {
+    const shown = ["README.md", "docs/command-line.md"].flatMap((file) => [
+      ...readFileSync(join(home, file), "utf8").matchAll(/^\$ npx whyreplace (.+)\n([\s\S]*?)^```$/gm),
+    ]);
+    expect(shown).toHaveLength(3);
+    for (const [, files = "", printed] of shown)
+      expect(run(files.split(" ").map((file) => join(home, file))).out).toBe(printed);
+  });
+
+  test("no line is longer than 80 columns, but for a word that is", () => {
+    const { out } = run(["plan.json"]);
+    expect(Math.max(...out.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
+  });
+
+  test("a plan of thousands is told in a few lines", () => {
+    const many = Array.from({ length: 2000 }, (_, at) => replaced(`db.a${at}`, `p${at}`, `"${at}"`, `${at}`));
+    const { out } = run(["-"], { input: planOf(many) });
+    expect(out).toMatch(/^2000 resources will be destroyed and created again\. /);
+    expect(out).toContain("\n1980 more that change: `db.a20`, ");
+    expect(out.split("\n").length).toBeLessThan(200);
+  });
+
+  test("rules do not change what happens", () => {
+    const [first] = run(["plan.json"]).out.split("\n\n");
+    expect(run(["plan.json", "--rules", "integer.json"]).out.split("\n\n")[0]).toBe(first);
+  });
+
+  test("two documents", () => {
+    const { out, error, code } = run(["old.json", "new.json", "--rules", "immutable.json"]);
+    expect([error, code]).toEqual(["", 0]);
+    expect(out).toMatchSnapshot();
+  });
+
+  test.each<[options: string[], expected: string]>([
+    [["--rules", "types.json"], "Strict comparison: UPDATE IN PLACE"],
+    [["--rules", "types.json", "--type", "x"], "Strict comparison: REPLACE"],
+    [["--remote", "remote.json"], 'and string "2" at the service'],
+    [["--ignore-changes", "a"], "Strict comparison: NO-OP"],
+    [["--provider-diff", "answer.json"], "warning: answer.json: the provider's Diff says"],
+    [["--update-outputs", "remote.json"], "warning: remote.json: the update returned"],
+  ])("two documents with %j", (options, expected) => {
+    expect(unwrapped(run(["old.json", "new.json", ...options]).out)).toContain(expected);
+  });
+
+  test("what only a state has is not managed by the program", () => {
+    const { out } = run(["old.json", "null.json", "--old-is", "state"]);
+    expect(unwrapped(out)).toContain("1 not managed by the program");
+  });
+
+  test("two documents in the dialect of Pulumi, where null is missing", () => {
+    const verdict = (...options: string[]) => run(["-", "null.json", ...options], { input: "{}" }).out;
+    expect(verdict()).toContain("Strict comparison: UPDATE IN PLACE");
+    expect(verdict("--dialect", "json")).toContain("Strict comparison: UPDATE IN PLACE");
+    expect(verdict("--dialect", "pulumi")).toContain("Strict comparison: NO-OP");
+  });
+
+  test("diagnostics come last, errors first, with the names of files", () => {
+    const plan = planOf([updated("db.a", "{}", "{}"), { address: "db.b", actions: ["dance"], after: "1" }]);
+    const { out } = run(["-", "--rules", "immutable.json", "--rules", "integer.json"], { input: plan });
+    const said = out.split("\n").filter((line) => /^(?:error|warning|note): /.test(line));
+    expect(said.map((line) => line.split(" `")[0])).toEqual([
+      expect.stringMatching(/^error: the standard input, line 1, column \d+:$/),
+      "note: the standard input: the plan says that",
+    ]);
+  });
+});
+
+describe("where the documents come from", () => {
+  test.each<[name: string, args: string[], input: string]>([
+    ["a file", ["plan.json"], ""],
+    ["-", ["-"], PLAN],
+    ["what is piped in, without any name", [], PLAN],
+    ["what a build log has around it", ["-"], `Running...\n${PLAN}\nDone.\n`],
+  ])("a plan from %s", (_, args, input) => {
+    expect(run([...args, "--json"], { input }).out).toContain('"format": "terraform-plan"');
+  });
+
+  test.each<[args: string[], file: keyof typeof FILES]>([
+    [["-", "new.json"], "old.json"],
+    [["old.json", "-"], "new.json"],
+  ])("one of two documents from the standard input: %j", (args, file) => {
+    expect(run(args, { input: FILES[file] }).out).toBe(run(["old.json", "new.json"]).out);
+  });
+});
+
+describe("two exports of a stack", () => {
+  test("are a plan", () => {
+    const { out, code } = run(["stack-old.json", "stack-new.json", "--json"]);
+    expect([JSON.parse(out), code]).toMatchObject([
+      { format: "pulumi-export", resources: [{ findings: [{ path: "acl" }] }] },
+      0,
+    ]);
+  });
+
+  test("tell what has happened, and not what will", () => {
+    const { out } = run(["stack-old.json", "stack-new.json"]);
+    expect(out).toMatch(
+      /^Nothing left the state\. 1 update\.\n\n~ `[^`]+` changed in place, because `acl` changes\./,
+    );
+    expect(out).not.toMatch(/will|→ [A-Z]/);
+  });
+
+  test("take no option about one resource", () => {
+    const { error, code } = run(["stack-old.json", "stack-new.json", "--type", "b:Bucket"]);
+    expect(error).toMatch(/exports of a stack, .* leave out --type/);
+    expect(code).toBe(2);
+  });
+});
+
+describe("two plans", () => {
+  const plans = ["plan.json", "later.json"];
+
+  test("say what became of each loss, and what only the new one does", () => {
+    const { out, error, code } = run(plans);
+    expect([error, code]).toEqual(["", 0]);
+    // The core's sentences are its own to word.
+    expect(
+      out.replace(/^ {4}\S.*\n(?: {6}.*\n)*/gm, "    MESSAGE\n"),
+    ).toBe(`New: \`db.changed\` will be destroyed and created again, because \`a\` changes. The
+replace of \`db.main\` is gone. 1 resource changes that did not before.
+
+New:
+
+± db.changed
+    MESSAGE
+    MESSAGE
+
+Also new:
+
+~ \`db.same\` will be updated in place, because \`a\` changes.
+    MESSAGE
+`);
+  });
+
+  test("as JSON and as Markdown are what the package says", async () => {
+    const { comparePlans, init, plansToMarkdown, review } = await archive.load();
+    await init();
+    const expected = comparePlans(review(PLAN), review(FILES["later.json"]));
+    expect(run([...plans, "--json"]).out).toBe(`${JSON.stringify(expected, null, 2)}\n`);
+    expect(run([...plans, "--markdown"]).out).toBe(plansToMarkdown(expected));
+  });
+
+  test.each<[args: string[], code: number, said: string]>([
+    [["plan.json", "calm.json", "--fail-on", "any"], 2, "does not account for: replace db.main"],
+    [[...plans, "--fail-on", "replace"], 1, "failed, as --fail-on asks: replace db.changed.\n"],
+    [[...plans, "--fail-on", "replace", "--only", "db.main"], 0, ""],
+    [["failed.json", "calm.json", "--fail-on", "any"], 2, "not two complete plans"],
+    [["calm.json", "failed.json", "--fail-on", "any"], 2, "error: failed.json, line 1, column "],
+  ])("%j exits with %d", (args, code, said) => {
+    const result = run(args);
+    expect(result.error).toContain(said);
+    expect(result.code).toBe(code);
+    expect(result.out).not.toBe("");
+  });
+
+  test("take no option about one resource", () => {
+    const { error, code } = run([...plans, "--type", "db"]);
+    expect(error).toMatch(/OLD and NEW are plans, .* leave out --type/);
+    expect(code).toBe(2);
+  });
+
+  test.each(["state.json", "old.json", "broken.json"])("one of which is %s are no two plans", (file) => {
+    for (const args of [
+      ["plan.json", file],
+      [file, "plan.json"],
+    ]) {
+      const { out, error, code } = run(args);
+      expect([out, code]).toEqual(["", 2]);
+      expect(error).toMatch(new RegExp(`^whyreplace: error: ${file}`));
+    }
+  });
+
+  test("are no two resources with a property that looks like a log", () => {
+    const side = (size: number) => JSON.stringify({ call: { method: "GET", request: { size } } });
+    writeFileSync(join(folder, "call.json"), side(1));
+    expect(run(["call.json", "-"], { input: side(2) }).out).toContain("Strict comparison: UPDATE IN PLACE");
+  });
+});
+
+describe("--json", () => {
+  test("is the whole report, findings included, and the same every time", () => {
+    const [first, second] = [run(["plan.json", "--json"]), run(["plan.json", "--json"])];
+    expect(first.out).toBe(second.out);
+    const report = JSON.parse(first.out) as PlainReport;
+    expect(report).toMatchObject({
+      schema: 1,
+      format: "terraform-plan",
+      summary: { resources: 4 },
+      resources: [
+        {},
+        {},
+        { address: "db.main", findings: [{ path: "size", suggestion: { rule: ["integer"] } }] },
+        {},
+      ],
+      drift: [{ address: "db.main" }],
+      outputs: [{ address: "url" }],
+      diagnostics: [],
+    });
+  });
+
+  test.each(["plan.json", "calm.json", "state.json"] as const)(
+    "%s is what JSON.stringify writes",
+    async (file) => {
+      const { init, review } = await archive.load();
+      await init();
+      expect(run([file, "--json"]).out).toBe(`${JSON.stringify(review(FILES[file]), null, 2)}\n`);
+    },
+  );
+
+  test("numbers are as they were written", () => {
+    const { out } = run(["old.json", "-", "--json"], { input: '{"a": "1", "b": 9007199254740992}' });
+    expect(out).toContain('"text": "9007199254740993"');
+  });
+});
+
+test("--markdown is what the package writes", async () => {
+  const { init, review, toMarkdown } = await archive.load();
+  await init();
+  expect(run(["plan.json", "--markdown"]).out).toBe(toMarkdown(review(PLAN)));
+});
+
+describe("--rules", () => {
+  const verdict = (...files: string[]) => {
+    const rules = files.flatMap((file) => ["--rules", file]);
+    const { out, error, code } = run(["old.json", "new.json", "--type", "jobs", "--json", ...rules]);
+    return [out && JSON.parse(out).verdict.action, error, code];
+  };
+  const replace = "replace";
+  const yaml = "whyreplace: warning: rule files: `odd` of `jobs` is not known; it is not used.\n";
+
+  test.each<[files: string[], said: [string, string, number]]>([
+    [["immutable.json"], [replace, "", 0]],
+    [["mutable.json"], ["no-op", "", 0]],
+    [
+      ["immutable.json", "typo.json"],
+      ["", "", 2],
+    ],
+    [["resources.yml"], [replace, yaml, 0]],
+    // What is equal is no change, whatever a change would cost.
+    [
+      ["immutable.json", "mutable.json"],
+      ["no-op", "", 0],
+    ],
+    [
+      ["resources.yml", "immutable.json"],
+      [replace, yaml, 0],
+    ],
+  ])("%j", (files, [first, error, code]) => {
+    const found = verdict(...files);
+    expect([found[0], found[2]]).toEqual([first, code]);
+    if (code === 0) expect(found[1]).toBe(error);
+  });
+
+  test("of two costs the one in the earlier file stands, and nobody complains", () => {
+    const input = FILES["new.json"].replace('"a": 1', '"a": 2');
+    const files = (...names: string[]) => names.flatMap((name) => ["--rules", name]);
+    const first = (...names: string[]) => run(["old.json", "-", ...files(...names)], { input }).out;
+    expect(first("immutable.json", "mutable.json")).toContain("Strict comparison: REPLACE");
+    expect(first("mutable.json", "immutable.json")).toContain("Strict comparison: UPDATE IN PLACE");
+    for (const out of [first("immutable.json", "mutable.json"), first("mutable.json", "immutable.json")]) {
+      expect(out).not.toContain("error:");
+    }
+  });
+
+  test("a key such as __proto__ stays one among several files", () => {
+    const side = (text: string) => `{"__proto__": "${text}"}`;
+    writeFileSync(join(folder, "proto.json"), side("x "));
+    const args = ["proto.json", "-", "--rules", "mutable.json", "--rules", "integer.json", "--type", "db"];
+    expect(run(args, { input: side("x") }).out).toContain("Normalized: NO-OP");
+  });
+});
+
+test("a log of differences says nothing of what happens: it is told as two documents are", () => {
+  const input = "DIFF size: old='3' (str) new=3 (int)\nDIFF name: old='a' (str) new='b' (str)\n";
+  expect(run(["-"], { input }).out).toMatch(/1 type mismatch, 1 other difference\W+Changed: `name`\./);
+  expect(run(["-", "--markdown"], { input }).out).toMatch(
+    /1 type mismatch, 1 other difference\W+Changed: `name`\./,
+  );
+  expect(run(["-", "--fail-on", "replace"], { input })).toMatchObject({
+    code: 2,
+    error: expect.stringContaining("needs the plan"),
+  });
+});
+
+describe("--fail-on", () => {
+  test.each<[args: string[], code: number, said: string]>([
+    [["plan.json"], 0, ""],
+    [["plan.json", "--fail-on", "replace"], 1, "replace db.main"],
+    // The tool does what its plan says, whatever our rules are.
+    [["plan.json", "--fail-on", "replace", "--rules", "integer.json"], 1, "replace db.main"],
+    [["plan.json", "--fail-on", "update", "--fail-on", "replace"], 1, "replace db.main, update db.changed"],
+    [["plan.json", "--fail-on", "delete"], 0, ""],
+    [["plan.json", "--fail-on", "any"], 1, "replace db.main, update db.changed, create db.made"],
+    [["gone.json", "--fail-on", "delete"], 1, "delete db.gone"],
+    [["gone.json", "--fail-on", "replace"], 0, ""],
+    [["calm.json", "--fail-on", "any"], 0, ""],
+    [
+      ["table.json", "--fail-on", "data-loss", "--rules", "any-integer.json"],
+      1,
+      "replace aws_dynamodb_table.main",
+    ],
+    [["bucket.json", "--fail-on", "data-loss"], 0, ""],
+    [["unknown.json", "--fail-on", "replace"], 1, "replace db.open"],
+    [["unknown.json", "--fail-on", "replace", "--json"], 1, "replace db.open"],
+    [["old.json", "new.json", "--fail-on", "replace", "--rules", "immutable.json"], 1, "replace"],
+    [["old.json", "new.json", "--fail-on", "any", "--rules", "mutable.json"], 0, ""],
+  ])("%j ends with %d", (args, code, said) => {
+    const result = run(args);
+    expect(result.error).toBe(said === "" ? "" : `whyreplace: failed, as --fail-on asks: ${said}.\n`);
+    expect(result.code).toBe(code);
+    expect(result.out).not.toBe("");
+  });
+
+  test("rules that are not used decide nothing", () => {
+    const options = ["--fail-on", "replace", "--rules", "typed.json", "--type", "databse"];
+    const { error, code } = run(["old.json", "new.json", ...options]);
+    const list = '[{"address": "orders", "type": "databse", "old": {"a": 1}, "new": {"a": 2}}]';
+    const ofList = run(["-", "--fail-on", "replace", "--rules", "typed.json"], { input: list });
+    for (const said of [error, ofList.error]) {
+      expect(said).toMatch(/^whyreplace: --fail-on cannot be answered/);
+      expect(said).toContain("no rules for the type `databse`");
+    }
+    expect([code, ofList.code]).toEqual([2, 2]);
+  });
+
+  test("what is of a type that nobody looked at may hold data", () => {
+    const { error, code } = run(["plan.json", "--fail-on", "data-loss"]);
+    expect(error).toBe(
+      "whyreplace: failed, as --fail-on asks: replace db.main.\n" +
+        "whyreplace: nothing here knows whether `db` holds data: --allow takes what you approve.\n",
+    );
+    expect(code).toBe(1);
+  });
+
+  test("without rules documents do not say what replaces a resource", () => {
+    const { error, code } = run(["old.json", "new.json", "--fail-on", "replace"]);
+    expect(error).toMatch(/^whyreplace: Without --rules nothing says/);
+    expect(code).toBe(2);
+    expect(run(["old.json", "new.json", "--fail-on", "any"]).code).toBe(1);
+  });
+
+  test("a plan of a version that is not known lets no gate pass", () => {
+    const input = planOf([]).replace('"1.2"', '"2.0"');
+    expect(run(["-"], { input }).code).toBe(0);
+    expect(run(["-", "--fail-on", "replace"], { input }).code).toBe(2);
+  });
+
+  test.each([
+    "kubernetes:acid.zalan.do/v1:postgresql",
+    "kubernetes:helm.sh/v3:Release",
+    "aws:cloudformation/stack:Stack",
+  ])("%s may hold data", (type) => {
+    const urn = `urn:pulumi:dev::p::${type}::main`;
+    const input = JSON.stringify({ steps: [{ op: "delete", urn, oldState: { urn, type } }] });
+    expect(run(["-", "--fail-on", "data-loss"], { input }).code).toBe(1);
+    const own = input.replaceAll(type, "kubernetes:apps/v1:Deployment");
+    expect(run(["-", "--fail-on", "data-loss"], { input: own }).code).toBe(0);
+  });
+
+  test("the settings of a provider hold no data", () => {
+    const urn = "urn:pulumi:dev::p::pulumi:providers:aws::main";
+    const input = JSON.stringify({
+      steps: [{ op: "delete", urn, oldState: { urn, type: "pulumi:providers:aws" } }],
+    });
+    expect(run(["-", "--fail-on", "data-loss"], { input })).toMatchObject({ code: 0, error: "" });
+  });
+
+  test("of many resources the first ones are named", () => {
+    const many = Array.from({ length: 12 }, (_, at) => updated(`db.a[${at}]`, '{"a": 1}', '{"a": 2}'));
+    const { error } = run(["-", "--fail-on", "any"], {
+      input: planOf([...many, replaced("z.z", "a", "1", "2")]),
+    });
+    expect(error).toMatch(/asks: replace z\.z, update db\.a\[0\], .*, update db\.a\[8\], 3 more\.\n$/);
+  });
+
+  test("a plan with no readable entry is refused, with or without a gate", () => {
+    const input = '{"format_version": "1.2", "resource_changes": [{"type": "db"}]}';
+    for (const gate of [[], ["--fail-on", "delete"]])
+      expect(run(["-", ...gate], { input })).toMatchObject({ code: 2, out: "" });
+  });
+
+  test.each<[what: string, plan: string]>([
+    [
+      "an entry without an address",
+      '{"format_version": "1.2", "resource_changes": [{"type": "db"}, {"address": "db.a", "change": {"actions": ["create"], "after": {}}}]}',
+    ],
+    ["an action that is not known", planOf([{ address: "db.b", actions: ["dance"], after: "1" }])],
+    ["values that are cut off", `${planOf([updated("db.a", "{}", '{"a": 1}')]).slice(0, -40)}`],
+    ["a run that failed", FILES["failed.json"]],
+  ])("%s lets no gate pass", (_, input) => {
+    expect(run(["-"], { input }).code).toBe(0);
+    const { error, code } = run(["-", "--fail-on", "delete"], { input });
+    expect(error).toMatch(
+      /^whyreplace: --fail-on cannot be answered, .*:\nwhyreplace: error: the standard input/,
+    );
+    expect(code).toBe(2);
+  });
+
+  test.each<[patterns: string[], code: number]>([
+    [["db"], 1],
+    [["d*"], 1],
+    [["db.main"], 1],
+    [["*.main"], 1],
+    [["other", "db.m*n"], 1],
+    [["db.changed"], 0],
+    [["d"], 0],
+    [["db.mai."], 0],
+  ])("--only %j ends with %d", (patterns, code) => {
+    const only = patterns.flatMap((pattern) => ["--only", pattern]);
+    expect(run(["plan.json", "--fail-on", "replace", ...only]).code).toBe(code);
+  });
+
+  test("--only says which pattern matches nothing", () => {
+    const { error } = run(["plan.json", "--fail-on", "delete", "--only", "db", "--only", "bd.*"]);
+    expect(error).toBe("whyreplace: --only bd.* matches no resource of the plan.\n");
+  });
+});
+
+describe("--allow", () => {
+  const today = new Date().toISOString().slice(0, 10);
+  const exception = { address: "db.main", action: "replace", reason: "moves to new disks", until: today };
+  const allowing = (...exceptions: unknown[]) => {
+    writeFileSync(join(folder, "allow.json"), JSON.stringify(exceptions));
+    const { error, code } = run(["plan.json", "--fail-on", "replace", "--allow", "allow.json"]);
+    return [code, error.replaceAll("whyreplace: ", "")];
+  };
+  const failed = "failed, as --fail-on asks: replace db.main.\n";
+
+  test("lets happen what is approved, until its last day", () => {
+    expect(allowing(exception)).toEqual([0, ""]);
+    const over = "allow.json: replace db.main was allowed until 2026-01-31, and is not any more.\n";
+    expect(allowing({ ...exception, until: "2026-01-31" })).toEqual([1, over + failed]);
+  });
+
+  test.each([{ address: "db.other" }, { action: "delete" }])("is for nothing else: %j", (other) => {
+    const { action, address } = { ...exception, ...other };
+    const unused = `allow.json: ${action} ${address} is allowed, and the plan has no such change: take it out.\n`;
+    expect(allowing({ ...exception, ...other })).toEqual([1, unused + failed]);
+  });
+
+  test.each<[entry: unknown, said: string]>([
+    [{ ...exception, reason: undefined }, '"reason" of exception 2 must be a text'],
+    [{ ...exception, reason: " " }, '"reason" of exception 2 must be a text'],
+    [{ ...exception, until: undefined }, '"until" of exception 2 must be its last day'],
+    [{ ...exception, until: "2027-02-30" }, '"until" of exception 2 must be its last day'],
+    [{ ...exception, until: "soon" }, '"until" of exception 2 must be its last day'],
+    [{ ...exception, action: "destroy" }, '"action" of exception 2 must be one of'],
+    [{ ...exception, address: 3 }, '"address" of exception 2 must be the address'],
+    [null, '"address" of exception 2 must be the address'],
+  ])("%j is refused", (entry, said) => {
+    const [code, error] = allowing(exception, entry);
+    expect(error).toContain(`allow.json: ${said}`);
+    expect(code).toBe(2);
+  });
+});
+
+describe("what cannot be used ends with 2, says what to do, and holds no value", () => {
+  test.each<[args: string[], said: RegExp]>([
+    [["state.json"], /^whyreplace: error: state\.json.*a state of Terraform.*`terraform show -json /],
+    [["broken.json"], /^whyreplace: error: broken\.json/],
+    [["broken.json", "new.json"], /^whyreplace: error: broken\.json, line 1, column 31: .*expected/],
+    [["old.json", "broken.json"], /^whyreplace: error: broken\.json, line 1, column 31: /],
+    [["absent.json"], /^whyreplace: absent\.json cannot be read: there is no such file; check its name\.\n$/],
+    [["."], /it is a folder; name a file in it/],
+    [["plan.json", "--rules", "absent.json"], /absent\.json cannot be read/],
+    [
+      ["plan.json", "--rules", "typo.json"],
+      /typo\.json, line 1, column 13: .*did you mean .*`immutable`\?\n$/,
+    ],
+    [["plan.json", "--rules", "rules.txt"], /rules\.txt.*\n.*A rule file is a rule set as JSON, /],
+    [["plan.json", "--type", "x"], /--type is for two documents.*\n.*--help/],
+    [["plan.json", "--remote", "old.json"], /--remote is for two documents/],
+    [["a", "b", "c"], /there are 3 documents.*\n.*--help/],
+    [["plan.json", "--json", "--markdown"], /choose one of --json and --markdown/],
+    [
+      ["plan.json", "--fail-on", "hunter2"],
+      /--fail-on must be replace or delete or update or data-loss or any\.\n/,
+    ],
+    [["plan.json", "--only", "db"], /--only and --allow say what --fail-on leaves out: add --fail-on/],
+    [
+      ["old.json", "new.json", "--fail-on", "data-loss"],
+      /data-loss is for plans of Terraform, OpenTofu and Pulumi/,
+    ],
+    [["plan.json", "--fail-on", "any", "--only", ""], /--only must not be empty/],
+    [["plan.json", "--fail-on", "any", "--only", "db,net"], /--only db,net matches nothing: it takes one/],
+    [["plan.json", "--fail-on", "any", "--allow", "absent.json"], /absent\.json cannot be read/],
+    [
+      ["plan.json", "--fail-on", "any", "--allow", "rules.txt"],
+      /rules\.txt must be a JSON list of exceptions/,
+    ],
+    [
+      ["old.json", "new.json", "--fail-on", "any", "--only", "db"],
+      /--only and --allow choose among the resources/,
+    ],
+    [["old.json", "new.json", "--old-is", "hunter2"], /--old-is must be inputs or state/],
+    [["old.json", "new.json", "--type", ""], /--type must not be empty/],
+    [["plan.json", "--rules"], /'--rules <value>' argument missing\.\n/],
+    [["--what"], /Unknown option '--what'\.\n.*--help/],
+    [["-", "-"], /the standard input can be one document/],
+    [[], /^whyreplace: error: the standard input/],
+  ])("%j", (args, said) => {
+    const { out, error, code } = run(args);
+    expect(error).toMatch(said);
+    expect(error).not.toMatch(/hunter|\n {4}at /);
+    expect([out, code]).toEqual(["", 2]);
+  });
+
+  test("as JSON and as Markdown the report says so", () => {
+    const [json, markdown] = [run(["state.json", "--json"]), run(["state.json", "--markdown"])];
+    expect((JSON.parse(json.out) as PlainReport).format).toBe("refused");
+    expect(markdown.out).toMatch(/^\*\*Not compared:\*\*/);
+    expect([json.code, markdown.code]).toEqual([2, 2]);
+    expect(json.out + markdown.out).not.toMatch(/hunter/);
+  });
+});
+
+describe("secrets", () => {
+  const secret = '{"of": {"key": "hunter2"}, "password": "hunter2", "list": ["hunter2"]}';
+  const plan = planOf(
+    [
+      {
+        address: "db.a",
+        actions: ["update"],
+        before: secret,
+        after: secret.replaceAll("hunter2", "hunter3"),
+        change: {
+          before_sensitive: '{"of": true, "list": [true]}',
+          after_sensitive: '{"of": true, "list": [true]}',
+        },
+      },
+    ],
+    {
+      outputs: [
+        {
+          address: "key",
+          actions: ["update"],
+          before: '"hunter2"',
+          after: '"hunter3"',
+          change: { before_sensitive: "true", after_sensitive: "true" },
+        },
+      ],
+    },
+  );
+  test.each([[[]], [["--json"]], [["--markdown"]], [["--fail-on", "any"]]])(
+    "are not printed with %j",
+    (options) => {
+      const { out, error } = run(["-", ...options], { input: plan });
+      expect(out).toContain("password");
+      expect(out + error).not.toMatch(/hunter/);
+    },
+  );
+});
+
+describe("on a terminal", () => {
+  const terminal = ["--import", "data:text/javascript,process.stdout.isTTY=true"];
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for.
+  const SGR = /\u001b\[[\d;]*m/g;
+
+  test.each<[name: string, run: Run, isColoured: boolean]>([
+    ["a terminal", { node: terminal }, true],
+    ["a terminal, and NO_COLOR", { node: terminal, environment: { NO_COLOR: "1" } }, false],
+    ["a terminal, and NO_COLOR that is empty", { node: terminal, environment: { NO_COLOR: "" } }, true],
+    ["no terminal", {}, false],
+  ])("%s", (_, options, isColoured) => {
+    const { out } = run(["plan.json"], options);
+    expect(SGR.test(out)).toBe(isColoured);
+    expect(out.replace(SGR, "")).toBe(run(["plan.json"]).out);
+  });
+
+  test.each(["--json", "--markdown", "--help"])("%s has no colours", (option) => {
+    expect(run(["plan.json", option], { node: terminal }).out).not.toMatch(SGR);
+  });
+
+  test("nothing of the documents, the rules or the arguments acts on it", () => {
+    const all = HOSTILE.join("");
+    const key = JSON.stringify(all);
+    const plan = planOf(
+      [
+        replaced(`db.${all}`, all, '"1"', "1"),
+        {
+          ...updated(all, `{${key}: ${key}}`, `{${key}: [${key}]}`),
+          resource: { previous_address: JSON.stringify(`${all}!`), deposed: key, action_reason: key },
+        },
+        { address: "db.b", actions: [all], after: key },
+      ],
+      { outputs: [{ address: all, actions: ["update"], before: key, after: "1" }] },
+    );
+    const rules = JSON.stringify({ [all]: { [`["${all.replace(/[\\"]/g, "\\$&")}"]`]: "integer" } });
+    writeFileSync(join(folder, "hostile.json"), rules);
+    const name = "no\u001b[31m\u202e.json";
+    const options = { input: plan, node: terminal };
+    for (const args of [["-", "--rules", "hostile.json"], [name], [`--${name}`], ["-", "--rules", name]]) {
+      const { out, error } = run(args, options);
+      const shown = out.replace(SGR, "") + error;
+      expect(shown).not.toMatch(/[^\n\P{C}]|\p{Zl}|\p{Zp}|(?! )\p{Zs}|\p{Default_Ignorable_Code_Point}/u);
+      expect(shown).toContain("U+001B[31m");
+      expect(shown).toContain("U+202E");
+    }
+  });
+});
+
+test.each([[[]], [["--json"]]])("a pipe that closes ends it quietly, with %j", async (options) => {
+  const many = Array.from({ length: 3000 }, (_, at) => replaced(`db.a[${at}]`, "size", `"${at}"`, `${at}`));
+  writeFileSync(join(folder, "many.json"), planOf(many));
+  const child = spawn(process.execPath, [program, "many.json", ...options], { cwd: folder });
+  let error = "";
+  child.stderr.on("data", (chunk: Buffer) => {
+    error += chunk.toString();
+  });
+  child.stdout.once("data", () => child.stdout.destroy());
+  const code = await new Promise((resolve) => child.once("close", resolve));
+  expect([code, error]).toEqual([0, ""]);
+});
+
+describe("the help", () => {
+  test("has every option and exit code", () => {
+    const { out, code } = run(["--help"]);
+    expect(code).toBe(0);
+    for (const word of [
+      "--json",
+      "--markdown",
+      "--rules FILE",
+      "--fail-on",
+      /--only PATTERN .* may be repeated/,
+      "--allow FILE",
+      "--type",
+      "--old-is",
+      "--dialect",
+    ]) {
+      expect(out).toMatch(word);
+    }
+    expect(out).toMatch(/replace +a resource is destroyed and created again\n +delete /);
+    expect(out.match(/^ {2}\d {3}/gm)).toEqual(["  0   ", "  1   ", "  2   "]);
+    expect(Math.max(...out.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(120);
+  });
+
+  test("the version is that of the package", () => {
+    const home = join(archive.folder, "node_modules", "whyreplace", "package.json");
+    const { version } = JSON.parse(readFileSync(home, "utf8")) as { version: string };
+    expect(run(["--version"]).out).toBe(`${version}\n`);
+  });
+});

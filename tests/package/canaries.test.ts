@@ -1,0 +1,79 @@
+// Secrets are planted in every place that a format marks, and looked for in everything that the package and the command line say.
+
+import { spawnSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Comparison, Finding, Plan, UnlistedKind } from "whyreplace";
+import { PLANS, pair, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
+import { packed } from "../support/packed.js";
+
+const { folder, load } = packed();
+const whyreplace = await load();
+await whyreplace.init();
+
+const KINDS: UnlistedKind[] = ["unchanged", "unmanaged", "ignored"];
+
+/** Everything that a report gives, each as text. */
+async function told(
+  report: Comparison | Plan,
+  findings: Finding[],
+  options = {},
+): Promise<Record<string, unknown>> {
+  const { report: shared } = (await whyreplace.fromFragment(
+    await whyreplace.toFragment({ report: report.toJSON() }),
+  )) as { report: unknown };
+  return {
+    report,
+    "decided again": report.decide(options).toJSON(),
+    details: findings.map(({ id }) => report.detail(id)),
+    Markdown: whyreplace.toMarkdown(report),
+    rules: whyreplace.toRules(report, findings),
+    link: shared,
+  };
+}
+
+const leaks = (said: Record<string, unknown>) =>
+  Object.entries(said).flatMap(([name, value]) =>
+    tracesIn(JSON.stringify(value) ?? "").map((trace) => `${name}: ${trace}`),
+  );
+
+test.each(Object.entries(PLANS))("what is said of a plan shows no secret: %s", async (name, make) => {
+  const text = make();
+  expect(tracesIn(text).length).toBeGreaterThan(50);
+  const plan = whyreplace.review(text, { rules: SECRET_BY_RULE });
+  const all = [...plan.resources, ...plan.drift, ...plan.outputs];
+  const keys = all.flatMap(({ id }) => KINDS.map((kind) => plan.keys(id, kind)));
+  const said = await told(
+    plan,
+    all.flatMap(({ findings }) => findings),
+    { rules: SECRET_BY_RULE },
+  );
+  expect(leaks({ ...said, keys, compared: whyreplace.comparePlans(plan, plan) })).toEqual([]);
+  // What is hidden is there: the copies are read, and not left out.
+  expect(all.flatMap(({ findings }) => findings).length).toBeGreaterThan(10);
+
+  const file = join(folder, `${name.replace(" ", "-")}.json`);
+  const rules = join(folder, "ruled.rules.json");
+  writeFileSync(file, text);
+  writeFileSync(rules, SECRET_BY_RULE);
+  const entry = join(folder, "node_modules", "whyreplace", "dist", "package", "cli", "main.js");
+  const outputs = [[], ["--json"], ["--markdown"]].map((flags) => {
+    const { stdout, stderr } = spawnSync(process.execPath, [entry, file, "--rules", rules, ...flags], {
+      encoding: "utf8",
+    });
+    return [`whyreplace ${flags.join(" ")}`, stdout + stderr];
+  });
+  expect(outputs.every(([, text = ""]) => text.length > 100)).toBe(true);
+  expect(leaks(Object.fromEntries(outputs))).toEqual([]);
+});
+
+test("what is said of two documents shows no secret", async () => {
+  const { old, now, options } = pair();
+  const compared = whyreplace.compare(old, now, options);
+  const keys = KINDS.map((kind) => compared.keys(kind));
+  const code = [whyreplace.toPython({}, compared), whyreplace.toTypeScript({}, compared)];
+  const said = await told(compared, compared.findings, options);
+  expect(leaks({ ...said, keys, code, changes: compared.changedProperties })).toEqual([]);
+  expect(compared.findings.length).toBeGreaterThan(10);
+});

@@ -1,0 +1,27 @@
+// Real plans, read whole: the format of each, and how many of each action it states, as scripts/corpus-counts.mjs counted
+// them. Third-party plans are not committed, and are skipped when absent.
+
+import { describe, expect, test } from "vitest";
+import counts from "../corpus-counts.json";
+import { isAvailable, readPlan } from "../support/corpus.js";
+import { loadedPackage } from "../support/packed.js";
+
+const whyreplace = await loadedPackage();
+
+describe("real plans", () => {
+  test.for(Object.entries(counts))("%s", ([file, expected], { skip }) => {
+    skip(!isAvailable(file), "the external corpus is absent");
+    const report = whyreplace.review(readPlan(file));
+    const stated = Object.fromEntries(
+      Object.entries(report.summary.happens)
+        .filter(([, count]) => count > 0)
+        .sort(),
+    );
+    expect({ format: report.format, stated }).toEqual(expected);
+    if (report.format === "refused") {
+      const said = report.diagnostics.filter(({ severity }) => severity === "error");
+      expect(said.flatMap(({ notes }) => notes).join(" ")).not.toBe("");
+    }
+    report.dispose();
+  });
+});

@@ -1,0 +1,136 @@
+// A difference is cleared only with evidence. The cases in vectors/lookalikes.json are model-labelled.
+
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { loadedPackage } from "../support/packed.js";
+import { terraformPlan } from "../support/run-cli.js";
+
+const { compare, review, toMarkdown, toRules, toText } = await loadedPackage();
+
+const lookalikes: { id: string; real: boolean; plan: object }[] = JSON.parse(
+  readFileSync(new URL("../vectors/lookalikes.json", import.meta.url), "utf8"),
+);
+const cleared = lookalikes.filter(({ plan }) =>
+  ["no", "probably-not"].includes(review(plan).resources[0]?.reallyChanges ?? "no"),
+);
+
+test("no real lookalike is cleared", () => {
+  expect(cleared.filter(({ real }) => real)).toEqual([]);
+});
+
+test("noise is cleared unless there is no evidence for it", () => {
+  expect(
+    lookalikes.filter((each) => !each.real && !cleared.includes(each)).map(({ id }) => id),
+  ).toMatchSnapshot();
+});
+
+const UUID = "abcdef01-2345-4678-89ab-cdef01234567";
+
+test.each([
+  ["port", '"5432"', "5432", "no"],
+  ["enabled", '"True"', "true", "probably-not"],
+  ["enabled", "1", "true", "unknown"],
+  ["version", '"15.10"', "15.1", "unknown"],
+  ["version", '"15.10"', "15.10", "unknown"],
+  ["account", '"012345678901"', "12345678901", "yes"],
+  ["zones", '["1","2","3"]', "[3,1,2]", "unknown"],
+  ["search_string", JSON.stringify("[1, 2]"), JSON.stringify("[1,2]"), "unknown"],
+  ["service_cidrs", '["10.0.0.0/16","fd00::/108"]', '["fd00::/108","10.0.0.0/16"]', "unknown"],
+  ["policy", '"delete"', '"DELETE"', "unknown"],
+  ["tenant_id", `"${UUID}"`, `"${UUID.toUpperCase()}"`, "probably-not"],
+  ["object_key", `"${UUID}"`, `"${UUID.toUpperCase()}"`, "unknown"],
+  ["password", `"${UUID}"`, `"${UUID.toUpperCase()}"`, "yes"],
+  ["body", JSON.stringify('{"a":1,"b":2}'), JSON.stringify('{"b": 2, "a": 1}'), "probably-not"],
+  ["body", JSON.stringify('{"a":1}'), JSON.stringify('{"a":"1"}'), "yes"],
+  ["body", JSON.stringify('{"a":{}}'), JSON.stringify("{}"), "yes"],
+  ["body", JSON.stringify('{"a":[1,2]}'), JSON.stringify('{"a":[2,1]}'), "unknown"],
+])("%s: %s against %s is %s", (key, old, now, expected) => {
+  const { reallyChanges, findings } = compare(`{"${key}":${old}}`, `{"${key}":${now}}`);
+  expect([reallyChanges, findings[0]?.reallyChanges]).toEqual([expected, expected]);
+  expect(findings[0]?.evidence !== null).toBe(expected === "probably-not");
+});
+
+test.each([
+  ["aws_route53_record", "CNAME", "probably-not"],
+  ["aws:route53/record:Record", "CNAME", "probably-not"],
+  ["other_record", "CNAME", "unknown"],
+])("a trailing dot in %s of type %s is %s", (type, kind, expected) => {
+  const record = (value: string) => ({ type: kind, records: [value] });
+  expect(compare(record("a.example.net."), record("a.example.net"), { type }).reallyChanges).toBe(expected);
+});
+
+test.each([
+  ["a: 1\nb: x\n", '"b": "x"\n"a": 1\n', "probably-not"],
+  ["country: no\n", 'country: "no"\n', "unknown"],
+  ['a: {e: yes}\nb: {e: "yes"}', 'a: {e: "yes"}\nb: {e: yes}', "unknown"],
+  ["#cloud-config\na: 1\n", "a: 1\n", "unknown"],
+])("Helm values %j against %j are %s", (old, now, expected) => {
+  expect(compare({ values: [old] }, { values: [now] }, { type: "helm_release" }).reallyChanges).toBe(
+    expected,
+  );
+});
+
+test("an omitted host port is a real change in bridge mode", () => {
+  const task = (ports: object) => ({
+    network_mode: "bridge",
+    container_definitions: JSON.stringify([{ name: "web", portMappings: [{ containerPort: 80, ...ports }] }]),
+  });
+  expect(compare(task({ hostPort: 80 }), task({}), { type: "aws_ecs_task_definition" }).reallyChanges).toBe(
+    "yes",
+  );
+});
+
+test("an ignored change stays real beside a type mismatch", () => {
+  const plan = terraformPlan({
+    "log_group.main": { actions: ["update"], before: { days: 365, port: "1" }, after: { days: 1, port: 1 } },
+  });
+  expect(review(plan, { rules: { "*": { days: "ignore" } } }).resources[0]?.reallyChanges).toBe("yes");
+});
+
+test.each([
+  [{}, "likely", "unknown"],
+  [{ ports: "set" }, "certain", "no"],
+])(
+  "a reordered list of numeric strings gets a working suggestion under %j",
+  (rules, grade, reallyChanges) => {
+    const report = compare(
+      { ports: ["443", "80", "22"] },
+      { ports: [22, 443, 80] },
+      { rules: JSON.stringify({ "*": rules }) },
+    );
+    expect(report.groups).toMatchObject([
+      { path: "ports", cause: "type", reallyChanges, suggestion: { grade } },
+    ]);
+    const accepted = { ...rules, ...JSON.parse(toRules(report, report.groups))["*"] };
+    expect(accepted).toEqual({ ports: "set", "ports[*]": "integer" });
+    expect(report.decide({ rules: { "*": accepted } }).verdict.action).toBe("no-op");
+  },
+);
+
+test("another notation of a number is listed and stays a no-op", () => {
+  const { verdict, spellings } = compare('{"size":2.0,"password":1.0}', '{"size":2,"password":1}');
+  expect(verdict.action).toBe("no-op");
+  expect(spellings?.map(({ path, old, new: now }) => [path, old?.text, now?.text])).toEqual([
+    ["size", "2.0", "2"],
+    ["password", null, null],
+  ]);
+});
+
+test.each(["iam-wildcard", "empty-waf", "order-command", "same-cidr-order"])(
+  "the report on %s shows both values",
+  (name) => {
+    expect(
+      lookalikes.filter(({ id }) => id === name).map(({ plan }) => toText(review(plan), 100)),
+    ).toMatchSnapshot();
+  },
+);
+
+test("a pair has one headline, verdict and fix", () => {
+  const report = compare(
+    { partitions: "6", retention_ms: "604800000", cleanup_policy: "delete" },
+    { partitions: 6, retention_ms: 604800000, cleanup_policy: "DELETE" },
+    { rules: { "*": { partitions: "immutable" } } },
+  );
+  expect(toText(report, 100)).toMatchSnapshot();
+  expect(toMarkdown(report)).toMatchSnapshot();
+});

@@ -1,0 +1,38 @@
+// Each example prints what its README.md says, with the package as npm would install it.
+
+import { execSync, spawnSync } from "node:child_process";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { packed } from "../support/packed.js";
+
+const examples = join(packed().folder, "examples");
+cpSync(join(import.meta.dirname, "..", "..", "examples"), examples, { recursive: true });
+
+/** A command behind `$`, and what it prints. */
+const COMMAND = /^```\n\$ (.+)\n([\s\S]*?)^```$/gm;
+
+describe.each(["diff-engine", "pulumi-provider"])("%s", (name) => {
+  const folder = join(examples, name);
+  const readme = readFileSync(join(folder, "README.md"), "utf8");
+  const commands = [...readme.matchAll(COMMAND)].map(([, command = "", printed]) => ({ command, printed }));
+
+  test("is shown before and after", () => expect(commands).toHaveLength(2));
+
+  test.each(commands)("$command", ({ command, printed }) => {
+    expect(execSync(`${command} 2>&1`, { cwd: folder, encoding: "utf8" })).toBe(printed);
+  });
+});
+
+test("a misspelled rule stops the provider before it touches the topic", () => {
+  const cwd = join(examples, "pulumi-provider");
+  const source = readFileSync(join(cwd, "after.mjs"), "utf8");
+  writeFileSync(join(cwd, "typo.mjs"), source.replace('"integer"', '"interger"'));
+  const { status, stdout, stderr } = spawnSync(process.execPath, ["run.mjs", "typo"], {
+    cwd,
+    encoding: "utf8",
+  });
+  expect(stderr).toMatch(/RuleError.*interger/);
+  // The mock service prints every write request.
+  expect({ status, stdout }).toEqual({ status: 1, stdout: "" });
+});

@@ -1,0 +1,331 @@
+// What is taken along from a report, through the packed package: its Markdown and its rules.
+
+import { describe, expect, test } from "vitest";
+import type { Comparison, Finding, Group, Options, PlainReport, Suggestion } from "whyreplace";
+import { visible } from "../../www/src/visible.js";
+import { allCases } from "../support/cases.js";
+import { expectHarmless, HOSTILE } from "../support/harmless.js";
+import { loadedPackage } from "../support/packed.js";
+
+const whyreplace = await loadedPackage();
+
+const BUG_REPORTS = allCases().filter(({ file }) => file === "bug-reports.json");
+
+const PERMUTED = {
+  old: '{"env": [{"name": "A", "v": 1}, {"name": "B", "v": 2}, {"name": "C", "v": 3}], "n": "6"}',
+  now: '{"env": [{"name": "C", "v": 3}, {"name": "A", "v": 1}, {"name": "B", "v": 2}], "n": 6}',
+};
+
+describe("as Markdown", () => {
+  const markdown = (old: string, now: string, options: Options = {}) =>
+    whyreplace.toMarkdown(whyreplace.compare(old, now, options));
+  const immutable = (...words: string[]) => ({ rules: { "*": { a: ["immutable", ...words] } } });
+
+  test("three sides have the service's value, what is to be done, and why", () => {
+    const text = markdown('{"a": 1, "b": 1}', '{"a": 2, "b": 1}', {
+      remote: '{"a": 1, "b": 9, "c": "x|y"}',
+      rules: { "*": { c: 'ignore-remote("by | the service")' } },
+    });
+    expect(text).toContain("| Path | Old | New | Remote | Action | Diagnosis |\n");
+    expect(text).toMatch(/\| `?a`? \| .*1.* \| .*2.* \| .*1.* \| update \| Changed \|/);
+    expect(text).toMatch(
+      /\| .*missing \| missing \| .*string \| skip: `by \\\| the service` \| Ignored by rule \|/,
+    );
+  });
+
+  test.each<[name: string, old: string, now: string, options: Options]>([
+    ["nothing differs", "{}", "{}", {}],
+    ["a replacement", '{"a": 1}', '{"a": 2}', immutable()],
+    ["one that destroys first", '{"a": 1}', '{"a": 2}', immutable("unique")],
+    ["a real change among noise", '{"a": 1, "b": "1", "c": "X"}', '{"a": 2, "b": 1, "c": "x"}', {}],
+    ["a change beside what is not known", '{"a": 1, "b": "[secret]"}', '{"a": 2, "b": "[secret]"}', {}],
+    [
+      "many changes among noise",
+      '{"a": 1, "b": 1, "c": 1, "d": 1, "n": "1"}',
+      '{"a": 2, "b": 2, "c": 2, "d": 2, "n": 1}',
+      {},
+    ],
+    ["one that rules prevent: its order is not known", '{"a": "1"}', '{"a": 1}', immutable("integer")],
+    ["a certain suggestion", '{"a": "1"}', '{"a": 1}', immutable()],
+    ["a likely one", '{"a": "X"}', '{"a": "x"}', immutable()],
+    ["an open one", '{"a": "[secret]"}', '{"a": "[secret]"}', immutable()],
+    ["a creation", "null", '{"a": 1}', {}],
+    ["a document that cannot be read", "{", "{}", {}],
+  ])("the verdict of %s comes first", (_, old, now, options) => {
+    expect(markdown(old, now, options).split("\n###")[0]).toMatchSnapshot();
+  });
+
+  test("causes, a table with one row for a group, suggestions and counts", () => {
+    const text = markdown(PERMUTED.old, PERMUTED.now, { rules: { "*": { env: "immutable" } } });
+    expect(text).toMatchSnapshot();
+  });
+
+  test("what only the user can know is a question", () => {
+    expect(markdown("{}", '{"a": 1}', { oldIs: "state" })).toMatch(
+      /Only you can know: is it true that the service has this value already, .*\? If so: `a: write-only`\./,
+    );
+  });
+
+  test("rules inside of a suggestion, and what it leaves", () => {
+    const text = markdown('{"p": "{\\"q\\":[1,2],\\"r\\":1}"}', '{"p": "{\\"q\\": [1,3],\\"r\\":\\"1\\"}"}');
+    expect(text).toContain(
+      "If the service reads the text as JSON: `p: json`; with it `p.r: integer`; 1 real difference is left.",
+    );
+  });
+
+  test("what is settled says by what, and what has no row is counted", () => {
+    const text = markdown('{"a": "1", "b": 1, "c": 2, "d": 1.0}', '{"a": 1, "c": 2, "d": 1}', {
+      oldIs: "state",
+      rules: { "*": { a: "integer" } },
+    });
+    expect(text).toContain('| `a` | `"1"` string | `1` number | Type mismatch |');
+    expect(text).toContain("Settled by `a: integer`.");
+    expect(text).toContain(
+      "- 1 counted as equal · 1 not managed by the program · 1 unchanged · 1 only spelled differently\n",
+    );
+  });
+
+  test("diagnostics have their places", () => {
+    expect(markdown('{"a": 1', "{}")).toContain("\n- error, old, line 1, column 8: expected");
+  });
+
+  test("numbers stay as they were written, and long values say what is missing", () => {
+    const long = "x".repeat(1000);
+    expect(markdown('{"n": 9007199254740993}', '{"n": 9007199254740992}')).toContain(
+      "| `n` | `9007199254740993` number | `9007199254740992` number | Changed |",
+    );
+    expect(markdown(`{"n": "${long}"}`, `{"n": "😀${long}"}`)).toContain("x` … 842 more characters string");
+  });
+
+  test("what is masked stays masked, whatever was said of it", () => {
+    const documents = ["hunter2", "hunter3"].map(
+      (secret) =>
+        `{"password": "${secret}", "list": [{"name": "${secret}", "token": "${secret}"}], "p": "{\\"api_key\\": \\"${secret}\\"}"}`,
+    );
+    const [old = "", now = ""] = documents;
+    const rules = { "*": { list: ["secret", "immutable"], "*": "immutable" } };
+    const text = markdown(old, now, { rules });
+    expect(text).toContain("| `password` | masked string | masked string |");
+    expect(text).not.toMatch(/hunter/);
+    expect(markdown(old, now, { rules, reveal: ["password"] })).toContain('| `"hunter2"` string |');
+  });
+
+  test("a report as plain data gives the same", () => {
+    const report = whyreplace.compare(PERMUTED.old, PERMUTED.now);
+    const plain = JSON.parse(JSON.stringify(report)) as PlainReport;
+    expect(whyreplace.toMarkdown(plain)).toBe(whyreplace.toMarkdown(report));
+  });
+});
+
+describe("hostile keys and values", () => {
+  /** As a key, as a value, in a document in a text, in a list in another order, and in rules and their messages. */
+  const pairs = (text: string): [old: unknown, now: unknown][] => {
+    const inner = (value: unknown) => JSON.stringify({ [text]: value, also: text });
+    const items = [0, 1, 2].map((at) => ({ name: `${text}${at}`, v: text }));
+    return [
+      [Object.fromEntries([[text, "1"]]), Object.fromEntries([[text, 1]])],
+      [{ a: text }, { a: `${text}x` }],
+      [{ a: `${text} a` }, { a: `${text} A` }],
+      [{ a: inner([1, 2]) }, { a: inner(["2", 1, text]) }],
+      [{ [text]: items }, { [text]: [...items].reverse() }],
+      [{ [text]: { [text]: text } }, {}],
+      [{ a: text }, { a: [text] }],
+    ];
+  };
+
+  test.each(HOSTILE)("%j breaks nothing", (text) => {
+    for (const [old, now] of pairs(text)) {
+      const report = whyreplace.compare(JSON.stringify(old), JSON.stringify(now));
+      const rules = { "*": { [`["${text.replace(/[\\"]/g, "\\$&")}"]`]: "immutable" } };
+      for (const each of [report, report.decide({ rules })]) expectHarmless(whyreplace.toMarkdown(each));
+    }
+  });
+
+  test.each(HOSTILE)("pairs with %j are kept apart", (text) => {
+    const old = Object.fromEntries(HOSTILE.map((other) => [text + other, other + text]));
+    const now = Object.fromEntries(HOSTILE.map((other) => [text + other, text + other.toUpperCase()]));
+    expectHarmless(whyreplace.toMarkdown(whyreplace.compare(JSON.stringify(old), JSON.stringify(now))));
+  });
+
+  test("what cannot be seen is named as on the page", () => {
+    for (let block = 0; block < 0x10000; block += 0x800) {
+      const characters = Array.from({ length: 0x800 }, (_, at) => String.fromCharCode(block + at));
+      const shown = characters.filter((character) => !'\\"|`\n\t'.includes(character));
+      const old = JSON.stringify(shown.map((character) => `${character}.`));
+      const text = whyreplace.toMarkdown(whyreplace.compare(old, "[]"), 1e9);
+      const marks = new Set([...text.matchAll(/\| `"(.+)\."` string \|/g)].map(([, mark]) => mark));
+      for (const character of shown.filter((each) => JSON.stringify(each).length === 3)) {
+        const [part = ""] = visible(character);
+        const mark = typeof part === "string" ? part : part.code;
+        if (!marks.has(mark)) expect.fail(`U+${character.charCodeAt(0).toString(16)}`);
+      }
+    }
+  });
+});
+
+describe("under a limit", () => {
+  const LIMITS = [0, 1, 5, 10, 20, 40, 80, 120, 200, 300, 500, 1000, 2000, 5000, 20_000, 59_999, 60_000];
+  const wide = (value: (at: number) => unknown) =>
+    JSON.stringify(Object.fromEntries(Array.from({ length: 1200 }, (_, at) => [`k${at}|\``, value(at)])));
+  const documents: [name: string, old: string, now: string, options: Options][] = [
+    ["many differences", wide((at) => `${at}`), wide((at) => at), {}],
+    ["many causes", wide((at) => `${at}`), wide((at) => at), { rules: { "*": { "*": "immutable" } } }],
+    ["one that is long", `{"${"k".repeat(100_000)}": 1}`, "{}", {}],
+    ["a few", PERMUTED.old, PERMUTED.now, { rules: { "*": { env: "immutable" } } }],
+    ["none", "{}", "{}", {}],
+    ["no document", "{", "[", {}],
+    [
+      "many notes",
+      "{}",
+      '{"a":1}',
+      { rules: JSON.stringify({ "*": Object.fromEntries(HOSTILE.map((_, at) => [`x${at}`, "inmutable"])) }) },
+    ],
+  ];
+
+  test.each(documents)(
+    "%s: never longer, cut at rows, and what is left out is counted",
+    (_, old, now, options) => {
+      const report = whyreplace.compare(old, now, options);
+      const whole = whyreplace.toMarkdown(report, 1e9);
+      const lines = new Set(whole.split("\n"));
+      const count = (text: string) =>
+        text.split("\n").filter((line) => /^(?:\| (?!Path|---)|- )/.test(line)).length;
+      const verdict = whole.split("\n###")[0] ?? "";
+      for (const limit of [...LIMITS, whole.length - 1, whole.length, whole.length + 1]) {
+        const text = whyreplace.toMarkdown(report, limit);
+        expect(text.length).toBeLessThanOrEqual(limit);
+        expectHarmless(text.replaceAll("_Cut._", ""));
+        if (limit >= whole.length) expect(text).toBe(whole);
+        if (limit > verdict.length + 30) expect(text.slice(0, verdict.length)).toBe(verdict);
+        const cut = text.split("\n").filter((line) => !lines.has(line));
+        // Where there is no room for the opening, the verdict stands alone.
+        expect(
+          cut.filter(
+            (line) =>
+              !/^(?:\*\*(?:possibly )?[A-Z][^*]+\*\*|_Left out: \d+ [a-z ]+\._|_Cut\._|…|)$/.test(line),
+          ),
+        ).toEqual([]);
+        const left = [...text.matchAll(/^_Left out: (\d+)/gm)].reduce(
+          (sum, [, rows]) => sum + Number(rows),
+          0,
+        );
+        if (left > 0) expect(count(text) + left).toBe(count(whole));
+        else if (limit < whole.length) expect(text.length).toBeLessThan(verdict.length + 25);
+      }
+    },
+  );
+
+  test("of many rows only those that fit are made", () => {
+    const report = whyreplace.compare(
+      wide((at) => `${at}`),
+      wide((at) => at),
+    );
+    expect(whyreplace.toMarkdown(report).length).toBeGreaterThan(58_000);
+  });
+
+  test("no part starves the others", () => {
+    const text = whyreplace.toMarkdown(
+      whyreplace.compare(
+        wide((at) => `${at}`),
+        wide((at) => at),
+      ),
+      4000,
+    );
+    expect(text.match(/^### .*/gm)).toEqual(["### Differences", "### What they are", "### Counts"]);
+  });
+});
+
+describe("as rules", () => {
+  const suggestion = (path: string, ...rule: string[]): Suggestion => ({
+    grade: "likely",
+    path,
+    rule,
+    sameIf: null,
+    inside: [],
+    left: 0,
+    outcome: null,
+  });
+  const empty = () => whyreplace.compare("{}", "{}");
+
+  test.each<[name: string, accepted: Suggestion[], expected: string]>([
+    ["none", [], "{}\n"],
+    ["one word", [suggestion("a", "set")], '{\n  "*": {\n    "a": "set"\n  }\n}\n'],
+    [
+      "one path twice, in the order of acceptance",
+      [suggestion("b", "trim", "set"), suggestion("a", "set"), suggestion("b", "set", "nfc")],
+      '{\n  "*": {\n    "b": ["trim", "set", "nfc"],\n    "a": "set"\n  }\n}\n',
+    ],
+    [
+      "what is inside",
+      [{ ...suggestion("a", "json"), inside: [{ path: "a.b", rule: ["set"], sameIf: null }] }],
+      '{\n  "*": {\n    "a": "json",\n    "a.b": "set"\n  }\n}\n',
+    ],
+    [
+      "keys that are names of something else in JavaScript",
+      [suggestion("__proto__", "set"), suggestion("constructor", "trim"), suggestion('[""]', "trim")],
+      '{\n  "*": {\n    "__proto__": "set",\n    "constructor": "trim",\n    "[\\"\\"]": "trim"\n  }\n}\n',
+    ],
+  ])("%s", (_, accepted, expected) => {
+    const text = whyreplace.toRules(empty(), accepted);
+    expect(text).toBe(expected);
+    expect(whyreplace.checkRules(text).filter(({ severity }) => severity === "error")).toEqual([]);
+  });
+
+  test("of findings and groups those that have a suggestion, for the type of their resource", () => {
+    const report = whyreplace.compare(PERMUTED.old, PERMUTED.now, { type: "__proto__" });
+    expect(whyreplace.toRules(report, [...report.groups, ...report.findings])).toBe(
+      '{\n  "__proto__": {\n    "env": "keyed(name)",\n    "n": "integer"\n  }\n}\n',
+    );
+  });
+
+  test("of several types each gets its own", () => {
+    const plan = whyreplace.review([
+      { address: "x.a", type: "x", old: { a: "1" }, new: { a: 1 } },
+      { address: "y.a", type: "y", old: { a: "X" }, new: { a: "x" } },
+    ]);
+    const accepted = plan.resources.flatMap(({ findings }) =>
+      findings.map(({ suggestion }) => suggestion).filter((each) => each !== null),
+    );
+    expect(whyreplace.toRules(plan, accepted)).toBe(
+      '{\n  "x": {\n    "a": "integer"\n  },\n  "y": {\n    "a": "case-insensitive"\n  }\n}\n',
+    );
+  });
+
+  test.each(HOSTILE)("a key %j survives", (key) => {
+    const side = (value: unknown) => JSON.stringify(Object.fromEntries([[key, value]]));
+    const report = whyreplace.compare(side("1"), side(1));
+    const rules = whyreplace.toRules(report, findingsOf(report));
+    expect(whyreplace.checkRules(rules).filter(({ severity }) => severity === "error")).toEqual([]);
+    expect(report.decide({ rules }).verdict.action).toBe("no-op");
+  });
+
+  describe("of a bug report hold what was promised", () => {
+    test("all of them", () => expect(BUG_REPORTS.length).toBeGreaterThan(100));
+
+    test.each(BUG_REPORTS)("$name", ({ old, now, options }) => {
+      const report = whyreplace.compare(old, now, options);
+      for (const grade of ["certain", "likely"] as const) {
+        const accepted = findingsOf(report).filter(({ suggestion }) => isAtLeast(grade, suggestion));
+        const rules = whyreplace.toRules(report, accepted);
+        const promised = report.suggested[grade];
+        const { verdict } = whyreplace.compare(old, now, { ...options, rules });
+        const { action, certainty, atLeast, replaces } = verdict;
+        expect({ action, certainty, atLeast, replaces }).toEqual(promised);
+      }
+    });
+
+    test.each(BUG_REPORTS)("$name, whatever is accepted, without an error", ({ old, now, options }) => {
+      const report = whyreplace.compare(old, now, options);
+      const accepted = findingsOf(report);
+      for (const some of [accepted, accepted.filter((_, at) => at % 2 === 0), [...accepted].reverse()]) {
+        const problems = whyreplace.checkRules(whyreplace.toRules(report, some));
+        expect(problems.filter(({ severity }) => severity === "error")).toEqual([]);
+      }
+    });
+  });
+});
+
+const findingsOf = ({ findings }: Comparison): (Finding | Group)[] => findings;
+
+const isAtLeast = (grade: "certain" | "likely", suggestion: Suggestion | null) =>
+  suggestion?.grade === "certain" || suggestion?.grade === grade;

@@ -1,0 +1,68 @@
+// Neither a typo nor an unconfirmed suggestion may make a provider destroy or skip something.
+
+import { createHash } from "node:crypto";
+import { expect, test } from "vitest";
+import { loadedPackage } from "../support/packed.js";
+
+const { compare, defineRules, RuleError, toRules } = await loadedPackage();
+
+test.each([
+  { size: "interger" },
+  { size: ["interger", "immutable", "unique"] },
+  { "size.": "integer", size: "immutable" },
+])("the rules %j replace nothing", (topic) => {
+  const rules = JSON.stringify({ topic });
+  for (const extra of [{}, { remote: { size: "6" } }]) {
+    const { verdict, changedProperties } = compare(
+      { size: "6" },
+      { size: 6 },
+      { type: "topic", rules, ...extra },
+    );
+    expect(verdict).toMatchObject({
+      replaces: [],
+      deleteBeforeReplace: false,
+      certainty: "possible",
+      detailedDiff: [{ kind: "update" }],
+    });
+    expect(changedProperties).toMatchObject([{ action: "update" }]);
+  }
+  expect(() => defineRules(rules)).toThrow(RuleError);
+});
+
+test("a valid rule beside a typo still replaces", () => {
+  const rules = { "*": { size: "interger", name: "immutable" } };
+  expect(compare({ size: "6", name: "a" }, { size: 6, name: "b" }, { rules }).verdict.replaces).toEqual([
+    "name",
+  ]);
+});
+
+test("defineRules returns valid rules", () => {
+  const rules = { topic: { size: "integer" } };
+  expect(defineRules(rules)).toBe(rules);
+});
+
+test("toRules accepts an ask suggestion only when it is passed itself", () => {
+  const report = compare({}, { region: "eu" }, { oldIs: "state" });
+  const suggestions = report.findings.flatMap(({ suggestion }) => suggestion ?? []);
+  expect(JSON.parse(toRules(report, report.findings))).toEqual({});
+  expect(JSON.parse(toRules(report, suggestions))).toEqual({ "*": { region: "write-only" } });
+});
+
+test("a secret against its hash gets a suggestion and stays masked", () => {
+  const { findings } = compare(
+    { password: createHash("sha256").update("abc").digest("hex") },
+    { password: "abc" },
+  );
+  expect(findings).toMatchObject([
+    { suggestion: { rule: ["hash-of(sha256)"] }, old: { text: null }, new: { text: null } },
+  ]);
+});
+
+test("a masked property is flagged, and a token limit is not masked", () => {
+  expect(
+    compare({ password: "a", max_tokens: 1 }, { password: "b", max_tokens: 2 }).changedProperties,
+  ).toEqual([
+    { property: "password", action: "update", masked: true },
+    { property: "max_tokens", action: "update", oldValue: 1, newValue: 2 },
+  ]);
+});

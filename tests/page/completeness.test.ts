@@ -1,0 +1,152 @@
+// Nothing of a report is out of reach on the page, and no number there is another than the report's.
+
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import type { Plan, Resource } from "whyreplace";
+import { compare, init, review } from "whyreplace";
+import type { Example } from "../../www/src/examples.js";
+import { EXAMPLES } from "../../www/src/lazy/examples.js";
+import { UNLISTED } from "../../www/src/messages.js";
+import { Site } from "../browser/page.js";
+
+await init();
+const site = await Site.open();
+const shown = await site.page();
+
+const generated = (name: string) =>
+  readFileSync(new URL(`../plans/generated/${name}.json`, import.meta.url), "utf8");
+
+/** What the page is given. */
+type Given = Pick<Example, "plan" | "old" | "new" | "type" | "oldIs" | "rules">;
+
+const NOTHING: Given = { plan: "", old: "", new: "", type: "", oldIs: "inputs", rules: "{}" };
+
+/** Gives the page something after nothing. */
+async function give(given: Given) {
+  await shown.page.getByRole("button", { name: "Clear" }).click();
+  await shown.page.locator(".empty").waitFor();
+  await shown.page.evaluate((given) => {
+    Object.assign(document.querySelector("why-replace") ?? {}, given);
+  }, given);
+}
+
+/** The paths of all rows, once every group is open and no more are left. */
+async function allPaths(): Promise<string[]> {
+  const { page } = shown;
+  await page.locator(".differences details").evaluateAll((all: HTMLDetailsElement[]) => {
+    for (const details of all) details.open = true;
+  });
+  const closed = page.locator("tbody .link[aria-expanded=false]");
+  for (let left = await closed.count(); left > 0; left -= 1) {
+    await closed.first().click();
+    await expect.poll(() => closed.count()).toBeLessThan(left);
+  }
+  while ((await page.locator(".more-rows").count()) > 0) await page.locator(".more-rows").click();
+  return page
+    .locator("tbody.row:not(.spelling)")
+    .evaluateAll((rows) => rows.map((row) => row.getAttribute("data-path") ?? ""));
+}
+
+/** One resource is shown as the report has it; what forces its replacement is told as it would be without rules. */
+async function expectShown(
+  { findings, groups }: Pick<Resource, "findings" | "groups">,
+  planned = { findings, groups },
+) {
+  const all = [...findings, ...groups];
+  expect((await allPaths()).sort()).toEqual(all.map(({ path }) => path).sort());
+  const flagged = await shown.page.locator("tbody.forces").count();
+  const inPlan = [...planned.findings, ...planned.groups].filter(({ forcesReplace }) => forcesReplace);
+  expect(flagged).toBe(all.filter(({ path }) => inPlan.some((forces) => forces.path === path)).length);
+}
+
+const PAIRS = EXAMPLES.filter(({ plan, id }) => plan === "" && id !== "invalid");
+
+describe("a pair", () => {
+  test.each(PAIRS.map((example) => [example.id, example] as const))("%s", async (_id, example) => {
+    const { old, new: now, type, oldIs, rules } = example;
+    const report = compare(old, now, { ...(type === "" ? {} : { type }), oldIs, rules });
+    const told = await shown.after(() => give({ ...NOTHING, old, new: now, type, oldIs, rules }));
+    expect(told.verdict.action).toBe(report.verdict.action);
+    await expectShown(report);
+    const classes = await shown.page
+      .locator("tbody.row")
+      .evaluateAll((rows) =>
+        rows.map((row) => `${row.getAttribute("data-path")} ${row.getAttribute("data-class")}`),
+      );
+    expect(classes).toEqual(
+      expect.arrayContaining(report.findings.map((each) => `${each.path} ${each.class}`)),
+    );
+    expect(await shown.page.locator("tbody.spelling").count()).toBe(report.counts.spelling);
+    // Keys only in Old start out listed, so they are checked and closed first.
+    for (const which of ["unmanaged", "unchanged", "ignored"] as const) {
+      const { total } = report.keys(which);
+      const button = shown.page.locator(`#unlisted-${which}`);
+      expect(await button.count()).toBe(total > 0 ? 1 : 0);
+      if (total === 0) continue;
+      expect(Number.parseInt(await button.innerText(), 10)).toBe(total);
+      if (which !== "unmanaged") await button.click();
+      await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(total);
+      await button.click();
+    }
+    report.dispose();
+  });
+});
+
+/** Those that change alike have one row, until one goes to another of them. */
+async function unfoldList() {
+  const folded = shown.page.locator("#list li", { has: shown.page.locator(".alike") });
+  for (let left = await folded.count(); left > 0; left -= 1) {
+    await folded.first().click();
+    await shown.page.locator(".verdict details > summary").click();
+    await shown.page.locator(".verdict .addresses button").first().click();
+    await expect.poll(() => folded.count()).toBeLessThan(left);
+  }
+}
+
+const PLANS: readonly (readonly [name: string, given: Given])[] = [
+  ...EXAMPLES.filter(({ plan }) => plan !== "").map((example) => [example.id, example] as const),
+  ...["features", "spurious-replaces"].map((name) => [name, { ...NOTHING, plan: generated(name) }] as const),
+  [
+    "spurious-replaces, with rules",
+    { ...NOTHING, plan: generated("spurious-replaces"), rules: generated("spurious-replaces.rules") },
+  ],
+];
+
+describe("a plan", () => {
+  test.each(PLANS)("%s", async (_name, { plan, rules }) => {
+    const report = review(plan, { rules });
+    const withoutRules = review(plan);
+    const resources = ({ resources, drift, outputs }: Plan) => [...resources, ...drift, ...outputs];
+    const all = resources(report);
+    await give({ ...NOTHING, plan, rules });
+    await shown.page.locator("#list li").first().waitFor();
+    const reached = new Set<string>();
+    for (const filter of await shown.page.locator(".filters input").all()) {
+      await filter.check();
+      await unfoldList();
+      for (const option of await shown.page.locator("#list li").all()) {
+        const id = (await option.getAttribute("id")) ?? "";
+        if (reached.has(id)) continue;
+        reached.add(id);
+        await option.click();
+        const resource = all.find((resource) => `item-${resource.id}` === id) as Resource;
+        await expect
+          .poll(() => shown.page.locator(".detail .address").getAttribute("title"))
+          .toBe(resource.address);
+        await expectShown(
+          resource,
+          resources(withoutRules).find(({ id }) => id === resource.id),
+        );
+        const unlisted = (["unchanged", "ignored", "unmanaged"] as const).flatMap((which) => {
+          const { total } = report.keys(resource.id, which);
+          return total === 0 ? [] : [`${total} ${UNLISTED[which]}`];
+        });
+        const told = shown.page.locator(".facts div", { hasText: "Properties not listed" }).locator("dd");
+        expect((await told.allTextContents()).join()).toBe(unlisted.join(", "));
+      }
+    }
+    expect(reached.size).toBe(all.length);
+    report.dispose();
+    withoutRules.dispose();
+  });
+});

@@ -1,0 +1,113 @@
+// The documentation: its examples show what the text says, here and in the built site.
+
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { describe, expect, inject, test } from "vitest";
+import { compare, init, type Options } from "whyreplace";
+import { pageFolder } from "../../scripts/built.mjs";
+import { PAGES, partsOf } from "../../scripts/documentation.mjs";
+import { toolPath } from "../../scripts/process.mjs";
+import { Site, violations } from "../browser/page.js";
+import { packed } from "../support/packed.js";
+
+await init();
+const site = await Site.open(join(pageFolder, "docs"));
+
+const read = (path: string) => readFileSync(join(import.meta.dirname, "..", "..", path), "utf8");
+
+/** What docs/causes.md says of each cause: its heading, its name, and the example. */
+const CAUSES = read("docs/causes.md")
+  .split(/^### /m)
+  .slice(1)
+  .map((section) => {
+    const [title = ""] = section.split("\n");
+    const [, cause = ""] = /^`([^`]+)`\./m.exec(section) ?? [];
+    const [, content = ""] = /```jsonc\n([\s\S]*?)```/.exec(section) ?? [];
+    return { title, cause, parts: partsOf({ info: "jsonc", content }) ?? {} };
+  });
+
+test("each cause is explained once", () => {
+  const [, words = ""] = /export type Cause =([^;]+);/.exec(read("js/generated/types.ts")) ?? [];
+  const all = [...words.matchAll(/"([^"]+)"/g)].map(([, name]) => name);
+  expect(all.length).toBeGreaterThan(30);
+  expect(CAUSES.map(({ cause }) => cause).sort()).toEqual(all.sort());
+});
+
+test.each(CAUSES)("the example shows it: $title", ({ cause, parts }) => {
+  const { old, state, new: now = "", rules, type, returned } = parts;
+  const options: Options = {
+    ...(rules === undefined ? {} : { rules }),
+    ...(type === undefined ? {} : { type }),
+    ...(state === undefined ? {} : { oldIs: "state" }),
+    ...(returned === undefined ? {} : { updateOutputs: returned }),
+  };
+  const { findings, groups } = compare(old ?? state ?? "", now, options);
+  expect([...groups, ...findings].map((each) => each.cause)).toContain(cause);
+});
+
+test("what the repository's own documents link is there, and in the package, too", () => {
+  for (const file of ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md", "CHANGELOG.md"]) {
+    const links = [...read(file).matchAll(/\]\((?!https?:)([^)#]+)/g)].map(([, path = ""]) => path);
+    const missing = (folder: string) => links.filter((path) => !existsSync(join(folder, path)));
+    expect(missing(join(import.meta.dirname, "..", ".."))).toEqual([]);
+    expect(missing(inject("package"))).toEqual([]);
+  }
+});
+
+/** Of React's types, what the documentation names. */
+const REACT = `declare module "react" {
+  interface HTMLAttributes<Element> { onClick?: (event: { target: Element }) => void }
+  type DetailedHTMLProps<Attributes, Element> = Attributes & { ref?: { current: Element | null } };
+}`;
+
+test("the code in it is right to a strict compiler", () => {
+  const { folder } = packed();
+  for (const file of ["README.md", ...Object.keys(PAGES).map((page) => `docs/${page}`)]) {
+    for (const { index, 1: language, 2: code = "" } of read(file).matchAll(/^```([jt]s)\n([\s\S]*?)^```/gm))
+      writeFileSync(join(folder, `${basename(file)}-${index}.m${language}`), code);
+  }
+  writeFileSync(join(folder, "react.d.ts"), REACT);
+  const compilerOptions = {
+    module: "nodenext",
+    target: "es2022",
+    types: [],
+    checkJs: true,
+    noEmit: true,
+    // Parameters in JavaScript have no types.
+    strict: true,
+    noImplicitAny: false,
+  };
+  writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));
+  const { stdout } = spawnSync(process.execPath, [toolPath("typescript", "tsc"), "--project", folder]);
+  expect(stdout.toString()).toBe("");
+});
+
+describe("the site", () => {
+  test.each(Object.keys(PAGES))("%s", async (file) => {
+    const shown = await site.tab();
+    await shown.page.goto(site.url + file.replace(".md", ".html"));
+    expect(await shown.page.locator("main h1").innerText()).not.toBe("");
+    for (const example of (await shown.page.locator(".example").all()).slice(0, 2)) {
+      await example.scrollIntoViewIfNeeded();
+      await example.locator("[data-region]").first().waitFor();
+    }
+    expect(await violations(shown)).toEqual([]);
+  });
+
+  test("the element is loaded for the first example that comes near, and follows what a reader writes", async () => {
+    const { page } = await site.tab();
+    await page.setViewportSize({ width: 1280, height: 400 });
+    site.requests.length = 0;
+    await page.goto(`${site.url}javascript.html`);
+    expect(site.requests.join()).not.toContain("element.js");
+    await page.goto(`${site.url}causes.html`);
+    const [first, last] = [page.locator(".example").first(), page.locator(".example").last()];
+    await expect.poll(() => first.locator(".verdict h2").innerText()).toBe("2 type mismatches");
+    expect(await last.locator(".verdict").count()).toBe(0);
+    await first.locator("textarea[name=new]").fill('{ "partitions": 7, "retention_ms": 604800000 }');
+    await expect.poll(() => first.locator(".verdict .explanation").innerText()).toBe("Changed: partitions.");
+    await last.scrollIntoViewIfNeeded();
+    await expect.poll(() => last.locator(".verdict h2").innerText()).toBe("1 difference");
+  });
+});

@@ -1,0 +1,191 @@
+// Pages that are one file each: from a disk, without a server, and in a sandboxed frame of another page.
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Page } from "playwright-core";
+import { afterAll, describe, expect, test } from "vitest";
+import { pageFolder } from "../../scripts/built.mjs";
+import { serve } from "../../scripts/serve.mjs";
+import { readRequest } from "../../www/src/embed-message.js";
+import { Site } from "../browser/page.js";
+import { terraformPlan } from "../browser/plan.js";
+
+const site = await Site.open();
+/** Around the frame: another site. */
+const folder = mkdtempSync(join(tmpdir(), "whyreplace-around-"));
+const around = await serve(folder, 0);
+afterAll(async () => {
+  await around.close();
+  rmSync(folder, { recursive: true });
+});
+
+test("the page as one file judges a pair and a plan from a disk, and asks for nothing", async () => {
+  const { page } = await site.tab();
+  await page.context().setOffline(true);
+  const asked: string[] = [];
+  page.on("request", (request) => asked.push(request.url()));
+  const address = pathToFileURL(join(pageFolder, "why-replace.html")).href;
+  await page.goto(address);
+  const title = page.locator(".opening h2, .verdict h2").first();
+  await title.waitFor();
+  expect(await title.innerText()).toBe("2 type mismatches, 1 other difference");
+  await page.locator("#new-field").fill('{"partitions": 3}');
+  await expect.poll(() => title.innerText()).toBe("1 type mismatch, 2 other differences");
+  await page.locator("pre.taken").waitFor();
+  await page.evaluate(
+    (plan) => Object.assign(document.querySelector("why-replace") ?? {}, { plan }),
+    terraformPlan(),
+  );
+  await expect.poll(() => title.innerText()).toMatch(/will be destroyed/);
+  expect(await page.getByRole("button", { name: "Share…" }).count()).toBe(0);
+  await page.locator("#how").click();
+  expect(await page.locator("#check a").count()).toBe(0);
+  expect(asked.filter((url) => url !== address && !/^(?:blob|data):/.test(url))).toEqual([]);
+});
+
+test("the page links it", async () => {
+  const { page } = await site.page();
+  await page.locator("#how").click();
+  const download = page.waitForEvent("download");
+  await page.locator("#check a").click();
+  expect((await download).suggestedFilename()).toBe("why-replace.html");
+});
+
+describe("the frame", () => {
+  /** A page of another site with the frame in a sandbox, and all that the frame tells it. */
+  async function framed(): Promise<Page> {
+    const frame = `<iframe src="${site.url}embed.html" sandbox="allow-scripts" allow="clipboard-write" loading="lazy" title="frame" width="900" height="800"></iframe>`;
+    const listen = 'window.told = []; addEventListener("message", ({ data }) => told.push(data));';
+    writeFileSync(
+      join(folder, "index.html"),
+      `<!doctype html><link rel="icon" href="data:,"><script>${listen}</script>${frame}`,
+    );
+    const { page } = await site.tab();
+    await page.goto(around.url);
+    await expect.poll(() => told(page)).toEqual([{ whyreplace: 1, kind: "ready" }]);
+    return page;
+  }
+
+  const told = (page: Page) => page.evaluate(() => (window as unknown as { told: { kind: string }[] }).told);
+  const post = (page: Page, message: unknown) =>
+    page.evaluate(
+      (message) => document.querySelector("iframe")?.contentWindow?.postMessage(message, "*"),
+      message,
+    );
+
+  test("shows what the page around asks for, and tells it the verdict", async () => {
+    const page = await framed();
+    const title = page.frameLocator("iframe").locator(".opening h2, .verdict h2").first();
+    const inputs = { old: '{"a": "1"}', new: '{"a": 1}', rules: '{"t": {"a": "integer"}}', type: "t" };
+    await post(page, { whyreplace: 1, kind: "show", id: "first", inputs });
+    await expect.poll(() => title.innerText()).toBe("1 type mismatch");
+    await post(page, {
+      whyreplace: 1,
+      kind: "show",
+      id: 2,
+      inputs: { plan: terraformPlan(), readonly: true, theme: "dark" },
+    });
+    await expect.poll(() => title.innerText()).toMatch(/will be destroyed/);
+    expect(await page.frameLocator("iframe").locator(".input, .rules, .bar > button").count()).toBe(2);
+    // The same documents in another look are answered, too.
+    await post(page, {
+      whyreplace: 1,
+      kind: "show",
+      id: 3,
+      inputs: { plan: terraformPlan(), readonly: true, theme: "light" },
+    });
+    await expect.poll(async () => (await told(page)).length).toBe(4);
+    expect((await told(page)).slice(1)).toEqual([
+      { whyreplace: 1, kind: "verdict", id: "first", verdict: expect.objectContaining({ format: "pair" }) },
+      {
+        whyreplace: 1,
+        kind: "verdict",
+        id: 2,
+        verdict: expect.objectContaining({ format: "terraform-plan" }),
+      },
+      expect.objectContaining({ id: 3 }),
+    ]);
+  });
+
+  test("lets a reader copy", async () => {
+    const page = await framed();
+    const frame = page.frameLocator("iframe");
+    await post(page, { whyreplace: 1, kind: "show", inputs: { old: "1", new: "2", readonly: true } });
+    await frame.locator(".take > summary").click();
+    await frame.getByRole("button", { name: "Copy", exact: true }).click();
+    await expect.poll(() => frame.locator("#status").innerText()).toMatch(/^Copied: TypeScript/);
+  });
+
+  test("tells nobody about what a reader writes into it", async () => {
+    const page = await framed();
+    const frame = page.frameLocator("iframe");
+    const inputs = { old: '{"a": 1}', new: '{"a": 2}' };
+    await post(page, { whyreplace: 1, kind: "show", inputs });
+    await frame.locator(".verdict").waitFor();
+    await frame.locator("#new-field").fill('{"a": 1, "password": "secret"}');
+    await expect.poll(() => frame.locator("#unlisted-unchanged").innerText()).toBe("1 key unchanged");
+    await frame.locator("#new-field").fill('{"a": 2}');
+    await expect.poll(async () => (await told(page)).length).toBe(3);
+    expect(JSON.stringify(await told(page))).not.toContain("password");
+  });
+
+  test("listens to its parent only", async () => {
+    const page = await framed();
+    const frame = page.frames()[1];
+    const inputs = { old: "1", new: "2" };
+    await frame?.evaluate((message) => window.postMessage(message, "*"), {
+      whyreplace: 1,
+      kind: "show",
+      inputs,
+    });
+    await page.waitForTimeout(300);
+    expect(await page.frameLocator("iframe").locator("#old-field").inputValue()).toBe("");
+    expect((await told(page)).length).toBe(1);
+  });
+});
+
+describe("a message to the frame", () => {
+  const refused = (reason: string, id: string | null = null) => ({ kind: "refused", id, reason });
+  const message = (more: object) => ({ whyreplace: 1, kind: "show", ...more });
+  test.each<[name: string, message: unknown, outcome: unknown]>([
+    ["nothing", null, undefined],
+    ["text", "show", undefined],
+    ["one of somebody else", { kind: "show" }, undefined],
+    [
+      "another version",
+      { whyreplace: 2, kind: "show", id: "a" },
+      refused("this frame speaks version 1", "a"),
+    ],
+    ["another kind", { whyreplace: 1, kind: "hide" }, refused('kind must be "show"')],
+    ["no inputs", message({}), refused("inputs must be an object")],
+    ["an input that there is not", message({ inputs: { news: "1" } }), refused("there is no input news")],
+    [
+      "one of every object",
+      message({ inputs: { constructor: 1 } }),
+      refused("there is no input constructor"),
+    ],
+    ["no text", message({ inputs: { old: { a: 1 } } }), refused("old must be text or a Blob")],
+    ["no choice", message({ inputs: { oldIs: "old" } }), refused('oldIs must be "inputs" or "state"')],
+    [
+      "what is left out is as in a new frame",
+      message({ id: 7, inputs: { old: "1" } }),
+      {
+        id: 7,
+        inputs: {
+          old: "1",
+          new: "",
+          plan: "",
+          report: undefined,
+          rules: "{}",
+          type: "",
+          oldIs: "inputs",
+          dialect: "json",
+          readonly: false,
+          theme: "auto",
+        },
+      },
+    ],
+  ])("%s", (_, message, outcome) => expect(readRequest(message)).toEqual(outcome));
+});

@@ -1,0 +1,23 @@
+// The web entry of the packed package in a browser, without a bundler: modules and the .wasm as they are served.
+
+import { join } from "node:path";
+import { expect, inject, test } from "vitest";
+import { Site } from "../browser/page.js";
+
+const site = await Site.open(join(inject("package"), "dist", "package"));
+
+test.each([
+  ["from its own scripts", "undefined"],
+  ["from a URL", '"/whyreplace.wasm"'],
+  ["from a response", 'fetch("/whyreplace.wasm")'],
+  ["from bytes", 'await (await fetch("/whyreplace.wasm")).arrayBuffer()'],
+])("starts %s", async (_, source) => {
+  const { page } = await site.tab();
+  await page.goto(`${site.url}rules.schema.json`);
+  const action = await page.evaluate(`(async () => {
+    const { init, compare } = await import("/index.js");
+    await Promise.all([init(${source}), init(${source})]);
+    return compare('{"a": "1"}', '{"a": 1}', { rules: { "*": { a: "integer" } } }).verdict.action;
+  })()`);
+  expect(action).toBe("no-op");
+});

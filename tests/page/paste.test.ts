@@ -1,0 +1,149 @@
+// What a paste is meant for: where it goes, and what goes because of it.
+
+import { beforeEach, describe, expect, test } from "vitest";
+import { Site } from "../browser/page.js";
+import { terraformPlan } from "../browser/plan.js";
+
+const site = await Site.open();
+const shown = await site.tab();
+beforeEach(() => site.page());
+
+const texts = async () => [await shown.field("old").inputValue(), await shown.field("new").inputValue()];
+const clear = () => shown.page.getByRole("button", { name: "Clear" }).click();
+
+/** Puts the caret behind the first line of a field. */
+async function clickInto(name: "old" | "new" | "rules") {
+  await shown.field(name).focus();
+  await shown.page.keyboard.press("Control+Home");
+  await shown.page.keyboard.press("End");
+}
+
+describe("a paste into a field with the untouched example", () => {
+  test("takes the place of all of it, and can be undone", async () => {
+    const [example] = await texts();
+    await clickInto("old");
+    await shown.paste("a: 1");
+    await expect.poll(texts).toEqual(["a: 1", ""]);
+    expect(await shown.rules()).toBe("{}");
+    await shown.page.keyboard.press("Control+z");
+    await expect.poll(texts).toEqual([example, ""]);
+  });
+
+  test("is read as a plan if it is one, and leaves nothing behind", async () => {
+    await clickInto("new");
+    await shown.paste(terraformPlan());
+    await shown.page.locator("#list li").first().waitFor();
+    await shown.page.getByRole("button", { name: "Compare two documents" }).click();
+    expect(await texts()).toEqual(["", ""]);
+  });
+});
+
+describe("a paste into a field with a text of one's own", () => {
+  const OWN = '{\n  "a": 1\n}';
+
+  beforeEach(async () => {
+    await clear();
+    await shown.field("old").fill(OWN);
+    await shown.field("new").fill(OWN);
+  });
+
+  test("takes its place if it is a whole document", async () => {
+    await clickInto("new");
+    await shown.paste('{"a": 2}');
+    await expect.poll(texts).toEqual([OWN, '{"a": 2}']);
+    await shown.page.keyboard.press("Control+z");
+    await expect.poll(texts).toEqual([OWN, OWN]);
+  });
+
+  test("is a part of it if it fits there", async () => {
+    await clickInto("new");
+    await shown.paste('\n  "b": 2,');
+    await expect.poll(texts).toEqual([OWN, '{\n  "b": 2,\n  "a": 1\n}']);
+    await shown.page.keyboard.press("ArrowLeft");
+    await shown.page.keyboard.press("Shift+ArrowLeft");
+    await shown.paste('{"c": 3}');
+    await expect.poll(texts).toEqual([OWN, '{\n  "b": {"c": 3},\n  "a": 1\n}']);
+  });
+
+  test("leaves the text as it was if it is a plan, whatever the plan's form", async () => {
+    await clickInto("new");
+    await shown.paste(
+      "Terraform will perform the following actions:\n  # store_topic.orders must be replaced",
+    );
+    await shown.page.locator(".given").waitFor();
+    await shown.page.getByRole("button", { name: "Compare two documents" }).click();
+    expect(await texts()).toEqual([OWN, OWN]);
+  });
+
+  test("takes the place of the rules, too", async () => {
+    await shown.page.locator(".rules summary").click();
+    await clickInto("rules");
+    await shown.paste('{"*": {"a": "immutable"}}');
+    await expect.poll(() => shown.rules()).toBe('{"*": {"a": "immutable"}}');
+  });
+});
+
+test("a paste into no field takes the place of what cannot be read", async () => {
+  await clear();
+  await shown.field("old").fill("<html>");
+  await shown.page.locator("#old-problem .problem").waitFor();
+  await shown.page.locator("h1").click();
+  await shown.paste('{"a": 1}');
+  await expect.poll(texts).toEqual(['{"a": 1}', ""]);
+});
+
+test("a file goes to the side that its name tells, beside what is there", async () => {
+  await clear();
+  await shown.field("old").fill('{"a": 1}');
+  await shown.after(() => shown.field("new").fill('{"a": 2}'));
+  await shown.page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(['{"a": 3}'], "after.json"));
+    const how = { dataTransfer, bubbles: true, composed: true, cancelable: true };
+    document.body.dispatchEvent(new DragEvent("drop", how));
+  });
+  await expect.poll(texts).toEqual(['{"a": 1}', '{"a": 3}']);
+});
+
+test("a file that is chosen for a side ends the example, with its rules and type", async () => {
+  const file = (text: string) => ({ name: "x.json", mimeType: "", buffer: Buffer.from(text) });
+  await shown.page.locator("#old-file").setInputFiles(file('{"name": "a", "x": 1, "removed": true}'));
+  await expect.poll(texts).toEqual(['{"name": "a", "x": 1, "removed": true}', ""]);
+  const told = await shown.after(() =>
+    shown.page.locator("#new-file").setInputFiles(file('{"name": "b", "x": 1}')),
+  );
+  expect(told.verdict.action).toBe("update");
+  expect(await shown.title()).toBe("2 differences");
+  expect(await shown.rules()).toBe("{}");
+});
+
+test.each([
+  ["how to check", () => shown.page.locator("#how").click()],
+  ["the keys", () => shown.page.getByRole("button", { name: "Keys", exact: true }).click()],
+])("behind the open dialog about %s nothing is pasted", async (_, open) => {
+  const before = await texts();
+  await open();
+  await shown.page.getByRole("dialog").first().waitFor();
+  await shown.paste('{"other": 1}');
+  await shown.page.keyboard.press("Escape");
+  expect(await texts()).toEqual(before);
+});
+
+describe("the focus goes to the answer", () => {
+  const focused = () =>
+    shown.page.evaluate(
+      () => document.querySelector("why-replace")?.shadowRoot?.activeElement?.className ?? "",
+    );
+
+  test("of a plan that was pasted into a field", async () => {
+    await clickInto("new");
+    await shown.paste(terraformPlan());
+    await expect.poll(focused).toContain("opening");
+  });
+
+  test("of an example that was chosen where there was nothing", async () => {
+    await clear();
+    await shown.page.locator(".empty .card").first().press("Enter");
+    await expect.poll(focused).toMatch(/opening|verdict/);
+  });
+});

@@ -1,0 +1,789 @@
+// The page with a whole plan: what it says of all resources, and how one gets to those that matter.
+
+import { beforeEach, describe, expect, test } from "vitest";
+import { choose, onDisk, Site, violations } from "../browser/page.js";
+import { alikePlan, calmPlan, databricksPlan, terraformPlan } from "../browser/plan.js";
+import { REPLACEMENT } from "../support/provider-log.js";
+
+// One page for all: what one plan leaves behind must not trouble the next.
+const site = await Site.open();
+const shown = await site.page();
+
+beforeEach(async () => {
+  await shown.page.getByRole("button", { name: "Clear" }).click();
+  await shown.page.locator(".empty").waitFor();
+});
+
+/** Pastes a text somewhere in the page, outside of fields unless one is named. */
+async function paste(text: string, field = "") {
+  await shown.page.evaluate(
+    ([text, field]) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text", text);
+      const root = document.querySelector("why-replace")?.shadowRoot;
+      const target = field === "" ? document.body : (root?.querySelector(field) ?? document.body);
+      const how = { clipboardData, bubbles: true, composed: true, cancelable: true };
+      target.dispatchEvent(new ClipboardEvent("paste", how));
+    },
+    [text, field] as const,
+  );
+}
+
+/** Opens a plan, and one of its replacements. */
+async function open(plan = terraformPlan(), address = "store_topic.orders") {
+  await paste(plan);
+  await expect.poll(detailed).not.toBe("");
+  await shown.page.locator("#list li", { hasText: address }).first().click();
+  await expect.poll(detailed).toBe(address);
+}
+
+/** Says by a rule what a property compares as. */
+async function judge(path: string, word: string) {
+  await lookInto(path);
+  await choose(shown.comparison(path), word);
+}
+
+async function openRules() {
+  await shown.page.locator(".rules").evaluate((details: HTMLDetailsElement) => {
+    details.open = true;
+  });
+}
+
+const oneLine = (text: string) => text.replace(/\s+/g, " ").trim();
+
+const title = async () => oneLine(await shown.page.locator(".opening h2").innerText());
+/** Each resource as it reads. */
+const listed = async () => (await shown.page.locator("#list li").allInnerTexts()).map(oneLine);
+const headings = () => shown.page.locator("#list .heading").allInnerTexts();
+const addresses = () => shown.page.locator("#list .name").allInnerTexts();
+const filters = async () => (await shown.page.locator(".filter").allInnerTexts()).map(oneLine);
+const filter = (name: string) => shown.page.getByRole("radio", { name });
+const chosen = () => shown.page.locator("#list [aria-selected=true] .name").innerText();
+/** The address of the resource whose differences are shown. */
+const detailed = () => shown.page.locator(".detail .address code").innerText();
+/** Opens a row of the differences: what was compared, and the choices of rules. */
+const lookInto = async (path: string) => {
+  await shown.row(path).locator("button.class").click();
+  await shown.row(path).locator(".choices").waitFor();
+};
+const focused = () =>
+  shown.page.evaluate(() => {
+    const element = document.querySelector("why-replace")?.shadowRoot?.activeElement;
+    return element?.id || element?.getAttribute("aria-label") || element?.tagName;
+  });
+const status = () => shown.page.locator("#status").innerText();
+
+const RULES = '{"store_topic": {"partitions": "integer"}}';
+
+describe("a plan is taken", () => {
+  test("from a paste anywhere, and says first what it destroys", async () => {
+    await open();
+    await expect
+      .poll(title)
+      .toBe(
+        "store_topic.orders and store_topic.events will be destroyed and created again, because partitions changes.",
+      );
+    expect(await shown.page.locator(".opening .rest").innerText()).toMatch(
+      /^So will store_view\.latest, which depends on it\. .* is avoidable: .*\. Also 1 update and 1 new\.$/,
+    );
+    expect(oneLine(await shown.page.locator(".given").innerText())).toMatch(
+      /^pasted text \d\.\d KB · Terraform plan /,
+    );
+    expect(await shown.field("old").count()).toBe(0);
+    await expect.poll(status).toMatch(/^store_topic\.orders and .* will be destroyed/);
+    expect(await headings()).toEqual(["DELETED", "REPLACED", "UPDATED", "CREATED"]);
+    await expect
+      .poll(listed)
+      .toEqual([
+        "- store_key.gone",
+        "-/+ store_topic.orders avoidable partitions changes",
+        "-/+ store_topic.events avoidable partitions changes",
+        "-/+ store_topic.renamed name changes",
+        "-/+ store_view.latest avoidable topic comes from store_topic.orders",
+        "~ store_bucket.logs days and password change",
+        "+ store_key.fresh",
+      ]);
+  });
+
+  test.each(["#old-field", "#new-field"])("from a paste into %s", async (field) => {
+    await paste(terraformPlan(), field);
+    await shown.page.locator("#list").waitFor();
+    await shown.page.getByRole("button", { name: "Compare two documents" }).click();
+    expect(await shown.field("old").inputValue()).toBe("");
+    expect(await shown.field("new").inputValue()).toBe("");
+  });
+
+  test("from a file, whose name is shown; another document takes its place", async () => {
+    const file = (name: string, text: string) => ({ name, mimeType: "text/json", buffer: Buffer.from(text) });
+    await shown.page.locator("#new-file").setInputFiles(file("plan.json", terraformPlan()));
+    await shown.page.locator("#list").waitFor();
+    expect(await shown.page.locator(".given strong").innerText()).toBe("plan.json");
+    await shown.page.locator("#plan-file").setInputFiles(file("more.json", terraformPlan(20)));
+    await expect.poll(filters).toContain("~ 21 updated");
+    await shown.page.locator("#plan-file").setInputFiles(file("old.json", '{"a": 1}'));
+    await expect.poll(() => shown.field("old").inputValue()).toBe('{"a": 1}');
+    expect(await shown.page.locator(".given").count()).toBe(0);
+  });
+
+  test("and given back: two documents as they were, and one resource if it is one", async () => {
+    await shown.field("old").fill('{"a": 1}');
+    await shown.after(() => shown.field("new").fill('{"a": 2}'));
+    await open();
+    const left = await shown.after(() =>
+      shown.page.getByRole("button", { name: "Compare two documents" }).click(),
+    );
+    expect([left.verdict.action, await shown.field("new").inputValue()]).toEqual(["update", '{"a": 2}']);
+    expect(await focused()).toBe("old-field");
+    await open();
+    await shown.page.getByRole("button", { name: "This is no plan" }).click();
+    await expect.poll(() => shown.field("old").inputValue()).toBe(terraformPlan());
+    expect(await shown.field("new").inputValue()).toBe("");
+  });
+
+  const TO_JSON = "terraform plan -out=plan.bin\nterraform show -json plan.bin > plan.json";
+
+  test.each<[name: string, text: string, says: RegExp, copied: string]>([
+    [
+      "Terraform as text",
+      "Terraform will perform the following actions:\n  # store_topic.orders must be replaced",
+      /^This is a plan of Terraform as text.*Run terraform plan -out=plan\.bin, then terraform show -json plan\.bin > plan\.json/,
+      TO_JSON,
+    ],
+    [
+      "Pulumi as text",
+      "Previewing update (dev):\n     Type                 Name  Plan\n     pulumi:pulumi:Stack  dev",
+      /^This is a preview of Pulumi as text.*Run pulumi preview --json > plan\.json/,
+      "pulumi preview --json > plan.json",
+    ],
+    [
+      "a state",
+      '{"version": 4, "lineage": "x", "resources": []}',
+      /this is a state of Terraform.*Run terraform plan/,
+      TO_JSON,
+    ],
+  ])("%s is known, and refused with the command to run", async (_name, text, says, copied) => {
+    await paste(text);
+    const problem = shown.page.locator(".given .problem");
+    await problem.waitFor();
+    expect(oneLine(await problem.innerText())).toMatch(says);
+    expect(await shown.page.locator("#list, .verdict").count()).toBe(0);
+    await problem.getByRole("button", { name: "Copy the command" }).click();
+    await expect.poll(() => shown.page.evaluate(() => navigator.clipboard.readText())).toBe(copied);
+    await open();
+    expect(await problem.count()).toBe(0);
+  });
+
+  test("from a paste while the page still starts", async () => {
+    const context = await site.context();
+    const page = await context.newPage();
+    await page.addInitScript((plan) => {
+      const paste = () => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData("text", plan);
+        const how = { clipboardData, bubbles: true, composed: true, cancelable: true };
+        document.body.dispatchEvent(new ClipboardEvent("paste", how));
+      };
+      void customElements.whenDefined("why-replace").then(() => setTimeout(paste, 200));
+    }, terraformPlan());
+    await page.goto(site.url);
+    await page.locator("#list li").first().waitFor();
+    expect(await page.locator(".given strong").innerText()).toBe("pasted text");
+    await context.close();
+  });
+
+  test("but a pair is a pair as before", async () => {
+    await paste('{"partitions": "6"}');
+    await expect.poll(() => shown.field("old").inputValue()).toBe('{"partitions": "6"}');
+    const told = await shown.after(() => paste('{"partitions": 6}'));
+    expect(told.counts.real).toBe(1);
+  });
+});
+
+describe("the list", () => {
+  test("has filters with counts; what does nothing is hidden and counted", async () => {
+    await open();
+    expect(await filters()).toEqual([
+      "7 all changes",
+      "- 1 deleted",
+      "-/+ 4 replaced",
+      "~ 1 updated",
+      "+ 1 created",
+      "= 1 unchanged",
+      "1 changed outside",
+      "1 outputs",
+    ]);
+    expect(await shown.page.locator(".resources .note").allInnerTexts()).toEqual([
+      "3 more under the other filters",
+    ]);
+    for (const [name, expected] of [
+      ["deleted", ["store_key.gone"]],
+      ["changed outside", ["store_key.same"]],
+      ["outputs", ["address"]],
+      ["unchanged", ["store_key.same"]],
+    ] as const) {
+      await filter(name).check();
+      expect(await addresses(), name).toEqual(expected);
+    }
+    await expect.poll(status).toBe("1 of 10 listed");
+  });
+
+  test("is searched by address and type", async () => {
+    await open();
+    const search = shown.page.getByRole("searchbox");
+    await search.fill("STORE_topic renam");
+    expect(await addresses()).toEqual(["store_topic.renamed"]);
+    expect(await filters()).toEqual(["1 all changes", "-/+ 1 replaced"]);
+    await expect.poll(status).toBe("1 of 10 listed");
+    await search.fill("nothing like it");
+    expect(await shown.page.locator(".resources").innerText()).toMatch(/No address or type has “.+”\./);
+    await search.fill("");
+    expect(await addresses()).toHaveLength(7);
+  });
+
+  test("has pages when it is long, and every resource is counted", async () => {
+    await open(terraformPlan(300));
+    const page = () => shown.page.locator(".pages").innerText();
+    expect(oneLine(await page())).toBe("Earlier 1 to 100 of 307 Later");
+    await shown.page.getByRole("button", { name: "Later" }).click();
+    expect([oneLine(await page()), (await addresses())[0]]).toEqual([
+      "Earlier 101 to 200 of 307 Later",
+      "store_item.n94",
+    ]);
+    await shown.page.locator("#list").focus();
+    await shown.page.keyboard.press("End");
+    await expect.poll(chosen).toBe("store_key.fresh");
+    expect(oneLine(await page())).toBe("Earlier 301 to 307 of 307 Later");
+    expect(
+      await shown.page
+        .locator("#list [aria-selected=true]")
+        .evaluate((row) => [row.ariaPosInSet, row.ariaSetSize]),
+    ).toEqual(["307", "307"]);
+    await shown.page.keyboard.press("Home");
+    await expect.poll(chosen).toBe("store_key.gone");
+  });
+
+  test("keeps the order of danger, whatever rules make of it", async () => {
+    const order = [
+      "store_key.gone",
+      "store_topic.orders",
+      "store_topic.events",
+      "store_topic.renamed",
+      "store_view.latest",
+      "store_bucket.logs",
+      "store_key.fresh",
+    ];
+    await paste(terraformPlan());
+    // The most dangerous one that has a cause to show.
+    await expect.poll(detailed).toBe("store_topic.orders");
+    expect([await addresses(), await chosen()]).toEqual([order, "store_topic.orders"]);
+    await judge("partitions", "integer");
+    await expect.poll(async () => (await listed())[1]).toContain("the same by your rules");
+    expect(await addresses()).toEqual(order);
+    const rules = await shown.rules();
+    await paste(terraformPlan(1));
+    await expect.poll(filters).toContain("~ 2 updated");
+    expect(await shown.rules()).toBe(rules);
+    expect((await addresses()).slice(0, 5)).toEqual(order.slice(0, 5));
+  });
+
+  test("has one row for many that change for one cause, and rows for each that is looked for", async () => {
+    await open(alikePlan(200), "store_net.main");
+    expect(await addresses()).toEqual(["store_net.main", "store_host.n0"]);
+    await expect
+      .poll(async () => (await listed())[1])
+      .toBe("-/+ store_host.n0 and 199 more net comes from store_net.main");
+    await shown.page.locator("#list li", { hasText: "store_host.n0" }).click();
+    await expect.poll(detailed).toBe("store_host.n0");
+    await shown.page.getByText("199 others of its kind, for the same cause").click();
+    await shown.page.getByRole("button", { name: "store_host.n42" }).click();
+    await expect.poll(detailed).toBe("store_host.n42");
+    expect([await chosen(), (await addresses()).length]).toEqual(["store_host.n42", 100]);
+  });
+});
+
+describe("a resource", () => {
+  test("is shown with its cause, with what can be done, and with whom it hits", async () => {
+    await open();
+    const detail = shown.page.locator(".detail");
+    expect(oneLine(await detail.locator(".told").innerText())).toMatchSnapshot();
+    expect(await shown.rows()).toContain('partitions | "6" string | 6 number | Forces the replacement');
+    await detail.getByText("As the plan has it").click();
+    expect(oneLine(await detail.locator(".facts dl").innerText())).toContain(
+      "Plan REPLACE (destroy, then create) Reason in the plan replace because cannot update",
+    );
+    await shown.page.getByRole("searchbox").fill("topic.orders");
+    await expect.poll(addresses).toEqual(["store_topic.orders"]);
+    await detail.getByRole("button", { name: "store_view.latest" }).click();
+    await expect.poll(detailed).toBe("store_view.latest");
+    expect([await chosen(), await focused(), await addresses()]).toEqual([
+      "store_view.latest",
+      "list",
+      expect.arrayContaining(["store_view.latest", "store_topic.orders"]),
+    ]);
+    // What can be done about a cascade is done at its root.
+    await detail.locator(".steps").getByRole("button", { name: "store_topic.orders" }).click();
+    await expect.poll(detailed).toBe("store_topic.orders");
+  });
+
+  test("that was changed outside is told as what it is: done, and by nobody here", async () => {
+    await open(terraformPlan().replace('"after":{"name":"K"}', '"after":{"name":"other"}'));
+    await filter("changed outside").check();
+    await expect.poll(detailed).toBe("store_key.same");
+    const detail = oneLine(await shown.page.locator(".detail").innerText());
+    expect(detail).toContain("Was changed outside the code, by somebody or by the service.");
+    expect(detail).toMatch(/Recorded Found What it is name "k" "other" Changed/);
+    expect(detail).not.toMatch(/will be|What you can do|Planned/i);
+    expect(await listed()).toEqual(["~ store_key.same name"]);
+    await filter("outputs").check();
+    await expect.poll(detailed).toBe("address");
+    expect(await shown.page.locator(".detail .told").innerText()).toBe("Changes.");
+  });
+
+  test("has steps that are copied as they stand", async () => {
+    await open();
+    const step = shown.page.locator(".steps .snippet").first();
+    const code = 'resource "store_topic" "orders" {\n  partitions = "6"\n}';
+    expect((await step.locator("code").innerText()).trim()).toBe(code);
+    await step.getByRole("button", { name: "Copy" }).click();
+    await expect.poll(status).toBe("Copied");
+    expect(await shown.page.evaluate(() => navigator.clipboard.readText())).toBe(code);
+  });
+
+  test("has rows that all open, also where both sides look the same", async () => {
+    await open(terraformPlan().replace('"partitions":6}', '"partitions":"6"}'));
+    await lookInto("partitions");
+    const row = shown.row("partitions");
+    expect(await row.locator("button.class").innerText()).toMatch(/^Forces the replacement/);
+    expect(await row.locator(".message").innerText()).toContain("both sides are the same");
+    const label = row.locator(".choices label").last();
+    const [one, two] = [await label.boundingBox(), await label.locator("select").boundingBox()];
+    // What it is for stands in one line.
+    expect(one?.height).toBe(two?.height);
+  });
+
+  test("has the difference marked inside of long values", async () => {
+    const text = (end: string) => `${"x".repeat(500)}${end}${"y".repeat(500)}`;
+    const change = { before: { a: text("old") }, after: { a: text("new") }, replace_paths: [["a"]] };
+    const resource = { address: "t.a", type: "t", change: { actions: ["delete", "create"], ...change } };
+    await open(JSON.stringify({ format_version: "1.2", resource_changes: [resource] }), "t.a");
+    expect(await shown.row("a").locator("mark").allInnerTexts()).toEqual(["old", "new"]);
+  });
+
+  test("masks its secrets again when another one is shown", async () => {
+    await open();
+    const choose = (address: string) => shown.page.locator("#list li", { hasText: address }).click();
+    await choose("store_bucket.logs");
+    await expect.poll(detailed).toBe("store_bucket.logs");
+    const detail = shown.page.locator(".detail");
+    expect(await detail.innerText()).not.toMatch(/horse|staple/);
+    await shown.row("password").getByRole("button", { name: "Show" }).first().click();
+    await expect.poll(() => detail.innerText()).toMatch(/correct horse[\s\S]*battery staple/);
+    await choose("store_key.gone");
+    await expect.poll(detailed).toBe("store_key.gone");
+    await choose("store_bucket.logs");
+    await expect.poll(detailed).toBe("store_bucket.logs");
+    expect(await detail.innerText()).not.toMatch(/horse|staple/);
+  });
+});
+
+describe("a plan of three sides", () => {
+  const columns = () => shown.page.locator("thead th").allInnerTexts();
+  /** The row of a difference as it reads, up to its class. */
+  const values = async (path: string) =>
+    (await shown.row(path).locator("td").allInnerTexts()).slice(0, 3).map(oneLine);
+  const asked = (path: string) => shown.row(path).locator(".asked").innerText();
+
+  test("has what the service reports with its type, and what is asked for with its reason", async () => {
+    await open(databricksPlan(), "resources.jobs.etl");
+    expect((await columns()).slice(0, 4)).toEqual(["Property", "Now", "Planned", "At the service"]);
+    await shown.page.locator(".differences summary").click();
+    const main = 'tasks[task_key="main"]';
+    expect([await values(`${main}.retries`), await asked(`${main}.retries`)]).toEqual([
+      ["1", "2", '"1" string'],
+      "asks for an update in place",
+    ]);
+    expect([await values(`${main}.run_if`), await asked(`${main}.run_if`)]).toEqual([
+      ["none", "none", '"ALL_SUCCESS"'],
+      "asks for nothing because of backend_default",
+    ]);
+    expect(await asked("tags.team")).toBe("asks for nothing because of remote_already_set");
+    await shown.page.locator("#list li", { hasText: "flow" }).click();
+    await expect.poll(detailed).toBe("resources.pipelines.flow");
+    expect(await asked("storage")).toBe("asks for a replace because of immutable");
+  });
+
+  test("unfolds the service's value by itself", async () => {
+    await open(databricksPlan(), "resources.jobs.etl");
+    await shown.row("description").locator('td[data-label="At the service"]').getByRole("button").click();
+    await expect.poll(async () => (await values("description"))[2]).toBe(`"${"z".repeat(300)}"`);
+    expect((await values("description"))[0]).toMatch(/… \d+ more characters/);
+  });
+
+  test("is followed by one of two sides, which has no such column", async () => {
+    await open(databricksPlan(), "resources.jobs.etl");
+    await open();
+    expect((await columns()).slice(0, 4)).toEqual(["Property", "Now", "Planned", "What it is"]);
+    expect(await shown.page.locator(".asked").count()).toBe(0);
+  });
+});
+
+describe("an example of each tool", () => {
+  test.each<
+    [id: string, format: RegExp, opening: RegExp, cascade: string, avoidable: string | null, secret: string]
+  >([
+    [
+      "terraform",
+      /Terraform plan/,
+      /^aws_db_instance\.orders will be destroyed and created again, because storage_encrypted changes/,
+      "aws_ecs_service.api",
+      "aws_ecs_task_definition.api",
+      "aws_db_instance.orders",
+    ],
+    [
+      "pulumi",
+      /Pulumi preview/,
+      /^kafka:index\/topic:Topic::orders will be replaced, because partitions changes/,
+      "Acl::orders-readers",
+      "Topic::orders",
+      "User::billing",
+    ],
+    [
+      "databricks",
+      /Databricks plan/,
+      /^resources\.catalogs\.main will be replaced, because storage_root changes/,
+      "resources.jobs.nightly",
+      // There is no evidence that its trailing slash is harmless.
+      null,
+      "resources.jobs.nightly",
+    ],
+  ])("%s: a cascade, any avoidable replacement, a secret", async (...example) => {
+    const [id, format, opening, cascade, avoidable, secret] = example;
+    await shown.page.locator(".menu summary").click();
+    await shown.page.locator(`.menu [data-example=${id}]`).click();
+    await expect.poll(detailed).not.toBe("");
+    expect(await shown.page.locator(".given").innerText()).toMatch(format);
+    await expect.poll(title).toMatch(opening);
+    const item = (address: string) =>
+      shown.page.locator("#list li", { has: shown.page.locator(`code[title*="${address}"]`) });
+    await expect.poll(() => item(cascade).innerText()).toMatch(/comes? from/);
+    if (avoidable === null) expect((await listed()).join()).not.toContain("avoidable");
+    else await expect.poll(() => item(avoidable).innerText()).toMatch(/avoidable|the same by your rules/);
+    await item(secret).click();
+    await expect.poll(() => shown.page.locator(".detail").innerText()).toContain("password");
+    expect(await shown.page.locator("why-replace").innerText()).not.toMatch(/horse|staple/);
+  });
+
+  test("is no longer one when another document comes in: its rules go", async () => {
+    await shown.example("terraform");
+    await expect.poll(detailed).toBe("aws_db_instance.orders");
+    await open();
+    expect(await shown.rules()).toBe("{}");
+    await shown.page.evaluate(() => document.querySelector("why-replace")?.removeAttribute("example"));
+  });
+});
+
+describe("rules", () => {
+  test("never change what the plan does; what they call the same is marked, and undo takes it back", async () => {
+    await open();
+    const before = [await title(), await filters()];
+    await judge("partitions", "integer");
+    await expect
+      .poll(async () => (await listed()).filter((row) => row.includes("the same by your rules")))
+      .toHaveLength(3);
+    expect(JSON.parse(await shown.rules())).toEqual(JSON.parse(RULES));
+    expect([await title(), await filters()]).toEqual(before);
+    expect([await detailed(), await chosen()]).toEqual(["store_topic.orders", "store_topic.orders"]);
+    await expect.poll(status).toBe("Marked as the same value. The plan still replaces it.");
+    expect(await shown.row("partitions").locator("button.class").innerText()).toMatch(
+      /^Forces the replacement/,
+    );
+    expect(await shown.page.getByRole("group", { name: "Who else is hit" }).first().innerText()).toContain(
+      "store_view.latest",
+    );
+    await shown.page.locator("#list").focus();
+    await shown.page.keyboard.press("Control+z");
+    await expect.poll(async () => (await listed()).join()).not.toContain("the same by your rules");
+  });
+
+  test("that cost more than the plan does are no reason for what it does", async () => {
+    await open(terraformPlan(), "store_bucket.logs");
+    await lookInto("days");
+    await choose(shown.cost("days"), "immutable");
+    await expect.poll(status).toBe("Rules changed. The plan does what it did before.");
+    expect(await shown.row("days").locator("button.class").innerText()).toMatch(/^Changed/);
+  });
+
+  test("decide between two exports of a state, in which nothing is planned", async () => {
+    const resource = {
+      urn: "urn:pulumi:dev::shop::acme:index:Topic::orders",
+      type: "acme:index:Topic",
+      custom: true,
+    };
+    const state = (partitions: unknown) =>
+      JSON.stringify({
+        version: 3,
+        deployment: { resources: [{ ...resource, id: "t", inputs: { partitions } }] },
+      });
+    await shown.compare(state("6"), state(6));
+    await judge("partitions", "integer");
+    await expect.poll(status).toBe("Rules changed: UPDATE IN PLACE → NO-OP");
+  });
+
+  test("for an address come before those for its type, and choices go where they stand", async () => {
+    await open();
+    await openRules();
+    await shown.field("rules").fill('{"store_topic.events": {}}');
+    await shown.page.locator("#list li", { hasText: "store_topic.events" }).click();
+    await expect.poll(detailed).toBe("store_topic.events");
+    await judge("partitions", "integer");
+    await expect
+      .poll(async () => JSON.parse(await shown.rules()))
+      .toEqual({
+        "store_topic.events": { partitions: "integer" },
+      });
+  });
+
+  test("with an error leave the last answer, and say so", async () => {
+    await open();
+    await openRules();
+    await shown.field("rules").fill("{,}");
+    await shown.page.locator("#rules-problem .problem").waitFor();
+    expect(await shown.page.locator(".staleness").allInnerTexts()).toEqual([
+      "For the rules before: they have an error now",
+    ]);
+    await shown.field("rules").fill(RULES);
+    await expect.poll(() => shown.page.locator(".staleness").count()).toBe(0);
+  });
+});
+
+describe("a plan that changes no resource", () => {
+  test("says so, and has nothing to search or to choose", async () => {
+    await paste(calmPlan());
+    await expect.poll(title).toBe("Nothing changes.");
+    expect(await shown.page.locator(".filters, #search, #list, .detail, .waiting").count()).toBe(0);
+  });
+
+  test.each([
+    ["output_changes", "1 outputs", "address"],
+    ["resource_drift", "1 changed outside", "store_key.same"],
+  ] as const)("lists what else changed: %s", async (others, name, address) => {
+    await paste(calmPlan(others));
+    await expect.poll(detailed).toBe(address);
+    expect(await filters()).toEqual(["= 1 unchanged", name]);
+    expect(await addresses()).toEqual([address]);
+  });
+});
+
+test("a plan that comes while the rules have an error is shown without them", async () => {
+  await openRules();
+  await shown.field("rules").fill('{"store_topic": {"partitions": "intger"}}');
+  await open();
+  const warning = shown.page.getByText("Shown without your rules: they have an error");
+  await warning.waitFor();
+  expect(await title()).toMatch(/^store_topic\.orders and store_topic\.events will be destroyed/);
+  expect(await shown.page.locator("#rules-problem").innerText()).toContain("did you mean integer?");
+  await shown.field("rules").fill('{"store_topic": {"partitions": "intege"}}');
+  await expect.poll(() => shown.page.locator("#rules-problem").innerText()).toContain("intege;");
+  expect(await warning.count()).toBe(1);
+  await shown.field("rules").fill(RULES);
+  await expect.poll(async () => (await listed()).join()).toContain("the same by your rules");
+  expect(await warning.count()).toBe(0);
+});
+
+test("what is said first of a long plan stays, and nothing below it moves", async () => {
+  await paste(alikePlan(600));
+  await shown.page.locator("#list li").first().waitFor();
+  const read = async () => [await title(), (await shown.page.locator("#list").boundingBox())?.y];
+  const first = await read();
+  expect(first[0]).toBe("store_net.main will be destroyed and created again, because size changes.");
+  // By then it is known why each of them changes.
+  await expect.poll(async () => (await listed()).join()).toContain("net comes from store_net.main");
+  expect(await read()).toEqual(first);
+});
+
+test("a new plan says first what became of the one before", async () => {
+  await open();
+  await paste(
+    terraformPlan()
+      .replace(/"partitions":6\b/, '"partitions":"6"')
+      .replace('["delete","create"]', '["no-op"]'),
+  );
+  await expect
+    .poll(async () => oneLine((await shown.page.locator(".progress-made").allInnerTexts()).join()))
+    .toMatch(/^Since the plan before: .*The replace of store_topic\.orders is gone\./);
+});
+
+test("without a mouse", async () => {
+  await open();
+  await expect.poll(detailed).toBe("store_topic.orders");
+  const { keyboard } = shown.page;
+  await keyboard.press("/");
+  expect(await focused()).toBe("search");
+  // The list is one stop, whatever its length.
+  await keyboard.press("Tab");
+  expect(await focused()).toBe("list");
+  for (const [key, expected] of [
+    ["ArrowDown", "store_topic.events"],
+    ["n", "store_topic.renamed"],
+    ["ArrowUp", "store_topic.events"],
+    ["p", "store_topic.orders"],
+    ["ArrowUp", "store_key.gone"],
+    ["ArrowUp", "store_key.gone"],
+    ["End", "store_key.fresh"],
+    ["Home", "store_key.gone"],
+    ["ArrowDown", "store_topic.orders"],
+  ] as const) {
+    await keyboard.press(key);
+    await expect.poll(detailed, { message: key }).toBe(expected);
+    expect([await chosen(), await focused()]).toEqual([expected, "list"]);
+  }
+  expect(await shown.page.locator("#list").getAttribute("aria-activedescendant")).toBe("item-0");
+  await keyboard.press("Enter");
+  expect(await focused()).toBe("Verdict");
+  await keyboard.press("j");
+  expect(await shown.page.locator("tbody.row tr:focus th .path").innerText()).toBe("partitions");
+  for (const region of ["Verdict", "list", "What the plan does", "Input"]) {
+    await keyboard.press("Shift+F6");
+    expect(await focused()).toBe(region);
+  }
+  for (const [key, count] of [
+    ["d", 1],
+    ["d", 7],
+    ["r", 4],
+    ["d", 1],
+    ["d", 7],
+  ] as const) {
+    await keyboard.press(key);
+    expect(await addresses(), key).toHaveLength(count);
+  }
+  // The filters are one stop too, and the arrows go through them.
+  await filter("all changes").focus();
+  await keyboard.press("ArrowDown");
+  expect(await addresses()).toHaveLength(1);
+  expect(await filter("deleted").isChecked()).toBe(true);
+});
+
+test("keys that were chosen fast one after another end at the last", async () => {
+  await open(terraformPlan(60));
+  await shown.page.locator("#list").focus();
+  await shown.page.keyboard.press("Home");
+  for (let step = 0; step < 40; step++) await shown.page.keyboard.press("ArrowDown");
+  await expect.poll(chosen).toBe("store_item.n34");
+  await expect.poll(detailed).toBe("store_item.n34");
+  expect((await shown.rows())[0]).toBe("at | 34 | 35 | Changed");
+});
+
+test("20,000 resources do not make the page slow", async () => {
+  const file = onDisk("plan.json", terraformPlan(20_000));
+  const longest = await shown.longestTask(async () => {
+    await shown.page.locator("#new-file").setInputFiles(file);
+    await expect.poll(detailed).not.toBe("");
+    await shown.page.locator("#list").focus();
+    for (const key of ["End", "ArrowUp", "Home", "ArrowDown", "ArrowDown"])
+      await shown.page.keyboard.press(key);
+    await expect.poll(detailed).toBe("store_topic.events");
+    await shown.page.getByRole("searchbox").fill("n49");
+    await expect.poll(() => shown.page.locator(".pages").innerText()).toContain("of 111");
+    await shown.page.getByRole("searchbox").fill("store_topic.events");
+    await expect.poll(detailed).toBe("store_topic.events");
+    await judge("partitions", "integer");
+    await expect.poll(async () => (await listed())[0]).toContain("the same by your rules");
+    await shown.page.getByRole("searchbox").fill("");
+    await expect.poll(() => shown.page.locator("#list li").count()).toBe(100);
+  });
+  // None is above 100 ms; a list that is not paged has one of 400 ms and more.
+  expect(longest).toBeLessThan(250);
+});
+
+test("hostile addresses are text", async () => {
+  const hostile = "<img src=x onerror=alert(1)>\u202e";
+  await open(terraformPlan().replaceAll("store_key.gone", JSON.stringify(hostile).slice(1, -1)));
+  await filter("deleted").check();
+  expect(await addresses()).toEqual(["<img src=x onerror=alert(1)>U+202E"]);
+  expect(await shown.page.locator("#list img").count()).toBe(0);
+});
+
+test("nothing is asked for while a plan is read and decided about", async () => {
+  const asked: string[] = [];
+  shown.page.on("request", (request) => asked.push(request.url()));
+  await shown.page.context().setOffline(true);
+  await open();
+  await expect.poll(detailed).toBe("store_topic.orders");
+  await judge("partitions", "integer");
+  await expect.poll(async () => (await listed()).join()).toContain("the same by your rules");
+  expect(asked.filter((url) => !url.startsWith("blob:"))).toEqual([]);
+  const stored = () => [Object.keys(localStorage), sessionStorage.length];
+  expect(await shown.page.evaluate(stored)).toEqual([[], 0]);
+  await shown.page.context().setOffline(false);
+});
+
+test("a provider log is a conversation, which folds", async () => {
+  await paste(REPLACEMENT);
+  const lines = shown.page.locator(".conversation li");
+  await expect.poll(() => lines.count()).toBe(5);
+  expect((await lines.allInnerTexts()).map(oneLine).slice(0, 2)).toEqual([
+    'Check added name = "topic-3f2a" and 2 defaults.',
+    "Diff answered that it is replaced, for partitions. It was told to ignore tags.",
+  ]);
+  expect(await violations(shown)).toEqual([]);
+  await shown.page.locator(".conversation summary").click();
+  expect(await lines.first().isVisible()).toBe(false);
+});
+
+test("a narrow page does not scroll sideways", async () => {
+  await shown.page.setViewportSize({ width: 320, height: 800 });
+  await open();
+  await expect.poll(detailed).toBe("store_topic.orders");
+  const { scroll, client } = await shown.page.evaluate(() => ({
+    scroll: document.documentElement.scrollWidth,
+    client: document.documentElement.clientWidth,
+  }));
+  expect(scroll).toBeLessThanOrEqual(client);
+  // A name has the whole width, and so one line.
+  const name = shown.row("partitions").locator("th .path");
+  expect(await name.evaluate((name) => name.getClientRects().length)).toBe(1);
+  // The button beside or below a step's code covers nothing of it.
+  const [code, button] = await Promise.all(
+    ["pre", "button"].map((part) =>
+      shown.page.locator(".steps .snippet").first().locator(part).boundingBox(),
+    ),
+  );
+  expect(code && button && (code.x + code.width <= button.x || code.y + code.height <= button.y)).toBe(true);
+  // What is said about a resource stands below the list: a click leads there, the arrows stay in the list.
+  await shown.page.locator("#list li", { hasText: "store_topic.renamed" }).click();
+  await expect.poll(detailed).toBe("store_topic.renamed");
+  expect(await focused()).toBe("Verdict");
+  await shown.page.locator("#list").focus();
+  await shown.page.keyboard.press("ArrowUp");
+  await expect.poll(detailed).toBe("store_topic.events");
+  expect(await focused()).toBe("list");
+  await shown.page.setViewportSize({ width: 1280, height: 900 });
+});
+
+test("no violation of accessibility", async () => {
+  await paste("Previewing update (dev)");
+  await shown.page.locator(".given .problem").waitFor();
+  const found: Record<string, string[]> = {};
+  const check = async (state: string) => {
+    const problems = await violations(shown);
+    if (problems.length > 0) found[state] = problems;
+  };
+  await check("refused");
+  await open(terraformPlan(150));
+  await expect.poll(detailed).toBe("store_topic.orders");
+  await check("a plan");
+  await judge("partitions", "integer");
+  await expect.poll(async () => (await listed()).join()).toContain("the same by your rules");
+  await check("with rules");
+  await shown.page.getByRole("searchbox").fill("nothing");
+  await check("nothing found");
+  await shown.page.getByRole("searchbox").fill("");
+  for (const name of ["created", "outputs"]) {
+    await filter(name).check();
+    await shown.page.locator("#list li").first().click();
+    await check(name);
+  }
+  await open(databricksPlan(), "resources.jobs.etl");
+  await check("three sides");
+  expect(found).toEqual({});
+});

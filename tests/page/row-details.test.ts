@@ -1,0 +1,264 @@
+// What a row shows when it is looked into, and the keys that are counted and have no row.
+
+import { beforeEach, describe, expect, test } from "vitest";
+import { Site, violations } from "../browser/page.js";
+
+const site = await Site.open();
+const shown = await site.tab();
+beforeEach(() => site.page());
+
+const compare = (old: unknown, now: unknown, rules: unknown = {}) =>
+  shown.compare(JSON.stringify(old), JSON.stringify(now), JSON.stringify(rules));
+const badge = (path: string) => shown.row(path).locator("button.class");
+const inside = (path: string) => shown.row(path).locator(".inside");
+const read = async (path: string) => (await inside(path).innerText()).replace(/\s+/g, " ");
+
+async function look(path: string): Promise<string> {
+  await badge(path).click();
+  await inside(path).waitFor();
+  return read(path);
+}
+
+const policy = (effect: string, gap?: number) =>
+  JSON.stringify({ Statement: [{ Effect: effect, Action: "s3:GetObject" }] }, null, gap);
+const LONG = "a word ".repeat(100);
+
+describe("a row that is looked into says what was compared", () => {
+  const CASES: readonly [
+    name: string,
+    old: unknown,
+    now: unknown,
+    words: string,
+    path: string,
+    says: readonly string[],
+  ][] = [
+    [
+      "a word that settles it, and what both sides come to",
+      { a: "604800000" },
+      { a: 604800000 },
+      "number",
+      "a",
+      [
+        "By the rule both sides come to 604800000",
+        "number A number is the same",
+        "Safe when:",
+        "Not when: The text is a version",
+      ],
+    ],
+    [
+      "a word that is suggested",
+      { a: "604800000" },
+      { a: 604800000 },
+      "",
+      "a",
+      ["With the suggestion accepted both sides come to 604800000", "integer A whole number is the same"],
+    ],
+    [
+      "a rule that leaves it different, with both forms",
+      { a: "Blue " },
+      { a: "red" },
+      "case-insensitive",
+      "a",
+      ['By the rule the sides come to Old "blue " New "red"', "case-insensitive"],
+    ],
+    ["nothing but the values", { a: 1 }, { a: 2 }, "", "a", ["Compared exactly as written."]],
+    [
+      "a document in a text, by the paths in it",
+      { a: policy("Deny", 2) },
+      { a: policy("Allow") },
+      "",
+      "a",
+      ["json A text is the JSON document in it", 'a.Statement[0].Effect: "Deny" → "Allow"'],
+    ],
+    [
+      "YAML in a text",
+      { a: "size: 1\nname: x\n" },
+      { a: "name: x\nsize: 2\n" },
+      "",
+      "a",
+      ["yaml A text is", "a.size: 1 → 2"],
+    ],
+    [
+      "a list that is the same in another order",
+      { a: ["x", "y", "z"] },
+      { a: ["z", "y", "x"] },
+      "",
+      "a",
+      ["[0] → [2] [2] → [0] 1 item stays in place", "set The order of the list does not matter"],
+    ],
+    [
+      "items that are matched by a member",
+      {
+        a: [
+          { name: "x", v: 1 },
+          { name: "y", v: 2 },
+        ],
+      },
+      {
+        a: [
+          { name: "y", v: 3 },
+          { name: "x", v: 1 },
+        ],
+      },
+      "",
+      "a",
+      ["[0] → [1], matched by name", 'a[name="y"].v: 2 → 3', "keyed Elements of the list belong together"],
+    ],
+    [
+      "a long text by its parts",
+      { a: `${LONG}end` },
+      { a: `${LONG}END` },
+      "",
+      "a",
+      ["As text a word a word", "580 characters …", "endEND"],
+    ],
+    ["blanks that would not be seen", { a: "x\r\ny" }, { a: "x\ny" }, "", "a", ["x␍⏎ ⏎ y"]],
+  ];
+  test.each(CASES)("%s", async (_name, old, now, words, path, says) => {
+    await compare(old, now, words === "" ? {} : { "*": { [path]: words } });
+    const text = await look(path);
+    for (const part of says) expect(text).toContain(part);
+  });
+});
+
+describe("it is looked into", () => {
+  test("by key, and closed by the same", async () => {
+    await compare({ a: "1" }, { a: 1 });
+    await shown.page.keyboard.press("j");
+    await shown.page.keyboard.press("o");
+    await inside("a").waitFor();
+    expect(await badge("a").getAttribute("aria-expanded")).toBe("true");
+    await shown.page.keyboard.press("o");
+    await expect.poll(() => inside("a").count()).toBe(0);
+  });
+
+  test("still when the rules change, and then says what holds now", async () => {
+    await compare({ a: "1" }, { a: 1 });
+    expect(await look("a")).toContain("With the suggestion accepted");
+    await shown.after(() => shown.compareAs("a", "number"));
+    await expect.poll(() => read("a")).toContain("By the rule both sides come to 1");
+  });
+
+  test("no longer when the documents change", async () => {
+    await compare({ a: "1" }, { a: 1 });
+    await look("a");
+    await compare({ a: "2" }, { a: 1 });
+    expect(await inside("a").count()).toBe(0);
+  });
+
+  test("without showing what is masked", async () => {
+    await compare({ password: "hunter2hunter2" }, { password: "hunter3hunter3" });
+    const text = await look("password");
+    expect(text).not.toContain("hunter");
+    expect(text).not.toContain("As text");
+  });
+
+  test("a part at a time, and what is left out is counted", async () => {
+    const list = (from: number) => Array.from({ length: 400 }, (_, at) => `item ${at + from}`);
+    const old = list(0);
+    await compare({ a: old }, { a: [...old.slice(1), old[0]] });
+    expect(await look("a")).toContain("… 200 items more");
+  });
+
+  test("with no violation of accessibility", async () => {
+    await compare(
+      { a: policy("Deny", 2), b: ["x", "y"], same: 1 },
+      { a: policy("Allow"), b: ["y", "x"], same: 1 },
+    );
+    await look("a");
+    await look("b");
+    await shown.page.locator("#unlisted-unchanged").click();
+    await shown.page.locator(".unlisted li").first().waitFor();
+    expect(await violations(shown)).toEqual([]);
+  });
+});
+
+describe("keys without a row open", () => {
+  const keys = async (which: string) => {
+    await shown.page.locator(`#unlisted-${which}`).click();
+    await shown.page.locator(".unlisted li").first().waitFor();
+    return (await shown.page.locator(".unlisted li").allInnerTexts()).map((key) => key.replace(/\s+/g, " "));
+  };
+
+  test.each([
+    ["unchanged", { a: 1, b: "x", c: 1 }, { a: 2, b: "x", c: 1 }, {}, ["b string", "c number"]],
+    ["ignored", { a: 1, b: 1 }, { a: 2 }, { "*": { b: "computed" } }, ["b number"]],
+  ] as const)("those that are %s", async (which, old, now, rules, listed) => {
+    await compare(old, now, rules);
+    expect(await keys(which)).toEqual(listed);
+  });
+
+  test("what is ignored and has a row is counted there", async () => {
+    await compare({ a: 1, b: 1 }, { a: 2, b: 2 }, { "*": { b: "ignore" } });
+    expect(await shown.rows()).toEqual(["a | 1 | 2 | ≠ Changed", "b | 1 | 2 | ∅ Ignored by rule"]);
+    expect(await shown.page.locator("#unlisted-ignored").count()).toBe(0);
+  });
+
+  test("those that the program does not manage", async () => {
+    await compare({ a: 1 }, { a: 2 });
+    await shown.after(() =>
+      shown.page.evaluate(() => {
+        const documents = { oldIs: "state", old: '{"a": 1, "arn": "x"}', new: '{"a": 2}' };
+        Object.assign(document.querySelector("why-replace") ?? {}, documents);
+      }),
+    );
+    await expect
+      .poll(() => shown.page.locator(".unlisted li > *").allInnerTexts())
+      .toEqual(["arn", "string"]);
+  });
+
+  test("by key, five hundred at a time", async () => {
+    const many = Object.fromEntries(Array.from({ length: 1_200 }, (_, at) => [`key${at}`, at]));
+    await compare({ ...many, a: 1 }, { ...many, a: 2 });
+    await shown.page.keyboard.press("u");
+    await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(500);
+    await shown.page.getByRole("button", { name: "Show more (700 left)" }).click();
+    await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(1_000);
+  });
+});
+
+describe("a key switches the rule of the row that has the focus", () => {
+  test.each([
+    ["one that is there, off and on again", { "*": { a: "number" } }, ["{}", '{"a":"number"}']],
+    ["one that is suggested, on and off", {}, ['{"a":"integer"}', "{}"]],
+  ] as const)("%s", async (_name, rules, becomes) => {
+    await compare({ a: "1", b: 1 }, { a: 1, b: 2 }, rules);
+    await shown.row("a").locator("tr").first().focus();
+    for (const then of becomes) {
+      await shown.after(() => shown.page.keyboard.press("x"));
+      const { "*": section = {} } = JSON.parse(await shown.rules()) as Record<string, object>;
+      expect(JSON.stringify(section)).toBe(then);
+    }
+  });
+
+  test.each([
+    ["no row has it", [], "No row has the focus: j goes to the first."],
+    ["nothing is suggested", ["j"], "There is no rule at this row, and none is suggested."],
+  ] as const)("says so where %s", async (_name, before, says) => {
+    await compare({ a: 1 }, { a: 2 });
+    for (const key of before) await shown.page.keyboard.press(key);
+    await shown.page.keyboard.press("x");
+    await expect.poll(() => shown.page.locator("#status").innerText()).toBe(says);
+  });
+});
+
+test.each(["o", "x"])("%s on a notation row explains why nothing happens", async (key) => {
+  await shown.page.evaluate(() => {
+    Object.assign(document.querySelector("why-replace") ?? {}, { old: '{"a": 2.0}', new: '{"a": 2}' });
+  });
+  await shown.page.locator("tbody.spelling tr").focus();
+  await shown.page.keyboard.press(key);
+  await expect.poll(() => shown.page.locator("#status").innerText()).toMatch(/^Only the notation differs/);
+});
+
+test.each([
+  [["s3:PutObject", "s3:GetObject"], "≈ Likely equivalent"],
+  [["s3:GetObject", "*"], "≠ Changed"],
+])("the policy actions %j are labeled %s", async (actions, label) => {
+  const side = (Action: string[]) => ({
+    a: JSON.stringify({ Version: "2012-10-17", Statement: [{ Effect: "Allow", Action, Resource: "*" }] }),
+  });
+  await compare(side(["s3:GetObject", "s3:PutObject"]), side(actions));
+  await look("a");
+  expect(new Set(await inside("a").locator(".inner .badge").allTextContents())).toEqual(new Set([label]));
+});
