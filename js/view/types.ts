@@ -1,0 +1,237 @@
+// The view model that the terminal, Markdown and the page render. It is plain data and survives `structuredClone`.
+
+import type { Snippet } from "../fixes/fix.js";
+import type { Action, Certainty, DataLoss, Diagnostic, FixKind, ValueType } from "../generated/types.js";
+
+/** Prose with code spans. Any part can contain user input, so renderers must escape all of it. */
+export type RichText = readonly (string | { readonly code: string })[];
+
+/** The first items of a list, and the number of resources or rows that were left out. */
+export interface Truncated<Element> {
+  items: Element[];
+  omitted: number;
+}
+
+export interface ViewOptions {
+  /** Includes every resource, attribute and fix instead of grouping and collapsing them. */
+  verbose?: boolean | undefined;
+}
+
+/** The number of resources with one action. */
+export interface ActionTotal {
+  kind: Exclude<Action, "no-op" | "read"> | "move" | "defer";
+  count: number;
+  /** For example "2 to replace". */
+  text: string;
+}
+
+/** A statement about the plan as a whole. */
+export interface PlanAlert {
+  kind:
+    | "failed"
+    | "incomplete"
+    | "data-loss"
+    | "possible-data-loss"
+    | "protected"
+    | "deferred"
+    | "avoidable"
+    | "stateless"
+    | "obstacle";
+  level: "danger" | "warning" | "note";
+  /** One sentence, for example "Data loss in 2 resources." */
+  text: RichText;
+  /** The resources concerned, one line for each group. */
+  details: RichText[];
+}
+
+/** Totals and alerts. They always cover the whole plan, however many rows are shown. */
+export interface PlanSummary {
+  /** "Plan", or "Changes" if they have already happened. */
+  subject: string;
+  /** For example "3 to create, 1 to replace" or "No changes". Never contains user input. */
+  headline: string;
+  /** Only the actions that occur. */
+  totals: ActionTotal[];
+  /** The number of resources with each `impact.dataLoss`, including deferred changes. */
+  dataLoss: { yes: number; possible: number };
+  /** Most severe first. */
+  alerts: PlanAlert[];
+}
+
+/** A resource in a list. Building one reads no findings. */
+export interface ResourceHeading {
+  id: number;
+  /** The display address, with the key of a deposed object and without the stack. */
+  name: string;
+  stack: string;
+  action: Action;
+  /** Terraform's symbol, such as `-/+`. */
+  symbol: string;
+  /** For example "replace", "destroy", "may update" or "replaced". */
+  label: string;
+  /** Whether the change destroys the object or deletes data. */
+  destructive: boolean;
+  dataLoss: DataLoss;
+}
+
+/** A resource that changes only because another one does. */
+export interface DependentView extends ResourceHeading {
+  cause: RichText;
+}
+
+/** The explanation of one resource, which may represent similar ones. */
+export interface ChangeView extends ResourceHeading {
+  /** A phrase such as "`name` changed" or "Tainted". Empty if the action needs no explanation. */
+  cause: RichText;
+  /** Whether the cause only names attributes that the diff shows anyway. */
+  causeIsInDiff: boolean;
+  /** The effect on data or identity. May be empty. */
+  impact: RichText;
+  /** Whether there is evidence that the change has no effect on the configured values. */
+  avoidable: boolean;
+  /** For example "Spurious replacement: the values are equivalent." May be empty. */
+  assessment: RichText;
+  /** Moves, deferrals and failing imports. */
+  notes: RichText[];
+  attributes: AttributeView[];
+  /** Collapsed attributes, counted by reason. */
+  hidden: HiddenCount[];
+  /** Best first. */
+  advice: AdviceView[];
+  /** Other resources of the same type, action, cause and impact. */
+  similar: Truncated<ResourceHeading>;
+  /** Whether `attributes` also describes the similar resources exactly. */
+  sameValues: boolean;
+  dependents: Truncated<DependentView>;
+}
+
+export interface HiddenCount {
+  reason: "computed" | "empty" | "equivalent" | "ignored" | "sensitive" | "mirrored" | "overflow";
+  count: number;
+  /** For example "5 known after apply". */
+  text: string;
+}
+
+/** Part of a value. `changed` marks the characters that differ from the other side. */
+export interface ValueSpan {
+  text: string;
+  changed: boolean;
+}
+
+/** A value on one line. Long unchanged parts are replaced with an ellipsis. */
+export interface ValueView {
+  type: ValueType;
+  /** Whether the text is a placeholder such as "(sensitive value)". */
+  placeholder: boolean;
+  spans: ValueSpan[];
+}
+
+/** One line of a multiline diff. A `skip` line counts the lines that are left out. */
+export interface DiffLine {
+  op: "same" | "delete" | "insert" | "skip";
+  spans: ValueSpan[];
+}
+
+/** One changed attribute. */
+export interface AttributeView {
+  /** Empty for the value as a whole. */
+  path: string;
+  symbol: "+" | "-" | "~" | "=";
+  old: ValueView | null;
+  new: ValueView | null;
+  /** A line diff to show instead of `old` and `new`, for scripts, policies and large collections. */
+  lines: DiffLine[] | null;
+  forcesReplacement: boolean;
+  /** The diagnosis, such as "Type mismatch" or "Changed". */
+  label: string;
+  /** Whether the label says more than the symbol and values do. */
+  notable: boolean;
+  /** The evidence for the label, or the condition under which the difference is harmless. May be empty. */
+  note: RichText;
+}
+
+export interface AdviceView {
+  kind: FixKind | "keep-data";
+  /** "Fix", "If unintended" or "If intended". */
+  label: string;
+  recommended: boolean;
+  /** A few words for a table cell. */
+  summary: RichText;
+  text: RichText;
+  snippets: Snippet[];
+}
+
+/** The provider calls for one resource, one line each. */
+export interface TraceView {
+  name: string;
+  calls: RichText[];
+}
+
+/** The changes of one stack, or of one category in a comparison of two plans. */
+export interface SectionView {
+  /** Empty if the report has a single stack. */
+  title: RichText;
+  headline: string;
+  /** Changes that destroy an object or delete data, directly or through dependents. Most dangerous first. */
+  destructive: Truncated<ChangeView>;
+  updates: Truncated<ChangeView>;
+  /** Creations, imports, moves, removals from state and deferred changes. */
+  others: Truncated<ChangeView>;
+  /** Drift that the plan does not revert. */
+  drift: Truncated<ChangeView>;
+  outputs: Truncated<AttributeView>;
+  traces: Truncated<TraceView>;
+  unchanged: number;
+}
+
+export interface PlanView {
+  kind: "plan";
+  summary: PlanSummary;
+  sections: SectionView[];
+  /** In a comparison of two plans, the destructive changes that the new plan no longer has. */
+  resolved: Truncated<RichText>;
+  diagnostics: Truncated<Diagnostic>;
+}
+
+/** One line of the verdict on two documents. */
+export interface OutcomeView {
+  /** "Strict comparison", "With your rules" or "Normalized". */
+  name: string;
+  action: Action;
+  certainty: Certainty;
+  /** For example "REPLACE". */
+  text: string;
+  /** The keys behind the action, for example "spurious: `port`". May be empty. */
+  detail: RichText;
+}
+
+export interface PairVerdict {
+  /** For example "2 type mismatches, 1 other difference". Never contains user input. */
+  headline: string;
+  explanation: RichText;
+  outcomes: OutcomeView[];
+  /** How to remove the type mismatches, without a final period. May be empty. */
+  fix: RichText;
+}
+
+export interface PairAttribute extends AttributeView {
+  /** The live value and the resulting action, in a three-way comparison. */
+  threeWay: { remote: ValueView | null; action: RichText } | null;
+  /** The rule that would resolve the difference. May be empty. */
+  suggestion: RichText;
+}
+
+export interface PairView {
+  kind: "pair";
+  /** One comparison, or one for each resource of a diff log. None if the input could not be read. */
+  comparisons: ComparisonView[];
+  diagnostics: Truncated<Diagnostic>;
+}
+
+export interface ComparisonView extends PairVerdict {
+  attributes: Truncated<PairAttribute>;
+  /** The keys that have no row, for example "3 unchanged, 1 not in the configuration". May be empty. */
+  unlisted: string;
+}
+
+export type ReportView = PlanView | PairView;
