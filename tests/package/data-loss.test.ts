@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Ending, Stake } from "whyreplace";
-import { answer, holding } from "../../www/src/answers.js";
+import { answer, holding } from "../../www/src/report/presenter.js";
 import { loadedPackage } from "../support/packed.js";
 import { type Planned, planOf, REPLACE } from "../support/plans.js";
 

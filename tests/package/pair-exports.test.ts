@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import type { Comparison, Finding, Group, Options, PlainReport, Suggestion } from "whyreplace";
-import { visible } from "../../www/src/visible.js";
+import { visible } from "../../www/src/ui/visible.js";
 import { allCases } from "../support/cases.js";
 import { expectHarmless, HOSTILE } from "../support/harmless.js";
 import { loadedPackage } from "../support/packed.js";

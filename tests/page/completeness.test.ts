@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Plan, Resource } from "whyreplace";
 import { compare, init, review } from "whyreplace";
-import type { Example } from "../../www/src/examples.js";
-import { EXAMPLES } from "../../www/src/lazy/examples.js";
+import { EXAMPLES } from "../../www/src/examples/examples.js";
+import type { Example } from "../../www/src/examples/first.js";
 import { UNLISTED } from "../../www/src/messages.js";
 import { Site } from "../browser/page.js";
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import type { Options, PlainComparison, PlainPlan, PlainReport } from "whyreplace";
-import { typesOnly, withoutPlaces } from "../../www/src/lazy/reduced.js";
+import { typesOnly, withoutPlaces } from "../../www/src/share/reduced.js";
 import { allCases, normalizerVectors, planCases } from "../support/cases.js";
 import { loadedPackage } from "../support/packed.js";
 

@@ -3,17 +3,17 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { type Action, type Affected, init } from "whyreplace";
 import { startOf } from "#package/text/strings.js";
-import { inPlaces, placesByDanger } from "../../www/src/danger.js";
-import { inOrder, sideNamed } from "../../www/src/documents.js";
-import { excerpt, fieldOffset } from "../../www/src/excerpt.js";
-import { History } from "../../www/src/history.js";
-import { commandOf, type Focus, type Key } from "../../www/src/keyboard.js";
-import { BOX, graphOf } from "../../www/src/lazy/plan/graph.js";
-import { FILTER_NAMES, LIST_PAGE, Resources } from "../../www/src/lazy/plan/resources.js";
+import { rulesView, withAccepted } from "../../www/src/engine/rule-edits.js";
+import { inOrder, sideNamed } from "../../www/src/engine/source.js";
+import { commandOf, type Focus, type Key } from "../../www/src/keyboard/shortcuts.js";
 import type { Filter } from "../../www/src/messages.js";
-import type { Item } from "../../www/src/protocol.js";
-import { rulesView, withAccepted } from "../../www/src/rules-view.js";
-import { visible } from "../../www/src/visible.js";
+import { inPlaces, placesByDanger } from "../../www/src/plan/danger.js";
+import { BOX, graphOf } from "../../www/src/plan/graph.js";
+import { FILTER_NAMES, LIST_PAGE, Resources } from "../../www/src/plan/listing.js";
+import { excerpt, fieldOffset } from "../../www/src/report/excerpt.js";
+import type { Item } from "../../www/src/report/types.js";
+import { History } from "../../www/src/rules/history.js";
+import { visible } from "../../www/src/ui/visible.js";
 
 beforeAll(() => init());
 

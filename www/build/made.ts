@@ -42,7 +42,7 @@ async function workerText(): Promise<string> {
       write: false,
       modulePreload: false,
       rolldownOptions: {
-        input: path("src/worker.ts"),
+        input: path("src/engine/worker.ts"),
         output: { format: "iife" },
         // Only modules have an address; the core comes from the page.
         transform: { define: { "import.meta": "{}" } },

@@ -2,9 +2,9 @@
 // HTML, and what happens elsewhere in the page is not for it.
 
 import { unsafeCSS } from "lit";
-import { FIELDS } from "./comparison.js";
 import styles from "./element.css?inline";
-import { hadFocus } from "./focus.js";
+import { FIELDS } from "./engine/analysis.js";
+import { hadFocus } from "./ui/focus.js";
 import { WhyReplace } from "./why-replace.js";
 
 /** What is so near to what is seen soon will be. */

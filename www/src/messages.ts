@@ -2,7 +2,7 @@
 
 import type { Action, Dialect, FieldAction, ReplaceOrder, UnlistedKind } from "whyreplace";
 import { ORDER } from "#package/text/verdict.js";
-import type { Column, Side } from "./protocol.js";
+import type { Column, Side } from "./report/types.js";
 
 const whole = new Intl.NumberFormat("en");
 

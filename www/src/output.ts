@@ -1,16 +1,16 @@
 // What leaves the page: texts to copy and to save, and links. All of it is loaded behind the first result.
 
 import { nothing } from "lit";
-import type { Announcer } from "./announcer.js";
-import type { ComparisonController } from "./comparison.js";
-import { type Given, NOTHING } from "./input/given.js";
+import type { ComparisonController } from "./engine/analysis.js";
+import { type Given, NOTHING } from "./engine/inputs.js";
+import type { Takeaways } from "./export/controller.js";
 import type { Taken } from "./lazy/messages.js";
-import type { Resources } from "./lazy/plan/resources.js";
-import type { Sharer, Sharing } from "./lazy/sharing.js";
-import type { Takeaways } from "./lazy/takeaways.js";
 import { lazy, loadLazy } from "./load-lazy.js";
-import type { Navigation } from "./navigation.js";
-import type { Item } from "./protocol.js";
+import type { Resources } from "./plan/listing.js";
+import type { Item } from "./report/types.js";
+import type { Sharer, Sharing } from "./share/controller.js";
+import type { Announcer } from "./ui/announcer.js";
+import type { Navigation } from "./ui/navigation.js";
 
 export class OutputPart {
   #takeaways: Takeaways | undefined;

@@ -1,6 +1,6 @@
 // The page around the element: the theme, and how to check what it says about the network.
 
-import { FIRST_EXAMPLE } from "./examples.js";
+import { FIRST_EXAMPLE } from "./examples/first.js";
 import { THEMES, type Theme } from "./theme.js";
 import { WhyReplace } from "./why-replace.js";
 
@@ -35,7 +35,7 @@ const open = (link: string | undefined) => link !== undefined && void element()?
 open(opened);
 addEventListener("hashchange", () => open(fragment()));
 
-void import("./lazy/examples.js").then(({ EXAMPLES }) => {
+void import("./examples/examples.js").then(({ EXAMPLES }) => {
   Object.assign(element() ?? {}, { examples: EXAMPLES } satisfies Partial<WhyReplace>);
 });
 

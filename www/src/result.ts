@@ -2,22 +2,22 @@
 
 import { html, nothing, type TemplateResult } from "lit";
 import type { Suggestion } from "whyreplace";
-import type { Announcer } from "./announcer.js";
-import { type ComparisonController, sizeOfAll } from "./comparison.js";
-import { isEmpty } from "./documents.js";
-import { type Decided, isDecided } from "./headline.js";
-import type { InputPart } from "./input/part.js";
-import type { PlanPart } from "./lazy/plan/part.js";
-import type { RowsView } from "./lazy/row.js";
+import { type ComparisonController, sizeOfAll } from "./engine/analysis.js";
+import { isEmpty } from "./engine/source.js";
+import { waiting } from "./examples/view.js";
+import type { InputPart } from "./input/controller.js";
 import { lazy, loadLazy } from "./load-lazy.js";
 import { TEXT, UNLISTED } from "./messages.js";
-import type { Navigation, Page } from "./navigation.js";
 import type { OutputPart } from "./output.js";
 import { PairPart } from "./pair/part.js";
 import { PAIR_UNLISTED } from "./pair/words.js";
-import { type Answer, type Row, SIDES } from "./protocol.js";
-import type { RuleChoices } from "./rule-choices.js";
-import { waiting } from "./view/frame.js";
+import type { PlanPart } from "./plan/controller.js";
+import { type Answer, type Row, SIDES } from "./report/types.js";
+import type { RuleChoices } from "./rules/controller.js";
+import type { RowsView } from "./rules/controls.js";
+import type { Announcer } from "./ui/announcer.js";
+import type { Navigation, Page } from "./ui/navigation.js";
+import { type Decided, isDecided } from "./ui/tone.js";
 
 export class ResultPart {
   /** The list of a plan; nothing before there was one. */

@@ -10,29 +10,28 @@ import {
 } from "lit";
 import type { Dialect, OldIs, SharedOptions } from "whyreplace";
 import { aliasSummary } from "#package/compat/aliases.js";
-import { Announcer } from "./announcer.js";
-import { commandsFor } from "./commands.js";
-import { ComparisonController, DOCUMENTS, type Inputs, isNothing } from "./comparison.js";
-import type { Example } from "./examples.js";
-import { focusOf, isActive, makeActive } from "./focus.js";
-import { isDecided } from "./headline.js";
-import { type Given, NOTHING, SETTINGS } from "./input/given.js";
-import { InputPart } from "./input/part.js";
+import { ComparisonController, DOCUMENTS, type Inputs, isNothing } from "./engine/analysis.js";
+import { type Given, NOTHING, SETTINGS } from "./engine/inputs.js";
+import type { Example } from "./examples/first.js";
+import { emptyState, examplesMenu } from "./examples/view.js";
+import { InputPart } from "./input/controller.js";
+import { Intake } from "./input/drop.js";
 import { inputView, planInput, rulesInput } from "./input/view.js";
-import { Intake } from "./intake.js";
-import { commandOf } from "./keyboard.js";
+import { commandsFor } from "./keyboard/commands.js";
+import { commandOf } from "./keyboard/shortcuts.js";
 import { lazy, loadLazy } from "./load-lazy.js";
 import { TEXT } from "./messages.js";
-import { Navigation } from "./navigation.js";
 import { OutputPart } from "./output.js";
-
 import pairStyles from "./pair/pair.css?inline";
-import type { Answer, Source } from "./protocol.js";
 import type { PlanVerdict, VerdictDetail, WhyReplaceElement } from "./public.js";
+import type { Answer, Source } from "./report/types.js";
 import { ResultPart } from "./result.js";
-import { RuleChoices } from "./rule-choices.js";
+import { RuleChoices } from "./rules/controller.js";
 import styles from "./styles.css?inline";
-import { emptyState, examplesMenu } from "./view/frame.js";
+import { Announcer } from "./ui/announcer.js";
+import { focusOf, isActive, makeActive } from "./ui/focus.js";
+import { Navigation } from "./ui/navigation.js";
+import { isDecided } from "./ui/tone.js";
 
 /**
  * `<why-replace>`: two documents, or a plan in their place, and a rule set in, the verdict and its reasons out. A `report`

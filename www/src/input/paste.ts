@@ -1,6 +1,6 @@
 // What a paste into a field is meant for: all of its text, or a part.
 
-import { FIELD_LIMIT } from "../documents.js";
+import { FIELD_LIMIT } from "../engine/source.js";
 
 /** Whether a text is a whole list or object, as JSON or as Python prints it. */
 export function isDocument(text: string): boolean {

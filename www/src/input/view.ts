@@ -1,14 +1,14 @@
 // The fields for documents and rules, and what stands in their place when there is a plan or a report.
 
 import { html, nothing, type TemplateResult } from "lit";
-import type { Field } from "../comparison.js";
-import { fieldText } from "../documents.js";
+import type { Field } from "../engine/analysis.js";
+import { fieldText } from "../engine/source.js";
+import { inputSummary } from "../examples/view.js";
 import { lazy } from "../load-lazy.js";
 import { oldOrigin } from "../pair/old-origin.js";
-import { type Problem, SIDES, type Side } from "../protocol.js";
-import { inputSummary } from "../view/frame.js";
-import { pane } from "../view/pane.js";
-import type { InputPart } from "./part.js";
+import { type Problem, SIDES, type Side } from "../report/types.js";
+import { pane } from "../ui/fields.js";
+import type { InputPart } from "./controller.js";
 
 /** What the result is of. */
 export function inputView(input: InputPart) {

@@ -2,7 +2,7 @@
 
 import type { Grade, SettledBy, ValueType } from "whyreplace";
 import { counted, number, size } from "../messages.js";
-import type { Takeaway } from "../protocol.js";
+import type { Takeaway } from "../report/types.js";
 
 export { FORMAT } from "#package/tools/index.js";
 

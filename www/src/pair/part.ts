@@ -2,18 +2,18 @@
 
 import { html, nothing, type TemplateResult } from "lit";
 import { outcomeLine } from "#package/text/pair-summary.js";
-import type { Announcer } from "../announcer.js";
-import type { ComparisonController } from "../comparison.js";
-import { focus } from "../focus.js";
-import type { Decided } from "../headline.js";
-import type { RowsView } from "../lazy/row.js";
+import type { ComparisonController } from "../engine/analysis.js";
 import { lazy } from "../load-lazy.js";
-import type { Page } from "../navigation.js";
-import type { Answer, PairAnswer } from "../protocol.js";
-import type { RuleChoices } from "../rule-choices.js";
-import { marked } from "../view/text.js";
-import { pairVerdict, type VerdictView } from "./answer.js";
-import { pairTable } from "./table.js";
+import type { Answer, PairAnswer } from "../report/types.js";
+import type { RuleChoices } from "../rules/controller.js";
+import type { RowsView } from "../rules/controls.js";
+import { pairTable } from "../table/table.js";
+import type { Announcer } from "../ui/announcer.js";
+import { focus } from "../ui/focus.js";
+import type { Page } from "../ui/navigation.js";
+import { marked } from "../ui/text.js";
+import type { Decided } from "../ui/tone.js";
+import { pairVerdict, type VerdictView } from "./view.js";
 
 export class PairPart {
   constructor(

@@ -2,7 +2,7 @@
 
 import type { UnlistedKind } from "whyreplace";
 import { isCleared, labelOf } from "#package/text/labels.js";
-import type { Row } from "../protocol.js";
+import type { Row } from "../report/types.js";
 
 /** How a row looks: as one value, as a change, as something that cannot be told, or as what does not count. */
 export type Look = "same" | "changes" | "open" | "ignored";
