@@ -7,8 +7,15 @@ import { join } from "node:path";
 import { elementFile } from "./built.mjs";
 import { root, runAsScript } from "./process.mjs";
 
-const SOURCE_DIRECTORIES = [".cargo", "js", "json-diff", "scripts", "src", "www", "xtask"];
-const SOURCE_FILES = ["Cargo.lock", "Cargo.toml", "package-lock.json", "package.json", "tsconfig.json"];
+const SOURCE_DIRECTORIES = [".cargo", "data", "js", "json-diff", "scripts", "src", "www", "xtask"];
+const SOURCE_FILES = [
+  "build.rs",
+  "Cargo.lock",
+  "Cargo.toml",
+  "package-lock.json",
+  "package.json",
+  "tsconfig.json",
+];
 
 await runAsScript(import.meta.url, () => {
   // Some versions of `npm pack` run this hook despite --ignore-scripts.

@@ -32,6 +32,7 @@ mod fix;
 mod formats;
 mod impact;
 mod input;
+mod knowledge;
 mod model;
 mod normalize;
 mod plan;
@@ -51,6 +52,7 @@ pub use rules::{WrittenRule, WrittenType, merged, with_words, written_rules};
 /// What the project's own tests look into. It is no part of the interface.
 #[doc(hidden)]
 pub mod internals {
+    pub use crate::knowledge::{AttributeFact, Conflict, ResourceKnowledge, Trap};
     pub use crate::normalize::{NormalValue, canonical};
     pub use crate::rules::{Arguments, CATALOGUE, EqualityWord, Term, Word};
     pub use crate::tools::pulumi::engine::{

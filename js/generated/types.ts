@@ -699,11 +699,7 @@ export type Evidence = {
 /**
  * One sentence. It never quotes the input.
  */
-reason: string, 
-/**
- * The URL that the provider knowledge base cites; null if the values identify their own format.
- */
-source: string | null, };
+reason: string, };
 
 /**
  * Why a finding has no effect.

@@ -1,7 +1,7 @@
 //! Compares two values recursively. They are equivalent only if there is evidence for every difference between them.
 
 use super::inference;
-use super::knowledge::{AttributeFact, ResourceKnowledge, fold_name};
+use crate::knowledge::{AttributeFact, ResourceKnowledge, fold_name};
 use crate::normalize::{self, NormalPair, NormalValue};
 use crate::rules::{EqualityWord, Term, Word, has_equality};
 use crate::schema::{Cause, Evidence};
@@ -27,7 +27,7 @@ pub enum Equivalence {
 
 impl Equivalence {
     fn by_format(reason: &str) -> Equivalence {
-        Equivalence::Likely(Evidence { reason: reason.to_owned(), source: None })
+        Equivalence::Likely(Evidence { reason: reason.to_owned() })
     }
 
     /// Returns the weaker of the two.
@@ -84,7 +84,7 @@ impl Matcher<'_> {
         self.depth += 1;
         let found = self.by_shape(old, new, origin).or_else(|| {
             let fact = facts.iter().find(|fact| self.is_explained_by(fact, old, new, origin))?;
-            Some(Equivalence::Likely(fact.evidence.clone()))
+            Some(Equivalence::Likely(fact.evidence()))
         });
         self.depth -= 1;
         found
@@ -97,7 +97,7 @@ impl Matcher<'_> {
         new: &NormalValue,
         origin: ValueOrigin,
     ) -> bool {
-        if fact.is_added_by_service {
+        if fact.added_by_service {
             return is_absent(new);
         }
         let texts = text_of(old).zip(text_of(new));
@@ -167,9 +167,9 @@ impl Matcher<'_> {
         let mut found = None;
         for member in document.members(map) {
             let names = [&self.names[..], &[fold_name(&document.str(member.key))]].concat();
-            found = Some(self.knowledge.at(&names).into_iter().find(|fact| fact.is_added_by_service)?);
+            found = Some(self.knowledge.at(&names).into_iter().find(|fact| fact.added_by_service)?);
         }
-        found.map(|fact| Equivalence::Likely(fact.evidence.clone()))
+        found.map(|fact| Equivalence::Likely(fact.evidence()))
     }
 
     fn containers(

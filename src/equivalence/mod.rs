@@ -5,9 +5,7 @@
 //! (`inference`) or from the provider knowledge base (`knowledge`).
 
 mod inference;
-mod knowledge;
 mod matcher;
 
 pub use inference::{is_generated_value, is_lossless_number};
-pub use knowledge::{ResourceKnowledge, attribute_names, matches_glob};
 pub use matcher::{Equivalence, ValueOrigin, equivalence};

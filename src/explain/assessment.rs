@@ -5,7 +5,8 @@
 use super::cause;
 use super::explanation::RuleSuggestion;
 use crate::decide::{ResourceDecision, SiteContext};
-use crate::equivalence::{Equivalence, ResourceKnowledge, ValueOrigin, attribute_names, equivalence};
+use crate::equivalence::{Equivalence, ValueOrigin, equivalence};
+use crate::knowledge::{ResourceKnowledge, attribute_names};
 use crate::normalize::NormalValue;
 use crate::rules::{EqualityWord, Term};
 use crate::schema::{Cause, Classification, Evidence, Grade, ReallyChanges};
@@ -55,7 +56,7 @@ impl Assessor {
         let resource_type = decision.options.r#type.as_deref().unwrap_or_default();
         let documents = decision.differences.pairs.documents(PairId::MAIN);
         Assessor {
-            knowledge: ResourceKnowledge::new(resource_type, documents),
+            knowledge: ResourceKnowledge::for_equivalence(resource_type, documents),
             ancestors: RefCell::default(),
         }
     }
@@ -127,7 +128,7 @@ impl Assessor {
                 .iter()
                 .find_map(|rule| find(&rule.pattern, cause::of_word(rule.words.last()?.word)?))
         })?;
-        Some(fact.evidence.clone())
+        Some(fact.evidence())
     }
 
     fn equivalence(&self, context: &SiteContext, is_masked: &dyn Fn() -> bool) -> Option<Equivalence> {

@@ -1,6 +1,6 @@
 //! Reads settings from a resource's unmasked values, by their Terraform paths.
 
-use super::facts::TOOLS;
+use crate::knowledge::TOOLS;
 use crate::model::ResourceChange;
 use crate::report::ReviewedResource;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};

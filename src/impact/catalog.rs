@@ -1,7 +1,7 @@
 //! Looks up a resource type in the provider facts, which use Terraform's names.
 
-use super::facts::{CATEGORIES, Category, LossyUpdate, TOOLS, TYPES, TokenNaming, TypeList};
-use crate::equivalence::matches_glob;
+use super::facts::{CATEGORIES, Category, LossyUpdate, TYPES, TypeList};
+use crate::knowledge::{TOOLS, TypeNames, fold_type, matches_glob};
 use crate::model::ToolProfile;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -39,11 +39,7 @@ impl ResourceType {
     }
 
     fn new(tool: &str, name: &str) -> ResourceType {
-        let facts = TOOLS.get(tool);
-        let token = facts.and_then(|facts| parse_token(facts.tokens.as_ref()?, name));
-        let (own, derived, is_native) = token.unwrap_or_else(|| (name.to_owned(), name.to_owned(), false));
-        let alias = facts.and_then(|facts| facts.aliases.iter().find(|(from, _)| matches_glob(from, &own)));
-        let names = [fold(&own), fold(alias.map_or(&derived, |(_, to)| to))];
+        let TypeNames { names, is_native } = TypeNames::new(TOOLS.get(tool), name);
         let mut found =
             ResourceType { names, is_native, category: None, updates: Vec::new(), is_known: OnceCell::new() };
         found.category = CATEGORIES.iter().find(|category| found.is_in(&category.types));
@@ -84,13 +80,7 @@ impl ResourceType {
     }
 }
 
-/// Removes all underscores but the first: `aws_s3_bucket` becomes `aws_s3bucket`.
-fn fold(name: &str) -> String {
-    name.split_once('_')
-        .map_or_else(|| name.to_owned(), |(provider, rest)| format!("{provider}_{}", rest.replace('_', "")))
-}
-
-/// Equivalent to `name.strip_prefix(&fold(prefix))`, without allocating.
+/// Equivalent to `name.strip_prefix(&fold_type(prefix))`, without allocating.
 fn strip_folded<'n>(name: &'n str, prefix: &str) -> Option<&'n str> {
     let mut rest = name.as_bytes();
     let mut in_provider = true;
@@ -106,23 +96,8 @@ fn strip_folded<'n>(name: &'n str, prefix: &str) -> Option<&'n str> {
 fn expand(list: &TypeList) -> impl Iterator<Item = String> {
     list.iter().flat_map(|(prefix, members)| {
         let separator = if prefix.contains(':') { ':' } else { '_' };
-        members.split(' ').map(move |member| fold(&format!("{prefix}{separator}{member}")))
+        members.split(' ').map(move |member| fold_type(&format!("{prefix}{separator}{member}")))
     })
-}
-
-/// For `aws:s3/bucket:Bucket`, returns `aws:s3:Bucket`, `aws_s3bucket` and whether the package is native.
-fn parse_token(naming: &TokenNaming, token: &str) -> Option<(String, String, bool)> {
-    let [package, module, name] = token.split(':').collect::<Vec<_>>()[..] else { return None };
-    let module = module.split('/').next()?;
-    let scope = format!("{package}:{module}");
-    let provider = naming.packages.get(package).map_or(package, String::as_str);
-    // Terraform names do not repeat the provider or module: `random:index:RandomId`, `azure:keyvault:KeyVault`.
-    let (module, lowercase) = (module.to_ascii_lowercase(), name.to_ascii_lowercase());
-    let noun = lowercase.strip_prefix(provider).unwrap_or(&lowercase);
-    let is_implicit =
-        module == "index" || noun.starts_with(&module) || naming.implicit_modules.contains(&scope);
-    let derived = format!("{provider}_{}{noun}", if is_implicit { "" } else { &module });
-    Some((format!("{scope}:{name}"), derived, naming.native_packages.iter().any(|native| native == package)))
 }
 
 #[cfg(test)]

@@ -7,13 +7,11 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 pub static CATEGORIES: LazyLock<Vec<Category>> =
-    LazyLock::new(|| parse(include_str!("../../data/impact/categories.json")));
+    LazyLock::new(|| parse(include_str!(concat!(env!("OUT_DIR"), "/impact/categories.json"))));
 pub static GUARDS: LazyLock<Vec<Guard>> =
-    LazyLock::new(|| parse(include_str!("../../data/impact/guards.json")));
+    LazyLock::new(|| parse(include_str!(concat!(env!("OUT_DIR"), "/impact/guards.json"))));
 pub static TYPES: LazyLock<OtherTypes> =
-    LazyLock::new(|| parse(include_str!("../../data/impact/types.json")));
-pub static TOOLS: LazyLock<BTreeMap<String, ToolFacts>> =
-    LazyLock::new(|| parse(include_str!("../../data/impact/tools.json")));
+    LazyLock::new(|| parse(include_str!(concat!(env!("OUT_DIR"), "/impact/types.json"))));
 
 fn parse<T: DeserializeOwned>(json: &str) -> T {
     serde_json::from_str(json).expect("tests validate the embedded data")
@@ -126,20 +124,4 @@ pub struct OtherTypes {
     pub opaque: TypeList,
     pub stateless_families: TypeList,
     pub stateless: TypeList,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-pub struct ToolFacts {
-    pub records_provider_settings: bool,
-    pub tokens: Option<TokenNaming>,
-    pub aliases: BTreeMap<String, String>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
-pub struct TokenNaming {
-    pub packages: BTreeMap<String, String>,
-    pub implicit_modules: Vec<String>,
-    pub native_packages: Vec<String>,
 }

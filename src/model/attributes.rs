@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 pub static ATTRIBUTES: LazyLock<AttributeConventions> = LazyLock::new(|| {
-    serde_json::from_str(include_str!("../../data/attributes.json"))
+    serde_json::from_str(include_str!(concat!(env!("OUT_DIR"), "/attributes.json")))
         .unwrap_or_else(|_| unreachable!("invalid data/attributes.json"))
 });
 

@@ -331,8 +331,6 @@ words! { (test)
 pub struct Evidence {
     /// One sentence. It never quotes the input.
     pub reason: String,
-    /// The URL that the provider knowledge base cites; null if the values identify their own format.
-    pub source: Option<String>,
 }
 
 /// Why a finding has no effect.

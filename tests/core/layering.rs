@@ -12,6 +12,7 @@ const STAGES: &[&str] = &[
     "rules",
     "normalize",
     "model",
+    "knowledge",
     "input",
     "tools",
     "compare",

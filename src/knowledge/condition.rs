@@ -1,0 +1,46 @@
+//! Conditions on a resource's other attributes, such as `{"type": ["CNAME", "NS"]}`.
+
+use super::names::{fold_name, matches_glob};
+use json_diff::json::{Document, NodeId, NodeKind};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+
+/// Value patterns by dotted attribute path.
+#[derive(Default, Deserialize)]
+#[serde(transparent)]
+pub struct AttributeConditions(BTreeMap<String, Vec<String>>);
+
+impl AttributeConditions {
+    pub fn all_hold(&self, document: &Document) -> bool {
+        self.0.iter().all(|(path, patterns)| holds(document, path, patterns))
+    }
+
+    pub fn any_holds(&self, document: &Document) -> bool {
+        self.0.iter().any(|(path, patterns)| holds(document, path, patterns))
+    }
+}
+
+fn holds(document: &Document, path: &str, patterns: &[String]) -> bool {
+    values_at(document, path).into_iter().any(|node| {
+        let is_string = document.kind(node) == NodeKind::String;
+        let text = if is_string { document.str(node) } else { document.raw(node).into() };
+        !text.is_empty() && patterns.iter().any(|pattern| matches_glob(pattern, &text))
+    })
+}
+
+/// Returns the non-null values at a dotted path. Lists are flattened.
+pub fn values_at(document: &Document, path: &str) -> Vec<NodeId> {
+    path.split('.').map(fold_name).fold(vec![document.root()], |nodes, name| {
+        let maps = nodes.into_iter().filter(|node| document.kind(*node) == NodeKind::Map);
+        let members = maps.flat_map(|map| document.members(map));
+        let mut values = Vec::new();
+        for member in members.filter(|member| fold_name(&document.str(member.key)) == name) {
+            match document.kind(member.value) {
+                NodeKind::Null => {}
+                NodeKind::List => values.extend(document.elements(member.value)),
+                _ => values.push(member.value),
+            }
+        }
+        values
+    })
+}

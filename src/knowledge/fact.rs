@@ -1,0 +1,93 @@
+//! One entry of the knowledge base.
+
+use super::condition::AttributeConditions;
+use super::names::PathGlob;
+use super::type_names::{TypeNames, fold_type};
+use crate::rules::Term;
+use crate::schema::{Cause, Evidence};
+use json_diff::diff::DocumentRefs;
+use serde::de::Error;
+use serde::{Deserialize, Deserializer};
+
+/// A fact about some attributes. Each entry makes exactly one claim.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct AttributeFact {
+    pub(super) paths: Vec<PathGlob>,
+    when: AttributeConditions,
+    when_old: AttributeConditions,
+    when_new: AttributeConditions,
+    unless: AttributeConditions,
+    /// One sentence for the report.
+    pub reason: String,
+    #[serde(rename = "equal", deserialize_with = "parse_terms")]
+    pub normalizers: Vec<Term>,
+    matters: Vec<String>,
+    pub added_by_service: bool,
+    /// What may change the value outside the configuration, such as "an autoscaler".
+    pub managed_by: Option<String>,
+    pub not_read_back: bool,
+    pub security_sensitive: bool,
+    pub trap: Option<Trap>,
+    pub conflict: Option<Conflict>,
+}
+
+/// A well-known mistake and its remedy.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct Trap {
+    pub advice: String,
+    /// The attribute that should hold the value.
+    pub use_instead: Option<String>,
+    /// Whether ignoring the attribute is the accepted fix.
+    pub ignore: bool,
+}
+
+/// Other resource types that manage the same setting.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Conflict {
+    types: Vec<String>,
+    /// Pairs of this resource's and the other's attributes, which are equal if both have the same target.
+    pub on: Vec<[String; 2]>,
+    pub advice: String,
+}
+
+impl Conflict {
+    pub fn matches_type(&self, resource_type: &str) -> bool {
+        let names = TypeNames::of_any_tool(resource_type);
+        self.types.iter().any(|pattern| names.matches(&fold_type(pattern)))
+    }
+}
+
+impl AttributeFact {
+    pub fn evidence(&self) -> Evidence {
+        Evidence { reason: self.reason.clone() }
+    }
+
+    /// Whether the entry says that a difference with this cause is a real change.
+    pub fn matters(&self, cause: Cause) -> bool {
+        let family = match cause {
+            Cause::KeyedOrder => Cause::Order,
+            Cause::NullMissing | Cause::Default => Cause::Empty,
+            other => other,
+        };
+        self.matters.iter().any(|name| ["*", cause.as_str(), family.as_str()].contains(&name.as_str()))
+    }
+
+    /// Whether the entry bears on equivalence rather than on advice.
+    pub(super) fn is_about_equivalence(&self) -> bool {
+        !self.normalizers.is_empty() || !self.matters.is_empty() || self.added_by_service
+    }
+
+    pub(super) fn applies_to(&self, DocumentRefs { old, new }: DocumentRefs) -> bool {
+        [old, new].iter().all(|side| self.when.all_hold(side) && !self.unless.any_holds(side))
+            && self.when_old.all_hold(old)
+            && self.when_new.all_hold(new)
+    }
+}
+
+fn parse_terms<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Term>, D::Error> {
+    let parse = |word: &String| Term::parse(word).map_err(|_| D::Error::custom("invalid normalizer"));
+    Vec::<String>::deserialize(deserializer)?.iter().map(parse).collect()
+}

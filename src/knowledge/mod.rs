@@ -1,0 +1,15 @@
+//! The provider knowledge base in `data/equivalence/` and `data/advice/`.
+//!
+//! `data/README.md` describes the format, and `tests/core/knowledge.rs` validates the entries.
+
+mod condition;
+mod fact;
+mod index;
+mod names;
+mod resource;
+mod type_names;
+
+pub use fact::{AttributeFact, Conflict, Trap};
+pub use names::{attribute_names, fold_name, matches_glob};
+pub use resource::ResourceKnowledge;
+pub use type_names::{TOOLS, TypeNames, fold_type};

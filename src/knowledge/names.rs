@@ -1,0 +1,79 @@
+//! Matches attribute paths across Terraform's and Pulumi's naming conventions.
+
+use json_diff::path::{Path, Step};
+use serde::Deserialize;
+
+/// A dotted pattern over folded attribute names, such as `spec.**.limits.*`.
+#[derive(Deserialize)]
+#[serde(from = "String")]
+pub struct PathGlob(Vec<String>);
+
+impl From<String> for PathGlob {
+    fn from(pattern: String) -> PathGlob {
+        PathGlob(pattern.split('.').map(fold_name).collect())
+    }
+}
+
+impl PathGlob {
+    pub fn matches(&self, names: &[String]) -> bool {
+        matches_path(&self.0, names)
+    }
+
+    /// Whether the pattern matches this attribute or one of its ancestors.
+    pub fn covers(&self, names: &[String]) -> bool {
+        (0..=names.len()).any(|length| self.matches(&names[..length]))
+    }
+
+    /// Whether the pattern explicitly names something inside this block.
+    pub fn is_inside(&self, names: &[String]) -> bool {
+        !names.is_empty()
+            && names.len() < self.0.len()
+            && self.0.iter().zip(names).all(|(segment, name)| segment != "**" && matches_name(segment, name))
+    }
+}
+
+/// Pulumi pluralizes repeated blocks: `rule` becomes `rules`, and `access_policy` becomes `accessPolicies`.
+fn matches_name(pattern: &str, name: &str) -> bool {
+    let is_plural = || match pattern.strip_suffix('y').and_then(|stem| name.strip_prefix(stem)) {
+        Some(ending) => matches!(ending, "ies" | "ys"),
+        None => matches!(name.strip_prefix(pattern), Some("s" | "es")),
+    };
+    matches_glob(pattern, name) || name.ends_with('s') && is_plural()
+}
+
+/// Makes `cidr_blocks` and `cidrBlocks` the same name.
+pub fn fold_name(name: &str) -> String {
+    name.chars()
+        .filter(|character| *character != '_')
+        .map(|character| character.to_ascii_lowercase())
+        .collect()
+}
+
+/// Returns the folded keys of a path, without list indexes.
+pub fn attribute_names(path: &Path) -> Vec<String> {
+    path.0
+        .iter()
+        .filter_map(|step| if let Step::Key(key) = step { Some(fold_name(key)) } else { None })
+        .collect()
+}
+
+fn matches_path(pattern: &[String], names: &[String]) -> bool {
+    match pattern.split_first() {
+        None => names.is_empty(),
+        Some((first, rest)) if first == "**" => {
+            (0..=names.len()).any(|skip| matches_path(rest, &names[skip..]))
+        }
+        Some((first, rest)) => names
+            .split_first()
+            .is_some_and(|(name, tail)| matches_name(first, name) && matches_path(rest, tail)),
+    }
+}
+
+pub fn matches_glob(pattern: &str, name: &str) -> bool {
+    let Some((prefix, rest)) = pattern.split_once('*') else { return pattern == name };
+    let (middle, suffix) = rest.rsplit_once('*').unwrap_or(("", rest));
+    let inner = name.strip_prefix(prefix).and_then(|name| name.strip_suffix(suffix));
+    inner
+        .and_then(|inner| middle.split('*').try_fold(inner, |text, part| Some(text.split_once(part)?.1)))
+        .is_some()
+}

@@ -1,0 +1,83 @@
+//! Looks up facts about the attributes of one resource.
+
+use super::fact::{AttributeFact, Conflict};
+use super::index::facts_for;
+use super::names::attribute_names;
+use json_diff::diff::DocumentRefs;
+use json_diff::path::Path;
+
+/// The entries that apply to one resource.
+#[derive(Default)]
+pub struct ResourceKnowledge(Vec<&'static AttributeFact>);
+
+impl ResourceKnowledge {
+    pub fn new(resource_type: &str, documents: DocumentRefs) -> ResourceKnowledge {
+        Self::select(resource_type, &|fact| fact.applies_to(documents))
+    }
+
+    /// Selects only the entries that decide whether values are equivalent.
+    pub fn for_equivalence(resource_type: &str, documents: DocumentRefs) -> ResourceKnowledge {
+        Self::select(resource_type, &|fact| fact.is_about_equivalence() && fact.applies_to(documents))
+    }
+
+    fn select(resource_type: &str, keep: &dyn Fn(&AttributeFact) -> bool) -> ResourceKnowledge {
+        let mut facts = if resource_type.is_empty() { Vec::new() } else { facts_for(resource_type) };
+        facts.retain(|fact| keep(fact));
+        ResourceKnowledge(facts)
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns the entries for exactly this attribute, given its [`attribute_names`].
+    pub fn at(&self, names: &[String]) -> Vec<&'static AttributeFact> {
+        self.0.iter().copied().filter(|fact| fact.paths.iter().any(|glob| glob.matches(names))).collect()
+    }
+
+    /// Returns the entry saying that something other than the configuration may change this value.
+    pub fn externally_managed(&self, path: &Path) -> Option<&'static AttributeFact> {
+        self.covering(path, |fact| fact.managed_by.is_some()).next()
+    }
+
+    /// Returns the entry saying that the provider cannot read this value from the service.
+    pub fn not_read_back(&self, path: &Path) -> Option<&'static AttributeFact> {
+        self.covering(path, |fact| fact.not_read_back).next()
+    }
+
+    /// Returns the entry saying that the service adds this value.
+    pub fn added_by_service(&self, path: &Path) -> Option<&'static AttributeFact> {
+        self.covering(path, |fact| fact.added_by_service).next()
+    }
+
+    /// Returns the entry that describes a well-known mistake with this attribute.
+    pub fn trap(&self, path: &Path) -> Option<&'static AttributeFact> {
+        self.covering(path, |fact| fact.trap.is_some()).next()
+    }
+
+    /// Returns the entries about other resource types that can manage this attribute.
+    pub fn conflicts(&self, path: &Path) -> Vec<(&'static AttributeFact, &'static Conflict)> {
+        let facts = self.covering(path, |fact| fact.conflict.is_some());
+        facts.filter_map(|fact| Some((fact, fact.conflict.as_ref()?))).collect()
+    }
+
+    /// Returns the entry saying that this value is, or contains, a security setting. The empty path asks whether the whole resource is one.
+    pub fn security_sensitive(&self, path: &Path) -> Option<&'static AttributeFact> {
+        self.covering(path, |fact| fact.security_sensitive).next().or_else(|| {
+            let names = attribute_names(path);
+            let mut facts = self.0.iter().copied().filter(|fact| fact.security_sensitive);
+            facts.find(|fact| fact.paths.iter().any(|glob| glob.is_inside(&names)))
+        })
+    }
+
+    /// Iterates over the entries with a claim about this path or one of its ancestors.
+    fn covering(
+        &self,
+        path: &Path,
+        has_claim: fn(&AttributeFact) -> bool,
+    ) -> impl Iterator<Item = &'static AttributeFact> {
+        let names = attribute_names(path);
+        let facts = self.0.iter().copied();
+        facts.filter(move |fact| has_claim(fact) && fact.paths.iter().any(|glob| glob.covers(&names)))
+    }
+}

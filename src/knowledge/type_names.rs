@@ -1,0 +1,75 @@
+//! Maps other tools' resource types to the Terraform names that provider facts use.
+
+use super::names::matches_glob;
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+pub static TOOLS: LazyLock<BTreeMap<String, ToolFacts>> = LazyLock::new(|| {
+    serde_json::from_str(include_str!(concat!(env!("OUT_DIR"), "/impact/tools.json")))
+        .expect("tests validate the embedded data")
+});
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct ToolFacts {
+    pub records_provider_settings: bool,
+    pub tokens: Option<TokenNaming>,
+    pub aliases: BTreeMap<String, String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct TokenNaming {
+    pub packages: BTreeMap<String, String>,
+    pub implicit_modules: Vec<String>,
+    pub native_packages: Vec<String>,
+}
+
+pub struct TypeNames {
+    /// The tool's own name without a version, and the corresponding Terraform name, both folded.
+    pub names: [String; 2],
+    /// Whether its attributes differ from those of the Terraform type.
+    pub is_native: bool,
+}
+
+impl TypeNames {
+    pub fn new(facts: Option<&ToolFacts>, name: &str) -> TypeNames {
+        let token = facts.and_then(|facts| parse_token(facts.tokens.as_ref()?, name));
+        let (own, derived, is_native) = token.unwrap_or_else(|| (name.to_owned(), name.to_owned(), false));
+        let alias = facts.and_then(|facts| facts.aliases.iter().find(|(from, _)| matches_glob(from, &own)));
+        TypeNames { names: [fold_type(&own), fold_type(alias.map_or(&derived, |(_, to)| to))], is_native }
+    }
+
+    /// Resolves a type that may come without a tool, as in a comparison of two documents.
+    pub fn of_any_tool(name: &str) -> TypeNames {
+        let is_token = name.split(':').count() == 3;
+        TypeNames::new(is_token.then(|| TOOLS.values().find(|tool| tool.tokens.is_some())).flatten(), name)
+    }
+
+    pub fn matches(&self, folded_pattern: &str) -> bool {
+        let [own, terraform] = &self.names;
+        matches_glob(folded_pattern, terraform) || folded_pattern == own
+    }
+}
+
+/// Removes all underscores but the first: `aws_s3_bucket` becomes `aws_s3bucket`.
+pub fn fold_type(name: &str) -> String {
+    name.split_once('_')
+        .map_or_else(|| name.to_owned(), |(provider, rest)| format!("{provider}_{}", rest.replace('_', "")))
+}
+
+/// For `aws:s3/bucket:Bucket`, returns `aws:s3:Bucket`, `aws_s3bucket` and whether the package is native.
+fn parse_token(naming: &TokenNaming, token: &str) -> Option<(String, String, bool)> {
+    let [package, module, name] = token.split(':').collect::<Vec<_>>()[..] else { return None };
+    let module = module.split('/').next()?;
+    let scope = format!("{package}:{module}");
+    let provider = naming.packages.get(package).map_or(package, String::as_str);
+    // Terraform names do not repeat the provider or module: `random:index:RandomId`, `azure:keyvault:KeyVault`.
+    let (module, lowercase) = (module.to_ascii_lowercase(), name.to_ascii_lowercase());
+    let noun = lowercase.strip_prefix(provider).unwrap_or(&lowercase);
+    let is_implicit =
+        module == "index" || noun.starts_with(&module) || naming.implicit_modules.contains(&scope);
+    let derived = format!("{provider}_{}{noun}", if is_implicit { "" } else { &module });
+    Some((format!("{scope}:{name}"), derived, naming.native_packages.iter().any(|native| native == package)))
+}
