@@ -49,6 +49,7 @@ export type {
   Finding,
   FindingDetail,
   FixKind,
+  FixWhen,
   Format,
   Grade,
   Group,

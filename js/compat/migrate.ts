@@ -111,11 +111,21 @@ function isLegacy(resource: object): boolean {
 
 function migrateFields(stored: AliasedResource, path: string): Resource {
   if (isLive(stored)) return stored;
-  const resource = migrateLegacyFields(stored, path);
+  const resource = migrateFixes(migrateLegacyFields(stored, path), path);
   if (resource.impact !== undefined) return resource;
   requireObject(resource.verdict, `${path}.verdict`);
   if (resource.happens) requireList(resource.happens.reasons, `${path}.happens.reasons`);
   return { ...resource, impact: path.startsWith("outputs") ? NO_IMPACT : assumedImpact(resource) };
+}
+
+function migrateFixes(resource: Resource, path: string): Resource {
+  const isSpurious = resource.reallyChanges === "no" || resource.reallyChanges === "probably-not";
+  const fixes = mapObjects(resource.fixes, `${path}.fixes`, (fix) => ({
+    ...fix,
+    when: fix.when ?? (isSpurious && fix === resource.fixes[0] ? "recommended" : "if-unintended"),
+    recurring: fix.recurring ?? false,
+  }));
+  return { ...resource, fixes };
 }
 
 function migrateLegacyFields(stored: AliasedResource, path: string): Resource {

@@ -1,10 +1,14 @@
 // The types of a step, which the files of all tools share.
 
-import type { FixFields, FixKind, Grade } from "../generated/types.js";
+import type { FixFields, FixKind, FixWhen, Grade } from "../generated/types.js";
 
 /** A step that a reader can take about a change. */
 export interface Fix {
   kind: FixKind;
+  /** The situation in which the fix applies. */
+  when: FixWhen;
+  /** Whether there is evidence that the change returns in every plan, so that even an update deserves advice. */
+  recurring: boolean;
   /** The resource whose code or state it changes: of a cascade, the root. */
   address: string;
   /** What to do, and what that brings. */

@@ -10,10 +10,10 @@ const OTHER: SnippetTable = { keep: (fix) => [json(fix)] };
 
 /** A step for a reader, out of what the core says of it. */
 export function fixOf(fix: FixFields, tool = ""): Fix {
-  const { kind, address, grade } = fix;
+  const { kind, when, address, grade } = fix;
   const table = SNIPPETS[tool] ?? OTHER;
   const [text, cost = ""] = SENTENCES[kind](fix, table);
-  return { kind, address, text, cost, grade, snippets: table[kind]?.(fix) ?? [] };
+  return { kind, when, recurring: when === "recommended", address, text, cost, grade, snippets: table[kind]?.(fix) ?? [] };
 }
 
 /** The recorded properties. */

@@ -373,7 +373,7 @@ export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "cou
 /**
  * A fix that the user can apply to a planned change.
  */
-export type FixFields = { kind: FixKind, 
+export type FixFields = { kind: FixKind, when: FixWhen, 
 /**
  * The resource to fix. For a cascade, this is the root.
  */
@@ -407,6 +407,11 @@ moves: Array<AddressMove>, };
  * The kind of a fix.
  */
 export type FixKind = "move" | "renumber" | "adopt" | "keep" | "in-place" | "read-early" | "rename" | "return" | "yield" | "ignore" | "untaint" | "plan-again" | "trigger" | "forget" | "forget-instance" | "finish" | "protect";
+
+/**
+ * The situation in which a fix applies.
+ */
+export type FixWhen = "recommended" | "if-unintended" | "if-intended";
 
 /**
  * A property that a fix applies to.

@@ -2,7 +2,7 @@
 
 use crate::model::{Place, ResourceChange};
 use crate::plan::ReviewedPlan;
-use crate::schema::{Fix, FixKind, Grade};
+use crate::schema::{Fix, FixKind, FixWhen, Grade, ReallyChanges};
 
 /// A step that needs nothing but the address.
 pub fn step(plan: &ReviewedPlan, kind: FixKind, index: usize) -> Fix {
@@ -10,6 +10,10 @@ pub fn step(plan: &ReviewedPlan, kind: FixKind, index: usize) -> Fix {
     let Place { module, name, .. } = (tool.parse_address)(address);
     Fix {
         kind,
+        when: match plan.really_changes(index as u32) {
+            ReallyChanges::No | ReallyChanges::ProbablyNot => FixWhen::Recommended,
+            _ => FixWhen::IfUnintended,
+        },
         address: address.clone(),
         r#type: r#type.clone(),
         name,

@@ -5,11 +5,12 @@ use crate::explain::SecretTexts;
 use crate::schema::{
     Action, AddressMove, Affected, Affects, AlignedElements, Because, CallEnd, CanonicalValues, Cause,
     CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty, Classification, Counts, Diagnostic,
-    DiffKind, Embedded, Event, Evidence, FieldAction, Finding, FindingDetail, Fix, FixKind, FixedProperty,
-    Format, Grade, Group, Happens, Impact, InnerRule, Input, Link, LinkKind, MovedElement, Outcome, PathStep,
-    PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder, Report, Resource,
-    SettledBy, Settlement, Severity, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary,
-    TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueType, Verdict,
+    DiffKind, Embedded, Event, Evidence, FieldAction, Finding, FindingDetail, Fix, FixKind, FixWhen,
+    FixedProperty, Format, Grade, Group, Happens, Impact, InnerRule, Input, Link, LinkKind, MovedElement,
+    Outcome, PathStep, PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder,
+    Report, Resource, SettledBy, Settlement, Severity, ShownValue, Stack, Stake, SuggestedOutcomes,
+    Suggestion, Summary, TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueType,
+    Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -80,7 +81,7 @@ macro_rules! without_names {
 
 without_names! {
     bool u32 &'static str
-    Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind Format Grade Input LinkKind ProviderMethod Range
+    Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind FixWhen Format Grade Input LinkKind ProviderMethod Range
     ReallyChanges ReplaceOrder SettledBy Severity Summary Tool ValueType
     CanonicalValues Evidence ShownValue TextPart
 }
@@ -177,7 +178,7 @@ structs! {
     Finding: id path steps kind old new remote side class cause action reason forces_replace consequence settled_by embedded message
         group suggestion really_changes evidence;
     FindingDetail: canonical text inner alignment;
-    Fix: kind address r#type name module other grade properties moves;
+    Fix: kind when address r#type name module other grade properties moves;
     Group: id path cause message findings total forces_replace moved keys suggestion really_changes evidence old new;
     Link: from property kind;
     MovedElement: from to matched_by;

@@ -47,12 +47,26 @@ words! { (test)
     }
 }
 
+words! { (test)
+    /// The situation in which a fix applies.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum FixWhen {
+        /// The change is spurious or avoidable, and the fix removes it.
+        Recommended = "recommended",
+        /// The change is real or undecidable, and the fix keeps the current object.
+        IfUnintended = "if-unintended",
+        /// The fix makes an intended replacement safe.
+        IfIntended = "if-intended",
+    }
+}
+
 /// A fix that the user can apply to a planned change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[cfg_attr(test, ts(rename = "FixFields"))]
 pub struct Fix {
     pub kind: FixKind,
+    pub when: FixWhen,
     /// The resource to fix. For a cascade, this is the root.
     pub address: String,
     pub r#type: String,

@@ -279,6 +279,8 @@ const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
   fixes: list(
     object<Fix>({
       kind: text as Read<Fix["kind"]>,
+      when: oneOf("recommended", "if-unintended", "if-intended"),
+      recurring: flag,
       address: text,
       text,
       cost: text,
