@@ -96,10 +96,10 @@ export type {
   WordDescription,
 } from "./generated/types.js";
 export { plansToMarkdown } from "./markdown/compared-plans.js";
-export { toMarkdown } from "./markdown/report.js";
+export { type MarkdownOptions, toMarkdown } from "./markdown/report.js";
 export { toPython, toTypeScript } from "./normalizer/normalizer.js";
 export type { DiffResult, Options, PlanOptions, RuleSet, RuleWord, Words } from "./options.js";
-export { toText } from "./plain/report.js";
+export { type TextOptions, toText } from "./plain/report.js";
 export type {
   ChangedProperty,
   Comparison,

@@ -1,13 +1,12 @@
 // Two plans, one made before the configuration was changed and one after: what became of everything that either destroys.
 // Where the two do not say it, nothing is taken for safe.
 
+import { happensTo, hasPlanErrors, isPast } from "./actions.js";
 import type { Diagnostic, Input } from "./generated/types.js";
 import { isDestroyed, isLost } from "./impact.js";
 import { priorAttributes, withSecretsOf } from "./lazy-report.js";
 import type { PlainPlan, Resource } from "./report.js";
 import { toolOf } from "./stacks.js";
-import { happensTo, isPast } from "./text/answer.js";
-import { isIncomplete } from "./text/plan.js";
 import { isLess } from "./text/verdict.js";
 
 /**
@@ -99,14 +98,14 @@ function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
 
 /** Whether a text is a plan for sure, and no resource with a property that looks like an empty one. */
 export const isOfTool = (plan: PlainPlan): boolean =>
-  toolOf(plan)?.cli != null && (plan.resources.length > 0 || !isIncomplete(plan));
+  toolOf(plan)?.cli != null && (plan.resources.length > 0 || !hasPlanErrors(plan));
 
 /** The first that holds is told. */
 const OBSTACLES: readonly (readonly [Obstacle, (old: PlainPlan, now: PlainPlan) => boolean])[] = [
   ["refused", (old, now) => old.format === "refused" || now.format === "refused"],
   ["other-tool", (old, now) => toolOf(old)?.id !== toolOf(now)?.id],
   ["other-stack", (old, now) => areStrangers(old, now) || haveOtherObjects(old, now)],
-  ["incomplete", (old, now) => isIncomplete(old) || isIncomplete(now)],
+  ["incomplete", (old, now) => hasPlanErrors(old) || hasPlanErrors(now)],
   ["applied", wasApplied],
 ];
 

@@ -19,6 +19,7 @@ export default defineConfig(({ mode }) => {
     publicDir: false as const,
     logLevel: "warn" as const,
     plugins: [withTextBeside()],
+    ssr: { noExternal: ["diff"] },
     build: {
       target: "es2022",
       outDir: path("../dist/package"),

@@ -7,7 +7,9 @@ import { plansToMarkdown } from "../markdown/compared-plans.js";
 import { toMarkdown } from "../markdown/report.js";
 import { bySeverity, type DocumentNames, diagnosticText } from "../plain/diagnostics.js";
 import { COLUMNS, rendered } from "../plain/lines.js";
-import { asText, plansText } from "../plain/report.js";
+import { renderText } from "../plain/report.js";
+import { comparedPlansView } from "../view/compared-plans.js";
+import { reportView } from "../view/report.js";
 import { displayName } from "./documents.js";
 import { EXIT, type Exit, UserError } from "./exit.js";
 import { passGate } from "./gate.js";
@@ -53,8 +55,11 @@ function printed(shown: Reports["shown"], { output }: Request, names: DocumentNa
   if (output === "markdown") return [isAboutPlans ? plansToMarkdown(shown) : toMarkdown(shown)];
   if ((isAboutPlans ? shown.obstacle : shown.format) !== "refused") {
     const { columns = COLUMNS } = process.stdout;
-    const lines = isAboutPlans ? plansText(shown, names) : asText(shown, names);
-    return [rendered(lines, isColoured(process.stdout, process.env), columns)];
+    const view = isAboutPlans ? comparedPlansView(shown) : reportView(shown);
+    const color = isColoured(process.stdout, process.env);
+    return [
+      renderText(view, { color, columns, names, verboseHint: "Use --verbose to show hidden details." }),
+    ];
   }
   printError(bySeverity(shown.diagnostics).map((each) => diagnosticText(each, names)));
   return [];

@@ -8,7 +8,7 @@ import { checkSchema, migrateReport, migrateResource } from "./migrate.js";
 /**
  * Renders a report as Markdown for a pull request or ticket. Keys and values are escaped, and masked values stay masked.
  *
- * @param limit Maximum length in UTF-16 code units. Rows that do not fit are counted.
+ * @param options The options, or only the length limit.
  */
 export const toMarkdown: typeof api.toMarkdown = (report, ...rest) =>
   api.toMarkdown(migrateReport(report), ...rest);
@@ -16,7 +16,7 @@ export const toMarkdown: typeof api.toMarkdown = (report, ...rest) =>
 /**
  * Renders a report, or one resource of a plan, as the command line prints it.
  *
- * @param columns Line width. Lines are not wrapped by default.
+ * @param options The options, or only the line width.
  */
 export const toText: typeof api.toText = (subject, ...rest) =>
   api.toText(

@@ -13,7 +13,16 @@ export function fixOf(fix: FixFields, tool = ""): Fix {
   const { kind, when, address, grade } = fix;
   const table = SNIPPETS[tool] ?? OTHER;
   const [text, cost = ""] = SENTENCES[kind](fix, table);
-  return { kind, when, recurring: when === "recommended", address, text, cost, grade, snippets: table[kind]?.(fix) ?? [] };
+  return {
+    kind,
+    when,
+    recurring: when === "recommended",
+    address,
+    text,
+    cost,
+    grade,
+    snippets: table[kind]?.(fix) ?? [],
+  };
 }
 
 /** The recorded properties. */

@@ -1,25 +1,13 @@
-// The Markdown of two plans. It stands apart from that of a report, which the page loads: the page compares no plans.
-
 import type { ComparedPlans } from "../compared-plans.js";
-import { toldPlans } from "../text/compared-plans.js";
-import { changesSection } from "./plan.js";
-import { NOTATION } from "./quote.js";
-import { joinWithin, LIMIT, list, notes } from "./sections.js";
+import { comparedPlansView } from "../view/compared-plans.js";
+import { type MarkdownOptions, renderMarkdown } from "./report.js";
 
 /**
- * What `comparePlans` found as Markdown for a pull request or a ticket: what is destroyed only now, what still is, and what is gone.
- * Names and values form no link, mention or markup, as in `toMarkdown`.
+ * Renders the result of `comparePlans` as Markdown: the destructive changes that are new, remaining and resolved.
  *
- * @param limit UTF-16 code units that the text has at most. Rows that do not fit are counted.
+ * @param options The options, or only the length limit.
  */
-export function plansToMarkdown(plans: ComparedPlans, limit: number = LIMIT): string {
-  const { opening, parts, gone } = toldPlans(plans, NOTATION);
-  const others = parts.flatMap(({ plan }) => plan.others);
-  const sections = [
-    ...parts.map(({ name, plan }) => changesSection(name, plan)),
-    list("Besides", others, ["count", "counts"], (line) => line),
-    list("Gone", gone, ["loss", "losses"], (line) => line),
-    notes(plans.diagnostics),
-  ];
-  return joinWithin([`${opening}\n`], sections, limit);
+export function plansToMarkdown(plans: ComparedPlans, options: MarkdownOptions | number = {}): string {
+  const settings: MarkdownOptions = typeof options === "number" ? { limit: options } : options;
+  return renderMarkdown(comparedPlansView(plans, settings), settings);
 }

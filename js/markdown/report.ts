@@ -1,116 +1,77 @@
-import type { Finding, ShownValue } from "../generated/types.js";
-import type { PlainReport, Resource } from "../report.js";
-import { isWholePlan, resourcesOf, spellingsOf } from "../resources.js";
-import {
-  type Difference,
-  diagnosisOf,
-  differencesOf,
-  differenceText,
-  offeredSuggestion,
-  suggestionText,
-} from "../text/differences.js";
-import { labelOf } from "../text/labels.js";
-import { outcomeLine, pairSummary } from "../text/pair-summary.js";
-import { unlessEmpty } from "../text/strings.js";
-import { countsLine, outcomeText } from "../text/verdict.js";
-import { planMarkdown } from "./plan.js";
-import { NOTATION, shortCell } from "./quote.js";
-import { joinWithin, LIMIT, list, notes, type Section } from "./sections.js";
+// Renders the view model as a pull request comment.
 
-const REFUSED = "**Not compared:** a document could not be read.\n";
+import type { Diagnostic } from "../generated/types.js";
+import type { PlainReport } from "../report.js";
+import { capitalised, pluralize } from "../text/strings.js";
+import { diagnosticMessage, diagnosticPosition } from "../view/diagnostics.js";
+import { reportView } from "../view/report.js";
+import { fromMarkup } from "../view/rich-text.js";
+import type { ReportView } from "../view/types.js";
+import { inline, marker } from "./escape.js";
+import { fitBlocks, type MarkdownBlock } from "./layout.js";
+import { comparisonBlocks } from "./pair.js";
+import { planBlocks } from "./plan.js";
+
+/** GitHub allows 65,536 characters in a comment. The rest is left for text that the caller adds. */
+const DEFAULT_LIMIT = 60_000;
+
+/** Options of `toMarkdown` and `plansToMarkdown`. */
+export interface MarkdownOptions {
+  /** Names the report in its heading and in the hidden marker on its first line, `<!-- whyreplace:TITLE -->`. */
+  title?: string | undefined;
+  /** Shows every changed resource, attribute and fix that fits within the limit. */
+  verbose?: boolean | undefined;
+  /** The maximum length in UTF-16 code units. Defaults to 60,000. Rows that do not fit are counted. */
+  limit?: number | undefined;
+}
 
 /**
- * The report as Markdown for a pull request or a ticket: the verdict, its causes, a table of the differences, and what
- * is suggested; of a plan what it comes to, then each resource that changes, the most dangerous first. Keys and values of the
- * documents are shown and never act: they form no link, mention, markup or cell. What is masked stays masked.
+ * Renders a report as Markdown for a pull request or ticket. Keys and values are escaped, and sensitive values stay redacted.
  *
- * @param limit UTF-16 code units that the text has at most. Rows that do not fit are counted.
+ * @param options The options, or only the length limit.
  */
-export function toMarkdown(report: PlainReport, limit: number = LIMIT): string {
-  const remarks = notes(report.diagnostics);
-  if (report.format === "refused") return joinWithin([REFUSED], [remarks], limit);
-  if (isWholePlan(report)) return planMarkdown(report, limit);
-  const isIdentical = "identical" in report && report.identical;
-  const openings = resourcesOf(report).flatMap((resource) => openingsOf(resource, isIdentical));
-  const spellings = list(
-    "Notation only",
-    spellingsOf(report),
-    ["value", "values"],
-    ({ path, old, new: now }) => `${shortCell(path)}: ${value(old)} → ${value(now)}`,
-  );
-  return joinWithin(openings, [...resourcesOf(report).flatMap(sectionsOf), spellings, remarks], limit);
+export function toMarkdown(report: PlainReport, options: MarkdownOptions | number = {}): string {
+  const settings: MarkdownOptions = typeof options === "number" ? { limit: options } : options;
+  return renderMarkdown(reportView(report, settings), settings);
 }
 
-/** What it comes to, and the verdict alone where there is no room for that. */
-function openingsOf(resource: Resource, isIdentical: boolean): string[] {
-  const { headline, explanation, outcomes, fix } = pairSummary(
-    resource,
-    differencesOf(resource),
-    NOTATION,
-    isIdentical,
-  );
-  const paragraphs = [
-    `**${headline}.** ${explanation}`.trimEnd(),
-    `**Verdict.** ${outcomes.map(outcomeLine).join(". ")}.`,
-    ...unlessEmpty(fix).map((text) => `**Fix.** ${text}.`),
-  ];
-  return [`${paragraphs.join("\n\n")}\n`, `**${outcomeText(resource.verdict)}**\n`];
+/** @internal */
+export function renderMarkdown(
+  view: ReportView,
+  { title = "", limit = DEFAULT_LIMIT }: MarkdownOptions,
+): string {
+  const body = view.kind === "plan" ? planBlocks(view) : view.comparisons.flatMap(comparisonBlocks);
+  const header = `${marker(title)}### ${heading(view, inline([title]))}\n`;
+  return fitBlocks(header, [...body, ...diagnosticBlocks(view)], limit);
 }
 
-function sectionsOf(resource: Resource): Section[] {
-  const differences = differencesOf(resource);
-  const causes = differences.filter(({ forcesReplace }) => forcesReplace);
-  const others = differences.filter(({ forcesReplace }) => !forcesReplace);
-  const noun = ["difference", "differences"] as const;
-  const lines = unlessEmpty(countsLine(resource));
-  const isThreeWay = resource.findings.some(({ action }) => action !== null);
-  const columns = ["Path", "Old", "New", ...(isThreeWay ? ["Remote", "Action"] : []), "Diagnosis"];
+function heading(view: ReportView, title: string): string {
+  if (view.kind === "plan") {
+    const { subject, headline } = view.summary;
+    return `${title && `${title} · `}${subject}: ${headline}`;
+  }
+  const headline = view.comparisons.map((comparison) => comparison.headline).join("; ");
+  return `${title && `${title} · `}${headline || "The input could not be read"}`;
+}
+
+function diagnosticBlocks({ diagnostics: { items, omitted } }: ReportView): MarkdownBlock[] {
+  const rest = omitted === 0 ? [] : [`- Not shown: ${pluralize(omitted, "similar diagnostic")}.\n`];
   return [
-    list("What forces the replacement", causes, ["cause", "causes"], withSuggestion),
     {
-      head: `\n### Differences\n\n| ${columns.join(" | ")} |\n|${" --- |".repeat(columns.length)}\n`,
-      count: differences.length,
-      noun,
-      row: (index) => (differences[index] === undefined ? "" : row(differences[index], isThreeWay)),
+      kind: "error",
+      open: "#### Errors\n\n",
+      rows: items.filter(({ severity }) => severity === "error").map(diagnosticItem),
     },
-    list(causes.length > 0 ? "What else differs" : "What they are", others, noun, withSuggestion),
-    list("Counts", lines, ["line of counts", "lines of counts"], (line) => line),
+    {
+      kind: "note",
+      open: "#### Notes\n\n",
+      rows: [...items.filter(({ severity }) => severity !== "error").map(diagnosticItem), ...rest],
+    },
   ];
 }
 
-/** One line of the table. */
-function row(difference: Difference, isThreeWay: boolean): string {
-  const { path, finding, group } = difference;
-  const cells = [
-    path === "" ? "(the whole document)" : shortCell(path),
-    ...(finding === undefined
-      ? [group.old, group.new].map((side) => (side === null ? "see below" : value(side)))
-      : [finding.old, finding.new, ...(isThreeWay ? [finding.remote] : [])].map(value)),
-    ...(isThreeWay ? [actionOf(finding)] : []),
-    labelOf(diagnosisOf(difference)) + (difference.forcesReplace ? ", **forces the replacement**" : ""),
-  ];
-  return `| ${cells.join(" | ")} |\n`;
-}
-
-/** What a difference of three sides asks for, and why. */
-function actionOf(finding: Finding | undefined): string {
-  const { action, reason } = finding ?? {};
-  if (action === null || action === undefined) return "";
-  return reason === null || reason === undefined ? action : `${action}: ${shortCell(reason)}`;
-}
-
-/** A value as written, and its type. Layout between values is no content. */
-function value(shown: ShownValue | null): string {
-  if (shown === null) return "missing";
-  const { type, text, masked } = shown;
-  if (masked !== null || text === null) return type === "secret" ? "masked" : `masked ${type}`;
-  if (type === "unknown") return "known after the apply";
-  return `${shortCell(text.replace(/\s*[\n\r]\s*/g, " "))} ${type}`;
-}
-
-/** What a difference is, and the rule that would settle it. */
-function withSuggestion(difference: Difference): string {
-  const suggestion = offeredSuggestion(difference);
-  const more = suggestion === null ? "" : `\n  - ${suggestionText(suggestion, NOTATION)}`;
-  return differenceText(difference, NOTATION) + more;
+function diagnosticItem(diagnostic: Diagnostic): string {
+  const { severity, document } = diagnostic;
+  const message = inline(fromMarkup(diagnosticMessage(diagnostic)));
+  return `- ${capitalised(severity)} (${document}${diagnosticPosition(diagnostic)}): ${message}\n`;
 }

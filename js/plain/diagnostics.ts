@@ -1,23 +1,16 @@
-import type { Diagnostic, Input, Severity } from "../generated/types.js";
+import type { Diagnostic, Input } from "../generated/types.js";
+import { diagnosticMessage, diagnosticPosition } from "../view/diagnostics.js";
 
-const SEVERITY = { error: 0, warning: 1, note: 2 } satisfies Record<Severity, number>;
+export { bySeverity } from "../view/diagnostics.js";
 
-/** Errors first. */
-export function bySeverity(diagnostics: readonly Diagnostic[]): Diagnostic[] {
-  return [...diagnostics].sort((a, b) => SEVERITY[a.severity] - SEVERITY[b.severity]);
-}
-
-/** What documents are called; one without a name has no places. */
+/** The display name of each input, usually its file name. */
 export type DocumentNames = Partial<Record<Input, string | undefined>>;
 
-/** A diagnostic in one line: how much it matters, where, and what. Without a name of the document it has no place. */
-export function diagnosticLine({ severity, range, message, notes }: Diagnostic, name: string): string {
-  const place = range === null ? "" : `, line ${range.start.line}, column ${range.start.column}`;
-  const sentences = [message, ...notes].map((each) => (/[.?]$/.test(each) ? each : `${each}.`));
-  return `${severity}: ${name}${place}: ${sentences.join(" ")}`;
-}
+/** Formats a diagnostic as `SEVERITY: NAME, POSITION: MESSAGE`. */
+export const diagnosticLine = (diagnostic: Diagnostic, name: string): string =>
+  `${diagnostic.severity}: ${name}${diagnosticPosition(diagnostic)}: ${diagnosticMessage(diagnostic)}`;
 
-/** A diagnostic; of a document that was put together its place says nothing. */
+/** An input without a name may have been merged from several files, so its positions are omitted. */
 export function diagnosticText(diagnostic: Diagnostic, names: DocumentNames): string {
   const name = names[diagnostic.document];
   return name === undefined

@@ -1,71 +1,81 @@
-// Lines of plain text, for a terminal or a log.
+// Styled lines for a terminal or log.
 
 import { withNamedCharacters } from "../text/strings.js";
+import type { RichText } from "../view/types.js";
 
-/** How a stretch of a line looks on a terminal that has colours. */
-export type Style = "strong" | "faint" | "danger" | "change" | "create" | "unchanged" | "code";
+const SGR = {
+  bold: "1",
+  dim: "2",
+  red: "31",
+  green: "32",
+  yellow: "33",
+  cyan: "36",
+  danger: "1;31",
+  warning: "1;33",
+  deleted: "7;31",
+  inserted: "7;32",
+};
 
-/** A text, whoever wrote it, and how it looks. */
+export type Style = keyof typeof SGR;
+
 export type Piece = string | { text: string; style: Style };
 
 export type Line = readonly Piece[];
 
-const SGR = {
-  strong: "1",
-  faint: "2",
-  danger: "1;31",
-  change: "1;33",
-  create: "1;32",
-  unchanged: "1;36",
-  code: "36",
-} satisfies Record<Style, string>;
-
-/** Columns of a report, where no terminal says how many it has. */
+/** The line width if the terminal reports none. */
 export const COLUMNS = 80;
 
-/** Code is copied as it stands; any other line takes as many as it needs, each but the first with its indentation and two blanks more. */
-function wrapped(line: Line, columns: number): Line[] {
-  if (line.some((piece) => typeof piece !== "string" && piece.style === "code")) return [line];
-  const words = line.flatMap((piece) => {
-    const { text, style } = typeof piece === "string" ? { text: piece, style: undefined } : piece;
-    return (text.match(/\s+|\S+/g) ?? []).map(
-      (word): Piece => (style === undefined ? word : { text: word, style }),
-    );
-  });
-  const textOf = (piece: Piece) => (typeof piece === "string" ? piece : piece.text);
-  const text = line.map(textOf).join("");
-  const indent = /^\s*/.exec(text)?.[0] ?? "";
-  // What belongs to a list hangs behind its mark; a paragraph does not.
-  const hanging = /^(?:\s|[±~+.-] )/.test(text) ? `${indent}  ` : "";
-  const lines: Piece[][] = [[]];
-  let width = 0;
-  for (const word of words) {
-    const text = textOf(word);
-    if (width + text.length > columns && width > indent.length + 2 && text.trim() !== "") {
-      // The blanks before it stand at no end of a line.
-      lines.at(-1)?.pop();
-      lines.push([hanging]);
-      width = hanging.length;
-    }
-    lines.at(-1)?.push(word);
-    width += text.length;
+export const styled = (style: Style, text: string): Piece => ({ text, style });
+
+const textOf = (piece: Piece): string => (typeof piece === "string" ? piece : piece.text);
+
+export const widthOf = (line: Line): number => line.reduce((width, piece) => width + textOf(piece).length, 0);
+
+export const indent = (lines: readonly Line[], depth: number): Line[] =>
+  lines.map((line) => (widthOf(line) === 0 ? [] : [" ".repeat(depth), ...line]));
+
+/** Separates the blocks that are not empty with blank lines. */
+export const paragraphs = (blocks: readonly (readonly Line[])[]): Line[] =>
+  blocks.flatMap((lines) => (lines.length === 0 ? [] : [[], ...lines])).slice(1);
+
+export const richLine = (text: RichText, style?: Style): Line =>
+  text.map((part) =>
+    typeof part !== "string" ? styled("cyan", part.code) : style ? styled(style, part) : part,
+  );
+
+/** Wraps prose at spaces. Code is never split, so that it can be copied. */
+export function wrap(line: Line, columns: number, hanging: Piece = "  "): Line[] {
+  if (widthOf(line) <= columns) return [line];
+  const [first = [], ...rest] = wordsOf(line);
+  const lines = [first];
+  for (const word of rest) {
+    const current = lines.at(-1) ?? [];
+    if (widthOf(current) + 1 + widthOf(word) > columns) lines.push([hanging, ...word]);
+    else current.push(" ", ...word);
   }
   return lines;
 }
 
-/** The lines as text. Whatever is in a piece, no control character of it gets to the terminal. */
-export function rendered(
-  lines: readonly Line[],
-  isColoured: boolean,
-  columns = Number.POSITIVE_INFINITY,
-): string {
-  const piece = (each: Piece) => {
-    if (typeof each === "string") return withNamedCharacters(each);
-    const text = withNamedCharacters(each.text);
-    return isColoured ? `\u001b[${SGR[each.style]}m${text}\u001b[0m` : text;
+function wordsOf(line: Line): Piece[][] {
+  const words: Piece[][] = [[]];
+  for (const piece of line) {
+    const style = typeof piece === "string" ? undefined : piece.style;
+    const parts = style === "cyan" ? [textOf(piece)] : textOf(piece).split(" ");
+    for (const [index, text] of parts.entries()) {
+      if (index > 0) words.push([]);
+      words.at(-1)?.push(style ? styled(style, text) : text);
+    }
+  }
+  return words;
+}
+
+/** Joins lines into text. Control characters in the content never reach the terminal. */
+export function rendered(lines: readonly Line[], color: boolean): string {
+  const render = (piece: Piece) => {
+    const text = withNamedCharacters(textOf(piece));
+    return color && text !== "" && typeof piece !== "string"
+      ? `\u001b[${SGR[piece.style]}m${text}\u001b[0m`
+      : text;
   };
-  return lines
-    .flatMap((line) => wrapped(line, columns))
-    .map((line) => `${line.map(piece).join("")}\n`)
-    .join("");
+  return lines.map((line) => `${line.map(render).join("")}\n`).join("");
 }

@@ -1,36 +1,43 @@
-// The differences of a resource in the order in which they are shown, and the sentences about them.
+// Groups and orders the findings of a resource.
 
 import type { Classification, Finding, Group, SettledBy, Suggestion } from "../generated/types.js";
 import type { Resource } from "../report.js";
 import { isCleared, type LabelFields } from "./labels.js";
 
-/** A difference as a person counts them: a finding, or a group of findings. */
+/** A finding, or a group of findings that count as one difference. */
 export type Difference = {
   path: string;
-  /** Of a group that of its first finding. */
+  /** For a group, the class of its first finding. */
   class: Classification;
   forcesReplace: boolean;
   findings: readonly Finding[];
 } & ({ finding: Finding; group?: undefined } | { group: Group; finding?: undefined });
 
-/** In the order of the report, groups in place of their findings. */
+/** Returns the differences in report order, with each group in place of its findings. */
 export function differencesIn({ findings, groups }: Pick<Resource, "findings" | "groups">): Difference[] {
   const differences: Difference[] = [];
   const byId = new Map(groups.map((group) => [group.id, { group, findings: [] as Finding[] }]));
   for (const finding of findings) {
     const grouped = finding.group === null ? undefined : byId.get(finding.group);
     if (grouped === undefined) {
-      differences.push({ ...placeOf(finding), class: finding.class, finding, findings: [finding] });
+      differences.push(differenceOf(finding));
     } else if (grouped.findings.push(finding) === 1) {
-      differences.push({ ...placeOf(grouped.group), class: finding.class, ...grouped });
+      differences.push({ ...commonFields(grouped.group), class: finding.class, ...grouped });
     }
   }
   return differences;
 }
 
-const placeOf = ({ path, forcesReplace }: Finding | Group) => ({ path, forcesReplace });
+export const differenceOf = (finding: Finding): Difference => ({
+  ...commonFields(finding),
+  class: finding.class,
+  finding,
+  findings: [finding],
+});
 
-/** Whether a difference is shown before another one: less comes first. */
+const commonFields = ({ path, forcesReplace }: Finding | Group) => ({ path, forcesReplace });
+
+/** Lower ranks are shown first. */
 export const displayRank = (difference: Difference) =>
   difference.forcesReplace ? 0 : CLASS_RANK[difference.class];
 
@@ -39,7 +46,7 @@ const CLASS_RANK = { real: 1, unknown: 1, masked: 1, spurious: 2, ignored: 2 } s
   number
 >;
 
-/** What forces the replacement first, then what is real or open, then what was settled. */
+/** Returns the causes of replacement first, then real or undecided differences, then resolved ones. */
 export function differencesOf(resource: Pick<Resource, "findings" | "groups">): Difference[] {
   return differencesIn(resource).sort((a, b) => displayRank(a) - displayRank(b));
 }
@@ -65,7 +72,7 @@ export function differenceText({ path, finding, group }: Difference, { code, pro
   return prose(message, path) + settled;
 }
 
-/** The rule that would settle a difference. */
+/** The rule that would resolve a difference. */
 export function suggestionOf({ finding, group }: Difference): Suggestion | null {
   return (finding ?? group).suggestion;
 }

@@ -1,33 +1,33 @@
-// What strings of others need before they can be shown.
+// String helpers for messages and untrusted text.
 
-/** Control, format and unassigned characters, and other blanks than the plain one. */
+/** Control, format and unassigned characters, and whitespace other than a space. */
 export const HIDDEN = /[\p{C}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]|(?! )\p{Zs}/gu;
 
-/** A text in which what cannot be seen, or moves what can, is named: `U+202E`. */
+/** Replaces invisible and bidirectional control characters with their code points, such as `U+202E`. */
 export function withNamedCharacters(text: string): string {
   return text.replace(HIDDEN, codePoint);
 }
 
-/** A character by its number. */
+/** Formats a character as `U+XXXX`. */
 export function codePoint(character: string): string {
   return `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 }
 
-/** The start of a text, and how many characters were left out. */
+/** A prefix of a string, and the number of characters after it. */
 export interface TextStart {
   text: string;
   more: number;
 }
 
-/** The first characters of a text, never half of one. */
-export function startOf(text: string, most: number): TextStart {
-  if (text.length <= most) return { text, more: 0 };
-  const splits = /[\uD800-\uDBFF]/.test(text.charAt(most - 1));
-  const head = text.slice(0, splits ? most - 1 : most);
+/** Truncates a string without splitting a surrogate pair. */
+export function startOf(text: string, limit: number): TextStart {
+  if (text.length <= limit) return { text, more: 0 };
+  const splits = /[\uD800-\uDBFF]/.test(text.charAt(limit - 1));
+  const head = text.slice(0, splits ? limit - 1 : limit);
   return { text: head, more: countCharacters(text, head.length) };
 }
 
-/** How many characters stand from `from` on; a pair of surrogates is one. */
+/** Counts the code points from an offset to the end. */
 function countCharacters(text: string, from: number): number {
   let count = 0;
   for (let index = from; index < text.length; index++) {
@@ -36,7 +36,7 @@ function countCharacters(text: string, from: number): number {
   return count;
 }
 
-/** The text, unless it is empty. */
+/** For `flatMap`: drops an empty string. */
 export const unlessEmpty = (text: string): string[] => (text === "" ? [] : [text]);
 
 /** `a`, `a and b`, `a, b and c`. */
@@ -45,10 +45,17 @@ export function joined(texts: readonly string[]): string {
   return texts.length < 2 ? last : `${texts.slice(0, -1).join(", ")} and ${last}`;
 }
 
-/** The first texts of a list; the others are counted: `5 more`, and behind it what they are. */
-export function firstOf(texts: readonly string[], most: number, what = ""): string[] {
-  const more = texts.length - most;
-  return [...texts.slice(0, most), ...(more > 0 ? [`${more} more${what}`] : [])];
+/** Returns the first `limit` strings, followed by a count such as `5 more` with an optional suffix. */
+export function firstOf(texts: readonly string[], limit: number, suffix = ""): string[] {
+  const more = texts.length - limit;
+  return [...texts.slice(0, limit), ...(more > 0 ? [`${more} more${suffix}`] : [])];
 }
 
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Formats a number with its noun: "1 key", "2 keys". */
+export const pluralize = (count: number, singular: string, plural = `${singular}s`): string =>
+  `${count} ${count === 1 ? singular : plural}`;
+
+/** Adds a final period unless the text already ends a sentence. */
+export const withPeriod = (text: string): string => (/[.?!:]$/.test(text) ? text : `${text}.`);

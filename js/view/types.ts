@@ -42,6 +42,8 @@ export interface PlanAlert {
   text: RichText;
   /** The resources concerned, one line for each group. */
   details: RichText[];
+  /** The IDs of the resources whose impact `details` describes by name. */
+  resources: number[];
 }
 
 /** Totals and alerts. They always cover the whole plan, however many rows are shown. */
@@ -77,6 +79,8 @@ export interface ResourceHeading {
 /** A resource that changes only because another one does. */
 export interface DependentView extends ResourceHeading {
   cause: RichText;
+  /** The attributes that reference the other resource. May be empty. */
+  via: RichText;
 }
 
 /** The explanation of one resource, which may represent similar ones. */
@@ -155,6 +159,8 @@ export interface AdviceView {
   /** "Fix", "If unintended" or "If intended". */
   label: string;
   recommended: boolean;
+  /** Whether the report has already shown this code for another resource. */
+  repeated: boolean;
   /** A few words for a table cell. */
   summary: RichText;
   text: RichText;

@@ -1,0 +1,31 @@
+// Predicates over the planned action on a resource.
+
+import type { Event, Happens } from "./generated/types.js";
+import type { PlainPlan, Resource } from "./report.js";
+
+/** Returns the planned action or, if the input has none, the action that the values imply. */
+export function happensTo({ happens, verdict }: Pick<Resource, "happens" | "verdict">): Happens {
+  return happens ?? { action: verdict.action, certainty: verdict.certainty, order: null, reasons: [] };
+}
+
+/** Whether the change has already happened, as in a comparison of two states. */
+export const isPast = (resource: Pick<Resource, "happens" | "verdict">): boolean =>
+  happensTo(resource).certainty === "past";
+
+export const hasAction = (resource: Resource): boolean =>
+  !["no-op", "read"].includes(happensTo(resource).action);
+
+/** Whether an existing object is updated, replaced or deleted. */
+export const modifiesObject = (resource: Resource): boolean =>
+  ["update", "replace", "delete"].includes(happensTo(resource).action);
+
+/** Whether there is evidence that no value really changes. This analyzes every finding of the resource. */
+export const isAvoidable = ({ reallyChanges }: Pick<Resource, "reallyChanges">): boolean =>
+  reallyChanges === "no" || reallyChanges === "probably-not";
+
+export const hasEvent = ({ because }: Resource, wanted: Event): boolean =>
+  because.some(({ event }) => event === wanted);
+
+/** Whether the plan failed, or part of it could not be read. */
+export const hasPlanErrors = ({ diagnostics }: PlainPlan): boolean =>
+  diagnostics.some(({ document, severity }) => document === "plan" && severity === "error");

@@ -1,0 +1,122 @@
+// Selects the advice for a change. Most changes are intended, so only recommended fixes come with code by default.
+
+import { happensTo, isAvoidable, isPast } from "../actions.js";
+import type { Fix, Snippet } from "../fixes/fix.js";
+import { isLost } from "../impact.js";
+import type { Resource } from "../report.js";
+import { pluralize } from "../text/strings.js";
+import { groupBy } from "./collections.js";
+import { dataRisk } from "./impact.js";
+import { limitOf } from "./limits.js";
+import type { CascadeGroup } from "./outline.js";
+import { fromMarkup, joinRich } from "./rich-text.js";
+import type { AdviceView, ViewOptions } from "./types.js";
+
+export interface AdviceOptions extends ViewOptions {
+  /** The snippets that the report has already shown. Applying one twice can fail or move the wrong object. */
+  shownSnippets?: Set<string>;
+}
+
+const LABEL = {
+  recommended: "Fix",
+  "if-unintended": "If unintended",
+  "if-intended": "If intended",
+} satisfies Record<Fix["when"], string>;
+
+const SUMMARY = {
+  move: "declare the rename",
+  renumber: "move the shifted instances",
+  adopt: "import it as the new type",
+  keep: "restore the previous value",
+  "in-place": "allow an in-place update",
+  "read-early": "remove `depends_on`",
+  rename: "use the other attribute",
+  return: "return the value from the provider",
+  yield: "manage the setting in one place",
+  ignore: "ignore changes to the attribute",
+  untaint: "untaint the resource",
+  "plan-again": "plan again without the option",
+  trigger: "narrow the trigger",
+  forget: "remove it from state instead",
+  "forget-instance": "remove it from state instead",
+  finish: "apply to finish the replacement",
+  protect: "prevent its destruction",
+  "keep-data": "migrate the data first",
+} satisfies Record<AdviceView["kind"], string>;
+
+export function adviceFor(group: CascadeGroup, options: AdviceOptions): AdviceView[] {
+  const [{ root }] = group;
+  if (isPast(root)) return [];
+  const fixes = options.verbose ? root.fixes : defaultFixes(group);
+  const advice = fixes.map((fix) => fixView(fix, group, options));
+  return fixes.some(({ when }) => when === "if-intended") ? advice : [...advice, ...migrationAdvice(root)];
+}
+
+function defaultFixes([{ root, dependents }]: CascadeGroup): Fix[] {
+  const first = (wanted: Fix["when"]) =>
+    root.fixes.filter(({ when, kind }) => when === wanted && kind !== "protect").slice(0, 1);
+  const recommended = first("recommended");
+  if (recommended.length > 0) return recommended;
+  const isRisky = happensTo(root).action === "replace" || dataRisk(root) > 0 || dependents.some(isLost);
+  return [...first("if-unintended").filter(({ recurring }) => isRisky || recurring), ...first("if-intended")];
+}
+
+function migrationAdvice(resource: Resource): AdviceView[] {
+  const steps = resource.atStake?.safeOrder ?? [];
+  const isNeeded =
+    dataRisk(resource) > 0 && happensTo(resource).action === "replace" && !isAvoidable(resource);
+  return isNeeded && steps.length > 0 ? [adviceView("keep-data", "if-intended", steps)] : [];
+}
+
+function adviceView(
+  kind: AdviceView["kind"],
+  when: Fix["when"],
+  sentences: string[],
+  snippets: Snippet[] = [],
+): AdviceView {
+  const text = joinRich(sentences.map(fromMarkup));
+  return {
+    kind,
+    label: LABEL[when],
+    recommended: when === "recommended",
+    repeated: false,
+    summary: fromMarkup(SUMMARY[kind]),
+    text,
+    snippets,
+  };
+}
+
+function fixView(fix: Fix, group: CascadeGroup, options: AdviceOptions): AdviceView {
+  const { kind, when, text, cost } = fix;
+  if (fix.snippets.length === 0 || (when === "if-unintended" && !fix.recurring && !options.verbose))
+    return adviceView(kind, when, [text, cost]);
+  const similar = group.slice(1, 1 + limitOf("related", options));
+  const fixes = [
+    fix,
+    ...similar.flatMap(
+      ({ root }) => root.fixes.find((other) => other.kind === kind && other.when === when) ?? [],
+    ),
+  ];
+  const all = fixes.flatMap(({ snippets }) => (options.verbose ? snippets : snippets.slice(0, 1)));
+  const short = all.filter(({ code }) => code.length <= limitOf("snippetCharacters", options));
+  const snippets = unseen(short, group[0].root.stack, options);
+  if (snippets.length === 0 && short.length === all.length)
+    return { ...adviceView(kind, when, ["Use the code shown above."]), repeated: true };
+  const omitted = group.length - 1 - similar.length + all.length - short.length;
+  const rest =
+    omitted === 0 ? "" : `The code for ${pluralize(omitted, "resource")} is only in the verbose report.`;
+  return adviceView(kind, when, [text, cost, rest], mergeByLanguage(snippets));
+}
+
+function unseen(snippets: Snippet[], stack: string, { shownSnippets = new Set() }: AdviceOptions): Snippet[] {
+  return snippets.filter(({ code }) => {
+    const key = `${stack}\n${code}`;
+    return !shownSnippets.has(key) && shownSnippets.add(key);
+  });
+}
+
+const mergeByLanguage = (snippets: Snippet[]): Snippet[] =>
+  [...groupBy(snippets, ({ language }) => language)].map(([language, group]) => ({
+    language,
+    code: group.map(({ code }) => code).join(language === "shell" ? "\n" : "\n\n"),
+  }));

@@ -1,0 +1,95 @@
+// Selects the attributes of a resource that a report shows, and counts the others.
+
+import { happensTo } from "../actions.js";
+import type { Resource } from "../report.js";
+import { type Difference, diagnosisOf, differencesOf } from "../text/differences.js";
+import { isCleared } from "../text/labels.js";
+import { configuredPath } from "../tools/names.js";
+import { type AttributeOptions, attributeView, expandGroup, symbolOf } from "./attribute.js";
+import { groupBy } from "./collections.js";
+import { limitOf } from "./limits.js";
+import type { ChangeView, HiddenCount } from "./types.js";
+
+const HIDDEN_TEXT = {
+  overflow: "more changed",
+  computed: "known after apply",
+  empty: "empty or unset",
+  equivalent: "likely equivalent",
+  ignored: "ignored by rule",
+  sensitive: "not comparable",
+  mirrored: "mirroring tags",
+} satisfies Record<HiddenCount["reason"], string>;
+
+export function attributesOf(
+  resource: Resource,
+  options: AttributeOptions,
+): Pick<ChangeView, "attributes" | "hidden"> {
+  const classify = classifierOf(resource);
+  const byReason = groupBy(differencesOf(resource), (difference) =>
+    options.verbose ? null : classify(difference),
+  );
+  const wanted = (byReason.get(null) ?? []).flatMap((difference) => expandGroup(difference, options));
+  const shown = withinLimit(wanted, limitOf("attributes", options));
+  const hidden = (Object.keys(HIDDEN_TEXT) as HiddenCount["reason"][]).flatMap((reason) => {
+    const count = reason === "overflow" ? wanted.length - shown.length : (byReason.get(reason)?.length ?? 0);
+    return count === 0 ? [] : { reason, count, text: `${count} ${HIDDEN_TEXT[reason]}` };
+  });
+  return { attributes: shown.map((difference) => attributeView(difference, options)), hidden };
+}
+
+/** Keeps every addition, removal and cause of replacement, and up to `limit` modifications, preferring real ones. */
+export function withinLimit(differences: readonly Difference[], limit: number): Difference[] {
+  const isReal = (difference: Difference) => Number(diagnosisOf(difference).reallyChanges === "yes");
+  const optional = differences.filter((each) => !each.forcesReplace && symbolOf(diagnosisOf(each)) === "~");
+  const dropped = new Set(optional.sort((a, b) => isReal(b) - isReal(a)).slice(limit));
+  return differences.filter((difference) => !dropped.has(difference));
+}
+
+export const isShownByDefault = (difference: Difference, resource: Resource): boolean =>
+  classifierOf(resource)(difference) === null;
+
+/** Returns the reason to collapse a difference, or null to show it. */
+type Classifier = (difference: Difference) => HiddenCount["reason"] | null;
+
+const classifiers = /* @__PURE__ */ new WeakMap<Resource, Classifier>();
+
+function classifierOf(resource: Resource): Classifier {
+  const classifier = classifiers.get(resource) ?? createClassifier(resource);
+  classifiers.set(resource, classifier);
+  return classifier;
+}
+
+function createClassifier(resource: Resource): Classifier {
+  const causes = new Set(resource.because.map(({ path }) => path));
+  const byPath = new Map(resource.findings.map((finding) => [finding.path, finding]));
+  const isReplaced = happensTo(resource).action === "replace";
+  const isMirror = ({ path, finding }: Difference) => {
+    const original = byPath.get(configuredPath(path) ?? path);
+    if (original === undefined || finding === undefined || original === finding) return false;
+    return original.old?.text === finding.old?.text && original.new?.text === finding.new?.text;
+  };
+  return (difference) => {
+    const diagnosis = diagnosisOf(difference);
+    if (causes.has(difference.path)) return null;
+    if (difference.finding?.consequence) return "computed";
+    if (difference.forcesReplace) return null;
+    if (difference.class === "ignored") return "ignored";
+    if (isMirror(difference)) return "mirrored";
+    if (isReplaced && isUnsetZero(difference)) return "empty";
+    if (isCleared(diagnosis)) return "equivalent";
+    if (diagnosis.old !== null && difference.class === "masked" && diagnosis.reallyChanges !== "yes")
+      return "sensitive";
+    return diagnosis.new?.type === "unknown" ? "computed" : null;
+  };
+}
+
+/** State records unset attributes as `""`, `false`, `0` or `[]`, and a replacement plans each of them as null again. */
+function isUnsetZero(difference: Difference): boolean {
+  const { cause, reallyChanges, old, new: now } = diagnosisOf(difference);
+  if (reallyChanges === "yes") return false;
+  if (cause === "null-missing") return true;
+  return (
+    now?.type === "null" &&
+    (cause === "empty" || (cause === "default" && ["false", "0"].includes(old?.text ?? "")))
+  );
+}

@@ -1,0 +1,33 @@
+import type { Truncated } from "./types.js";
+
+/** `Map.groupBy`, which Node 20 lacks. No group is empty. */
+export function groupBy<Element, Key>(
+  items: Iterable<Element>,
+  keyOf: (item: Element) => Key,
+): Map<Key, [Element, ...Element[]]> {
+  const groups = new Map<Key, [Element, ...Element[]]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}
+
+/** Builds views for the first `limit` items only, and counts the rest. */
+export function truncate<Element, Result>(
+  all: readonly Element[],
+  limit: number,
+  build: (item: Element) => Result,
+): Truncated<Result> {
+  const items = all.slice(0, limit).map((item) => build(item));
+  return { items, omitted: all.length - items.length };
+}
+
+export const emptyList = (): Truncated<never> => ({ items: [], omitted: 0 });
+
+export const totalOf = ({ items, omitted }: Truncated<unknown>): number => items.length + omitted;
+
+export const sumBy = <Element>(items: readonly Element[], amount: (item: Element) => number): number =>
+  items.reduce((sum, item) => sum + amount(item), 0);

@@ -1,0 +1,57 @@
+// Describes and ranks the effect of a change on data.
+
+import type { Ending, Stake } from "../generated/types.js";
+import type { Resource } from "../report.js";
+import { capitalised, pluralize, withPeriod } from "../text/strings.js";
+import { code, fromMarkup, joinRich, rich } from "./rich-text.js";
+import type { RichText } from "./types.js";
+
+const ENDING_RANK = {
+  kept: 0,
+  copy: 1,
+  refused: 2,
+  "refused-not-empty": 3,
+  recoverable: 4,
+  deleted: 5,
+} satisfies Record<Ending, number>;
+
+/** Ranks the risk to data. It is 0 unless the resource is known to be stateful. */
+export function dataRisk({ impact, atStake }: Pick<Resource, "impact" | "atStake">): number {
+  if (impact.dataLoss === "yes") return ENDING_RANK.deleted + 1;
+  return atStake?.holdsData === "surely" ? ENDING_RANK[atStake.ending] : 0;
+}
+
+/** A key that is equal for resources with the same impact. */
+export const impactKey = ({ impact, atStake }: Resource): string =>
+  [
+    impact.destruction,
+    impact.dataLoss,
+    atStake?.lost,
+    atStake?.ending,
+    atStake?.days,
+    atStake?.note,
+    atStake?.snapshot,
+  ].join("\n");
+
+export function impactText({ atStake }: Pick<Resource, "atStake">): RichText {
+  return atStake === null ? [] : ENDING_TEXT[atStake.ending](atStake);
+}
+
+const sentences = (...texts: (string | null)[]): RichText =>
+  joinRich(texts.map((text) => (text === null ? [] : fromMarkup(withPeriod(capitalised(text))))));
+
+const ENDING_TEXT = {
+  deleted: ({ lost, holdsData, note }) =>
+    holdsData === "no"
+      ? sentences(`Changes ${lost}`)
+      : sentences(`Deletes ${lost}`, note ?? (holdsData === "surely" ? "No backup is taken" : null)),
+  recoverable: ({ days, note }) =>
+    sentences(`Recoverable for ${days === null ? "a limited time" : pluralize(days, "day")}`, note),
+  copy: ({ note, snapshot }) =>
+    rich`${fromMarkup(note ?? "A backup is kept")}${snapshot === null ? "" : rich`: ${code(snapshot)}`}.`,
+  "refused-not-empty": ({ lost }) =>
+    sentences("The apply fails unless the resource is empty", `Emptying it deletes ${lost}`),
+  refused: ({ note }) =>
+    sentences(`The apply will fail: ${note ?? "the resource is protected from deletion"}`),
+  kept: () => sentences("The existing object is retained and only removed from state"),
+} satisfies Record<Ending, (stake: Stake) => RichText>;

@@ -1,0 +1,84 @@
+// Builds the view of two documents.
+
+import type { Finding, InnerRule, ValueChange } from "../generated/types.js";
+import type { PlainReport, Resource } from "../report.js";
+import { resourcesOf, spellingsOf } from "../resources.js";
+import { type Difference, diagnosisOf, differencesOf, suggestionOf } from "../text/differences.js";
+import { isCleared, SPELLING_LABEL } from "../text/labels.js";
+import { pluralize } from "../text/strings.js";
+import { attributeView, expandGroup } from "./attribute.js";
+import { withinLimit } from "./attributes.js";
+import { diagnosticRows } from "./diagnostics.js";
+import { limitOf } from "./limits.js";
+import { pairVerdict } from "./pair-verdict.js";
+import { code, fromMarkup, joinRich, rich } from "./rich-text.js";
+import type { ComparisonView, PairAttribute, PairView, RichText, ViewOptions } from "./types.js";
+import { valueDiff, valueView } from "./values.js";
+
+export function pairView(report: PlainReport, options: ViewOptions): PairView {
+  return {
+    kind: "pair",
+    comparisons: resourcesOf(report).map((resource) => comparisonView(resource, report, options)),
+    diagnostics: diagnosticRows(report.diagnostics, options),
+  };
+}
+
+function comparisonView(resource: Resource, report: PlainReport, options: ViewOptions): ComparisonView {
+  const differences = differencesOf(resource);
+  const expanded = differences.map((difference) => expandGroup(difference, { report }));
+  // The rule for a group appears once, on its first row.
+  const origins = new Map(expanded.map(([first], index) => [first, differences[index]]));
+  const all = expanded.flat();
+  const rows = withinLimit(all, limitOf("pairAttributes", options)).map((row) => ({
+    ...attributeView(row, options),
+    threeWay: threeWayOf(row.finding, options),
+    suggestion: suggestionText(origins.get(row)),
+  }));
+  const spellings = spellingsOf(report).map((spelling) => spellingRow(spelling, options));
+  const unlisted = Object.entries({
+    unchanged: resource.counts.unchanged,
+    "not in the configuration": resource.counts.unmanaged,
+    "in a different notation": resource.counts.spelling - spellings.length,
+  });
+  return {
+    ...pairVerdict(resource, differences, "identical" in report && report.identical),
+    attributes: { items: [...rows, ...spellings], omitted: all.length - rows.length },
+    unlisted: unlisted.flatMap(([label, count]) => (count > 0 ? `${count} ${label}` : [])).join(", "),
+  };
+}
+
+function threeWayOf(finding: Finding | undefined, options: ViewOptions): PairAttribute["threeWay"] {
+  if (finding?.action == null) return null;
+  const { action, reason, remote } = finding;
+  return {
+    remote: valueView(remote, options),
+    action: reason === null ? [action] : rich`${action}: ${code(reason)}`,
+  };
+}
+
+const spellingRow = ({ path, old, new: now }: ValueChange, options: ViewOptions): PairAttribute => ({
+  path,
+  symbol: "=",
+  ...valueDiff(old, now, options),
+  forcesReplacement: false,
+  label: SPELLING_LABEL,
+  notable: true,
+  note: [],
+  threeWay: null,
+  suggestion: [],
+});
+
+/** Describes the suggested rule, unless it would only hide a real change. */
+function suggestionText(difference: Difference | undefined): RichText {
+  const suggestion = difference && suggestionOf(difference);
+  if (!difference || !suggestion) return [];
+  const { grade, left, inside } = suggestion;
+  const diagnosis = diagnosisOf(difference);
+  const isConditional = grade === "ask" || left > 0 || difference.finding?.action != null;
+  if (!isConditional && diagnosis.reallyChanges === "yes") return [];
+  const ruleText = ({ path, rule, sameIf }: InnerRule) =>
+    rich`${code(`${path}: ${rule.join(", ")}`)}${isConditional && sameIf !== null ? fromMarkup(` (only if ${sameIf})`) : ""}`;
+  const rules = joinRich([suggestion, ...inside].map(ruleText), " and ");
+  const rest = left === 0 ? "" : `, which leaves ${pluralize(left, "real difference")}`;
+  return rich`${isCleared(diagnosis) || left > 0 ? "Suggested rule" : "To treat as equal"}: ${rules}${rest}`;
+}

@@ -1,0 +1,59 @@
+// Builds the view of a whole report.
+
+import { hasPlanErrors } from "../actions.js";
+import type { PlainPlan, PlainReport, Resource } from "../report.js";
+import { isWholePlan } from "../resources.js";
+import { emptyList, groupBy } from "./collections.js";
+import { diagnosticRows } from "./diagnostics.js";
+import { pairView } from "./pair.js";
+import { code } from "./rich-text.js";
+import { sectionRows } from "./section.js";
+import { planSummary } from "./summary.js";
+import { actionTotals, headlineOf } from "./totals.js";
+import type { PlanView, ReportView, SectionView, ViewOptions } from "./types.js";
+
+export function reportView(report: PlainReport, options: ViewOptions = {}): ReportView {
+  return isWholePlan(report) && report.format !== "refused"
+    ? planView(report, options)
+    : pairView(report, options);
+}
+
+export function planView(report: PlainPlan, options: ViewOptions = {}): PlanView {
+  return {
+    kind: "plan",
+    summary: planSummary(report),
+    sections: stackSections(report, options),
+    resolved: emptyList(),
+    diagnostics: diagnosticRows(report.diagnostics, options),
+  };
+}
+
+function stackSections(report: PlainPlan, { verbose }: ViewOptions): SectionView[] {
+  const byStack = (list: readonly Resource[]) => groupBy(list, ({ stack }) => stack);
+  const [resources, drift, outputs] = [
+    byStack(report.resources),
+    byStack(report.drift),
+    byStack(report.outputs),
+  ];
+  const stacks = new Map(report.stacks.map((stack) => [stack.name, stack]));
+  const names = new Set([resources, stacks, drift, outputs].flatMap((map) => [...map.keys()]));
+  // An error that no stack accounts for could belong to any of them.
+  const hasStrayError = hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
+  return [...names].map((name) => {
+    const { tool, complete = false } = stacks.get(name) ?? {};
+    const contents = {
+      resources: resources.get(name) ?? [],
+      drift: drift.get(name) ?? [],
+      outputs: outputs.get(name) ?? [],
+    };
+    return {
+      title: names.size > 1 ? code(name) : [],
+      headline: headlineOf(
+        actionTotals(contents.resources),
+        { ...contents, diagnostics: [] },
+        complete && !hasStrayError,
+      ),
+      ...sectionRows(contents, { verbose, report, tool }),
+    };
+  });
+}

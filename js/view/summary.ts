@@ -1,0 +1,126 @@
+// The headline and alerts of a plan. They use the same impact assessment as the gates.
+
+import { happensTo, hasAction, hasEvent, hasPlanErrors, isAvoidable, isPast } from "../actions.js";
+import { isDestroyed, isLost } from "../impact.js";
+import type { PlainPlan, Resource } from "../report.js";
+import { pluralize } from "../text/strings.js";
+import { groupBy, sumBy } from "./collections.js";
+import { actionLabel, nameList } from "./heading.js";
+import { impactKey, impactText } from "./impact.js";
+import { code, enumerate, MAX_NAMED, rich } from "./rich-text.js";
+import { actionTotals, arePast, headlineOf } from "./totals.js";
+import type { PlanAlert, PlanSummary, RichText } from "./types.js";
+
+/** Groups of resources that one alert describes. */
+const MAX_DETAILS = 5;
+/** Avoidable changes are counted only up to this many destructive ones, because each needs its findings analyzed. */
+const MAX_ASSESSED = 100;
+
+export function planSummary(report: PlainPlan): PlanSummary {
+  const changes = report.resources.filter(hasAction);
+  const isComplete = !hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
+  const totals = actionTotals(report.resources);
+  return {
+    subject: arePast(report.resources) ? "Changes" : "Plan",
+    headline: headlineOf(totals, report, isComplete),
+    totals,
+    dataLoss: dataLossCounts(changes),
+    alerts: [...(isComplete ? [] : [incompleteAlert(report)]), ...impactAlerts(changes, isComplete)],
+  };
+}
+
+export const dataLossCounts = (changes: readonly Resource[]): PlanSummary["dataLoss"] => ({
+  yes: sumBy(changes, ({ impact }) => Number(impact.dataLoss === "yes")),
+  possible: sumBy(changes, ({ impact }) => Number(impact.dataLoss === "possible")),
+});
+
+export const planAlert = (kind: PlanAlert["kind"], level: PlanAlert["level"], text: RichText): PlanAlert => ({
+  kind,
+  level,
+  text,
+  details: [],
+  resources: [],
+});
+
+function incompleteAlert(report: PlainPlan): PlanAlert {
+  const { stacks, diagnostics } = report;
+  const partial = stacks.filter(({ complete }) => !complete);
+  const isSubset = partial.length > 0 && partial.length < stacks.length;
+  const plan = isSubset ? rich`The plan for ${enumerate(partial, ({ name }) => code(name))}` : "The plan";
+  const warning = "It may omit changes, including destructive ones.";
+  if (diagnostics.some(({ code }) => code === "plan-incomplete"))
+    return planAlert("failed", "danger", rich`${plan} failed or is truncated. ${warning}`);
+  return hasPlanErrors(report)
+    ? planAlert("incomplete", "danger", rich`${plan} could not be read in full. ${warning}`)
+    : planAlert("incomplete", "warning", rich`${plan} is partial. ${warning}`);
+}
+
+export function impactAlerts(changes: readonly Resource[], isComplete: boolean): PlanAlert[] {
+  const byKind = groupBy(changes, impactKind);
+  const alerts = IMPACT_ALERTS.flatMap(([kind, level, describe]) => {
+    const resources = byKind.get(kind);
+    if (resources === undefined) return [];
+    return { kind, level, text: [describe(resources.length)], ...impactDetails(resources) };
+  });
+  const destructive = changes.filter((resource) => isLost(resource) && !isPast(resource));
+  const isStateless = isComplete && alerts.length === 0 && destructive.length > 0;
+  return [
+    ...alerts,
+    ...avoidableAlerts(destructive),
+    ...(isStateless ? [planAlert("stateless", "note", ["No known stateful resources are destroyed."])] : []),
+  ];
+}
+
+const IMPACT_ALERTS: [PlanAlert["kind"], PlanAlert["level"], (count: number) => string][] = [
+  ["data-loss", "danger", (count) => `Data loss in ${pluralize(count, "resource")}.`],
+  ["possible-data-loss", "warning", (count) => `Possible data loss in ${pluralize(count, "resource")}.`],
+  ["protected", "warning", (count) => `${pluralize(count, "stateful resource")} affected, with a safeguard.`],
+  ["deferred", "warning", (count) => `${pluralize(count, "destructive change")} deferred to a later run.`],
+];
+
+function impactKind(resource: Resource): PlanAlert["kind"] | null {
+  const { impact, atStake } = resource;
+  if (impact.dataLoss !== "no") return impact.dataLoss === "yes" ? "data-loss" : "possible-data-loss";
+  if (impact.destruction === "deferred") return "deferred";
+  return isDestroyed(resource) && atStake !== null && atStake.holdsData !== "no" ? "protected" : null;
+}
+
+function impactDetails(resources: readonly Resource[]): Pick<PlanAlert, "details" | "resources"> {
+  const groups = groupBy(resources, (resource) => {
+    const { action, certainty } = happensTo(resource);
+    return `${action} ${certainty} ${impactKey(resource)}`;
+  });
+  const shown = [...groups.values()].slice(0, MAX_DETAILS);
+  const omitted = resources.length - sumBy(shown, ({ length }) => length);
+  const details = shown.map(
+    (group) => rich`${nameList(group)} (${actionLabel(group[0])})${groupImpact(group)}`,
+  );
+  return {
+    details: omitted === 0 ? details : [...details, [pluralize(omitted, "more resource")]],
+    resources: shown.flatMap((group) => group.slice(0, MAX_NAMED).map(({ id }) => id)),
+  };
+}
+
+function groupImpact(group: [Resource, ...Resource[]]): RichText {
+  const [first] = group;
+  if (first.atStake !== null) return rich`: ${impactText(first)}`;
+  if (first.impact.dataLoss === "no") return [];
+  if (!first.impact.unknownType) return [": The effect on data is unknown."];
+  const types = [...new Set(group.map(({ type }) => type))];
+  const names = enumerate(types, (type) => (type === "" ? ["this type"] : code(type)));
+  return rich`: It is unknown whether ${names} ${types.length === 1 ? "is" : "are"} stateful.`;
+}
+
+function avoidableAlerts(destructive: readonly Resource[]): PlanAlert[] {
+  if (destructive.length > MAX_ASSESSED) return [];
+  // After indexes shift, one object still has to go for each deleted index.
+  const isNeeded = (resource: Resource) =>
+    happensTo(resource).action === "delete" && hasEvent(resource, "shifted");
+  const count = destructive.filter((resource) => isAvoidable(resource) && !isNeeded(resource)).length;
+  if (count === 0) return [];
+  const share = count === destructive.length ? "" : `${count} of `;
+  const changes = pluralize(destructive.length, "destructive change");
+  return [
+    planAlert("avoidable", "note", rich`${share}${changes} ${count === 1 ? "looks" : "look"} avoidable.`),
+  ];
+}
