@@ -12,7 +12,7 @@ use crate::schema::{
     Group, Impact, Input, Options, PropertyDiff, ProviderCall, ReallyChanges, Report, Resource, Stake,
     SuggestedOutcomes, UnlistedKeys, UnlistedKind, ValueChange,
 };
-use crate::{diagnostics, formats};
+use crate::{diagnostics, formats, syntax};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, LineIndex, ParseFailure, Source};
 use json_diff::pulumi_value;
@@ -43,20 +43,20 @@ impl ReviewedContent {
 }
 
 impl Comparison {
-    /// Compares two documents as they come: UTF-8 or UTF-16 bytes of JSON, as what comes beside them is, or of a dictionary that Python printed. A
-    /// document that cannot be read makes a refused report with diagnostics; of the rest, what cannot be read is
-    /// said and not used. Two exports of a Pulumi stack are refused: they have many resources, for which there is
-    /// [`Comparison::review_exports`].
+    /// Compares two documents of one resource: JSON, YAML, or a printed JavaScript or Python value, in UTF-8 or UTF-16.
+    ///
+    /// An unreadable document produces a refused report. So do two states, which [`Comparison::review_exports`] compares.
     pub fn new(old: Vec<u8>, new: Vec<u8>, extra: ExtraInputs, options: Options) -> Comparison {
         let limits = limits(options.limits);
         let identical = json::are_same(&old, &new);
         let [old, new] = pulumi_value::read_both([old, new], limits)
-            .map(|read| read.or_else(|failure| formats::printed_document(failure, limits)).map(Rc::new));
+            .map(|read| read.or_else(|failure| syntax::recover(failure, limits)).map(Rc::new));
         match (old, new) {
             (Ok(old), Ok(new)) => {
                 if let Some(problem) = many_resources([&old, &new]) {
                     return Comparison::refused_for(problem);
                 }
+                let identical = identical && !syntax::has_omissions(&old);
                 let documents = Documents { identical, ..Documents::new(old, new) };
                 Comparison::of_pair(documents, extra, options)
             }
@@ -282,7 +282,7 @@ impl Comparison {
     }
 
     fn of_pair(documents: Documents, extra: ExtraInputs, options: Options) -> Comparison {
-        let remote = match extra.remote.map(|remote| pulumi_value::read(remote, limits(options.limits))) {
+        let remote = match extra.remote.map(|remote| syntax::read(remote, limits(options.limits))) {
             Some(Err(refused)) => {
                 return Comparison::refused(&[(Some(refused), Input::Remote)], extra.rules, Some(documents));
             }

@@ -40,6 +40,7 @@ mod report;
 mod rule_sets;
 mod rules;
 pub mod schema;
+mod syntax;
 mod tools;
 #[cfg(target_family = "wasm")]
 mod wasm;

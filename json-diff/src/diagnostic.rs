@@ -98,6 +98,16 @@ codes! {
     Escape "escape" Error;
     /// A control character that must be written as an escape.
     ControlCharacter "control-character" Error;
+    /// Invalid YAML, or YAML without a JSON equivalent.
+    YamlSyntax "yaml-syntax" Error;
+    /// An unquoted YAML value whose type depends on the parser.
+    YamlAmbiguous "yaml-ambiguous" Warning;
+    /// A document was read in a syntax other than JSON.
+    InputSyntax "input-syntax" Note;
+    /// A placeholder such as `[Object]`, which cannot be compared.
+    ValueOmitted "value-omitted" Warning;
+    /// Server-set fields of a Kubernetes manifest are ignored.
+    ServerFields "server-fields" Note;
     /// An escape for half a character.
     LoneSurrogate "lone-surrogate" Warning;
     /// A key that stands more than once in one object; the last one counts.

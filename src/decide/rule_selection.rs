@@ -3,8 +3,9 @@
 use crate::diagnostics::{diagnostics, first_of, listed};
 use crate::rules::{ANY_TYPE, Cost, Flag, Rule, RuleSet, Rules, Scope, Term, Word, check};
 use crate::schema::{Diagnostic, Input};
+use crate::syntax;
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{self, Limits, ParseFailure, Source};
+use json_diff::json::{Limits, ParseFailure, Source};
 
 use indexmap::IndexMap;
 use json_diff::path::Path;
@@ -166,7 +167,7 @@ pub struct ReadRules {
 
 impl ReadRules {
     pub fn new(text: Vec<u8>) -> ReadRules {
-        match json::read(text, Limits::default()) {
+        match syntax::read(text, Limits::default()) {
             Ok(document) => {
                 let (set, problems) = RuleSet::read(&document);
                 ReadRules { set, source: document.source().clone(), problems }

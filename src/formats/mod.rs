@@ -9,7 +9,6 @@ mod detect;
 mod rule_files;
 mod unread;
 
-pub use crate::tools::custom::printed_diff::printed_document;
 pub use crate::tools::pulumi::stack_export::{exports, is_export};
 pub use collections::many_resources_warning;
 pub use detect::{is_plan, may_hold_many};

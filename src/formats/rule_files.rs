@@ -4,13 +4,10 @@
 //! unless it is `keyed`, and the service returns a property unless it is `write-only`.
 
 use crate::input::rule_builder::{RuleFileReader, RuleSetBuilder};
-use crate::normalize::{self, NormalValue};
-use crate::rules::{EqualityWord, Term, Word};
+use crate::syntax;
 use crate::tools::{databricks, pulumi, terraform};
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
-use json_diff::pulumi_value::Scalar;
-use std::rc::Rc;
+use json_diff::json::{Document, Limits, ParseFailure, Source};
 
 /// What a rule file is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,8 +46,10 @@ pub fn read_rules(texts: Vec<Vec<u8>>, file: Option<RuleFileFormat>) -> (String,
     let mut read = Vec::new();
     for (index, text) in texts.into_iter().enumerate() {
         let is_generated = index > 0;
-        match document(text) {
-            Ok((document, source)) => {
+        match syntax::read(text, Limits::default()) {
+            Ok(document) => {
+                let source = document.source().clone();
+                let text = source.original().unwrap_or(&source).text();
                 let mut problems = Vec::new();
                 let mut reader = RuleFileReader {
                     document: &document,
@@ -59,7 +58,7 @@ pub fn read_rules(texts: Vec<Vec<u8>>, file: Option<RuleFileFormat>) -> (String,
                     problems: &mut problems,
                 };
                 match file.or_else(|| kind(&document)) {
-                    Some(RuleFileFormat::Databricks) => databricks::rule_file::read(&mut reader, source.text()),
+                    Some(RuleFileFormat::Databricks) => databricks::rule_file::read(&mut reader, text),
                     Some(RuleFileFormat::PulumiSchema) => pulumi::rule_file::read(&mut reader),
                     Some(RuleFileFormat::TerraformSchema) => terraform::rule_file::read(&mut reader),
                     None => reader.report(
@@ -75,32 +74,6 @@ pub fn read_rules(texts: Vec<Vec<u8>>, file: Option<RuleFileFormat>) -> (String,
         }
     }
     (rules.written(), read)
-}
-
-/// A document in JSON, or in YAML.
-fn document(text: Vec<u8>) -> Result<(Rc<Document>, Source), ParseFailure> {
-    let refused = match json::read(text.clone(), Limits::default()) {
-        Ok(document) => {
-            let source = document.source().clone();
-            return Ok((Rc::new(document), source));
-        }
-        Err(refused) => refused,
-    };
-    let yaml = [Term::new(Word::Equality(EqualityWord::Yaml), "")];
-    match normalize::canonical(&yaml, NormalValue::Scalar(Scalar::Text(text.into()))) {
-        Ok(NormalValue::Container(document, NodeId::ROOT)) => Ok((document, refused.source)),
-        _ if is_yaml_like(&refused.source) => {
-            let message = "this is neither JSON nor YAML that can be read: YAML needs one document without tags of its own";
-            Err(ParseFailure { problem: Problem::new(Code::RuleFileUnknown, message, None), ..refused })
-        }
-        _ => Err(refused),
-    }
-}
-
-/// Whether a text does not begin as JSON does.
-fn is_yaml_like(source: &Source) -> bool {
-    let text = source.text().trim_start();
-    !text.is_empty() && !text.starts_with(['{', '['])
 }
 
 /// What a document is, by its shape.

@@ -5,9 +5,10 @@ use super::catalogue::{self, CatalogueEntry};
 use super::parse::sections;
 use super::word::Cost;
 use crate::schema::Family;
+use crate::syntax;
 use indexmap::IndexMap;
 use json_diff::diagnostic::Span;
-use json_diff::json::{Document, Limits, Member, NodeId, NodeKind, read};
+use json_diff::json::{Document, Limits, Member, NodeId, NodeKind};
 use json_diff::path::{Path, PathSyntax};
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -130,7 +131,7 @@ fn edited(
     is_wanted: impl Fn(&str) -> bool,
     join: impl for<'t> Fn(&[&'t str], &[&'t str]) -> Vec<&'t str>,
 ) -> Option<String> {
-    let text = RuleSetText::read(text)?;
+    let text = RuleSetText::read(text)?.editable()?;
     let others: Vec<RuleSetText> = others.into_iter().filter_map(RuleSetText::read).collect();
     let mut edits = Edits::default();
     for (section, rule) in text.rules() {
@@ -164,11 +165,20 @@ impl RuleSetText {
     /// A text of blanks is an empty rule set.
     fn read(text: Vec<u8>) -> Option<RuleSetText> {
         let text = if text.trim_ascii().is_empty() { b"{}".to_vec() } else { text };
-        let text = RuleSetText { document: read(text, Limits::default()).ok()? };
+        let text = RuleSetText { document: syntax::read(text, Limits::default()).ok()? };
         let is_map = |node| text.document.kind(node) == NodeKind::Map;
         let is_rule_set =
             is_map(text.document.root()) && text.sections().all(|section| is_map(section.value));
         is_rule_set.then_some(text)
+    }
+
+    /// Only JSON is edited in place. Rules in another syntax are rewritten as indented JSON.
+    fn editable(self) -> Option<RuleSetText> {
+        let source = self.document.source();
+        if source.original().is_none() {
+            return Some(self);
+        }
+        RuleSetText::read(merged(Vec::new(), vec![source.text().into()], None).unwrap_or_default().into())
     }
 
     /// For each type its name and rules; a name may stand there twice.

@@ -9,6 +9,7 @@ const STAGES: &[&str] = &[
     "json_diff",
     "schema",
     "diagnostics",
+    "syntax",
     "rules",
     "normalize",
     "model",

@@ -61,6 +61,12 @@ impl Document {
         &self.problems
     }
 
+    #[must_use]
+    pub fn with_problems(mut self, problems: Vec<Problem>) -> Self {
+        self.problems.extend(problems);
+        self
+    }
+
     pub fn kind(&self, id: NodeId) -> NodeKind {
         self.node(id).kind
     }

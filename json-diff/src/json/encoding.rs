@@ -35,6 +35,15 @@ struct Text {
     length: usize,
     /// Where positions are counted from.
     checkpoints: OnceCell<Vec<LineCursor>>,
+    /// For JSON generated from another syntax: the input and the source map.
+    origin: Option<(Source, Vec<MappedOffset>)>,
+}
+
+/// One entry of a source map, in bytes.
+#[derive(Clone, Copy, Debug)]
+pub struct MappedOffset {
+    pub converted: u32,
+    pub original: u32,
 }
 
 /// A place in a text from which lines and columns are counted on.
@@ -69,7 +78,24 @@ impl Source {
         text.reserve_exact(tail.iter().map(|part| part.len()).sum());
         text.extend(tail.iter().copied());
         let span = Span { start: length as u32, end: text.len() as u32 };
-        (Source(Rc::new(Text { whole: text, length, checkpoints: OnceCell::new() })), span)
+        (Source(Rc::new(Text { whole: text, length, ..Text::default() })), span)
+    }
+
+    /// JSON generated from `original`, to which its positions refer. `offsets` must be sorted by `converted`.
+    pub fn converted(json: String, original: Source, offsets: Vec<MappedOffset>) -> Self {
+        let origin = Some((original, offsets));
+        Source(Rc::new(Text { length: json.len(), whole: json, origin, ..Text::default() }))
+    }
+
+    /// The input that this text was converted from, if any.
+    pub fn original(&self) -> Option<&Source> {
+        self.0.origin.as_ref().map(|(original, _)| original)
+    }
+
+    pub(super) fn original_offset(&self, byte: u32) -> u32 {
+        let Some((_, offsets)) = &self.0.origin else { return byte };
+        let preceding = &offsets[..offsets.partition_point(|offset| offset.converted <= byte)];
+        preceding.last().map_or(0, |offset| offset.original)
     }
 
     /// The whole text, byte order mark included.
@@ -116,7 +142,7 @@ impl Source {
 
 impl From<String> for Source {
     fn from(text: String) -> Source {
-        Source(Rc::new(Text { length: text.len(), whole: text, checkpoints: OnceCell::new() }))
+        Source(Rc::new(Text { length: text.len(), whole: text, ..Text::default() }))
     }
 }
 

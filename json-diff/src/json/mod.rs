@@ -28,7 +28,7 @@ mod write;
 
 pub use check::plain_members;
 pub use document::{Document, Member};
-pub use encoding::{ParseFailure, Source};
+pub use encoding::{MappedOffset, ParseFailure, Source};
 pub use equal_groups::{equal_groups, has_repeated};
 pub use float::Float;
 pub(crate) use node::Node;

@@ -8,6 +8,7 @@ const STRIDE: usize = 64;
 
 /// Checkpoints over a text, so that a lookup does not read from the start.
 pub struct LineIndex<'s> {
+    source: &'s Source,
     text: &'s str,
     checkpoints: &'s [LineCursor],
 }
@@ -15,7 +16,8 @@ pub struct LineIndex<'s> {
 impl<'s> LineIndex<'s> {
     /// Reads the whole text once, the first time.
     pub fn new(source: &'s Source) -> Self {
-        LineIndex { text: source.text(), checkpoints: source.checkpoints(Self::count) }
+        let input = source.original().unwrap_or(source);
+        LineIndex { source, text: input.text(), checkpoints: input.checkpoints(Self::count) }
     }
 
     fn count(source: &Source) -> Vec<LineCursor> {
@@ -32,7 +34,7 @@ impl<'s> LineIndex<'s> {
 
     /// The position of a byte offset; one beyond the end is the end.
     pub fn position(&self, byte: u32) -> Position {
-        let byte = self.text.floor_char_boundary(byte as usize);
+        let byte = self.text.floor_char_boundary(self.source.original_offset(byte) as usize);
         let at = advance(self.text, self.checkpoints[byte / STRIDE], byte);
         Position {
             offset: at.units,

@@ -4,4 +4,3 @@ pub mod formats;
 pub mod pairs;
 pub mod printed_diff;
 mod profile;
-mod python_literal;

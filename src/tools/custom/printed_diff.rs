@@ -4,29 +4,14 @@
 //! Whatever holds two objects would look like the second, so that is one only if the text says so, or holds nothing else.
 
 use super::profile::PROFILE;
-use super::python_literal::literal;
 use crate::input::builder::PlanBuilder;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
 use crate::schema::Format;
+use crate::syntax::Syntax;
+use crate::syntax::literal::{PrintedValue, parse_prefix};
 use json_diff::diagnostic::{Code, Span};
 use json_diff::diff::Side;
-use json_diff::json::{self, Document, Limits, ParseFailure, Source, quoted};
-use json_diff::pulumi_value;
-
-/// A side of one resource that was printed by Python where JSON was expected: its quotes tell.
-///
-/// # Errors
-/// The failure as it was, if the text is something else.
-pub fn printed_document(failure: ParseFailure, limits: Limits) -> Result<Document, ParseFailure> {
-    if failure.problem.code != Code::Quotes {
-        return Err(failure);
-    }
-    let text = failure.source.text();
-    match literal(text).filter(|(_, length)| text[*length..].trim().is_empty()) {
-        Some((json, _)) => pulumi_value::read(json.into_bytes(), limits),
-        None => Err(failure),
-    }
-}
+use json_diff::json::{self, Document, Limits, Source, quoted};
 
 /// Two sides that were found in a text, behind it: as JSON they have no place in what was pasted.
 pub struct PrintedDiff {
@@ -34,18 +19,20 @@ pub struct PrintedDiff {
     pub change: ResourceChange,
     /// Lines that name a key and whose values cannot be read.
     pub unread: usize,
+    pub syntax: Syntax,
 }
 
 impl PrintedDiff {
     /// The plan that says this and nothing else.
     pub fn into_plan(self) -> Plan {
-        let PrintedDiff { source, change, unread } = self;
+        let PrintedDiff { source, change, unread, syntax } = self;
         let mut builder = PlanBuilder::new(&source, Span::default(), Limits::default());
         if unread > 0 {
             let lines = if unread == 1 { "one line".to_owned() } else { format!("{unread} lines") };
             let message = format!("the values in {lines} cannot be read");
             builder.report(Code::PlanEntry, message, None);
         }
+        builder.problems.extend((syntax != Syntax::Json).then(|| syntax.note(false)));
         builder.changes.push(change);
         Plan { sides: ComparedSides::Printed, ..builder.finish(Format::DiffLog, &PROFILE) }
     }
@@ -55,10 +42,11 @@ impl PrintedDiff {
 pub fn find(text: &str) -> Option<PrintedDiff> {
     let found = lines(text).or_else(|| {
         let (old, new) = dictionaries(text)?;
-        Some(PrintedSides { old, new, ..PrintedSides::default() })
+        let syntax = old.syntax.max(new.syntax);
+        Some(PrintedSides { old: old.writer.json, new: new.writer.json, syntax, ..PrintedSides::default() })
     });
     // What is JSON as a whole is no log, whatever stands in it.
-    let PrintedSides { old, new, unread, is_state } =
+    let PrintedSides { old, new, unread, is_state, syntax } =
         found.filter(|_| json::read(text.into(), Limits::default()).is_err())?;
     let (source, tail) = Source::with_tail(text.to_owned(), &[&old, &new]);
     let middle = tail.start + old.len() as u32;
@@ -74,7 +62,7 @@ pub fn find(text: &str) -> Option<PrintedDiff> {
         values: ChangeValues::Pair(sides),
         ..ResourceChange::new(&PROFILE, Section::Planned, String::new(), String::new())
     };
-    Some(PrintedDiff { source, change, unread })
+    Some(PrintedDiff { source, change, unread, syntax })
 }
 
 /// Both sides as JSON.
@@ -86,6 +74,7 @@ struct PrintedSides {
     unread: usize,
     /// Old is what the provider recorded.
     is_state: bool,
+    syntax: Syntax,
 }
 
 /// `DIFF key: old='3' (str) new=3 (int)`, a line for each key.
@@ -106,7 +95,13 @@ fn lines(text: &str) -> Option<PrintedSides> {
     }
     let is_any = !old.is_empty() || !new.is_empty();
     let object = |members: &[String]| format!("{{{}}}", members.join(","));
-    is_any.then(|| PrintedSides { old: object(&old), new: object(&new), unread, is_state })
+    is_any.then(|| PrintedSides {
+        old: object(&old),
+        new: object(&new),
+        unread,
+        is_state,
+        ..PrintedSides::default()
+    })
 }
 
 /// The key of a line and both values; `None` for a value printed as missing.
@@ -125,12 +120,12 @@ fn value(text: &str) -> Option<(Option<String>, &str)> {
     if let Some(missing) = MISSING.iter().find(|word| text.starts_with(**word)) {
         return Some((None, text.get(missing.len()..)?));
     }
-    let (json, length) = literal(text)?;
-    Some((Some(json), text.get(length..)?))
+    let value = parse_prefix(text).ok().filter(|value| value.writer.warnings.is_empty())?;
+    Some((Some(value.writer.json), text.get(value.length..)?))
 }
 
 /// Two dictionaries as they are printed, the old one first.
-fn dictionaries(text: &str) -> Option<(String, String)> {
+fn dictionaries(text: &str) -> Option<(PrintedValue, PrintedValue)> {
     let (before, first, rest) = next_dictionary(text)?;
     let (between, second, after) = next_dictionary(rest)?;
     let are_alone = !after.contains('{') && between.trim().lines().count() <= 1;
@@ -142,17 +137,21 @@ fn dictionaries(text: &str) -> Option<(String, String)> {
         _ => {
             let is_all = before.trim().lines().count() <= 1 && !before.contains('[');
             let is_bare = |text: &str| !text.contains(char::is_alphanumeric);
-            let is_pair = is_all && is_bare(between) && is_bare(after) && are_states_of_one(&first, &second);
+            let is_pair = is_all
+                && is_bare(between)
+                && is_bare(after)
+                && are_states_of_one(&first.writer.json, &second.writer.json);
             is_pair.then_some((first, second))
         }
     }
 }
 
 /// What stands before the first dictionary, the dictionary as JSON, and what comes after it.
-fn next_dictionary(text: &str) -> Option<(&str, String, &str)> {
+fn next_dictionary(text: &str) -> Option<(&str, PrintedValue, &str)> {
     let (before, rest) = text.split_at(text.find('{')?);
-    let (json, length) = literal(rest)?;
-    Some((before, json, rest.get(length..)?))
+    let value = parse_prefix(rest).ok()?;
+    let after = rest.get(value.length..)?;
+    Some((before, value, after))
 }
 
 /// How words begin that say which side follows: `olds=`, `new inputs:`.

@@ -1,0 +1,86 @@
+//! Resolves unquoted scalars with the YAML 1.2 core schema.
+
+pub enum PlainScalar {
+    /// Null, a boolean or a number.
+    Json(String),
+    String,
+    /// A string in YAML 1.2 and a boolean in YAML 1.1, such as `yes`.
+    AmbiguousBoolean,
+    /// A number that JSON cannot express (`.inf`) or that parsers disagree about (`0644`).
+    AmbiguousNumber,
+}
+
+pub fn resolve(content: &str) -> PlainScalar {
+    match content {
+        "" | "~" | "null" | "Null" | "NULL" => PlainScalar::Json("null".to_owned()),
+        "true" | "True" | "TRUE" | "false" | "False" | "FALSE" => {
+            PlainScalar::Json(content.to_ascii_lowercase())
+        }
+        ".nan" | ".NaN" | ".NAN" => PlainScalar::AmbiguousNumber,
+        _ if ["yes", "no", "on", "off"].iter().any(|word| content.eq_ignore_ascii_case(word)) => {
+            PlainScalar::AmbiguousBoolean
+        }
+        _ => number(content).unwrap_or(PlainScalar::String),
+    }
+}
+
+fn number(content: &str) -> Option<PlainScalar> {
+    let unsigned = content.strip_prefix(['-', '+']).unwrap_or(content);
+    if matches!(unsigned, ".inf" | ".Inf" | ".INF") {
+        return Some(PlainScalar::AmbiguousNumber);
+    }
+    for (prefix, radix) in [("0o", 8), ("0x", 16)] {
+        if let Some(digits) = content.strip_prefix(prefix) {
+            if digits.is_empty() || !digits.chars().all(|digit| digit.is_digit(radix)) {
+                return None;
+            }
+            let is_long = digits.len() > MAX_RADIX_DIGITS;
+            return Some(if is_long {
+                PlainScalar::AmbiguousNumber
+            } else {
+                PlainScalar::Json(decimal(digits, radix))
+            });
+        }
+    }
+    let exponent_start = unsigned.find(['e', 'E']).unwrap_or(unsigned.len());
+    let (mantissa, exponent) = unsigned.split_at(exponent_start);
+    let (integer, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
+    let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    let power = exponent.get(1..).map(|power| power.strip_prefix(['-', '+']).unwrap_or(power));
+    if integer.len() + fraction.len() == 0
+        || ![integer, fraction, power.unwrap_or_default()].into_iter().all(is_digits)
+        || power == Some("")
+    {
+        return None;
+    }
+    // YAML 1.1, which many tools still read, treats these as octal.
+    if integer.len() > 1 && integer.starts_with('0') {
+        return Some(PlainScalar::AmbiguousNumber);
+    }
+    let sign = if content.starts_with('-') { "-" } else { "" };
+    let point = if fraction.is_empty() { "" } else { "." };
+    Some(PlainScalar::Json(
+        [sign, if integer.is_empty() { "0" } else { integer }, point, fraction, exponent].concat(),
+    ))
+}
+
+/// Bounds the quadratic cost of base conversion.
+const MAX_RADIX_DIGITS: usize = 1000;
+
+/// Converts an integer of any length to base ten.
+fn decimal(digits: &str, radix: u32) -> String {
+    // Least significant digit first.
+    let mut decimal = Vec::new();
+    for mut carry in digits.chars().filter_map(|digit| digit.to_digit(radix)) {
+        for place in &mut decimal {
+            carry += *place * radix;
+            *place = carry % 10;
+            carry /= 10;
+        }
+        while carry > 0 || decimal.is_empty() {
+            decimal.push(carry % 10);
+            carry /= 10;
+        }
+    }
+    decimal.iter().rev().filter_map(|place| char::from_digit(*place, 10)).collect()
+}
