@@ -45,7 +45,7 @@ impl ReviewedContent {
 impl Comparison {
     /// Compares two documents of one resource: JSON, YAML, or a printed JavaScript or Python value, in UTF-8 or UTF-16.
     ///
-    /// An unreadable document produces a refused report. So do two states, which [`Comparison::review_exports`] compares.
+    /// An unreadable document produces a refused report. So do two stack exports, which [`Comparison::review_exports`] compares.
     pub fn new(old: Vec<u8>, new: Vec<u8>, extra: ExtraInputs, options: Options) -> Comparison {
         let limits = limits(options.limits);
         let identical = json::are_same(&old, &new);
@@ -81,7 +81,7 @@ impl Comparison {
         }
     }
 
-    /// Compares two exports of a Pulumi stack resource by resource. Other texts make a refused report.
+    /// Compares two Pulumi stack exports or two Terraform states by resource address. Other input produces a refused report.
     pub fn review_exports(
         old: Vec<u8>,
         new: Vec<u8>,
@@ -89,9 +89,11 @@ impl Comparison {
         options: Options,
     ) -> Comparison {
         let Some(plan) = formats::exports(old, new, limits(options.limits)) else {
-            let message = "these are not two whole exports of a Pulumi stack";
+            let message = "expected two complete Pulumi stack exports or two Terraform states";
             let problem = Problem::new(Code::PlanUnknown, message, None);
-            return Comparison::refused_for(problem.with_note("`pulumi stack export` writes one"));
+            return Comparison::refused_for(
+                problem.with_note("Run `pulumi stack export` or `terraform state pull`."),
+            );
         };
         Comparison::of_plan(ReviewedPlan::new(Rc::new(plan), rules, options))
     }

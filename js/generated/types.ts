@@ -18,7 +18,7 @@ export type Certainty = "past" | "definite" | "possible";
 /**
  * What the input was read as.
  */
-export type Format = "pair" | "pairs" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "pulumi-grpc-log" | "terraform-plan" | "databricks-plan" | "diff-log" | "refused";
+export type Format = "pair" | "pairs" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "terraform-state" | "pulumi-grpc-log" | "terraform-plan" | "databricks-plan" | "diff-log" | "refused";
 
 /**
  * One state with its own address space. Renames, drift and cascades never cross stacks.
@@ -1128,7 +1128,11 @@ format: Format, confidence: Confidence,
 /**
  * If it cannot be read: what it is, and what to run instead. Empty otherwise.
  */
-hint: string, };
+hint: string, 
+/**
+ * Set for a state or stack export, which `reviewExports` can compare with a second one.
+ */
+pairable?: boolean, };
 
 /**
  * How sure it is what a text is.

@@ -19,6 +19,7 @@ export const FORMAT = {
   "pulumi-preview": "Pulumi preview",
   "pulumi-events": "Pulumi engine events",
   "pulumi-export": "Pulumi export",
+  "terraform-state": "Terraform state",
   "pulumi-grpc-log": "Pulumi provider log",
   "databricks-plan": "Databricks plan",
   "diff-log": "log of differences",

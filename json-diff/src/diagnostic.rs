@@ -188,6 +188,10 @@ codes! {
     StateMissing "state-missing" Note;
     /// A property that had another type when the state was written.
     StateRetyped "state-retyped" Note;
+    /// Two Terraform states are unrelated or in reverse order.
+    StateHistory "state-history" Warning;
+    /// Actions were inferred from two Terraform states.
+    StateInferred "state-inferred" Note;
     /// Two exports of a Pulumi stack where one resource is expected.
     StackExports "stack-exports" Error;
     /// Two whole plans where the documents of one resource belong.

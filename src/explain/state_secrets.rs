@@ -1,6 +1,7 @@
 //! Finds the values that a Terraform state marks as sensitive, when it is compared as a plain document.
 //!
 //! Covers `.tfstate` files, `terraform show -json`, `terraform output -json`, and resources or changes cut out of these or of a plan.
+//! Also finds the data of Kubernetes Secrets.
 
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
@@ -8,6 +9,9 @@ use json_diff::path::{Path, Step};
 /// Part of every mark's key. Most documents lack it and are not walked. The search filters on the first and last byte, so the
 /// common final `e` is left out.
 const MARK: &[u8] = b"sensitiv";
+
+/// The start of the kinds `Secret` and `SecretList`.
+const SECRET_KIND: &[u8] = b"\"Secret";
 
 /// Members that hold values, each with the member that marks them in a tree of the same shape.
 const MARK_TREES: [(&str, &str); 4] = [
@@ -28,7 +32,7 @@ pub struct StateSecret {
 }
 
 pub fn may_have_state_secrets(document: &Document) -> bool {
-    json::find(document.bytes(document.root()), MARK).is_some()
+    [MARK, SECRET_KIND].iter().any(|mark| json::find(document.bytes(document.root()), mark).is_some())
 }
 
 pub fn state_secrets(document: &Document) -> Vec<StateSecret> {
@@ -60,6 +64,7 @@ impl SecretSearch<'_> {
                 }
             }
             self.add_sensitive_attributes(node);
+            self.add_kubernetes_secrets(node);
             for member in document.members(node) {
                 self.within(Step::Key(document.text(member.key)), |search| search.visit(member.value));
             }
@@ -111,6 +116,34 @@ impl SecretSearch<'_> {
         // Providers may keep anything in their private data.
         if let Some(private) = document.member(instance, "private") {
             self.add(&["private"], private);
+        }
+    }
+
+    fn add_kubernetes_secrets(&mut self, manifest: NodeId) {
+        let document = self.document;
+        match (
+            document.member(manifest, "kind").map(|kind| document.raw(kind)),
+            document.member(manifest, "items"),
+        ) {
+            (Some("\"Secret\""), _) => self.add_secret_data(manifest),
+            // The API omits the kind of list items.
+            (Some("\"SecretList\""), Some(items)) => self.within(Step::Key("items".to_owned()), |search| {
+                for item in elements(document, items) {
+                    search.within(Step::AnyElement, |search| search.add_secret_data(item));
+                }
+            }),
+            _ => {}
+        }
+    }
+
+    fn add_secret_data(&mut self, secret: NodeId) {
+        // `kubectl apply` copies the whole manifest into this annotation.
+        const LAST_APPLIED: &[&str] =
+            &["metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"];
+        for keys in [LAST_APPLIED, &["data"], &["stringData"]] {
+            if let Some(value) = keys.iter().try_fold(secret, |map, key| self.document.member(map, key)) {
+                self.add(keys, value);
+            }
         }
     }
 

@@ -2,9 +2,19 @@
 
 use super::detect::is_plan;
 use crate::input::cursor::Cursor;
-use crate::tools::pulumi::stack_export::deployment;
+use crate::model::Plan;
+use crate::tools::pulumi::stack_export::{self, deployment};
+use crate::tools::terraform::state_diff::{compare_states, may_be_state};
+use crate::tools::terraform::state_file::is_state;
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::Document;
+use json_diff::json::{Document, Limits};
+
+/// Compares two Pulumi stack exports or two Terraform states. Returns `None` for any other input.
+pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
+    let states =
+        (may_be_state(&old) && may_be_state(&new)).then(|| compare_states(old.clone(), new.clone(), limits));
+    states.flatten().or_else(|| stack_export::exports(old, new, limits))
+}
 
 /// Returns a warning if the document is a whole state, template or plan.
 pub fn many_resources_warning(document: &Document) -> Option<Problem> {
@@ -17,7 +27,12 @@ pub fn many_resources_warning(document: &Document) -> Option<Problem> {
     let message = format!("this is {kind}, but it is compared as one resource");
     let note =
         "The verdict does not say which resources are replaced or deleted. Use a plan or a preview for that.";
-    Some(Problem::new(Code::ManyResources, message, None).with_note(note))
+    let problem = Problem::new(Code::ManyResources, message, None).with_note(note);
+    Some(if is_state(root) {
+        problem.with_note("reviewExports() compares two states by resource address.")
+    } else {
+        problem
+    })
 }
 
 /// Recognizes a state in a wrapper, and the `Resources` section of a template on its own.

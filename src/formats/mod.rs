@@ -9,8 +9,8 @@ mod detect;
 mod rule_files;
 mod unread;
 
-pub use crate::tools::pulumi::stack_export::{exports, is_export};
-pub use collections::many_resources_warning;
+pub use crate::tools::pulumi::stack_export::is_export;
+pub use collections::{exports, many_resources_warning};
 pub use detect::{is_plan, may_hold_many};
 pub use rule_files::{ReadFile, RuleFileFormat, read_rules};
 
@@ -22,6 +22,7 @@ use crate::model::{Plan, Segment, ToolProfile};
 use crate::schema::{Confidence, DetectedFormat, Format, Severity};
 use crate::tools::TOOLS;
 use crate::tools::terraform::formats::binary_hint;
+use crate::tools::terraform::state_file::is_state;
 use choose::{ChosenPlan, choose, first_hint, has_plan};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
@@ -104,11 +105,13 @@ fn refuse_if_unreadable(plan: Plan) -> Result<Plan, ParseFailure> {
 
 /// Identifies the input format.
 pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
-    let known = |format, confidence| DetectedFormat { format, confidence, hint: String::new() };
+    let known =
+        |format, confidence| DetectedFormat { format, confidence, hint: String::new(), pairable: None };
     let unknown = || DetectedFormat {
         format: Format::Refused,
         confidence: Confidence::None,
         hint: detect::supported_formats(),
+        pairable: None,
     };
     if let Some(hint) = binary_hint(&bytes) {
         return hint.detected(Confidence::Certain);
@@ -118,7 +121,8 @@ pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
     if let Some(chosen) = choose(&source, &documents) {
         known(chosen.reader.format, Confidence::Certain)
     } else if let Some((hint, _)) = first_hint(&documents) {
-        hint.detected(Confidence::Certain)
+        let pairable = matches!(&documents[..], [only] if is_export(only) || is_state(Cursor::root(only)));
+        DetectedFormat { pairable: pairable.then_some(true), ..hint.detected(Confidence::Certain) }
     } else if let Some(plan) = read_text(source.text()) {
         known(plan.format, Confidence::Likely)
     } else {

@@ -79,6 +79,6 @@ impl Hint {
 
     pub fn detected(self, confidence: Confidence) -> DetectedFormat {
         let hint = format!("This is {}. {}", self.what, self.todo);
-        DetectedFormat { format: Format::Refused, confidence, hint }
+        DetectedFormat { format: Format::Refused, confidence, hint, pairable: None }
     }
 }

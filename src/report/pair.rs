@@ -12,6 +12,8 @@ use crate::report::diagnostics::remote_diagnostics;
 use crate::report::diagnostics::rule_usage::RuleUsage;
 use crate::rules::Rules;
 use crate::schema::{Action, Certainty, Diagnostic, Input, Options, Resource};
+use crate::tools::kubernetes::ignore_server_fields;
+use json_diff::diagnostic::Problem;
 use json_diff::diff::ListMode;
 use json_diff::json::Document;
 use std::cell::OnceCell;
@@ -35,6 +37,7 @@ pub struct ReviewedPair {
     resource: Rc<ReviewedResource>,
     rules: PairRules,
     provider_answers: ProviderAnswers,
+    manifest_note: Option<Problem>,
 }
 
 impl ReviewedPair {
@@ -50,7 +53,12 @@ impl ReviewedPair {
             ProviderAnswers::read(extra.provider_diff, extra.update_outputs, limits(options.limits));
         let documents = Documents { update_outputs, ..documents };
         let mut rules = PairRules::new(extra.rules, options.r#type.as_deref());
-        let in_force = Rc::new(std::mem::take(&mut rules.rules));
+        let (in_force, manifest_note) = ignore_server_fields(
+            std::mem::take(&mut rules.rules),
+            [&documents.old, &documents.new],
+            remote.as_deref(),
+        );
+        let in_force = Rc::new(in_force);
         let decision =
             Rc::new(ResourceDecision::with_lists(&documents, in_force, options, Rc::default(), lists));
         let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));
@@ -78,7 +86,7 @@ impl ReviewedPair {
             first_finding: 0,
             three_way_suggestions: OnceCell::new(),
         };
-        (ReviewedPair { resource: Rc::new(reviewed), rules, provider_answers }, resource)
+        (ReviewedPair { resource: Rc::new(reviewed), rules, provider_answers, manifest_note }, resource)
     }
 
     pub fn documents(&self) -> &Documents {
@@ -111,6 +119,11 @@ impl ReviewedPair {
             |(document, input)| {
                 diagnostics(vec![many_resources_warning(document)?], input, document.source()).pop()
             },
+        ));
+        all.extend(diagnostics(
+            Vec::from_iter(self.manifest_note.clone()),
+            Input::Old,
+            documents.old.source(),
         ));
         all.extend(self.provider_answers.diagnostics(documents, decision));
         let of_overrides = three_way

@@ -20,6 +20,8 @@ words! { (test)
         PulumiEvents = "pulumi-events",
         /// `pulumi stack export`.
         PulumiExport = "pulumi-export",
+        /// Two Terraform states.
+        TerraformState = "terraform-state",
         /// A log of provider calls.
         PulumiGrpcLog = "pulumi-grpc-log",
         /// `terraform show -json` of a plan.
@@ -42,6 +44,10 @@ pub struct DetectedFormat {
     pub confidence: Confidence,
     /// If it cannot be read: what it is, and what to run instead. Empty otherwise.
     pub hint: String,
+    /// Set for a state or stack export, which `reviewExports` can compare with a second one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub pairable: Option<bool>,
 }
 
 words! { (test)

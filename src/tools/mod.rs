@@ -3,6 +3,7 @@
 pub mod cloudformation;
 pub mod custom;
 pub mod databricks;
+pub mod kubernetes;
 pub mod pulumi;
 pub mod terraform;
 

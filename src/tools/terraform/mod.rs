@@ -13,5 +13,7 @@ pub mod references;
 pub mod rule_file;
 pub mod secrets;
 mod state;
+pub mod state_diff;
+pub mod state_file;
 mod triggers;
 pub mod written;

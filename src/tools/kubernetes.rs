@@ -1,0 +1,82 @@
+//! Built-in rules that ignore the server-set fields of Kubernetes manifests.
+
+use crate::input::cursor::Cursor;
+use crate::rules::{Rules, Scope, Term, Word};
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::json::{Document, NodeKind};
+use json_diff::path::{Path, Step};
+use std::sync::LazyLock;
+
+static SERVER_FIELDS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../data/kubernetes/server-fields.json"))
+        .expect("embedded data is valid")
+});
+
+/// If both documents are manifests, adds a rule for each server-set field that they have and that `rules` does not mention.
+pub fn ignore_server_fields(
+    rules: Rules,
+    [old, new]: [&Document; 2],
+    remote: Option<&Document>,
+) -> (Rules, Option<Problem>) {
+    let Some(((prefix, mut all), (_, in_new))) = manifests(old).zip(manifests(new)) else {
+        return (rules, None);
+    };
+    all.extend(in_new);
+    all.extend(remote.and_then(manifests).into_iter().flat_map(|(_, manifests)| manifests));
+    let mut paths: Vec<Path> = present_fields(&all)
+        .map(|keys| Path(prefix.iter().cloned().chain(keys.iter().cloned().map(Step::Key)).collect()))
+        .filter(|path| !rules.rules().iter().any(|rule| rule.pattern.0.starts_with(&path.0)))
+        .collect();
+    paths.dedup();
+    let note = (!paths.is_empty()).then(|| note([old, new]));
+    let ignore = Term::new(Word::Scope(Scope::Ignore), "\"set by Kubernetes\"");
+    (rules.before(paths.into_iter().map(|path| (path, vec![ignore.clone()]))), note)
+}
+
+fn note(documents: [&Document; 2]) -> Problem {
+    let message =
+        "Kubernetes manifest: server-set fields such as `status` and `metadata.resourceVersion` are ignored";
+    let note = Problem::new(Code::ServerFields, message, None);
+    match documents.map(|document| Cursor::root(document).get("metadata")?.text_of("uid")) {
+        [Some(old), Some(new)] if old != new => {
+            note.with_note("The UIDs differ: the object was recreated, or these are two objects.")
+        }
+        _ => note,
+    }
+}
+
+/// The path to the manifests of a document, and the manifests: one, a multi-document stream, or the items of a `List`.
+fn manifests(document: &Document) -> Option<(Vec<Step>, Vec<Cursor<'_>>)> {
+    let root = Cursor::root(document);
+    if root.kind() == NodeKind::List {
+        let first = document.elements(document.root()).next()?;
+        document.member(first, "apiVersion")?;
+        return root.elements().all(is_manifest).then(|| (vec![Step::AnyElement], root.elements().collect()));
+    }
+    is_manifest(root).then(|| match root.get("items") {
+        Some(items) => (vec![Step::Key("items".to_owned()), Step::AnyElement], items.elements().collect()),
+        None => (Vec::new(), vec![root]),
+    })
+}
+
+fn is_manifest(value: Cursor) -> bool {
+    // Azure resources have these keys too, with a date as the version.
+    value.text_of("apiVersion").is_some_and(|version| version == "v1" || version.contains("/v"))
+        && value.has("kind")
+        && (value.has("metadata") || value.has("items"))
+}
+
+/// A map that holds only server-set fields is returned in their place, because the other side may lack it entirely.
+fn present_fields(manifests: &[Cursor]) -> impl Iterator<Item = &'static [String]> {
+    SERVER_FIELDS.iter().filter_map(|field| {
+        let (name, parent) = field.split_last()?;
+        let maps = || {
+            manifests.iter().filter_map(|manifest| parent.iter().try_fold(*manifest, |map, key| map.get(key)))
+        };
+        let is_server_set =
+            |key: &String| SERVER_FIELDS.iter().any(|other| other.split_last() == Some((key, parent)));
+        let has_no_others =
+            maps().all(|map| map.is_map() && map.members().all(|(key, _)| is_server_set(&key)));
+        maps().any(|map| map.has(name)).then_some(if has_no_others { parent } else { field.as_slice() })
+    })
+}

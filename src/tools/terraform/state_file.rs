@@ -1,0 +1,108 @@
+//! Lists the objects of a state: a version 4 `.tfstate` file, or its `terraform show -json` form.
+
+use crate::input::builder::PlanBuilder;
+use crate::input::cursor::Cursor;
+use indexmap::IndexMap;
+use json_diff::diagnostic::Code;
+use json_diff::json::{NodeKind, quoted};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+/// By type, sensitive attributes that older Terraform versions do not mark in the state.
+static UNMARKED_SECRETS: LazyLock<BTreeMap<String, Vec<String>>> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../../data/sensitive/terraform.json"))
+        .expect("embedded data is valid")
+});
+
+pub struct StateObject<'d> {
+    pub address: String,
+    pub deposed: Option<String>,
+    pub r#type: String,
+    pub is_data_source: bool,
+    pub attributes: Cursor<'d>,
+    /// Top-level attributes that contain a sensitive value.
+    pub sensitive: Vec<String>,
+    pub dependencies: Vec<String>,
+}
+
+/// Keyed by address and deposed key.
+pub type StateObjects<'d> = IndexMap<(String, Option<String>), StateObject<'d>>;
+
+pub fn is_state(root: Cursor) -> bool {
+    let is_file = root.has("lineage") && root.has("resources");
+    let is_empty = || root.members().len() == 1;
+    is_file
+        || root.has("format_version")
+            && root.get("values").map_or_else(is_empty, |values| values.has("root_module"))
+}
+
+pub fn outputs(state: Cursor<'_>) -> IndexMap<String, Cursor<'_>> {
+    state.get("values").unwrap_or(state).members_of("outputs").collect()
+}
+
+pub fn objects<'d>(builder: &mut PlanBuilder, state: Cursor<'d>) -> StateObjects<'d> {
+    let mut objects = StateObjects::new();
+    let mut modules = vec![state.get("values").and_then(|values| values.get("root_module")).unwrap_or(state)];
+    while let Some(module) = modules.pop() {
+        builder.expect_list(module, "resources");
+        builder.expect_list(module, "child_modules");
+        modules.extend(module.elements_of("child_modules").rev());
+        for resource in module.elements_of("resources") {
+            let listed = resource.get("instances").filter(|instances| instances.kind() == NodeKind::List);
+            for instance in listed.map_or_else(|| vec![resource].into_iter(), Cursor::elements) {
+                let message = match object(resource, instance) {
+                    Some(object) => objects
+                        .insert((object.address.clone(), object.deposed.clone()), object)
+                        .map(|earlier| format!("`{}` appears more than once in one state", earlier.address)),
+                    None => Some("skipped a resource instance without a type, name or attributes".to_owned()),
+                };
+                if let Some(message) = message {
+                    builder.report(Code::PlanEntry, message, instance.span());
+                }
+            }
+        }
+    }
+    objects
+}
+
+fn object<'d>(resource: Cursor, instance: Cursor<'d>) -> Option<StateObject<'d>> {
+    let r#type = resource.text_of("type")?;
+    let is_data_source = resource.text_of("mode").as_deref() == Some("data");
+    let attributes = ["attributes", "values"]
+        .iter()
+        .find_map(|name| instance.get(name))
+        .filter(|values| values.is_map())?;
+    let address = resource.text_of("address").or_else(|| {
+        let module = resource.text_of("module").map(|module| module + ".").unwrap_or_default();
+        let mode = if is_data_source { "data." } else { "" };
+        let key = instance
+            .get("index_key")
+            .map(|key| key.text().map_or_else(|| key.json().to_owned(), |key| quoted(&key)));
+        let key = key.map(|key| format!("[{key}]")).unwrap_or_default();
+        Some(format!("{module}{mode}{type}.{}{key}", resource.text_of("name")?))
+    })?;
+    let mut sensitive =
+        marked_attributes(instance).unwrap_or_else(|| attributes.members().map(|(name, _)| name).collect());
+    sensitive.extend(UNMARKED_SECRETS.get(&r#type).into_iter().flatten().cloned());
+    Some(StateObject {
+        address,
+        deposed: instance.text_of("deposed").or_else(|| instance.text_of("deposed_key")),
+        r#type,
+        is_data_source,
+        attributes,
+        sensitive,
+        dependencies: [instance.texts("dependencies"), instance.texts("depends_on")].concat(),
+    })
+}
+
+/// Returns `None` if the marks cover the whole object or are malformed. Only the first step of a path is used, because deeper steps
+/// do not mirror the JSON of sets and dynamic values.
+fn marked_attributes(instance: Cursor) -> Option<Vec<String>> {
+    if instance.flag("sensitive_values") || instance.is_no_list("sensitive_attributes") {
+        return None;
+    }
+    let in_paths =
+        instance.elements_of("sensitive_attributes").map(|path| path.elements().next()?.text_of("value"));
+    let in_mask = instance.members_of("sensitive_values").filter(|(_, mask)| mask.holds_true());
+    in_paths.chain(in_mask.map(|(name, _)| Some(name))).collect()
+}
