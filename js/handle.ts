@@ -52,9 +52,9 @@ export class Handle {
   }
 
   use<Result>(run: (held: ComparisonHandle) => Result): Result {
-    if (this.#isDisposed) throw new Error("this report was disposed of; compare again");
+    if (this.#isDisposed) throw new Error("this report has been disposed; run the comparison again");
     if (this.#instance !== currentInstance()) {
-      throw new Error("this report was lost when the module had to be restarted; compare again");
+      throw new Error("this report was lost when the WebAssembly module restarted; run the comparison again");
     }
     const held = this.#held ?? this.#keep(this.#make());
     return call(() => run(held));

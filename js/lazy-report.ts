@@ -167,7 +167,7 @@ const LAZY = {
   changedProperties: ({ handle, format }) => {
     // A planner that got none would do nothing.
     if (format === "refused")
-      throw new Error("a document cannot be read, so nobody knows what changes: see the diagnostics");
+      throw new Error("no verdict is available because an input could not be read; see the diagnostics");
     return (handle.use((held) => held.changedProperties(0)) as ChangedPropertyFields[]).map(changedProperty);
   },
 } satisfies Record<string, (source: PartSource, target: object) => unknown>;

@@ -131,7 +131,7 @@ const paths: Check = [
 ];
 const limit: Check = [
   (value) => Number.isInteger(value) && (value as number) > 0 && (value as number) < 2 ** 32,
-  "a whole number from 1 to 4294967295",
+  "an integer from 1 to 4294967295",
 ];
 
 const document: Check = [
@@ -153,7 +153,7 @@ const isOverride = (value: Partial<Record<keyof Override, unknown>> | null) =>
   FIELD_ACTIONS.includes(value.action as string);
 
 const OPTIONS: Record<Exclude<keyof Options, keyof typeof RENAMED>, Check> = {
-  type: [(value) => typeof value === "string" && value !== "", "a string that is not empty"],
+  type: [(value) => typeof value === "string" && value !== "", "a non-empty string"],
   rules: document,
   providerDiff: document,
   updateOutputs: document,
@@ -218,9 +218,9 @@ function coreOptions(options: Options): Record<string, unknown> | undefined {
 function checkHoldForPlan(options: Options) {
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || OF_A_PLAN.includes(name)) continue;
-    const instead = name === "oldIs" ? "in a list of your own write it beside each `old`" : "leave it out";
+    const instead = name === "oldIs" ? "set it on each {old, new} entry" : "omit it";
     throw new TypeError(
-      `the option "${name}" is about one resource, and a plan has many: ${instead}, or compare() that resource by itself; for a plan there are: ${OF_A_PLAN.join(", ")}`,
+      `the option "${name}" applies only to a single resource: ${instead}, or use compare(); valid plan options: ${OF_A_PLAN.join(", ")}`,
     );
   }
 }
@@ -238,10 +238,10 @@ const UNLISTED_KINDS: readonly string[] = ["unchanged", "unmanaged", "ignored"] 
 
 /** Throws for keys that are not counted apart. */
 export function checkUnlistedKind(which: UnlistedKind) {
-  if (!UNLISTED_KINDS.includes(which)) throw unknownName(which, "kind of key", UNLISTED_KINDS);
+  if (!UNLISTED_KINDS.includes(which)) throw unknownName(which, "key kind", UNLISTED_KINDS);
 }
 
 /** The error for a name that is none of those there are. */
 export function unknownName(name: string, what: string, names: readonly string[]) {
-  return new TypeError(`there is no ${what} "${name}"; there are: ${names.join(", ")}`);
+  return new TypeError(`unknown ${what} "${name}"; expected one of: ${names.join(", ")}`);
 }

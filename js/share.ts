@@ -73,9 +73,9 @@ const MAX_FRAGMENT_LENGTH = 2 * 1024 * 1024 - 2048;
  * @throws TypeError for invalid content; RangeError if it exceeds 8 MiB, or if the link would be too long for a browser.
  */
 export async function toFragment(shared: Shared): Promise<string> {
-  if (!isShared(shared)) throw new TypeError("a link takes { old, new }, { plan } or { report }");
+  if (!isShared(shared)) throw new TypeError("link content must be { old, new }, { plan } or { report }");
   const bytes = new TextEncoder().encode(JSON.stringify(compactLink(shared)));
-  if (bytes.length > MOST_BYTES) throw new RangeError("this is too much for a link: more than 8 MiB");
+  if (bytes.length > MOST_BYTES) throw new RangeError("the content exceeds the 8 MiB limit for links");
   const packed = new Blob([bytes]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const fragment = `#v${VERSION}.${base64url(new Uint8Array(await new Response(packed).arrayBuffer()))}`;
   if (fragment.length <= MAX_FRAGMENT_LENGTH) return fragment;
@@ -100,11 +100,11 @@ export async function fromFragment(fragment: string): Promise<Shared> {
 }
 
 const PROBLEM = {
-  none: "This link holds nothing that whyreplace can show.",
+  none: "This link contains no whyreplace data.",
   version: (version: string) =>
-    `This link is of version ${version}, and only version ${VERSION} can be read here.`,
-  damaged: "This link is damaged: a part of it is missing or was changed on the way.",
-  large: "This link unpacks to more than 8 MiB and was not read.",
+    `This link uses format version ${version}, but only version ${VERSION} is supported.`,
+  damaged: "This link is damaged. It may have been truncated or modified.",
+  large: "This link's content exceeds the 8 MiB limit.",
 };
 
 /** The text of deflated bytes, read only as far as it may go. */

@@ -1,4 +1,4 @@
-// The same diff engine with whyreplace: what is known of the cloud stands in rules, and no code compares anything.
+// The same diff engine with whyreplace: rules describe the cloud API and replace the comparison code.
 
 import { compare, defineRules, init } from "whyreplace";
 import { printPlan } from "./world.mjs";

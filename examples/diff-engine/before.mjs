@@ -1,4 +1,4 @@
-// A diff engine by hand: two values are the same if they are the same text.
+// A naive diff engine that compares values by their JSON serialization.
 
 import { printPlan } from "./world.mjs";
 

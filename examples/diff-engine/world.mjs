@@ -1,10 +1,10 @@
-// What the program asks for, and a cloud in memory that has most of it already.
+// The desired configuration and a mock of the deployed resources.
 
 const main = { type: "Vpc", id: "vpc-1", name: "main", cidr: "10.0.0.0/16", distributeAcrossAzs: 2 };
 const web = { type: "SecurityGroup", id: "sg-web", name: "web" };
 const ssh = { type: "SecurityGroup", id: "sg-ssh", name: "ssh" };
 
-/** The resources of the program, which name each other as objects. */
+/** The configured resources. References to other resources are objects. */
 export const DESIRED = [
   main,
   { type: "Vm", id: "vm-1", name: "shop", instanceType: "large", network: main, securityGroups: [web, ssh] },
@@ -12,7 +12,7 @@ export const DESIRED = [
   { type: "Role", id: "role-1", name: "deploy" },
 ];
 
-/** What the cloud answers: numbers as text, ids for objects, lists in its own order, and defaults that nobody set. */
+/** API responses, with numeric strings, references as IDs, reordered lists and server-side defaults. */
 const ACTUAL = {
   "vpc-1": { name: "main", cidr: "10.0.0.0/16", distributeAcrossAzs: "2", dns: true },
   "vm-1": { name: "shop", instanceType: "small", network: "vpc-1", securityGroups: ["sg-ssh", "sg-web"] },
@@ -20,7 +20,7 @@ const ACTUAL = {
   "lb-1": { name: "old", vpc: "vpc-1" },
 };
 
-/** Prints what `diff` says of each resource: of the program's, and of those that only the cloud still has. */
+/** Prints the result of `diff` for every configured or deployed resource. */
 export function printPlan(diff) {
   const wanted = new Map(DESIRED.map((resource) => [resource.id, resource]));
   for (const id of new Set([...wanted.keys(), ...Object.keys(ACTUAL)])) {

@@ -1,7 +1,7 @@
-// The same provider with whyreplace, which answers `diff`, knows what to send, and checks what `update` returns.
+// The same provider with whyreplace, which implements `diff`, builds the PATCH body and checks the outputs.
 
 import { defineRules } from "whyreplace";
-import { ask, common } from "./topics.mjs";
+import { callApi, common } from "./topics.mjs";
 
 // Throws on a misspelled rule, before any resource is compared.
 const rules = defineRules({
@@ -15,11 +15,11 @@ const rules = defineRules({
   },
 });
 
-async function compared(olds, news, updateOutputs) {
-  // Pulumi runs a provider from its text, which takes along only what is imported inside of a function.
+async function compareTopic(olds, news, updateOutputs) {
+  // Pulumi serializes dynamic providers, so import the package inside the function.
   const { compare, init } = await import("whyreplace");
   await init();
-  // The service refuses a second topic of the same name.
+  // Topic names must be unique.
   const deleteBeforeReplace = olds.name === news.name;
   return compare(olds, news, { rules, oldIs: "state", deleteBeforeReplace, updateOutputs });
 }
@@ -27,16 +27,16 @@ async function compared(olds, news, updateOutputs) {
 export const provider = {
   ...common,
   async diff(_id, olds, news) {
-    return (await compared(olds, news)).verdict;
+    return (await compareTopic(olds, news)).verdict;
   },
   async update(id, olds, news) {
-    // What the service has by now is not sent again: an update may run twice.
-    const { updateBody } = await compared(await ask("GET", `/${id}`), news);
+    // Compare with the live topic so that a repeated update is idempotent.
+    const { updateBody } = await compareTopic(await callApi("GET", `/${id}`), news);
     const properties = updateBody?.set ?? [];
     const body = Object.fromEntries(properties.map((property) => [property, news[property]]));
-    if (properties.length > 0) await ask("PATCH", `/${id}`, body);
-    const outs = await ask("GET", `/${id}`);
-    const { diagnostics } = await compared(olds, news, outs);
+    if (properties.length > 0) await callApi("PATCH", `/${id}`, body);
+    const outs = await callApi("GET", `/${id}`);
+    const { diagnostics } = await compareTopic(olds, news, outs);
     for (const { document, message } of diagnostics) if (document === "update-outputs") console.warn(message);
     return { outs };
   },

@@ -1,6 +1,6 @@
-// A provider that compares what the service answered with what the program says, as they are written.
+// A naive provider that strictly compares API responses with inputs.
 
-import { ask, common } from "./topics.mjs";
+import { callApi, common } from "./topics.mjs";
 
 const IMMUTABLE = ["name", "cleanup_policy"];
 
@@ -12,7 +12,7 @@ export const provider = {
     return { changes: changed.length > 0, replaces, deleteBeforeReplace: true };
   },
   async update(id, _olds, { partitions, retention_ms }) {
-    await ask("PATCH", `/${id}`, { partitions, retention_ms });
-    return { outs: await ask("GET", `/${id}`) };
+    await callApi("PATCH", `/${id}`, { partitions, retention_ms });
+    return { outs: await callApi("GET", `/${id}`) };
   },
 };

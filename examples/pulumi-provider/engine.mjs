@@ -1,4 +1,4 @@
-// What Pulumi's engine does with a provider, for one topic whose program is edited again and again.
+// Simulates the Pulumi engine applying a series of edits to one topic.
 
 const EDITS = [
   ["a new topic", { name: "orders", cleanup_policy: "delete", partitions: 3, retention_ms: 604800000 }],
@@ -8,17 +8,17 @@ const EDITS = [
   ["nothing edited", {}],
   ["nothing edited", {}],
   ["3 partitions", { partitions: 3 }],
-  ["another name", { name: "sales" }],
+  ["renamed", { name: "sales" }],
 ];
 
-/** Applies each edit, and prints what the provider decides. */
+/** Applies each edit and prints the provider's decision. */
 export async function applyEdits(provider) {
   let program = {};
   let topic = {};
   for (const [title, edit] of EDITS) {
     program = { ...program, ...edit };
     const { inputs, failures } = await provider.check(topic.inputs ?? {}, program);
-    const step = failures.length > 0 ? refusal(failures) : await stepFor(provider, topic, inputs);
+    const step = failures.length > 0 ? rejection(failures) : await stepFor(provider, topic, inputs);
     console.log(`${title}: ${step.title}`);
     if (step.apply) topic = { inputs, ...(await step.apply()) };
   }
@@ -27,7 +27,7 @@ export async function applyEdits(provider) {
   await provider.delete(topic.id, props);
 }
 
-const refusal = ([{ property, reason }]) => ({ title: `refused, ${property}: ${reason}` });
+const rejection = ([{ property, reason }]) => ({ title: `rejected, ${property}: ${reason}` });
 
 async function stepFor(provider, { id, outs }, inputs) {
   const create = () => provider.create(inputs);

@@ -1,5 +1,5 @@
-// Runs a provider as Pulumi does: as text, in the process that the engine starts for it, and asked over gRPC. Pulumi's SDK and
-// whyreplace are installed into a folder that is removed afterwards: `node host.mjs before` or `node host.mjs after`.
+// Runs a serialized provider in Pulumi's dynamic provider host and calls it over gRPC. Installs the Pulumi SDK
+// and whyreplace in a temporary directory. Usage: `node host.mjs before` or `node host.mjs after`.
 
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -27,7 +27,7 @@ async function runInHost(require) {
   const { provider } = await import(`./${process.argv[2] ?? "after"}.mjs`);
   const { text } = await require("@pulumi/pulumi").runtime.serializeFunction(() => provider);
   const service = await startService();
-  // It wants the address of an engine, and never calls it.
+  // The host requires an engine address but never connects to it.
   const program = [require.resolve("@pulumi/pulumi/cmd/dynamic-provider"), "127.0.0.1:0"];
   const host = spawn(process.execPath, program, {
     cwd: folder,
@@ -35,7 +35,7 @@ async function runInHost(require) {
     stdio: ["ignore", "pipe", "inherit"],
   });
   try {
-    const [port] = await once(host.stdout, "data"); // The first thing that it prints.
+    const [port] = await once(host.stdout, "data"); // The host prints its port first.
     await applyEdits(remote(require, `127.0.0.1:${String(port).trim()}`, text));
   } finally {
     host.kill();
@@ -43,7 +43,7 @@ async function runInHost(require) {
   }
 }
 
-/** The provider behind an address, with the methods that it has as an object. */
+/** Wraps a gRPC client in the dynamic provider interface. */
 function remote(require, address, text) {
   const { credentials } = createRequire(require.resolve("@pulumi/pulumi"))("@grpc/grpc-js");
   const { ResourceProviderClient } = require("@pulumi/pulumi/proto/provider_grpc_pb");
@@ -51,7 +51,7 @@ function remote(require, address, text) {
   const { Struct } = require("google-protobuf/google/protobuf/struct_pb");
   const client = new ResourceProviderClient(address, credentials.createInsecure());
 
-  /** Calls a method; each field of the request is set by its name, and objects are sent as Pulumi has them. */
+  /** Calls an RPC method, encoding object fields as protobuf Structs. */
   async function call(method, fields) {
     const request = new messages[`${method}Request`]();
     for (const [name, value] of Object.entries(fields))

@@ -1,26 +1,26 @@
-// What both providers share: the calls that compare nothing.
+// The API client and the methods that both providers share.
 
-/** Asks the service, whose address is in the environment as it is for a real one. */
-export async function ask(method, path, body) {
-  const address = `${process.env.TOPICS_URL}/topics${path}`;
-  const response = await fetch(address, { method, body: JSON.stringify(body) });
-  const answer = await response.json();
-  if (!response.ok) throw new Error(answer.message);
-  return answer;
+/** Sends a request to the API at TOPICS_URL. */
+export async function callApi(method, path, body) {
+  const url = `${process.env.TOPICS_URL}/topics${path}`;
+  const response = await fetch(url, { method, body: JSON.stringify(body) });
+  const result = await response.json();
+  if (!response.ok) throw new Error(result.message);
+  return result;
 }
 
 export const common = {
   async check(_olds, news) {
-    const failure = { property: "partitions", reason: "a topic has at least one" };
+    const failure = { property: "partitions", reason: "must be at least 1" };
     return { inputs: news, failures: news.partitions >= 1 ? [] : [failure] };
   },
   async create({ __provider, ...inputs }) {
-    return { id: inputs.name, outs: await ask("POST", "", inputs) };
+    return { id: inputs.name, outs: await callApi("POST", "", inputs) };
   },
   async read(id) {
-    return { id, props: await ask("GET", `/${id}`) };
+    return { id, props: await callApi("GET", `/${id}`) };
   },
   async delete(id) {
-    await ask("DELETE", `/${id}`);
+    await callApi("DELETE", `/${id}`);
   },
 };

@@ -58,6 +58,6 @@ export function encoded(input: unknown, name: string, ignored?: Ignored): Encode
 /** One side of a comparison: null is a resource that is not there. */
 export function encodedSide(input: unknown, name: string, ignored?: Ignored): EncodedDocument {
   if (input === undefined)
-    throw new TypeError(`${name} is undefined: give null for a resource that is not there`);
+    throw new TypeError(`${name} is undefined: pass null for a resource that does not exist`);
   return input === null ? "null" : encoded(input, name, ignored);
 }

@@ -96,7 +96,7 @@ export function jsonText(root: object, name: string, ignored?: Ignored): string 
       out.push(scalar(value, path));
       return;
     }
-    if (open.has(value)) throw refusal("a cycle", path);
+    if (open.has(value)) throw refusal("a circular reference", path);
     const elsewhere = Array.isArray(value) ? undefined : CONTENT_ELSEWHERE.find(({ is }) => is(value));
     if (elsewhere !== undefined) {
       throw refusal(withArticle(elsewhere.name ?? classOf(value)), path, elsewhere.remedy);
@@ -125,9 +125,9 @@ export function jsonText(root: object, name: string, ignored?: Ignored): string 
     }
   }
 
-  function refusal(what: string, path: string, remedy = "JSON has no such value"): TypeError {
+  function refusal(what: string, path: string, remedy = "it cannot be represented in JSON"): TypeError {
     return new TypeError(
-      `${path === "" ? `${name} is ${what}` : `${name} holds ${what} at ${path}`}: ${remedy}`,
+      `${path === "" ? `${name} is ${what}` : `${name} contains ${what} at ${path}`}: ${remedy}`,
     );
   }
 }
@@ -177,12 +177,12 @@ interface ContentElsewhere {
 
 /** Each kind is known by what it can do: the class of another realm or library is another class. The first one counts. */
 const CONTENT_ELSEWHERE: readonly ContentElsewhere[] = [
-  { is: isPulumiOutput, name: "Output", remedy: "its value is there inside of apply()" },
+  { is: isPulumiOutput, name: "Output", remedy: "read its value inside apply()" },
   { is: (value) => can(value, "then"), name: "Promise", remedy: "await it first" },
   { is: (value) => hasNoFields(value) && can(value, "text"), remedy: "await its text() first" },
   { is: (value) => isIterable(value) && can(value, "get"), remedy: "use Object.fromEntries() first" },
-  { is: isIterable, remedy: "make an array of it first" },
-  { is: (value) => value instanceof Error || hasNoFields(value), remedy: "give its data instead" },
+  { is: isIterable, remedy: "convert it to an array first" },
+  { is: (value) => value instanceof Error || hasNoFields(value), remedy: "pass plain data instead" },
 ];
 
 const can = (value: object, method: string) =>

@@ -70,7 +70,7 @@ export function currentInstance(): number {
 /** There is no memory for a document: the one error that leaves the instance as it was. */
 class NoMemory extends RangeError {
   constructor() {
-    super("there is not enough memory for this document");
+    super("not enough memory for this document");
   }
 }
 

@@ -19,7 +19,7 @@ export interface WrittenRule {
  */
 export function rulesFor(rules: RuleSet | string | Uint8Array, type: string | undefined): WrittenRule[] {
   const error = checkRules(rules).find(({ severity }) => severity === "error");
-  if (error !== undefined) throw new TypeError(`the rules cannot be used: ${error.message}`);
+  if (error !== undefined) throw new TypeError(`invalid rules: ${error.message}`);
   const types = rulesIn(rules) ?? [];
   const names = new Set([type === "" ? toldType(types) : (type ?? onlyType(types)), ANY_TYPE]);
   const holding = [...names].flatMap((name) => types.filter((each) => each.type === name));
@@ -40,7 +40,7 @@ function toldType(types: readonly TypeRules[]): string {
 function onlyType(types: readonly TypeRules[]): string {
   const named = namedTypes(types);
   if (named.length > 1) {
-    throw new TypeError(`the rules are for ${named.join(", ")}: give a comparison, whose type decides`);
+    throw new TypeError(`the rules cover several types (${named.join(", ")}); pass a comparison to select one`);
   }
   return named[0] ?? ANY_TYPE;
 }

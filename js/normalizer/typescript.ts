@@ -1,27 +1,27 @@
-// How a normaliser is written in TypeScript: a function for each word of the rule language.
+// TypeScript templates for generated normalizers: one function per rule keyword.
 
 import { typescriptKey, typescriptText } from "../fixes/syntax.js";
 import type { Language } from "./language.js";
 
 const IGNORE = `
-/** Whatever stands here, it does not count. */
+/** Ignore the value. */
 function ignore(_value: unknown): unknown {
   return undefined;
 }`;
 
 const IGNORE_KEYS = String.raw`
-/** Names like these that only the old value has do not count; * stands for any characters. */
-function ignoreKeys(...patterns: string[]): Settle {
+/** Ignore matching keys that appear only in the old value. * is a wildcard. */
+function ignoreKeys(...patterns: string[]): Reconcile {
   const globs = patterns.map((glob) => glob.replace(/[\\^$.|?+()[\]{}]/g, "\\$&").replace(/\*/g, ".*"));
   const pattern = new RegExp("^(?:" + globs.join("|") + ")$", "s");
-  return function settle(old: unknown, now: unknown): unknown {
+  return function apply(old: unknown, now: unknown): unknown {
     if (Array.isArray(old) && Array.isArray(now)) {
-      return old.map((item, index) => (index < now.length ? settle(item, now[index]) : item));
+      return old.map((item, index) => (index < now.length ? apply(item, now[index]) : item));
     }
     if (!isObject(old) || !isObject(now)) return old;
     const news = new Map(Object.entries(now));
     const left = Object.entries(old).filter(([name]) => news.has(name) || !pattern.test(name));
-    const inside = (name: string, inner: unknown) => (news.has(name) ? settle(inner, news.get(name)) : inner);
+    const inside = (name: string, inner: unknown) => (news.has(name) ? apply(inner, news.get(name)) : inner);
     return Object.fromEntries(left.map(([name, inner]) => [name, inside(name, inner)]));
   };
 }`;
@@ -29,52 +29,52 @@ function ignoreKeys(...patterns: string[]): Settle {
 export const TYPESCRIPT: Language = {
   words: {
     integer: `
-/** A text that is a whole number becomes it. */
+/** Convert an integer string to a number. */
 function asInteger(value: unknown): unknown {
   const found = asNumber(value);
   return Number.isInteger(found) ? found : value;
 }`,
     number: `
-/** A text that is a number becomes it, unless JavaScript would round it. */
+/** Convert a numeric string to a number, unless that would lose precision. */
 function asNumber(value: unknown): unknown {
   const pattern = new RegExp("^" + DECIMAL + "(?:e[+-]?[0-9]+)?$", "i");
   if (typeof value !== "string" || !pattern.test(value) || !isExact(value)) return value;
   return Math.abs(Number(value)) <= Number.MAX_SAFE_INTEGER ? Number(value) : value;
 }`,
     boolean: `
-/** The texts true and false become booleans. */
+/** Convert "true" and "false" to booleans. */
 function asBoolean(value: unknown): unknown {
   return value === "true" || value === "false" ? value === "true" : value;
 }`,
     "boolean(01)": `
-/** The texts true and false become booleans, and 1 and 0 too. */
+/** Convert "true", "false", 1 and 0 to booleans. */
 function asBoolean01(value: unknown): unknown {
   if (value === "true" || value === "1" || value === 1) return true;
   return value === "false" || value === "0" || value === 0 ? false : value;
 }`,
     string: `
-/** A number or boolean becomes the text that it is written as, unless that has an exponent. */
+/** Convert a number or boolean to a string, unless it needs an exponent. */
 function asString(value: unknown): unknown {
   const isWritten = typeof value === "boolean" || (typeof value === "number" && !/e/.test(String(value)));
   return isWritten ? String(value) : value;
 }`,
     "default(…)": `
-/** Where nothing is set, this is. */
-function orDefault(standard: unknown): Convert {
-  return (value) => value ?? standard;
+/** Substitute a default for a missing or null value. */
+function orDefault(fallback: unknown): Convert {
+  return (value) => value ?? fallback;
 }`,
     "default-of-empty(…)": `
-/** Where nothing is set, or something empty, this is. */
-function orDefaultOfEmpty(standard: unknown): Convert {
-  return (value) => (isEmpty(value) ? standard : value);
+/** Substitute a default for a missing, null or empty value. */
+function orDefaultOfEmpty(fallback: unknown): Convert {
+  return (value) => (isEmpty(value) ? fallback : value);
 }`,
     set: `
-/** The order of a list does not matter. */
+/** Ignore list order. */
 function unordered(value: unknown): unknown {
-  return Array.isArray(value) ? inOrder(value, spelled) : value;
+  return Array.isArray(value) ? inOrder(value, serialize) : value;
 }`,
     "keyed(…)": `
-/** The order of a list does not matter if these members tell its elements apart. */
+/** Sort a list by the given keys if they uniquely identify its elements. */
 function keyed(...names: string[]): Convert {
   const key = (item: unknown) => {
     const members = new Map(isObject(item) ? Object.entries(item) : []);
@@ -89,19 +89,19 @@ function keyed(...names: string[]): Convert {
   };
 }`,
     "one-or-many": `
-/** A single value is the list of it alone. */
+/** Wrap a single value in a list. */
 function oneOrMany(value: unknown): unknown {
   if (!Array.isArray(value)) return isEmpty(value) ? value : [value];
   const [only] = value as unknown[];
   return value.length === 1 && Array.isArray(only) && only.length > 0 ? oneOrMany(only) : value;
 }`,
     "case-insensitive": `
-/** Letter case does not matter. */
+/** Ignore letter case. */
 function caseInsensitive(value: unknown): unknown {
   return typeof value === "string" ? folded(value) : value;
 }`,
     "keys-case-insensitive": `
-/** Letter case does not matter in names, unless it is all that tells two of them apart. */
+/** Ignore letter case in keys, unless two keys would collide. */
 function keysCaseInsensitive(value: unknown): unknown {
   if (!isObject(value)) return value;
   const names = Object.keys(value).map(folded);
@@ -111,63 +111,63 @@ function keysCaseInsensitive(value: unknown): unknown {
   );
 }`,
     "ignore-spaces": `
-/** Spaces do not matter. */
+/** Remove spaces. */
 function ignoreSpaces(value: unknown): unknown {
   return typeof value === "string" ? value.replace(/ /g, "") : value;
 }`,
     "space-is-underscore": `
-/** A space is the same as an underscore. */
+/** Replace spaces with underscores. */
 function spaceIsUnderscore(value: unknown): unknown {
   return typeof value === "string" ? value.replace(/ /g, "_") : value;
 }`,
     "collapse-spaces": String.raw`
-/** Any number of blanks is one space. */
+/** Collapse each run of whitespace to a single space. */
 function collapseSpaces(value: unknown): unknown {
   return typeof value === "string" ? value.replace(/\p{White_Space}+/gu, " ") : value;
 }`,
     trim: String.raw`
-/** Blanks at both ends do not matter. */
+/** Remove leading and trailing whitespace. */
 function trim(value: unknown): unknown {
   return typeof value === "string" ? value.replace(/^\p{White_Space}+|\p{White_Space}+$/gu, "") : value;
 }`,
     "trim-end": String.raw`
-/** Blanks at the end do not matter. */
+/** Remove trailing whitespace. */
 function trimEnd(value: unknown): unknown {
   return typeof value === "string" ? value.replace(/\p{White_Space}+$/u, "") : value;
 }`,
     "line-endings": String.raw`
-/** All lines end alike, the last one too, and a byte order mark does not matter. */
+/** Convert line endings to LF, add a final newline and remove any byte order mark. */
 function lineEndings(value: unknown): unknown {
   if (typeof value !== "string") return value;
   return value.replace(/^\ufeff+/, "").replace(/\r\n?|(?<=[^\r\n])$/g, "\n");
 }`,
     "trailing-slash": String.raw`
-/** A single slash at the end does not matter. */
+/** Remove one trailing slash. */
 function trailingSlash(value: unknown): unknown {
   return typeof value === "string" ? value.replace(/(?<=[^/])\/$/, "") : value;
 }`,
     "trailing-slash(all)": String.raw`
-/** Slashes at the end do not matter. */
+/** Remove all trailing slashes. */
 function trailingSlashes(value: unknown): unknown {
   return typeof value === "string" ? value.replace(/\/+$/, "") : value;
 }`,
     "trailing-dot": String.raw`
-/** A single dot at the end does not matter. */
+/** Remove one trailing dot. */
 function trailingDot(value: unknown): unknown {
   return typeof value === "string" ? value.replace(/(?<=[^.])\.$/, "") : value;
 }`,
     nfc: `
-/** Composed and decomposed characters are the same. */
+/** Apply Unicode normalization (NFC). */
 function nfc(value: unknown): unknown {
   return typeof value === "string" ? value.normalize("NFC") : value;
 }`,
     json: String.raw`
-/** A text with a JSON list or object becomes it, if all readers would read the same. */
+/** Parse a JSON array or object, unless it has duplicate keys or would lose precision. */
 function parsed(value: unknown): unknown {
   if (typeof value !== "string") return value;
-  const withoutTexts = (json: string) => json.replace(/"(?:[^"\\]|\\.)*"/g, "");
-  const countMembers = (json: string) => withoutTexts(json).split(":").length;
-  const numbers = withoutTexts(value).match(/[0-9][0-9.eE+-]*/g) ?? [];
+  const withoutStrings = (json: string) => json.replace(/"(?:[^"\\]|\\.)*"/g, "");
+  const countMembers = (json: string) => withoutStrings(json).split(":").length;
+  const numbers = withoutStrings(value).match(/[0-9][0-9.eE+-]*/g) ?? [];
   try {
     const found: unknown = JSON.parse(value);
     const isSame = countMembers(value) === countMembers(JSON.stringify(found)) && numbers.every(isExact);
@@ -177,51 +177,51 @@ function parsed(value: unknown): unknown {
   }
 }`,
     "alias(…)": `
-/** These are names of one thing. */
+/** Map each synonym to the first one. */
 function alias(...names: unknown[]): Convert {
-  return (value) => (names.map(spelled).includes(spelled(value)) ? names[0] : value);
+  return (value) => (names.map(serialize).includes(serialize(value)) ? names[0] : value);
 }`,
     ref: `
-/** An object with an id is the same as the id. */
+/** Replace an object with its ID. */
 function ref(value: unknown): unknown {
   const found = isObject(value) ? new Map(Object.entries(value)).get("id") : null;
   return (found ?? null) === null || typeof found === "object" ? value : found;
 }`,
     "azure-location": `
-/** The display name of a region is the same as its name. */
+/** Convert an Azure region's display name to its name. */
 function azureLocation(value: unknown): unknown {
   return typeof value === "string" ? folded(value.replace(/ /g, "")) : value;
 }`,
     uuid: String.raw`
-/** Letter case, hyphens and braces of a UUID do not matter. */
+/** Normalize the letter case, hyphens and braces of a UUID. */
 function uuid(value: unknown): unknown {
   const bare = typeof value === "string" ? value.toLowerCase().replace(/^\{(.*)\}$/, "$1") : "";
   const groups = /^([0-9a-f]{8})(-?)([0-9a-f]{4})\2([0-9a-f]{4})\2([0-9a-f]{4})\2([0-9a-f]{12})$/.exec(bare);
   return groups === null ? value : [1, 3, 4, 5, 6].map((index) => groups[index]).join("-");
 }`,
     mac: String.raw`
-/** Letter case and marks in a hardware address do not matter. */
+/** Normalize the letter case and separators of a MAC address. */
 function mac(value: unknown): unknown {
   const digits = typeof value === "string" ? value.toLowerCase().replace(/[:.-]/g, "") : "";
   const isWritten = /^[^:.-]+$|^..(?:(?::..){5}|(?:-..){5})$|^....(?:\.....){2}$/.test(String(value));
   return isWritten && /^[0-9a-f]{12}$/.test(digits) ? digits.replace(/..(?=.)/g, "$&:") : value;
 }`,
     "dns-name": String.raw`
-/** Letter case and a dot at the end of a domain name do not matter. */
+/** Lowercase a domain name and remove its trailing dot. */
 function dnsName(value: unknown): unknown {
   const name = typeof value === "string" ? value.replace(/(?<!\\)\.$/, "") : "";
-  return name.split(".").includes("") || hasBlank(name) ? value : asciiLower(name);
+  return name.split(".").includes("") || hasWhitespace(name) ? value : asciiLower(name);
 }`,
     "email(…)": `
-/** Letter case does not matter in the domain of an e-mail address; with "local", in all of it. */
+/** Lowercase the domain of an email address or, with "local", the whole address. */
 function email(kind = ""): Convert {
   return (value) => {
-    if (typeof value !== "string" || !/^[^@]+@[^@]+$/.test(value) || hasBlank(value)) return value;
+    if (typeof value !== "string" || !/^[^@]+@[^@]+$/.test(value) || hasWhitespace(value)) return value;
     return kind === "local" ? asciiLower(value) : value.replace(/@.*/, asciiLower);
   };
 }`,
     semver: String.raw`
-/** The v, the build and zeros that are left out do not matter in a version. */
+/** Pad a version to three components and remove its v prefix and build metadata. */
 function semver(value: unknown): unknown {
   const [part, name] = ["(?:0|[1-9][0-9]*)", "(?:0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)"];
   const core = "v?(" + part + ")(?:\\.(" + part + "))?(?:\\.(" + part + "))?";
@@ -233,25 +233,25 @@ function semver(value: unknown): unknown {
   return [major, minor, patch].join(".") + label;
 }`,
     principal: `
-/** An account is the same as its root user. */
+/** Convert an AWS account ID to its root ARN. */
 function principal(value: unknown): unknown {
   return typeof value === "string" && /^[0-9]{12}$/.test(value) ? "arn:aws:iam::" + value + ":root" : value;
 }`,
     "enum-alias(ip-protocol)": `
-/** A protocol has a name and a number. */
+/** Convert an IP protocol number to its name. */
 function ipProtocol(value: unknown): unknown {
   const names = new Map(Object.entries({ "-1": "all", 1: "icmp", 6: "tcp", 17: "udp", 58: "icmpv6" }));
   if (typeof value !== "string" && typeof value !== "number") return value;
   return names.get(folded(String(value))) ?? folded(String(value));
 }`,
     "enum-alias(bigquery-type)": `
-/** Some types have two names. */
+/** Resolve BigQuery type aliases. */
 function bigqueryType(value: unknown): unknown {
   const names = new Map(Object.entries({ int64: "integer", float64: "float", bool: "boolean", struct: "record" }));
   return typeof value === "string" ? (names.get(folded(value)) ?? folded(value)) : value;
 }`,
     "time-of-day": `
-/** Letter case of weekdays and a zero before the hour do not matter. */
+/** Lowercase weekday names and zero-pad hours. */
 function timeOfDay(value: unknown): unknown {
   const days = "mon(?:day)?|tue(?:sday)?|wed(?:nesday)?|thu(?:rsday)?|fri(?:day)?|sat(?:urday)?|sun(?:day)?";
   const time = "(?:(?:" + days + "):)?(?:[01]?[0-9]|2[0-3]):[0-5][0-9]";
@@ -259,19 +259,19 @@ function timeOfDay(value: unknown): unknown {
   return isTime ? value.toLowerCase().replace(/(?<![0-9])[0-9]:/g, "0$&") : value;
 }`,
     timestamp: String.raw`
-/** Times with an offset are the same if they are one moment. */
+/** Convert an RFC 3339 timestamp to UTC. */
 function timestamp(value: unknown): unknown {
   const pattern = /^([0-9-]{10})T([0-9]{2}:[0-9]{2}):([0-5][0-9])(\.[0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$/i;
   const found = pattern.exec(typeof value === "string" ? value : "");
   if (found === null) return value;
   const [, date = "", minute = "", second = "", fraction = "", offset = ""] = found;
   const [day, moment] = [new Date(date + "T00:00Z"), new Date(date + "T" + minute + offset.toUpperCase())];
-  // A day that no month has is taken for one of the next month.
+  // Date rolls invalid days over into the next month.
   if (Number.isNaN(moment.getTime()) || !day.toISOString().startsWith(date)) return value;
   return moment.toISOString().slice(0, 17) + second + fraction.replace(/\.?0*$/, "") + "Z";
 }`,
     "duration(…)": String.raw`
-/** Spans of time are the same in all units. A bare number is in this one. */
+/** Convert a duration to seconds. The argument is the unit for bare numbers. */
 function duration(bare = ""): Convert {
   const second = 10n ** 9n;
   const units = new Map(Object.entries({ ms: 10n ** 6n, us: 1000n, "\u00b5s": 1000n, "\u03bcs": 1000n, ns: 1n }));
@@ -292,7 +292,7 @@ function duration(bare = ""): Convert {
 }`,
 
     quantity: String.raw`
-/** Quantities of Kubernetes are the same in all units. */
+/** Convert a Kubernetes quantity to base units. */
 function quantity(value: unknown): unknown {
   const one = 10n ** 9n;
   const units = new Map(Object.entries({ n: 1n, u: 1000n, m: 10n ** 6n, "": one, k: 1000n * one }));
@@ -306,7 +306,7 @@ function quantity(value: unknown): unknown {
   return measured(value, "[+-]?(?:[0-9]+\\.?[0-9]*|\\.[0-9]+)", units);
 }`,
     "byte-size": `
-/** Sizes are the same in all units: K and KiB are 1024 bytes, KB is 1000. */
+/** Convert a size to bytes. K and KiB are 1024 bytes, and KB is 1000. */
 function byteSize(value: unknown): unknown {
   const units = new Map([["", 10n ** 9n]]);
   [..."KMGTPE"].forEach((letter, index) => {
@@ -318,7 +318,7 @@ function byteSize(value: unknown): unknown {
   return measured(value, DECIMAL, units);
 }`,
     "size-unit(…)": `
-/** One vCPU is 1024 units, one GB is 1024 MiB. */
+/** Convert vCPUs to CPU units, or GB to MiB. */
 function sizeUnit(kind: string): Convert {
   const units = new Map([["", 10n ** 9n]]);
   for (const unit of kind === "ecs-cpu" ? ["vCPU", "vcpu"] : ["GB"]) {
@@ -327,66 +327,66 @@ function sizeUnit(kind: string): Convert {
   return (value) => measured(value, DECIMAL, units);
 }`,
     ip: `
-/** An address is the same in every spelling. */
+/** Convert an IP address to canonical form. */
 function ip(value: unknown): unknown {
   const found = /^([^%]+)(%.+)?$/s.exec(typeof value === "string" ? value : "");
   const [, address = "", zone = ""] = found ?? [];
   return net.isIPv6(address) ? new URL("http://[" + address + "]").hostname.slice(1, -1) + zone : value;
 }`,
     cidr: String.raw`
-/** A network is the same in every spelling of its address. */
+/** Convert a CIDR block to canonical form. */
 function cidr(value: unknown): unknown {
   const [, address = "", length = ""] = /^([^%]*)\/(0|[1-9][0-9]*)$/.exec(String(value)) ?? [];
   const isNetwork = net.isIP(address) > 0 && Number(length) <= (net.isIPv6(address) ? 128 : 32);
   return typeof value === "string" && isNetwork ? ip(address) + "/" + length : value;
 }`,
     "cidr(host)": `
-/** A network is the same in every spelling of its address, and an address alone is the network of it. */
+/** Convert a CIDR block or bare IP address to a canonical CIDR block. */
 function cidrOfHost(value: unknown): unknown {
   const isHost = typeof value === "string" && net.isIP(value) > 0 && !value.includes("%");
   return cidr(isHost ? value + (net.isIPv6(value) ? "/128" : "/32") : value);
 }`,
     range: String.raw`
-/** A range from a number or address to itself is that one. */
+/** Convert a range with identical endpoints to a single value. */
 function rangeOfOne(value: unknown): unknown {
   const [, only = ""] = typeof value === "string" ? (/^([^%-]*)-\1$/.exec(value) ?? []) : [];
   return /^(0|[1-9][0-9]*)$/.test(only) || net.isIP(only) > 0 ? only : value;
 }`,
     float32: `
-/** Numbers are the same if they are in single precision. */
+/** Treat numbers that round to the same 32-bit float as equal. */
 function float32(old: unknown, now: unknown): unknown {
   const [one, other] = [asNumber(old), asNumber(now)];
   const areNumbers = typeof one === "number" && typeof other === "number";
   return areNumbers && Math.fround(one) === Math.fround(other) ? now : old;
 }`,
     "path-suffix": `
-/** A path is the same as the names at its end. */
+/** Treat a path as equal to its trailing segments. */
 function pathSuffix(old: unknown, now: unknown): unknown {
   if (typeof old !== "string" || typeof now !== "string") return old;
   const [short, long] = old.length < now.length ? [old, now] : [now, old];
   return /[^/]/.test(short) && long.endsWith("/" + short) ? now : old;
 }`,
     "version-prefix": `
-/** The new version stands for all that begin with it. */
+/** Treat the versions as equal if the new one is a prefix of the old one. */
 function versionPrefix(old: unknown, now: unknown): unknown {
   if (typeof old !== "string" || typeof now !== "string" || !old.startsWith(now)) return old;
   const isVersion = /[0-9]/.test(now) && /[0-9A-Za-z]$/.test(now);
   return isVersion && /^[._][0-9A-Za-z]/.test(old.slice(now.length)) ? now : old;
 }`,
     autoname: `
-/** Names are the same but for seven random digits at their end. */
+/** Ignore a random suffix of seven hexadecimal digits. */
 function autoname(old: unknown, now: unknown): unknown {
   const stem = (name: unknown) => /^(.+-)[0-9a-f]{7}$/s.exec(typeof name === "string" ? name : "")?.[1];
   return stem(old) !== undefined && stem(old) === stem(now) ? now : old;
 }`,
     "ignore-keys(…)": IGNORE_KEYS,
     "allow-extra": `
-/** Names that only the old value has do not count. */
+/** Ignore keys that appear only in the old value. */
 function allowExtra(old: unknown, now: unknown): unknown {
   return ignoreKeys("*")(old, now);
 }`,
     "default-block": `
-/** A block in which nothing is set is the same as none. */
+/** Treat a block of zero values as missing. */
 function defaultBlock(old: unknown, now: unknown): unknown {
   const isUnset = (value: unknown): boolean =>
     typeof value === "object" && value !== null ? Object.values(value).every(isUnset) : !value;
@@ -398,12 +398,12 @@ function defaultBlock(old: unknown, now: unknown): unknown {
   return (isNone(old) || isNone(now)) && isBlock(old) && isBlock(now) ? now : old;
 }`,
     "null-is-missing": `
-/** Null is the same as a missing value. */
+/** Treat null as missing. */
 function nullIsMissing(value: unknown): unknown {
   return value ?? undefined;
 }`,
     "empty-is-missing": `
-/** An empty value is the same as a missing one. */
+/** Treat an empty value as missing. */
 function emptyIsMissing(old: unknown, now: unknown): unknown {
   const isNothing = (old ?? null) === null || (now ?? null) === null;
   return isNothing && isEmpty(old) && isEmpty(now) ? now : old;
@@ -411,7 +411,7 @@ function emptyIsMissing(old: unknown, now: unknown): unknown {
     ignore: IGNORE,
     "ignore-local": IGNORE,
     computed: `
-/** What only the old value has was set by the service. */
+/** Ignore computed values, which appear only on the old side. */
 function computed(old: unknown, now: unknown): unknown {
   if (Array.isArray(old) && Array.isArray(now)) {
     return old.slice(0, now.length).map((item, index) => computed(item, now[index]));
@@ -424,7 +424,7 @@ function computed(old: unknown, now: unknown): unknown {
   },
   shared: [
     String.raw`
-/** A number as JSON has it, without an exponent. */
+/** A JSON number without an exponent. */
 const DECIMAL = "-?(?:0|[1-9][0-9]*)(?:\\.[0-9]+)?";`,
     `
 type Props = Record<string, unknown>;`,
@@ -433,11 +433,11 @@ type Convert = (value: unknown) => unknown;`,
     `
 type Forms = Convert | Forms[] | { [name: string]: Forms };`,
     `
-type Settle = (old: unknown, now: unknown) => unknown;`,
+type Reconcile = (old: unknown, now: unknown) => unknown;`,
     `
-type Pairs = Settle | Pairs[] | { [name: string]: Pairs };`,
+type Pairs = Reconcile | Pairs[] | { [name: string]: Pairs };`,
     `
-/** A copy of a value in which each member has the form that is asked of it. */
+/** Return a copy of the value with the normalizers applied. */
 function converted(value: unknown, forms: Forms): unknown {
   if (typeof forms === "function") return forms(value);
   if (Array.isArray(forms)) return forms.reduce(converted, value);
@@ -449,12 +449,12 @@ function converted(value: unknown, forms: Forms): unknown {
   return Object.fromEntries([...members].filter(([, inner]) => inner !== undefined));
 }`,
     `
-/** Forms for each element of a list. */
+/** Apply normalizers to every list element. */
 function each(forms: Forms): Convert {
   return (value) => (Array.isArray(value) ? value.map((item) => converted(item, forms)) : value);
 }`,
     `
-/** Forms for each element of a list, or for all members but these. */
+/** Apply normalizers to every list element, or to every key except those given. */
 function others(forms: Forms, ...names: string[]): Convert {
   return (value) => {
     if (!isObject(value)) return each(forms)(value);
@@ -463,32 +463,32 @@ function others(forms: Forms, ...names: string[]): Convert {
   };
 }`,
     `
-/** The old value with the new one in all places where the difference does not count. */
-function settled(old: unknown, now: unknown, pairs: Pairs): unknown {
+/** Return the old value, substituting the new one wherever the difference is ignored. */
+function reconcile(old: unknown, now: unknown, pairs: Pairs): unknown {
   if (typeof pairs === "function") return pairs(old, now);
-  if (Array.isArray(pairs)) return pairs.reduce<unknown>((value, inner) => settled(value, now, inner), old);
+  if (Array.isArray(pairs)) return pairs.reduce<unknown>((value, inner) => reconcile(value, now, inner), old);
   if (!isObject(old) || !isObject(now)) return old;
   const [members, news] = [new Map(Object.entries(old)), new Map(Object.entries(now))];
   for (const [name, inner] of Object.entries(pairs)) {
-    members.set(name, settled(members.get(name), news.get(name), inner));
+    members.set(name, reconcile(members.get(name), news.get(name), inner));
   }
   return Object.fromEntries([...members].filter(([, inner]) => inner !== undefined));
 }`,
     `
-/** The same for the elements of two lists. */
-function eachPair(pairs: Pairs): Settle {
+/** Apply pairwise rules to corresponding list elements. */
+function eachPair(pairs: Pairs): Reconcile {
   return (old, now) => {
     if (!Array.isArray(old) || !Array.isArray(now)) return old;
-    return old.map((item, index) => (index < now.length ? settled(item, now[index], pairs) : item));
+    return old.map((item, index) => (index < now.length ? reconcile(item, now[index], pairs) : item));
   };
 }`,
     `
-/** The same for the elements of two lists, or for all members but these. */
-function otherPairs(pairs: Pairs, ...names: string[]): Settle {
+/** Apply pairwise rules to list elements, or to every key except those given. */
+function otherPairs(pairs: Pairs, ...names: string[]): Reconcile {
   return (old, now) => {
     if (!isObject(old) || !isObject(now)) return eachPair(pairs)(old, now);
     const left = Object.keys({ ...old, ...now }).filter((name) => !names.includes(name));
-    return settled(old, now, Object.fromEntries(left.map((name) => [name, pairs])));
+    return reconcile(old, now, Object.fromEntries(left.map((name) => [name, pairs])));
   };
 }`,
     `
@@ -496,43 +496,43 @@ function isObject(value: unknown): value is Props {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }`,
     `
-/** Whether a value is nothing, or has nothing in it. */
+/** Check whether a value is missing, null or empty. */
 function isEmpty(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return value === "" || (value ?? null) === null;
   return Object.keys(value).length === 0;
 }`,
     `
-/** One text for each value, in whatever order its members stand; none for a missing one. */
-function spelled(value: unknown): string | undefined {
+/** Serialize a value with sorted keys. A missing value stays undefined. */
+function serialize(value: unknown): string | undefined {
   return JSON.stringify(value, (_name, inner: unknown) =>
     isObject(inner) ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1))) : inner,
   );
 }`,
     `
-/** A copy of a list, sorted by the text that each element has. */
+/** Return a copy of the list, sorted by a string key. */
 function inOrder<Item>(items: readonly Item[], text: (item: Item) => string | undefined): Item[] {
   const named = items.map((item) => ({ item, name: text(item) ?? "" }));
   return named.sort((a, b) => (a.name < b.name ? -1 : 1)).map(({ item }) => item);
 }`,
     String.raw`
-/** A number whose last digits are decimal places: 1500 with three of them is 1.5. */
+/** Format a fixed-point number: 1500 with three decimal places is 1.5. */
 function plain(amount: bigint, places: number): string {
   const digits = String(amount < 0n ? -amount : amount).padStart(places + 1, "0");
   const point = digits.length - places;
   return (amount < 0n ? "-" : "") + (digits.slice(0, point) + "." + digits.slice(point)).replace(/\.?0*$/, "");
 }`,
     `
-/** The digits behind the point of a number. */
+/** Return the digits after the decimal point. */
 function decimals(amount: string): string {
   return amount.split(".")[1] ?? "";
 }`,
     `
-/** A number as a whole one with this many decimal places. */
+/** Convert a decimal string to a fixed-point integer. */
 function scaled(amount: string, places: number): bigint {
   return BigInt(amount.replace(".", "") + "0".repeat(places - decimals(amount).length));
 }`,
     `
-/** A number with a unit as the number alone. What a unit stands for is given in billionths. */
+/** Convert a quantity to base units. Unit factors are in billionths. */
 function measured(value: unknown, amount: string, units: Map<string, bigint>): unknown {
   const pattern = new RegExp("^(" + amount + ")(" + [...units.keys()].join("|") + ")$");
   const [, found = "", unit = ""] = typeof value === "object" ? [] : (pattern.exec(String(value)) ?? []);
@@ -540,23 +540,23 @@ function measured(value: unknown, amount: string, units: Map<string, bigint>): u
   return found === "" ? value : plain(scaled(found, places) * (units.get(unit) ?? 0n), places + 9);
 }`,
     `
-/** A text with the letters A to Z in lower case. */
+/** Lowercase ASCII letters only. */
 function asciiLower(text: string): string {
   return text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
 }`,
     String.raw`
-/** Whether there is a blank or a control character in a text. */
-function hasBlank(text: string): boolean {
+/** Check for whitespace or control characters. */
+function hasWhitespace(text: string): boolean {
   return /[\p{White_Space}\p{Cc}]/u.test(text);
 }`,
     `
-/** Whether JavaScript keeps all digits of a number. */
+/** Check whether a number converts to a float without losing digits. */
 function isExact(written: string): boolean {
   const digits = (number: string) => number.replace(/e.*|[^0-9]/gi, "").replace(/^0+|0+$/g, "");
   return digits(written) === digits(String(Number(written)));
 }`,
     String.raw`
-/** A text in one letter case; a letter that is two in another case stays, and so does the dotless i. */
+/** Fold letter case, except for the dotless i and letters that expand to several characters. */
 function folded(text: string): string {
   const forms = (letter: string) => [letter.toUpperCase().toLowerCase(), letter.toLowerCase(), letter];
   const isOne = (form: string) => [...form].length === 1;
@@ -578,20 +578,20 @@ function folded(text: string): string {
   literal,
   member: (name) => `${typescriptKey(name)}: `,
   normalize: (forms) => `
-/** Brings both sides into one shape, so that equality means equality. */
+/** Normalize properties so that equivalent values compare equal. */
 export function normalize(props: Props): Props {
   return converted(props, ${forms}) as Props;
 }`,
   changed: (pairs, oldIs) => `
-/** The properties ${oldIs === "state" ? "that the program sets and " : ""}that are not what they were. */
+/** Return the names of the ${oldIs === "state" ? "configured " : ""}properties that changed. */
 export function changed(old: Props, now: Props): string[] {
-  const before = ${pairs === null ? "normalize(old)" : `settled(normalize(old), normalize(now), ${pairs}) as Props`};
+  const before = ${pairs === null ? "normalize(old)" : `reconcile(normalize(old), normalize(now), ${pairs}) as Props`};
   const [olds, news] = [new Map(Object.entries(before)), new Map(Object.entries(normalize(now)))];
   const names = Object.keys(${oldIs === "state" ? "now" : "{ ...now, ...old }"});
-  return names.filter((name) => spelled(olds.get(name)) !== spelled(news.get(name)));
+  return names.filter((name) => serialize(olds.get(name)) !== serialize(news.get(name)));
 }`,
   test: (old, now, changes) => `
-/** What differed when this file was made, and what of it had really changed: call it from your tests. */
+/** Regression test based on the original comparison. Call it from your test suite. */
 export function testChanged(): void {
   const old = ${old};
   const now = ${now};

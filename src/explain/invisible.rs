@@ -52,7 +52,7 @@ pub fn characters(old: &str, new: &str) -> Option<String> {
     let start = old.chars().zip(new.chars()).take_while(|(a, b)| a == b).count();
     let name = |text: &str| {
         let numbers: Vec<String> = text.chars().skip(start).take(2).map(number).collect();
-        if numbers.is_empty() { "nothing".to_owned() } else { numbers.join(" ") }
+        if numbers.is_empty() { "end of string".to_owned() } else { numbers.join(" ") }
     };
     (old != new).then(|| format!("character {}: {} → {}", start + 1, name(old), name(new)))
 }

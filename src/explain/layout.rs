@@ -22,7 +22,7 @@ impl Layout {
 
     /// The names of what differs, for a message.
     pub fn names(self) -> Vec<&'static str> {
-        let names = [(self.key_order, "key order"), (self.spacing, "spacing"), (self.escapes, "escapes")];
+        let names = [(self.key_order, "key order"), (self.spacing, "whitespace"), (self.escapes, "escapes")];
         names.into_iter().filter(|(differs, _)| *differs).map(|(_, name)| name).collect()
     }
 }

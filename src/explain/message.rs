@@ -522,7 +522,7 @@ fn of_elements(group: &GroupExplanation, alignment: &ListAlignment, whole: &str)
             (false, _) => format!(
                 "{} {}; the other {rest}.",
                 capital(whole),
-                [changed("gets", added), changed("loses", removed)]
+                [changed("gains", added), changed("loses", removed)]
                     .into_iter()
                     .filter(|part| !part.is_empty())
                     .collect::<Vec<_>>()

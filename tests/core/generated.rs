@@ -32,13 +32,13 @@ fn typescript() -> String {
     let mut text = String::from(
         "// Generated from src/rules/catalogue.rs by `UPDATE=1 cargo test --test core generated`. Do not edit.\n\n\
          import type { WordDescription } from \"./types.js\";\n\n\
-         /** Every word of the rule language, in the order in which pickers show them. */\n\
+         /** All rule keywords, in display order. */\n\
          export const CATALOGUE: readonly WordDescription[] = [\n",
     );
     for word in whyreplace::catalogue() {
         writeln!(text, "  {},", serde_json::to_string(&word).unwrap()).unwrap();
     }
-    text.push_str("];\n\n/** The name of a word; some take arguments in brackets behind it. */\nexport type WordName =\n");
+    text.push_str("];\n\n/** The name of a rule keyword, without its arguments. */\nexport type WordName =\n");
     for word in whyreplace::catalogue() {
         writeln!(text, "  | \"{}\"", word.name).unwrap();
     }
@@ -63,7 +63,7 @@ fn schema() -> String {
     let schema = json!({
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": "whyreplace rules",
-        "description": "Resource type (* for all), then property path pattern, then a word or a list of words.",
+        "description": "Maps each resource type (* for all) to property path patterns, and each pattern to one or more rule keywords.",
         "type": "object",
         "properties": { "$schema": { "type": "string" } },
         "additionalProperties": {
@@ -121,29 +121,65 @@ const EXAMPLE: &str = r#"```jsonc
 ```
 "#;
 
+const INTRODUCTION: &str = "\
+<!-- Generated from src/rules/catalogue.rs by `UPDATE=1 cargo test --test core generated`. Do not edit. -->
+
+# Rule reference
+
+Rules describe how a cloud API treats each property: whether a change forces replacement, which differences to ignore, and
+which values are equivalent. They are optional. For a plan, rules affect the diagnosis but never the planned actions.
+
+A rule set is a JSON object that maps resource types to property paths, and each path to one or more keywords. Use `*` to
+match every type. For a plan, you can use a resource address instead of a type.
+
+";
+
+const USAGE: &str = r#"
+## Paths
+
+| Pattern | Matches |
+|---|---|
+| `backup.days` | A nested property |
+| `tags["app.kubernetes.io/name"]` | A key that contains dots or brackets |
+| `tags.*` | Every key or element one level down |
+| `ports[0]` | A list element by index |
+| `containers[*].image` | A property of every list element |
+| `env[name="PORT"].value` | A property of one element in a `keyed` list |
+| `policy.Statement[*].Action` | A value inside a string, if `policy` has a keyword such as `json` or `yaml` |
+
+There is no recursive wildcard. In a quoted key, write `\"`, `\\` and `\*` for those literal characters.
+
+## Precedence
+
+Each keyword belongs to one of four families: cost, scope, flags and equality. The most specific pattern wins separately
+in each family, so a nested `keyed(name)` does not cancel `immutable` on its parent.
+
+Cost, scope and flag keywords also apply to nested properties. Normalizers apply only at their own path and run from left
+to right. A suggested rule has no effect until you add it to the rule set.
+
+## Arguments
+
+Arguments go in parentheses, as in `default(30)` or `keyed(namespace, name)`. Some keywords accept a reason as
+documentation: `ignore("set by the autoscaler")`. Two modifiers affect three-way comparisons:
+
+- `local` applies the keyword to configuration changes but not to drift.
+- `generated` marks a generated rule. Handwritten rules take precedence over it.
+
+## Editor support
+
+Reference the package's JSON Schema to get completion and keyword descriptions:
+
+```json
+{
+  "$schema": "./node_modules/whyreplace/dist/package/rules.schema.json",
+  "topic": { "name": "immutable" }
+}
+```
+"#;
+
 /// The reference page.
 fn reference() -> String {
-    let mut text = String::from(
-        "<!-- Generated from src/rules/catalogue.rs by `UPDATE=1 cargo test --test core generated`. Do not edit. -->\n\n\
-         # The words of the rule language\n\n\
-         A rule set says of property paths what a change costs, what is compared at all, and what counts as the same value.\n\
-         It is a JSON object: resource type (`*` for all) → property path pattern → a word or a list of words. In a plan, the\n\
-         address of one resource may stand in place of its type. A plan needs no rules: they never change what happens.\n\n",
-    );
-    text.push_str(EXAMPLE);
-    text.push_str(
-        "\nWhat a change costs, what is compared, flags and equality are looked up one by one: for each, the most specific pattern\n\
-         wins. Equality words apply from left to right, each to what the ones before it left. No word is applied on its own:\n\
-         without rules whyreplace only suggests them, and says what must be true for each.\n\n\
-         An editor completes the words, and says what each means, in a file that names the package's schema:\n\n\
-         ```json\n\
-         {\n  \"$schema\": \"./node_modules/whyreplace/dist/package/rules.schema.json\",\n  \
-         \"topic\": { \"name\": \"immutable\" }\n}\n\
-         ```\n\n\
-         In some brackets there is a reason, for whoever reads the rules. Two words there are for comparisons of three sides:\n\
-         with `local` only what the program changes counts, and `generated` is a rule that a tool wrote, before which those of\n\
-         people come.\n",
-    );
+    let mut text = [INTRODUCTION, EXAMPLE, USAGE].concat();
     for (family, title) in FAMILIES {
         write!(text, "\n## {title}\n").unwrap();
         for word in whyreplace::catalogue().filter(|word| word.family == family) {
@@ -154,28 +190,28 @@ fn reference() -> String {
 }
 
 const FAMILIES: [(Family, &str); 4] = [
-    (Family::Cost, "Cost: what a surviving difference costs"),
-    (Family::Scope, "Scope: what is compared at all"),
+    (Family::Cost, "Cost: update or replace"),
+    (Family::Scope, "Scope: ignored and special properties"),
     (Family::Flag, "Flags"),
-    (Family::Equality, "Equality: what counts as the same value"),
+    (Family::Equality, "Equality: normalizers"),
 ];
 
 fn describe(text: &mut String, word: &WordDescription) {
     write!(text, "\n### `{}`\n\n{}\n\n", word.name, word.meaning).unwrap();
-    let value = |value: &str| if value.is_empty() { "nothing".to_owned() } else { format!("`{value}`") };
+    let value = |value: &str| if value.is_empty() { "a missing value".to_owned() } else { format!("`{value}`") };
     let pair = |(a, b): (&str, &str)| format!("{} and {}", value(a), value(b));
     let kind = word.kind.map(|kind| match kind {
-        EqualityKind::Canonical => "each value has a canonical form".to_owned(),
-        EqualityKind::Relation => "two values are held against each other".to_owned(),
+        EqualityKind::Canonical => "converts each value to a canonical form".to_owned(),
+        EqualityKind::Relation => "compares the two values as a pair".to_owned(),
     });
     let rows = [
-        ("In brackets", Some(word.arguments.clone())),
+        ("Arguments", Some(word.arguments.clone())),
         ("Kind", kind),
-        ("Safe", Some(word.safe.to_owned())),
-        ("Not safe", Some(word.unsafe_when.to_owned())),
-        ("Example", word.equal.map(|equal| format!("with `{}`, {} are the same", word.written, pair(equal)))),
-        ("But not", word.different.map(pair)),
-        ("Definition", Some(word.source.to_owned())),
+        ("Use when", Some(word.safe.to_owned())),
+        ("Avoid when", Some(word.unsafe_when.to_owned())),
+        ("Example", word.equal.map(|equal| format!("with `{}`, {} are equal", word.written, pair(equal)))),
+        ("Still different", word.different.map(pair)),
+        ("Based on", Some(word.source.to_owned())),
     ];
     for (name, said) in rows {
         if let Some(said) = said.filter(|said| !said.is_empty()) {

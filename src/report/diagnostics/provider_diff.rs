@@ -19,7 +19,7 @@ pub struct ProviderDiffCheck<'a> {
 /// What an action is called in a sentence.
 fn action_name(action: Action) -> &'static str {
     match action {
-        Action::NoOp => "nothing",
+        Action::NoOp => "no change",
         _ => "an update in place",
     }
 }
