@@ -136,9 +136,11 @@ export {
 export { replacementOrder } from "./text/verdict.js";
 
 /**
- * Compares the two documents of one resource; null is a resource that is not there. Text and bytes keep every number exact. Objects are
- * taken as they are: what no JSON can hold, such as a client, may stand in a property that the rules ignore.
- * Bad JSON throws nothing: the answer has the format `"refused"` and an open verdict, and its diagnostics say what is wrong and where.
+ * Compares the old and new documents of one resource. Pass null for a resource that does not exist.
+ *
+ * Pass strings or bytes to keep numbers exact. Objects may contain non-JSON values, such as an API client,
+ * only in properties that the rules ignore. Syntax errors do not throw: the result has the format
+ * `"refused"`, an inconclusive verdict and diagnostics that locate the error.
  *
  * ```js
  * const topic = compare('{"partitions": "6"}', '{"partitions": 6}', { rules: { "*": { partitions: ["integer", "immutable"] } } });
@@ -146,7 +148,7 @@ export { replacementOrder } from "./text/verdict.js";
  * topic.verdict.action; // "no-op"
  * ```
  *
- * @throws TypeError for an argument or option of the wrong type or an option that does not exist.
+ * @throws TypeError if an argument or option has the wrong type, or an option is unknown.
  */
 export function compare(old: JsonInput | null, now: JsonInput | null, options?: Options): AliasedComparison {
   const ignored = { depth: 1, has: (steps: readonly Step[]) => isIgnored(steps, options) };
@@ -162,25 +164,25 @@ export function compare(old: JsonInput | null, now: JsonInput | null, options?: 
 }
 
 /**
- * Reads a whole plan: of Terraform or OpenTofu, Pulumi or Databricks, with whatever a build log put around it. A text that is
- * no plan makes an answer of the format `"refused"` whose diagnostics say which command gives one.
+ * Analyzes a plan or preview in any supported format, including one embedded in a CI log. Unsupported input
+ * produces a result with the format `"refused"`, whose diagnostics suggest a command to run.
  *
- * Of the options, those hold for a plan that say nothing of one resource: `rules`, `reveal` and `limits`. In the rules, the first
- * level may be an address too; it comes before the type.
+ * Accepts the options `rules`, `reveal` and `limits`. Rules can be keyed by resource address, which takes
+ * precedence over the resource type.
  *
  * ```js
  * const plan = review(text, { rules: { "aws_db_instance.main": { engine_version: "version-prefix" } } });
  * plan.summary.spuriousReplaces;
  * ```
  *
- * @throws TypeError for an argument or option of the wrong type, and for an option that does not exist or is about one resource.
+ * @throws TypeError if an argument or option has the wrong type, or an option is not valid for a plan.
  */
 export function review(plan: JsonInput, options?: PlanOptions): AliasedPlan {
   return reviewPlan(plan, options) as AliasedPlan;
 }
 
 /**
- * Reads two exports of a Pulumi stack as a plan: what changed from the old one to the new one, resource by resource.
+ * Compares two Pulumi stack exports or Terraform state files resource by resource.
  *
  * @throws TypeError as {@link review} does.
  */
@@ -192,9 +194,9 @@ export function reviewExports(old: JsonInput, now: JsonInput, options?: PlanOpti
 }
 
 /**
- * What a text is, and what to run where it is not a plan that is read.
+ * Detects the input format. For unsupported input, `hint` suggests a command to run.
  *
- * @throws TypeError if it is neither text nor an object.
+ * @throws TypeError if the input is not a string, bytes or an object.
  */
 export function detect(text: JsonInput): DetectedFormat {
   const document = encoded(text, "text");

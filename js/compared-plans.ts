@@ -10,58 +10,63 @@ import { toolOf } from "./stacks.js";
 import { isLess } from "./text/verdict.js";
 
 /**
- * What becomes of something that one of two plans destroys: only the new plan destroys it (`new`), it is deleted and was replaced
- * before, or the other way round, the same happens as before, the new plan does not say (`open`), or it is destroyed no more (`gone`).
+ * How a destructive change differs between two plans.
+ *
+ * - `new`: only the new plan destroys the resource.
+ * - `now-deleted`, `now-replaced`: both plans destroy it, with different actions.
+ * - `open`: the new plan is inconclusive.
+ * - `gone`: the resource is no longer destroyed.
+ * - `same`: both plans have the same action.
  */
 export type Fate = "new" | "now-deleted" | "now-replaced" | "same" | "open" | "gone";
 
-/** Whether two plans tell anything of one another. */
+/** Whether the two plans can be compared at all. */
 export const areComparable = ({ obstacle }: ComparedPlans): boolean =>
   obstacle === null || obstacle === "incomplete" || obstacle === "applied";
 
-/** A resource that one of two plans destroys: it is replaced or deleted. */
+/** A resource that at least one of two plans replaces or deletes. */
 export interface Loss {
   readonly fate: Fate;
-  /** The resource in the old plan; null if that does not have it. */
+  /** The resource in the old plan; null if it is absent. */
   readonly old: Resource | null;
   /** The same object in the new plan, where it may have another address. */
   readonly new: Resource | null;
 }
 
 /**
- * What keeps two plans from proving that nothing is lost. With `applied`, something that the old one creates is there by now. Of one that
- * was applied and created nothing new, nobody can tell.
+ * Why a plan comparison is inconclusive. `applied` means that a resource created by the old plan now exists.
+ * An applied plan that created nothing cannot be detected.
  */
 export type Obstacle = "refused" | "other-tool" | "other-stack" | "incomplete" | "applied";
 
-/** What a new plan does beside an old one, as plain data. Its resources are those of the plans. */
+/** The differences between two plans, as plain data. Resources are shared with the input reports. */
 export interface ComparedPlans {
-  /** The version of these types: 1. */
+  /** The report schema version, currently 1. */
   readonly schema: number;
-  /** Null if the plans can be compared in whole. With any other value, no list here is proof that all is well. */
+  /** Null if the plans are fully comparable. Otherwise, the lists may be incomplete. */
   readonly obstacle: Obstacle | null;
   /** Everything that either plan destroys, in the order of the new plan. */
   readonly losses: Loss[];
-  /** What the new plan changes more than the old one did, and does not destroy. */
+  /** Resources with additional non-destructive changes in the new plan. */
   readonly newChanges: Resource[];
-  /** What is to be said of the new plan (`"new"`) and the rules, and what of the old one (`"old"`) could not be read. */
+  /** Diagnostics for the new plan (`"new"`) and the rules, and read errors for the old plan (`"old"`). */
   readonly diagnostics: Diagnostic[];
 }
 
 /**
- * Compares two plans of one stack, between which nothing was applied: is what the old one was to destroy safe now, and is nothing else
- * destroyed instead?
+ * Compares two plans for the same stack, with no apply between them. Reports which destructive changes were
+ * resolved, remain or are new.
  *
  * ```js
  * const plans = comparePlans(review(before), review(after));
  * plans.obstacle === null && plans.losses.every(({ fate }) => fate === "gone"); // whether nothing is destroyed any more
  * ```
  *
- * A value that either plan marks as sensitive is masked in both. That, and telling stacks apart by resource IDs, needs the results of `review`
- * themselves: a saved report no longer has its input.
+ * A value that either plan marks as sensitive is redacted in both. This redaction and stack matching by
+ * resource ID require the objects returned by `review`, because saved reports omit their input.
  *
- * @param old What `review` said before the configuration was changed.
- * @param now What it says of the plan that was made since.
+ * @param old The report from before the configuration change.
+ * @param now The report from after it.
  */
 export function comparePlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   return compareMaskedPlans(withSecretsOf(old, now), withSecretsOf(now, old));
@@ -96,7 +101,7 @@ function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   };
 }
 
-/** Whether a text is a plan for sure, and no resource with a property that looks like an empty one. */
+/** Whether the input is definitely a plan, rather than a resource that resembles an empty one. */
 export const isOfTool = (plan: PlainPlan): boolean =>
   toolOf(plan)?.cli != null && (plan.resources.length > 0 || !hasPlanErrors(plan));
 

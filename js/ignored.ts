@@ -6,7 +6,7 @@ import { Handle } from "./handle.js";
 import { checkedOptions, type Options } from "./options.js";
 import { fieldsOf } from "./rows.js";
 
-/** Asks the core, which alone knows how rules apply, about a resource that has nothing else. */
+/** Whether the rules ignore a path. Runs the core on a document that contains only that path. */
 export function isIgnored(steps: readonly Step[], { type, rules }: Options = {}): boolean {
   const given = checkedOptions({ type, rules });
   const around = (inner: unknown, key: Step) => (typeof key === "number" ? [inner] : { [key]: inner });

@@ -14,9 +14,10 @@ export {
 export type * from "./compat/types.js";
 
 /**
- * Starts the module; await it before all else. In Node there is no need to: there the first call starts it.
+ * Initializes the WebAssembly module. Await this before calling other functions. It is optional in Node.js,
+ * where the first call initializes the module.
  *
- * @param source Where the module comes from, if not from this package: a URL, a response, bytes, or a compiled module.
+ * @param source A URL, response, bytes or compiled module to use instead of the bundled module.
  */
 export function init(source?: string | object): Promise<void> {
   return start(async () => {

@@ -11,26 +11,32 @@ import type {
   VerdictFields,
 } from "./generated/types.js";
 
-/** A word of the rule language, such as `integer` or `keyed(name)`. Editors complete the names; any text is taken, as of JSON. */
+/**
+ * A rule keyword, such as `integer` or `keyed(name)`. Editors complete known names, but any string
+ * type-checks.
+ */
 export type RuleWord = WordName | (string & {});
 
-/** Words of the rule language for one property path pattern. */
+/** The rule keywords for one property path pattern. */
 export type Words = RuleWord | readonly RuleWord[];
 
-/** Rules: resource type → property path pattern → words. The type `*` stands for all. */
+/**
+ * Maps resource types to property path patterns, and patterns to keywords. The type `*` matches all
+ * resources.
+ */
 export type RuleSet = Readonly<Record<string, Readonly<Record<string, Words>>>>;
 
-/** What a provider answers to `Diff`: as the SDKs name it, or as a log of provider calls does. */
+/** A provider's `Diff` response, in SDK or gRPC log format. */
 export interface DiffResult {
   changes?: boolean | null | "DIFF_UNKNOWN" | "DIFF_NONE" | "DIFF_SOME";
   /** Names of top-level inputs that force a replacement. */
   replaces?: readonly string[];
-  /** Names of outputs that stay the same through an update. */
+  /** Names of outputs that an update does not change. */
   stables?: readonly string[];
   deleteBeforeReplace?: boolean;
-  /** Names of what changed. */
+  /** Names of the changed properties. */
   diffs?: readonly string[];
-  /** By property path. */
+  /** Changes by property path. */
   detailedDiff?: Readonly<Record<string, { kind?: string; inputDiff?: boolean }>> | null;
   hasDetailedDiff?: boolean;
 }
@@ -39,35 +45,43 @@ export interface DiffResult {
 export interface Options {
   /** Resource type; selects rules. */
   type?: string | undefined;
-  /** A rule set, or its JSON text, in which every key is safe. */
+  /** A rule set, as an object or JSON text. */
   rules?: RuleSet | string | Uint8Array | undefined;
-  /** `"state"`: old is what create, update or read returned; a top-level key that the program does not set is not managed. Default `"inputs"`. */
+  /**
+   * With `"state"`, the old document contains the outputs of create, update or read, and top-level keys that
+   * the new document omits are ignored. Defaults to `"inputs"`.
+   */
   oldIs?: OldIs | undefined;
-  /** What equal means without rules. Default `"json"`. */
+  /** The definition of equality when no rule applies. Defaults to `"json"`. */
   dialect?: Dialect | undefined;
-  /** Engine property paths (`a.b`, `a[*].c`) at which new is reset to old before anything is compared. */
+  /** Pulumi property paths (`a.b`, `a[*].c`) whose new values are reset to the old ones before comparing. */
   ignoreChanges?: readonly string[] | undefined;
-  /** Property paths that an update may send; `"*"` for all, which is the default. */
+  /** Property paths that an update may send. Defaults to `"*"`, which allows all. */
   updateMask?: "*" | readonly string[] | undefined;
-  /** Property paths that no update sends. */
+  /** Property paths that an update never sends. */
   excludedFromUpdate?: readonly string[] | undefined;
-  /** Engine property paths whose changes replace the resource. */
+  /** Pulumi property paths whose changes force replacement. */
   replaceOnChanges?: readonly string[] | undefined;
-  /** The order of a replacement, where the program says so: it beats the rules and the provider. */
+  /** Whether a replacement deletes the old resource first. Overrides the rules and the provider. */
   deleteBeforeReplace?: boolean | undefined;
-  /** Property paths of secret values to show; `["*"]` for all. */
+  /** Property paths of sensitive values to show; `["*"]` for all. */
   reveal?: readonly string[] | undefined;
-  /** What the provider answered to `Diff`, which may be a `verdict`, or its JSON text: checked against the values. */
+  /**
+   * The provider's `Diff` response or a `verdict`, as an object or JSON text, to check against the values.
+   */
   providerDiff?: DiffResult | VerdictFields | string | Uint8Array | undefined;
-  /** What update returned: what it lost or changed is said. */
+  /** The outputs of an update. Missing or altered properties produce diagnostics. */
   updateOutputs?: JsonInput | undefined;
-  /** What the service reports now: with it each difference is decided by three sides. Null if it does not have the resource any more. */
+  /**
+   * The live state from the cloud API, which enables a three-way comparison. Null if the resource no longer
+   * exists.
+   */
   remote?: JsonInput | null | undefined;
-  /** With a remote side: the order of the steps by which differences are decided. Default `"latest"`. */
+  /** The classification policy for a three-way comparison. Defaults to `"latest"`. */
   threeWayPolicy?: ThreeWayPolicy | undefined;
-  /** With a remote side: decisions of your own, as a last resort, each with its reason. */
+  /** Explicit actions for a three-way comparison, for cases that no rule covers. Each requires a reason. */
   overrides?: readonly Override[] | undefined;
-  /** Other limits than the defaults: depth 10,000, 512 MiB of text. */
+  /** Input limits. The defaults are 10,000 nesting levels and 512 MiB. */
   limits?: { depth?: number | undefined; bytes?: number | undefined } | undefined;
   /** @deprecated Use `oldIs`. */
   olds?: Options["oldIs"];
@@ -113,7 +127,7 @@ export function withCurrentNames(options: Options): Options {
   return renamed ?? options;
 }
 
-/** Options that hold for a whole plan; the others say something of one resource. */
+/** The options that apply to a plan. All others apply only to a single resource. */
 export type PlanOptions = Pick<Options, "rules" | "reveal" | "limits">;
 
 const OF_A_PLAN: readonly string[] = ["rules", "reveal", "limits"] satisfies (keyof PlanOptions)[];
@@ -177,9 +191,9 @@ const OPTIONS: Record<Exclude<keyof Options, keyof typeof RENAMED>, Check> = {
 const LIMITS: Record<keyof LimitOptions, Check> = { depth: limit, bytes: limit };
 
 /**
- * Checks names and types, and that the options hold for what is read.
+ * Validates option names and types.
  *
- * @throws TypeError naming the option that does not exist, has the wrong type or does not hold for a plan.
+ * @throws TypeError if an option is unknown, has the wrong type or is not valid for a plan.
  */
 export function checkedOptions(given?: Options, isOfPlan = false): OptionDocuments {
   if (given === undefined) return [undefined, undefined, undefined, undefined, undefined];
@@ -236,12 +250,12 @@ function checkFields(fields: object, checks: Readonly<Record<string, Check>>, wh
 
 const UNLISTED_KINDS: readonly string[] = ["unchanged", "unmanaged", "ignored"] satisfies UnlistedKind[];
 
-/** Throws for keys that are not counted apart. */
+/** Throws if `which` is not a valid key kind. */
 export function checkUnlistedKind(which: UnlistedKind) {
   if (!UNLISTED_KINDS.includes(which)) throw unknownName(which, "key kind", UNLISTED_KINDS);
 }
 
-/** The error for a name that is none of those there are. */
+/** Creates an error that lists the valid names. */
 export function unknownName(name: string, what: string, names: readonly string[]) {
   return new TypeError(`unknown ${what} "${name}"; expected one of: ${names.join(", ")}`);
 }

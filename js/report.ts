@@ -26,40 +26,40 @@ import type {
 } from "./generated/types.js";
 import type { Options, PlanOptions } from "./options.js";
 
-/** The decision with the rules in force. The detailed diff is decoded when first read. */
+/** The outcome with all rules applied. The detailed diff is computed on first access. */
 export interface Verdict extends VerdictFields {
-  /** One entry per changed place, at positional engine paths. */
+  /** One entry per changed property, using Pulumi paths with list indexes. */
   readonly detailedDiff: PropertyDiff[];
 }
 
-/** One resource of a plan. Its findings and suggestions are made when first read. */
+/** One resource in a plan. Findings and suggestions are computed on first access. */
 export interface Resource extends ResourceFields {
   /** A display name such as `[plan-2] db.main`. Present only if the report has several stacks. */
   readonly qualifiedAddress?: string;
   readonly verdict: Verdict;
-  /** Why that happens: what weighs most comes first. */
+  /** The causes of the action, most significant first. */
   readonly because: Because[];
   /** Whether the change destroys the object or loses data. */
   readonly impact: Impact;
-  /** What its replacement or deletion does to data, or to what others know it by; null where nothing is at stake. */
+  /** The data or identity that the change puts at risk; null if there is none. */
   readonly atStake: Stake | null;
-  /** What can be done about it, the smallest step first, ready to copy. Of what is new or stays there is none. */
+  /** Suggested fixes with code snippets, best first. */
   readonly fixes: Fix[];
-  /** What the engine and its provider said to each other, in order; only the log of `PULUMI_DEBUG_GRPC` has that. */
+  /** The provider RPC trace, in call order. Empty unless the input is a `PULUMI_DEBUG_GRPC` log. */
   readonly conversation: ProviderCall[];
-  /** Whether anything changes that somebody cares about: the same value may be written in another way. */
+  /** Whether there is an effective change, as opposed to equivalent values. */
   readonly reallyChanges: ReallyChanges;
-  /** With suggestions accepted. */
+  /** The outcomes if the suggested rules are accepted. */
   readonly suggested: SuggestedOutcomes;
-  /** Every place at which the sides differ or cannot be compared. */
+  /** Every path at which the values differ or cannot be compared. */
   readonly findings: Finding[];
-  /** Who else is hit because of this one, and through which links. */
+  /** The resources affected by this change, with their dependency chains. */
   readonly affects: Affects;
-  /** The lists and maps in which many findings are one difference: a list in another order, say. */
+  /** Lists and maps whose findings share one cause, such as reordering. */
   readonly groups: Group[];
 }
 
-/** What a resource has only in a plan. */
+/** Resource fields that exist only in a plan. */
 export type PlaceInPlan =
   | "id"
   | "stack"
@@ -76,98 +76,110 @@ export type PlaceInPlan =
   | "causedBy"
   | "affects";
 
-/** What the values of a resource come to. */
+/** The result of comparing a resource's values. */
 export type ComparedResource = Omit<Resource, PlaceInPlan>;
 
-/** What is said of the two documents of one resource, as plain data. */
+/** The comparison of two documents, as plain data. */
 export interface PlainComparison extends ComparedResource {
-  /** The version of these types: 1. */
+  /** The report schema version, currently 1. */
   readonly schema: number;
-  /** `"refused"` if a document cannot be read: then the verdict is open, and the diagnostics say why. */
+  /** `"refused"` if a document cannot be read. The verdict is then inconclusive; see `diagnostics`. */
   readonly format: "pair" | "refused";
-  /** Whether both documents are the same text, byte for byte. */
+  /** Whether both documents are byte-for-byte identical. */
   readonly identical: boolean;
   /** The first 100 equal values that differ only in notation, such as `2.0` and `2`. Absent if `counts.spelling` is 0. */
   readonly spellings?: ValueChange[];
-  /** What is to be said of the documents, the rules and the options. */
+  /** Errors, warnings and notes about the documents, rules and options. */
   readonly diagnostics: Diagnostic[];
 }
 
-/** What is said of the resources of a plan, as plain data. */
+/** The analysis of a plan, as plain data. */
 export interface PlainPlan {
-  /** The version of these types: 1. */
+  /** The report schema version, currently 1. */
   readonly schema: number;
-  /** What the text was read as; `"refused"` if it is no plan: then the diagnostics say which command gives one. */
+  /** The input format, or `"refused"` if the input is not a supported plan; see `diagnostics`. */
   readonly format: Exclude<Format, "pair">;
   readonly summary: Summary;
   /** At least one, unless the input was refused. */
   readonly stacks: Stack[];
-  /** In the order of the plan. */
+  /** The resources in plan order. */
   readonly resources: Resource[];
-  /** Resources that were changed outside the tool, as the plan lists them. */
+  /** Resources that the plan reports as drifted. */
   readonly drift: Resource[];
-  /** Outputs of the stack or the root module that change. */
+  /** Changed outputs of the stack or root module. */
   readonly outputs: Resource[];
-  /** What is to be said of the plan and the rules. */
+  /** Errors, warnings and notes about the plan and rules. */
   readonly diagnostics: Diagnostic[];
 }
 
-/** An answer as plain data, findings included: of a plan each resource has its own. */
+/** A report as plain data. In a plan, findings are listed per resource. */
 export type PlainReport = PlainComparison | (PlainPlan & { readonly findings?: never });
 
-/** A top-level property that needs something done. */
+/** A top-level property that requires an update or replacement. */
 export interface ChangedProperty extends Pick<ChangedPropertyFields, "property" | "action"> {
   /**
-   * As `JSON.parse` reads it, but that a number which JavaScript would round is its text. Left out where the old side has none, and
-   * where it is masked.
+   * The parsed old value; omitted if it is absent or redacted. Numbers that would lose precision are strings.
    */
   readonly oldValue?: unknown;
-  /** The same of the new side. */
+  /** The new value, in the same form as `oldValue`. */
   readonly newValue?: unknown;
   /** Set if the values are withheld as sensitive. A missing `newValue` then does not mean that the property was removed. */
   readonly masked?: true;
 }
 
-/** What `using` ends, where TypeScript knows of it. */
+/** Supports `using` declarations if the TypeScript library defines `Symbol.dispose`. */
 export type Disposed = SymbolConstructor extends { readonly dispose: infer Name extends symbol }
   ? { [Key in Name]: () => void }
   : Record<never, never>;
 
-/** One resource: what its two documents come to. Findings, suggestions and diagnostics are made when first read. */
+/** The result of `compare`. Findings, suggestions and diagnostics are computed on first access. */
 export interface Comparison extends PlainComparison, Disposed {
   /**
-   * The top-level properties that need something done by the rules in force, or may where a value is unknown or masked, for a planner of
-   * your own. Their values are whole, as the documents have them: what is ignored inside of one is there too. Of a resource that is
-   * created or deleted as a whole there are none. They are no part of the plain data, and an error where a document cannot be read.
+   * The top-level properties that require an action under the rules, for use in a custom planner. Includes
+   * unknown and redacted values that may have changed. Values are complete, including ignored nested
+   * properties.
+   *
+   * Empty for a created or deleted resource, and omitted from `toJSON()`.
+   *
+   * @throws Error on access if a document could not be read.
    */
   readonly changedProperties: ChangedProperty[];
-  /** The expensive views of a finding, by its id: canonical forms, text diff, what is inside. Null if there is none. */
+  /**
+   * Computes the canonical values, text diff and nested differences for a finding ID; null if unavailable.
+   */
   detail(finding: number): FindingDetail | null;
-  /** Keys that are counted and are no findings, from a number on, at most 500 at a time. Of three sides there are none. */
+  /**
+   * Returns up to 500 keys that are counted but not reported as findings, starting at `from`. Empty for a
+   * three-way comparison.
+   */
   keys(which: UnlistedKind, from?: number): UnlistedKeys;
-  /** Decides about the same documents again, with these options in place of the earlier ones. Nothing is read again. */
+  /** Reevaluates the same documents. These options replace the previous ones. */
   decide(options?: Options): Comparison;
-  /** All of it as plain data. */
+  /** Returns the full report as plain data. */
   toJSON(): PlainComparison;
-  /** Frees what it holds in the module. Findings that were read stay; others can no longer be. */
+  /** Frees the report's WebAssembly memory. Only findings that were already accessed remain available. */
   dispose(): void;
 }
 
-/** A plan: what happens to each of its resources. Findings, suggestions and diagnostics are made when first read. */
+/** The result of `review`. Findings, suggestions and diagnostics are computed on first access. */
 export interface Plan extends PlainPlan, Disposed {
-  /** The expensive views of a finding, by its id: canonical forms, text diff, what is inside. Null if there is none. */
+  /**
+   * Computes the canonical values, text diff and nested differences for a finding ID; null if unavailable.
+   */
   detail(finding: number): FindingDetail | null;
-  /** Keys of a resource, by its id, that are counted and are no findings, from a number on, at most 500 at a time. */
+  /**
+   * Returns up to 500 keys of a resource that are counted but not reported as findings, starting at `from`.
+   */
   keys(resource: number, which: UnlistedKind, from?: number): UnlistedKeys;
   /** All transitive dependents of a resource, by its ID, whether or not they change: the scope of a targeted update. Lists the nearest 10,000. */
   dependents(resource: number): Affects;
-  /** Decides about the same plan again, with these options in place of the earlier ones. Nothing is read again. */
+  /** Reevaluates the same plan. These options replace the previous ones. */
   decide(options?: PlanOptions): Plan;
-  /** All of it as plain data. */
+  /** Returns the full report as plain data. */
   toJSON(): PlainPlan;
-  /** Frees what it holds in the module. Findings that were read stay; others can no longer be. */
+  /** Frees the report's WebAssembly memory. Only findings that were already accessed remain available. */
   dispose(): void;
 }
 
-/** What `compare` or `review` answers. */
+/** The result of `compare` or `review`. */
 export type Report = Comparison | Plan;

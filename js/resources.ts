@@ -7,17 +7,17 @@ import type { PlaceInPlan, PlainComparison, PlainPlan, PlainReport, Resource } f
 export const isPlan = <Kind extends PlainReport>(report: Kind): report is Extract<Kind, PlainPlan> =>
   !("verdict" in report);
 
-/** A plan that says what happens. A log of differences has no more than two documents have. */
+/** Whether the report is a plan, as opposed to a pair of documents or a diff log. */
 export const isWholePlan = <Kind extends PlainReport>(report: Kind): report is Extract<Kind, PlainPlan> =>
   isPlan(report) && report.format !== "diff-log";
 
-/** The resources of either answer: of two documents that could be read, one that stands in no plan. */
+/** Returns a report's resources. A readable pair of documents has exactly one. */
 export function resourcesOf(report: PlainReport): readonly Resource[] {
   if (isPlan(report)) return report.resources;
   return report.format === "refused" ? [] : [resourceOf(report)];
 }
 
-/** The same, and what a plan says of drift and outputs. */
+/** Returns a report's resources, drift and outputs. */
 export const withOthers = (report: PlainReport): readonly Resource[] =>
   isPlan(report) ? [...report.resources, ...report.drift, ...report.outputs] : resourcesOf(report);
 

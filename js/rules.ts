@@ -8,37 +8,37 @@ import { type RuleSet, unknownName } from "./options.js";
 import type { PlainReport, Resource } from "./report.js";
 import { withOthers } from "./resources.js";
 
-/** Every word of the rule language, with its family, what it means, and when it is safe. Needs no {@link init}. */
+/** Returns all rule keywords with their documentation. Does not require {@link init}. */
 export function catalogue(): WordDescription[] {
   return structuredClone(CATALOGUE as WordDescription[]);
 }
 
 /**
- * What is wrong in a rule set, whatever it will be used for.
+ * Validates a rule set independently of any input and returns its diagnostics.
  *
- * @throws TypeError if it is neither text nor an object.
+ * @throws TypeError if `rules` is not a string, bytes or an object.
  */
 export function checkRules(rules: RuleSet | string | Uint8Array): Diagnostic[] {
   const text = encoded(rules, "rules");
   return call((module) => module.checkRules(buffer(text)) as Diagnostic[]);
 }
 
-/** The rules of one type, as a rule set has them. */
+/** The rules for one resource type. */
 export interface TypeRules {
   /** The type, `*` or an address. */
   type: string;
-  /** Each with its words; paths are spelled as those of findings. */
+  /** Each path and its keywords. Paths use the same notation as findings. */
   rules: { path: string; words: string[] }[];
 }
 
 /**
- * What a rule set says, type by type; null for a text that is none.
+ * Lists rules by resource type. Returns null if the input is not a rule set.
  *
  * ```js
  * rulesIn('{"topic": {"name": "immutable"}}'); // [{ type: "topic", rules: [{ path: "name", words: ["immutable"] }] }]
  * ```
  *
- * @throws TypeError if it is neither text nor an object.
+ * @throws TypeError if `rules` is not a string, bytes or an object.
  */
 export function rulesIn(rules: RuleSet | string | Uint8Array): TypeRules[] | null {
   const text = encoded(rules, "rules");
@@ -46,8 +46,9 @@ export function rulesIn(rules: RuleSet | string | Uint8Array): TypeRules[] | nul
 }
 
 /**
- * The text of a rule set with these words at a path of a type, in place of those that are there or, where families are named,
- * of those that belong to them. Without any word left the rule goes. Whatever else the text says stays as it is written.
+ * Sets the keywords for one path in a rule set's text, preserving the formatting elsewhere. Replaces the
+ * existing keywords in the given families, or all of them if no family is given. A rule with no keywords left
+ * is removed.
  *
  * ```js
  * setWords('{"topic": {"name": ["trim", "immutable"]}}', "topic", "name", ["mutable"], ["cost"]);
@@ -66,15 +67,15 @@ export function setWords(
 }
 
 /**
- * The text of a rule set with the rules of others behind those that are there, all or those of some types. Of costs that differ, the
- * earlier one stands. Whatever else the text says stays as it is written.
+ * Appends other rule sets to a rule set's text, optionally filtered by type. If cost keywords conflict, the
+ * earlier one wins. Existing formatting is preserved.
  *
  * ```js
  * mergeRules('{"topic": {"name": "trim"}}', [{ topic: { name: "immutable" } }]);
  * // '{"topic": {"name": ["trim", "immutable"]}}'
  * ```
  *
- * @throws TypeError for one that is neither text nor an object.
+ * @throws TypeError if a rule set is not a string, bytes or an object.
  */
 export function mergeRules(
   rules: string,
@@ -89,17 +90,17 @@ export function mergeRules(
   );
 }
 
-/** A rule file as a rule set. */
+/** A loaded rule file. */
 export interface RuleFile {
   rules: string | Uint8Array;
   diagnostics: Diagnostic[];
-  /** Whether it is one of another tool. */
+  /** Whether it was converted from another tool's format. */
   isConverted: boolean;
-  /** Half of its rules would be half a verdict: of a file with an error there are none. */
+  /** False if the file has an error, because a partial rule set could give a wrong verdict. */
   isUsable: boolean;
 }
 
-/** Reads a rule file: a rule set as it is written, or what a file of another tool comes to. */
+/** Reads a whyreplace rule set, or converts another tool's rule file. */
 export function readRuleFile(content: string | Uint8Array): RuleFile {
   const converted = readRules(content);
   if (!hasError(converted.diagnostics)) return { ...converted, isConverted: true, isUsable: true };
@@ -114,15 +115,15 @@ export function readRuleFile(content: string | Uint8Array): RuleFile {
 const hasError = (diagnostics: readonly Diagnostic[]) =>
   diagnostics.some(({ severity }) => severity === "error");
 
-/** What rule files of another tool come to. */
+/** The result of converting another tool's rule files. */
 export interface RulesRead {
   /** A rule set, as JSON text. */
   rules: string;
-  /** What the files say that no rule does. */
+  /** Errors, and entries that could not be converted. */
   diagnostics: Diagnostic[];
 }
 
-/** Rule files of other tools that can be read. */
+/** The rule file formats that {@link readRules} can convert. */
 export type RuleFormat = "databricks-resources" | "pulumi-schema" | "terraform-schema";
 
 const RULE_FORMATS: readonly string[] = [
@@ -132,10 +133,10 @@ const RULE_FORMATS: readonly string[] = [
 ] satisfies RuleFormat[];
 
 /**
- * Reads rule files of another tool, in JSON or YAML, as a rule set. Of several files what the first one says comes first, as
- * rules by hand come before generated ones. Without a format the shape of the text tells.
+ * Converts another tool's JSON or YAML rule files to one rule set. Earlier files take precedence, so list
+ * handwritten files before generated ones. The format is detected if omitted.
  *
- * @throws TypeError for a text or a format of another kind.
+ * @throws TypeError if an input has the wrong type or the format is unknown.
  */
 export function readRules(text: JsonInput | readonly JsonInput[], format?: RuleFormat): RulesRead {
   if (format !== undefined && !RULE_FORMATS.includes(format)) {
@@ -145,20 +146,20 @@ export function readRules(text: JsonInput | readonly JsonInput[], format?: RuleF
   return call((module) => module.readRules(Uint32Array.from(texts, buffer), format) as RulesRead);
 }
 
-/** A suggestion, or what has one. Of a finding or group without a suggestion nothing is taken. */
+/** A suggestion to accept, or its finding or group. Items without a suggestion are skipped. */
 export type Accepted = Suggestion | Finding | Group;
 
-/** The type that stands for all. */
+/** The wildcard resource type. */
 export const ANY_TYPE = "*";
 
 /**
- * The rules of accepted suggestions as the text of a rule set, each path once and in the order of acceptance.
+ * Returns accepted suggestions as the text of a rule set, in acceptance order with one rule per path.
  *
- * Of a plan, a rule stands under the type where all resources of the type that have a suggestion for its path are to have the
- * same words there, and else under the addresses of those for which it was accepted. So it decides about nothing for which
- * something else was suggested.
+ * In a plan, a rule is written under the resource type if all resources of that type agree on it, and under
+ * individual addresses otherwise.
  *
- * A finding or group whose suggestion has the grade `ask` is skipped. To accept such a suggestion, pass `finding.suggestion` itself.
+ * A finding or group whose suggestion has the grade `ask` is skipped. To accept such a suggestion, pass
+ * `finding.suggestion` itself.
  *
  * ```js
  * const topic = compare(old, now);
@@ -182,13 +183,13 @@ export function toRules(report: PlainReport, accepted: readonly Accepted[]): str
   return `${mergeRules("{}", rules)}\n`;
 }
 
-/** What a suggestion is made for. One that is of no resource of the report has no address. */
+/** The resource that a suggestion belongs to. It has no address if it is not in the report. */
 interface Owner {
   type: string;
   address: string;
 }
 
-/** A suggestion and what it is made for. */
+/** A suggestion and its resource. */
 interface Owned {
   suggestion: Suggestion;
   owner: Owner;

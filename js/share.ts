@@ -4,13 +4,13 @@ import { compactLink, migrateLink } from "./compat/links.js";
 import type { Dialect, OldIs } from "./generated/types.js";
 import type { PlainReport } from "./report.js";
 
-/** What is shown where a link is opened: a `report`, a `plan`, or, where it has neither, two documents, which are compared again there. */
+/** The content of a share link: a `report`, a `plan`, or two documents to compare when the link is opened. */
 export type Shared = (SharedPair | SharedPlan | SharedReport) & {
-  /** What of a plan is shown first. */
+  /** The initial view of a plan. */
   view?: SharedView;
 };
 
-/** Two documents, and what they are compared with. Rules are the text of a rule set. */
+/** Two documents and their comparison options. Rules are JSON text. */
 export interface SharedPair {
   old: string;
   new: string;
@@ -25,32 +25,32 @@ export interface SharedPair {
   report?: never;
 }
 
-/** Options of a comparison that few need, documents among them as text. */
+/** Advanced comparison options. Documents are JSON text. */
 export interface SharedOptions {
-  /** What the service reports now. */
+  /** The live state from the cloud API. */
   remote?: string;
-  /** What the provider answered to `Diff`. */
+  /** The provider's `Diff` response. */
   providerDiff?: string;
-  /** What update returned. */
+  /** The outputs of an update. */
   updateOutputs?: string;
-  /** Property paths whose changes the program ignores. */
+  /** Property paths whose changes are ignored. */
   ignoreChanges?: readonly string[];
 }
 
-/** A whole plan, and the rules for it. */
+/** A complete plan and its rules. */
 export interface SharedPlan {
   plan: string;
   rules?: string;
   report?: never;
 }
 
-/** A report, as it is: what is masked in it stays masked, what is not can be read by whoever has the link. */
+/** A saved report. Anyone with the link can read every value that is not redacted. */
 export interface SharedReport {
   report: PlainReport;
   plan?: never;
 }
 
-/** The address of a resource, and the name of a list of the page. */
+/** The resource and list to select when the page opens. */
 export interface SharedView {
   resource?: string;
   filter?: string;
@@ -63,14 +63,15 @@ const MOST_BYTES = 8 * 1024 * 1024;
 const MAX_FRAGMENT_LENGTH = 2 * 1024 * 1024 - 2048;
 
 /**
- * The fragment of a link to the page, `#v1.…`, to be put behind its address.
+ * Encodes content as a URL fragment (`#v1.…`) to append to the page's URL.
  *
  * ```js
- * const link = pageAddress + (await toFragment({ old, new: now, rules: JSON.stringify(rules) }));
- * const masked = pageAddress + (await toFragment({ report: compare(old, now).toJSON() }));
+ * const link = pageUrl + (await toFragment({ old, new: now, rules: JSON.stringify(rules) }));
+ * const redacted = pageUrl + (await toFragment({ report: compare(old, now).toJSON() }));
  * ```
  *
- * @throws TypeError for invalid content; RangeError if it exceeds 8 MiB, or if the link would be too long for a browser.
+ * @throws TypeError for invalid content; RangeError if it exceeds 8 MiB, or if the link would be too long for
+ * a browser.
  */
 export async function toFragment(shared: Shared): Promise<string> {
   if (!isShared(shared)) throw new TypeError("link content must be { old, new }, { plan } or { report }");
@@ -85,10 +86,11 @@ export async function toFragment(shared: Shared): Promise<string> {
 }
 
 /**
- * What a fragment carries. It comes from whoever made the link: that it has these fields is checked here, what stands in them
- * is not; a report in it may be any object.
+ * Decodes a share link's fragment. Treat the result as untrusted: only its outer shape is validated, so
+ * `report` can be any object.
  *
- * @throws RangeError with a sentence for people, if it is damaged, of another version, or unpacks to more than 8 MiB.
+ * @throws RangeError with a displayable message if the fragment is damaged, has an unsupported version or
+ * decompresses to more than 8 MiB.
  */
 export async function fromFragment(fragment: string): Promise<Shared> {
   const [, version, data] = /^#?v(\d{1,9})\.(.*)$/s.exec(fragment) ?? [];

@@ -50,7 +50,7 @@ pub use report::ExtraInputs;
 pub use rule_sets::{RulesRead, catalogue, check_rules, read_rules};
 pub use rules::{WrittenRule, WrittenType, merged, with_words, written_rules};
 
-/// What the project's own tests look into. It is no part of the interface.
+/// Exposed for integration tests only. Not part of the public API.
 #[doc(hidden)]
 pub mod internals {
     pub use crate::knowledge::{AttributeFact, Conflict, ResourceKnowledge, Trap};

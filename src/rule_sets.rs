@@ -7,7 +7,7 @@ use crate::rules::{ANY_TYPE, CATALOGUE, EqualityWord, Rules, check, missing_reas
 use crate::schema::{self, Diagnostic, Input};
 use serde::Serialize;
 
-/// What is wrong with a rule set, for whatever documents.
+/// Validates a rule set independently of any input.
 pub fn check_rules(text: Vec<u8>) -> Vec<Diagnostic> {
     let ReadRules { set, source, mut problems } = ReadRules::new(text);
     for of_type in &set.types {
@@ -20,23 +20,23 @@ pub fn check_rules(text: Vec<u8>) -> Vec<Diagnostic> {
     diagnostics(problems, Input::Rules, &source)
 }
 
-/// Rule files of another tool as a rule set.
+/// The result of converting another tool's rule files.
 #[derive(Debug, Serialize)]
 pub struct RulesRead {
     /// A rule set, as JSON text.
     pub rules: String,
-    /// What the files say that no rule can.
+    /// Errors, and entries that could not be converted.
     pub diagnostics: Vec<Diagnostic>,
 }
 
-/// Reads rule files of another tool as one rule set. `format` names the tool; without it the shape of the text tells.
+/// Converts another tool's rule files to one rule set. The format is detected if `format` is `None`.
 pub fn read_rules(texts: Vec<Vec<u8>>, format: Option<&str>) -> RulesRead {
     let (rules, files) = formats::read_rules(texts, format.and_then(RuleFileFormat::named));
     let of_file = |file: ReadFile| diagnostics(file.problems, Input::Rules, &file.source);
     RulesRead { rules, diagnostics: files.into_iter().flat_map(of_file).collect() }
 }
 
-/// Every word of the rule language; none in the WebAssembly module, whose package has them as a file.
+/// Returns all rule keywords. Empty in WebAssembly, because the npm package ships them separately.
 pub fn catalogue() -> impl Iterator<Item = schema::WordDescription> {
     CATALOGUE.iter().filter_map(|entry| {
         let about = entry.about.as_ref()?;

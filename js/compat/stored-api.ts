@@ -41,9 +41,11 @@ export const toRules: typeof api.toRules = (report: PlainReport, accepted) => {
 };
 
 /**
- * Compares two plans, made before and after a configuration change: which losses are gone, and which are new.
+ * Compares plans from before and after a configuration change. Reports which destructive changes were
+ * resolved, remain or are new.
  *
- * Pass the results of `review` themselves to mask each plan's secrets in the other, and to tell stacks apart by resource IDs.
+ * Pass the objects returned by `review`, not saved reports, to redact each plan's secrets in the other and to
+ * match stacks by resource ID.
  */
 export const comparePlans: typeof api.comparePlans = (old, now) =>
   api.comparePlans(

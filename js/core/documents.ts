@@ -2,7 +2,7 @@
 
 import { type Ignored, jsonText, kindOf } from "./encode.js";
 
-/** What a document may be: JSON text, its bytes in UTF-8 or UTF-16, or a value to be read as `JSON.stringify` would. */
+/** A document: text, its UTF-8 or UTF-16 bytes, or a value to serialize as `JSON.stringify` would. */
 export type JsonInput =
   | string
   | Uint8Array
@@ -18,13 +18,13 @@ type DataObject = object & { readonly [Symbol.iterator]?: never } & {
 
 type NoFunction = string | number | boolean | null | (object & { readonly call?: never });
 
-/** A document as the module takes it. */
+/** A document encoded for the WebAssembly module. */
 export type EncodedDocument = string | Uint8Array;
 
 /** The length up to which a document is cheap to copy and to read again. */
 export const SHORT = 1_000_000;
 
-/** How long documents are together; 0 if one of them is bytes that may be others when they are read again. */
+/** Returns the total length of the documents, or 0 if one is a buffer that the caller could modify. */
 export function rereadableLength(documents: readonly OptionDocuments[number][]): number {
   const isBorrowed = documents.some((each) => each instanceof Uint8Array && each.length > SHORT);
   return isBorrowed ? 0 : documents.reduce((sum, each) => sum + (each?.length ?? 0), 0);
@@ -43,9 +43,9 @@ export type OptionDocuments = readonly [
 ];
 
 /**
- * A document as it crosses: text as it is, and few bytes as a copy, which their owner cannot change.
+ * Encodes a document for the module. Small buffers are copied so that the caller cannot modify them.
  *
- * @throws TypeError for what no JSON can hold.
+ * @throws TypeError if a value cannot be represented in JSON.
  */
 export function encoded(input: unknown, name: string, ignored?: Ignored): EncodedDocument {
   if (typeof input === "string") return input;
@@ -55,7 +55,7 @@ export function encoded(input: unknown, name: string, ignored?: Ignored): Encode
   throw new TypeError(`${name} must be JSON text, bytes or an object, not ${kindOf(input)}`);
 }
 
-/** One side of a comparison: null is a resource that is not there. */
+/** Encodes one side of a comparison. Null means that the resource does not exist. */
 export function encodedSide(input: unknown, name: string, ignored?: Ignored): EncodedDocument {
   if (input === undefined)
     throw new TypeError(`${name} is undefined: pass null for a resource that does not exist`);

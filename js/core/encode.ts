@@ -11,9 +11,9 @@ export const ALL_BUT_ID = Symbol("all but id");
 
 export type Step = MemberKey | typeof ALL_BUT_ID;
 
-/** Properties that nobody compares. They may hold what JSON cannot: a client that is in use, say. */
+/** Ignored properties, which may contain non-JSON values such as an API client. */
 export interface Ignored {
-  /** How many lists and objects are around a resource's own properties. */
+  /** The nesting depth of the resource's properties. */
   depth: number;
   /** `steps` lead from the resource to the property. */
   has(steps: readonly Step[], path: string): boolean;
@@ -29,11 +29,11 @@ interface OpenValue {
 }
 
 /**
- * An object as JSON text, with the meaning of `JSON.stringify`, except that a `bigint` is a number and what JSON cannot hold is
- * refused; in a property that is ignored, the property is null then. It is written without recursion, so that depth is limited in one place: where the text is read.
+ * Serializes like `JSON.stringify`, but writes a `bigint` as a number and rejects non-JSON values. An ignored
+ * property that contains one becomes null. Iterative, so that only the parser limits depth.
  *
- * @throws TypeError naming the property path of a NaN, an infinity, a function, a symbol, a cycle, or an object whose content
- * is not in its fields, such as a promise: `JSON.stringify` makes `{}` of it, and two of these would be equal.
+ * @throws TypeError with the path of a NaN, infinity, function, symbol, circular reference or opaque object.
+ * `JSON.stringify` would write two different promises as `{}`, making them equal.
  */
 export function jsonText(root: object, name: string, ignored?: Ignored): string {
   if (isData(root, LEVELS)) return JSON.stringify(root);
@@ -168,7 +168,7 @@ function hasData(value: object, levels: number): boolean {
   return true;
 }
 
-/** An object that is no data itself: what it is called, if not by its class, and how to get at its data. */
+/** An opaque object type, with its display name and a hint for extracting its data. */
 interface ContentElsewhere {
   is(value: object): boolean;
   name?: string;

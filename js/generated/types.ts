@@ -11,7 +11,7 @@ export type Action = "no-op" | "read" | "forget" | "import" | "create" | "update
 export type FieldAction = "skip" | "resize" | "update" | "update-id" | "recreate";
 
 /**
- * Whether unknown or masked values can change the outcome.
+ * Whether unknown or redacted values can change the outcome.
  */
 export type Certainty = "past" | "definite" | "possible";
 
@@ -71,23 +71,24 @@ strictImports: boolean,
 namesStacks: boolean, };
 
 /**
- * What happens to each resource of the input. Findings, suggestions and diagnostics are read apart from it.
+ * The outcome for each resource in the input. Findings, suggestions and diagnostics are requested
+ * separately.
  */
 export type ReportFields = { 
 /**
- * The version of these types: 1.
+ * The report schema version, currently 1.
  */
 schema: number, 
 /**
- * What the input was read as.
+ * The input format.
  */
 format: Format, 
 /**
- * Whether both documents are the same text, byte for byte.
+ * Whether both documents are byte-for-byte identical.
  */
 identical: boolean, 
 /**
- * Counts over the resources.
+ * Resource totals.
  */
 summary: Summary, 
 /**
@@ -95,45 +96,46 @@ summary: Summary,
  */
 stacks: Array<Stack>, 
 /**
- * The resources in the order of the input; of a pair of documents, one.
+ * The resources in input order. A pair of documents has exactly one.
  */
 resources: Array<ResourceFields>, 
 /**
- * Resources that were changed outside the tool, as a plan lists them.
+ * Resources that the plan reports as drifted.
  */
 drift: Array<ResourceFields>, 
 /**
- * Outputs of the stack or the root module that change.
+ * Changed outputs of the stack or root module.
  */
 outputs: Array<ResourceFields>, };
 
 /**
- * Counts over the resources of a report.
+ * Resource totals.
  */
 export type Summary = { 
 /**
- * How many resources the report has.
+ * The number of resources.
  */
 resources: number, 
 /**
- * To how many the plan does what. A list of old and new values does nothing: then all are 0.
+ * Resource counts by planned action. All are 0 if the input has values but no planned actions.
  */
 happens: ActionCounts, 
 /**
- * How many have which action by `verdict`.
+ * Resource counts by `verdict` action.
  */
 verdicts: ActionCounts, 
 /**
- * Replacements by the plan (where it says nothing, by `plain`) that the verdict makes an update or nothing.
+ * Planned replacements whose verdict is an update or a no-op. Uses `plain` if there is no planned
+ * action.
  */
 spuriousReplaces: number, 
 /**
- * Updates by the plan (where it says nothing, by `plain`) that the verdict makes nothing.
+ * Planned updates whose verdict is a no-op. Uses `plain` if there is no planned action.
  */
 spuriousUpdates: number, };
 
 /**
- * How many resources have each action.
+ * Resource counts by action.
  */
 export type ActionCounts = Record<Action, number>;
 
@@ -142,11 +144,11 @@ export type ActionCounts = Record<Action, number>;
  */
 export type Outcome = { 
 /**
- * The strongest possible action, assuming that every unknown or masked value has changed.
+ * The strongest possible action, assuming that every unknown or redacted value has changed.
  */
 action: Action, 
 /**
- * The weakest possible action, assuming that no unknown or masked value has changed.
+ * The weakest possible action, assuming that no unknown or redacted value has changed.
  */
 atLeast: Action, 
 /**
@@ -163,11 +165,11 @@ replaces: Array<string>, };
  */
 export type VerdictFields = { 
 /**
- * The strongest possible action, assuming that every unknown or masked value has changed.
+ * The strongest possible action, assuming that every unknown or redacted value has changed.
  */
 action: Action, 
 /**
- * The weakest possible action, assuming that no unknown or masked value has changed.
+ * The weakest possible action, assuming that no unknown or redacted value has changed.
  */
 atLeast: Action, 
 /**
@@ -223,31 +225,31 @@ inputDiff: boolean, };
 export type DiffKind = "add" | "add-replace" | "delete" | "delete-replace" | "update" | "update-replace";
 
 /**
- * What happens to one resource. Its findings are read by its `id`.
+ * The outcome for one resource. Use its `id` to request findings.
  */
 export type ResourceFields = { 
 /**
- * Unique in the report, over resources, drift and outputs.
+ * Unique across the report's resources, drift and outputs.
  */
 id: number, 
 /**
- * The name of its stack; empty for a pair of documents.
+ * The stack name; empty for a pair of documents.
  */
 stack: string, 
 /**
- * Its address or URN; empty for a pair of documents.
+ * The address or URN; empty for a pair of documents.
  */
 address: string, 
 /**
- * Its type; for a pair, that of the options.
+ * The resource type. For a pair of documents, the `type` option.
  */
 type: string, 
 /**
- * Its address before this plan, if it is moved.
+ * The previous address, if the resource moved.
  */
 previousAddress: string | null, 
 /**
- * The key of a deposed object: an old one that is still to be deleted.
+ * The key of a deposed object, which an earlier replacement has yet to delete.
  */
 deposed: string | null, 
 /**
@@ -255,27 +257,28 @@ deposed: string | null,
  */
 deferred: string | null, 
 /**
- * What the plan does to it. Of a pair, what the engine makes of the provider's response to `Diff`, if that is given.
+ * The planned action. For a pair of documents, the action that the engine derives from `providerDiff`,
+ * if given.
  */
 happens: Happens | null, 
 /**
- * The outcome without equality rules: what a provider answers that compares values as they are written.
+ * The outcome of a strict comparison, without normalizers.
  */
 plain: Outcome, 
 /**
- * The outcome with all rules in force.
+ * The outcome with all rules applied.
  */
 verdict: VerdictFields, 
 /**
- * How many differences of each class it has.
+ * Difference counts by class.
  */
 counts: Counts, 
 /**
- * The resource at the root of the cascade that reaches this one.
+ * The root of the cascade that affects this resource.
  */
 causedBy: CausedBy | null, 
 /**
- * What an update would send to the service, if there is one.
+ * The request that an update would send, if any.
  */
 updateBody: UpdateBody | null, };
 
@@ -471,7 +474,7 @@ spurious: number,
  */
 unknown: number, 
 /**
- * Findings with a masked value.
+ * Findings with a redacted value.
  */
 masked: number, 
 /**
@@ -549,7 +552,7 @@ export type CausedBy = { address: string,
 property: string | null, };
 
 /**
- * The request that an update would send to the service.
+ * The request that an update would send to the cloud API.
  */
 export type UpdateBody = { 
 /**
@@ -574,11 +577,11 @@ export type ChangedPropertyFields = {
  */
 property: string, 
 /**
- * The old value as JSON; null if it is absent or masked.
+ * The old value as JSON; null if it is absent or redacted.
  */
 oldValue: string | null, 
 /**
- * The new value as JSON; null if it is absent or masked.
+ * The new value as JSON; null if it is absent or redacted.
  */
 newValue: string | null, action: PropertyAction, 
 /**
@@ -678,7 +681,7 @@ group: number | null,
 suggestion: Suggestion | null, };
 
 /**
- * Which sides have a value.
+ * Whether a value is added, deleted, updated or moved.
  */
 export type ChangeKind = "add" | "delete" | "update" | "move";
 
@@ -693,7 +696,7 @@ export type ChangedBy = "local" | "remote" | "both";
 export type Classification = "real" | "spurious" | "unknown" | "masked" | "ignored";
 
 /**
- * Why two sides differ.
+ * The cause of a difference.
  */
 export type Cause = "type" | "null-missing" | "empty" | "default" | "backend-filled" | "write-only" | "order" | "keyed-order" | "case" | "whitespace" | "line-end" | "end-mark" | "layout" | "real-in-noise" | "one-or-many" | "quantity" | "network" | "identity" | "encoding" | "unicode" | "reference" | "bookkeeping" | "undeclared" | "schema-added" | "secret-mark" | "masked" | "unknown" | "asset" | "precision" | "contract" | "real";
 
@@ -711,7 +714,7 @@ reason: string, };
  */
 export type Settlement = { kind: SettledBy, 
 /**
- * The rule as `PATTERN: WORDS`, or a sentence.
+ * The rule as `PATTERN: KEYWORDS`, or a description.
  */
 text: string, };
 
@@ -721,7 +724,7 @@ text: string, };
 export type SettledBy = "rule" | "built-in" | "scope" | "option";
 
 /**
- * The notation of an embedded document.
+ * The format of an embedded document.
  */
 export type Embedded = "json" | "yaml" | "xml" | "base64" | "url";
 
@@ -804,7 +807,7 @@ keys: Array<Array<string>>,
 suggestion: Suggestion | null, };
 
 /**
- * Details of a finding that are expensive and computed on request. Masked values have none.
+ * Details of a finding that are computed on request. Redacted values have none.
  */
 export type FindingDetail = { 
 /**
@@ -963,11 +966,12 @@ export type ShownValue = {
  */
 type: ValueType, 
 /**
- * The value's source text; null if it is masked.
+ * The value's source text; null if it is redacted.
  */
 text: string | null, 
 /**
- * Why the value is masked; null if it is not. Masking by name affects only display, not comparison.
+ * Why the value is redacted; null if it is visible. Redaction by name affects only display, not
+ * comparison.
  */
 masked: MaskReason | null, 
 /**
@@ -976,12 +980,12 @@ masked: MaskReason | null,
 range: Range | null, };
 
 /**
- * The types of values.
+ * The type of a value.
  */
 export type ValueType = "null" | "boolean" | "number" | "string" | "list" | "map" | "asset" | "archive" | "secret" | "unknown" | "output" | "reference";
 
 /**
- * Why a value is masked.
+ * Why a value is redacted.
  */
 export type MaskReason = "declared" | "guessed";
 
@@ -1011,7 +1015,7 @@ range: Range | null,
 notes: Array<string>, };
 
 /**
- * How much a diagnostic matters.
+ * The severity of a diagnostic.
  */
 export type Severity = "error" | "warning" | "note";
 
@@ -1029,11 +1033,12 @@ export type Impact = {
  */
 destruction: Destruction, 
 /**
- * `yes`: data is deleted without a copy, assuming the worst of hidden settings. `possible`: the object may hold data.
+ * `yes`: data is deleted without a backup, assuming the worst for hidden settings. `possible`: the
+ * object may be stateful.
  */
 dataLoss: DataLoss, 
 /**
- * Whether the object is destroyed and its type does not tell whether it holds data.
+ * Whether the object is destroyed and its type has no data-loss coverage.
  */
 unknownType: boolean, };
 
@@ -1043,7 +1048,7 @@ unknownType: boolean, };
 export type Destruction = "never" | "deferred" | "now";
 
 /**
- * Whether a change deletes data without leaving a copy or a recovery period.
+ * Whether a change deletes data without a backup or a recovery period.
  */
 export type DataLoss = "no" | "possible" | "yes";
 
@@ -1064,7 +1069,7 @@ lost: string, ending: Ending,
  */
 days: number | null, 
 /**
- * A remark on the ending.
+ * Additional information about `ending`.
  */
 note: string | null, 
 /**
@@ -1077,43 +1082,43 @@ snapshot: string | null,
 safeOrder: Array<string>, };
 
 /**
- * Whether a kind of resource holds no data, may hold some, or exists to hold it.
+ * Whether a kind of resource is stateless, possibly stateful or stateful.
  */
 export type HoldsData = "no" | "perhaps" | "surely";
 
 /**
- * What happens to the data, from best to worst: it is kept, the apply fails, the apply fails unless there is none, a copy remains,
- * it can be recovered for a time, or it is deleted.
+ * The outcome for the data, from best to worst: it is kept, the apply fails, the apply fails unless the
+ * resource is empty, a backup remains, it is recoverable for a limited time, or it is deleted.
  */
 export type Ending = "kept" | "refused" | "refused-not-empty" | "copy" | "recoverable" | "deleted";
 
 /**
- * A stretch of an input; the end is exclusive.
+ * A range in an input.
  */
 export type Range = { 
 /**
- * Its start.
+ * The inclusive start.
  */
 start: Position, 
 /**
- * Its end.
+ * The exclusive end.
  */
 end: Position, };
 
 /**
- * A place in an input.
+ * A position in an input.
  */
 export type Position = { 
 /**
- * UTF-16 code units before it, a byte order mark included, so that `text.slice(offset)` works.
+ * The offset in UTF-16 code units, including any byte order mark, for use with `text.slice(offset)`.
  */
 offset: number, 
 /**
- * From 1. Lines end with CR, LF or CRLF.
+ * The 1-based line number. Lines end with CR, LF or CRLF.
  */
 line: number, 
 /**
- * UTF-16 code units since the start of the line, from 1; a byte order mark does not count.
+ * The 1-based column in UTF-16 code units, excluding any byte order mark.
  */
 column: number, };
 
@@ -1199,7 +1204,7 @@ export type Family = "cost" | "scope" | "flag" | "equality";
 export type EqualityKind = "canonical" | "relation";
 
 /**
- * What equal means without rules.
+ * The definition of equality when no rule applies.
  */
 export type Dialect = "json" | "pulumi";
 

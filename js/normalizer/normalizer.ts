@@ -8,25 +8,26 @@ import { normalizerIn } from "./source.js";
 import { TYPESCRIPT } from "./typescript.js";
 
 /**
- * Rules as a Python module for a provider of your own: `normalize(props)` brings both sides into one shape, and `changed(old, new)`
- * names the properties that really differ, after a comparison with `oldIs: "state"` only those that the program sets. It needs
- * Python 3.9 and no package.
+ * Generates a Python module that implements the rules, for use in a custom provider. `normalize(props)`
+ * converts properties to canonical form, and `changed(old, new)` lists those that still differ. If the
+ * comparison used `oldIs: "state"`, only configured properties are checked. The module requires Python 3.9
+ * and has no dependencies.
  *
- * The type of the comparison says which rules hold, and what differed in it becomes a test, without any secrets. Words that
- * cannot be said exactly in a few lines are named at the top and at their property, whose values are then compared as they are.
+ * The comparison's resource type selects the rules, and its non-sensitive differences become a test.
+ * Unsupported keywords are listed in comments, and their values are compared strictly.
  *
  * ```js
  * const topic = compare('{"retention_ms": "604800000"}', '{"retention_ms": 604800000}');
  * toPython(toRules(topic, topic.findings), topic);
  * ```
  *
- * @throws TypeError for rules with an error in them, and for rules of several types without a comparison.
+ * @throws TypeError if the rules are invalid, or cover several types and no comparison is given.
  */
 export function toPython(rules: RuleSet | string | Uint8Array, comparison?: Comparison): string {
   return normalizerIn(PYTHON, materialOf(rules, comparison));
 }
 
-/** The same as {@link toPython}, as a TypeScript module for Node. */
+/** Like {@link toPython}, but generates a TypeScript module for Node.js. */
 export function toTypeScript(rules: RuleSet | string | Uint8Array, comparison?: Comparison): string {
   return normalizerIn(TYPESCRIPT, materialOf(rules, comparison));
 }

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 #[cfg(feature = "typescript")]
 use ts_rs::TS;
 
-/// Declares closed enums with the word that each variant is in a report. The predicate in brackets says when TypeScript's types
-/// are made of them. (Serde's derive writes a call for each variant; a table of words is a third of that in the module.)
+/// Declares enums whose variants serialize as strings. The predicate controls when TypeScript types are
+/// derived. A lookup table compiles to less code than Serde's derive.
 #[macro_export]
 macro_rules! words {
     ($typescript:tt $( $(#[$meta:meta])* pub enum $name:ident { $( $(#[$doc:meta])* $variant:ident = $word:literal, )+ } )+) => { $(
@@ -14,10 +14,10 @@ macro_rules! words {
         pub enum $name { $( $(#[$doc])* #[cfg_attr(all $typescript, ts(rename = $word))] $variant, )+ }
 
         impl $name {
-            /// All variants, in their order.
+            /// All variants, in declaration order.
             pub const ALL: &[$name] = &[$( $name::$variant, )+];
 
-            /// The word that stands for this variant.
+            /// Returns the name used in reports.
             pub fn as_str(self) -> &'static str {
                 const WORDS: &[&str] = &[$( $word, )+];
                 WORDS[self as usize]
@@ -34,22 +34,22 @@ macro_rules! words {
 }
 
 words! { (feature = "typescript")
-    /// Which sides have a value.
+    /// Whether a value is added, deleted, updated or moved.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum ChangeKind {
-        /// Only the new side.
+        /// Present only in the new document.
         Add = "add",
-        /// Only the old side.
+        /// Present only in the old document.
         Delete = "delete",
-        /// Both.
+        /// Present in both documents.
         Update = "update",
-        /// Both, elsewhere.
+        /// Present in both documents, at different positions.
         Move = "move",
     }
 }
 
 words! { (feature = "typescript")
-    /// The notation of an embedded document.
+    /// The format of an embedded document.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Embedded {
         /// JSON.
@@ -66,16 +66,16 @@ words! { (feature = "typescript")
 }
 
 words! { (feature = "typescript")
-    /// The types of values.
+    /// The type of a value.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum ValueType {
         /// `null`
         Null = "null",
         /// `true` or `false`
         Boolean = "boolean",
-        /// A decimal.
+        /// An exact decimal number.
         Number = "number",
-        /// A text.
+        /// A string.
         String = "string",
         /// A list.
         List = "list",
@@ -87,7 +87,7 @@ words! { (feature = "typescript")
         Archive = "archive",
         /// A secret whose inner type is not known.
         Secret = "secret",
-        /// Known after the apply.
+        /// Known after apply.
         Unknown = "unknown",
         /// An output value.
         Output = "output",
@@ -97,19 +97,19 @@ words! { (feature = "typescript")
 }
 
 words! { (feature = "typescript")
-    /// How much a diagnostic matters.
+    /// The severity of a diagnostic.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Severity {
-        /// It, or a part of it, was not used.
+        /// All or part of the input could not be used.
         Error = "error",
-        /// It was used, and is likely wrong.
+        /// The input was used but probably contains a mistake.
         Warning = "warning",
-        /// Worth knowing.
+        /// Informational.
         Note = "note",
     }
 }
 
-/// What equal means without rules.
+/// The definition of equality when no rule applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(TS))]
 #[serde(rename_all = "kebab-case")]
@@ -117,28 +117,28 @@ pub enum Dialect {
     /// Null differs from a missing key, and numbers are decimals.
     #[default]
     Json,
-    /// As Pulumi's engine compares objects: null is missing inside them.
+    /// Matches the Pulumi engine: a null property equals a missing one.
     Pulumi,
 }
 
-/// A stretch of an input; the end is exclusive.
+/// A range in an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(TS))]
 pub struct Range {
-    /// Its start.
+    /// The inclusive start.
     pub start: Position,
-    /// Its end.
+    /// The exclusive end.
     pub end: Position,
 }
 
-/// A place in an input.
+/// A position in an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(TS))]
 pub struct Position {
-    /// UTF-16 code units before it, a byte order mark included, so that `text.slice(offset)` works.
+    /// The offset in UTF-16 code units, including any byte order mark, for use with `text.slice(offset)`.
     pub offset: u32,
-    /// From 1. Lines end with CR, LF or CRLF.
+    /// The 1-based line number. Lines end with CR, LF or CRLF.
     pub line: u32,
-    /// UTF-16 code units since the start of the line, from 1; a byte order mark does not count.
+    /// The 1-based column in UTF-16 code units, excluding any byte order mark.
     pub column: u32,
 }

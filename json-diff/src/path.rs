@@ -370,7 +370,7 @@ impl<'t> PathParser<'t> {
         if is_scalar {
             Ok(Literal::Bare(bare))
         } else {
-            Err(self.error("expected a quoted text, a number, true, false or null"))
+            Err(self.error("expected a string, a number, true, false or null"))
         }
     }
 
@@ -490,7 +490,7 @@ mod tests {
             ("a[x]", 2, "invalid array index"),
             ("a[\"b]", 2, "missing closing quote"),
             ("a[\"b\"", 5, "missing closing bracket"),
-            ("a[b=]", 4, "expected a quoted text, a number, true, false or null"),
+            ("a[b=]", 4, "expected a string, a number, true, false or null"),
             ("a[=1]", 2, "expected a key and '='"),
         ];
         for (text, at, message) in table {

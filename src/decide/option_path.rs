@@ -14,7 +14,7 @@ pub fn option_path(
         Ok(path) => Some(path),
         Err(error) => {
             let message = format!(
-                "`{text}` in {option} is not a property path: {} at byte {}; it is not used",
+                "ignoring invalid property path `{text}` in {option}: {} at byte {}",
                 error.message, error.at
             );
             problems.push(Problem::new(Code::PathSyntax, message, None));

@@ -41,7 +41,7 @@ impl PairRules {
         let mut problems = self.problems.clone();
         problems.extend(check(rules));
         let unused = unused.iter().map(|rule| {
-            let message = format!("`{}` matches nothing in the two documents", rule.pattern);
+            let message = format!("`{}` matches nothing in either document", rule.pattern);
             Problem::new(Code::RuleUnused, message, rule.span)
         });
         problems.extend(first_of(unused, "patterns match nothing."));
@@ -102,7 +102,7 @@ impl PlanRules {
         let mut unused = names(set).filter(|name| !used.contains(name)).peekable();
         if unused.peek().is_some() {
             let message = format!(
-                "there are rules for {}, and no resource of the plan has such a type or address",
+                "the rules for {} match no resource type or address in the plan",
                 listed(unused, ", ")
             );
             problems.push(Problem::new(Code::TypeUnused, message, None));
@@ -128,7 +128,7 @@ fn without_rules(set: &RuleSet, r#type: &str) -> Option<Problem> {
         } else {
             format!("the type `{type}`")
         };
-        format!("there are no rules for {such}; the rule set has rules for {}", listed(names(set), ", "))
+        format!("no rules for {such}; the rule set covers {}", listed(names(set), ", "))
     };
     let is_without = names(set).next().is_some() && !has(r#type) && !has(ANY_TYPE);
     is_without.then(|| Problem::new(Code::TypeWithoutRules, message(), None))
@@ -140,8 +140,9 @@ fn chosen_type<'s>(set: &'s RuleSet, given: Option<&'s str>) -> (&'s str, Option
     match (given, names(set).next()) {
         (Some(given), _) => (given, without_rules(set, given)),
         (None, Some(only)) if names(set).all(|name| name == only) => {
-            let message =
-                format!("no type was given; the rules for `{only}`, the only type that has some, are used");
+            let message = format!(
+                "no resource type given; using the rules for `{only}`, the only type in the rule set"
+            );
             (only, Some(Problem::new(Code::TypeAssumed, message, None)))
         }
         (None, Some(_)) => {
@@ -149,7 +150,7 @@ fn chosen_type<'s>(set: &'s RuleSet, given: Option<&'s str>) -> (&'s str, Option
             (
                 ANY_TYPE,
                 warning(format!(
-                    "no type was given, so the rules for {types} are not used; name one with the option `type`"
+                    "no resource type given, so the rules for {types} do not apply; set the `type` option"
                 )),
             )
         }

@@ -319,7 +319,7 @@ fn type_mismatch(string: &Scalar, other: &Scalar) -> Option<Equivalence> {
             Some(Equivalence::TypeMismatch)
         }
         ("True" | "TRUE", Scalar::Boolean(true)) | ("False" | "FALSE", Scalar::Boolean(false)) => {
-            Some(Equivalence::by_format("The string spells the same boolean."))
+            Some(Equivalence::by_format("The string represents the same boolean."))
         }
         _ => None,
     }

@@ -195,7 +195,7 @@ pub fn type_name(shown: ValueType) -> &'static str {
         ValueType::Asset => "asset",
         ValueType::Archive => "archive",
         ValueType::Secret => "secret",
-        ValueType::Unknown => "not known yet",
+        ValueType::Unknown => "(known after apply)",
         ValueType::Output => "output",
         ValueType::Reference => "resource reference",
     }

@@ -197,9 +197,9 @@ fn have_one_value(differences: &Differences, [old, new]: [usize; 2]) -> bool {
     compare(documents, old, new, *dialect, &|old, new| old == new) == Equality::Same
 }
 
-const KEYED_IF: &str = "the service ignores the order of these items";
+const KEYED_IF: &str = "the order of these items does not matter";
 
-const KEYS_IF: &str = "the service ignores the letter case of these keys";
+const KEYS_IF: &str = "these keys are case-insensitive";
 
 /// Names of members as they stand in the brackets of `keyed`.
 fn names_as_written(names: &[String]) -> String {

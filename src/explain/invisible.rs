@@ -10,29 +10,29 @@ pub fn difference(old: &str, new: &str) -> String {
         let lines = crlf_old.abs_diff(crlf_new);
         let (with, without) =
             if crlf_old > crlf_new { ("the old", "the new") } else { ("the new", "the old") };
-        let what = if lines == 1 { "one line end" } else { &format!("{lines} line ends") };
+        let what = if lines == 1 { "one line ending" } else { &format!("{lines} line endings") };
         let ends = [&lines_of[0][bare_old.len()..], &lines_of[1][bare_new.len()..]];
         let rest = if ends[0] == ends[1] {
             String::new()
         } else {
-            format!("; at the end {} → {}", shown_end(ends[0]), shown_end(ends[1]))
+            format!("; trailing whitespace: {} → {}", shown_end(ends[0]), shown_end(ends[1]))
         };
-        return format!("{what}: ␍␊ in {with} text where {without} one has ␊{rest}");
+        return format!("{what}: CRLF in {with} value, LF in {without} value{rest}");
     }
     let (a, b) = (old.trim_end(), new.trim_end());
     if a == b {
         let [old_end, new_end] = [&old[a.len()..], &new[b.len()..]].map(shown_end);
-        return format!("blanks at the end: {old_end} → {new_end}");
+        return format!("trailing whitespace: {old_end} → {new_end}");
     }
     for (mark, name) in [('/', "slash"), ('.', "dot")] {
         let with_mark = |text: &str, other: &str| text.strip_suffix(mark) == Some(other);
         if with_mark(old, new) || with_mark(new, old) {
             let which = if old.len() > new.len() { "old" } else { "new" };
-            return format!("a {name} at the end, which only the {which} text has");
+            return format!("a trailing {name} in the {which} value");
         }
     }
     let (old, new) = around(old, new);
-    format!("blanks: {old} → {new}")
+    format!("whitespace: {old} → {new}")
 }
 
 /// What differs between two texts that look alike: characters that have no shape of their own, or that of another one.
@@ -116,17 +116,17 @@ mod tests {
     #[test]
     fn what_cannot_be_seen_is_shown() {
         let table = [
-            ("a\r\nb\r\n", "a\nb\n", "2 line ends: ␍␊ in the old text where the new one has ␊"),
-            ("a\n", "a\r\n", "one line end: ␍␊ in the new text where the old one has ␊"),
+            ("a\r\nb\r\n", "a\nb\n", "2 line endings: CRLF in the old value, LF in the new value"),
+            ("a\n", "a\r\n", "one line ending: CRLF in the new value, LF in the old value"),
             (
                 "a\r\nb\r\n",
                 "a\nb",
-                "2 line ends: ␍␊ in the old text where the new one has ␊; at the end ␊ → none",
+                "2 line endings: CRLF in the old value, LF in the new value; trailing whitespace: ␊ → none",
             ),
-            ("a \n", "a", "blanks at the end: ·␊ → none"),
-            ("a/", "a", "a slash at the end, which only the old text has"),
-            ("a", "a.", "a dot at the end, which only the new text has"),
-            ("a\tb", "a b", "blanks: \"a→b\" → \"a·b\""),
+            ("a \n", "a", "trailing whitespace: ·␊ → none"),
+            ("a/", "a", "a trailing slash in the old value"),
+            ("a", "a.", "a trailing dot in the new value"),
+            ("a\tb", "a b", "whitespace: \"a→b\" → \"a·b\""),
         ];
         for (old, new, expected) in table {
             assert_eq!(difference(old, new), expected, "{old:?} {new:?}");

@@ -26,7 +26,7 @@ pub struct SideLabels {
 
 impl Default for SideLabels {
     fn default() -> SideLabels {
-        SideLabels { old: "in the old inputs", new: "in your program", whole: "The whole document" }
+        SideLabels { old: "in the old inputs", new: "in the configuration", whole: "The document" }
     }
 }
 
@@ -137,7 +137,7 @@ impl<'a> MessageFacts<'a> {
             return self.values(&format!(", {reason}."));
         }
         if let Some(shifted) = self.context.shifted() {
-            return self.values(&format!("; {shifted} items behind it only shift."));
+            return self.values(&format!("; the next {shifted} items only change position."));
         }
         let is_settled = self.class.is_same();
         let is_refuted = self.assessment.really_changes == ReallyChanges::Yes
@@ -148,52 +148,51 @@ impl<'a> MessageFacts<'a> {
             Cause::Type => self.values(", a type mismatch that may change the value."),
             Cause::NullMissing => self.values("."),
             Cause::Empty => self.values("; both are empty."),
-            Cause::Default if is_settled => self.values("; by a rule that is the default."),
-            Cause::Default => self.values("; a missing value may stand for that."),
+            Cause::Default if is_settled => self.values("; a rule declares this value as the default."),
+            Cause::Default => self.values("; this may be the default value."),
             Cause::BackendFilled => self.filled_in(),
-            Cause::WriteOnly => self.values("; the service never returns it."),
+            Cause::WriteOnly => self.values("; the cloud API never returns it."),
             Cause::Case => self.letter_case(),
             Cause::Whitespace | Cause::LineEnd | Cause::EndMark => self.blanks_and_marks(),
             // Others may have come or gone.
             Cause::Order | Cause::KeyedOrder => self.values("; the order differs."),
             Cause::Layout => self.layout(),
 
-            Cause::OneOrMany => self.values(", a list of one and the value alone."),
+            Cause::OneOrMany => self.values(", a single value and its one-element list."),
             Cause::Quantity | Cause::Network | Cause::Encoding => self.notations(),
             Cause::Identity => self.names(),
-            Cause::Unicode => {
-                self.values(&format!(", the same characters in two Unicode forms{}.", self.characters()))
-            }
-            Cause::Reference => self.values(", an object and its id."),
+            Cause::Unicode => self.values(&format!(
+                ", the same characters in different Unicode normalization forms{}.",
+                self.characters()
+            )),
+            Cause::Reference => self.values(", an object and its ID."),
             Cause::Bookkeeping if self.path.starts_with(CODE) => {
-                self.values(", the saved code of your dynamic provider.")
+                self.values(", the dynamic provider's serialized code.")
             }
-            Cause::Bookkeeping => self.values(", which the tool records for itself."),
-            Cause::Undeclared => self.values("; no rule for this type names it."),
+            Cause::Bookkeeping => self.values(", the tool's internal metadata."),
+            Cause::Undeclared => self.values("; no rule for this resource type covers it."),
             Cause::SchemaAdded => {
-                self.values(". The state does not have it: it is new, or the service does not return it.")
+                self.values(". It is not in state: either it is new, or the cloud API does not return it.")
             }
             Cause::SecretMark => {
-                format!("{} holds the same value on both sides; only the secret mark changed.", self.path())
+                format!("{} has the same value on both sides; only its sensitivity changed.", self.path())
             }
-            Cause::Masked if self.is_named => format!("{} changes; it is masked.", self.path()),
+            Cause::Masked if self.is_named => format!("{} changes (sensitive value).", self.path()),
             Cause::Masked => self.masked(),
             Cause::Unknown => self.unknown(),
             Cause::Asset => self.content_hash(),
-            Cause::Precision if is_settled => self.values(", which round to one float."),
+            Cause::Precision if is_settled => self.values(", which round to the same float."),
             Cause::Precision if self.word() == Some(EqualityWord::Float32) => {
-                self.values(", which round to one 32-bit float.")
+                self.values(", which round to the same 32-bit float.")
             }
-            Cause::Precision => self.values(
-                ". They round to one 64-bit float, so digits may have been lost before they got here.",
-            ),
-            Cause::Contract => {
-                self.values(". The provider never returns it, so every preview shows it as new.")
+            Cause::Precision => {
+                self.values(". Both round to the same 64-bit float, so another tool may have lost precision.")
             }
+            Cause::Contract => self.values(". The provider never returns it, which causes a perpetual diff."),
             Cause::Real if self.class == Classification::Same(SettledBy::BuiltIn) => {
-                format!("{} holds the same value on both sides.", self.path())
+                format!("{} has the same value on both sides.", self.path())
             }
-            Cause::Real if is_settled => self.values("; by the rules that is the same."),
+            Cause::Real if is_settled => self.values("; equivalent under the rules."),
             Cause::Real | Cause::RealInNoise => self.real_change(),
         }
     }
@@ -206,10 +205,10 @@ impl<'a> MessageFacts<'a> {
         let [old, _] = value_names(self.shown);
         let (old, new) = (old.unwrap_or_default(), self.labels.new);
         let why = match self.context.differences.is_recorded_default(self.context.site.path) {
-            Some(true) => "the provider had filled it in",
-            _ => "it was removed, or the service had filled it in",
+            Some(true) => "it was a provider default",
+            _ => "either it was removed, or the cloud API added it",
         };
-        format!("{} ({old}) is missing {new}: {why}.", self.path())
+        format!("{} ({old}) is not set {new}: {why}.", self.path())
     }
 
     fn notations(&self) -> String {
@@ -222,9 +221,9 @@ impl<'a> MessageFacts<'a> {
 
     fn unknown(&self) -> String {
         self.values(match self.consequence {
-            Some(Consequence::OfReplacement) => ", only because the resource is replaced.",
-            Some(Consequence::OfChange) => ", only because the resource changes.",
-            None if self.is_known_in_part() => "; a part of it is not known yet.",
+            Some(Consequence::OfReplacement) => ", recomputed because the resource is replaced.",
+            Some(Consequence::OfChange) => ", recomputed because the resource changes.",
+            None if self.is_known_in_part() => "; part of the value is known only after apply.",
             None => ".",
         })
     }
@@ -232,10 +231,8 @@ impl<'a> MessageFacts<'a> {
     fn content_hash(&self) -> String {
         let what = match self.class {
             Classification::Same(_) => "has the same content hash on both sides",
-            Classification::Unknown => {
-                "has no content hash on one side, so its content cannot be compared here"
-            }
-            _ => "has another content hash: the content really changes",
+            Classification::Unknown => "has no content hash on one side, so its content cannot be compared",
+            _ => "has a different content hash, so its content changed",
         };
         format!("{} {what}.", self.path())
     }
@@ -244,7 +241,7 @@ impl<'a> MessageFacts<'a> {
         match self.nested.filter(|nested| nested.remaining + nested.assumed > 0) {
             Some(nested) => format!("{} changes: {}.", self.path(), listed(nested)),
             None if self.shown.iter().all(|shown| shown.is_some_and(|shown| shown.masked.is_some())) => {
-                format!("{} changes; it is masked.", self.path())
+                format!("{} changes (sensitive value).", self.path())
             }
             None => self.values(".") + &self.invisible().unwrap_or_default(),
         }
@@ -270,16 +267,16 @@ impl<'a> MessageFacts<'a> {
         let Some(segments) = self.texts().and_then(|[old, new]| one_segment(&old, &new)) else {
             return self.values("; they differ only in letter case.");
         };
-        format!("{} differs only in letter case, in one part: {segments}.", self.path())
+        format!("{} differs only in the letter case of one segment: {segments}.", self.path())
     }
 
     fn blanks_and_marks(&self) -> String {
         if self.word() == Some(EqualityWord::SpaceIsUnderscore) {
-            return self.values(", one with underscores for spaces.");
+            return self.values("; one uses underscores instead of spaces.");
         }
         match self.texts().map(|[old, new]| invisible::difference(&old, &new)) {
             Some(difference) => self.values(&format!("; they differ only in {difference}.")),
-            None => self.values("; they differ only in blanks or marks at the end."),
+            None => self.values("; they differ only in whitespace or a trailing slash or dot."),
         }
     }
 
@@ -287,7 +284,7 @@ impl<'a> MessageFacts<'a> {
     fn invisible(&self) -> Option<String> {
         let [old, new] = self.texts()?;
         let difference = invisible::invisible(&old, &new)?;
-        Some(format!(" They look alike: they differ in {difference}."))
+        Some(format!(" They look identical but differ at {difference}."))
     }
 
     fn characters(&self) -> String {
@@ -298,7 +295,7 @@ impl<'a> MessageFacts<'a> {
     fn layout(&self) -> String {
         if self.class == Classification::Unknown {
             return format!(
-                "{} holds a document that readers disagree about, so it cannot be compared here.",
+                "{} contains a document that parsers interpret differently, so it cannot be compared.",
                 self.path()
             );
         }
@@ -319,10 +316,10 @@ impl<'a> MessageFacts<'a> {
         let ends = [EqualityWord::ArnId, EqualityWord::PathSuffix, EqualityWord::GcpLink];
         self.values(match self.word() {
             Some(word) if ends.contains(&word) && self.texts().is_some_and(is_end) => {
-                "; one is the end of the other."
+                "; one is a suffix of the other."
             }
-            _ if self.is_cleared() => ", two names of one thing.",
-            _ => ", which may be two names of one thing.",
+            _ if self.is_cleared() => ", equivalent identifiers.",
+            _ => ", possibly equivalent identifiers.",
         })
     }
 
@@ -342,14 +339,14 @@ impl<'a> MessageFacts<'a> {
         NOUNS
             .iter()
             .find(|(word, _)| Some(*word) == self.word())
-            .map_or("one value in two notations", |(_, noun)| noun)
+            .map_or("equivalent values", |(_, noun)| noun)
     }
 
     /// What the difference costs, where that is more than an update.
     fn replacement(&self) -> String {
         let rules = self.context.differences.rules();
         if rules.are_faulty && !self.is_stated && rules.are_faulty_for(&self.context.property()) {
-            " Its effect is unknown, because the rules have an error.".to_owned()
+            " Its effect is unknown because the rules are invalid.".to_owned()
         } else if self.worst_action == Action::Replace && !self.is_in_place {
             replace_reason(&self.context, self.is_stated)
         } else {
@@ -374,8 +371,8 @@ impl<'a> MessageFacts<'a> {
     fn without_rule(&self) -> &'static str {
         let is_rule = self.class.settled_by() == Some(SettledBy::Rule);
         match is_rule && !self.is_in_place && self.context.effect().most == Action::Replace {
-            true if self.is_stated => " The plan replaces the resource for it all the same.",
-            true => " Without that rule it would force a replacement.",
+            true if self.is_stated => " It still forces replacement in this plan.",
+            true => " Without the rule, it would force replacement.",
             false => "",
         }
     }
@@ -391,32 +388,32 @@ impl<'a> MessageFacts<'a> {
                 (false, true) => self.new_label(),
                 _ => "on both sides",
             };
-        format!("{} is masked {where_from}, so it cannot be compared here.", self.path())
+        format!("{} is redacted {where_from}, so it cannot be compared.", self.path())
     }
 }
 
 /// What is said of a difference that the plan names as what forces the replacement.
-const STATED: &str = " Forces the replacement.";
+const STATED: &str = " Forces replacement.";
 
 /// That a difference forces a replacement, and by what, unless the plan says so.
 pub fn replace_reason(context: &SiteContext, is_stated: bool) -> String {
     let reason = match context.resolved().cost() {
         _ if is_stated => return STATED.to_owned(),
         Cost::Mutable | Cost::ChangesId if context.differences.is_in_replace_on_changes(context.site) => {
-            "the option replaceOnChanges names it"
+            "it is listed in replaceOnChanges"
         }
         Cost::IncreaseOnly if context.misses_a_number() => {
-            "by the rules it may only grow, and one side is no number"
+            "a rule marks it increase-only, and one value is not a number"
         }
-        Cost::IncreaseOnly => "by the rules it may only grow",
+        Cost::IncreaseOnly => "a rule marks it increase-only",
         Cost::DecreaseOnly if context.misses_a_number() => {
-            "by the rules it may only shrink, and one side is no number"
+            "a rule marks it decrease-only, and one value is not a number"
         }
-        Cost::DecreaseOnly => "by the rules it may only shrink",
-        Cost::Immutable => "by the rules it cannot be changed in place",
-        Cost::Mutable | Cost::ChangesId => "by the rules something inside it cannot be changed in place",
+        Cost::DecreaseOnly => "a rule marks it decrease-only",
+        Cost::Immutable => "a rule marks it immutable",
+        Cost::Mutable | Cost::ChangesId => "it contains a property that cannot be updated in place",
     };
-    format!(" Forces a replacement: {reason}.")
+    format!(" Forces replacement: {reason}.")
 }
 
 /// The property that holds the code of a dynamic provider.
@@ -424,29 +421,29 @@ const CODE: &str = "__provider";
 
 /// What both sides are called that a word makes one.
 const NOUNS: [(EqualityWord, &str); 23] = [
-    (EqualityWord::Duration, "one duration in two notations"),
-    (EqualityWord::Iso8601Duration, "one duration in two notations"),
-    (EqualityWord::Timestamp, "one moment in two notations"),
-    (EqualityWord::TimeOfDay, "one time of the day in two notations"),
-    (EqualityWord::Quantity, "one quantity in two units"),
-    (EqualityWord::ByteSize, "one size in two units"),
-    (EqualityWord::SizeUnit, "one size in two units"),
-    (EqualityWord::Ip, "one address in two notations"),
-    (EqualityWord::Cidr, "one network in two notations"),
-    (EqualityWord::Range, "a range of one, and that one"),
-    (EqualityWord::Mac, "one hardware address in two notations"),
-    (EqualityWord::Url, "one URL in two notations"),
-    (EqualityWord::DnsName, "one domain name in two notations"),
-    (EqualityWord::DnsTxt, "one text in other chunks"),
-    (EqualityWord::Email, "one address in two notations"),
-    (EqualityWord::Base64, "one content in two spellings of Base64"),
-    (EqualityWord::Base64OrPlain, "a text, and its Base64"),
-    (EqualityWord::UrlEncoded, "one text, percent-encoded in two ways"),
-    (EqualityWord::Pem, "one key or certificate in other lines"),
-    (EqualityWord::SshKey, "one public key in other lines"),
-    (EqualityWord::HashOf, "one is the hash of the other"),
-    (EqualityWord::Xml, "one document in two layouts"),
-    (EqualityWord::Yaml, "one document in two layouts"),
+    (EqualityWord::Duration, "equivalent durations"),
+    (EqualityWord::Iso8601Duration, "equivalent durations"),
+    (EqualityWord::Timestamp, "equivalent timestamps"),
+    (EqualityWord::TimeOfDay, "the same time of day"),
+    (EqualityWord::Quantity, "the same quantity in different units"),
+    (EqualityWord::ByteSize, "the same size in different units"),
+    (EqualityWord::SizeUnit, "the same size in different units"),
+    (EqualityWord::Ip, "equivalent addresses"),
+    (EqualityWord::Cidr, "equivalent CIDR blocks"),
+    (EqualityWord::Range, "a single value written as a range"),
+    (EqualityWord::Mac, "equivalent MAC addresses"),
+    (EqualityWord::Url, "equivalent URLs"),
+    (EqualityWord::DnsName, "equivalent domain names"),
+    (EqualityWord::DnsTxt, "the same TXT record, quoted or split differently"),
+    (EqualityWord::Email, "equivalent addresses"),
+    (EqualityWord::Base64, "equivalent Base64 encodings"),
+    (EqualityWord::Base64OrPlain, "a string and its Base64 encoding"),
+    (EqualityWord::UrlEncoded, "equivalent percent-encodings"),
+    (EqualityWord::Pem, "the same key or certificate with different formatting"),
+    (EqualityWord::SshKey, "the same public key with different formatting"),
+    (EqualityWord::HashOf, "one value is the hash of the other"),
+    (EqualityWord::Xml, "the same document with different formatting"),
+    (EqualityWord::Yaml, "the same document with different formatting"),
 ];
 
 /// What a group has to do with a difference in it.
@@ -455,15 +452,15 @@ pub fn group_reason(group: &GroupExplanation, path: &str) -> String {
     let why = match &group.alignment {
         // Some of it really changes, which no order explains.
         Alignment::Elements(alignment) if !alignment.keys.is_empty() && group.nested.remaining > 0 => {
-            return format!("as {whole} is compared by position");
+            return format!("because {whole} is compared by position");
         }
-        Alignment::Keys => "keys differ only in letter case",
-        Alignment::Elements(alignment) if !alignment.moved().is_empty() => "the items stand in another order",
-        Alignment::Elements(alignment) if alignment.added() == 0 => "items were removed",
-        Alignment::Elements(alignment) if alignment.removed() == 0 => "items were added",
-        Alignment::Elements(_) => "items were added and removed",
+        Alignment::Keys => "keys changed letter case in",
+        Alignment::Elements(alignment) if !alignment.moved().is_empty() => "items were reordered in",
+        Alignment::Elements(alignment) if alignment.added() == 0 => "items were removed from",
+        Alignment::Elements(alignment) if alignment.removed() == 0 => "items were added to",
+        Alignment::Elements(_) => "items were added to and removed from",
     };
-    format!("because in {whole} {why}")
+    format!("because {why} {whole}")
 }
 
 /// The inputs of a group's message.
@@ -481,7 +478,7 @@ pub struct GroupFacts<'a> {
 pub fn group_message(facts: &GroupFacts) -> String {
     let GroupFacts { group, path, sample: (sample_path, shown), assessment, suggestion, replace_reason } =
         *facts;
-    let whole = if path.is_empty() { "the whole document".to_owned() } else { format!("`{path}`") };
+    let whole = if path.is_empty() { "the document".to_owned() } else { format!("`{path}`") };
     let fact = match &group.alignment {
         Alignment::Keys => {
             let keys = group.members.len() / 2;
@@ -506,19 +503,21 @@ fn of_elements(group: &GroupExplanation, alignment: &ListAlignment, whole: &str)
     let is_complete = added == 0 && removed == 0;
     let Some(names) = alignment.keys.first() else {
         let rest = match (matched, moved.is_empty()) {
-            (1, _) => "one only shifts".to_owned(),
-            (_, true) => format!("{matched} only shift"),
-            _ => format!("{matched} stand in another order"),
+            (1, _) => "one only changes position".to_owned(),
+            (_, true) => format!("{matched} only change position"),
+            _ => format!("{matched} are reordered"),
         };
         return match (is_complete, &moved[..]) {
             _ if group.cause == Cause::Type => {
-                format!("{} has its items in another order and type.", capital(whole))
+                format!(
+                    "{} has the same items with different types and in a different order.",
+                    capital(whole)
+                )
             }
-            (true, [(old, new)]) => format!(
-                "{} has the same {matched} items, and one of them moved: from [{old}] to [{new}].",
-                capital(whole)
-            ),
-            (true, _) => format!("{} has the same {matched} items in another order.", capital(whole)),
+            (true, [(old, new)]) => {
+                format!("{} has the same {matched} items; one moved from [{old}] to [{new}].", capital(whole))
+            }
+            (true, _) => format!("{} has the same {matched} items in a different order.", capital(whole)),
             (false, _) => format!(
                 "{} {}; the other {rest}.",
                 capital(whole),

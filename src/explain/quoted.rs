@@ -31,7 +31,8 @@ pub fn value_names<const SIDES: usize>(shown: [Option<&ShownValue>; SIDES]) -> [
             // The text is the tool's own mark for it.
             _ if shown.r#type == ValueType::Unknown => name.to_owned(),
             None if shown.r#type == ValueType::Null => name.to_owned(),
-            None => format!("a masked {name}"),
+            None if shown.r#type == ValueType::Secret => "(sensitive value)".to_owned(),
+            None => format!("(sensitive {name})"),
             Some(line) if line == name => line,
             Some(line) if have_types => format!("{name} {}", part(&line, start)),
             Some(line) => part(&line, start),

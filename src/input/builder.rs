@@ -117,7 +117,7 @@ impl<'s> PlanBuilder<'s> {
         if count > 1 {
             self.report(
                 Code::PlanSeveral,
-                format!("the text holds {count} plans; all of them are read"),
+                format!("the input contains {count} plans; the report covers all of them"),
                 None,
             );
         }
@@ -136,7 +136,7 @@ impl<'s> PlanBuilder<'s> {
     /// Reports a member that should be a list and is something else.
     pub fn expect_list(&mut self, map: Cursor, name: &str) {
         if map.is_no_list(name) {
-            let message = format!("`{name}` is no list; nothing of it is read");
+            let message = format!("skipping `{name}`: expected a list");
             self.report(Code::PlanEntry, message, map.span_of(name));
         }
     }
@@ -147,7 +147,7 @@ impl<'s> PlanBuilder<'s> {
         let is_cut =
             ends_there && json::skim(self.source, value.span(), self.limits, is_skipped).problem.is_some();
         if is_cut {
-            self.report(Code::PlanEntry, format!("{what} is cut off; it is left out"), value.span());
+            self.report(Code::PlanEntry, format!("skipping {what}: it is truncated"), value.span());
         }
         !is_cut
     }
@@ -200,7 +200,7 @@ impl<'s> PlanBuilder<'s> {
             if is_missing {
                 let side = if has_old { "after" } else { "before" };
                 let message = format!(
-                    "the plan has no values of `{}` {side} the change; what changes in it cannot be told",
+                    "cannot compare `{}`: the plan omits its values {side} the change",
                     change.address
                 );
                 self.problems.push(Problem::new(Code::PlanEntry, message, None));
@@ -213,9 +213,9 @@ impl<'s> PlanBuilder<'s> {
     /// Reports duplicate keys in the plan's structure. The comparison finds those inside values.
     pub fn report_repeated_keys(&mut self, document: &Document) {
         let repeated = diff::repeated_keys(document);
-        let message = "this key stands again later in the same object; the last one counts";
+        let message = "duplicate key; the last value is used";
         let problem = |key: NodeId| Problem::new(Code::DuplicateKey, message, document.span(key));
-        self.problems.extend(first_of(repeated.into_iter().map(problem), "repeated keys follow."));
+        self.problems.extend(first_of(repeated.into_iter().map(problem), "duplicate keys are not listed."));
     }
 
     pub fn is_null(&self, span: Span) -> bool {

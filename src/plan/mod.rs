@@ -356,16 +356,14 @@ fn add_secrets(texts: &mut SecretTexts, reviewed: &ReviewedResource) {
 }
 
 fn repeated_key(change: &ResourceChange, reviewed: &ReviewedResource) -> Option<Problem> {
-    let message = format!(
-        "the values of `{}` have a key that stands more than once in an object; the last one counts",
-        change.address
-    );
+    let message =
+        format!("the values of `{}` contain a duplicate key; the last value is used", change.address);
     let has_one = !reviewed.decision().differences.repeated_keys.is_empty();
     has_one.then(|| Problem::new(Code::DuplicateKey, message, None))
 }
 
 fn unreadable(change: &ResourceChange, problem: &Problem) -> Problem {
-    let message = format!("the values of `{}` cannot be read: {}", change.address, problem.message);
+    let message = format!("cannot read the values of `{}`: {}", change.address, problem.message);
     Problem { message, ..problem.clone() }
 }
 
@@ -376,17 +374,14 @@ fn contradiction(change: &ResourceChange, resource: &Resource) -> Option<Problem
         (Action::NoOp, action) if action > stated => (
             Code::StatedIsLess,
             format!(
-                "the plan says that nothing happens to `{}`, and its values differ: that makes {}",
+                "the plan lists `{}` as unchanged, but its values differ, which implies {}",
                 change.address,
                 with_article(action)
             ),
         ),
         (Action::Update, Action::Replace) => (
             Code::StatedIsLess,
-            format!(
-                "the plan says that `{}` is updated in place; by the rules what changes replaces it",
-                change.address
-            ),
+            format!("the plan updates `{}` in place, but the rules require a replacement", change.address),
         ),
         (Action::Update, Action::Update)
             if resource.counts.is_empty()
@@ -397,9 +392,12 @@ fn contradiction(change: &ResourceChange, resource: &Resource) -> Option<Problem
             (
                 Code::PlanNoDifference,
                 if resource.verdict.reasons.is_empty() {
-                    format!("the plan says that `{}` is updated, and no value of it differs", change.address)
+                    format!("the plan updates `{}`, but none of its values differ", change.address)
                 } else {
-                    format!("`{}` is updated for nothing but which of its values are secret", change.address)
+                    format!(
+                        "`{}` is updated only because the sensitivity of its values changed",
+                        change.address
+                    )
                 },
             )
         }

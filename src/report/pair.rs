@@ -19,20 +19,20 @@ use json_diff::json::Document;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-/// Texts beside the two documents, each JSON.
+/// Optional inputs of a comparison, as JSON.
 #[derive(Debug, Default)]
 pub struct ExtraInputs {
     /// A rule set.
     pub rules: Option<Vec<u8>>,
-    /// What the provider answered to `Diff`; checked against the values.
+    /// The provider's `Diff` response, to check against the values.
     pub provider_diff: Option<Vec<u8>>,
-    /// What an update returned; checked against both documents.
+    /// The outputs of an update, to check against both documents.
     pub update_outputs: Option<Vec<u8>>,
-    /// What the service reports now; null if it does not have the resource any more.
+    /// The live state, or JSON `null` if the resource no longer exists.
     pub remote: Option<Vec<u8>>,
 }
 
-/// What was compared, and what came beside it.
+/// A compared pair of documents and its optional inputs.
 pub struct ReviewedPair {
     resource: Rc<ReviewedResource>,
     rules: PairRules,
@@ -41,7 +41,7 @@ pub struct ReviewedPair {
 }
 
 impl ReviewedPair {
-    /// Decides about two documents, or three.
+    /// Runs a two-way or three-way comparison.
     pub fn new(
         documents: Documents,
         extra: ExtraInputs,
@@ -102,7 +102,7 @@ impl ReviewedPair {
         Rc::clone(&self.resource)
     }
 
-    /// What is wrong or odd with the documents, the rules, the options and what came beside. `outcome` is the resource of the report.
+    /// Returns the diagnostics for all inputs. `outcome` is the report's resource.
     pub fn diagnostics(&self, outcome: Option<&Resource>) -> Vec<Diagnostic> {
         let ReviewedResource { documents, three_way, .. } = &*self.resource;
         let three_way = three_way.as_ref();

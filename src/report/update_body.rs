@@ -77,7 +77,8 @@ pub fn problem(body: Option<&UpdateBody>) -> Option<Problem> {
     let UpdateBody { set, unset, withheld } = body?;
     let sends_nothing = set.is_empty() && unset.is_empty() && !withheld.is_empty();
     let message = format!(
-        "the update would send nothing: all that changes lies outside the update mask or is never sent ({})",
+        "the update request would be empty: every change is outside the update mask or excluded from updates \
+         ({})",
         listed(withheld.iter().map(String::as_str), ", ")
     );
     sends_nothing.then(|| Problem::new(Code::UpdateSendsNothing, message, None))

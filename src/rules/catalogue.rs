@@ -10,57 +10,57 @@ use std::fmt::Write as _;
 pub struct CatalogueEntry {
     pub word: Word,
     pub name: &'static str,
-    /// What may stand in its brackets.
+    /// The arguments that a keyword accepts.
     pub takes: Arguments,
-    /// The cause of the differences that an equality word settles.
+    /// The cause of the differences that this normalizer resolves.
     pub settles: Option<Cause>,
-    /// What a reader is told; nothing in the WebAssembly module, whose package has these texts as a file.
+    /// The documentation. Omitted in WebAssembly, because the npm package ships it separately.
     pub about: Option<WordNotes>,
 }
 
-/// What a reader is told of a word.
+/// A keyword's documentation.
 #[derive(Debug)]
 pub struct WordNotes {
     pub meaning: &'static str,
     pub safe: &'static str,
     pub unsafe_when: &'static str,
-    /// Whose definition it is; empty where it is our own.
+    /// The source of the definition; empty if whyreplace defines it.
     pub source: &'static str,
-    /// Examples, for equality words.
+    /// Examples, for normalizers only.
     pub example: Option<WordExample>,
 }
 
-/// What an equality word says of values. They are JSON; an empty text is a missing value.
+/// Example values for a normalizer, as JSON. An empty string denotes a missing value.
 #[derive(Debug)]
 pub struct WordExample {
-    /// The word as it is written in them.
+    /// The keyword with its arguments.
     pub written: &'static str,
-    /// Two values that it calls equal.
+    /// Two values that compare equal.
     pub equal: (&'static str, &'static str),
-    /// Two values that it does not.
+    /// Two values that compare unequal.
     pub different: (&'static str, &'static str),
 }
 
-/// What may stand in the brackets of a word.
+/// The arguments that a keyword accepts.
 #[derive(Clone, Copy, Debug)]
 pub enum Arguments {
     Nothing,
-    /// A text that says why, some of these words, both or nothing.
+    /// An optional reason string and any of these modifiers.
     Reason(&'static [&'static str]),
     Value,
-    /// JSON scalars, or nothing.
+    /// Zero or more JSON scalars.
     AnyValues,
     /// Two or more JSON scalars.
     Values,
     Texts,
     Names,
     OneOf(&'static [&'static str]),
-    /// One of these words, or nothing.
+    /// At most one of these modifiers.
     AtMostOneOf(&'static [&'static str]),
 }
 
 impl Arguments {
-    /// Whether the word can be written without brackets.
+    /// Whether the keyword is valid without arguments.
     pub fn may_be_nothing(self) -> bool {
         matches!(
             self,
@@ -68,7 +68,7 @@ impl Arguments {
         )
     }
 
-    /// The same in words; empty for no brackets.
+    /// Describes the accepted arguments; empty if there are none.
     pub fn described(self) -> String {
         let choice = |choices: &[&str]| {
             choices.iter().map(|choice| format!("`{choice}`")).collect::<Vec<_>>().join(" or ")
@@ -155,7 +155,7 @@ const fn plain(name: &'static str) -> (&'static str, Arguments, &'static str) {
     (name, Arguments::Nothing, name)
 }
 
-/// Every word, in the order in which pickers show them.
+/// All keywords, in display order.
 #[rustfmt::skip]
 pub const CATALOGUE: &[CatalogueEntry] = &[
     cost(Cost::Mutable, "mutable", Arguments::Nothing, [
@@ -687,19 +687,19 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
 ];
 
 impl Word {
-    /// The word's row in the catalogue.
+    /// Returns the keyword's catalogue entry.
     pub fn entry(self) -> &'static CatalogueEntry {
         // A test of the catalogue proves that every word has a row.
         CATALOGUE.iter().find(|entry| entry.word == self).unwrap_or(&CATALOGUE[0])
     }
 }
 
-/// The row of the word with this name.
+/// Looks up a keyword by name.
 pub fn find(name: &str) -> Option<&'static CatalogueEntry> {
     CATALOGUE.iter().find(|entry| entry.name == name)
 }
 
-/// The names in the catalogue that are most like a name that is not there: beginnings first, then typing errors.
+/// Suggests keywords for an unknown name: prefix matches first, then likely typos.
 pub fn nearest(name: &str) -> Vec<&'static str> {
     let name = name.to_ascii_lowercase();
     let mut least = None;

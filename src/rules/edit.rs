@@ -13,7 +13,7 @@ use json_diff::path::{Path, PathSyntax};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
-/// The rules of one type, in the order of the text.
+/// The rules for one resource type, in source order.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 pub struct WrittenType {
     /// The type, `*` or an address.
@@ -21,15 +21,15 @@ pub struct WrittenType {
     pub rules: Vec<WrittenRule>,
 }
 
-/// A rule, whether its words exist or not.
+/// A rule whose keywords have not been validated.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 pub struct WrittenRule {
-    /// Its pattern, spelled as the paths of findings are.
+    /// The path pattern, in the same notation as finding paths.
     pub path: String,
     pub words: Vec<String>,
 }
 
-/// What a rule set's text says, each type once; nothing where no rule could be written into the text.
+/// Parses a rule set, grouped by resource type. Returns `None` if the text is not an editable rule set.
 pub fn written_rules(text: Vec<u8>) -> Option<Vec<WrittenType>> {
     let text = RuleSetText::read(text)?;
     let mut types: Vec<WrittenType> = Vec::new();
@@ -47,14 +47,15 @@ pub fn written_rules(text: Vec<u8>) -> Option<Vec<WrittenType>> {
     Some(types)
 }
 
-/// The text with the words of `rule`, a rule set with one rule, in place of those of some families that its path has there; all
-/// words go where no family is named, and a rule without words goes itself. Nothing where the text stays as it is.
+/// Sets the keywords for one path, given as the single-rule rule set `rule`. Replaces the existing keywords
+/// in the given families, or all of them if no family is given. A rule with no keywords left is removed.
+/// Returns `None` if the text is unchanged.
 pub fn with_words(text: Vec<u8>, rule: Vec<u8>, families: &[Family]) -> Option<String> {
     edited(text, vec![rule], |_| true, |there, given| exchanged(there, given, families))
 }
 
-/// The text with the rules of other rule sets, all or those of some types, behind what is there. Nothing where the text stays
-/// as it is.
+/// Appends the rules from other rule sets, optionally filtered by type. Returns `None` if the text is
+/// unchanged.
 pub fn merged(text: Vec<u8>, others: Vec<Vec<u8>>, types: Option<&BTreeSet<String>>) -> Option<String> {
     edited(text, others, |name| types.is_none_or(|types| types.contains(name)), behind)
 }
@@ -97,7 +98,7 @@ struct Edit<'t> {
     name: String,
     section: &'t str,
     path: &'t str,
-    /// The members of the text that it is: one path can stand there twice, and be spelled in two ways.
+    /// The source entries. A path can appear more than once, in different notations.
     members: Vec<Member>,
     before: Vec<&'t str>,
     words: Vec<&'t str>,

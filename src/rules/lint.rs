@@ -48,8 +48,8 @@ pub fn missing_reason(rule: &Rule) -> Option<Problem> {
 
 fn never_matches(_: &Rules, rule: &Rule) -> Option<(Code, String)> {
     let why = rule.pattern.0.iter().find_map(|step| match step {
-        Step::Index(..0) => Some("there is no negative position"),
-        Step::Match(members) if contradicts(members) => Some("one member cannot have two values"),
+        Step::Index(..0) => Some("list indexes cannot be negative"),
+        Step::Match(members) if contradicts(members) => Some("a key cannot have two different values"),
         _ => None,
     })?;
     Some((Code::RuleNeverMatches, format!("`{}` can never match: {why}", rule.pattern)))
@@ -66,17 +66,17 @@ fn is_for_other_kind(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
         let has = |word| has_equality(above, word);
         let is_unordered = has(EqualityWord::Set) || has(EqualityWord::Keyed);
         let why = match step {
-            Step::Key(_) if is_unordered => "they are for a list, and elements are written as `[*]`",
-            Step::Index(_) if is_unordered => "they make the list one in which positions mean nothing",
+            Step::Key(_) if is_unordered => "it describes a list, so select elements with `[*]`",
+            Step::Index(_) if is_unordered => "it makes the list unordered, so indexes do not apply",
             Step::Index(_) | Step::AnyElement | Step::Match(_) if has(EqualityWord::KeysCaseInsensitive) => {
-                "they are for a map, and keys are written as `.key` or `.*`"
+                "it describes a map, so select keys with `.key` or `.*`"
             }
             _ => {
                 level = patterns.next_step(&level, step);
                 continue;
             }
         };
-        let message = format!("`{}` matches nothing where the words above it apply: {why}", rule.pattern);
+        let message = format!("`{}` cannot match because of the rule on its parent: {why}", rule.pattern);
         return Some((Code::RuleOtherKind, message));
     }
     None
@@ -95,7 +95,7 @@ fn is_for_elements(_: &Rules, rule: &Rule) -> Option<(Code, String)> {
         find(|word| matches!(word, EqualityWord::Set | EqualityWord::Keyed | EqualityWord::OneOrMany))?;
     let of_scalar = find(EqualityWord::is_of_scalars)?;
     let message = format!(
-        "`{of_scalar}` says nothing of the elements of a list, which `{of_list}` beside it is for; write it for `{}[*]`",
+        "`{of_list}` describes a list, but `{of_scalar}` does not apply to list elements; move it to `{}[*]`",
         rule.pattern
     );
     Some((Code::WordForElements, message))
@@ -104,10 +104,7 @@ fn is_for_elements(_: &Rules, rule: &Rule) -> Option<(Code, String)> {
 fn is_stable_input(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
     let is_output = || rules.at(&rule.pattern).resolved.scope(Scope::Computed).is_some();
     let message = || {
-        format!(
-            "`{}` is stable and not computed: only what the service sets can be known before an update; add `computed`",
-            rule.pattern
-        )
+        format!("`{}` is `stable`, which applies only to computed properties; add `computed`", rule.pattern)
     };
     (rule.has(Word::Flag(Flag::Stable)) && !is_output()).then(|| (Code::StableIsInput, message()))
 }
@@ -121,7 +118,8 @@ fn is_ignored_in_vain(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
         None => !is_own && term.word.equality().is_some(),
     };
     let word = rule.words.iter().find(counts)?;
-    let message = || format!("`{}` is `{word}` and ignored, too: no change of it counts", rule.pattern);
+    let message =
+        || format!("`{}` is both `{word}` and ignored, so its changes have no effect", rule.pattern);
     is_ignored().then(|| (Code::IgnoredCost, message()))
 }
 
@@ -134,7 +132,7 @@ fn is_unique_in_vain(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
     };
     let message = || {
         format!(
-            "`{}` is unique, but no change of it replaces the resource; `unique` stands beside a cost such as `immutable`",
+            "`{}` is `unique` but never forces replacement; add a keyword such as `immutable`",
             rule.pattern
         )
     };
@@ -145,7 +143,7 @@ fn is_hashed_and_compared(rules: &Rules, rule: &Rule) -> Option<(Code, String)> 
     let is_left_to_service = || rules.at(&rule.pattern).resolved.scope(Scope::IgnoreRemote).is_some();
     let message = || {
         format!(
-            "`{}` is hashed and not `ignore-remote`: what the service returns is never the hashed text",
+            "`{}` is `hashed`, so the remote value never matches the stored hash; add `ignore-remote`",
             rule.pattern
         )
     };

@@ -101,7 +101,8 @@ impl RuleSetReader<'_> {
         let root = self.document.root();
         let mut types = Vec::new();
         if self.document.kind(root) != NodeKind::Map {
-            let message = "a rule set is an object of resource types, each an object of property paths";
+            let message =
+                "expected a rule set: an object that maps resource types to objects of property paths";
             self.report(Code::RuleShape, message.into(), root);
             return types;
         }
@@ -110,8 +111,9 @@ impl RuleSetReader<'_> {
                 types.push(TypeRules { name: self.document.text(key), rules: self.rules(value) });
             } else {
                 let message = "expected an object of property paths for this resource type";
-                let problem = Problem::new(Code::RuleShape, message, self.document.span(value))
-                    .with_note("Rules for every type stand under \"*\": {\"*\": {\"path\": \"word\"}}.");
+                let problem = Problem::new(Code::RuleShape, message, self.document.span(value)).with_note(
+                    "Put rules for all resource types under \"*\": {\"*\": {\"path\": \"keyword\"}}.",
+                );
                 self.problems.push(problem);
             }
         }
@@ -125,12 +127,13 @@ impl RuleSetReader<'_> {
             match Path::parse(&self.document.text(key), PathSyntax::Own) {
                 Ok(pattern) if pattern.0.len() > STEPS => {
                     let message =
-                        format!("this pattern has {} steps; at most {STEPS} are possible", pattern.0.len());
+                        format!("this pattern has {} segments; the limit is {STEPS}", pattern.0.len());
                     self.report(Code::PathSyntax, message, key);
                 }
                 Ok(pattern) if has_name_pattern(&pattern) && name_patterns == NAME_PATTERNS => {
-                    let message =
-                        format!("at most {NAME_PATTERNS} patterns of a type can have `*` inside a name");
+                    let message = format!(
+                        "at most {NAME_PATTERNS} patterns per resource type can use `*` inside a name"
+                    );
                     self.report(Code::PathSyntax, message, key);
                 }
                 Ok(pattern) => {
@@ -140,8 +143,7 @@ impl RuleSetReader<'_> {
                     rules.push(Rc::new(Rule::new(pattern, self.words(value), span)));
                 }
                 Err(error) => {
-                    let message =
-                        format!("this is not a property path: {} at byte {}", error.message, error.at);
+                    let message = format!("invalid property path: {} at byte {}", error.message, error.at);
                     self.report(Code::PathSyntax, message, key);
                 }
             }
@@ -162,14 +164,14 @@ impl RuleSetReader<'_> {
                 if costs.any(|cost| Some(cost) != first) {
                     self.report(
                         Code::RuleConflict,
-                        "these words say two costs; the first one stands".into(),
+                        "conflicting cost keywords; the first one is used".into(),
                         value,
                     );
                 }
                 words
             }
             _ => {
-                self.report(Code::RuleShape, "expected a word or a list of words".into(), value);
+                self.report(Code::RuleShape, "expected a rule keyword or a list of keywords".into(), value);
                 Vec::new()
             }
         }
@@ -177,7 +179,7 @@ impl RuleSetReader<'_> {
 
     fn word(&mut self, node: NodeId) -> Option<Term> {
         if self.document.kind(node) != NodeKind::String {
-            self.report(Code::RuleShape, "expected a word in double quotes".into(), node);
+            self.report(Code::RuleShape, "expected a rule keyword in double quotes".into(), node);
             return None;
         }
         match Term::parse(&self.document.text(node)) {

@@ -310,9 +310,8 @@ impl Rules {
             before.iter().map(|rival| *rival as usize).filter(|rival| *rival >= first).take(RIVALS);
         let family = rivals.find_map(|rival| disagreement(&self.all[rival], rule));
         self.all.push(Rc::clone(rule));
-        let message = |family| {
-            format!("this path has {family} words already, and they say something else; the first ones stand")
-        };
+        let message =
+            |family| format!("conflicting {family} keywords for this path; the earlier rule is used");
         family.map(|family| Problem::new(Code::RuleConflict, message(family), rule.span))
     }
 }

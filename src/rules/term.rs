@@ -38,18 +38,19 @@ impl Term {
         };
         let Some(entry) = catalogue::find(name) else {
             let nearest = listed(catalogue::nearest(name).into_iter(), " or ");
-            let message = format!("there is no word `{name}`; did you mean {nearest}?");
+            let message = format!("unknown rule keyword `{name}`; did you mean {nearest}?");
             return Err(Problem::new(Code::UnknownWord, message, None));
         };
         let refused = |message| Err(Problem::new(Code::WordArgument, message, None));
         let arguments = match inner.map(|inner| inner.strip_suffix(')')) {
             None => Vec::new(),
-            Some(None) => return refused(format!("the brackets after `{name}` are not closed")),
+            Some(None) => return refused(format!("missing closing parenthesis after `{name}`")),
             Some(Some(inner)) => match arguments(inner) {
                 Some(arguments) => arguments,
                 None => {
                     return refused(format!(
-                        "what stands in the brackets of `{name}` is no list of values; texts stand in double quotes"
+                        "invalid arguments for `{name}`: expected comma-separated values, with strings in \
+                         double quotes"
                     ));
                 }
             },
@@ -62,9 +63,9 @@ impl Term {
         refused(match entry.takes {
             Arguments::Nothing => format!("`{name}` takes no arguments"),
             Arguments::Value if arguments.iter().any(is_empty) => {
-                "an empty list or object is the same as none by `empty-is-missing`".to_owned()
+                "use `empty-is-missing` to treat an empty list or object as unset".to_owned()
             }
-            takes => format!("`{name}` takes in brackets: {}", takes.described()),
+            takes => format!("`{name}` takes {}", takes.described()),
         })
     }
 
@@ -245,26 +246,26 @@ mod tests {
     fn says_what_a_word_takes() {
         let table = [
             ("integer(3)", "`integer` takes no arguments"),
-            ("default", "`default` takes in brackets: a text, a number, true, false or null"),
-            ("default(a)", "`default` takes in brackets: a text, a number, true, false or null"),
-            ("default(1, 2)", "`default` takes in brackets: a text, a number, true, false or null"),
-            ("default([])", "an empty list or object is the same as none by `empty-is-missing`"),
-            ("default(1", "the brackets after `default` are not closed"),
+            ("default", "`default` takes a string, a number, true, false or null"),
+            ("default(a)", "`default` takes a string, a number, true, false or null"),
+            ("default(1, 2)", "`default` takes a string, a number, true, false or null"),
+            ("default([])", "use `empty-is-missing` to treat an empty list or object as unset"),
+            ("default(1", "missing closing parenthesis after `default`"),
             (
                 "default(\"1)",
-                "what stands in the brackets of `default` is no list of values; texts stand in double quotes",
+                "invalid arguments for `default`: expected comma-separated values, with strings in double quotes",
             ),
-            ("keyed", "`keyed` takes in brackets: names of members"),
+            ("keyed", "`keyed` takes one or more key names"),
             (
                 "keyed(a,)",
-                "what stands in the brackets of `keyed` is no list of values; texts stand in double quotes",
+                "invalid arguments for `keyed`: expected comma-separated values, with strings in double quotes",
             ),
             (
                 "keyed(a b\"c)",
-                "what stands in the brackets of `keyed` is no list of values; texts stand in double quotes",
+                "invalid arguments for `keyed`: expected comma-separated values, with strings in double quotes",
             ),
-            ("boolean(10)", "`boolean` takes in brackets: `01`, or nothing"),
-            ("alias(\"a\")", "`alias` takes in brackets: two or more values"),
+            ("boolean(10)", "`boolean` takes `01` (optional)"),
+            ("alias(\"a\")", "`alias` takes two or more values"),
         ];
         for (written, expected) in table {
             assert_eq!(

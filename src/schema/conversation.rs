@@ -19,7 +19,7 @@ words! { (test)
         Create = "create",
         /// Updates the resource in place.
         Update = "update",
-        /// Reads the live state from the service.
+        /// Reads the live state from the cloud API.
         Read = "read",
         /// Deletes the resource.
         Delete = "delete",

@@ -35,7 +35,7 @@ pub struct Counts {
     pub spurious: u32,
     /// Findings with a value that is known after apply.
     pub unknown: u32,
-    /// Findings with a masked value.
+    /// Findings with a redacted value.
     pub masked: u32,
     /// Differences excluded by a scope rule, an option or an override.
     pub ignored: u32,
@@ -187,15 +187,15 @@ pub enum Classification {
     Different,
     /// A value is known after apply or cannot be compared.
     Unknown,
-    /// A value is masked.
+    /// A value is redacted.
     Masked,
     /// The difference is excluded by a scope rule, an option or an override.
     Ignored(SettledBy),
-    /// Not a finding: the value is set only by the service, or is internal to Pulumi.
+    /// Not a finding: the value is computed or internal to Pulumi.
     Computed,
     /// Not a finding: the value is in state but not managed by the configuration.
     Unmanaged,
-    /// Not a finding: the value is masked, and the plan's list of changes omits it.
+    /// Not a finding: the value is redacted, and the plan's list of changes omits it.
     Unchanged,
 }
 
@@ -257,7 +257,7 @@ impl Serialize for Classification {
 }
 
 words! { (test)
-    /// Why two sides differ.
+    /// The cause of a difference.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Cause {
         /// A type mismatch, such as `"3"` and `3`.
@@ -268,9 +268,9 @@ words! { (test)
         Empty = "empty",
         /// A default versus a missing value.
         Default = "default",
-        /// The service added the value.
+        /// The cloud API added the value.
         BackendFilled = "backend-filled",
-        /// The service never returns the value.
+        /// The cloud API never returns the value.
         WriteOnly = "write-only",
         /// The same elements in a different order.
         Order = "order",
@@ -310,7 +310,7 @@ words! { (test)
         SchemaAdded = "schema-added",
         /// Only the sensitivity differs.
         SecretMark = "secret-mark",
-        /// A masked value.
+        /// A redacted value.
         Masked = "masked",
         /// A value that is known after apply.
         Unknown = "unknown",
@@ -338,7 +338,7 @@ pub struct Evidence {
 #[cfg_attr(test, derive(TS))]
 pub struct Settlement {
     pub kind: SettledBy,
-    /// The rule as `PATTERN: WORDS`, or a sentence.
+    /// The rule as `PATTERN: KEYWORDS`, or a description.
     pub text: String,
 }
 

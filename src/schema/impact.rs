@@ -11,9 +11,10 @@ use ts_rs::TS;
 pub struct Impact {
     /// When the existing object is destroyed. `never` includes objects that only leave the state.
     pub destruction: Destruction,
-    /// `yes`: data is deleted without a copy, assuming the worst of hidden settings. `possible`: the object may hold data.
+    /// `yes`: data is deleted without a backup, assuming the worst for hidden settings. `possible`: the
+    /// object may be stateful.
     pub data_loss: DataLoss,
-    /// Whether the object is destroyed and its type does not tell whether it holds data.
+    /// Whether the object is destroyed and its type has no data-loss coverage.
     pub unknown_type: bool,
 }
 
@@ -28,7 +29,7 @@ pub enum Destruction {
     Now,
 }
 
-/// Whether a change deletes data without leaving a copy or a recovery period.
+/// Whether a change deletes data without a backup or a recovery period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "kebab-case")]
@@ -39,8 +40,8 @@ pub enum DataLoss {
     Yes,
 }
 
-/// What happens to the data, from best to worst: it is kept, the apply fails, the apply fails unless there is none, a copy remains,
-/// it can be recovered for a time, or it is deleted.
+/// The outcome for the data, from best to worst: it is kept, the apply fails, the apply fails unless the
+/// resource is empty, a backup remains, it is recoverable for a limited time, or it is deleted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "kebab-case")]
@@ -54,7 +55,7 @@ pub enum Ending {
     Deleted,
 }
 
-/// Whether a kind of resource holds no data, may hold some, or exists to hold it.
+/// Whether a kind of resource is stateless, possibly stateful or stateful.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "kebab-case")]
@@ -77,7 +78,7 @@ pub struct Stake {
     pub ending: Ending,
     /// The recovery period, if known.
     pub days: Option<u32>,
-    /// A remark on the ending.
+    /// Additional information about `ending`.
     pub note: Option<&'static str>,
     /// The name of the final snapshot.
     pub snapshot: Option<String>,

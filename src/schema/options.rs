@@ -11,7 +11,7 @@ use ts_rs::TS;
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum ThreeWayPolicy {
-    /// The current rules: neither values that the service never returns nor maps that contain only defaults count as drift.
+    /// The current rules: write-only values and maps that contain only defaults do not count as drift.
     #[default]
     Latest,
     /// The previous rules.

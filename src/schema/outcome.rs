@@ -11,7 +11,7 @@ words! { (test)
     pub enum Action {
         /// No change.
         NoOp = "no-op",
-        /// The resource's data is read from the service.
+        /// The resource's data is read from the cloud API.
         Read = "read",
         /// The resource is removed from state but not destroyed.
         Forget = "forget",
@@ -47,14 +47,14 @@ words! { (test)
 }
 
 words! { (test)
-    /// Whether unknown or masked values can change the outcome.
+    /// Whether unknown or redacted values can change the outcome.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Certainty {
         /// The action has already happened: the input records a result rather than a plan.
         Past = "past",
         /// The known values determine the outcome.
         Definite = "definite",
-        /// An unknown or masked value may change the outcome.
+        /// An unknown or redacted value may change the outcome.
         Possible = "possible",
     }
 }
@@ -64,9 +64,9 @@ words! { (test)
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Outcome {
-    /// The strongest possible action, assuming that every unknown or masked value has changed.
+    /// The strongest possible action, assuming that every unknown or redacted value has changed.
     pub action: Action,
-    /// The weakest possible action, assuming that no unknown or masked value has changed.
+    /// The weakest possible action, assuming that no unknown or redacted value has changed.
     pub at_least: Action,
     /// "possible" if `action` and `atLeast` differ.
     pub certainty: Certainty,
@@ -88,9 +88,9 @@ impl Default for Outcome {
 #[cfg_attr(test, ts(rename = "VerdictFields"))]
 #[serde(rename_all = "camelCase")]
 pub struct Verdict {
-    /// The strongest possible action, assuming that every unknown or masked value has changed.
+    /// The strongest possible action, assuming that every unknown or redacted value has changed.
     pub action: Action,
-    /// The weakest possible action, assuming that no unknown or masked value has changed.
+    /// The weakest possible action, assuming that no unknown or redacted value has changed.
     pub at_least: Action,
     /// "possible" if `action` and `atLeast` differ.
     pub certainty: Certainty,
@@ -204,7 +204,7 @@ pub struct SuggestedOutcomes {
     pub likely: Outcome,
 }
 
-/// The request that an update would send to the service.
+/// The request that an update would send to the cloud API.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct UpdateBody {
@@ -224,9 +224,9 @@ pub struct UpdateBody {
 pub struct ChangedProperty {
     /// The property name.
     pub property: String,
-    /// The old value as JSON; null if it is absent or masked.
+    /// The old value as JSON; null if it is absent or redacted.
     pub old_value: Option<String>,
-    /// The new value as JSON; null if it is absent or masked.
+    /// The new value as JSON; null if it is absent or redacted.
     pub new_value: Option<String>,
     pub action: PropertyAction,
     /// Whether the values are withheld as sensitive. If so, a missing `newValue` does not mean that the property was removed.

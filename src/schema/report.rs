@@ -9,34 +9,35 @@ use serde::{Serialize, Serializer};
 #[cfg(test)]
 use ts_rs::TS;
 
-/// What happens to each resource of the input. Findings, suggestions and diagnostics are read apart from it.
+/// The outcome for each resource in the input. Findings, suggestions and diagnostics are requested
+/// separately.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[cfg_attr(test, ts(rename = "ReportFields"))]
 #[serde(rename_all = "camelCase")]
 pub struct Report {
-    /// The version of these types: 1.
+    /// The report schema version, currently 1.
     pub schema: u32,
-    /// What the input was read as.
+    /// The input format.
     pub format: Format,
-    /// Whether both documents are the same text, byte for byte.
+    /// Whether both documents are byte-for-byte identical.
     pub identical: bool,
-    /// Counts over the resources.
+    /// Resource totals.
     pub summary: Summary,
     /// At least one for a plan. Empty for a pair of documents and for refused input.
     pub stacks: Vec<Stack>,
-    /// The resources in the order of the input; of a pair of documents, one.
+    /// The resources in input order. A pair of documents has exactly one.
     pub resources: Vec<Resource>,
-    /// Resources that were changed outside the tool, as a plan lists them.
+    /// Resources that the plan reports as drifted.
     pub drift: Vec<Resource>,
-    /// Outputs of the stack or the root module that change.
+    /// Changed outputs of the stack or root module.
     pub outputs: Vec<Resource>,
 }
 
 /// The version of these types that a report says.
 const VERSION: u32 = 1;
 
-/// A report of two documents with nothing in it.
+/// An empty report for a pair of documents.
 impl Default for Report {
     fn default() -> Report {
         Report {
@@ -52,31 +53,32 @@ impl Default for Report {
     }
 }
 
-/// Counts over the resources of a report.
+/// Resource totals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Summary {
-    /// How many resources the report has.
+    /// The number of resources.
     pub resources: u32,
-    /// To how many the plan does what. A list of old and new values does nothing: then all are 0.
+    /// Resource counts by planned action. All are 0 if the input has values but no planned actions.
     pub happens: ActionCounts,
-    /// How many have which action by `verdict`.
+    /// Resource counts by `verdict` action.
     pub verdicts: ActionCounts,
-    /// Replacements by the plan (where it says nothing, by `plain`) that the verdict makes an update or nothing.
+    /// Planned replacements whose verdict is an update or a no-op. Uses `plain` if there is no planned
+    /// action.
     pub spurious_replaces: u32,
-    /// Updates by the plan (where it says nothing, by `plain`) that the verdict makes nothing.
+    /// Planned updates whose verdict is a no-op. Uses `plain` if there is no planned action.
     pub spurious_updates: u32,
 }
 
-/// How many resources have each action.
+/// Resource counts by action.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(test, derive(TS))]
 #[cfg_attr(test, ts(type = "Record<Action, number>"))]
 pub struct ActionCounts([u32; Action::ALL.len()]);
 
 impl ActionCounts {
-    /// The actions that occur, weakest first.
+    /// Returns the actions with a nonzero count, weakest first.
     pub fn occurring(&self) -> impl Iterator<Item = (Action, u32)> {
         Action::ALL.iter().copied().zip(self.0).filter(|(_, count)| *count > 0)
     }
@@ -98,42 +100,43 @@ impl Serialize for ActionCounts {
     }
 }
 
-/// What happens to one resource. Its findings are read by its `id`.
+/// The outcome for one resource. Use its `id` to request findings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[cfg_attr(test, ts(rename = "ResourceFields"))]
 #[serde(rename_all = "camelCase")]
 pub struct Resource {
-    /// Unique in the report, over resources, drift and outputs.
+    /// Unique across the report's resources, drift and outputs.
     pub id: u32,
-    /// The name of its stack; empty for a pair of documents.
+    /// The stack name; empty for a pair of documents.
     pub stack: String,
-    /// Its address or URN; empty for a pair of documents.
+    /// The address or URN; empty for a pair of documents.
     pub address: String,
-    /// Its type; for a pair, that of the options.
+    /// The resource type. For a pair of documents, the `type` option.
     pub r#type: String,
-    /// Its address before this plan, if it is moved.
+    /// The previous address, if the resource moved.
     pub previous_address: Option<String>,
-    /// The key of a deposed object: an old one that is still to be deleted.
+    /// The key of a deposed object, which an earlier replacement has yet to delete.
     pub deposed: Option<String>,
     /// Why the plan defers the resource.
     pub deferred: Option<String>,
-    /// What the plan does to it. Of a pair, what the engine makes of the provider's response to `Diff`, if that is given.
+    /// The planned action. For a pair of documents, the action that the engine derives from `providerDiff`,
+    /// if given.
     pub happens: Option<Happens>,
-    /// The outcome without equality rules: what a provider answers that compares values as they are written.
+    /// The outcome of a strict comparison, without normalizers.
     pub plain: Outcome,
-    /// The outcome with all rules in force.
+    /// The outcome with all rules applied.
     pub verdict: Verdict,
-    /// How many differences of each class it has.
+    /// Difference counts by class.
     pub counts: Counts,
-    /// The resource at the root of the cascade that reaches this one.
+    /// The root of the cascade that affects this resource.
     pub caused_by: Option<CausedBy>,
-    /// What an update would send to the service, if there is one.
+    /// The request that an update would send, if any.
     pub update_body: Option<UpdateBody>,
 }
 
 impl Resource {
-    /// Whether it says no more than that nothing differs and nothing happens.
+    /// Whether the resource has no differences, action or other details to report.
     pub fn is_unchanged(&self) -> bool {
         let is_nothing = |happens: &Happens| {
             happens.action == Action::NoOp && happens.order.is_none() && happens.reasons.is_empty()
@@ -150,7 +153,7 @@ impl Resource {
     }
 }
 
-/// A resource of which no more is known than its outcome.
+/// Creates a resource with only an outcome.
 impl From<Outcome> for Resource {
     fn from(plain: Outcome) -> Resource {
         Resource {

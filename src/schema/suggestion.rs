@@ -46,7 +46,7 @@ words! { (test)
     pub enum Grade {
         /// The rule never hides a real change.
         Certain = "certain",
-        /// The rule is valid if the service interprets the value as `sameIf` describes.
+        /// The rule is valid if the condition in `sameIf` is true.
         Likely = "likely",
         /// The values are inconclusive, so the user must decide.
         Ask = "ask",

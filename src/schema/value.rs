@@ -122,16 +122,17 @@ pub struct UnlistedKey {
 pub struct ShownValue {
     /// The value's type. For a secret, the type of the wrapped value, if known.
     pub r#type: ValueType,
-    /// The value's source text; null if it is masked.
+    /// The value's source text; null if it is redacted.
     pub text: Option<String>,
-    /// Why the value is masked; null if it is not. Masking by name affects only display, not comparison.
+    /// Why the value is redacted; null if it is visible. Redaction by name affects only display, not
+    /// comparison.
     pub masked: Option<MaskReason>,
     /// The value's location in the input.
     pub range: Option<Range>,
 }
 
 words! { (test)
-    /// Why a value is masked.
+    /// Why a value is redacted.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum MaskReason {
         /// The input marks the value as sensitive.

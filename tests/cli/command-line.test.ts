@@ -182,7 +182,7 @@ avoidable: the values are equivalent. Also 1 update and 1 new.
     [["--rules", "types.json", "--type", "x"], "Strict comparison: REPLACE"],
     [["--remote", "remote.json"], 'and string "2" at the service'],
     [["--ignore-changes", "a"], "Strict comparison: NO-OP"],
-    [["--provider-diff", "answer.json"], "warning: answer.json: the provider's Diff says"],
+    [["--provider-diff", "answer.json"], "warning: answer.json: Diff "],
     [["--update-outputs", "remote.json"], "warning: remote.json: the update returned"],
   ])("two documents with %j", (options, expected) => {
     expect(unwrapped(run(["old.json", "new.json", ...options]).out)).toContain(expected);
@@ -206,7 +206,7 @@ avoidable: the values are equivalent. Also 1 update and 1 new.
     const said = out.split("\n").filter((line) => /^(?:error|warning|note): /.test(line));
     expect(said.map((line) => line.split(" `")[0])).toEqual([
       expect.stringMatching(/^error: the standard input, line 1, column \d+:$/),
-      "note: the standard input: the plan says that",
+      "note: the standard input: the plan updates",
     ]);
   });
 });
@@ -372,7 +372,7 @@ describe("--rules", () => {
     return [out && JSON.parse(out).verdict.action, error, code];
   };
   const replace = "replace";
-  const yaml = "whyreplace: warning: rule files: `odd` of `jobs` is not known; it is not used.\n";
+  const yaml = "whyreplace: warning: rule files: ignoring unknown key `odd` in `jobs`.\n";
 
   test.each<[files: string[], said: [string, string, number]]>([
     [["immutable.json"], [replace, "", 0]],

@@ -38,7 +38,9 @@ fn typescript() -> String {
     for word in whyreplace::catalogue() {
         writeln!(text, "  {},", serde_json::to_string(&word).unwrap()).unwrap();
     }
-    text.push_str("];\n\n/** The name of a rule keyword, without its arguments. */\nexport type WordName =\n");
+    text.push_str(
+        "];\n\n/** The name of a rule keyword, without its arguments. */\nexport type WordName =\n",
+    );
     for word in whyreplace::catalogue() {
         writeln!(text, "  | \"{}\"", word.name).unwrap();
     }
@@ -198,7 +200,8 @@ const FAMILIES: [(Family, &str); 4] = [
 
 fn describe(text: &mut String, word: &WordDescription) {
     write!(text, "\n### `{}`\n\n{}\n\n", word.name, word.meaning).unwrap();
-    let value = |value: &str| if value.is_empty() { "a missing value".to_owned() } else { format!("`{value}`") };
+    let value =
+        |value: &str| if value.is_empty() { "a missing value".to_owned() } else { format!("`{value}`") };
     let pair = |(a, b): (&str, &str)| format!("{} and {}", value(a), value(b));
     let kind = word.kind.map(|kind| match kind {
         EqualityKind::Canonical => "converts each value to a canonical form".to_owned(),

@@ -254,7 +254,7 @@ fn what_changes_and_what_does_not() {
             "r: update => update; b real; a unknown",
         ),
         (
-            "what is not known yet",
+            "what is (known after apply)",
             inputs(&json!({"a": "x"})),
             inputs(&json!({"a": UNKNOWN})),
             json!({"op": "update", "diffReasons": ["a"]}),
@@ -572,7 +572,7 @@ fn what_a_stack_gives_out() {
     ];
     let table: [(&str, Value, Vec<&str>); 2] = [
         ("known", new, [&["s: no-op => no-op"][..], &outputs].concat()),
-        ("not known yet", json!({}), vec!["s: no-op => no-op"]),
+        ("(known after apply)", json!({}), vec!["s: no-op => no-op"]),
     ];
     for (about, new, expected) in table {
         let stack = step_of("pulumi:pulumi:Stack", "same", "s", &old, &new, &json!({}));
@@ -585,11 +585,8 @@ fn errors_of_a_run_are_counted_and_never_shown() {
     let said = |severity: &str| json!({"severity": severity, "message": "hunter2"});
     for (severities, expected) in [
         (vec!["warning", "info"], None),
-        (vec!["error"], Some("the run reported an error: the plan holds only what was planned all the same")),
-        (
-            vec!["error", "info", "error"],
-            Some("the run reported 2 errors: the plan holds only what was planned all the same"),
-        ),
+        (vec!["error"], Some("the run reported an error, so changes may be missing")),
+        (vec!["error", "info", "error"], Some("the run reported 2 errors, so changes may be missing")),
     ] {
         let said: Vec<Value> = severities.iter().map(|severity| said(severity)).collect();
         let digest = json!({"steps": [], "diagnostics": said});

@@ -54,9 +54,9 @@ fn databricks_resources() {
     assert_eq!(
         said,
         [
-            "rule-file-key: `something_else` of `odd` is not known; it is not used",
-            "rule-file-part: an item of `backend_defaults` of `odd` names no field: it matches nothing",
-            "rule-file-part: a value of `backend_defaults` of `odd` at `deep` is a list or an object; it is not used",
+            "rule-file-key: ignoring unknown key `something_else` in `odd`",
+            "rule-file-part: an entry in `backend_defaults` of `odd` has no field, so it matches nothing",
+            "rule-file-part: ignoring a value for `deep` in `backend_defaults` of `odd`: lists and objects are not supported",
         ]
     );
 }
@@ -162,9 +162,9 @@ fn pulumi_schema() {
     assert_eq!(
         said,
         [
-            "rule-file-part: `const` of 1 input of `topics:index:Topic` is no rule: the SDK writes it into the values that are compared",
-            "rule-file-part: `default` of 1 input of `topics:index:Topic` is no rule: the SDK writes it into the values that are compared",
-            "rule-file-part: `topics:index:Topic` has types that hold themselves, or too many inside one another; that part of them is left out"
+            "rule-file-part: no rule is needed for `const` on 1 input of `topics:index:Topic`: the SDK fills in the value before comparison",
+            "rule-file-part: no rule is needed for `default` on 1 input of `topics:index:Topic`: the SDK fills in the value before comparison",
+            "rule-file-part: skipping recursive or deeply nested types in `topics:index:Topic`"
         ]
     );
     let table = [

@@ -229,22 +229,22 @@ describe("inputs", () => {
 
   test.each<[value: object, what: string]>([
     [Promise.resolve("{}"), "a Promise: await it first"],
-    [output, "an Output: its value is there inside of apply()"],
+    [output, "an Output: read its value inside apply()"],
     [new Blob(["{}"]), "a Blob: await its text() first"],
     [new Response("{}"), "a Response: await its text() first"],
     [new Map([["a", 1]]), "a Map: use Object.fromEntries() first"],
     [new Headers({ a: "1" }), "a Headers: use Object.fromEntries() first"],
-    [new Set([1]), "a Set: make an array of it first"],
-    [bytes, "a Uint16Array: make an array of it first"],
-    [/a/, "a RegExp: give its data instead"],
-    [new DataView(bytes.buffer), "a DataView: give its data instead"],
-    [Object.assign(new Error("no such file"), { code: "ENOENT" }), "an Error: give its data instead"],
-    [new Live(), "a Live: give its data instead"],
-    [{ toJSON: () => new Set([1]) }, "a Set: make an array of it first"],
+    [new Set([1]), "a Set: convert it to an array first"],
+    [bytes, "a Uint16Array: convert it to an array first"],
+    [/a/, "a RegExp: pass plain data instead"],
+    [new DataView(bytes.buffer), "a DataView: pass plain data instead"],
+    [Object.assign(new Error("no such file"), { code: "ENOENT" }), "an Error: pass plain data instead"],
+    [new Live(), "a Live: pass plain data instead"],
+    [{ toJSON: () => new Set([1]) }, "a Set: convert it to an array first"],
   ])("%o is refused: its content is not in its fields", (value, what) => {
     expect(() => whyreplace.compare(value, value)).toThrow(new TypeError(`old is ${what}`));
     expect(() => whyreplace.compare({}, { a: [value] })).toThrow(
-      new TypeError(`new holds ${what.replace(":", " at a[0]:")}`),
+      new TypeError(`new contains ${what.replace(":", " at a[0]:")}`),
     );
     expect(() => whyreplace.review(value)).toThrow(new TypeError(`plan is ${what}`));
   });
@@ -376,7 +376,7 @@ describe("inputs", () => {
     const action = (old: object | null, now: object | null) => whyreplace.compare(old, now).verdict.action;
     expect([action(null, { a: 1 }), action({ a: 1 }, null)]).toEqual(["create", "delete"]);
     expect(() => whyreplace.compare({}, undefined as unknown as null)).toThrow(
-      new TypeError("new is undefined: give null for a resource that is not there"),
+      new TypeError("new is undefined: pass null for a resource that does not exist"),
     );
     expect(() => whyreplace.review(null as unknown as string)).toThrow(TypeError);
   });
@@ -385,7 +385,7 @@ describe("inputs", () => {
     const shared = { x: 1 };
     const cyclic: { a: object[] } = { a: [] };
     cyclic.a.push(cyclic);
-    expect(() => whyreplace.compare(cyclic, {})).toThrow("a cycle at a[0]");
+    expect(() => whyreplace.compare(cyclic, {})).toThrow("a circular reference at a[0]");
     expect(whyreplace.compare([shared, shared], '[{"x":1},{"x":1}]').identical).toBe(true);
   });
 
@@ -427,7 +427,7 @@ describe("inputs", () => {
 
     test("is refused elsewhere", () => {
       expect(() => whyreplace.compare(vm(1), vm(2), { type: "disk", rules })).toThrow(
-        "old holds a function at client.send",
+        "old contains a function at client.send",
       );
       expect(() => whyreplace.compare({ a: client }, {}, { type: "vm", rules })).toThrow(TypeError);
     });
@@ -488,7 +488,7 @@ describe("options of a plan", () => {
     const again = whyreplace.review(plan);
     for (const run of [() => whyreplace.review(plan, option), () => again.decide(option)]) {
       expect(run).toThrow(TypeError);
-      expect(run).toThrow(`the option "${name}" is about one resource`);
+      expect(run).toThrow(`the option "${name}" applies only to a single resource`);
     }
   });
 
@@ -811,7 +811,7 @@ describe("with memory for 16 MB", () => {
     [
       "one whose text does not fit",
       'compare(list("1", 20_000_000), "[]")',
-      "there is not enough memory for this document",
+      "not enough memory for this document",
     ],
   ])("%s", (_, call, said) => {
     expect(outcomesOf(call)).toEqual({ said, findings: 1, next: "update" });
@@ -819,7 +819,7 @@ describe("with memory for 16 MB", () => {
 
   test("after a trap the next call gets a new instance, and earlier reports say that they are lost", () => {
     const said = expect.stringContaining("out of memory");
-    const findings = "this report was lost when the module had to be restarted; compare again";
+    const findings = "this report was lost when the WebAssembly module restarted; run the comparison again";
     expect(outcomesOf('compare(list("1", 100_000), list("2", 100_000))')).toEqual({
       said,
       findings,

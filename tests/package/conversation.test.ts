@@ -49,7 +49,7 @@ test.each([
     "an update that is skipped",
     SKIPPED,
     [
-      "The provider's Diff says that nothing changes, but `partitions` differs: the update is skipped, and nobody is told.",
+      "Diff reports no changes, but `partitions` differs; the update is silently skipped.",
     ],
   ],
   [

@@ -345,7 +345,7 @@ describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
       "a: trim, yaml",
       "b[0]: integer",
     ]);
-    expect(source).toMatch(/^ +(?:#|\/\/) "?a"?: as it is, without trim, yaml$/m);
+    expect(source).toMatch(/^ +(?:#|\/\/) "?a"?: compared strictly, without trim, yaml$/m);
   });
 
   test("a comparison says for which type; without one there must be no choice", () => {
@@ -353,7 +353,7 @@ describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
     const source = written(rules, whyreplace.compare({}, {}, { type: "topic" }));
     expect([/trim/, /nfc/, /parsed/].map((word) => word.test(source))).toEqual([true, false, true]);
     expect(() => written(rules)).toThrow(
-      "the rules are for topic, queue: give a comparison, whose type decides",
+      "the rules cover several types (topic, queue); pass a comparison to select one",
     );
     expect(written({ topic: { a: "trim" } })).toContain("trim");
     // As the comparison does, which was told no type either.
@@ -361,7 +361,7 @@ describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
     expect(written({ topic: { a: "trim" } }, untold)).toContain("trim");
     expect(written(rules, untold)).not.toMatch(/trim|nfc/);
     expect(() => written({ "*": { a: "trimm" } })).toThrow(
-      /^the rules cannot be used: there is no word `trimm`/,
+      /^invalid rules: there is no word `trimm`/,
     );
   });
 });

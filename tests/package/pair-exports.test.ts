@@ -69,7 +69,7 @@ describe("as Markdown", () => {
   test("rules inside of a suggestion, and what it leaves", () => {
     const text = markdown('{"p": "{\\"q\\":[1,2],\\"r\\":1}"}', '{"p": "{\\"q\\": [1,3],\\"r\\":\\"1\\"}"}');
     expect(text).toContain(
-      "If the service reads the text as JSON: `p: json`; with it `p.r: integer`; 1 real difference is left.",
+      "If the value is parsed as JSON: `p: json`; with it `p.r: integer`; 1 real difference is left.",
     );
   });
 

@@ -48,10 +48,10 @@ function random(count: number): number[] {
   });
 }
 
-const DAMAGED = "This link is damaged: a part of it is missing or was changed on the way.";
-const NONE = "This link holds nothing that whyreplace can show.";
-const LARGE = "This link unpacks to more than 8 MiB and was not read.";
-const OTHER = (version: string) => `This link is of version ${version}, and only version 1 can be read here.`;
+const DAMAGED = "This link is damaged. It may have been truncated or modified.";
+const NONE = "This link contains no whyreplace data.";
+const LARGE = "This link's content exceeds the 8 MiB limit.";
+const OTHER = (version: string) => `This link uses format version ${version}, but only version 1 is supported.`;
 
 describe("what is no link is refused in a sentence", () => {
   const whole = fragmentOf(JSON.stringify(RULED));

@@ -51,7 +51,7 @@ describe("an item in a long list", () => {
 
   test("that is put in is one difference, and an engine sees each position", () => {
     const report = compare(short, long);
-    const message = '`list[2]` is added: {"name":"new"}; 498 items behind it only shift.';
+    const message = '`list[2]` is added: {"name":"new"}; the next 498 items only change position.';
     expect(report).toMatchObject({
       counts: { real: 1, unchanged: 500 },
       reallyChanges: "yes",

@@ -300,7 +300,7 @@ const PLANS: Record<string, [number, Growing]> = {
       return plan([change("t.a", inside(1), inside(2), { before_sensitive: inside(true) })]);
     },
   ],
-  "properties that are not known yet": [
+  "properties that are known after apply": [
     100,
     (n) => plan([change("t.a", wide(n, "old"), {}, { after_unknown: flags(n) })]),
   ],

@@ -151,7 +151,7 @@ fn decode_utf8(bytes: Vec<u8>) -> Result<Source, ParseFailure> {
         let valid = error.utf8_error().valid_up_to();
         let mut bytes = error.into_bytes();
         bytes.truncate(valid);
-        failure(String::from_utf8(bytes).unwrap_or_default(), "this is not UTF-8 text")
+        failure(String::from_utf8(bytes).unwrap_or_default(), "invalid UTF-8")
     })
 }
 
@@ -162,14 +162,14 @@ fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<Source, ParseF
         match character {
             Ok(character) => text.push(character),
             Err(_) => {
-                return Err(failure(text, "this is half a UTF-16 character (a lone surrogate)"));
+                return Err(failure(text, "invalid UTF-16: unpaired surrogate"));
             }
         }
     }
     if rest.is_empty() {
         Ok(text.into())
     } else {
-        Err(failure(text, "the UTF-16 text ends in the middle of a character"))
+        Err(failure(text, "invalid UTF-16: the input ends in the middle of a character"))
     }
 }
 

@@ -82,7 +82,7 @@ fn part((source, Span { start, end }): (&Source, Span)) -> &[u8] {
 
 fn source(bytes: Vec<u8>, limits: Limits) -> Result<Source, ParseFailure> {
     if bytes.len() > limits.bytes as usize {
-        let message = format!("the text has {} bytes; the limit is {}", bytes.len(), limits.bytes);
+        let message = format!("the input is {} bytes; the limit is {}", bytes.len(), limits.bytes);
         return Err(ParseFailure::new(Source::default(), Problem::new(Code::TooLarge, message, None)));
     }
     Source::decode(bytes)
@@ -261,50 +261,44 @@ mod tests {
         use Code::UnexpectedEnd;
         // text, code, line, column, and what the sentence begins with
         let table = [
-            ("", Empty, 1, 1, "there is no JSON here"),
-            (" \n ", Empty, 2, 2, "there is no JSON here"),
+            ("", Empty, 1, 1, "expected JSON"),
+            (" \n ", Empty, 2, 2, "expected JSON"),
             (
                 "{\"a\": 1\n \"b\": 2}",
                 Unexpected,
                 2,
                 2,
-                "expected ',' or '}' after the value, found a quoted text",
+                "expected ',' or '}' after the value, found a string",
             ),
             ("[1 2]", Unexpected, 1, 4, "expected ',' or ']' after the value, found a number"),
             ("{\"a\" 1}", Unexpected, 1, 6, "expected ':' after the key, found a number"),
             ("[1,]", TrailingComma, 1, 4, "expected a value after ',', found ']'"),
             ("{\"a\":1,}", TrailingComma, 1, 8, "expected a key in double quotes after ',', found '}'"),
-            ("{a:1}", Quotes, 1, 2, "expected a key in double quotes or '}', found a word without quotes"),
+            ("{a:1}", Quotes, 1, 2, "expected a key in double quotes or '}', found an unquoted word"),
             ("{'a':1}", Quotes, 1, 2, "expected a key in double quotes or '}', found '''"),
             ("['a']", Quotes, 1, 2, "expected a value or ']', found '''"),
-            ("[1] x", TrailingText, 1, 5, "expected the end of the text after the value, found a word"),
-            ("{}{}", TrailingText, 1, 3, "expected the end of the text after the value, found '{'"),
+            ("[1] x", TrailingText, 1, 5, "expected end of input after the value, found an unquoted word"),
+            ("{}{}", TrailingText, 1, 3, "expected end of input after the value, found '{'"),
             ("// no", Comment, 1, 1, "expected a JSON value, found '/'"),
             ("[1, # no", Comment, 1, 5, "expected a value, found '#'"),
-            ("[True]", Unexpected, 1, 2, "expected a value or ']', found a word"),
-            ("[NaN]", Unexpected, 1, 2, "expected a value or ']', found a word"),
-            ("[nul]", Unexpected, 1, 2, "expected a value or ']', found a word"),
-            ("[01]", NumberSyntax, 1, 2, "a number must not begin with 0"),
+            ("[True]", Unexpected, 1, 2, "expected a value or ']', found an unquoted word"),
+            ("[NaN]", Unexpected, 1, 2, "expected a value or ']', found an unquoted word"),
+            ("[nul]", Unexpected, 1, 2, "expected a value or ']', found an unquoted word"),
+            ("[01]", NumberSyntax, 1, 2, "invalid number: leading zero"),
             ("[-]", NumberSyntax, 1, 3, "expected a digit after '-'"),
             ("[1.]", NumberSyntax, 1, 4, "expected a digit after the decimal point"),
             ("[1e+]", NumberSyntax, 1, 5, "expected a digit in the exponent"),
-            ("[\"\\x\"]", Escape, 1, 3, "this is not an escape"),
-            ("[\"\\u12g4\"]", Escape, 1, 3, "this is not an escape"),
-            ("[\"a\nb\"]", ControlCharacter, 1, 4, "a text cannot hold a line break"),
-            ("[\"a\tb\"]", ControlCharacter, 1, 4, "a text cannot hold a tab"),
-            ("[\"é😀\u{1}\"]", ControlCharacter, 1, 6, "a text cannot hold the control character U+0001"),
-            ("[\"abc", UnexpectedEnd, 1, 6, "the text ends inside a quoted text"),
-            ("[\"abc\\", Escape, 1, 6, "this is not an escape"),
-            (
-                "{\"a\": [1",
-                UnexpectedEnd,
-                1,
-                9,
-                "expected ',' or ']' after the value, found the end of the text",
-            ),
-            ("{\"a\":", UnexpectedEnd, 1, 6, "expected a value, found the end of the text"),
-            ("\u{feff}x", Unexpected, 1, 1, "expected a JSON value, found a word"),
-            ("é", Unexpected, 1, 1, "expected a JSON value, found a character that is not ASCII"),
+            ("[\"\\x\"]", Escape, 1, 3, "invalid escape sequence"),
+            ("[\"\\u12g4\"]", Escape, 1, 3, "invalid escape sequence"),
+            ("[\"a\nb\"]", ControlCharacter, 1, 4, "a line break must be escaped"),
+            ("[\"a\tb\"]", ControlCharacter, 1, 4, "a tab must be escaped"),
+            ("[\"é😀\u{1}\"]", ControlCharacter, 1, 6, "the control character U+0001 must be escaped"),
+            ("[\"abc", UnexpectedEnd, 1, 6, "unterminated string"),
+            ("[\"abc\\", Escape, 1, 6, "invalid escape sequence"),
+            ("{\"a\": [1", UnexpectedEnd, 1, 9, "expected ',' or ']' after the value, found end of input"),
+            ("{\"a\":", UnexpectedEnd, 1, 6, "expected a value, found end of input"),
+            ("\u{feff}x", Unexpected, 1, 1, "expected a JSON value, found an unquoted word"),
+            ("é", Unexpected, 1, 1, "expected a JSON value, found a non-ASCII character"),
         ];
         for (text, code, line, column, sentence) in table {
             let ParseFailure { source, problem, .. } = parse(text).expect_err(text);
@@ -359,7 +353,7 @@ mod tests {
         assert_eq!(places, [2, 12]);
         let many = parse(&format!("\"{}\"", r"\ud800".repeat(25))).unwrap();
         assert_eq!(many.problems().len(), 20);
-        assert_eq!(many.problems()[19].notes, ["5 more of them follow."]);
+        assert_eq!(many.problems()[19].notes, ["The input contains 5 more."]);
     }
 
     #[test]

@@ -44,7 +44,7 @@ impl Expected {
             Expected::Colon => "expected ':' after the key",
             Expected::CommaOrEndOfList => "expected ',' or ']' after the value",
             Expected::CommaOrEndOfMap => "expected ',' or '}' after the value",
-            Expected::Nothing => "expected the end of the text after the value",
+            Expected::Nothing => "expected end of input after the value",
         }
     }
 
@@ -72,31 +72,47 @@ pub fn problem(error: SyntaxError, stop: &StopPoint) -> Problem {
         SyntaxError::Unexpected(at, expected) => unexpected(at, expected, stop),
         SyntaxError::Number(at, error) => {
             let (message, note) = match error {
-                NumberError::LeadingZero => ("a number must not begin with 0", "Write it without the leading zero, or in quotes if it is an identifier."),
-                NumberError::NoDigitAfterMinus => ("expected a digit after '-'", "JSON has no infinity and no negative words."),
-                NumberError::NoDigitAfterPoint => ("expected a digit after the decimal point", "Write 1.0 or 1 instead of 1."),
-                NumberError::NoDigitInExponent => ("expected a digit in the exponent", "Write 1e5, 1e+5 or 1e-5."),
+                NumberError::LeadingZero => (
+                    "invalid number: leading zero",
+                    "Remove the leading zero, or quote the value if it is an identifier.",
+                ),
+                NumberError::NoDigitAfterMinus => {
+                    ("expected a digit after '-'", "JSON does not support -Infinity or -NaN.")
+                }
+                NumberError::NoDigitAfterPoint => {
+                    ("expected a digit after the decimal point", "Write 1.0 or 1 instead of 1.")
+                }
+                NumberError::NoDigitInExponent => {
+                    ("expected a digit in the exponent", "Write 1e5, 1e+5 or 1e-5.")
+                }
             };
             Problem::new(Code::NumberSyntax, message, here(at)).with_note(note)
         }
-        SyntaxError::Escape(at) => Problem::new(Code::Escape, "this is not an escape that JSON has", here(at))
-            .with_note("A backslash in a text is written \\\\; the escapes are \\\" \\\\ \\/ \\b \\f \\n \\r \\t and \\u with four hex digits."),
+        SyntaxError::Escape(at) => Problem::new(Code::Escape, "invalid escape sequence", here(at)).with_note(
+            "Write a literal backslash as \\\\. Valid escapes are \\\" \\\\ \\/ \\b \\f \\n \\r \
+                \\t and \\u with four hex digits.",
+        ),
         SyntaxError::Control(at) => {
-            let message = format!("a text cannot hold {} as it is", control_name(bytes[at]));
-            Problem::new(Code::ControlCharacter, message, here(at))
-                .with_note("If the line was broken by a terminal or an editor, join it again; else write the character as an escape such as \\n.")
+            let message = format!("{} must be escaped in a string", control_name(bytes[at]));
+            Problem::new(Code::ControlCharacter, message, here(at)).with_note(
+                "If a terminal or editor wrapped this line, rejoin it. Otherwise, use an escape \
+                    sequence such as \\n.",
+            )
         }
         SyntaxError::Unterminated { start } => {
-            let problem = Problem::new(Code::UnexpectedEnd, "the text ends inside a quoted text", here(bytes.len()));
+            let problem = Problem::new(Code::UnexpectedEnd, "unterminated string", here(bytes.len()));
             line_and_column(start as u32, source).into_iter().fold(problem, |problem, position| {
-                problem.with_note(format!("The quote was opened at {position}."))
+                problem.with_note(format!("The string starts at {position}."))
             })
         }
         SyntaxError::TooDeep(at, limit) => {
-            let message = format!("more than {limit} lists and objects stand inside one another");
-            Problem::new(Code::TooDeep, message, here(at)).with_note("Reduce the nesting. Only the JavaScript API can raise this limit (limits.depth).")
+            let message = format!("nesting exceeds the limit of {limit} levels");
+            Problem::new(Code::TooDeep, message, here(at))
+                .with_note("Reduce the nesting. Only the JavaScript API can raise this limit (limits.depth).")
         }
-        SyntaxError::OutOfMemory(at) => Problem::new(Code::OutOfMemory, "there is not enough memory for this document", here(at)),
+        SyntaxError::OutOfMemory(at) => {
+            Problem::new(Code::OutOfMemory, "not enough memory for this document", here(at))
+        }
     }
 }
 
@@ -105,7 +121,7 @@ fn unexpected(at: usize, expected: Expected, stop: &StopPoint) -> Problem {
     let Some(found) = bytes.get(at).copied() else {
         return match expected {
             Expected::Document => {
-                Problem::new(Code::Empty, "there is no JSON here: the text is empty", here(at, stop))
+                Problem::new(Code::Empty, "expected JSON, but the input is empty", here(at, stop))
             }
             _ => unclosed(at, expected, stop),
         };
@@ -113,17 +129,18 @@ fn unexpected(at: usize, expected: Expected, stop: &StopPoint) -> Problem {
     let closes = matches!(found, b']' | b'}');
     let (code, note) = match expected {
         Expected::ValueAfterComma | Expected::KeyAfterComma if closes => {
-            (Code::TrailingComma, Some("Remove the comma before it."))
+            (Code::TrailingComma, Some("Remove the trailing comma."))
         }
-        _ if matches!(found, b'/' | b'#') => (Code::Comment, Some("JSON has no comments; remove them.")),
-        _ if expected.wants_text() && found == b'\'' => (Code::Quotes, Some("JSON uses double quotes only.")),
+        _ if matches!(found, b'/' | b'#') => (Code::Comment, Some("JSON does not allow comments.")),
+        _ if expected.wants_text() && found == b'\'' => {
+            (Code::Quotes, Some("JSON strings require double quotes."))
+        }
         Expected::KeyOrEndOfMap | Expected::KeyAfterComma => {
-            (Code::Quotes, Some("Keys stand in double quotes."))
+            (Code::Quotes, Some("JSON keys require double quotes."))
         }
-        Expected::Nothing => (
-            Code::TrailingText,
-            Some("One JSON document was complete here; remove what follows, or paste only one document."),
-        ),
+        Expected::Nothing => {
+            (Code::TrailingText, Some("The JSON document ends here. Remove the content after it."))
+        }
         _ => (Code::Unexpected, word_note(&bytes[at..])),
     };
     let message = format!("{}, found {}", expected.sentence(), found_name(&bytes[at..]));
@@ -133,46 +150,48 @@ fn unexpected(at: usize, expected: Expected, stop: &StopPoint) -> Problem {
 
 fn unclosed(at: usize, expected: Expected, stop: &StopPoint) -> Problem {
     let StopPoint { source, bytes, open } = stop;
-    let message = format!("{}, found the end of the text", expected.sentence());
+    let message = format!("{}, found end of input", expected.sentence());
     let problem = Problem::new(Code::UnexpectedEnd, message, here(at, stop));
     let Some(innermost) = open.last() else { return problem };
     let name = if bytes.get(*innermost as usize) == Some(&b'[') { "list" } else { "object" };
     let opened = line_and_column(*innermost, source)
         .map_or_else(String::new, |position| format!(" opened at {position}"));
-    let problem =
-        problem.with_note(format!("The {name}{opened} is not closed; the text may have been cut off."));
+    let problem = problem.with_note(format!("The {name}{opened} is not closed. The input may be truncated."));
     if open.len() == 1 {
         return problem;
     }
-    problem.with_note(format!("{} lists and objects are open in all.", open.len()))
+    problem.with_note(format!("In total, {} lists and objects are unclosed.", open.len()))
 }
 
 /// What stands at the start of a text, by kind: never the content, which may be a secret.
 fn found_name(rest: &[u8]) -> String {
     match rest[0] {
-        b'"' => "a quoted text".into(),
+        b'"' => "a string".into(),
         b'-' | b'0'..=b'9' => "a number".into(),
         mark @ (b'{' | b'}' | b'[' | b']' | b',' | b':' | b'\'' | b'/' | b'#' | b'+' | b'.' | b'=' | b';'
         | b'(' | b')' | b'<' | b'>' | b'*') => {
             format!("'{}'", char::from(mark))
         }
-        letter if letter.is_ascii_alphabetic() => "a word without quotes".into(),
+        letter if letter.is_ascii_alphabetic() => "an unquoted word".into(),
         control @ (..b' ' | 0x7f) => control_name(control),
-        0x80.. => "a character that is not ASCII".into(),
-        _ => "a sign that has no meaning here".into(),
+        0x80.. => "a non-ASCII character".into(),
+        _ => "an unexpected character".into(),
     }
 }
 
 /// Words of other notations, and what JSON writes instead.
 const FOREIGN_WORDS: [(&str, &str); 8] = [
-    ("True", "JSON writes true; this looks like a Python literal."),
-    ("False", "JSON writes false; this looks like a Python literal."),
-    ("None", "JSON writes null; this looks like a Python literal."),
-    ("nil", "JSON writes null."),
-    ("undefined", "JSON has no undefined; leave the key out or write null."),
-    ("NaN", "JSON has no NaN; write null or a text."),
-    ("Infinity", "JSON has no infinity; write null or a text."),
-    ("(known after apply)", "This looks like Terraform's text output; use `terraform show -json FILE`."),
+    ("True", "This looks like a Python literal. In JSON, use true."),
+    ("False", "This looks like a Python literal. In JSON, use false."),
+    ("None", "This looks like a Python literal. In JSON, use null."),
+    ("nil", "In JSON, use null."),
+    ("undefined", "JSON does not support undefined. Omit the key or use null."),
+    ("NaN", "JSON does not support NaN. Use null or a string."),
+    ("Infinity", "JSON does not support Infinity. Use null or a string."),
+    (
+        "(known after apply)",
+        "This looks like Terraform's text output. For JSON, run `terraform show -json FILE`.",
+    ),
 ];
 
 fn word_note(rest: &[u8]) -> Option<&'static str> {
@@ -183,7 +202,7 @@ fn control_name(byte: u8) -> String {
     match byte {
         b'\n' | b'\r' => "a line break".into(),
         b'\t' => "a tab".into(),
-        0 => "a zero byte".into(),
+        0 => "a NUL byte".into(),
         other => format!("the control character U+{other:04X}"),
     }
 }
@@ -193,13 +212,13 @@ const SURROGATES_LISTED: usize = 20;
 
 /// Warnings about escapes that stand for half a character.
 pub fn lone_surrogates(spans: &[Span]) -> Vec<Problem> {
-    let message = "this escape is half a character (a lone surrogate); it is kept and compared as written";
+    let message = "unpaired surrogate in an escape sequence; it is compared as written";
     let mut problems = Vec::new();
     for span in spans.iter().take(SURROGATES_LISTED) {
         problems.push(Problem::new(Code::LoneSurrogate, message, *span));
     }
     if let (Some(last), more @ 1..) = (problems.last_mut(), spans.len().saturating_sub(SURROGATES_LISTED)) {
-        last.notes.push(format!("{more} more of them follow."));
+        last.notes.push(format!("The input contains {more} more."));
     }
     problems
 }

@@ -357,7 +357,7 @@ fn overrides(all: &[Override]) -> (PatternSet, Vec<&Override>, Vec<Problem>) {
     let (mut paths, mut used, mut problems) = (Vec::new(), Vec::new(), Vec::new());
     for by_user in all {
         if by_user.reason.trim().is_empty() {
-            let message = format!("the override of `{}` gives no reason; it is not used", by_user.path);
+            let message = format!("ignoring the override for `{}`: a reason is required", by_user.path);
             problems.push(Problem::new(Code::OverrideReason, message, None));
         } else if let Some(path) = option_path(&by_user.path, "overrides", PathSyntax::Own, &mut problems) {
             paths.push(path);

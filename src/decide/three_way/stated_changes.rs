@@ -133,7 +133,7 @@ fn regardless_of_values(
 }
 
 /// Why nothing is done about a reference.
-const FOLLOWS: &str = "the resource that it refers to stays as it is";
+const FOLLOWS: &str = "the referenced resource is unchanged";
 
 /// What the plan says is done about a change.
 fn stated(change: &StatedChange) -> Option<PolicyDecision> {

@@ -28,12 +28,12 @@ impl Question {
     /// For a value that differs.
     pub fn of_different(context: &SiteContext, plan_facts: &PlanFacts) -> Option<Question> {
         if let record @ Some(_) = cause::bookkeeping(context) {
-            let same_if = "you did not change the code that this stands for";
+            let same_if = "you did not change the underlying code";
             return Some(Question { record, ..Question::ignore(same_if) });
         }
         let is_gone = context.site.kind == ChangeKind::Delete && plan_facts.new_is == NewIs::Inputs;
         if is_gone && matches!(context.path().0.last(), Some(Step::Match(_))) {
-            return Some(Question::ignore("the service keeps this item by itself"));
+            return Some(Question::ignore("the cloud API manages this item"));
         }
         let (old, new) = (context.documents.old, context.documents.new);
         let (a, b) = (context.old?, context.new?);
@@ -44,7 +44,7 @@ impl Question {
             return None;
         }
         let names = format!("{}, {}", old.raw(a), new.raw(b));
-        let same_if = "both are names of one thing, which only a lookup can tell";
+        let same_if = "both identifiers refer to the same object, which requires a lookup to confirm";
         let question = Question::new(Word::Equality(EqualityWord::Alias), &names, same_if);
         // A name that stands for others already would not be one with these.
         let is_taken = context.resolved().equalities().iter().any(|term| {
@@ -63,7 +63,7 @@ impl Question {
             return None;
         }
         let is_unknown = cause::cause(context, Classification::Unknown, None) == Cause::Unknown;
-        let same_if = "only the service sets this property, and a real change of it may stay hidden";
+        let same_if = "this property is computed and its changes are safe to ignore";
         (is_unknown && context.resolved().scope.is_none()).then(|| Question::ignore(same_if))
     }
 }

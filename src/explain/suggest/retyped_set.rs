@@ -12,7 +12,7 @@ use crate::schema::{Cause, Grade};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 
-pub const SET_CONDITION: &str = "the service ignores the order of this list";
+pub const SET_CONDITION: &str = "the order of this list does not matter";
 
 pub fn retyped_set(context: &SiteContext) -> Option<(ListAlignment, RuleSuggestion)> {
     let old = sorted_numbers(context.documents.old, context.old?)?;

@@ -19,7 +19,9 @@ pub fn value_problems(language: Language, decision: &ResourceDecision) -> Vec<Pr
     if decision.options.old_is == OldIs::Inputs {
         say(
             Code::OldsAreOutputs,
-            "diff of a dynamic provider gets what create, update or read returned as olds, and never the old inputs: compare that, with oldIs: \"state\"".to_owned(),
+            "a dynamic provider's diff receives the outputs of create, update or read as olds, not the old \
+             inputs; compare those outputs with oldIs: \"state\""
+                .to_owned(),
         );
     }
     if language == Language::Python {
@@ -27,12 +29,14 @@ pub fn value_problems(language: Language, decision: &ResourceDecision) -> Vec<Pr
             let path = context.path();
             if is_float_as_text(&context) {
                 let message = format!(
-                    "`{path}`: Python gets every number as a float, so str() of 8080 is \"8080.0\"; make an int of it first"
+                    "`{path}`: Python providers receive every number as a float, so str() turns 8080 into \
+                     \"8080.0\"; convert it with int() first"
                 );
                 say(Code::PythonFloat, message);
             } else if is_null_alone(&context) {
                 let message = format!(
-                    "`{path}`: null members are dropped before Python sees them, so the provider cannot tell null from a missing key"
+                    "`{path}`: Python providers do not receive null properties, so they cannot distinguish \
+                     null from a missing key"
                 );
                 say(Code::PythonNullDropped, message);
             }
@@ -52,13 +56,15 @@ pub fn response_problems(
     if !response.stables.is_empty() {
         say(
             Code::AnswerDropped,
-            "stables of a dynamic provider do not reach the engine: while an update is pending, every output is unknown",
+            "the engine does not receive a dynamic provider's stables, so every output is unknown while an \
+             update is pending",
         );
     }
     if !response.result.changed_keys.is_empty() || response.result.detailed.is_some() {
         say(
             Code::AnswerDropped,
-            "of a dynamic provider's answer only changes, replaces and deleteBeforeReplace reach the engine: not diffs, nor detailedDiff",
+            "the engine receives only changes, replaces and deleteBeforeReplace from a dynamic provider; \
+             diffs and detailedDiff are dropped",
         );
     }
     let is_code_changed =
@@ -66,11 +72,13 @@ pub fn response_problems(
     match response.result.changes {
         DiffChanges::None if is_code_changed => say(
             Code::ProviderCodeStale,
-            "the provider's code changed, but its Diff says that nothing does: the state keeps the old code, which refresh and delete go on to run",
+            "the provider's code changed, but Diff reports no changes; refresh and delete will keep running \
+             the old code stored in state",
         ),
         DiffChanges::Unknown if is_code_changed && documents.lifecycle().is_none() => say(
             Code::ProviderCodeCompared,
-            "the provider's Diff does not say whether anything changed, so the engine compares the inputs, the provider's code among them",
+            "the Diff response omits `changes`, so the engine compares the inputs, including the provider's \
+             serialized code",
         ),
         _ => {}
     }

@@ -38,7 +38,8 @@ impl ResourceDecision {
             self.contexts(SiteDecision::is_real).filter(|(_, context)| context.misses_a_number())
         {
             let message = format!(
-                "`{}` is a number that may go one way only, and one side is no number: every change of it replaces the resource",
+                "`{}` is increase-only or decrease-only, but one value is not a number, so any change forces \
+                 replacement",
                 context.path()
             );
             let (problems, side) =
@@ -52,7 +53,7 @@ impl ResourceDecision {
         }
         for name in self.flagged(documents, Flag::Stable)[1].drain(..) {
             let message = format!(
-                "`{name}` is declared stable and changes: whatever uses it was planned with a stale value"
+                "`{name}` is declared stable but changes; dependents were planned with a stale value"
             );
             of_new.push(Problem::new(Code::StableChanged, message, None));
         }
@@ -64,7 +65,7 @@ impl ResourceDecision {
         for rule in computed_and_set {
             let path = &rule.pattern;
             let message =
-                format!("`{path}` is computed by the service, and the program sets it too: it is compared");
+                format!("`{path}` is declared computed but is set in the configuration, so it is compared");
             of_new.push(Problem::new(Code::ComputedIsSet, message, None));
         }
         let mut all = diagnostics(of_old, Input::Old, old.source());
@@ -80,11 +81,12 @@ impl ResourceDecision {
         }
         let [kept, _] = self.flagged(documents, Flag::Unique);
         let message = format!(
-            "`{}` is unique and stays as it is: the service refuses the new resource as long as the old one is there",
+            "`{}` must be unique and is unchanged, so creating the replacement will fail while the old \
+             resource exists",
             kept.first()?
         );
         let problem = Problem::new(Code::UniqueStays, message, None);
-        Some(problem.with_note("`deleteBeforeReplace: true` deletes the old one first"))
+        Some(problem.with_note("Set `deleteBeforeReplace: true` to delete the old resource first."))
     }
 
     /// Paths of `ignoreChanges` that would add an element or take one out, or make a parent.
@@ -102,7 +104,8 @@ impl ResourceDecision {
         };
         let problem = |path: String| {
             let message = format!(
-                "`{path}` in ignoreChanges cannot be reset everywhere: elements of a list were added or removed, or what it is in is missing on one side"
+                "ignoreChanges cannot fully ignore `{path}`: list elements were added or removed, or its \
+                 parent is missing on one side"
             );
             Problem::new(Code::ResetInPart, message, None)
         };
@@ -111,7 +114,7 @@ impl ResourceDecision {
 
     /// Overrides for a comparison without a remote side.
     pub fn unused_overrides(&self) -> Vec<Problem> {
-        let message = "overrides are for a comparison with a remote side; without one they are not used";
+        let message = "ignoring `overrides`: it requires a three-way comparison with `remote`";
         let is_any = !self.options.overrides.is_empty();
         is_any.then(|| Problem::new(Code::OverrideUnused, message, None)).into_iter().collect()
     }
@@ -135,9 +138,9 @@ impl ResourceDecision {
         // Containers that words match are looked into again.
         keys.sort();
         keys.dedup();
-        let message = "this key stands again later in the same object; the last one counts";
+        let message = "duplicate key; the last value is used";
         let problem = |key: &NodeId| Problem::new(Code::DuplicateKey, message, document.span(*key));
-        first_of(keys.iter().map(problem), "repeated keys follow.")
+        first_of(keys.iter().map(problem), "duplicate keys are not listed.")
     }
 }
 
@@ -163,25 +166,23 @@ fn malformed(document: &Document) -> Vec<Problem> {
         document.descendants(document.root()).filter(is_signed).filter_map(problem).collect();
     // What is wrong inside something is wrong with that too.
     problems.dedup();
-    first_of(problems.into_iter(), "such values follow.")
+    first_of(problems.into_iter(), "similar problems are not listed.")
 }
 
 /// Why rules could not compare a value.
 fn incomparable_reason(code: Code) -> &'static str {
     match code {
-        Code::KeyNotUnique => "has two elements with one key, so its elements are compared by position",
+        Code::KeyNotUnique => "has two elements with the same key, so its elements are compared by position",
         Code::EmbeddedDuplicateKey => {
-            "holds a document in which a key stands more than once; readers disagree about it, so it is not judged"
+            "cannot be compared: its embedded document has duplicate keys, which parsers handle differently"
         }
         Code::EmbeddedTooLarge => {
-            "holds a document whose aliases make it many times longer than it is written, so it is not judged"
+            "cannot be compared: its embedded document exceeds the alias expansion limit"
         }
         Code::EmbeddedEntities => {
-            "holds an XML document that declares entities; they are not expanded, so it is not judged"
+            "cannot be compared: its embedded XML declares entities, which are not expanded"
         }
-        Code::TooManyToMatch => {
-            "has too many elements to be matched with one another; those left over are compared by position"
-        }
-        _ => "cannot be judged",
+        Code::TooManyToMatch => "has too many elements to match; the remaining ones are compared by position",
+        _ => "cannot be compared",
     }
 }

@@ -39,12 +39,14 @@ pub fn state_problems(decision: &ResourceDecision, three_way: Option<&ThreeWay>)
         (
             Code::StateMissing,
             unknown,
-            "is not in the state, and the service has what the program asks for: the state may have been written before there was such a property",
+            "is not in state, but the remote value matches the configuration; the state may predate this \
+             property",
         ),
         (
             Code::StateRetyped,
             retyped,
-            "has another type in the state, and the service has what the program asks for: the state may have been written by an older version",
+            "has a different type in state, but the remote value matches the configuration; an older version \
+             may have written the state",
         ),
     ];
     for (code, contexts, what) in groups.iter().filter(|(_, contexts, _)| !contexts.is_empty()) {
@@ -74,7 +76,7 @@ fn renamed(decision: &ResourceDecision) -> Vec<(SiteContext<'_>, SiteContext<'_>
 
 fn renamed_problem((gone, added): &(SiteContext, SiteContext)) -> Problem {
     let message = format!(
-        "`{}` of the state has the value of `{}` in the program, and each side has only the one: the state may have been written when it had another name",
+        "`{}` in state has the same value as `{}` in the configuration; the property may have been renamed",
         gone.path(),
         added.path()
     );

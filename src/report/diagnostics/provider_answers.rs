@@ -15,7 +15,7 @@ use json_diff::pulumi_value;
 use std::rc::Rc;
 
 /// What is said of problems that are not listed.
-const MORE: &str = "of the same sort follow.";
+const MORE: &str = "similar problems are not listed.";
 
 /// What the provider answered.
 #[derive(Default)]
@@ -44,7 +44,7 @@ impl ProviderAnswers {
         let update_outputs = answers.document(update_outputs, Input::UpdateOutputs, limits);
         let is_map = |document: &Document| document.kind(document.root()) == NodeKind::Map;
         if let Some(document) = update_outputs.as_ref().filter(|document| !is_map(document)) {
-            let message = "what an update returned must be an object; it is not used";
+            let message = "ignoring the update outputs: expected an object";
             let problem = Problem::new(Code::OutsShape, message, document.span(document.root()));
             answers.read_problems.push(diagnostic(problem, Input::UpdateOutputs, &document.line_index()));
         }

@@ -20,7 +20,7 @@ pub struct ProviderDiffCheck<'a> {
 fn action_name(action: Action) -> &'static str {
     match action {
         Action::NoOp => "no change",
-        _ => "an update in place",
+        _ => "an in-place update",
     }
 }
 
@@ -29,8 +29,10 @@ impl ProviderDiffCheck<'_> {
         let ProviderDiffCheck { response, documents, decision, .. } = *self;
         if let Some((action, _)) = documents.lifecycle() {
             let what = if action == Action::Create { "created" } else { "deleted" };
-            let message =
-                format!("the resource is {what}, so the engine calls no Diff, and this answer is not used");
+            let message = format!(
+                "ignoring the Diff response: the engine does not call Diff for a resource that is \
+                    being {what}"
+            );
             return vec![Problem::new(Code::AnswerUnused, message, None)];
         }
         let mut problems = self.action_problems();
@@ -42,19 +44,21 @@ impl ProviderDiffCheck<'_> {
             let property = top_level_name(&name.text);
             if !self.is_input(property) {
                 let message = format!(
-                    "the provider's Diff replaces for `{property}`, which the program does not set: nobody finds that reason in their inputs"
+                    "Diff requests replacement for `{property}`, which is not an input, so users cannot find \
+                     the cause in their configuration"
                 );
                 say(Code::ReplacesNoInput, message, name);
             } else if !surviving.iter().any(|surviving| surviving == property) {
                 let message = format!(
-                    "the provider's Diff replaces for `{property}`, which is the same on both sides by the rules in force: the provider compares it in another way"
+                    "Diff requests replacement for `{property}`, but its values are equivalent under the \
+                     rules; the provider compares them differently"
                 );
                 say(Code::ReplacesUnchanged, message, name);
             }
         }
         for name in response.stables.iter().filter(|name| surviving.contains(&name.text)) {
             let message = format!(
-                "the provider's Diff promises that `{}` stays the same, and it changes: what uses it was planned with the old value",
+                "Diff declares `{}` stable, but it changes; dependents were planned with the old value",
                 name.text
             );
             say(Code::StableChanged, message, name);
@@ -77,47 +81,49 @@ impl ProviderDiffCheck<'_> {
         if result.changes == DiffChanges::None && !real.is_empty() {
             say(
                 Code::UpdateSkipped,
-                format!(
-                    "the provider's Diff says that nothing changes, but {names} {differ}: the update is skipped, and nobody is told"
-                ),
+                format!("Diff reports no changes, but {names} {differ}; the update is silently skipped"),
             );
         }
         match (result.changes, stated.map(|stated| stated.action)) {
             (DiffChanges::None, _) if result.replaces() => say(
                 Code::ReplacesInVain,
-                "the provider's Diff says what to replace for, but also that nothing changes: nothing is replaced".to_owned(),
+                "Diff sets `replaces` but reports no changes, so the resource is not replaced".to_owned(),
             ),
             (DiffChanges::Unknown, None) if result.replaces() => say(
                 Code::ReplacesInVain,
-                "the provider's Diff says what to replace for, but not whether anything changes: the engine replaces only if the old inputs differ from the new ones".to_owned(),
+                "Diff sets `replaces` but omits `changes`, so the resource is replaced only if its inputs \
+                 differ"
+                    .to_owned(),
             ),
             (DiffChanges::Unknown, Some(Action::NoOp)) if result.replaces() => say(
                 Code::ReplacesInVain,
-                "the provider's Diff says what to replace for, but not whether anything changes, and the inputs are the same: nothing is replaced".to_owned(),
+                "Diff sets `replaces` but omits `changes`, and the inputs are unchanged, so the resource is \
+                 not replaced"
+                    .to_owned(),
             ),
             _ => {}
         }
         if result.delete_before_replace && !result.replaces() {
             say(
                 Code::DeleteBeforeReplaceInVain,
-                "deleteBeforeReplace has no effect: the provider's Diff asks for no replacement".to_owned(),
+                "deleteBeforeReplace has no effect because Diff does not request a replacement".to_owned(),
             );
         }
         match stated.map(|stated| stated.action) {
             Some(Action::Replace) if verdict.action != Action::Replace => say(
                 Code::StatedIsMore,
                 format!(
-                    "the engine replaces the resource because the provider's Diff says so; by the values and the rules in force it would be {}",
+                    "Diff requests a replacement, but the values and rules call for {}",
                     action_name(verdict.action)
                 ),
             ),
             Some(Action::Update) if verdict.action == Action::Replace => say(
                 Code::StatedIsLess,
-                "the engine updates the resource in place because the provider's Diff says so; by the rules in force it would be a replacement".to_owned(),
+                "Diff requests an in-place update, but the rules require a replacement".to_owned(),
             ),
             Some(Action::Update) if verdict.action == Action::NoOp => say(
                 Code::StatedIsMore,
-                "the engine updates the resource because the provider's Diff says that something changes; by the values and the rules in force nothing does".to_owned(),
+                "Diff requests an update, but there are no effective changes under the rules".to_owned(),
             ),
             _ => {}
         }

@@ -36,7 +36,7 @@ fn lost_outputs(
     let lost = recorded.iter().filter(|name| !returned.contains(*name) && !asked.contains(*name));
     let problem = |name| {
         let message = format!(
-            "`{name}` is in the state and was not returned: it is gone from the state, and resources that use it get no value"
+            "Update did not return `{name}`, so it is removed from state and dependents receive no value"
         );
         Problem::new(Code::OutputLost, message, None)
     };
@@ -59,12 +59,13 @@ fn returned_differences(
     let problem = |name| {
         if returned.contains(&name) {
             let message = format!(
-                "the update returned another value of `{name}` than the program sets: the next preview shows it as changed"
+                "Update returned a value for `{name}` that differs from its input, so the next preview will \
+                 show a change"
             );
             return Problem::new(Code::OutputDiffers, message, None);
         }
         let message =
-            format!("`{name}` is set by the program and was not returned: every preview shows it as new");
+            format!("Update did not return the input `{name}`, so every preview will show it as added");
         Problem::new(Code::OutputLost, message, None)
     };
     next.properties(SiteDecision::is_real).into_iter().map(problem).collect()
@@ -86,7 +87,7 @@ fn changed_stables(
         stables.filter(|name| returned.contains(name) && changed.contains(name)).collect();
     let problem = |name| {
         let message = format!(
-            "`{name}` is called stable, and the update returned another value: what uses it was planned with the old one"
+            "Update changed `{name}`, which is declared stable; dependents were planned with the old value"
         );
         Problem::new(Code::StableChanged, message, None)
     };

@@ -406,7 +406,7 @@ fn settlement(kind: SettledBy, resolved: &ResolvedRules) -> Settlement {
         (SettledBy::Scope, _, Some((rule, _))) => rule_text(rule, Family::Scope),
         (SettledBy::Option, ..) => "ignoreChanges".to_owned(),
         (SettledBy::BuiltIn, ..) => "equal without any rule".to_owned(),
-        _ => "the rules for what is inside".to_owned(),
+        _ => "rules for nested properties".to_owned(),
     };
     Settlement { kind, text }
 }

@@ -45,12 +45,13 @@ fn finding(decision: &ResourceDecision, documents: &Documents, path: &Path, forc
         |(document, node): (&Rc<Document>, Option<NodeId>)| node.map(|node| shown(document, node, masked));
     let [old, new] = sides.map(shown);
     let name = path.to_string();
-    let price = if forces_replace { " Forces the replacement." } else { "" };
+    let price = if forces_replace { " Forces replacement." } else { "" };
     let message = match cause {
-        Cause::WriteOnly => format!("`{name}` changes, says the plan, which does not hold its value.{price}"),
-        Cause::Masked => format!("`{name}` changes; it is masked.{price}"),
+        Cause::WriteOnly => format!("`{name}` is marked as changed, but the plan omits its value.{price}"),
+        Cause::Masked => format!("`{name}` changes (sensitive value).{price}"),
         _ => format!(
-            "`{name}` changes, says the plan, in which both sides are the same: the tool compares more than a plan holds, such as whether a list is a set.{price}"
+            "`{name}` is marked as changed, but both values look identical. The difference may be one that \
+             the plan does not record, such as list versus set.{price}"
         ),
     };
     Finding {

@@ -209,31 +209,33 @@ fn sentence(
     let value = |text: Option<String>| text.unwrap_or_else(|| "missing".to_owned());
     let reason = decision.reason.as_deref().unwrap_or_default();
     let meaning = match (decision.step, decision.action) {
-        (PolicyStep::AlreadySet, _) if new.is_none() => "; it is gone there already".to_owned(),
-        (PolicyStep::AlreadySet, _) => "; the service has it already".to_owned(),
-        (PolicyStep::Empty, _) => "; an empty value counts as none".to_owned(),
-        (PolicyStep::BackendDefault, _) => "; the service filled it in".to_owned(),
-        (PolicyStep::MissingInRemote, _) => "; the service never returns it".to_owned(),
-        (PolicyStep::SameByWords, _) => format!("; by `{reason}` the last two are one"),
+        (PolicyStep::AlreadySet, _) if new.is_none() => "; it is already absent remotely".to_owned(),
+        (PolicyStep::AlreadySet, _) => "; the remote value already matches".to_owned(),
+        (PolicyStep::Empty, _) => "; an empty value is treated as unset".to_owned(),
+        (PolicyStep::BackendDefault, _) => "; the cloud API set a default".to_owned(),
+        (PolicyStep::MissingInRemote, _) => "; the cloud API never returns it".to_owned(),
+        (PolicyStep::SameByWords, _) => format!("; the last two are equivalent under `{reason}`"),
         (PolicyStep::Override, action) => {
-            because(&format!("; an override makes it {}", action.as_str()), reason)
+            because(&format!("; an override sets the action to {}", action.as_str()), reason)
         }
-        (PolicyStep::Stated, FieldAction::Skip) => because("; nothing is done about that", reason),
-        (_, FieldAction::Skip) => because("; a rule keeps that out", reason),
-        (_, FieldAction::Recreate) => because(". That replaces the resource", reason),
-        (_, FieldAction::UpdateId) => because(". That gives the resource another id", reason),
-        _ if class == Classification::Masked => "; what is masked cannot be compared here".to_owned(),
-        _ if class == Classification::Unknown => "; what is not known yet may turn out the same".to_owned(),
+        (PolicyStep::Stated, FieldAction::Skip) => because("; no action is planned", reason),
+        (_, FieldAction::Skip) => because("; a rule ignores the difference", reason),
+        (_, FieldAction::Recreate) => because(". Forces replacement", reason),
+        (_, FieldAction::UpdateId) => because(". This changes the resource's ID", reason),
+        _ if class == Classification::Masked => "; redacted values cannot be compared".to_owned(),
+        _ if class == Classification::Unknown => {
+            "; the value is known only after apply and may be unchanged".to_owned()
+        }
         _ => match side {
-            ChangedBy::Local => ". The program changed it".to_owned(),
-            ChangedBy::Remote => ". It was changed there, and the program sets it back".to_owned(),
-            ChangedBy::Both => ". Both the program and the service changed it".to_owned(),
+            ChangedBy::Local => ". The configuration changed".to_owned(),
+            ChangedBy::Remote => ". It drifted, and applying the configuration reverts it".to_owned(),
+            ChangedBy::Both => ". The configuration changed and the remote value drifted".to_owned(),
         },
     };
     let path = difference.path.to_string();
-    let whole = if path.is_empty() { "The whole document".to_owned() } else { format!("`{path}`") };
+    let whole = if path.is_empty() { "The document".to_owned() } else { format!("`{path}`") };
     format!(
-        "{whole} is {} in the state, {} in your program and {} at the service{meaning}.",
+        "{whole} is {} in state, {} in the configuration and {} remotely{meaning}.",
         value(old),
         value(new),
         value(remote)

@@ -36,7 +36,7 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
     let old = side(builder, "old");
     let old_is = pair.get("oldIs").map_or("\"inputs\"", Cursor::json);
     if !["\"inputs\"", "\"state\""].contains(&old_is) {
-        let message = "`oldIs` is neither \"inputs\" nor \"state\"; old is taken for inputs";
+        let message = "`oldIs` must be \"inputs\" or \"state\"; assuming \"inputs\"";
         builder.report(Code::PlanEntry, message, pair.span_of("oldIs"));
     }
     let is_state = old_is == "\"state\"";

@@ -29,7 +29,7 @@ impl PrintedDiff {
         let mut builder = PlanBuilder::new(&source, Span::default(), Limits::default());
         if unread > 0 {
             let lines = if unread == 1 { "one line".to_owned() } else { format!("{unread} lines") };
-            let message = format!("the values in {lines} cannot be read");
+            let message = format!("cannot parse the values in {lines}");
             builder.report(Code::PlanEntry, message, None);
         }
         builder.problems.extend((syntax != Syntax::Json).then(|| syntax.note(false)));

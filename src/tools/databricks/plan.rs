@@ -42,7 +42,7 @@ fn read_document(builder: &mut PlanBuilder, top: Cursor) {
     if let Some(version) =
         top.get("plan_version").and_then(Cursor::written).filter(|version| version != VERSION)
     {
-        let message = format!("the plan has version {version}; it is read as version {VERSION}");
+        let message = format!("unsupported plan version {version}; reading it as version {VERSION}");
         builder.report(Code::PlanVersion, message, top.span_of("plan_version"));
     }
     let entries = if is_entry(top) {
@@ -55,7 +55,7 @@ fn read_document(builder: &mut PlanBuilder, top: Cursor) {
     };
     for (key, entry) in entries {
         if !entry.is_map() {
-            let message = format!("`{key}` says nothing of what is done; it is left out");
+            let message = format!("skipping `{key}`: it has no action");
             builder.report(Code::PlanEntry, message, entry.span());
             continue;
         }
@@ -71,7 +71,7 @@ fn resource_change(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> Resou
     let action = entry.text_of("action").unwrap_or_default();
     let known = ACTIONS.iter().find(|(name, _)| *name == action);
     if known.is_none() {
-        let message = format!("`{key}` has an action that is not known; its changes decide");
+        let message = format!("`{key}` has an unknown action; inferring one from its changes");
         builder.report(Code::PlanEntry, message, entry.span());
     }
     let stated = known.map(|(_, action)| {
@@ -145,17 +145,13 @@ fn changes(builder: &mut PlanBuilder, key: &str, span: Option<Span>) -> (Vec<Sta
     let root = Cursor::root(&document);
     let mut is_open = !root.is_map();
     if is_open {
-        builder.report(
-            Code::PlanEntry,
-            format!("the changes of `{key}` are no object; they are left out"),
-            span,
-        );
+        builder.report(Code::PlanEntry, format!("skipping the changes of `{key}`: expected an object"), span);
     }
     let mut changes = Vec::new();
     for (text, change) in root.members() {
         let path = databricks_path(&text).ok().filter(|_| change.is_map());
         let Some(path) = path else {
-            let message = format!("what `{key}` says of `{text}` is no change of a path; it is left out");
+            let message = format!("skipping `{text}` in `{key}`: invalid path or change");
             builder.report(Code::PlanEntry, message, change.span());
             is_open = true;
             continue;

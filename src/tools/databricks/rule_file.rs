@@ -47,7 +47,7 @@ pub fn read(reader: &mut RuleFileReader, text: &str) {
     match document.member(root, "resources") {
         Some(resources) if document.kind(resources) == NodeKind::Map => {
             for member in document.members(root).filter(|member| member.value != resources) {
-                let message = format!("`{}` beside resources is not known", document.text(member.key));
+                let message = format!("unknown top-level key `{}`", document.text(member.key));
                 reader.report(Code::RuleFileKey, message);
             }
             for member in document.members(resources) {
@@ -56,7 +56,10 @@ pub fn read(reader: &mut RuleFileReader, text: &str) {
             }
         }
         Some(_) => {
-            reader.report(Code::RuleFileKey, "resources must be an object from types to rules".to_owned());
+            reader.report(
+                Code::RuleFileKey,
+                "`resources` must be an object that maps types to rules".to_owned(),
+            );
         }
         None => resource(reader, crate::rules::ANY_TYPE, root, comments_of("")),
     }
@@ -68,16 +71,16 @@ fn resource(reader: &mut RuleFileReader, r#type: &str, rules: NodeId, comments: 
         return;
     }
     if document.kind(rules) != NodeKind::Map {
-        return reader.report(Code::RuleFileKey, format!("the rules of `{type}` must be an object"));
+        return reader.report(Code::RuleFileKey, format!("the rules for `{type}` must be an object"));
     }
     for member in document.members(rules) {
         let name = document.text(member.key);
         let Some((_, becomes)) = CATEGORIES.iter().find(|(known, _)| *known == name) else {
-            reader.report(Code::RuleFileKey, format!("`{name}` of `{type}` is not known; it is not used"));
+            reader.report(Code::RuleFileKey, format!("ignoring unknown key `{name}` in `{type}`"));
             continue;
         };
         if !matches!(document.kind(member.value), NodeKind::List | NodeKind::Null) {
-            reader.report(Code::RuleShape, format!("`{name}` of `{type}` must be a list of fields"));
+            reader.report(Code::RuleShape, format!("`{name}` in `{type}` must be a list of fields"));
             continue;
         }
         for (index, item) in document.elements(member.value).enumerate() {
@@ -113,7 +116,7 @@ fn item(
             );
             return reader.report(
                 if is_critical { Code::PathSyntax } else { Code::RuleFilePart },
-                format!("an item of `{category}` of `{type}` names no field: it matches nothing"),
+                format!("an entry in `{category}` of `{type}` has no field, so it matches nothing"),
             );
         }
         Some(field) => match pattern(field) {
@@ -149,7 +152,8 @@ fn item(
             let is_scalar = |value: &NodeId| !matches!(document.kind(*value), NodeKind::List | NodeKind::Map);
             if !values.iter().all(is_scalar) {
                 let message = format!(
-                    "a value of `{category}` of `{type}` at `{pattern}` is a list or an object; it is not used"
+                    "ignoring a value for `{pattern}` in `{category}` of `{type}`: lists and objects are not \
+                     supported"
                 );
                 reader.report(Code::RuleFilePart, message);
             }
@@ -203,12 +207,12 @@ fn pattern(text: &str) -> Result<Path, &'static str> {
             continue;
         }
         if !steps.is_empty() && dotted.len() == rest.len() {
-            return Err("has something after a bracket that is no dot");
+            return Err("expected a dot after the bracket");
         }
         let end = dotted.find(['.', '[']).unwrap_or(dotted.len());
         let (field, after) = dotted.split_at(end);
         if field.is_empty() || field.contains([',', '"', '`', ']', '\'', ' ', '{', '}']) {
-            return Err("is no path");
+            return Err("invalid path");
         }
         steps.push(if field == "*" { Step::Any } else { Step::Key(field.to_owned()) });
         rest = after;
@@ -228,17 +232,17 @@ fn bracket(inner: &str) -> Result<(Step, &str), &'static str> {
             _ if key.split('.').any(|part| part == "*") => Step::KeyLike(parts_between_stars(&key)),
             _ => Step::Key(key),
         };
-        return after.strip_prefix(']').map(|after| (step, after)).ok_or("has a bracket that is not closed");
+        return after.strip_prefix(']').map(|after| (step, after)).ok_or("missing closing bracket");
     }
-    let end = inner.find([']', '=']).ok_or("has a bracket that is not closed")?;
+    let end = inner.find([']', '=']).ok_or("missing closing bracket")?;
     let (name, after) = inner.split_at(end);
     if let Some(value) = after.strip_prefix("='") {
         let (value, after) = quoted_text(value)?;
-        let after = after.strip_prefix(']').ok_or("has a bracket that is not closed")?;
+        let after = after.strip_prefix(']').ok_or("missing closing bracket")?;
         return Ok((Step::Match(vec![(name.to_owned(), Literal::Text(value))]), after));
     }
-    let after = after.strip_prefix(']').ok_or("is no path")?;
-    let index = name.parse().map_err(|_| "is no path")?;
+    let after = after.strip_prefix(']').ok_or("invalid path")?;
+    let index = name.parse().map_err(|_| "invalid path")?;
     Ok((Step::Index(index), after))
 }
 
@@ -262,7 +266,7 @@ fn quoted_text(text: &str) -> Result<(String, &str), &'static str> {
     let mut content = String::new();
     let mut rest = text;
     loop {
-        let (part, after) = rest.split_once('\'').ok_or("has a quote that is not closed")?;
+        let (part, after) = rest.split_once('\'').ok_or("missing closing quote")?;
         content.push_str(part);
         match after.strip_prefix('\'') {
             Some(after) => {
@@ -292,10 +296,10 @@ mod tests {
             ("properties['a.*']", Ok("properties[\"a.*\"]")),
             ("properties['*.x*.b']", Ok("properties[\"*.x\\*.b\"]")),
             ("properties['x*']", Ok("properties[\"x\\*\"]")),
-            ("a[", Err("has a bracket that is not closed")),
-            ("a['b", Err("has a quote that is not closed")),
-            ("a b", Err("is no path")),
-            ("a[0]b", Err("has something after a bracket that is no dot")),
+            ("a[", Err("missing closing bracket")),
+            ("a['b", Err("missing closing quote")),
+            ("a b", Err("invalid path")),
+            ("a[0]b", Err("expected a dot after the bracket")),
         ];
         for (text, expected) in table {
             let found = pattern(text).map(|path| path.to_string());

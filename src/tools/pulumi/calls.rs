@@ -91,14 +91,10 @@ impl<'d> Call<'d> {
         let method = ProviderMethod::ALL.iter().find(|method| name.eq_ignore_ascii_case(method.as_str()))?;
         let call = Call { method: *method, line };
         let Some(urn) = call.asked("urn").and_then(Cursor::text) else {
-            builder.report(
-                Code::PlanEntry,
-                format!("a call of {name} has no URN; it is left out"),
-                line.span(),
-            );
+            builder.report(Code::PlanEntry, format!("skipping a call to {name} without a URN"), line.span());
             return None;
         };
-        builder.is_whole(line, &format!("a call about `{urn}`")).then_some((urn, call))
+        builder.is_whole(line, &format!("a call for `{urn}`")).then_some((urn, call))
     }
 
     /// A member of the request.

@@ -23,7 +23,7 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     // Every stream ends with this event; one that was broken off has no summary before it.
     let has = |name| events().any(|event| event.has(name));
     if has("cancelEvent") && !has("summaryEvent") {
-        let message = "the run was broken off: the plan holds only what was planned before that";
+        let message = "the run was interrupted, so changes may be missing";
         builder.report(Code::PlanIncomplete, message, None);
     } else if errors == 0 && is_truncated(events()) {
         let message = "the event stream is truncated: a run has no summary event, so changes may be missing";
@@ -83,7 +83,7 @@ fn events_in(document: Cursor) -> Vec<Cursor> {
 fn step(builder: &mut PlanBuilder, event: Cursor, name: &str) -> Option<PreviewStep> {
     let payload = event.get(name)?;
     let Some(metadata) = payload.get("metadata") else {
-        builder.report(Code::PlanEntry, "an event says nothing of its step; it is left out", payload.span());
+        builder.report(Code::PlanEntry, "skipping an event without step metadata", payload.span());
         return None;
     };
     PreviewStep::read(builder, metadata, Spelling::Events)

@@ -21,14 +21,14 @@ use std::rc::Rc;
 pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let resources = ResourceCalls::all(builder, roots);
     if resources.is_empty() {
-        let message = "the log has no call about a resource: no provider was asked anything";
+        let message = "the provider log contains no resource calls";
         builder.report(Code::PlanIncomplete, message, None);
     } else if resources.iter().any(is_unfinished) || is_program_running(roots) {
         let message = "the provider log ends in the middle of a run, so changes may be missing";
         builder.report(Code::PlanIncomplete, message, None);
     }
     if resources.iter().any(|resource| is_asked_again(resource)) {
-        let message = "providers were asked more than once about the same resource; the last answer counts";
+        let message = "the log contains repeated calls for the same resource; the last response is used";
         builder.report(Code::PlanSeveral, message, None);
     }
     for resource in &resources {

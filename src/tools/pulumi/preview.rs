@@ -58,7 +58,7 @@ fn refresh_deletions(steps: &[PreviewStep], digest: Cursor) -> BTreeSet<usize> {
 pub fn incomplete(builder: &mut PlanBuilder, errors: usize) {
     if errors > 0 {
         let errors = if errors == 1 { "an error".to_owned() } else { format!("{errors} errors") };
-        let message = format!("the run reported {errors}: the plan holds only what was planned all the same");
+        let message = format!("the run reported {errors}, so changes may be missing");
         builder.report(Code::PlanIncomplete, message, None);
     }
 }

@@ -57,9 +57,7 @@ pub fn read(reader: &mut RuleFileReader) {
             }
         }
         if is_cut {
-            let message = format!(
-                "`{type}` has types that hold themselves, or too many inside one another; that part of them is left out"
-            );
+            let message = format!("skipping recursive or deeply nested types in `{type}`");
             reader.report(Code::RuleFilePart, message);
         }
     }
@@ -76,7 +74,8 @@ fn left_out(reader: &mut RuleFileReader, r#type: &str, resource: NodeId) {
         let count = document.members(inputs).filter(says).count();
         if count > 0 {
             let message = format!(
-                "`{name}` of {count} input{} of `{type}` is no rule: the SDK writes it into the values that are compared",
+                "no rule is needed for `{name}` on {count} input{} of `{type}`: the SDK fills in the value \
+                 before comparison",
                 if count == 1 { "" } else { "s" }
             );
             reader.report(Code::RuleFilePart, message);

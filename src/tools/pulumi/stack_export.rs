@@ -77,7 +77,7 @@ fn version(builder: &mut PlanBuilder, export: Cursor) {
     let version = export.get("version").and_then(Cursor::written);
     if let Some(version) = version.filter(|version| !VERSIONS.contains(&version.as_str())) {
         let message =
-            format!("the state has version {version}; it is read as version 4, and what is new in it is not");
+            format!("unsupported state version {version}; reading it as version 4 and ignoring newer fields");
         builder.report(Code::PlanVersion, message, None);
     }
 }
@@ -103,7 +103,7 @@ fn resources<'d>(builder: &mut PlanBuilder, deployment: Cursor<'d>) -> Vec<State
     for entry in deployment.elements_of("resources") {
         match entry.text_of("urn") {
             Some(urn) => resources.push(StateResource { entry, urn, deposed_id: deposed_id(entry) }),
-            None => builder.report(Code::PlanEntry, "a resource has no URN; it is left out", None),
+            None => builder.report(Code::PlanEntry, "skipping a resource without a URN", None),
         }
     }
     resources
@@ -211,8 +211,7 @@ fn check_outputs(builder: &mut PlanBuilder, urn: &str, outputs: &SideSpans) {
         let Some(problem) = span.and_then(|span| builder.damage_in(span)) else { continue };
         // The search for secret outputs may have met it.
         builder.problems.pop_if(|last| *last == problem);
-        let message =
-            format!("the outputs of `{urn}` in the {side} state cannot be read: {}", problem.message);
+        let message = format!("cannot read the outputs of `{urn}` in the {side} state: {}", problem.message);
         let span = problem.span.filter(|span| builder.source.has(*span));
         builder.problems.push(Problem { message, span, ..problem });
     }

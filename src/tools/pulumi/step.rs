@@ -103,10 +103,10 @@ impl PreviewStep {
             return None;
         }
         let Some(urn) = step.text_of("urn") else {
-            builder.report(Code::PlanEntry, "a step has no URN; it is left out", step.span());
+            builder.report(Code::PlanEntry, "skipping a step without a URN", step.span());
             return None;
         };
-        if !builder.is_whole(step, &format!("a step of `{urn}`")) {
+        if !builder.is_whole(step, &format!("a step for `{urn}`")) {
             return None;
         }
         let [old, new] = ["oldState", "newState"].map(|name| {
@@ -238,7 +238,8 @@ impl Steps {
     pub fn push_changes(self, builder: &mut PlanBuilder) {
         for steps in self.by_object(builder.source) {
             if let Some(odd) = steps.iter().find(|step| step.known().is_none()) {
-                let message = format!("`{}` has an op that is not known; its values decide", odd.urn);
+                let message =
+                    format!("`{}` has an unknown operation; inferring the action from its values", odd.urn);
                 builder.report(Code::PlanEntry, message, None);
             }
             let order = order(&steps);

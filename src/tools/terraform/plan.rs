@@ -74,11 +74,7 @@ fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
     }
     for deferred in top.elements_of("deferred_changes") {
         let Some(change) = deferred.get("resource_change") else {
-            builder.report(
-                Code::PlanEntry,
-                "what was put off has no resource; it is left out",
-                deferred.span(),
-            );
+            builder.report(Code::PlanEntry, "skipping a deferred change without a resource", deferred.span());
             continue;
         };
         let change = resource(builder, change, Section::Planned);
@@ -99,7 +95,7 @@ fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
         .map(Cursor::root)
         .filter(|outputs| !outputs.is_map() && outputs.kind() != NodeKind::Null)
     {
-        builder.report(Code::PlanEntry, "`output_changes` is no object; it is left out", no_map.span());
+        builder.report(Code::PlanEntry, "skipping `output_changes`: expected an object", no_map.span());
     }
     for (name, change) in outputs.iter().flat_map(|outputs| Cursor::root(outputs).members()) {
         let entry = ResourceChange::new(&PROFILE, Section::Output, name, "output".to_owned());
@@ -131,24 +127,23 @@ fn version(builder: &mut PlanBuilder, top: Cursor) {
     let is_known = |version: &str| version.starts_with("0.") || version.starts_with("1.");
     if let Some(version) = version.filter(|version| !is_known(version)) {
         let message = format!(
-            "the plan has format version {version}; it is read as version 1, and what is new in it is not"
+            "unsupported plan format version {version}; reading it as version 1 and ignoring newer fields"
         );
         builder.report(Code::PlanVersion, message, top.span_of("format_version"));
     }
     if top.flag("errored") {
-        let message =
-            "planning failed: this plan cannot be applied, and holds only what was planned before that";
+        let message = "planning failed: this plan is incomplete and cannot be applied";
         builder.report(Code::PlanIncomplete, message, top.span_of("errored"));
     }
     let actions = top.elements_of("action_invocations").filter_map(|action| action.text_of("address"));
     let actions: BTreeSet<String> = actions.map(|address| format!("`{address}`")).collect();
     if !actions.is_empty() {
         let actions = actions.into_iter().collect::<Vec<_>>().join(", ");
-        let message = format!("the apply also runs actions, and what these do is not told here: {actions}");
+        let message = format!("the apply also invokes actions, whose effects are not analyzed: {actions}");
         builder.report(Code::PlanActions, message, top.span_of("action_invocations"));
     }
     if is_partial(top) {
-        let message = "the plan is not complete: another run is needed for what was put off or left out";
+        let message = "the plan is partial: deferred or excluded changes require another run";
         builder.report(Code::PlanContinued, message, top.span_of("complete"));
     }
 }
@@ -156,7 +151,7 @@ fn version(builder: &mut PlanBuilder, top: Cursor) {
 fn resource(builder: &mut PlanBuilder, resource: Cursor, section: Section) -> Option<ResourceChange> {
     let address = resource.text_of("address");
     let Some(address) = address else {
-        builder.report(Code::PlanEntry, "a resource has no address; it is left out", resource.span());
+        builder.report(Code::PlanEntry, "skipping a resource without an address", resource.span());
         return None;
     };
     if !builder.is_whole(resource, &format!("`{address}`")) {
@@ -165,7 +160,7 @@ fn resource(builder: &mut PlanBuilder, resource: Cursor, section: Section) -> Op
     let r#type = resource.text_of("type").unwrap_or_else(|| type_in(&address));
     let has_actions = |change: &Cursor| change.elements_of("actions").next().is_some();
     let Some(change) = resource.get("change").filter(has_actions) else {
-        let message = format!("the plan does not say what is done to `{address}`; it is not listed here");
+        let message = format!("skipping `{address}`: it has no planned action");
         builder.report(Code::PlanEntry, message, resource.span());
         return None;
     };
@@ -203,7 +198,8 @@ fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> R
     let known = known.filter(|_| change.elements_of("actions").count() == actions.len());
     let mut reasons = Vec::new();
     if known.is_none() {
-        let message = format!("`{}` has actions that are not known; its values decide", entry.address);
+        let message =
+            format!("`{}` has unknown actions; inferring the action from its values", entry.address);
         builder.report(Code::PlanEntry, message, change.span());
     }
     if actions == ["create", "forget"] || actions == ["forget", "create"] {
@@ -222,8 +218,7 @@ fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> R
     let paths: Vec<Option<Path>> = change.elements_of("replace_paths").map(path).collect();
     let has_unreadable_reason = paths.contains(&None) || change.is_no_list("replace_paths");
     if has_unreadable_reason {
-        let message =
-            format!("what forces the replacement of `{}` cannot be read: a path is no list", entry.address);
+        let message = format!("invalid replace_paths for `{}`: each path must be a list", entry.address);
         builder.report(Code::PlanEntry, message, change.span_of("replace_paths"));
     }
     let is_update = stated.as_ref().is_some_and(|stated| stated.action == Action::Update);

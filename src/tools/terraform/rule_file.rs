@@ -34,7 +34,7 @@ fn below(path: &Path, key: &str, inside: Option<Step>) -> Path {
 fn block(reader: &mut RuleFileReader, r#type: &str, parent: &Path, block: NodeId, depth: u32) {
     let document = reader.document;
     let Some(depth) = depth.checked_sub(1) else {
-        let message = format!("`{type}` has blocks deeper than {DEPTH} levels; they are left out");
+        let message = format!("skipping blocks nested more than {DEPTH} levels deep in `{type}`");
         return reader.report(Code::RuleFilePart, message);
     };
     let attributes = map_member(document, block, "attributes");

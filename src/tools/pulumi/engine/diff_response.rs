@@ -29,7 +29,7 @@ impl DiffResponse {
         let mut reader = ResponseReader { document, problems: Vec::new() };
         let root = document.root();
         if document.kind(root) != NodeKind::Map {
-            reader.expected("an answer to Diff", "an object", root);
+            reader.expected("the Diff response", "an object", root);
             return (DiffResponse::default(), reader.problems);
         }
         let (mut response, mut result) = (DiffResponse::default(), DiffResult::default());
@@ -52,7 +52,8 @@ impl DiffResponse {
                 "action" | "atLeast" | "certainty" | "reasons" | "changesId" if has_changes => {}
                 _ => {
                     let message = format!(
-                        "an answer to Diff has no member `{name}`; it has changes, replaces, stables, deleteBeforeReplace, diffs and detailedDiff"
+                        "unknown Diff response field `{name}`; expected changes, replaces, stables, \
+                         deleteBeforeReplace, diffs or detailedDiff"
                     );
                     reader.problem(message, member.key);
                 }
@@ -93,7 +94,7 @@ impl ResponseReader<'_> {
 
     fn expected(&mut self, what: &str, expected: &str, node: NodeId) {
         self.problem(
-            format!("{what} must be {expected}, so it is not used: what it would ask for is missing here"),
+            format!("{what} must be {expected}; it is ignored, so the verdict may be incomplete"),
             node,
         );
     }
@@ -155,12 +156,12 @@ impl ResponseReader<'_> {
             _ => None,
         };
         if by_path.is_none() {
-            self.expected("detailedDiff", "an object from paths to kinds", value);
+            self.expected("detailedDiff", "an object that maps paths to diff kinds", value);
         }
         let mut entries = Vec::new();
         for (path, entry) in by_path? {
             if document.kind(entry) != NodeKind::Map {
-                self.expected("an entry of detailedDiff", "an object with kind and inputDiff", entry);
+                self.expected("a detailedDiff entry", "an object with kind and inputDiff", entry);
                 continue;
             }
             let of = |name| document.member(entry, name);
@@ -181,10 +182,7 @@ impl ResponseReader<'_> {
         let known = DiffKind::ALL.iter().find(|kind| kind.as_str() == written);
         let known = known.or_else(|| DiffKind::ALL.get(written.parse::<usize>().ok()?));
         if known.is_none() {
-            self.problem(
-                "this kind of difference is not known: it counts as an update, as for the engine".to_owned(),
-                value,
-            );
+            self.problem("unknown diff kind; treating it as an update, as the engine does".to_owned(), value);
         }
         known.copied().unwrap_or(DiffKind::Update)
     }

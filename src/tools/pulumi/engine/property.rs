@@ -375,7 +375,7 @@ impl<'d> PropertyReader<'d> {
     fn value(&self, node: NodeId) -> Result<Property, Problem> {
         let document = self.document;
         let deeper = || {
-            let too_deep = || self.malformed("too many values inside one another", node);
+            let too_deep = || self.malformed("values are nested too deeply", node);
             self.depth.checked_sub(1).ok_or_else(too_deep)
         };
         match document.kind(node) {
@@ -445,7 +445,7 @@ impl<'d> PropertyReader<'d> {
     }
 
     fn secret(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed secret: it needs exactly one of value, ciphertext and plaintext";
+        const WHAT: &str = "malformed secret: expected exactly one of value, ciphertext and plaintext";
         let malformed = || self.malformed(WHAT, map);
         let value = self.document.member(map, "value");
         let ciphertext = self.member_text(map, "ciphertext", WHAT)?;
@@ -466,13 +466,13 @@ impl<'d> PropertyReader<'d> {
     }
 
     fn asset(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed asset: it has at most one of text, path and uri, each a text";
+        const WHAT: &str = "malformed asset: expected at most one of text, path and uri, as a string";
         let text = self.member_text(map, "text", WHAT)?.map(ContentSource::Text);
         self.content(map, text, WHAT).map(Property::Asset)
     }
 
     fn archive(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed archive: it has at most one of assets, path and uri";
+        const WHAT: &str = "malformed archive: expected at most one of assets, path and uri";
         let assets = match self.document.member(map, "assets") {
             Some(assets) if self.document.kind(assets) == NodeKind::Map => {
                 let assets = self.members(assets)?;
@@ -511,7 +511,7 @@ impl<'d> PropertyReader<'d> {
     }
 
     fn reference(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed resource reference: it needs a urn, and its id is a text";
+        const WHAT: &str = "malformed resource reference: urn is required, and id must be a string";
         let urn = self.member_text(map, "urn", WHAT)?.ok_or_else(|| self.malformed(WHAT, map))?;
         let written = self.document.member(map, "id");
         // An old version wrote the id with its Go wrapper.
@@ -531,7 +531,7 @@ impl<'d> PropertyReader<'d> {
     }
 
     fn output(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed output value: secret is true or false, and dependencies are URNs";
+        const WHAT: &str = "malformed output value: secret must be a boolean, and dependencies must be URNs";
         let document = self.document;
         let value = document.member(map, "value").map(|value| self.value(value)).transpose()?;
         let secret = match document.member(map, "secret").map(|node| (node, document.kind(node))) {
@@ -552,14 +552,14 @@ impl<'d> PropertyReader<'d> {
     }
 
     fn bytes(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed byte string: its value is Base64";
+        const WHAT: &str = "malformed byte string: expected Base64";
         let text = self.member_text(map, "value", WHAT)?;
         let bytes = text.and_then(|text| normalize::base64_decoded(&text));
         bytes.map(Property::Bytes).ok_or_else(|| self.malformed(WHAT, map))
     }
 
     fn special_number(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed number: its value is the 16 hexadecimal digits of its bits";
+        const WHAT: &str = "malformed number: expected 16 hexadecimal digits";
         let malformed = || self.malformed(WHAT, map);
         let digits = self.member_text(map, "value", WHAT)?.ok_or_else(malformed)?.to_ascii_lowercase();
         let bits =
