@@ -1,4 +1,4 @@
-//! Rule sets without documents: what is wrong with one, how rule files of other tools read as one, and which words there are.
+//! Validates and converts rule sets, and lists the rule keywords.
 
 use crate::decide::ReadRules;
 use crate::diagnostics::diagnostics;

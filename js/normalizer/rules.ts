@@ -40,7 +40,9 @@ function toldType(types: readonly TypeRules[]): string {
 function onlyType(types: readonly TypeRules[]): string {
   const named = namedTypes(types);
   if (named.length > 1) {
-    throw new TypeError(`the rules cover several types (${named.join(", ")}); pass a comparison to select one`);
+    throw new TypeError(
+      `the rules cover several types (${named.join(", ")}); pass a comparison to select one`,
+    );
   }
   return named[0] ?? ANY_TYPE;
 }

@@ -70,7 +70,12 @@ function openingLines(left: readonly PatternRule[]): string[] {
   ];
   if (left.length === 0) return opening;
   const rules = left.map(({ path, terms }) => withNamedCharacters(`- ${path}: ${listed(terms)}`));
-  return [...opening, "", "These rules are not supported here, so their values are compared strictly:", ...rules];
+  return [
+    ...opening,
+    "",
+    "These rules are not supported here, so their values are compared strictly:",
+    ...rules,
+  ];
 }
 
 const listed = (terms: readonly Term[]) => terms.map(({ written }) => written).join(", ");

@@ -1,4 +1,4 @@
-//! Hashes of files and archives whose content is at hand: all that Pulumi's engine compares of them (upstream:
+//! Hashes inline assets and archives, which the Pulumi engine compares by hash only (upstream:
 //! `asset/asset.go`, `archive/archive.go`).
 
 use sha2::{Digest, Sha256};

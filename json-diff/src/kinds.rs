@@ -1,4 +1,4 @@
-//! The closed enums of a report that this crate speaks in, and positions in a text.
+//! Enums and source positions shared with the report schema.
 
 use serde::{Deserialize, Serialize};
 #[cfg(feature = "typescript")]

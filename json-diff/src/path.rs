@@ -1,6 +1,6 @@
-//! Property paths and patterns of them: parsing, printing and matching.
+//! Parses, prints and matches property paths and patterns.
 //!
-//! Pulumi's grammar (`sdk/go/common/resource/properties_path.go` upstream), here as EBNF:
+//! The grammar extends Pulumi's (`sdk/go/common/resource/properties_path.go`):
 //!
 //! ```text
 //! path    = [ name | bracket ] { "." name | [ "." ] bracket }
@@ -10,11 +10,10 @@
 //! match   = key "=" scalar { "," key "=" scalar }            (ours: an element of a keyed list)
 //! ```
 //!
-//! [`PathSyntax::Engine`] reads and prints exactly as upstream does, its three ambiguities
-//! included: an empty key, a key that ends with a backslash and a literal key `*` do not survive
-//! printing. [`PathSyntax::Own`] is the same grammar made unambiguous: the empty key is `[""]`, and
-//! inside a quoted key `\"`, `\\` and `\*` stand for the character itself. A `*` without a backslash makes
-//! a pattern of the key: it stands for any characters but dots, at the end of the key for any.
+//! [`PathSyntax::Engine`] matches Pulumi exactly, so an empty key, a key that ends with a backslash and a
+//! literal `*` key do not round-trip. [`PathSyntax::Own`] is unambiguous: the empty key is `[""]`, and quoted
+//! keys escape `\"`, `\\` and `\*`. An unescaped `*` matches any characters except dots or, at the end of a
+//! key, any characters at all.
 
 use crate::json::{self, Document, NodeId, NodeKind};
 use std::fmt;

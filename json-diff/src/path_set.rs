@@ -1,4 +1,4 @@
-//! Many patterns at once, as a trie: which of them a path matches, and where in a document they lead.
+//! A trie of path patterns, for matching a path or finding all matches in a document.
 
 use crate::json::{Document, NodeId, NodeKind};
 use crate::path::{Literal, Path, Step, is_like};

@@ -1,6 +1,6 @@
-//! A JSON value → what it stands for in a Pulumi document: a secret, an unknown value, a file, or itself.
+//! Recognizes Pulumi's secrets, unknown values and assets in JSON.
 //!
-//! Special values are objects with a signature key, and whole-text sentinels (upstream:
+//! They are encoded as objects with a signature key or as sentinel strings (upstream:
 //! `sdk/go/common/resource/sig/sig.go`, `plugin/rpc.go`).
 
 use crate::asset_hash::{self, Archive};

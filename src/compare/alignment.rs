@@ -1,5 +1,5 @@
-//! Two lists at a path → how their elements belong together, as a person would see it: by whole values, or by members that
-//! tell them apart. No word says so, and nothing is decided by it; the explanation shows it.
+//! Aligns two lists by equal values or inferred keys. The alignment is used in explanations and does not
+//! affect the verdict.
 
 use super::canonical::{self, canonical_text, key_of};
 use super::differences::Differences;

@@ -1,7 +1,7 @@
-//! Found sites → differences: each site classified by the words in force at its path.
+//! Classifies each structural difference using the rules at its path.
 //!
-//! [`Differences::classify_below`] takes what a walk found; containers whose words match their elements are compared as a
-//! whole, once, in place of the sites inside them.
+//! If a rule changes how a container's elements are matched, [`Differences::classify_below`] compares the
+//! container once as a whole and discards the positional differences inside it.
 
 use super::differences::{Difference, Differences};
 use super::equality::scalars;

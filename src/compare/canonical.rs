@@ -1,4 +1,4 @@
-//! One value → its canonical form: values with equal bytes are equal under the rules that hold for them.
+//! Computes canonical forms. Values with identical canonical bytes are equal under the applicable rules.
 
 use super::scope::is_record;
 use crate::normalize::{self, NormalValue};

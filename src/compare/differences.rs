@@ -1,5 +1,4 @@
-//! The differences of two documents, each with its classification, and the arena that holds their paths, the
-//! documents these lead through and the rules in force there.
+//! Classified differences, and the arena that stores their paths, documents and resolved rules.
 
 use super::equality::{compare, of_one_side};
 use super::option_paths::OptionPaths;

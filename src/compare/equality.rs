@@ -1,4 +1,4 @@
-//! Two values → one [`Equality`]: the same, different, or not to be told yet.
+//! Compares two values, producing an [`Equality`]: equal, different or undetermined.
 
 use json_diff::diff::{DocumentRefs, NodePair, PathTree, find_inside};
 use json_diff::json::{Document, Float, NodeId, NodeKind};

@@ -1,4 +1,4 @@
-//! Lists whose elements are told apart by some of their members, as the word `keyed` says.
+//! Matches list elements by key, for the `keyed` rule.
 
 use super::canonical::{element_state, key_of};
 use super::differences::{Difference, Differences};

@@ -1,4 +1,4 @@
-//! Lists and maps whose elements and members belong together otherwise than by position and key.
+//! Compares lists and maps whose rules override matching by position or exact key.
 
 use super::canonical::{canonical_text, element_state, key_names};
 use super::differences::Differences;

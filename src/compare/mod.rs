@@ -1,18 +1,17 @@
-//! The sites at which two documents differ as they are written → [`Differences`]: what each is by the words of the rules.
+//! Applies rules to structural differences, producing [`Differences`].
 //!
-//! A site is classified where the walk found it, unless words above it say how the containers there belong together
-//! (`set`, `keyed`, `iam-policy`, …). Then these are matched and compared pair by pair, and what is found there takes the
-//! site's place. A text that holds a document opens a [`DocumentPair`](json_diff::diff::DocumentPair) of its own, and paths
-//! lead on through it. What a difference costs is decided later, in `decide`.
+//! Each difference is classified in place, unless a rule on an ancestor (`set`, `keyed`, `iam-policy`, …)
+//! rematches the container's elements. An embedded document gets its own
+//! [`DocumentPair`](json_diff::diff::DocumentPair), and paths continue into it. Actions are assigned later,
+//! in `decide`.
 //!
-//! Three choices shape what comes out:
-//! - An element without a partner in a set or keyed list goes with the new element at its position or, where that one came
-//!   from elsewhere, with the one where that came from, and so on. Whatever the two differ in differs somewhere on the way,
-//!   so these words never make more of a difference than positions do.
-//! - Documents of a known kind are compared in canonical form; if they differ, the differences are looked for in them as they
-//!   are written, so that paths are those of the text.
-//! - `ignoreChanges` excludes sites instead of rewriting the new document, so that positions stay those of the pasted text. A
-//!   list inside which it resets something is compared by position, as Pulumi resets by position before it compares.
+//! - An unmatched element of a set or keyed list is paired with the new element at its index. If that one is
+//!   already matched, the search continues at its old index. As a result, these rules never produce a
+//!   stronger difference than positional comparison.
+//! - Documents in a known format are compared in canonical form, but differences are located in the originals
+//!   so that paths match the input.
+//! - `ignoreChanges` excludes differences instead of rewriting the new document, which preserves source
+//!   positions. An affected list is compared by position, as in Pulumi.
 
 mod alignment;
 mod apply_rules;

@@ -1,4 +1,4 @@
-//! Paths that options name, in the engine's spelling: by position, whatever words match elements.
+//! Matches paths from options. They use Pulumi's syntax and always select list elements by index.
 
 use json_diff::diff::DiffSite;
 use json_diff::kinds::ChangeKind;

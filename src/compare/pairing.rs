@@ -1,4 +1,4 @@
-//! Which elements of two lists belong together when position does not say so.
+//! Pairs the elements of two lists regardless of position.
 
 use json_diff::diff::NodePair;
 use json_diff::json::{self, NodeId};

@@ -1,4 +1,4 @@
-//! What the rules say at each path of a [`PathTree`]: asked of the rules once, when the path is added.
+//! Caches the resolved rules for each path in a [`PathTree`].
 
 use crate::rules::{RuleState, Rules};
 use json_diff::diff::{DocumentPairs, PathId, PathPart, PathTree, SideNode};

@@ -1,4 +1,4 @@
-//! Where in a document the patterns of rules lead, embedded documents included.
+//! Finds the values that rule patterns match, including inside embedded documents.
 
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, Rules, Term, has_equality};

@@ -1,4 +1,4 @@
-//! A found site and the scope words at its path → whether they keep it out of the comparison.
+//! Determines whether scope rules exclude a difference.
 
 use crate::rules::{ResolvedRules, Scope, Term, Word};
 use json_diff::diff::{DiffSite, DocumentPairs, PathTree, Side};

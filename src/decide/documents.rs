@@ -1,4 +1,4 @@
-//! The documents that a decision is about.
+//! The input documents of a decision.
 
 use crate::schema::{Action, LimitOptions};
 use json_diff::diff::DocumentRefs;

@@ -1,7 +1,7 @@
-//! What one difference costs, and what all of them together make of the resource.
+//! Assigns an action to each difference and combines them into the resource's outcome.
 //!
-//! The cost of a container is found where it is compared as one value: the strongest cost in force anywhere inside it counts. An added
-//! block with an `increase-only` number in it is an update, as the number grows from nothing.
+//! A container that is compared as one value takes the strongest cost of anything inside it. Adding a block
+//! with an `increase-only` number counts as an increase, and so as an update.
 
 use crate::compare::{Differences, reach};
 use crate::rules::{Cost, EqualityWord, ResolvedRules, Term, Word};

@@ -1,12 +1,10 @@
-//! Decides: out of documents, rules and what a plan says, an action for every difference and for the whole resource.
+//! Derives actions from documents, rules and plan metadata. Decisions are plain data; `explain` and `report`
+//! add the messages.
 //!
-//! A decision is plain data and holds no sentence. What explains it stands above, in `explain` and `report`.
-//!
-//! - `resource` decides about two documents, `three_way` about three: what was recorded, what the program asks for, and what the service
-//!   has.
-//! - `effect` is what one difference costs, and how they add up.
-//! - `plan_facts` is what a plan says beside the values, `plan_mismatch` where the two disagree.
-//! - `rule_selection` chooses the rules for a resource out of a rule set.
+//! - `resource` compares old and new, and `three_way` adds the remote state.
+//! - `effect` assigns and combines actions.
+//! - `plan_facts` has the plan's metadata, and `plan_mismatch` finds where it contradicts the values.
+//! - `rule_selection` selects the rules for a resource.
 
 mod documents;
 mod effect;

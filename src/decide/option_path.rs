@@ -1,4 +1,4 @@
-//! Property paths among the options.
+//! Parses property paths in options.
 
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::path::{Path, PathSyntax};

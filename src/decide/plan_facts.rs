@@ -1,8 +1,7 @@
-//! What a plan says of a resource beside its values, and the least that follows from it.
+//! A resource's plan metadata, and the minimum action that it implies.
 //!
-//! A plan knows more than it shows: a provider compares things that are in no value. So what a plan says is a minimum under what the
-//! values come to, and a change that it announces is called spurious only where every reason for it is known, can be compared and turns
-//! out to be nothing.
+//! Providers can compare data that the plan omits, so the planned action is a lower bound. A change is
+//! spurious only if every reason for it is known, comparable and equivalent.
 
 use super::effect::insert_sorted;
 use crate::schema::{Action, Certainty, Outcome};

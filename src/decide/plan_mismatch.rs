@@ -1,4 +1,4 @@
-//! Where a plan and the values disagree: paths that the plan names, and at which nothing differs that can be seen.
+//! Finds paths that the plan marks as changed although their visible values are equal.
 
 use super::documents::Documents;
 use super::effect::SiteDecision;

@@ -1,7 +1,6 @@
-//! What one set of rules makes of two documents: a decision for every difference, and the outcome of all.
+//! Decides the action for each difference and the overall outcome of one resource.
 //!
-//! In: documents, rules, options and what a plan says beside the values. Out: plain, immutable data. Findings, suggestions and diagnostics
-//! are functions of it and are made when they are read, since nobody looks at all of them.
+//! The result is immutable data, from which findings, suggestions and diagnostics are computed on demand.
 
 use super::documents::Documents;
 use super::effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, insert_sorted};

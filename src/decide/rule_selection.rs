@@ -1,4 +1,4 @@
-//! Which rules of a rule set apply to a resource: of a pair of documents by its type, of a plan by address and type.
+//! Selects a resource's rules by type and, in a plan, by address.
 
 use crate::diagnostics::{diagnostics, first_of, listed};
 use crate::rules::{ANY_TYPE, Cost, Flag, Rule, RuleSet, Rules, Scope, Term, Word, check};

@@ -1,4 +1,4 @@
-//! Why two values differ: one of a closed list of causes, found from the values and the words that settle them.
+//! Classifies the cause of a difference from its values and the normalizers that resolve it.
 
 use super::explanation::RuleSuggestion;
 use crate::decide::SiteContext;

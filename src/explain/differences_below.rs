@@ -1,4 +1,4 @@
-//! Which real differences lie below a path.
+//! Finds the real differences under a path.
 
 use crate::compare::Differences;
 use json_diff::diff::PathId;

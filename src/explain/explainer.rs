@@ -1,4 +1,4 @@
-//! Finds what explains differences: the weakest rule that settles each, and the lists and maps in which many are one difference.
+//! Finds the least permissive rule for each difference, and groups differences that share a cause.
 
 use super::explanation::{Explanation, RuleSuggestion, SiteExplanation};
 use super::masking::Masking;

@@ -1,4 +1,4 @@
-//! What explains the differences of one comparison, as data. Messages and suggestions of the report are made from it.
+//! The explanation data from which messages and suggestions are built.
 
 use super::layout::Layout;
 use crate::compare::ListAlignment;

@@ -1,7 +1,6 @@
-//! Finds the lists and maps in which many differences are one.
+//! Groups the differences in a list or map that share one cause, such as reordering.
 //!
-//! Findings stay positional, since that is what an engine sees and what paths of rules speak of. A group explains them: a list in another
-//! order is one, and its findings are the positions that differ.
+//! The findings themselves stay positional, because engines and rule paths use positions.
 
 use super::differences_below::DifferencesBelow;
 use super::explainer::Explainer;

@@ -1,4 +1,4 @@
-//! Characters that cannot be seen, made visible.
+//! Describes differences in whitespace and invisible characters.
 
 /// What differs between two texts that differ only in blanks, line ends or marks at the end, counted and shown.
 pub fn difference(old: &str, new: &str) -> String {

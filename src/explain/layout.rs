@@ -1,4 +1,4 @@
-//! How two texts of one document are written differently.
+//! Identifies formatting differences between two serializations of a document.
 
 use crate::compare::Differences;
 use json_diff::diff::{DocumentRefs, NodePair};

@@ -1,4 +1,4 @@
-//! Values as they are shown: as written, unless they are or may be secret.
+//! Prepares values for display, redacting those that are or may be sensitive.
 
 use super::secret_texts::SecretTexts;
 use crate::compare::reach;

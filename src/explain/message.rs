@@ -1,6 +1,7 @@
-//! The message of one finding or group: what can be seen of the values, and what it costs.
+//! Builds the message for a finding or group.
 //!
-//! In: what was found out, as `MessageFacts`. Of a value only what may be shown gets in here, so that no message can hold a secret.
+//! Messages must quote only values that `MessageFacts` marks as displayable, so that they never contain a
+//! secret.
 
 use super::assessment::Assessment;
 use super::explanation::{Alignment, GroupExplanation, NestedDiff, RemainingDifference, RuleSuggestion};

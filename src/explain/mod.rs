@@ -1,7 +1,6 @@
-//! Explains differences: the cause of each, a message for it, and the weakest rule that would settle it.
+//! Explains each difference with a cause, a message and a suggested rule.
 //!
-//! In: a decision's differences. Out: an `Explanation` as plain data, and messages made from it. Nothing here decides, and every value that
-//! gets into a message goes through `masking` first.
+//! This stage does not change verdicts. Every value passes through `masking` before it reaches a message.
 
 mod assessment;
 mod cause;

@@ -1,4 +1,4 @@
-//! Values as a sentence quotes them: on one line, and of long ones the part in which they differ.
+//! Formats values for messages: on one line, and truncated around the first difference.
 
 use super::cause::type_name;
 use crate::schema::ShownValue;

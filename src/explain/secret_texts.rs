@@ -1,5 +1,5 @@
-//! Contents of declared secrets: what has one of them elsewhere is secret too, as tools copy values and mark only some of the
-//! copies. They are recognised as they are, in JSON texts, percent-encoded, in Base64, and without the blanks around them.
+//! Detects copies of sensitive values, because tools mark only some of them. Matches verbatim, JSON-escaped,
+//! percent-encoded, Base64 and trimmed copies.
 
 use super::state_secrets::state_secrets;
 use crate::compare::reach;

@@ -1,4 +1,4 @@
-//! The rules that were read from rule files so far, and the rule set that they are written as.
+//! Accumulates converted rules and serializes them as a rule set.
 
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, NodeId, NodeKind};

@@ -1,4 +1,4 @@
-//! Addresses of Terraform, and the instances in them: `module.m["x"].a.b[0]`.
+//! Parses Terraform addresses and instance keys, such as `module.m["x"].a.b[0]`.
 
 use json_diff::json;
 

@@ -1,4 +1,4 @@
-//! The family of absence: what counts as no value at all.
+//! Normalizers for null, empty and missing values.
 
 use crate::normalize::normal_value::NormalValue;
 use json_diff::json::{Document, NodeId, NodeKind};

@@ -1,4 +1,4 @@
-//! How the tests of normal forms are written: as tables.
+//! A helper for table-driven normalizer tests.
 
 /// A text and its form; nothing where it does not convert.
 pub type FormTable<'a> = &'a [(&'a str, Option<&'a str>)];

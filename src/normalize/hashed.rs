@@ -1,4 +1,4 @@
-//! Texts that are kept as their hash.
+//! Compares strings with their stored hashes.
 
 use super::embedded::base64_decoded;
 use json_diff::pulumi_value::Scalar;

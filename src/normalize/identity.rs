@@ -1,4 +1,4 @@
-//! The family of identity: many spellings of the name of one thing.
+//! Normalizers for names and identifiers.
 
 use super::normal_value::NormalValue;
 use super::{numbers, text};

@@ -1,8 +1,8 @@
-//! Two values and the equality words of their path → whether the words make them one, or what they leave of each.
+//! Applies a path's normalizers to two values.
 //!
-//! Each word is one small function, each family of words a file. A *canonical* word maps one value to its one spelling, and does
-//! nothing the second time; a *relation* compares two. No word calls values equal that differ by a letter or digit in the middle,
-//! but for the exceptions that `tests/core/words.rs` lists.
+//! A *canonical* normalizer maps one value to its canonical form and is idempotent. A *relation* compares two
+//! values. No normalizer ignores an extra letter or digit inside a value, except those listed in
+//! `tests/core/words.rs`.
 
 mod absence;
 mod documents;

@@ -1,4 +1,4 @@
-//! The family of networks: addresses, names and texts that are exchanged there, each in one notation.
+//! Normalizers for network addresses, URLs and DNS values.
 
 use std::fmt::Write as _;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};

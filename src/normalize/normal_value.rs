@@ -1,4 +1,4 @@
-//! Values on their way through the words of their path.
+//! The intermediate value passed between normalizers.
 
 use json_diff::json::{Document, NodeId};
 use json_diff::pulumi_value::Scalar;

@@ -1,4 +1,4 @@
-//! The family of types: one scalar, whether written as a number, a boolean or a text.
+//! Normalizers for type mismatches between numbers, booleans and strings.
 
 use crate::normalize::normal_value::NormalValue;
 use json_diff::json::{Decimal, Float};

@@ -1,4 +1,4 @@
-//! The family of quantities: spans of time, amounts and sizes, each as the exact decimal of one unit.
+//! Normalizers that convert durations, quantities and sizes to exact decimals in a base unit.
 
 use json_diff::json::Decimal;
 

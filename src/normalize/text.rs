@@ -1,4 +1,4 @@
-//! The family of text.
+//! String normalizers.
 
 use super::folding::folded;
 use json_diff::pulumi_value::Scalar;

@@ -1,4 +1,4 @@
-//! Moments and times of the day.
+//! Normalizers for timestamps and times of day.
 
 /// A day of the calendar.
 #[derive(Clone, Copy)]

@@ -1,4 +1,4 @@
-//! Who else is hit because of a resource of a plan.
+//! Finds the resources affected by a change.
 
 use super::cascade::{DependencyGraph, NamedUse, PlanOutcomes};
 use crate::model::{Dependency, ReferenceDetail};

@@ -1,5 +1,4 @@
-//! The dependencies between the resources of a plan, followed both ways: what the outcome of others means for one, what is at the root of
-//! its change.
+//! The plan's dependency graph, used to propagate outcomes and to find the root of a cascade.
 
 use super::resource::{DependencyEffects, ResourceOutcome, documents};
 use super::unchanged_inputs;

@@ -1,7 +1,6 @@
-//! What the engine and a resource's provider said to each other, call by call, as a log has it.
+//! Builds a resource's provider RPC trace from a log.
 //!
-//! Each call is compared as a pair of documents by itself, what the provider got with what it gave, so that rules, masks and secrets hold
-//! here as everywhere.
+//! Each request and response is compared as an ordinary pair of documents, so rules and redaction apply.
 
 use super::ReviewedPlan;
 use super::resource::DependencyEffects;

@@ -1,8 +1,7 @@
-//! Decides about all resources of a plan until none means something else for another one.
+//! Evaluates all resources until their outcomes reach a fixed point.
 //!
-//! A plan's changes follow from one another: a replacement that follows a replacement, a value that is unknown only because what it
-//! refers to changes. Where that change turns out not to happen, neither does this one. So every resource is decided about by itself
-//! first, then again whenever the outcome of one that it uses is another.
+//! A replacement or unknown value may exist only because a dependency changes, and disappears if that change
+//! is spurious. Each resource is evaluated alone first, then again whenever a dependency's outcome changes.
 
 use super::cascade::{DependencyGraph, PlanOutcomes};
 use super::no_op;

@@ -1,4 +1,4 @@
-//! Most resources of a plan have one text on both sides. Their outcome is known without reading it into a tree.
+//! A fast path that skips parsing for resources whose old and new values are byte-identical.
 
 use crate::model::{ChangeValues, Plan, ResourceChange, SideSpans};
 use crate::schema::{Action, Counts, Outcome, Resource};

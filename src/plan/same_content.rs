@@ -1,5 +1,5 @@
-//! Whether two texts hold the same content: in Base64 or not, as documents in another order, with another end. Nothing of them is told,
-//! so that it can be asked of secrets, too.
+//! Checks whether two strings have the same content apart from Base64 encoding, document order or their
+//! ending. It exposes no content, so it is safe for sensitive values.
 
 use crate::normalize::base64_decoded;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};

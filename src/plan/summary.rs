@@ -1,4 +1,4 @@
-//! Counts over the resources of a report.
+//! Computes a report's resource totals.
 
 use crate::schema::{Action, Resource, Summary};
 

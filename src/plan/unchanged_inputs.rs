@@ -1,8 +1,8 @@
-//! Whether an unknown value stays what it was, because it came from a resource that stays.
+//! Determines whether an unknown value will stay the same because its source resource is unchanged.
 //!
-//! A plan says of an unknown property which resources it uses, and not what it will be: the program may refer to another resource than
-//! before, to a local value, or to data that are read later. So something that the other resource gave must be in the old value. A value
-//! that a function made of it stays unknown.
+//! The plan lists an unknown property's dependencies, but the reference itself may have changed. The old
+//! value must therefore contain an output of the source resource. Values derived through functions stay
+//! unknown.
 
 use super::resource;
 use crate::model::{ChangeValues, Dependency, Plan, ReferenceDetail, ResourceChange, StatedChange};

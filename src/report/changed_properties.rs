@@ -1,4 +1,4 @@
-//! The top-level properties that need something done, with both values, for a planner of one's own.
+//! Lists the changed top-level properties with both values, for custom planners.
 
 use super::explained_decision::masking;
 use super::findings::three_way::is_declared;

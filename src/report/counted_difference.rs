@@ -1,4 +1,4 @@
-//! Differences as a person counts them: a list in another order is one, however many places of it differ.
+//! Counts logical differences. A reordered list counts once, however many positions differ.
 
 use super::resource::ReviewedResource;
 use crate::schema::{Cause, ChangeKind, Classification, Finding, Grade, Group, ReallyChanges, Suggestion};

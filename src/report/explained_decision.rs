@@ -1,4 +1,4 @@
-//! A decision with what explains it, and with what may be shown of its values.
+//! Combines a decision with its explanation and redaction settings.
 
 use crate::decide::ResourceDecision;
 use crate::explain::{Explainer, Explanation, Masking, SecretTexts, SideLabels, state_secrets};

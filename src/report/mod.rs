@@ -1,13 +1,10 @@
-//! The report: decisions and what explains them, as the plain data of `schema`.
+//! Converts decisions and explanations to `schema` types, on demand.
 //!
-//! In: a decision about one resource. Out: its findings, the groups that explain many of them at once, suggestions with their outcomes, and
-//! the diagnostics of the inputs. All of them are made when they are read: a large plan has more than anybody looks at.
-//!
-//! - `pair` is a pair of documents, `resource` one resource of either a pair or a plan.
-//! - `explained_decision` joins a decision with what explains it; `findings`, `suggestions` and `unlisted_keys` read it.
-//! - `changed_properties` lists what a planner has to do.
-//! - `counted_difference` is what a person counts and judges: a finding, or a group of them.
-//! - `diagnostics` checks the inputs, `update_body` says what an update would send, `redact` keeps secrets out of names.
+//! - `pair` handles a pair of documents, and `resource` one resource of a pair or plan.
+//! - `explained_decision` feeds `findings`, `suggestions` and `unlisted_keys`.
+//! - `changed_properties` and `update_body` serve custom planners and providers.
+//! - `counted_difference` treats a finding or a group as one difference.
+//! - `diagnostics` checks the inputs, and `redact` removes secrets from names and messages.
 
 mod changed_properties;
 mod counted_difference;

@@ -1,4 +1,4 @@
-//! A pair of documents with the rules for it and what came beside: one resource, and the diagnostics of all inputs.
+//! Evaluates a pair of documents with its rules and optional inputs.
 
 use super::explained_decision::{DisplayContext, ExplainedDecision};
 use super::resource::ReviewedResource;

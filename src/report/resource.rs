@@ -1,4 +1,4 @@
-//! One resource with everything that is decided about it, whether it has two sides or three: the report is read from it piece by piece.
+//! One evaluated resource, from a two-way or three-way comparison.
 
 use super::explained_decision::ExplainedDecision;
 use crate::decide::{Documents, ResourceDecision, StatedChanges, ThreeSides, ThreeWay};

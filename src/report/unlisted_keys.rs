@@ -1,4 +1,4 @@
-//! Keys that are counted and are no findings, listed when they are asked for.
+//! Lists keys that are counted but not reported as findings.
 
 use crate::decide::{Documents, ResourceDecision};
 use crate::schema::{Classification, UnlistedKey, UnlistedKeys, UnlistedKind};

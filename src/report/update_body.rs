@@ -1,4 +1,4 @@
-//! What an update would send: the properties that change, as far as the service takes them.
+//! Computes the properties that an update request would send.
 
 use crate::decide;
 use crate::diagnostics::listed;

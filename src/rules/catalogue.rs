@@ -1,5 +1,5 @@
-//! The catalogue: one row for each word, which feeds the reading of rules, the reference, the schema and
-//! the pickers of the page.
+//! The keyword catalogue, which drives the rule parser, the reference, the JSON Schema and the page's
+//! pickers.
 
 use super::word::{Cost, EqualityWord, Flag, Scope, Word};
 use crate::schema::Cause;

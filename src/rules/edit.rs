@@ -1,5 +1,5 @@
-//! Changes of a rule set's text. Only what a change is about is written anew: order, layout, unknown types and words, and
-//! keys of every kind stay as they are. What is written comes out of another rule set's text, as it stands there.
+//! Edits a rule set as text, preserving order, formatting and unrecognized entries. Inserted rules are copied
+//! verbatim from their source.
 
 use super::catalogue::{self, CatalogueEntry};
 use super::parse::sections;

@@ -1,4 +1,4 @@
-//! The rules of a type → what is wrong with them, whatever they are used for.
+//! Detects mistakes in rules, independently of any input.
 
 use super::parse::Rule;
 use super::resolve::Rules;

@@ -1,11 +1,11 @@
-//! The text of a rule set → for each path of a resource, the words that apply there.
+//! Parses rule sets and resolves the keywords for each path.
 //!
-//! A rule set is a JSON object: resource type → path pattern → word or list of words. For each family of words separately the
-//! most specific pattern wins: the longest; of equally long ones the one that is first more specific, step by step (a name before
-//! `[*]` before `*`); then the exact type before `*`. Cost, scope and flags hold for everything below a path as well, equality
-//! words at the path alone. Only `secret` adds up: no more specific rule takes it back.
+//! A rule set maps resource types to path patterns, and patterns to keywords. In each keyword family, the
+//! longest pattern wins. Ties go to the first more specific segment (a name, then `[*]`, then `*`), then to
+//! an exact type over `*`. Cost, scope and flag keywords are inherited by nested paths; normalizers are not.
+//! `secret` can never be overridden.
 //!
-//! Rules are edited as text ([`with_words`], [`merged`]), so that order, layout and what we do not know stay as they are.
+//! [`with_words`] and [`merged`] edit rules as text to preserve their formatting.
 
 mod catalogue;
 mod edit;

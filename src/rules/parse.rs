@@ -1,4 +1,4 @@
-//! A JSON document → a [`RuleSet`], and a problem for everything in it that is no rule.
+//! Builds a [`RuleSet`] from a JSON document and reports invalid entries.
 
 use super::term::Term;
 use super::word::Word;

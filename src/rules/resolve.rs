@@ -1,4 +1,4 @@
-//! The rules of one resource type, as a trie of patterns that is walked along a path → the words that apply there.
+//! Resolves the keywords for a path by walking a trie of one resource type's patterns.
 
 use super::ANY_TYPE;
 use super::parse::{Rule, TypeRules};

@@ -1,4 +1,4 @@
-//! A word as it stands in a rule: its name and what is in its brackets.
+//! Parses a rule keyword and its arguments.
 
 use super::catalogue::{self, Arguments};
 use super::word::{EqualityWord, Word};

@@ -1,4 +1,4 @@
-//! The words of the rule language as closed enums. Each has one row in the catalogue.
+//! Rule keywords as enums. Each has one catalogue entry.
 
 use crate::schema::{EqualityKind, Family};
 

@@ -1,6 +1,6 @@
-//! Texts on their way in: JavaScript writes into the module's memory, and names each text by its pointer.
+//! Input buffers that JavaScript fills and identifies by pointer.
 //!
-//! A number is used because an exported struct would be an object with a finalizer, which costs more than to copy a small document.
+//! An exported struct would need a finalizer, which costs more than copying a small document.
 
 use json_diff::json;
 use std::cell::RefCell;

@@ -48,9 +48,7 @@ test.each([
   [
     "an update that is skipped",
     SKIPPED,
-    [
-      "Diff reports no changes, but `partitions` differs; the update is silently skipped.",
-    ],
+    ["Diff reports no changes, but `partitions` differs; the update is silently skipped."],
   ],
   [
     "inputs that are refused",

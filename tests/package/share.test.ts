@@ -51,7 +51,8 @@ function random(count: number): number[] {
 const DAMAGED = "This link is damaged. It may have been truncated or modified.";
 const NONE = "This link contains no whyreplace data.";
 const LARGE = "This link's content exceeds the 8 MiB limit.";
-const OTHER = (version: string) => `This link uses format version ${version}, but only version 1 is supported.`;
+const OTHER = (version: string) =>
+  `This link uses format version ${version}, but only version 1 is supported.`;
 
 describe("what is no link is refused in a sentence", () => {
   const whole = fragmentOf(JSON.stringify(RULED));

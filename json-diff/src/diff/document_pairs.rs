@@ -1,4 +1,4 @@
-//! The documents of a comparison, pair by pair: those that were read, and those that words found inside their texts.
+//! The document pairs of a comparison: the inputs, and embedded documents decoded by normalizers.
 
 use crate::diagnostic::Span;
 use crate::json::{self, Document, NodeId};

@@ -1,4 +1,4 @@
-//! Two objects → the pairs of members with the same key.
+//! Pairs the members of two objects by key.
 
 use super::DocumentRefs;
 use crate::diagnostic::Span;

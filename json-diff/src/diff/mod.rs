@@ -1,7 +1,7 @@
-//! Two documents → the sites at which they differ as they are written, and the paths that lead there.
+//! Finds the structural differences between two documents, without applying rules.
 //!
-//! The walk knows what JSON calls one value and how Pulumi marks special ones, and no rule: it only cuts away equal parts.
-//! A special value (secret, output, asset) is one site, however much differs inside it, so that its layout does not matter.
+//! A Pulumi special value (secret, output, asset) is a single difference, regardless of its internal
+//! encoding.
 
 mod document_pairs;
 mod members;

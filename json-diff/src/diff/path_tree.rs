@@ -1,4 +1,4 @@
-//! The paths of sites, as a tree that shares their beginnings: a path is its last step and the path above it.
+//! Stores paths as a prefix tree. Each node has a segment and a parent.
 
 use super::document_pairs::{DocumentPairs, PairId, PathId, Side, SideNode};
 use crate::json::{NodeId, NodeKind};

@@ -1,6 +1,7 @@
-//! Two lists → the one stretch of elements that was put in, if nothing else differs.
+//! Detects lists that differ only by one inserted run of elements.
 //!
-//! What is taken out is not looked for: the service may have put it there, and the rule that says so is found from positions.
+//! Removals are not detected: the cloud API may have added those elements, and suggesting a rule for that
+//! requires positional differences.
 
 use super::DocumentRefs;
 use crate::json::{self, NodeId};

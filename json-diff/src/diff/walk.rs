@@ -1,4 +1,4 @@
-//! One walk over both documents that skips what is equal.
+//! Traverses both documents together, skipping equal subtrees.
 
 use super::document_pairs::PathId;
 use super::members::{MatchState, PairedMembers};

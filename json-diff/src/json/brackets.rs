@@ -1,4 +1,4 @@
-//! Where values end, found by brackets, commas and quotes alone, sixty-four bytes at a time.
+//! Finds the end of a value by scanning for brackets, commas and quotes, 64 bytes at a time.
 
 use super::lanes::{Block, Lanes};
 

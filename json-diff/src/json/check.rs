@@ -1,4 +1,4 @@
-//! A stretch of a text → whether it is a plain object, found without a tree.
+//! Checks whether a span is a plain JSON object, without building a tree.
 
 use super::Limits;
 use super::encoding::Source;

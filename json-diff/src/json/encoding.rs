@@ -1,4 +1,4 @@
-//! Bytes → UTF-8 text: byte order marks, and the UTF-16 that Windows shells write.
+//! Decodes input to UTF-8, handling byte order marks and the UTF-16 that Windows shells write.
 
 use crate::diagnostic::{Code, Problem, Span};
 use std::cell::OnceCell;

@@ -1,6 +1,7 @@
-//! Two texts → the lists and objects that stand in both, byte for byte. They are checked once, and need not be read into a tree.
+//! Finds lists and objects that are byte-identical in both inputs, so they can be validated once and parsed
+//! lazily.
 //!
-//! What is found is right; not everything is found. What is missed is read on both sides.
+//! The search has no false positives. A container that it misses is parsed on both sides.
 
 use super::brackets::child_end;
 use super::node::NodeKind;

@@ -1,6 +1,7 @@
-//! Two lists of byte strings → the groups of equal ones, in linear time.
+//! Groups equal byte strings from two lists in linear time.
 //!
-//! The strings are sorted by hash instead of put into a table: a table of a million keys misses the cache at every probe.
+//! The strings are sorted by hash instead of put into a table: a table of a million keys misses the cache at
+//! every probe.
 
 use std::borrow::Cow;
 

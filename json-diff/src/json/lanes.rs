@@ -1,6 +1,7 @@
-//! Bytes that are looked at sixteen at a time: by WebAssembly's vector instructions, and elsewhere as one long number.
+//! Operations on 16 bytes at a time, using WebAssembly SIMD or a wide integer on other targets.
 //!
-//! A comparison sets the highest bit of each byte for which it holds; [`Lanes::bits`] gathers these, the first one lowest.
+//! A comparison sets the high bit of each matching byte. [`Lanes::bits`] collects those bits, first byte
+//! lowest.
 
 /// Sixteen bytes.
 #[derive(Clone, Copy)]

@@ -1,10 +1,8 @@
-//! Text or bytes → a [`Document`] whose values stay as they were written, or a [`ParseFailure`] with one
-//! [`Problem`](crate::diagnostic::Problem): never a panic, and never half a document.
+//! A lossless JSON parser. Returns a complete [`Document`] or a [`ParseFailure`], and never panics.
 //!
-//! A document keeps its text and the byte span of every value; numbers, escapes, duplicate keys and the order of members
-//! survive. `serde_json::Value` would collapse repeated keys, round numbers and know no spans, so the parser is our own;
-//! serde's is the oracle of `tests/core/json.rs`. Positions are bytes everywhere inside and UTF-16 outside; [`LineIndex`] alone
-//! converts them.
+//! Documents preserve spans, number notation, escapes, duplicate keys and key order, which
+//! `serde_json::Value` discards. `tests/core/json.rs` uses `serde_json` as an oracle. Offsets are bytes
+//! internally; [`LineIndex`] converts them to UTF-16 positions.
 
 mod brackets;
 mod check;

@@ -1,4 +1,4 @@
-//! The values of a text, as a flat array in the order of the text.
+//! JSON nodes, stored as a flat array in source order.
 
 use crate::diagnostic::Span;
 

@@ -1,4 +1,4 @@
-//! Numbers as exact decimals. Nothing here ever becomes a float, and no exponent is ever expanded.
+//! Exact decimal numbers. Values are never converted to floats, and exponents are never expanded.
 
 use std::cmp::Ordering;
 

@@ -1,7 +1,7 @@
-//! The grammar: one loop over the text and one explicit stack, so that depth is a limit and never a stack overflow.
+//! An iterative JSON parser. Its explicit stack prevents stack overflow on deep input.
 //!
-//! The parser keeps nothing of what it reads; a [`Sink`] does. Most of the time goes into this loop, so its steps are
-//! inlined by force and pass the offset on as a value: Node 20 does not inline calls between functions of WebAssembly.
+//! The parser sends events to a [`Sink`]. This is the hottest loop, so its helpers are force-inlined and pass
+//! the offset by value: Node 20 does not inline WebAssembly calls.
 
 use super::encoding::Source;
 use super::lanes::Lanes;

@@ -1,4 +1,4 @@
-//! Byte offsets → the positions that people and JavaScript count: lines, columns, UTF-16 code units.
+//! Converts byte offsets to lines, columns and UTF-16 offsets.
 
 use super::encoding::{LineCursor, Source};
 use crate::kinds::Position;

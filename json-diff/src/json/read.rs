@@ -1,4 +1,4 @@
-//! Text or bytes → documents: one, two that are compared, or a part of a text.
+//! Entry points for parsing a document, a pair of documents or a span.
 
 use super::document::Document;
 use super::encoding::{ParseFailure, Source};

@@ -1,4 +1,4 @@
-//! Comparing and searching bytes, sixteen at a time. In WebAssembly the standard library does both without vectors.
+//! SIMD byte comparison and search. The standard library's versions are scalar in WebAssembly.
 
 use super::lanes::{Block, Lanes};
 

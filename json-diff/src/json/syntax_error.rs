@@ -1,4 +1,4 @@
-//! Why the parser stopped → the problem that says so.
+//! Builds messages and hints for syntax errors.
 
 use super::encoding::Source;
 use super::number::{self, NumberError};

@@ -1,4 +1,4 @@
-//! What the parser reads → the nodes of a document.
+//! Builds a document's nodes from parser events.
 
 use super::brackets::container_end;
 use super::check::Discard;

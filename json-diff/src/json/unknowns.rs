@@ -1,7 +1,6 @@
-//! A document, and a tree of the same shape that is `true` where a value is unknown → the document with these values marked.
+//! Marks unknown values in a document, given a parallel tree of booleans such as Terraform's `after_unknown`.
 //!
-//! Terraform writes plans so. The mark is the text that Pulumi uses for unknown values; it stands behind what was pasted, and
-//! has no position.
+//! The marker is Pulumi's unknown sentinel. It is appended after the input and has no source position.
 
 use super::document::{Document, Member};
 use super::node::{Node, NodeId, NodeKind};

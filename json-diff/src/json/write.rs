@@ -1,4 +1,4 @@
-//! Texts → JSON strings.
+//! Quotes and escapes JSON strings.
 
 use super::{Document, NodeId};
 use crate::diagnostic::Span;

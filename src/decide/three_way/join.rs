@@ -1,4 +1,4 @@
-//! Where three documents differ: old against new and remote against new, joined by path.
+//! Joins the old-to-new and remote-to-new differences by path.
 
 use crate::compare::{Difference, Differences, canonical_text, compare};
 use crate::normalize;

@@ -1,11 +1,11 @@
-//! A comparison with a third side: what the service reports now.
+//! Three-way comparison of state, configuration and remote values.
 //!
-//! Three sides are two comparisons. Old against new (what the program changes) and remote against new (drift) are each decided as any pair
-//! of documents; `join` brings their differences together by path, and `policy` says what is done about each. `stated_changes` is the
-//! same for a plan that holds nothing but its changes, each with three sides.
+//! Configuration changes (old versus new) and drift (remote versus new) are compared separately. `join`
+//! merges them by path, and `policy` assigns actions. `stated_changes` handles plans that list only changed
+//! paths.
 //!
-//! Unlike for a pair, every rule that covers a path counts here and not only the most specific of its family, and rules by hand come before
-//! those marked `generated`: so a rule set that was read from a file of Databricks' decides as that file does.
+//! To match the Databricks CLI, every rule that covers a path applies, not only the most specific one, and
+//! handwritten rules take precedence over `generated` ones.
 
 pub mod join;
 mod nested_costs;

@@ -1,8 +1,7 @@
-//! What one difference of three sides asks for, and why.
+//! Assigns an action and a reason to one three-way difference.
 //!
-//! In: a path at which old, new and remote are not one, with the rules that cover it. Out: a field's action with its reason. The rules
-//! of a policy are tried in order and the first that has an answer decides; each is named by the reason that it gives where no rule of
-//! the user's has one. Their order is that of Databricks' command line, of which there are two generations.
+//! Policy rules are tried in order, and the first match wins. Each is named after its default reason. The two
+//! policies follow two versions of the Databricks CLI.
 
 use super::join::JoinedDifference;
 use crate::normalize;

@@ -1,7 +1,7 @@
-//! A resource of which a plan has nothing but its changes, path by path, each with three sides: what Databricks' plans are.
+//! Evaluates a resource that is given only as three-way changes per path, as in a Databricks plan.
 //!
-//! Each change is decided about in documents that hold nothing else, so that rules for its path apply as they stand. These documents are
-//! written as JSON around the values as they stand in the plan, so that no digit of a number is lost.
+//! Each change is wrapped in minimal documents so that path rules apply normally. Values are copied verbatim
+//! to keep numbers exact.
 
 use super::policy::{PolicyDecision, PolicyStep};
 use super::{StatedDecision, ThreeSides, ThreeWay};

@@ -1,6 +1,6 @@
-//! The words that were suggested so far, by the patterns of their rules.
+//! Tracks the rules suggested so far, by path pattern.
 //!
-//! What is suggested for one element of a list is in force for the next one, as a rule for one is a rule for all.
+//! A rule suggested for one list element also applies to the others.
 
 use crate::decide::SiteContext;
 use crate::rules::Term;

@@ -1,4 +1,4 @@
-//! The table of words that may be suggested, weakest first, with the values that each may fit.
+//! Candidate normalizers and their preconditions, least permissive first.
 
 use crate::decide::{NewIs, PlanFacts, SiteContext};
 use crate::equivalence::is_lossless_number;

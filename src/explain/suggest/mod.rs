@@ -1,8 +1,8 @@
-//! Looks for the weakest rule that settles a difference.
+//! Finds the least permissive rule that resolves a difference, and the condition that the user must confirm.
 //!
-//! In: a difference that no rule settles. Out: a rule with the fact that the user must confirm, or nothing. Every suggestion is tried before
-//! it is made: `candidates` has the words, weakest first, `trial` compares the values with them, and what still differs inside (`remaining`)
-//! is explained in turn. `questions` are rules that no value can prove, and `accepted` what was suggested so far.
+//! Every suggestion is verified: `trial` compares the values under each of the `candidates`, and `remaining`
+//! collects nested differences. `questions` has rules that values cannot confirm, and `accepted` tracks
+//! earlier suggestions.
 
 pub mod accepted;
 pub mod candidates;

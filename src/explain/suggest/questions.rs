@@ -1,4 +1,4 @@
-//! Rules that need knowledge from outside: only the user can tell whether they are right.
+//! Suggestions that only the user can confirm.
 
 use crate::decide::{NewIs, PlanFacts, SiteContext};
 use crate::explain::cause;

@@ -1,4 +1,4 @@
-//! What still differs once suggestions are accepted.
+//! Collects the differences that remain after suggestions are applied.
 
 use crate::compare::Differences;
 use crate::decide::SiteContext;

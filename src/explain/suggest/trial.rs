@@ -1,7 +1,7 @@
-//! Tries words on one difference, the weakest first.
+//! Tries normalizers on one difference, least permissive first.
 //!
-//! The values are compared again with the words. What is left inside, of a matched list or an opened document, is a set of differences of
-//! its own and is explained in turn. What words open may cost more, by rules that lead inside: then nothing is suggested.
+//! Remaining differences in a matched list or decoded document are explained recursively. A normalizer is not
+//! suggested if it exposes nested rules that make the action stronger.
 
 use super::accepted::rule_pattern;
 use super::candidates::{CandidateSite, WITH_TERMS};

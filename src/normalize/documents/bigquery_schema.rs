@@ -1,4 +1,4 @@
-//! Schemas of `BigQuery` tables: lists of columns, or objects that hold one.
+//! Normalizes `BigQuery` table schemas, given as a column list or an object that contains one.
 
 use super::form;
 use crate::normalize::identity;

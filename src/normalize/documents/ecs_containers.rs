@@ -1,4 +1,4 @@
-//! The container definitions of a task in ECS.
+//! Normalizes ECS container definitions.
 
 use super::form;
 use json_diff::json::{Document, NodeId, NodeKind};

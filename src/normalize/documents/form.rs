@@ -1,5 +1,4 @@
-//! JSON text of which there is one for each value: members in the order of their keys, no blanks, numbers in plain
-//! digits.
+//! Writes canonical JSON: sorted keys, no whitespace and plain decimal numbers.
 
 use json_diff::json::{Decimal, Document, NodeId, NodeKind, quoted};
 

@@ -1,7 +1,7 @@
-//! Policies of Google Cloud IAM, and what they are made of: bindings, lists of members, single members.
+//! Normalizes Google Cloud IAM policies, bindings and members.
 //!
-//! Bindings that are the same but for their members are one binding. The order of bindings and members means
-//! nothing. Everything else is exact, the etag and version of a policy too.
+//! Bindings that differ only in their members are merged, and the order of bindings and members is ignored.
+//! Everything else is significant, including the etag and version.
 
 use super::form;
 use json_diff::json::{Document, NodeId, NodeKind, quoted};

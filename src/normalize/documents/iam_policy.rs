@@ -1,8 +1,8 @@
-//! Policies of AWS IAM.
+//! Normalizes AWS IAM policies.
 //!
-//! The order of statements, actions, resources, principals and values of conditions means nothing, but each counts
-//! as often as it is there. One value is the list of it alone. Everything else is exact: the version, names of
-//! conditions, the letter case of actions and resources, and whether a member other than an empty `Sid` is there at all.
+//! The order of statements, actions, resources, principals and condition values is ignored, but duplicates
+//! count. A single value equals its one-element list, and an empty `Sid` equals none. Everything else is
+//! significant, including the version, condition names and letter case.
 
 use super::form;
 use crate::normalize::identity;

@@ -1,6 +1,5 @@
-//! The family of documents: JSON whose kind says what in it means nothing.
-//!
-//! Each kind has a reading: the JSON text that all documents which mean the same have in common.
+//! Normalizers for JSON documents in known formats. Each maps equivalent documents to the same canonical
+//! JSON.
 
 mod bigquery_schema;
 mod ecs_containers;

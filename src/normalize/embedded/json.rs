@@ -1,4 +1,4 @@
-//! JSON.
+//! The `json` normalizer.
 
 use super::document;
 use crate::normalize::normal_value::NormalValue;

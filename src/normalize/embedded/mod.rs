@@ -1,13 +1,12 @@
-//! The family of embedded documents: texts that hold a document, or bytes, in some notation.
+//! Normalizers for documents and bytes embedded in strings.
 //!
-//! - `json` and `yaml` turn a text into the document in it; both go through JSON, the one notation that
-//!   everything behind them knows.
-//! - `base64` and `url-encoded` are codings of bytes: the last word of a list gives the one spelling of them,
-//!   and before other words the bytes, which these words then read.
-//! - `xml`, `pem` and `ssh-key` give the one spelling of what a text says.
+//! - `json` and `yaml` parse the string. Both produce JSON for later stages.
+//! - `base64` and `url-encoded` pass decoded bytes to the next normalizer or, if last, produce a canonical
+//!   encoding.
+//! - `xml`, `pem` and `ssh-key` produce a canonical string.
 //!
-//! A text that is not wholly what its word says stays as it is. So does one whose notation readers disagree
-//! about, unless that makes it undecidable.
+//! Invalid input is left unchanged. Input that parsers interpret differently is left unchanged or reported as
+//! undecidable.
 
 mod base64;
 mod json;

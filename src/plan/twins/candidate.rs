@@ -1,4 +1,4 @@
-//! Objects that may have another address than before.
+//! Candidates for an undeclared rename.
 
 use super::values::Values;
 use crate::model::{ATTRIBUTES, Place, Plan, ResourceChange, Section, Settings, WrittenResource};

@@ -1,4 +1,4 @@
-//! What speaks for two objects being one, and how sure that makes it.
+//! Grades the evidence that two addresses refer to the same object.
 
 use super::candidate::{Candidate, Candidates};
 use super::values::KnownValue;

@@ -1,4 +1,4 @@
-//! Items of a list that moved up or down, since another one was taken out or put in: each gets what its neighbour had.
+//! Detects `count` indexes that shifted because an item was inserted or removed.
 
 use super::candidate::{Candidate, Candidates};
 use super::evidence::RenameEvidence;

@@ -1,4 +1,4 @@
-//! Modules that have another name or place: all that is in one goes, and all that is in another comes.
+//! Detects renamed or moved modules, whose resources are all deleted and recreated.
 
 use super::candidate::{Candidate, Candidates, Index};
 use super::evidence::RenameEvidence;

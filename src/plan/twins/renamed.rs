@@ -1,4 +1,4 @@
-//! Single objects that have another address: one is deleted, one is created, and both are the same.
+//! Detects renames of single resources.
 
 use super::candidate::{Candidate, Candidates, is_successor};
 use super::evidence::{RenameEvidence, Surroundings};

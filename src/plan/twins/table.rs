@@ -1,4 +1,4 @@
-//! Which object has which other address: found by the files beside this one.
+//! Stores the detected pairs of old and new addresses.
 
 use crate::schema::Grade;
 

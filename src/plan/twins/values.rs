@@ -1,4 +1,4 @@
-//! What is known of the values of an object, so that two objects can be held against one another.
+//! Extracts the known values used to match rename candidates.
 
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;

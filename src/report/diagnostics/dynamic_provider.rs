@@ -1,5 +1,5 @@
-//! What is odd about dynamic providers: what user code really receives, and what of its answer reaches the engine
-//! (upstream: `sdk/python/lib/pulumi/dynamic`, `sdk/nodejs/dynamic`).
+//! Diagnoses dynamic provider pitfalls: altered inputs and dropped response fields (upstream:
+//! `sdk/python/lib/pulumi/dynamic`, `sdk/nodejs/dynamic`).
 
 use crate::decide::{Documents, ResourceDecision, SiteContext, SiteDecision};
 use crate::schema::OldIs;

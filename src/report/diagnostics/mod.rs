@@ -1,6 +1,6 @@
-//! Diagnostics: what is wrong or odd with the inputs of a comparison, beside its findings.
+//! Diagnostics for the inputs of a comparison.
 //!
-//! They decide nothing. What a provider says is checked against the values and never changes the verdict.
+//! Provider responses are checked against the values but never change the verdict.
 
 pub mod dynamic_provider;
 pub mod old_state;

@@ -1,7 +1,7 @@
-//! Signs that a state was written by an older version of the tool, and did not drift.
+//! Detects state written by an older version of the tool.
 //!
-//! Renamed, retyped and missing properties are reported beside the findings and hide none of them, and only where the service has what the
-//! program asks for.
+//! Renamed, retyped and missing properties are noted only if the remote value matches the configuration. The
+//! notes never suppress a finding.
 
 use crate::compare::compare;
 use crate::decide::{ResourceDecision, SiteContext, ThreeWay};

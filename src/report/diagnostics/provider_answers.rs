@@ -1,5 +1,4 @@
-//! The two answers of a provider that may come beside a pair of documents: to `Diff` and to `Update`. They are read here, and the
-//! neighbours check them against the values.
+//! Parses the optional `Diff` and `Update` responses, which sibling modules check against the values.
 
 use super::dynamic_provider;
 use super::provider_diff::ProviderDiffCheck;

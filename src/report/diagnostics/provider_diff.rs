@@ -1,4 +1,4 @@
-//! Checks a provider's response to `Diff` against what the values decide.
+//! Checks a provider's `Diff` response against the verdict.
 
 use crate::decide::{Documents, ResourceDecision, SiteDecision};
 use crate::diagnostics::listed;

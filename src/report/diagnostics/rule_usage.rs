@@ -1,4 +1,4 @@
-//! Which rules met nothing in the documents, and which say of a property that the service sets it though the program does, too.
+//! Reports unused rules, and computed properties that the configuration sets.
 
 use crate::compare::{Differences, reach};
 use crate::rules::{Rule, Scope, Word};

@@ -1,7 +1,7 @@
-//! What an update returned, checked against the state and the program.
+//! Checks an update's outputs by simulating the next preview.
 //!
-//! It replaces the state as a whole: what it lacks is lost, and what it changed comes back as a difference. Both are found by deciding what
-//! the next preview would say.
+//! The outputs replace the entire state, so omitted properties are lost and altered ones reappear as
+//! differences.
 
 use crate::decide::{Documents, ResourceDecision, SiteDecision};
 use crate::schema::{OldIs, Options};

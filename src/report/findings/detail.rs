@@ -1,4 +1,4 @@
-//! The views of one finding that cost too much to be made for all.
+//! Computes a finding's expensive details on demand.
 
 use super::FindingReader;
 use crate::compare::ListAlignment;

@@ -1,4 +1,4 @@
-//! The findings of a resource, and the groups that explain many of them at once.
+//! Builds a resource's findings and groups.
 
 pub mod detail;
 pub mod plan_only;

@@ -1,4 +1,4 @@
-//! Findings of which only the plan knows: paths that it names as changed, and at which nothing differs that can be seen.
+//! Findings for paths that the plan marks as changed without a visible difference.
 
 use crate::decide::{self, Documents, PlanMismatch, ResourceDecision};
 use crate::diagnostics::range;

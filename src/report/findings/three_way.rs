@@ -1,4 +1,4 @@
-//! The findings of a comparison with three sides.
+//! Builds the findings of a three-way comparison.
 
 use crate::decide::{
     self, FieldDecision, JoinedDifference, PolicyDecision, PolicyStep, ResourceDecision, SiteContext,

@@ -1,7 +1,7 @@
-//! The outcome of a resource once suggestions are accepted.
+//! Predicts a resource's outcome if suggestions are accepted.
 //!
-//! It is found by deciding again with their rules behind those in force, so that a promise is what accepting gives. A suggestion that has
-//! to do with no other is not decided again: accepting it takes away its own differences and changes nothing else.
+//! The resource is reevaluated with the suggested rules appended, so the prediction is exact. An independent
+//! suggestion skips reevaluation, because it only removes its own differences.
 
 pub mod three_way;
 

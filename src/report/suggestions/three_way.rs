@@ -1,4 +1,4 @@
-//! Suggestions for three sides: rules by which remote and new are one value, each tried on all three sides by deciding again.
+//! Suggests rules that equate remote and new values, and verifies each with a three-way comparison.
 
 use super::rules_of;
 use crate::decide::{FieldDecision, ResourceDecision, ThreeSides, ThreeWay, combined_outcome};

@@ -1,7 +1,7 @@
-//! What people print while they look for a cause → a plan of one resource: lines of a log that name a key with both values, or
-//! two dictionaries as Python prints them, or as JSON.
+//! Reads debug output as a single-resource plan: log lines with a key and both values, or two printed
+//! objects.
 //!
-//! Whatever holds two objects would look like the second, so that is one only if the text says so, or holds nothing else.
+//! To avoid false matches, two objects are accepted only if they are labeled or are the entire input.
 
 use super::profile::PROFILE;
 use crate::input::builder::PlanBuilder;

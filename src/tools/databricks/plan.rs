@@ -1,5 +1,5 @@
-//! `databricks bundle plan -o json` (its behaviour only). Such a plan has no whole sides: it is its changes, each a path with three
-//! values.
+//! Reads `databricks bundle plan -o json`, which lists three values per changed path instead of whole
+//! documents.
 
 use super::profile::PROFILE;
 use super::rule_file::databricks_path;

@@ -1,4 +1,4 @@
-//! `resources.yml` of Databricks' direct engine (its behaviour only): fields by category, for each resource type.
+//! Reads the Databricks direct engine's `resources.yml`, which lists fields by resource type and category.
 
 use super::comments::item_comments;
 use crate::input::rule_builder::RuleFileReader;

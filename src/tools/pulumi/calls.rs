@@ -1,4 +1,4 @@
-//! The calls of providers in a log, resource by resource: what each got, what it gave, and how it ended.
+//! Groups logged provider calls by resource, with their requests, responses and status.
 
 use super::state::members;
 use crate::input::builder::PlanBuilder;

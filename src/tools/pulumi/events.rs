@@ -1,4 +1,4 @@
-//! The events of the engine: one on a line, or in `{"events": [...]}` (upstream: `sdk/go/common/apitype/events.go`).
+//! Reads engine events, as JSON Lines or `{"events": [...]}` (upstream: `sdk/go/common/apitype/events.go`).
 
 use super::preview::incomplete;
 use super::step::{PreviewStep, Spelling, Steps};

@@ -1,6 +1,6 @@
-//! The log of the calls of providers that `PULUMI_DEBUG_GRPC` asks for (upstream: `sdk/go/pulumi-internal/rpcdebug`).
+//! Reads `PULUMI_DEBUG_GRPC` logs (upstream: `sdk/go/pulumi-internal/rpcdebug`).
 //!
-//! A resource of which a provider was asked what changes has that answer. Of others, what was done tells what happens.
+//! A resource's action comes from its `Diff` response if there is one, and from the other calls otherwise.
 
 use super::calls::{Call, ResourceCalls};
 use super::profile::PROFILE;

@@ -1,7 +1,6 @@
-//! Plans of Pulumi, in the four forms that it writes: the digest of a preview, the engine's events, the log of provider calls, and
-//! two exports of a state.
+//! Readers for Pulumi previews, engine events, provider logs and stack exports.
 //!
-//! Digest and events have *steps*, of which one resource may have several; [`step`] merges them into one change.
+//! Previews and events can have several steps per resource, which [`step`] merges into one change.
 
 pub mod calls;
 pub mod engine;

@@ -1,5 +1,4 @@
-//! The reasons of a diff as a provider or the engine gives them → which paths change, which force a replacement, and what forces it
-//! that is no property.
+//! Extracts changed paths, replacement paths and non-property replacement reasons from a diff.
 
 use super::state::{MemberSpans, members};
 use crate::input::builder::PlanBuilder;

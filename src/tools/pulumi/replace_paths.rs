@@ -1,4 +1,4 @@
-//! What a package's schema says replaces a resource (upstream: `Resource.ReplaceOnChanges`).
+//! Finds the paths that force replacement in a package schema (upstream: `Resource.ReplaceOnChanges`).
 
 /// A property of a schema.
 #[derive(Clone, Debug)]

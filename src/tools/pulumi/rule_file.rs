@@ -1,4 +1,4 @@
-//! A Pulumi package schema: what replaces a resource, and what is secret (upstream: `pkg/codegen/schema`).
+//! Derives replacement and secret rules from a Pulumi package schema (upstream: `pkg/codegen/schema`).
 
 use super::replace_paths::{SchemaProperty, SchemaType, replace_on_changes};
 use crate::input::rule_builder::{RuleFileReader, map_member};

@@ -1,4 +1,4 @@
-//! A resource on one side, as a state, a step or an event has it, and two of them side by side.
+//! Reads and pairs resource states from exports, steps and events.
 
 use super::profile::PROFILE;
 use super::stacks::stack_of;

@@ -1,4 +1,4 @@
-//! Names of resources: `urn:pulumi:STACK::PROJECT::PARENT$TYPE::NAME`.
+//! Parses URNs: `urn:pulumi:STACK::PROJECT::PARENT$TYPE::NAME`.
 
 use crate::model::Place;
 

@@ -1,5 +1,5 @@
-//! What stands behind local values, of which a plan says nothing: a property that had the id of a resource, and is unknown now that this id
-//! is, has it from there.
+//! Infers dependencies through local values, which plans omit. A property depends on a resource if it
+//! contained that resource's ID and both are now unknown.
 
 use crate::input::builder::PlanBuilder;
 use crate::input::cursor::Cursor;

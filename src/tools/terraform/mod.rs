@@ -1,9 +1,8 @@
-//! Plans of Terraform and `OpenTofu`: the changes of resources, what refers to what, and what is sensitive.
+//! Readers for Terraform and `OpenTofu`.
 //!
-//! Terraform marks only some copies of a secret as sensitive, and says of an unknown value not what it will be but which resource
-//! it comes from. So [`secrets`] collects every value that is sensitive anywhere in the plan, and [`references`] follows the
-//! configuration to the resources that a property uses; where that ends, [`locals`] goes by the values, and
-//! [`triggers`] by what the state says.
+//! Terraform marks only some copies of a secret, so [`secrets`] collects sensitive values from the whole
+//! plan. [`references`] traces unknown values through the configuration. Where the plan omits references,
+//! [`locals`] infers them from values and [`triggers`] from state.
 
 pub mod formats;
 mod locals;

@@ -1,4 +1,4 @@
-//! The plan of Terraform and `OpenTofu`, as `show -json` writes it (upstream: `internal/command/jsonplan`).
+//! Reads a plan from `terraform show -json` or `tofu show -json` (upstream: `internal/command/jsonplan`).
 
 use super::profile::PROFILE;
 use super::references::Configuration;

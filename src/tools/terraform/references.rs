@@ -1,5 +1,5 @@
-//! The configuration in a Terraform plan → for each resource, which properties the program sets to a reference, and which
-//! resources these lead to, through variables, modules and their outputs (upstream: `internal/command/jsonconfig`).
+//! Resolves each property's references to resources, through variables, modules and outputs (upstream:
+//! `internal/command/jsonconfig`).
 
 use super::written::{Providers, written};
 use crate::input::cursor::Cursor;

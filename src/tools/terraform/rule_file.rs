@@ -1,4 +1,4 @@
-//! `terraform providers schema -json`: which lists are sets, what is sensitive, and what the service may set.
+//! Derives rules for sets, sensitive values and computed attributes from `terraform providers schema -json`.
 
 use crate::input::rule_builder::{RuleFileReader, map_member};
 use json_diff::diagnostic::Code;

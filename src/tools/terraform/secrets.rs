@@ -1,5 +1,5 @@
-//! The sensitive values that a Terraform plan has beside its changes: in variables, outputs and states. A copy of one may stand in
-//! a change unmarked, so it is masked there too.
+//! Collects sensitive values from a plan's variables, outputs and state, so that unmarked copies in resource
+//! changes are also redacted.
 
 use super::state;
 use crate::input::builder::PlanBuilder;

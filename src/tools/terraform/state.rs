@@ -1,4 +1,4 @@
-//! A state in a Terraform plan, read in outline: the values of its resources are passed over.
+//! Lists the resources in a plan's state without parsing their values.
 
 use crate::input::builder::PlanBuilder;
 use crate::input::cursor::Cursor;

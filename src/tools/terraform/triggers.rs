@@ -1,5 +1,4 @@
-//! What a `replace_triggered_by` names. A plan has nothing of it but that it came true; the state knows on what a resource depended when it
-//! was applied, whatever for.
+//! Infers the targets of `replace_triggered_by`, which plans omit, from the dependencies recorded in state.
 
 use super::state;
 use crate::input::builder::PlanBuilder;

@@ -1,4 +1,4 @@
-//! What a configuration writes of a resource, which properties and blocks, and of its provider.
+//! Records which attributes and blocks the configuration sets for a resource and its provider.
 
 use crate::input::cursor::Cursor;
 use crate::model::address::is_around;

@@ -1,6 +1,6 @@
-//! Two sets of inputs → what the engine finds different between them (upstream: `PropertyMap.Diff`), and its detailed diff.
+//! Reproduces the engine's input diff and detailed diff (upstream: `PropertyMap.Diff`).
 //!
-//! The walk is that of every comparison, [`diff::find`]; only whether two values are equal is asked in the engine's way.
+//! Uses [`diff::find`] with the engine's definition of equality.
 
 use super::property::{Property, PropertyMap, WireForm};
 use crate::schema::{DiffKind, PropertyDiff};

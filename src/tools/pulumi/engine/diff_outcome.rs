@@ -1,4 +1,4 @@
-//! A provider's response to `Diff` → what the engine does about the resource (upstream: `plugin.DiffResult` and the step generator).
+//! Derives the engine's action from a `Diff` response (upstream: `plugin.DiffResult` and the step generator).
 
 use super::diff::{as_replace, changed_keys, detailed_diff, is_replace, property_changes};
 use super::ignore_changes::ignore_changes;

@@ -1,4 +1,4 @@
-//! The JSON of a provider's response to `Diff`, in the names of the SDKs or of the wire → [`DiffResponse`].
+//! Parses a [`DiffResponse`] from JSON with SDK or wire field names.
 
 use super::diff_outcome::{DiffChanges, DiffResult};
 use crate::schema::{DiffKind, PropertyDiff};

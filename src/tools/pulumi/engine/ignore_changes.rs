@@ -1,4 +1,4 @@
-//! `ignoreChanges`: new properties with the old values at some paths (upstream: `PropertyPath.Reset`).
+//! Implements `ignoreChanges` by resetting paths to their old values (upstream: `PropertyPath.Reset`).
 
 use super::property::{Property, PropertyMap};
 use json_diff::path::{Path, PathSyntax, Step};

@@ -1,8 +1,8 @@
-//! What Pulumi's engine does, to the letter: property values, a provider's response to `Diff` → the engine's outcome.
+//! Reproduces the Pulumi engine's handling of property values and `Diff` responses.
 //!
-//! A comparison says what *should* happen, with how sure that is; this stage says what Pulumi *does*. So it has values of its own
-//! ([`Property`] knows NaN, sealed secrets and kinds of unknown values): here an unknown value is a different one, and two decimals
-//! that round to one double are the same. What a provider responds is checked against the values, and decides nothing.
+//! Its semantics differ from whyreplace's own comparison, so it has its own value type, [`Property`]. An
+//! unknown value counts as changed, and decimals that round to the same double are equal. Provider responses
+//! never change the verdict.
 
 mod diff;
 mod diff_outcome;

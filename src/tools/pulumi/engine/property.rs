@@ -1,5 +1,4 @@
-//! Property values as the engine holds them (upstream: `resource.PropertyValue`), read from both wire forms and written
-//! back.
+//! Reads and writes engine property values in both wire formats (upstream: `resource.PropertyValue`).
 
 use crate::normalize;
 use json_diff::diagnostic::{Code, Problem};
