@@ -37,6 +37,9 @@ export interface Gate {
 /** What says which resources hold data, and what will happen to them. */
 const TELLS_OF_DATA: ReadonlySet<Report["format"]> = new Set([
   "terraform-plan",
+  "terraform-text",
+  "terraform-stream",
+  "pulumi-text",
   "pulumi-preview",
   "pulumi-events",
   "pulumi-grpc-log",

@@ -18,7 +18,7 @@ export type Certainty = "past" | "definite" | "possible";
 /**
  * What the input was read as.
  */
-export type Format = "pair" | "pairs" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "terraform-state" | "pulumi-grpc-log" | "terraform-plan" | "databricks-plan" | "diff-log" | "refused";
+export type Format = "pair" | "pairs" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "terraform-state" | "pulumi-grpc-log" | "terraform-plan" | "terraform-text" | "terraform-stream" | "pulumi-text" | "databricks-plan" | "diff-log" | "refused";
 
 /**
  * One state with its own address space. Renames, drift and cascades never cross stacks.
@@ -366,12 +366,16 @@ of: string | null,
 /**
  * Whether the change came from the configuration, from drift, or from both.
  */
-by: ChangedBy, };
+by: ChangedBy, 
+/**
+ * Present if the property changes, but the input does not say whether it forces the replacement.
+ */
+probable?: boolean, };
 
 /**
  * A cause of an action other than a changed property.
  */
-export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "count-index" | "each-key" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "other-name" | "unreturned" | "read-late" | "shifted";
+export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "count-index" | "each-key" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "other-name" | "unreturned" | "value-hidden" | "reformatted" | "read-late" | "shifted";
 
 /**
  * A fix that the user can apply to a planned change.

@@ -76,6 +76,8 @@ const EVENT = {
   "read-late": (path, of) => `${path} comes from ${of}, which is read only during the apply`,
   "each-run": (path) => `${path} is another value at each run`,
   "other-name": (path, of) => `the service has ${path} as ${of}`,
+  "value-hidden": (path) => `${path} changes, but the text does not show how`,
+  reformatted: (path) => `${path} is reported as a whitespace change`,
   unreturned: (path) => `its provider did not return ${path}`,
 } satisfies Record<Event, (path: string, of: string) => string>;
 

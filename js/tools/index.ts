@@ -16,6 +16,9 @@ export const SNIPPETS: Readonly<Record<string, SnippetTable>> = {
 /** Display names. */
 export const FORMAT = {
   "terraform-plan": "Terraform plan",
+  "terraform-text": "Terraform plan text",
+  "terraform-stream": "Terraform message stream",
+  "pulumi-text": "Pulumi preview text",
   "pulumi-preview": "Pulumi preview",
   "pulumi-events": "Pulumi engine events",
   "pulumi-export": "Pulumi export",

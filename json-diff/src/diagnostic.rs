@@ -208,6 +208,12 @@ codes! {
     PlanUnread "plan-unread" Error;
     /// A plan of a run that failed or was broken off: more may happen than it says.
     PlanIncomplete "plan-incomplete" Error;
+    /// Plan text that is partial, damaged or inconsistent with its own summary.
+    PlanFragment "plan-fragment" Error;
+    /// Information that plan text lacks and JSON would add.
+    PlanText "plan-text" Note;
+    /// A warning that the tool printed with its plan.
+    PlanWarning "plan-warning" Warning;
     /// A plan after which another run is needed.
     PlanContinued "plan-continued" Warning;
     /// A version of a plan that is not known.

@@ -14,6 +14,8 @@ pub struct ChosenPlan<'d> {
     /// The reader of the first plan. Log lines that resemble pairs come last.
     pub reader: &'static PlanReader,
     pub documents: Vec<Cursor<'d>>,
+    /// Whether the documents are probably log lines that only resemble pairs.
+    pub is_log_line: bool,
     /// The number of skipped duplicates.
     pub repeated: usize,
     /// Documents of other formats, which are not read, and whether each is probably a log line.
@@ -37,8 +39,14 @@ pub fn choose<'d>(source: &Source, documents: &'d [Document]) -> Option<ChosenPl
             && is_root
             && !(has_object && ["address", "urn", "type"].iter().any(|name| document.has(name)))
     };
-    let (reader, ..) = *candidates.iter().min_by_key(|candidate| is_log_line(**candidate))?;
-    let mut chosen = ChosenPlan { reader, documents: Vec::new(), repeated: 0, others: Vec::new() };
+    let first @ (reader, ..) = *candidates.iter().min_by_key(|candidate| is_log_line(**candidate))?;
+    let mut chosen = ChosenPlan {
+        reader,
+        is_log_line: is_log_line(first),
+        documents: Vec::new(),
+        repeated: 0,
+        others: Vec::new(),
+    };
     for (reader, document, is_root) in candidates {
         // CI logs echo a command's output. Equal plans inside one document are separate plans.
         let may_be_echo = is_root && reader.unit == DocumentUnit::Plan { skip_echo: true };

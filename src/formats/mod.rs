@@ -7,6 +7,7 @@ mod choose;
 mod collections;
 mod detect;
 mod rule_files;
+mod text;
 mod unread;
 
 pub use crate::tools::pulumi::stack_export::is_export;
@@ -16,8 +17,9 @@ pub use rule_files::{ReadFile, RuleFileFormat, read_rules};
 
 use crate::input::builder::PlanBuilder;
 use crate::input::cursor::{Cursor, documents};
-use crate::input::extract::{self, ExtractedDocuments};
+use crate::input::extract::ExtractedDocuments;
 use crate::input::reader::DocumentUnit;
+use crate::input::text_plan::TextPlan;
 use crate::model::{Plan, Segment, ToolProfile};
 use crate::schema::{Confidence, DetectedFormat, Format, Severity};
 use crate::tools::TOOLS;
@@ -26,19 +28,24 @@ use crate::tools::terraform::state_file::is_state;
 use choose::{ChosenPlan, choose, first_hint, has_plan};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
+use text::extract_documents;
 
 /// Reads a plan.
 ///
 /// # Errors
 /// Why the text is none, and what to do about it.
 pub fn read(bytes: Vec<u8>, limits: Limits) -> Result<Plan, ParseFailure> {
-    let extracted = extract_documents(decoded(bytes, limits)?, limits);
+    let input = decoded(bytes, limits)?;
+    if let Some(plan) = read_obvious_text(&input, limits) {
+        return Ok(plan.finish(input));
+    }
+    let extracted = extract_documents(input, limits);
     let Some(chosen) = choose(&extracted.source, &extracted.documents) else {
         if is_empty_list(extracted.source.slice(extracted.searched)) {
             return Ok(PlanBuilder::new(&extracted.source, extracted.mark, limits)
                 .finish(Format::Pairs, &ToolProfile::DEFAULT));
         }
-        return without_documents(extracted);
+        return without_documents(extracted, limits);
     };
     let mut builder = PlanBuilder::new(&extracted.source, extracted.mark, limits);
     builder.cuts.clone_from(&extracted.cuts);
@@ -117,9 +124,14 @@ pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
         return hint.detected(Confidence::Certain);
     }
     let Ok(text) = Source::read(bytes) else { return unknown() };
+    if let Some(plan) = read_obvious_text(&text, Limits::default()) {
+        return known(plan.format, Confidence::Certain);
+    }
     let ExtractedDocuments { source, documents, .. } = extract_documents(text, Limits::default());
     if let Some(chosen) = choose(&source, &documents) {
         known(chosen.reader.format, Confidence::Certain)
+    } else if let Some(plan) = read_any_text(source.text(), Limits::default()) {
+        known(plan.format, Confidence::Likely)
     } else if let Some((hint, _)) = first_hint(&documents) {
         let pairable = matches!(&documents[..], [only] if is_export(only) || is_state(Cursor::root(only)));
         DetectedFormat { pairable: pairable.then_some(true), ..hint.detected(Confidence::Certain) }
@@ -142,11 +154,14 @@ fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<String, ParseFailure> {
 }
 
 /// Tries the text readers, or explains why the input is unsupported.
-fn without_documents(extracted: ExtractedDocuments) -> Result<Plan, ParseFailure> {
+fn without_documents(extracted: ExtractedDocuments, limits: Limits) -> Result<Plan, ParseFailure> {
     let hint = first_hint(&extracted.documents);
     if let (None, Some(mut plan)) = (hint, read_text(extracted.source.text())) {
         let (_, unread) = unread::scan(&extracted, None, &plan.changes);
         plan.problems.extend(unread.into_iter().map(|problem| Problem { span: None, ..problem }));
+        return Ok(plan);
+    }
+    if let Some(plan) = read_any_text(extracted.source.text(), limits) {
         return Ok(plan);
     }
     let ExtractedDocuments { source, problems: earlier, .. } = extracted;
@@ -157,9 +172,14 @@ fn without_documents(extracted: ExtractedDocuments) -> Result<Plan, ParseFailure
     Err(ParseFailure { source, problem, earlier })
 }
 
-fn extract_documents(text: String, limits: Limits) -> ExtractedDocuments {
-    let first_keys: Vec<&str> = TOOLS.iter().flat_map(|tool| tool.first_keys).copied().collect();
-    extract::find(text, limits, &first_keys)
+/// Reads unmistakable plan text before searching for JSON, because its values may contain JSON.
+fn read_obvious_text(input: &str, limits: Limits) -> Option<TextPlan> {
+    let is_json = input.trim_start_matches(['\u{feff}', '[', ' ', '\t', '\r', '\n']).starts_with('{');
+    if is_json { None } else { text::read(input, &[Confidence::Certain], limits) }
+}
+
+fn read_any_text(input: &str, limits: Limits) -> Option<Plan> {
+    Some(text::read(input, &[Confidence::Certain, Confidence::Likely], limits)?.finish(input.to_owned()))
 }
 
 fn read_text(text: &str) -> Option<Plan> {

@@ -60,7 +60,12 @@ impl ResourceSettings<'_> {
     fn read(&self, name: &str, side: fn(&ReviewedResource) -> &Document) -> Vec<Setting> {
         let Some(reviewed) = &self.reviewed else { return vec![Setting::Unknown] };
         let document = side(reviewed);
-        if document.kind(document.root()) != NodeKind::Map {
+        let is_hidden = self.change.hidden_changes.iter().any(|(path, _)| {
+            let keys =
+                path.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key) } else { None });
+            keys.zip(name.split('.')).all(|(key, name)| is_same_name(key, name))
+        });
+        if is_hidden || document.kind(document.root()) != NodeKind::Map {
             return vec![Setting::Unknown];
         }
         collect(reviewed, document, document.root(), &Path::default(), name)

@@ -1,6 +1,7 @@
 //! Extracts JSON documents from input that may have log lines, ANSI escapes, timestamps or truncation.
 
 use super::skipped_keys::is_skipped;
+use super::terminal::{strip_ansi, strip_timestamp};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind, Source};
 use json_diff::pulumi_value::signature;
@@ -20,6 +21,8 @@ pub struct ExtractedDocuments {
     pub documents: Vec<Document>,
     /// Where damaged ones end.
     pub cuts: Vec<u32>,
+    /// Whether a document was cut off within its first member.
+    pub has_truncated_start: bool,
     pub problems: Vec<Problem>,
 }
 
@@ -35,6 +38,7 @@ pub fn find(text: String, limits: Limits, first_keys: &[&str]) -> ExtractedDocum
         skipped_problems: Vec::new(),
         documents: Vec::new(),
         cuts: Vec::new(),
+        has_truncated_start: false,
         problems: Vec::new(),
     };
     if let Some((_, what)) = repaired {
@@ -106,6 +110,7 @@ impl ExtractedDocuments {
                 at = if is_line { line_end(text, end) } else { text.len() };
             }
         }
+        self.has_truncated_start = truncated.is_some();
         if let Some(problem) = truncated.filter(|_| !self.documents.is_empty()) {
             self.problems.push(problem.with_note("This looks like a truncated plan. None of it was read."));
         }
@@ -191,7 +196,7 @@ fn is_filled(document: &Document, node: NodeId) -> bool {
 /// Strips ANSI escapes and timestamps. Also returns a description for the diagnostic.
 fn repaired(text: &str) -> Option<(String, &'static str)> {
     let has_colour = json::contains(text, "\u{1b}[");
-    let plain = if has_colour { without_colour(text) } else { String::new() };
+    let plain = if has_colour { strip_ansi(text).into_owned() } else { String::new() };
     let text = if has_colour { &plain } else { text };
     let stamped = without_stamps(text);
     match (has_colour, stamped) {
@@ -202,59 +207,22 @@ fn repaired(text: &str) -> Option<(String, &'static str)> {
     }
 }
 
-/// Without the sequences that set colours and move the cursor.
-fn without_colour(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
-    let mut parts = text.split("\u{1b}[");
-    plain.push_str(parts.next().unwrap_or_default());
-    for part in parts {
-        let end = part.find(|mark: char| ('@'..='~').contains(&mark));
-        plain.push_str(end.and_then(|end| part.get(end + 1..)).unwrap_or(part));
-    }
-    plain
-}
-
 /// Lines that show whether all begin with the time at which they were written.
 const SHOWN_LINES: usize = 20;
 
 /// Without the time before each line, if most of the first lines have one: no line of JSON begins so.
 fn without_stamps(text: &str) -> Option<String> {
     // Most plans are one long line, whose end is found faster in this way.
-    if stamp(text).is_none() && !json::contains(text.trim_end(), "\n") {
+    if strip_timestamp(text).is_none() && !json::contains(text.trim_end(), "\n") {
         return None;
     }
     let first = || text.lines().filter(|line| !line.trim().is_empty()).take(SHOWN_LINES);
-    let stamped = first().filter(|line| stamp(line).is_some()).count();
+    let stamped = first().filter(|line| strip_timestamp(line).is_some()).count();
     if 2 * stamped <= first().count() {
         return None;
     }
-    let rest = |line: &str| line.get(stamp(line).unwrap_or(0)..).unwrap_or_default().to_owned() + "\n";
+    let rest = |line: &str| strip_timestamp(line).unwrap_or(line).to_owned() + "\n";
     Some(text.lines().map(rest).collect())
-}
-
-/// The length of the time at the start of a line, and of the blank after it: `2026-01-31T12:00:00.0000000Z {`,
-/// `[12:00:00] {`.
-fn stamp(line: &str) -> Option<usize> {
-    let start = line.trim_start_matches('\u{feff}');
-    let inner = start.strip_prefix('[');
-    let rest = inner.unwrap_or(start);
-    let rest = shaped(rest, "0000-00-00").and_then(|rest| rest.strip_prefix(['T', ' '])).unwrap_or(rest);
-    let rest = shaped(rest, "00:00:00")?;
-    let rest = rest
-        .strip_prefix(['.', ','])
-        .map_or(rest, |rest| rest.trim_start_matches(|sign: char| sign.is_ascii_digit()));
-    let zone = || shaped(rest.strip_prefix(['+', '-'])?, "00:00");
-    let rest = rest.strip_prefix('Z').or_else(zone).unwrap_or(rest);
-    let rest = if inner.is_some() { rest.strip_prefix(']')? } else { rest };
-    let rest = if rest.is_empty() { rest } else { rest.strip_prefix(' ')? };
-    Some(line.len() - rest.len())
-}
-
-/// Strips a prefix matching `shape`, in which `0` matches any digit.
-fn shaped<'t>(text: &'t str, shape: &str) -> Option<&'t str> {
-    let fits = |(sign, wanted): (u8, u8)| if wanted == b'0' { sign.is_ascii_digit() } else { sign == wanted };
-    let is_shaped = text.len() >= shape.len() && text.bytes().zip(shape.bytes()).all(fits);
-    is_shaped.then(|| text.get(shape.len()..)).flatten()
 }
 
 #[cfg(test)]

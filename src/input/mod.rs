@@ -3,6 +3,10 @@
 pub mod builder;
 pub mod cursor;
 pub mod extract;
+pub mod literal;
+pub mod log;
 pub mod reader;
 pub mod rule_builder;
 pub mod skipped_keys;
+pub mod terminal;
+pub mod text_plan;

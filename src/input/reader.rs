@@ -2,6 +2,8 @@
 
 use super::builder::PlanBuilder;
 use super::cursor::Cursor;
+use super::log::LogStream;
+use super::text_plan::TextPlan;
 use crate::model::{Plan, ToolProfile};
 use crate::schema::{Confidence, DetectedFormat, Format};
 use json_diff::diagnostic::{Code, Problem, Span};
@@ -12,6 +14,9 @@ pub struct ToolFormats {
     /// Names the supported formats in error messages.
     pub description: Option<&'static str>,
     pub readers: &'static [PlanReader],
+    pub text_readers: &'static [TextReader],
+    /// If a line unmistakably ends with this tool's output, returns whatever a logger put before it.
+    pub line_prefix: fn(&str) -> Option<&str>,
     /// Reads input that contains no JSON plan.
     pub read_text: fn(&str) -> Option<Plan>,
     /// Tried in order after the readers of all tools.
@@ -29,6 +34,8 @@ impl ToolFormats {
     pub const NONE: ToolFormats = ToolFormats {
         description: None,
         readers: &[],
+        text_readers: &[],
+        line_prefix: |_| None,
         read_text: |_| None,
         hints: &[],
         text_hint: |_| None,
@@ -46,6 +53,14 @@ pub struct PlanReader {
     /// Receives all matching documents, in input order.
     pub read: fn(&mut PlanBuilder, &[Cursor]),
     pub unit: DocumentUnit,
+}
+
+/// Reads one line-oriented format.
+pub struct TextReader {
+    pub format: Format,
+    pub detect: fn(&[LogStream]) -> Confidence,
+    /// Claims every line that it understands. The input is refused if it adds no stack.
+    pub read: fn(&mut TextPlan, &[LogStream]),
 }
 
 /// The content of one document.

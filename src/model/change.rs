@@ -5,6 +5,7 @@ use super::profile::ToolProfile;
 use crate::schema::{Action, CallEnd, Event, LinkKind, OldIs, ProviderMethod, Stated};
 use json_diff::diagnostic::Span;
 use json_diff::path::Path;
+use json_diff::path_set::PatternSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -59,6 +60,12 @@ pub struct ResourceChange {
     pub replace_paths: Vec<Path>,
     /// Changed paths, if the format lists them.
     pub changed_paths: Option<Vec<Path>>,
+    /// Paths that text marks as changed without showing a difference.
+    pub hidden_changes: Vec<(Path, Event)>,
+    /// Paths whose printed value is partial or re-encoded, so that it cannot be copied into a configuration.
+    pub inexact_paths: Vec<Path>,
+    /// Whether changed values contain placeholders or omissions, so that values that look equivalent may differ.
+    pub is_redacted: bool,
     /// The `ignoreChanges` paths of a logged provider call.
     pub ignore_changes: Vec<String>,
     /// Sensitive paths, with wildcards for list indexes.
@@ -209,6 +216,9 @@ impl ResourceChange {
             delete_event: Some(Event::Removed),
             replace_paths: Vec::new(),
             changed_paths: None,
+            hidden_changes: Vec::new(),
+            inexact_paths: Vec::new(),
+            is_redacted: false,
             ignore_changes: Vec::new(),
             secrets: Vec::new(),
             configured: None,
@@ -232,6 +242,26 @@ impl ResourceChange {
     /// Whether a missing attribute may be hidden rather than unset.
     pub fn has_elided_values(&self) -> bool {
         matches!(self.values, ChangeValues::Pair(SideSpans { elided: Some(_), .. }))
+    }
+
+    /// Whether the resource may change in ways that its values do not show.
+    pub fn has_unseen_changes(&self) -> bool {
+        self.is_redacted || self.hidden_causes().next().is_some()
+    }
+
+    /// The hidden changes that can be responsible for the action.
+    pub fn hidden_causes(&self) -> impl Iterator<Item = &(Path, Event)> {
+        let forcing: PatternSet =
+            self.replace_paths.iter().filter(|_| !self.hidden_changes.is_empty()).cloned().collect();
+        self.hidden_changes.iter().filter(move |(path, _)| forcing.is_empty() || forcing.meet(path))
+    }
+
+    /// Whether this is a replacement in text that does not name its cause.
+    pub fn has_unmarked_cause(&self) -> bool {
+        self.has_elided_values()
+            && self.stated_action() == Some(Action::Replace)
+            && self.replace_paths.is_empty()
+            && self.other_reasons.is_empty()
     }
 
     /// The kind of values on the old side.

@@ -50,12 +50,22 @@ impl ReviewedPlan {
             let has_plain = properties.iter().any(|(cause, because)| is_plain(cause) || because.of.is_some());
             // Old plans do not say what forces a replacement, and what differs need not be that.
             let is_explained = action == Action::Update
+                || change.has_unmarked_cause()
                 || !change.replace_paths.is_empty()
                 || causes.iter().any(|cause| cause.difference.forces_replace);
             let is_told = |(cause, because): &(&ChangeCause, Because)| {
                 because.of.is_some() || is_explained && (!has_plain || is_plain(cause))
             };
             all.extend(properties.into_iter().filter(is_told).map(|(_, because)| because).take(TOLD));
+            all.extend(
+                change.hidden_causes().take(TOLD).map(|(path, event)| Because {
+                    path: Some(path.to_string()),
+                    ..self.event(index, *event)
+                }),
+            );
+            for because in &mut all {
+                because.probable = because.path.is_some() && change.has_unmarked_cause();
+            }
         }
         all.dedup();
         if all.is_empty() && change.changes_secrecy {
@@ -93,7 +103,7 @@ impl ReviewedPlan {
         let Some(change) = self.inputs.plan.changes.get(index) else { return ReallyChanges::Unknown };
         let action = self.happens(index);
         if self.of_twin(index, action).is_some() {
-            return ReallyChanges::ProbablyNot;
+            return if change.is_redacted { ReallyChanges::Unknown } else { ReallyChanges::ProbablyNot };
         }
         match action {
             Action::Create | Action::Delete => return ReallyChanges::Yes,
@@ -113,7 +123,14 @@ impl ReviewedPlan {
         }
         let answers =
             causes.iter().map(|cause| of_cascade(cause).unwrap_or_else(|| cause.really_changes(change)));
-        answers.max_by_key(|answer| *answer as u8).unwrap_or(ReallyChanges::Yes)
+        match answers.max_by_key(|answer| *answer as u8) {
+            Some(ReallyChanges::Yes) => ReallyChanges::Yes,
+            _ if change.has_unseen_changes() => ReallyChanges::Unknown,
+            // The real cause may be invisible.
+            Some(ReallyChanges::No) if change.has_unmarked_cause() => ReallyChanges::ProbablyNot,
+            None if change.has_elided_values() => ReallyChanges::Unknown,
+            answer => answer.unwrap_or(ReallyChanges::Yes),
+        }
     }
 
     /// The resource at the root of a difference, where it is another one.
@@ -203,7 +220,7 @@ impl ReviewedPlan {
 
     fn twin(&self, event: Event, other: usize) -> Because {
         let of = Some(self.inputs.plan.changes[other].address.clone());
-        Because { path: None, event: Some(event), of, by: ChangedBy::Local }
+        Because { path: None, event: Some(event), of, by: ChangedBy::Local, probable: false }
     }
 
     fn event(&self, index: usize, event: Event) -> Because {
@@ -217,7 +234,7 @@ impl ReviewedPlan {
             _ => None,
         };
         let of = of.map(|other| self.inputs.plan.changes[other].address.clone());
-        Because { path: None, event: Some(event), of, by: ChangedBy::Local }
+        Because { path: None, event: Some(event), of, by: ChangedBy::Local, probable: false }
     }
 
     fn property(&self, index: usize, cause: &ChangeCause) -> Because {
@@ -227,21 +244,39 @@ impl ReviewedPlan {
         let path = Some(cause.difference.path.clone());
         if let Some(other) = &cause.other_name {
             let (event, of) = (Some(Event::OtherName), Some(other.clone()));
-            return Because { path: Some(cause.difference.property()), event, of, by: ChangedBy::Local };
+            return Because {
+                path: Some(cause.difference.property()),
+                event,
+                of,
+                by: ChangedBy::Local,
+                probable: false,
+            };
         }
         if cause.is_unreturned {
-            return Because { path, event: Some(Event::Unreturned), of: None, by: ChangedBy::Local };
+            return Because {
+                path,
+                event: Some(Event::Unreturned),
+                of: None,
+                by: ChangedBy::Local,
+                probable: false,
+            };
         }
         if cause.is_made_anew(&self.inputs.plan.changes[index]) {
-            return Because { path, event: Some(Event::EachRun), of: None, by: ChangedBy::Local };
+            return Because {
+                path,
+                event: Some(Event::EachRun),
+                of: None,
+                by: ChangedBy::Local,
+                probable: false,
+            };
         }
         let root = self.root_of(index, cause).map(|root| &self.inputs.plan.changes[root]);
         let of = root.map(|root| root.address.clone());
         if root.is_some_and(is_read_late) {
-            return Because { path, event: Some(Event::ReadLate), of, by: ChangedBy::Local };
+            return Because { path, event: Some(Event::ReadLate), of, by: ChangedBy::Local, probable: false };
         }
         let by = if of.is_none() && cause.is_taken_back { ChangedBy::Remote } else { ChangedBy::Local };
-        Because { path, event: None, of, by }
+        Because { path, event: None, of, by, probable: false }
     }
 
     /// A resource that changes and has this link with one.

@@ -57,6 +57,7 @@ impl ChangeCause {
         match self.difference.class {
             _ if self.is_unreturned || self.other_name.is_some() => ReallyChanges::No,
             _ if self.rival.is_some() => ReallyChanges::ProbablyNot,
+            Classification::Masked if change.has_elided_values() => ReallyChanges::Unknown,
             // The tool saw both values.
             Classification::Masked => ReallyChanges::Yes,
             _ if self.was_generated && self.is_made_anew(change) => ReallyChanges::ProbablyNot,

@@ -102,7 +102,7 @@ pub fn decide(
             Section::Planned => NewIs::Planned,
             Section::Drift => NewIs::Service,
         },
-        consequences: consequences(&documents, change),
+        consequences: consequences(plan, &documents, change),
         unchanged_dependencies: effects
             .unchanged_dependencies
             .iter()
@@ -111,7 +111,7 @@ pub fn decide(
         changes_secrecy: change.changes_secrecy,
         upstream: effects.upstream,
         unknowns_may_change: effects.unknowns_may_change,
-        has_unknown_reason: change.has_unknown_reason,
+        has_unknown_reason: change.has_unknown_reason || change.has_unseen_changes(),
         counts_removed_keys: plan.sides == ComparedSides::Printed,
     };
     let plan_facts = Rc::new(plan_facts);
@@ -208,9 +208,10 @@ fn nothing() -> Document {
 
 /// Top-level properties that are unknown only because something else changes the resource: the program does not set them, or to nothing
 /// that may be unknown.
-fn consequences(documents: &Documents, change: &ResourceChange) -> PatternSet {
+fn consequences(plan: &Plan, documents: &Documents, change: &ResourceChange) -> PatternSet {
     let new = &documents.new;
-    if change.has_elided_values()
+    let has_elided_mask = matches!(change.values, ChangeValues::Pair(SideSpans { elided: Some(mask), .. }) if plan.source.slice(mask) != "{}");
+    if has_elided_mask
         || new.kind(new.root()) != json::NodeKind::Map
         || new.marks_within(new.root()).is_empty()
     {
@@ -269,7 +270,7 @@ fn certainty(plan: &Plan, change: &ResourceChange, action: Action, resource: &Re
     let is_open = if change.tool.diffs_on_apply {
         matches!(action, Action::Update | Action::Replace)
     } else {
-        action == Action::Update && real + spurious + masked == 0
+        action == Action::Update && real + spurious + masked == 0 && !change.has_unseen_changes()
     };
     if is_open && unknown > 0 { Certainty::Possible } else { Certainty::Definite }
 }

@@ -189,7 +189,7 @@ structs! {
     Resource: id stack address r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
     Stack: name tool version complete omits_unchanged;
     Settlement: kind text;
-    Because: path event of by;
+    Because: path event of by probable;
     Happens: action order certainty reasons;
     SuggestedOutcomes: certain likely;
     UnlistedKey: path old new;

@@ -18,6 +18,10 @@ pub struct Because {
     pub of: Option<String>,
     /// Whether the change came from the configuration, from drift, or from both.
     pub by: ChangedBy,
+    /// Present if the property changes, but the input does not say whether it forces the replacement.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub probable: bool,
 }
 
 words! { (test)
@@ -66,6 +70,10 @@ words! { (test)
         OtherName = "other-name",
         /// The property was configured before, but the provider did not return it.
         Unreturned = "unreturned",
+        /// The property changes, but the text hides the values or prints them alike.
+        ValueHidden = "value-hidden",
+        /// The tool reports only formatting changes in an embedded document, without showing them.
+        Reformatted = "reformatted",
         /// Reading a data source is deferred until apply because one of its dependencies changes.
         ReadLate = "read-late",
         /// List indexes shifted, so the instance receives another instance's values.

@@ -26,6 +26,12 @@ words! { (test)
         PulumiGrpcLog = "pulumi-grpc-log",
         /// `terraform show -json` of a plan.
         TerraformPlan = "terraform-plan",
+        /// The human-readable output of `terraform plan` or `tofu plan`.
+        TerraformText = "terraform-text",
+        /// The message stream of `terraform plan -json`.
+        TerraformStream = "terraform-stream",
+        /// The human-readable output of `pulumi preview`.
+        PulumiText = "pulumi-text",
         /// `databricks bundle plan -o json`.
         DatabricksPlan = "databricks-plan",
         /// Lines that a provider printed while comparing.

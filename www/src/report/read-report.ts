@@ -257,6 +257,7 @@ const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
       event: maybe(oneOf(...EVENTS)),
       of: maybe(text),
       by: oneOf("local", "remote", "both"),
+      probable: (value, path) => (value === undefined ? undefined : flag(value, path)),
     }),
   ),
   impact: object<Impact>({

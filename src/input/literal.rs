@@ -1,0 +1,94 @@
+//! Values as tools print them, and as people edit them before posting.
+
+use std::borrow::Cow;
+
+/// Decodes the Go string literal at the start of `text`, and returns the text after it. An invalid escape is kept as written.
+pub fn go_string(text: &str) -> Option<(Cow<'_, str>, &str)> {
+    let mut rest = text.strip_prefix('"')?;
+    let mut decoded = String::new();
+    loop {
+        let end = rest.bytes().position(|byte| byte == b'"' || byte == b'\\')?;
+        let (plain, after) = (&rest[..end], &rest[end + 1..]);
+        if rest.as_bytes()[end] == b'"' {
+            return Some((if decoded.is_empty() { plain.into() } else { (decoded + plain).into() }, after));
+        }
+        let (character, length) = escape(after).unwrap_or(('\\', 0));
+        decoded.push_str(plain);
+        decoded.push(character);
+        rest = &after[length..];
+    }
+}
+
+/// The character that the text after a backslash stands for, and the length of that text.
+fn escape(text: &str) -> Option<(char, usize)> {
+    let hex = |digits: usize| {
+        Some((char::from_u32(u32::from_str_radix(text.get(1..=digits)?, 16).ok()?)?, digits + 1))
+    };
+    let character = match text.chars().next()? {
+        'x' => return hex(2),
+        'u' => return hex(4),
+        'U' => return hex(8),
+        'a' => '\x07',
+        'b' => '\x08',
+        'f' => '\x0c',
+        'n' => '\n',
+        'r' => '\r',
+        't' => '\t',
+        'v' => '\x0b',
+        literal @ ('"' | '\\') => literal,
+        _ => return None,
+    };
+    Some((character, 1))
+}
+
+/// Whether a value contains a placeholder such as `xxxx`, `***`, `...`, `<project>` or `[redacted]`.
+pub fn is_redacted(text: &str) -> bool {
+    let bytes = text.as_bytes();
+    (0..bytes.len()).any(|start| {
+        let has = |word: &str| {
+            bytes
+                .get(start..start + word.len())
+                .is_some_and(|part| part.eq_ignore_ascii_case(word.as_bytes()))
+        };
+        match bytes[start..] {
+            [b'x', b'x', b'x', ..]
+            | [b'X', b'X', b'X', ..]
+            | [b'*', b'*', b'*', ..]
+            | [b'.', b'.', b'.', ..] => true,
+            [b'r' | b'R', b'e' | b'E', b'd' | b'D', ..] => has("redacted"),
+            [b'[', ..] => ["[hidden]", "[masked]", "[removed]", "[omitted]", "[snip]"].into_iter().any(has),
+            [0xe2, ..] => has("…") || has("█"),
+            _ => false,
+        }
+    }) || has_angle_placeholder(text)
+}
+
+/// Markup has closing tags; a placeholder does not.
+fn has_angle_placeholder(text: &str) -> bool {
+    let is_name = |name: &str| {
+        !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_ .".contains(&byte))
+    };
+    let mut names = text.split('<').skip(1).filter_map(|rest| rest.split_once('>'));
+    names.any(|(name, _)| is_name(name)) && !text.contains("</")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn decodes_go_strings() {
+        assert_eq!(go_string(r#""a\"\x1b\U000e0001\q" -> 1"#), Some(("a\"\x1b\u{e0001}\\q".into(), " -> 1")));
+        assert_eq!(go_string(r#""open\""#), None);
+    }
+
+    #[test]
+    fn recognizes_placeholders() {
+        for text in ["arn:aws:iam::XXXX:root", "***", "<project>/a", "[MASKED]", "Redacted", "ab…"] {
+            assert!(is_redacted(text), "{text}");
+        }
+        for text in ["5xx", "**/*.js", "<a>b</a>", "a < b", "redis", "../a"] {
+            assert!(!is_redacted(text), "{text}");
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! ANSI escapes and the timestamps that CI systems put before each line.
+
+use std::borrow::Cow;
+
+/// Removes ANSI control sequences. An unterminated one loses only its introducer.
+pub fn strip_ansi(text: &str) -> Cow<'_, str> {
+    if !text.contains('\u{1b}') {
+        return Cow::Borrowed(text);
+    }
+    let mut plain = String::with_capacity(text.len());
+    let mut parts = text.split('\u{1b}');
+    plain.extend(parts.next());
+    for part in parts {
+        if let Some(sequence) = part.strip_prefix('[') {
+            let end = sequence.bytes().position(|byte| (b'@'..=b'~').contains(&byte));
+            plain.push_str(end.map_or(sequence, |end| &sequence[end + 1..]));
+        } else {
+            plain.extend(["\u{1b}", part]);
+        }
+    }
+    Cow::Owned(plain)
+}
+
+/// Removes color codes whose escape character was lost or made visible by copying: `[31m`, `^[[0m`, `←[1m`.
+pub fn strip_damaged_ansi(text: &str) -> String {
+    const ESCAPES: [&str; 8] = ["^[", "\u{fffd}", "←", "␛", "ESC", "\\u001b", "\\x1b", "\\033"];
+    let mut plain = String::with_capacity(text.len());
+    let mut parts = text.split('[');
+    plain.extend(parts.next());
+    for part in parts {
+        let rest = part.trim_start_matches(|character: char| character.is_ascii_digit() || character == ';');
+        match rest.strip_prefix('m').filter(|after| rest.len() < part.len() && !after.starts_with("])")) {
+            Some(after) => {
+                let escape = ESCAPES.iter().find(|escape| plain.ends_with(**escape));
+                plain.truncate(plain.len() - escape.map_or(0, |escape| escape.len()));
+                plain.push_str(after);
+            }
+            None => plain.extend(["[", part]),
+        }
+    }
+    plain
+}
+
+/// Removes a leading timestamp and exactly one space: `2026-01-31T12:00:00.0000000Z `, `[12:00:00] `.
+pub fn strip_timestamp(line: &str) -> Option<&str> {
+    let start = line.trim_start_matches('\u{feff}');
+    let bracketed = start.strip_prefix('[');
+    let rest = bracketed.unwrap_or(start);
+    let date = strip_shape(rest, "0000-00-00").or_else(|| strip_shape(rest, "0000/00/00"));
+    let rest = date.and_then(|rest| rest.strip_prefix(['T', ' '])).unwrap_or(rest);
+    let rest = strip_shape(rest, "00:00:00")?;
+    let fraction = rest.strip_prefix(['.', ',']);
+    let rest = fraction.map_or(rest, |rest| rest.trim_start_matches(|digit: char| digit.is_ascii_digit()));
+    let zone = || strip_shape(rest.strip_prefix(['+', '-'])?, "00:00");
+    let rest = rest.strip_prefix('Z').or_else(zone).unwrap_or(rest);
+    let rest = if bracketed.is_some() { rest.strip_prefix(']')? } else { rest };
+    if rest.is_empty() { Some(rest) } else { rest.strip_prefix(' ') }
+}
+
+/// Removes a prefix that equals `shape`, except that any digit matches any other.
+pub fn strip_shape<'t>(text: &'t str, shape: &str) -> Option<&'t str> {
+    let fits = |(byte, wanted): (u8, u8)| byte == wanted || byte.is_ascii_digit() && wanted.is_ascii_digit();
+    text.get(shape.len()..).filter(|_| text.bytes().zip(shape.bytes()).all(fits))
+}

@@ -1,0 +1,89 @@
+//! The builder for readers of human-readable output. They convert values to JSON, which is stored after the input.
+
+use super::builder::{DEFAULT_STACK, PlanBuilder};
+use super::extract::with_marks;
+use crate::model::{ChangeValues, Plan, ResourceChange, SideSpans, ToolProfile};
+use crate::schema::{Format, Stack, Tool};
+use indexmap::IndexMap;
+use json_diff::diagnostic::{Code, Problem, Span};
+use json_diff::json::Limits;
+
+/// The JSON for a value that is known only after apply.
+pub const UNKNOWN: &str = "\"04da6b54-80e4-46f7-96ec-b56ff0331ba9\"";
+/// The JSON for a sensitive value that the text does not show.
+pub const SENSITIVE: &str = "\"[secret]\"";
+
+pub struct TextPlan {
+    pub stacks: Vec<Stack>,
+    pub changes: Vec<ResourceChange>,
+    pub problems: Vec<Problem>,
+    pub is_past: bool,
+    pub format: Format,
+    input_length: u32,
+    /// An empty object, followed by the values of all changes.
+    json: String,
+    /// How often each stack name was requested.
+    names: IndexMap<String, usize>,
+}
+
+impl TextPlan {
+    pub fn new(format: Format, input: &str) -> TextPlan {
+        TextPlan {
+            stacks: Vec::new(),
+            changes: Vec::new(),
+            problems: Vec::new(),
+            is_past: false,
+            format,
+            input_length: input.len() as u32,
+            json: "{}".to_owned(),
+            names: IndexMap::new(),
+        }
+    }
+
+    /// Adds a stack and returns its index. Unnamed stacks and repeated names are numbered.
+    pub fn add_stack(&mut self, name: Option<&str>, tool: &ToolProfile) -> usize {
+        let mut name = name.map_or_else(|| format!("plan-{}", self.stacks.len() + 1), str::to_owned);
+        while let Some(count) = self.names.get_mut(&name) {
+            *count += 1;
+            name = format!("{name}-{count}");
+        }
+        self.names.insert(name.clone(), 1);
+        let tool = Tool { counts_unchanged: false, ..tool.info };
+        self.stacks.push(Stack { name, tool, version: None, complete: true, omits_unchanged: true });
+        self.stacks.len() - 1
+    }
+
+    /// Stores both sides of a change. An attribute that neither side has is hidden rather than unset.
+    pub fn values(&mut self, old: Option<&str>, new: Option<&str>) -> ChangeValues {
+        let [old, new] = [old, new].map(|side| side.map(|json| self.store(json)));
+        let elided = Some(Span { start: self.input_length, end: self.input_length + 2 });
+        ChangeValues::Pair(SideSpans { old, new, elided, ..SideSpans::default() })
+    }
+
+    fn store(&mut self, json: &str) -> Span {
+        let start = self.input_length + self.json.len() as u32;
+        self.json.push_str(json);
+        Span { start, end: start + json.len() as u32 }
+    }
+
+    pub fn report(&mut self, code: Code, message: impl Into<String>, span: impl Into<Option<Span>>) {
+        self.problems.push(Problem::new(code, message, span));
+    }
+
+    /// Reports that changes may be missing, so that no gate passes.
+    pub fn incomplete(&mut self, message: impl Into<String>, span: impl Into<Option<Span>>) {
+        self.report(Code::PlanFragment, message, span);
+    }
+
+    pub fn finish(self, input: String) -> Plan {
+        let TextPlan { mut stacks, changes, problems, is_past, format, json, .. } = self;
+        if let [stack] = &mut stacks[..]
+            && stack.name == "plan-1"
+        {
+            DEFAULT_STACK.clone_into(&mut stack.name);
+        }
+        let (source, _, mark) = with_marks(input, &json);
+        let empty = PlanBuilder::new(&source, mark, Limits::default()).finish(format, &ToolProfile::DEFAULT);
+        Plan { stacks, changes, problems, is_past, ..empty }
+    }
+}
