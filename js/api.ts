@@ -96,6 +96,7 @@ export type {
   WordDescription,
 } from "./generated/types.js";
 export { plansToMarkdown } from "./markdown/compared-plans.js";
+export { commentMarker } from "./markdown/marker.js";
 export { type MarkdownOptions, toMarkdown } from "./markdown/report.js";
 export { toPython, toTypeScript } from "./normalizer/normalizer.js";
 export type { DiffResult, Options, PlanOptions, RuleSet, RuleWord, Words } from "./options.js";
@@ -110,6 +111,7 @@ export type {
   Resource,
   Verdict,
 } from "./report.js";
+export { reviewStacks, type StackInput } from "./review-stacks.js";
 export {
   type Accepted,
   catalogue,

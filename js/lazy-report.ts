@@ -33,7 +33,7 @@ import type {
   Resource,
 } from "./report.js";
 import { countsOf, fieldsOf, isUnchanged, type ResourceRow } from "./rows.js";
-import { qualify, toolOf } from "./stacks.js";
+import { qualify } from "./stacks.js";
 import { addEmptyParts, unchangedResource } from "./unchanged.js";
 
 /** What happens where nothing can be read: anything may. */
@@ -92,11 +92,11 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
  */
 export function planOf(handle: Handle): Plan {
   const [schema, format, summary, resources, drift, outputs, stacks] = handle.report();
-  const tool = toolOf({ stacks })?.id;
+  const tools = new Map(stacks.map(({ name, tool }) => [name, tool.id]));
   const sections = sectionsOf({ resources, drift, outputs }, (row: ResourceRow) => {
     const fields = qualify(fieldsOf(row), stacks);
     if (isUnchanged(row)) return unchangedResource(fields);
-    const source: PartSource = { handle, id: fields.id, format, tool };
+    const source: PartSource = { handle, id: fields.id, format, tool: tools.get(fields.stack) };
     aliasResource(fields);
     withParts(fields.verdict, VERDICT_PARTS, source);
     return withParts(fields, RESOURCE_PARTS, source);

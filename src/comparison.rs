@@ -4,7 +4,8 @@ use crate::decide::{Documents, limits};
 use crate::explain::SecretTexts;
 use crate::fix::fixes;
 use crate::impact::assess;
-use crate::plan::{ReviewedPlan, summary};
+use crate::model::Plan;
+use crate::plan::{PlanSet, ReviewedPlan, summary};
 use crate::report::{ExtraInputs, Redact, Redacted, ReviewedPair, ReviewedResource};
 use crate::rule_sets::check_rules;
 use crate::schema::{
@@ -27,7 +28,7 @@ pub struct Comparison {
 /// What the rest of a report is made from when it is read.
 enum ReviewedContent {
     Pair(Box<ReviewedPair>),
-    Plan(Box<ReviewedPlan>),
+    Plan(PlanSet),
     /// The documents are there where only something beside them cannot be read: without that they can be decided about.
     Refused(Vec<Diagnostic>, Option<Documents>),
 }
@@ -36,7 +37,7 @@ impl ReviewedContent {
     fn resource(&self, id: u32) -> Option<Rc<ReviewedResource>> {
         match self {
             ReviewedContent::Pair(pair) if id == 0 => Some(pair.resource()),
-            ReviewedContent::Plan(plan) => plan.resource(id),
+            ReviewedContent::Plan(plans) => plans.locate(id).and_then(|(plan, id)| plan.resource(id)),
             _ => None,
         }
     }
@@ -72,9 +73,8 @@ impl Comparison {
     pub fn review(plan: Vec<u8>, rules: Option<Vec<u8>>, options: Options) -> Comparison {
         match formats::read(plan, limits(options.limits)) {
             Ok(plan) => Comparison::of_plan(ReviewedPlan::new(Rc::new(plan), rules, options)),
-            Err(ParseFailure { source, problem, earlier: mut problems }) => {
-                problems.push(problem);
-                let mut diagnostics = diagnostics::diagnostics(problems, Input::Plan, &source);
+            Err(failure) => {
+                let mut diagnostics = read_errors(failure);
                 diagnostics.extend(rules.map(check_rules).unwrap_or_default());
                 Comparison::refused_with(diagnostics, None)
             }
@@ -98,12 +98,24 @@ impl Comparison {
         Comparison::of_plan(ReviewedPlan::new(Rc::new(plan), rules, options))
     }
 
+    /// Reads several named plans as one report. An unreadable input becomes an incomplete stack with an error.
+    pub fn review_stacks(
+        inputs: Vec<(String, Vec<u8>)>,
+        rules: Option<&[u8]>,
+        options: &Options,
+    ) -> Comparison {
+        let read = |(name, bytes)| (name, formats::read_stack(bytes, limits(options.limits)));
+        Comparison::of_stacks(inputs.into_iter().map(read).collect(), rules, options)
+    }
+
     /// Decides about the same documents again, with other rules and options, without reading them again.
     #[must_use]
     pub fn decide(&self, extra: ExtraInputs, options: Options) -> Comparison {
         self.content.read(|content| match content {
             ReviewedContent::Pair(pair) => Comparison::of_pair(pair.documents().clone(), extra, options),
-            ReviewedContent::Plan(plan) => Comparison::of_plan(plan.decide(extra.rules, options)),
+            ReviewedContent::Plan(plans) => {
+                Comparison::of_set(plans.decide(extra.rules.as_deref(), &options))
+            }
             ReviewedContent::Refused(_, Some(documents)) => {
                 Comparison::of_pair(documents.clone(), extra, options)
             }
@@ -116,8 +128,11 @@ impl Comparison {
     /// Returns this plan with the secrets of `other` masked too, or `None` if that would change nothing.
     pub fn with_secrets_of(&self, other: &Comparison) -> Option<Comparison> {
         let secrets = other.content.secrets();
-        self.of_whole_plan(|plan| {
-            (!plan.secret_texts().includes(secrets)).then(|| Comparison::of_plan(plan.with_secrets(secrets)))
+        self.content.read(|content| match content {
+            ReviewedContent::Plan(plans) if !plans.secret_texts().includes(secrets) => {
+                Some(Comparison::of_set(plans.with_secrets(secrets)))
+            }
+            _ => None,
         })
     }
 
@@ -134,7 +149,9 @@ impl Comparison {
     /// Whether nothing differs in a resource and nothing happens to it, so that it has no findings, causes or fixes.
     pub fn is_unchanged(&self, resource: u32) -> bool {
         self.content.read(|content| match content {
-            ReviewedContent::Plan(plan) => plan.is_unchanged(resource),
+            ReviewedContent::Plan(plans) => {
+                plans.locate(resource).is_some_and(|(plan, id)| plan.is_unchanged(id))
+            }
             ReviewedContent::Pair(pair) => {
                 let is_unchanged =
                     |resource: &Resource| resource.happens.is_none() && resource.is_unchanged();
@@ -157,7 +174,7 @@ impl Comparison {
     /// What a resource comes to with suggestions accepted, looked for now. A resource that the report does not have has none.
     pub fn suggested(&self, resource: u32) -> Option<SuggestedOutcomes> {
         self.content.read(|content| match content {
-            ReviewedContent::Plan(plan) => plan.suggested(resource),
+            ReviewedContent::Plan(plans) => plans.locate(resource).and_then(|(plan, id)| plan.suggested(id)),
             _ => content.resource(resource).map(|resource| resource.suggested()),
         })
     }
@@ -187,7 +204,7 @@ impl Comparison {
     pub fn detail(&self, finding: u32) -> Option<FindingDetail> {
         self.content.read(|content| {
             let resource = match content {
-                ReviewedContent::Plan(plan) => plan.resource_of(finding),
+                ReviewedContent::Plan(plans) => plans.resource_of(finding)?,
                 _ => 0,
             };
             content.resource(resource)?.detail(finding)
@@ -201,13 +218,15 @@ impl Comparison {
 
     /// Why something happens to a resource; what weighs most comes first.
     pub fn because(&self, resource: u32) -> Vec<Because> {
-        self.of_whole_plan(|plan| plan.because(resource))
+        self.read_plan(resource, ReviewedPlan::because)
     }
 
     /// Whether anything of a resource changes that somebody cares about.
     pub fn really_changes(&self, resource: u32) -> ReallyChanges {
         self.content.read(|content| match content {
-            ReviewedContent::Plan(plan) => plan.really_changes(resource),
+            ReviewedContent::Plan(plans) => {
+                plans.locate(resource).map_or(ReallyChanges::Unknown, |(plan, id)| plan.really_changes(id))
+            }
             _ => content
                 .resource(resource)
                 .map_or(ReallyChanges::Unknown, |resource| resource.really_changes()),
@@ -216,39 +235,45 @@ impl Comparison {
 
     /// What can be done about what happens to a resource, the smallest step first.
     pub fn fixes(&self, resource: u32) -> Vec<Fix> {
-        self.of_whole_plan(|plan| fixes(plan, resource))
+        self.read_plan(resource, fixes)
     }
 
     /// What the engine and a resource's provider said to each other, compared now; only a log of provider calls has that.
     pub fn conversation(&self, resource: u32) -> Vec<ProviderCall> {
-        self.of_whole_plan(|plan| plan.conversation(resource))
+        self.read_plan(resource, ReviewedPlan::conversation)
     }
 
     /// Returns whether a change destroys an object or loses data, with details for known types; `None` if it has no impact.
     pub fn impact(&self, resource: u32) -> Option<(Impact, Option<Stake>)> {
-        self.of_whole_plan(|plan| assess(plan, resource))
+        self.read_plan(resource, assess)
     }
 
     /// What is recorded of a resource under these names, each as JSON.
     pub fn settings(&self, resource: u32, names: &[String]) -> Vec<Option<String>> {
-        self.of_whole_plan(|plan| plan.settings(resource, names))
+        self.read_plan(resource, |plan, id| plan.settings(id, names))
     }
 
     /// Who else is hit because of a resource, looked for now.
     pub fn affects(&self, resource: u32) -> Affects {
-        self.of_whole_plan(|plan| plan.affects(resource))
+        self.read_plan(resource, ReviewedPlan::affects)
     }
 
     /// All transitive dependents of a resource, whether or not they change: the scope of a targeted update. `total` is exact;
     /// `listed` has the nearest 10,000, each with its planned action and its last 8 links.
     pub fn dependents(&self, resource: u32) -> Affects {
-        self.of_whole_plan(|plan| plan.dependents(resource))
+        self.read_plan(resource, ReviewedPlan::dependents)
     }
 
-    /// What a plan says; two documents of one resource say nothing of that.
-    fn of_whole_plan<T: Redact + Default>(&self, say: impl FnOnce(&ReviewedPlan) -> T) -> T {
+    /// Queries the plan that has a resource. Returns the default for a pair of documents.
+    fn read_plan<T: Redact + Default>(
+        &self,
+        resource: u32,
+        query: impl FnOnce(&ReviewedPlan, u32) -> T,
+    ) -> T {
         self.content.read(|content| match content {
-            ReviewedContent::Plan(plan) => say(plan),
+            ReviewedContent::Plan(plans) => {
+                plans.locate(resource).map(|(plan, id)| query(plan, id)).unwrap_or_default()
+            }
             _ => T::default(),
         })
     }
@@ -304,14 +329,39 @@ impl Comparison {
     }
 
     fn of_plan(plan: ReviewedPlan) -> Comparison {
-        let (report, secrets) = (plan.report(), Rc::clone(plan.secret_texts()));
-        Comparison::with(report, ReviewedContent::Plan(Box::new(plan)), secrets)
+        Comparison::of_set(PlanSet::new(vec![(None, plan)], Vec::new(), SecretTexts::default()))
+    }
+
+    fn of_stacks(
+        inputs: Vec<(String, Result<Plan, ParseFailure>)>,
+        rules: Option<&[u8]>,
+        options: &Options,
+    ) -> Comparison {
+        let review = |plan| ReviewedPlan::new(Rc::new(plan), rules.map(<[u8]>::to_vec), options.clone());
+        let (mut plans, mut unread) = (Vec::new(), Vec::new());
+        for (name, result) in inputs {
+            match result {
+                Ok(plan) => plans.push((Some(name), review(plan))),
+                Err(failure) => unread.push((name, read_errors(failure))),
+            }
+        }
+        Comparison::of_set(PlanSet::new(plans, unread, SecretTexts::default()))
+    }
+
+    fn of_set(plans: PlanSet) -> Comparison {
+        let (report, secrets) = (plans.report(), Rc::clone(plans.secret_texts()));
+        Comparison::with(report, ReviewedContent::Plan(plans), secrets)
     }
 
     fn with(report: Report, content: ReviewedContent, secrets: Rc<SecretTexts>) -> Comparison {
         let content = Redacted::new(content, secrets);
         Comparison { report: content.read(|_| report), content }
     }
+}
+
+fn read_errors(ParseFailure { source, problem, earlier: mut problems }: ParseFailure) -> Vec<Diagnostic> {
+    problems.push(problem);
+    diagnostics::diagnostics(problems, Input::Plan, &source)
 }
 
 /// Another comparison takes out its own secrets.

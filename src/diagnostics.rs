@@ -20,6 +20,7 @@ pub fn diagnostic(problem: Problem, document: Input, lines: &LineIndex) -> Diagn
         severity: code.severity(),
         message,
         document,
+        source: None,
         range: span.map(|span| range(lines, span)),
         notes,
     }

@@ -18,7 +18,7 @@ export type Certainty = "past" | "definite" | "possible";
 /**
  * What the input was read as.
  */
-export type Format = "pair" | "pairs" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "terraform-state" | "pulumi-grpc-log" | "terraform-plan" | "terraform-text" | "terraform-stream" | "pulumi-text" | "databricks-plan" | "diff-log" | "refused";
+export type Format = "pair" | "pairs" | "mixed" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "terraform-state" | "pulumi-grpc-log" | "terraform-plan" | "terraform-text" | "terraform-stream" | "pulumi-text" | "databricks-plan" | "diff-log" | "refused";
 
 /**
  * One state with its own address space. Renames, drift and cascades never cross stacks.
@@ -1008,7 +1008,8 @@ message: string,
 /**
  * The input that it is about.
  */
-document: Input, 
+document: Input,
+source?: string, 
 /**
  * Where in that input, if it is about a place.
  */

@@ -61,9 +61,3 @@ export const tableRow = (cells: readonly string[]): string =>
 
 export const tableHeader = (titles: readonly string[]): string =>
   tableRow(titles) + tableRow(titles.map(() => "---"));
-
-/** The hidden first line that identifies a comment. The encoded title contains neither `>` nor `--`. */
-export function marker(title: string): string {
-  const encoded = encodeURIComponent(title.replace(/\p{Surrogate}/gu, "\ufffd")).replace(/-(?=-)/g, "%2D");
-  return `<!-- whyreplace${encoded && `:${encoded}`} -->\n`;
-}

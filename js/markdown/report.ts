@@ -7,8 +7,9 @@ import { diagnosticMessage, diagnosticPosition } from "../view/diagnostics.js";
 import { reportView } from "../view/report.js";
 import { fromMarkup } from "../view/rich-text.js";
 import type { ReportView } from "../view/types.js";
-import { inline, marker } from "./escape.js";
+import { inline } from "./escape.js";
 import { fitBlocks, type MarkdownBlock } from "./layout.js";
+import { commentMarker } from "./marker.js";
 import { comparisonBlocks } from "./pair.js";
 import { planBlocks } from "./plan.js";
 
@@ -41,7 +42,7 @@ export function renderMarkdown(
   { title = "", limit = DEFAULT_LIMIT }: MarkdownOptions,
 ): string {
   const body = view.kind === "plan" ? planBlocks(view) : view.comparisons.flatMap(comparisonBlocks);
-  const header = `${marker(title)}### ${heading(view, inline([title]))}\n`;
+  const header = `${commentMarker(title)}\n### ${heading(view, inline([title]))}\n`;
   return fitBlocks(header, [...body, ...diagnosticBlocks(view)], limit);
 }
 

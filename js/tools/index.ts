@@ -27,6 +27,10 @@ export const FORMAT = {
   "databricks-plan": "Databricks plan",
   "diff-log": "log of differences",
   pairs: "list of pairs",
+  mixed: "plans in several formats",
   pair: "pair",
   refused: "not a plan",
 } satisfies Record<Format, string>;
+
+/** IDs of the tools whose resource types are not assessed for data loss. */
+export const WITHOUT_DATA_LOSS_FACTS: readonly string[] = ["databricks", "custom"];

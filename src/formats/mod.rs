@@ -62,6 +62,19 @@ pub fn read(bytes: Vec<u8>, limits: Limits) -> Result<Plan, ParseFailure> {
     refuse_if_unreadable(Plan { segments, ..builder.finish(chosen.reader.format, chosen.reader.tool) })
 }
 
+/// Reads one of several plans.
+///
+/// # Errors
+/// As [`read`]. A provider's log of differences is also refused, because it has no actions to add to the totals.
+pub fn read_stack(bytes: Vec<u8>, limits: Limits) -> Result<Plan, ParseFailure> {
+    let plan = read(bytes, limits)?;
+    if plan.sides != crate::model::ComparedSides::Printed {
+        return Ok(plan);
+    }
+    let problem = Problem::new(Code::PlanOther, "a log of differences cannot be combined with plans", None);
+    Err(ParseFailure::new(plan.source, problem))
+}
+
 fn is_empty_list(text: &str) -> bool {
     text.trim_start_matches('\u{feff}')
         .chars()

@@ -15,6 +15,7 @@ mod fixpoint;
 mod no_op;
 mod resource;
 mod same_content;
+mod set;
 mod settings;
 mod state_values;
 mod summary;
@@ -23,6 +24,7 @@ mod unchanged_inputs;
 
 pub use affects::is_change;
 pub use change_causes::{ChangeCause, is_derived};
+pub use set::PlanSet;
 pub use summary::summary;
 pub use twins::{Twin, Values};
 
@@ -54,8 +56,7 @@ use twins::Twins;
 pub struct ReviewedPlan {
     inputs: PlanInputs,
     rule_text: Option<Vec<u8>>,
-    /// Secrets that other inputs declare.
-    foreign_secrets: SecretTexts,
+
     /// One for each change of the plan.
     resources: Vec<ResourceOutcome>,
     /// For each the resource at the root of its cascade: itself, if it follows none.
@@ -86,33 +87,13 @@ struct ResourceCache {
 impl ReviewedPlan {
     pub fn new(plan: Rc<Plan>, rules: Option<Vec<u8>>, options: Options) -> ReviewedPlan {
         let graph = Rc::new(DependencyGraph::new(&plan.changes));
-        ReviewedPlan::with_graph(plan, graph, rules, options, SecretTexts::default())
+        ReviewedPlan::with_graph(plan, graph, rules, options)
     }
 
     /// Decides about the same plan again.
     pub fn decide(&self, rules: Option<Vec<u8>>, options: Options) -> ReviewedPlan {
         let PlanInputs { plan, graph, .. } = &self.inputs;
-        ReviewedPlan::with_graph(
-            Rc::clone(plan),
-            Rc::clone(graph),
-            rules,
-            options,
-            self.foreign_secrets.clone(),
-        )
-    }
-
-    /// Returns the same review with the secrets of another input masked too.
-    pub fn with_secrets(&self, secrets: &SecretTexts) -> ReviewedPlan {
-        let PlanInputs { plan, graph, options, .. } = &self.inputs;
-        let mut all = self.foreign_secrets.clone();
-        all.extend(secrets);
-        ReviewedPlan::with_graph(
-            Rc::clone(plan),
-            Rc::clone(graph),
-            self.rule_text.clone(),
-            options.clone(),
-            all,
-        )
+        ReviewedPlan::with_graph(Rc::clone(plan), Rc::clone(graph), rules, options)
     }
 
     fn with_graph(
@@ -120,11 +101,9 @@ impl ReviewedPlan {
         graph: Rc<DependencyGraph>,
         rule_text: Option<Vec<u8>>,
         options: Options,
-        foreign_secrets: SecretTexts,
     ) -> ReviewedPlan {
         let rules = PlanRules::new(rule_text.clone());
         let mut secret_texts = secrets_beside(&plan, limits(options.limits));
-        secret_texts.extend(&foreign_secrets);
         let mut inputs = PlanInputs { plan, graph, rules, options, secret_texts: Rc::default() };
         let (mut alone, mut problems) = (Vec::with_capacity(inputs.plan.changes.len()), Vec::new());
         for (index, change) in inputs.plan.changes.iter().enumerate() {
@@ -149,19 +128,13 @@ impl ReviewedPlan {
         inputs.secret_texts = Rc::new(secret_texts);
         let mut resources = inputs.decide_all(alone);
         let roots = inputs.graph.roots(&inputs.outcomes(&resources));
-        let mut first_finding = 0;
         for (index, root) in roots.iter().enumerate().filter(|(index, root)| index != *root) {
             resources[index].resource.caused_by = Some(caused_by(*root, &inputs.outcomes(&resources)));
-        }
-        for decided in &mut resources {
-            decided.first_finding = first_finding;
-            first_finding += decided.finding_count;
         }
         let caches = resources.iter().map(|_| ResourceCache::default()).collect();
         ReviewedPlan {
             inputs,
             rule_text,
-            foreign_secrets,
             resources,
             roots,
             twins: OnceCell::new(),
@@ -294,7 +267,6 @@ impl ReviewedPlan {
         Report {
             format: *format,
             stacks: self.stacks(),
-            summary: summary(&resources),
             resources,
             drift: in_section(Section::Drift),
             outputs: in_section(Section::Output),
@@ -302,19 +274,26 @@ impl ReviewedPlan {
         }
     }
 
-    /// What is wrong with the plan, its values and the rules.
-    pub fn diagnostics(&self) -> Vec<Diagnostic> {
+    /// Checks the rules, which all `plans` share, against their resources.
+    fn rule_diagnostics(plans: &[&ReviewedPlan]) -> Vec<Diagnostic> {
+        let (mut names, mut needing_rules) = (BTreeSet::new(), Vec::new());
+        for plan in plans {
+            for (change, decided) in plan.changes().iter().zip(&plan.resources) {
+                names.extend([change.address.as_str(), &change.r#type]);
+                if change.tool.info.cli.is_none()
+                    && plan.inputs.plan.sides == ComparedSides::Planned
+                    && decided.resource.verdict.action == Action::Update
+                {
+                    needing_rules.push((change.address.as_str(), change.r#type.as_str()));
+                }
+            }
+        }
+        plans.first().map(|plan| plan.inputs.rules.diagnostics(&names, &needing_rules)).unwrap_or_default()
+    }
+
+    /// Problems with the plan and its values.
+    fn diagnostics(&self) -> Vec<Diagnostic> {
         let plan = &self.inputs.plan;
-        let names: BTreeSet<&str> =
-            plan.changes.iter().flat_map(|change| [change.address.as_str(), &change.r#type]).collect();
-        let updated = plan.changes.iter().zip(&self.resources).filter(|(change, decided)| {
-            change.tool.info.cli.is_none()
-                && plan.sides == ComparedSides::Planned
-                && decided.resource.verdict.action == Action::Update
-        });
-        let by_rules =
-            updated.map(|(change, _)| (change.address.as_str(), change.r#type.as_str())).collect::<Vec<_>>();
-        let mut all = self.inputs.rules.diagnostics(&names, &by_rules);
         let mut problems = plan.problems.clone();
         // Deduplicate syntax errors, keeping the one that names the resource.
         let named: BTreeSet<_> = self.problems.iter().map(Problem::identity).collect();
@@ -326,8 +305,7 @@ impl ReviewedPlan {
         {
             problems.extend(contradiction(change, &decided.resource));
         }
-        all.extend(diagnostics(problems, Input::Plan, &plan.source));
-        all
+        diagnostics(problems, Input::Plan, &plan.source)
     }
 }
 

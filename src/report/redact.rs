@@ -174,7 +174,7 @@ structs! {
     Affects: total has_more listed;
     AlignedElements: old new matched_by;
     CausedBy: address property;
-    Diagnostic: code severity message document range notes;
+    Diagnostic: code severity message document source range notes;
     Finding: id path steps kind old new remote side class cause action reason forces_replace consequence settled_by embedded message
         group suggestion really_changes evidence;
     FindingDetail: canonical text inner alignment;

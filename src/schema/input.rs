@@ -14,6 +14,8 @@ words! { (test)
         Pair = "pair",
         /// A list of pairs of old and new documents.
         Pairs = "pairs",
+        /// Several plans in different formats.
+        Mixed = "mixed",
         /// `pulumi preview --json`.
         PulumiPreview = "pulumi-preview",
         /// Pulumi engine events.
@@ -80,6 +82,10 @@ pub struct Diagnostic {
     pub message: String,
     /// The input that it is about.
     pub document: Input,
+    /// The name of that input, in a report on several named inputs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub source: Option<String>,
     /// Where in that input, if it is about a place.
     pub range: Option<Range>,
     /// Further sentences.

@@ -6,11 +6,13 @@
 mod buffers;
 mod rows;
 
+use crate::diagnostics::diagnostics;
 use crate::report::ExtraInputs;
-use crate::schema::{Family, Options, UnlistedKind};
-use crate::{comparison, rule_sets, rules};
+use crate::schema::{Family, Input, Options, UnlistedKind};
+use crate::{comparison, rule_sets, rules, syntax};
 use buffers::{optional, take};
 use js_sys::Object;
+use json_diff::json::Limits;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use std::collections::BTreeSet;
@@ -76,6 +78,19 @@ impl ComparisonHandle {
     pub fn review_exports(old: u32, new: u32, rules: u32, options: Option<Object>) -> ComparisonHandle {
         let (rules, options) = (optional(rules), self::options(options));
         ComparisonHandle(comparison::Comparison::review_exports(take(old), take(new), rules, options))
+    }
+
+    /// See [`comparison::Comparison::review_stacks`].
+    #[wasm_bindgen(js_name = reviewStacks)]
+    pub fn review_stacks(
+        names: Vec<String>,
+        plans: Vec<u32>,
+        rules: u32,
+        options: Option<Object>,
+    ) -> ComparisonHandle {
+        let inputs = names.into_iter().zip(plans.into_iter().map(take)).collect();
+        let (rules, options) = (optional(rules), self::options(options));
+        ComparisonHandle(comparison::Comparison::review_stacks(inputs, rules.as_deref(), &options))
     }
 
     /// See [`comparison::Comparison::decide`].
@@ -223,6 +238,15 @@ pub fn read_rules(texts: Vec<u32>, format: Option<String>) -> Answer {
 #[wasm_bindgen(js_name = rulesIn)]
 pub fn rules_in(rules: u32) -> Answer {
     to_js(&rules::written_rules(take(rules)))
+}
+
+/// Converts a document in any supported encoding and syntax. Returns `{Ok: json}` or `{Err: diagnostics}`.
+#[wasm_bindgen(js_name = toJson)]
+pub fn to_json(text: u32) -> Answer {
+    let result = syntax::read(take(text), Limits::default())
+        .map(|document| String::from_utf8_lossy(document.bytes(document.root())).into_owned())
+        .map_err(|failure| diagnostics(vec![failure.problem], Input::Rules, &failure.source));
+    to_js(&result)
 }
 
 /// See [`rules::with_words`].

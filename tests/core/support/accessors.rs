@@ -6,7 +6,7 @@ use whyreplace::schema::UnlistedKind;
 /// What an accessor says, of one resource where it is asked for one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 20] = [
+pub const ACCESSORS: [(&str, Accessor); 21] = [
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),
     ("report", |comparison, _| format!("{:?}", comparison.report())),
     ("diagnostics", |comparison, _| format!("{:?}", comparison.diagnostics())),
@@ -30,6 +30,7 @@ pub const ACCESSORS: [(&str, Accessor); 20] = [
     ("because", |comparison, id| format!("{:?}", comparison.because(id))),
     ("really_changes", |comparison, id| format!("{:?}", comparison.really_changes(id))),
     ("conversation", |comparison, id| format!("{:?}", comparison.conversation(id))),
+    ("impact", |comparison, id| format!("{:?}", comparison.impact(id))),
     ("fixes", |comparison, id| format!("{:?}", comparison.fixes(id))),
     ("settings", |comparison, id| {
         let names = ["password", "text", "blanks", "lines", "json", "tags.deep", "retyped", "marked"];

@@ -87,9 +87,9 @@ fn fault(comparison: &Comparison, text: &str) -> Option<String> {
 
 /// Whether every answer is the one that `js/unchanged.ts` gives without asking.
 fn has_nothing_to_tell(comparison: &Comparison, resource: &Resource) -> bool {
-    let Resource { id, address, r#type, happens, counts, .. } = resource.clone();
+    let Resource { id, stack, address, r#type, happens, counts, .. } = resource.clone();
     let nothing = Outcome::default;
-    *resource == Resource { id, address, r#type, happens, counts, ..nothing().into() }
+    *resource == Resource { id, stack, address, r#type, happens, counts, ..nothing().into() }
         && comparison.suggested(id) == Some(SuggestedOutcomes { certain: nothing(), likely: nothing() })
         && comparison.really_changes(id) == ReallyChanges::No
         && comparison.affects(id) == Affects::default()
@@ -98,6 +98,7 @@ fn has_nothing_to_tell(comparison: &Comparison, resource: &Resource) -> bool {
         && comparison.detailed_diff(id).is_empty()
         && comparison.findings(id).is_empty()
         && comparison.fixes(id).is_empty()
+        && comparison.impact(id).is_none()
         && comparison.groups(id).is_empty()
 }
 

@@ -1,0 +1,65 @@
+// Turns files into bytes and text, for the CLI and the page.
+
+/** An unusable file. The message completes "FILE: …". */
+export class DecodeError extends Error {}
+
+/** @throws DecodeError if `size` exceeds `limit`. */
+export function checkSize(size: number, limit: number): void {
+  if (size > limit) throw new DecodeError(`too large; the limit is ${limit / 2 ** 20} MiB`);
+}
+
+/** Grows one buffer: a large allocation fails with a RangeError, whereas exhausting memory with small chunks crashes Node. */
+export async function readAll(chunks: AsyncIterable<Uint8Array>, limit: number): Promise<Uint8Array> {
+  let buffer = new Uint8Array();
+  let size = 0;
+  for await (const chunk of chunks) {
+    const needed = size + chunk.length;
+    checkSize(needed, limit);
+    if (needed > buffer.length) {
+      const grown = new Uint8Array(2 ** Math.ceil(Math.log2(needed)));
+      grown.set(buffer);
+      buffer = grown;
+    }
+    buffer.set(chunk, size);
+    size = needed;
+  }
+  return buffer.subarray(0, size);
+}
+
+/** Streams inflate a whole input chunk before applying backpressure, and gzip can expand 1,000-fold. */
+const GZIP_CHUNK_SIZE = 16_384;
+
+/**
+ * Decompresses gzip, and returns other data unchanged.
+ *
+ * @throws DecodeError if the data is corrupt or exceeds `limit` bytes after decompression.
+ */
+export async function decompress(bytes: Uint8Array, limit: number): Promise<Uint8Array> {
+  return bytes[0] === 0x1f && bytes[1] === 0x8b ? readAll(inflate(bytes), limit) : bytes;
+}
+
+async function* inflate(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+  let offset = 0;
+  const source = new ReadableStream({
+    pull(controller) {
+      controller.enqueue(bytes.slice(offset, offset + GZIP_CHUNK_SIZE));
+      offset += GZIP_CHUNK_SIZE;
+      if (offset >= bytes.length) controller.close();
+    },
+  });
+  // Safari cannot iterate over a stream.
+  const reader = source.pipeThrough(new DecompressionStream("gzip")).getReader();
+  try {
+    for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) yield chunk.value;
+  } catch {
+    throw new DecodeError("the gzip data is truncated or corrupt");
+  }
+}
+
+/** Decodes UTF-8 or UTF-16 for display. Without a byte order mark, the zero byte of an initial ASCII character identifies UTF-16. */
+export function decodeText(bytes: Uint8Array): string {
+  const [first, second] = bytes;
+  if ((first === 0xfe && second === 0xff) || first === 0) return new TextDecoder("utf-16be").decode(bytes);
+  if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder("utf-16le").decode(bytes);
+  return new TextDecoder().decode(bytes);
+}
