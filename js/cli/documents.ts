@@ -1,59 +1,43 @@
+// Reads input files.
+
 import { createReadStream, fstatSync } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
-import { SEVERAL_PLANS, UserError } from "./exit.js";
-import { MAX_BYTES, MAX_MEBIBYTES } from "./limits.js";
+import { checkSize, decompress, readAll } from "../decode.js";
+import { UserError } from "./exit.js";
+import { MAX_BYTES } from "./limits.js";
 
-/** What to do about a file that cannot be read. */
 const REASONS: Readonly<Record<string, string>> = {
-  ENOENT: "there is no such file; check its name",
-  EISDIR: `it is a folder; name a file in it. ${SEVERAL_PLANS}`,
-  EACCES: "it may not be read; check its permissions",
-  EPERM: "it may not be read; check its permissions",
+  ENOENT: "no such file",
+  EISDIR: "expected a file, found a directory",
+  EACCES: "permission denied",
+  EPERM: "permission denied",
 };
 
-/** The bytes of a file, or of the standard input for `-`. */
-export async function bytesOf(file: string): Promise<Uint8Array> {
+/** Reads and decompresses a file, or standard input for `-`. */
+export async function readInput(file: string): Promise<Uint8Array> {
   try {
-    const stats = file === "-" ? fstatSync(0) : await stat(file);
-    checkSize(stats.size);
-    if (file === "-") return await readStream(process.stdin);
-    // Named pipes and devices do not report a size.
-    return await (stats.isFile() ? readFile(file) : readStream(createReadStream(file)));
+    return await decompress(await readRaw(file), MAX_BYTES);
   } catch (error) {
-    throw new UserError(`${displayName(file)} cannot be read: ${failureReason(error as Error)}.`);
+    throw readError(file, error as Error);
   }
 }
+
+async function readRaw(file: string): Promise<Uint8Array> {
+  const stats = file === "-" ? fstatSync(0) : await stat(file);
+  checkSize(stats.size, MAX_BYTES);
+  if (file === "-") return readAll(process.stdin, MAX_BYTES);
+  // Named pipes and devices do not report a size.
+  return stats.isFile() ? readFile(file) : readAll(createReadStream(file), MAX_BYTES);
+}
+
+export const readError = (file: string, error: Error): UserError =>
+  new UserError(`${displayName(file)}: ${failureReason(error)}.`);
 
 function failureReason(error: NodeJS.ErrnoException): string {
   if (error instanceof RangeError || error.code === "ERR_MEMORY_ALLOCATION_FAILED") return "out of memory";
   if (error.code === "ENOENT" && error.path?.includes("*"))
-    return `the shell did not expand this pattern. ${SEVERAL_PLANS}`;
+    return "the shell did not expand this pattern. Pass the directory instead";
   return REASONS[error.code ?? ""] ?? error.message;
 }
 
-function checkSize(bytes: number): void {
-  if (bytes > MAX_BYTES) throw new UserError(`it is too large; the limit is ${MAX_MEBIBYTES} MiB`);
-}
-
-/** Grows one buffer: a large allocation fails with a RangeError, whereas exhausting memory with small chunks crashes Node. */
-async function readStream(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
-  let buffer = new Uint8Array();
-  let size = 0;
-  for await (const chunk of stream) {
-    const needed = size + chunk.length;
-    checkSize(needed);
-    if (needed > buffer.length) {
-      const grown = new Uint8Array(2 ** Math.ceil(Math.log2(needed)));
-      grown.set(buffer);
-      buffer = grown;
-    }
-    buffer.set(chunk, size);
-    size = needed;
-  }
-  return buffer.subarray(0, size);
-}
-
-/** What a document is called in messages. */
-export function displayName(file: string): string {
-  return file === "-" ? "the standard input" : file;
-}
+export const displayName = (file: string): string => (file === "-" ? "standard input" : file);

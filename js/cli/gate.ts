@@ -1,69 +1,54 @@
-// What --fail-on asks: whether something happens that nobody approved. Where that cannot be known, the run does not pass.
+// Evaluates --fail-on. The gate fails closed: if it cannot decide, the exit code is 2.
 
 import type { ComparedPlans } from "../compared-plans.js";
-import type { Action } from "../generated/types.js";
+import type { Action, Tool } from "../generated/types.js";
 import { isUnknownLoss } from "../impact.js";
 import { type DocumentNames, diagnosticText } from "../plain/diagnostics.js";
 import type { Report, Resource } from "../report.js";
-import { resourcesOf } from "../resources.js";
+import { isPlan, resourcesOf } from "../resources.js";
 import { happensTo, isPast } from "../text/answer.js";
 import { firstOf, joined } from "../text/strings.js";
 import { actionRank } from "../text/verdict.js";
+import { WITHOUT_DATA_LOSS_FACTS } from "../tools/index.js";
 import { applyExceptions, exceptionsIn } from "./exceptions.js";
-import { EXIT, type Exit, SEVERAL_PLANS, UserError } from "./exit.js";
+import { EXIT, type Exit, UserError } from "./exit.js";
 
-/** What a run can be told to fail for, and what that means. */
 export const FAIL_ON = {
-  replace: "a resource is destroyed and created again",
-  delete: "a resource is destroyed for good",
-  update: "a resource is changed in place",
-  "data-loss": "a resource that holds data is deleted or replaced, and no copy is left, or may be",
-  any: "anything happens to a resource",
+  replace: "A resource is destroyed and recreated",
+  delete: "A resource is destroyed",
+  update: "A resource is updated in place",
+  "data-loss": "Data is deleted without a recoverable copy",
+  any: "Any change to a resource",
 } as const;
 
 export type FailOn = keyof typeof FAIL_ON;
 
-/** What a run is to fail for. */
 export interface Gate {
   failOn: readonly FailOn[];
-  /** Patterns of types and addresses that count; without any, all do. */
+  /** Type or address patterns. Empty matches every resource. */
   only: readonly string[];
   /** Files of approved exceptions. */
   allow: readonly string[] | undefined;
-  /** Whether rules, or the answer of a provider, say what a change costs: documents alone do not. */
+  /** Whether rules or a provider response say which changes force replacement. */
   knowsCosts: boolean;
 }
 
-/** What says which resources hold data, and what will happen to them. */
-const TELLS_OF_DATA: ReadonlySet<Report["format"]> = new Set([
-  "terraform-plan",
-  "terraform-text",
-  "terraform-stream",
-  "pulumi-text",
-  "pulumi-preview",
-  "pulumi-events",
-  "pulumi-grpc-log",
-]);
+const MAX_LISTED = 10;
 
-/** How many resources or problems are named; a plan may have thousands. */
-const NAMED = 10;
-
-/** What happens to a resource: of a plan what it says, which no rule changes; of two documents the verdict. */
+/** The planned action, which no rule changes. For two documents, the verdict. */
 const actionOf = (resource: Resource): Action => happensTo(resource).action;
 
-/** What a report cannot answer, and what to do instead. The first that holds is told. */
+/** Gates that an input cannot support. The first match is reported. */
 const REFUSALS: readonly (readonly [holds: (report: Report, gate: Gate) => boolean, message: string])[] = [
   [
     ({ format }, { only, allow }) => format === "pair" && (only.length > 0 || allow !== undefined),
-    "--only and --allow choose among the resources of a plan, and here is one resource: leave them out.",
+    "--only and --allow require a plan, but the input is a single resource.",
   ],
+  [({ format }) => format === "diff-log", "--fail-on requires a plan: a log of differences has no actions."],
   [
-    ({ format }) => format === "diff-log",
-    "A log of differences does not say what happens: --fail-on needs the plan.",
-  ],
-  [
-    ({ format }, { failOn }) => failOn.includes("data-loss") && !TELLS_OF_DATA.has(format),
-    "--fail-on data-loss is for plans of Terraform, OpenTofu and Pulumi: use --fail-on replace and --fail-on delete here.",
+    (report, { failOn }) =>
+      failOn.includes("data-loss") && usesTool(report, ({ id }) => WITHOUT_DATA_LOSS_FACTS.includes(id)),
+    "--fail-on data-loss does not support this input. Use --fail-on replace --fail-on delete.",
   ],
   [
     (report, { failOn, knowsCosts }) =>
@@ -71,15 +56,15 @@ const REFUSALS: readonly (readonly [holds: (report: Report, gate: Gate) => boole
       !knowsCosts &&
       isByRules(report) &&
       resourcesOf(report).some((resource) => actionOf(resource) === "update"),
-    "Without --rules nothing says which changes replace a resource: --fail-on replace needs them here.",
+    "--fail-on replace requires --rules for this input, to identify the immutable properties.",
   ],
   [
     (report, { failOn }) => failOn.includes("data-loss") && resourcesOf(report).some(isPast),
-    "This has happened already: --fail-on data-loss needs a plan or a preview.",
+    "--fail-on data-loss requires a plan or preview, but these changes were already applied.",
   ],
 ];
 
-/** How a run ends, and what is to be said about that. */
+/** Returns the exit code and the messages for standard error. */
 export async function passGate(
   report: Report,
   gate: Gate,
@@ -97,9 +82,7 @@ export async function passGate(
   const idle = only.filter((pattern) => !matches(pattern));
   const list = idle.find((pattern) => pattern.includes(",") && pattern.split(",").some(matches));
   if (list !== undefined) {
-    throw new UserError(
-      `--only ${list} matches nothing: it takes one pattern, and can be given several times.`,
-    );
+    throw new UserError(`--only ${list} matches nothing. Repeat --only for each pattern.`);
   }
   const patterns = only.map(matcher);
   const isMeant = (resource: Resource) =>
@@ -113,9 +96,9 @@ export async function passGate(
     ...(plans === undefined ? [] : unrelatedPlans(plans, resources, isFailing)),
   ];
   const messages = [
-    ...idle.map((pattern) => `--only ${pattern} matches no resource of the plan.`),
+    ...idle.map((pattern) => `warning: --only ${pattern} matches no resource.`),
     ...unused,
-    ...(failing.length === 0 ? [] : [`failed, as --fail-on asks: ${listed(failing)}.`]),
+    ...(failing.length === 0 ? [] : [`error: --fail-on matched: ${listed(failing)}.`]),
     ...(failOn.includes("data-loss") ? unknownTypes(failing.filter(isUnknownLoss)) : []),
     ...unread,
   ];
@@ -139,18 +122,15 @@ function unrelatedPlans(
       ? `the second plan does not account for: ${listed(unaccounted)}`
       : "the files are not two complete plans of the same state";
   return [
-    `--fail-on cannot be answered: ${cause}.`,
-    `To gate only the second plan, pass it alone. ${SEVERAL_PLANS}.`,
+    `error: --fail-on cannot decide: ${cause}.`,
+    "To gate only the second plan, pass it alone. To gate both, add --stacks.",
   ];
 }
 
-/** The types of which it is not known whether they hold data. */
 function unknownTypes(resources: readonly Resource[]): string[] {
   const types = [...new Set(resources.map(({ type }) => `\`${type}\``))].sort();
   if (types.length === 0) return [];
-  return [
-    `nothing here knows whether ${joined(types)} ${types.length === 1 ? "holds" : "hold"} data: --allow takes what you approve.`,
-  ];
+  return [`note: data loss cannot be ruled out for ${joined(types)}. Approve safe changes with --allow.`];
 }
 
 function isNamed(resource: Resource, named: FailOn): boolean {
@@ -159,17 +139,21 @@ function isNamed(resource: Resource, named: FailOn): boolean {
   return named === action || (named === "any" && action !== "no-op");
 }
 
-/** Whether only rules say what a change comes to. */
-const isByRules = ({ format }: Report) => format === "pair" || format === "pairs";
+/** Two documents count as a custom tool's input. An unreadable stack has no tool; `unreadParts` reports it. */
+const usesTool = (report: Report, test: (tool: Tool) => boolean): boolean =>
+  !isPlan(report) || report.stacks.some(({ tool, complete }) => complete && test(tool));
 
-/** Whether what was given beside two documents could be used. */
+/** Whether actions come from rules rather than from a plan. */
+const isByRules = (report: Report): boolean => usesTool(report, ({ cli }) => cli === null);
+
+/** Whether the provider responses passed with two documents are valid. */
 const isUsedWhole = ({ diagnostics }: Report) =>
   diagnostics.every(
     ({ severity, document }) =>
       severity !== "error" || !["provider-diff", "update-outputs"].includes(document),
   );
 
-/** What cannot be read, or is newer than what is known, and may be anything. Where only rules say what happens, there must be some. */
+/** Describes input that could hide any change: unreadable, in an unknown version, or without the rules that it needs. */
 function unreadParts(report: Report, names: DocumentNames): string[] {
   const obstacles = report.diagnostics.filter(
     ({ severity, code }) =>
@@ -179,23 +163,28 @@ function unreadParts(report: Report, names: DocumentNames): string[] {
       (isByRules(report) && code === "type-without-rules"),
   );
   if (obstacles.length === 0) return [];
-  const lines = obstacles.slice(0, NAMED).map((obstacle) => diagnosticText(obstacle, names));
-  return ["--fail-on cannot be answered, because not everything can be read or used:", ...lines];
+  const lines = obstacles.slice(0, MAX_LISTED).map((obstacle) => diagnosticText(obstacle, names));
+  const hidden = obstacles.length - lines.length;
+  return [
+    "error: --fail-on cannot decide, because the input is incomplete or invalid:",
+    ...lines,
+    ...(hidden > 0 ? [`${hidden} more not shown.`] : []),
+  ];
 }
 
-/** Whether a type or an address is what a pattern says, in which `*` stands for any text. */
+/** Matches a type or address against a pattern with `*` wildcards. */
 function matcher(pattern: string): (resource: Resource) => boolean {
   const parts = pattern.split("*").map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
   const expression = new RegExp(`^${parts.join(".*")}$`, "s");
   return ({ type, address }) => expression.test(type) || expression.test(address);
 }
 
-/** The first of the resources, the most dangerous changes first. */
+/** Lists the most destructive changes. */
 function listed(resources: readonly Resource[]): string {
   const rank = (resource: Resource) => actionRank(actionOf(resource));
   const sorted = [...resources].sort((a, b) => rank(b) - rank(a));
   const names = sorted.map((resource) =>
     `${actionOf(resource)} ${resource.qualifiedAddress ?? resource.address}`.trim(),
   );
-  return firstOf(names, NAMED).join(", ");
+  return firstOf(names, MAX_LISTED).join(", ");
 }

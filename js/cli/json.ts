@@ -2,7 +2,7 @@ import type { ComparedPlans } from "../compared-plans.js";
 import { planView } from "../compat/aliases.js";
 import type { Report } from "../report.js";
 
-/** What `JSON.stringify` would write, in pieces: of a large plan it is more than a string can hold. */
+/** Streams the output of `JSON.stringify`, which for a large plan exceeds the maximum string length. */
 export function* asJson(report: Report | ComparedPlans): Generator<string> {
   const aliases = "verdict" in report ? planView(report) : {};
   let open = "{";
@@ -23,7 +23,7 @@ function* listOf(elements: readonly unknown[]): Generator<string> {
   yield elements.length === 0 ? "[]" : "\n  ]";
 }
 
-/** A value as JSON, indented. No string in it has a line end of its own. */
+/** Reindenting is safe because JSON strings contain no literal newlines. */
 function text(value: unknown, indent: string): string {
   return JSON.stringify(value, null, 2).replaceAll("\n", `\n${indent}`);
 }

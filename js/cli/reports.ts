@@ -1,45 +1,53 @@
-// What the documents of a request are, and what is found out about them.
+// Reads the inputs of a request and chooses the comparison that fits them.
 
-import { compare, review, reviewExports } from "../api.js";
+import { compare, review, reviewExports, reviewStacks, type StackInput } from "../api.js";
 import { type ComparedPlans, comparePlans, isOfTool } from "../compared-plans.js";
 import { withSecretsOf } from "../lazy-report.js";
 import type { PlanOptions } from "../options.js";
 import type { Report } from "../report.js";
 import { joined } from "../text/strings.js";
-import { bytesOf } from "./documents.js";
+import { readPlan } from "./binary-plan.js";
+import { readInput } from "./documents.js";
 import { UserError } from "./exit.js";
 import type { Request } from "./request.js";
 import type { CombinedRules } from "./rule-files.js";
+import { stackFiles } from "./stack-files.js";
 
-/** What is printed, and what --fail-on is about: of two plans the new one, or one that cannot be read. */
+/** With two plans, the comparison is printed and the new plan is gated, unless the old one is unreadable. */
 export interface Reports {
   shown: Report | ComparedPlans;
   gated: Report;
 }
 
 export async function reportsOf(
-  { documents, pair, extra }: Request,
+  { documents, pair, extra, terraformBin }: Request,
   { text }: CombinedRules,
 ): Promise<Reports> {
   const rules = text === undefined ? {} : { rules: text };
-  if ("plan" in documents) return alone(review(await bytesOf(documents.plan), rules));
-  const [old, now] = [await bytesOf(documents.old), await bytesOf(documents.now)];
-  const read = Object.entries(extra).map(async ([option, file]) => [option, await bytesOf(file)] as const);
+  const load = (file: string) => readPlan(file, terraformBin);
+  if ("stacks" in documents) {
+    const inputs: StackInput[] = [];
+    for (const { name, file } of stackFiles(documents.stacks)) inputs.push({ name, input: await load(file) });
+    return alone(reviewStacks(inputs, rules));
+  }
+  if ("plan" in documents) return alone(review(await load(documents.plan), rules));
+  const [old, now] = [await load(documents.old), await load(documents.now)];
+  const read = Object.entries(extra).map(async ([option, file]) => [option, await readInput(file)] as const);
   const options = { ...pair, ...Object.fromEntries(await Promise.all(read)) };
   const many = reportsOfMany(old, now, rules);
   if (many === undefined) return alone(compare(old, now, { ...options, ...rules }));
   const foreign = Object.keys(options).map(optionName);
   if (foreign.length === 0) return many.reports;
-  throw new UserError(`OLD and NEW are ${many.what}, with many resources: leave out ${joined(foreign)}.`);
+  throw new UserError(`${joined(foreign)} cannot be used with two ${many.what}.`);
 }
 
-/** How an option of `compare` is called on the command line. */
+/** Returns the flag for an option of `compare`. */
 const optionName = (name: string) => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
-/** Two documents that have many resources, and what they are; nothing if they are those of one. */
+/** Compares two states or two plans. Returns undefined for the documents of a single resource. */
 function reportsOfMany(old: Uint8Array, now: Uint8Array, rules: PlanOptions) {
   const changes = reviewExports(old, now, rules);
-  if (changes.format !== "refused") return { what: "exports of a stack", reports: alone(changes) };
+  if (changes.format !== "refused") return { what: "states", reports: alone(changes) };
   const [first, second] = [review(old, rules), review(now, rules)];
   const plans = [withSecretsOf(first, second), withSecretsOf(second, first)] as const;
   if (!plans.some(isOfTool)) return undefined;

@@ -1,234 +1,124 @@
-// What the command line asks for.
+// Parses and validates command-line arguments.
 
 import { parseArgs } from "node:util";
-import type { Dialect, OldIs } from "../generated/types.js";
-import { EXITS, SEVERAL_PLANS, UserError } from "./exit.js";
+import type { Options } from "../options.js";
+import { UserError } from "./exit.js";
 import { FAIL_ON, type FailOn, type Gate } from "./gate.js";
-import { MAX_DEPTH, MAX_MEBIBYTES } from "./limits.js";
+import { DIALECTS, OLD_IS, OPTIONS, PAIR_OPTIONS } from "./options.js";
+import { isDirectory } from "./stack-files.js";
 
-/** How the report is printed. */
-export type Output = "text" | "json" | "markdown";
+/** Input paths; `-` is standard input. */
+export type Documents = { plan: string } | { old: string; now: string } | { stacks: readonly string[] };
 
-/** A plan, or two documents; `-` is the standard input. */
-export type Documents = { plan: string } | { old: string; now: string };
-
-/** A report that is asked for. */
 export interface Request {
   documents: Documents;
-  output: Output;
+  output: "text" | "json" | "markdown";
+  title: string | undefined;
+  verbose: boolean;
+  noColor: boolean;
+  terraformBin: string | undefined;
   rules: readonly string[];
   gate: Gate;
-  /** Of a pair only. */
-  pair: { type?: string; oldIs?: OldIs; dialect?: Dialect; ignoreChanges?: string[] };
-  /** Files of what else is known, of a pair only. */
-  extra: Partial<Record<ExtraDocument, string>>;
+  /** Options of `compare`. */
+  pair: Pick<Options, "type" | "oldIs" | "dialect" | "ignoreChanges">;
+  /** Options of `compare` that are read from files. */
+  extra: Partial<Record<"remote" | "providerDiff" | "updateOutputs", string>>;
 }
 
-/** Documents that may stand beside a pair, as the option of `compare` is called that takes them. */
-export type ExtraDocument = "remote" | "providerDiff" | "updateOutputs";
+type Flags = ReturnType<typeof parseArguments>["values"];
 
-/** What a run is to do. */
-export type Invocation = Request | "help" | "version";
-
-const OLD_IS: readonly OldIs[] = ["inputs", "state"];
-const DIALECTS: readonly Dialect[] = ["json", "pulumi"];
-const FAIL_ON_WORDS = Object.keys(FAIL_ON) as FailOn[];
-
-/** Every option: what stands behind it, and what it does. */
-const OPTIONS = {
-  json: { type: "boolean", value: "", help: "print the whole report as JSON" },
-  markdown: { type: "boolean", value: "", help: "print a comment for a pull request" },
-  rules: {
-    type: "string",
-    multiple: true,
-    value: "FILE",
-    help: "a rule set as JSON, or a rule file of another tool; the first comes first",
-  },
-  "fail-on": {
-    type: "string",
-    multiple: true,
-    value: "WHAT",
-    help: "end with 1 if that happens, or may: see below",
-  },
-  only: {
-    type: "string",
-    multiple: true,
-    value: "PATTERN",
-    help: "of --fail-on: the types or addresses that count, such as 'aws_db_*'; may be repeated",
-  },
-  allow: {
-    type: "string",
-    multiple: true,
-    value: "FILE",
-    help: "of --fail-on: exceptions, a JSON list of {address, action, reason, until, stack?}; may be repeated",
-  },
-  type: { type: "string", value: "TYPE", help: "of OLD and NEW: the resource type, which selects rules" },
-  "old-is": {
-    type: "string",
-    value: OLD_IS.join("|"),
-    help: "of OLD and NEW: what OLD is; state: what the service returned",
-  },
-  dialect: {
-    type: "string",
-    value: DIALECTS.join("|"),
-    help: "of OLD and NEW: what equal means without rules",
-  },
-  remote: { type: "string", value: "FILE", help: "of OLD and NEW: what the service reports now" },
-  "provider-diff": {
-    type: "string",
-    value: "FILE",
-    help: "of OLD and NEW: what a provider of Pulumi answered to Diff",
-  },
-  "update-outputs": { type: "string", value: "FILE", help: "of OLD and NEW: what its update returned" },
-  "ignore-changes": {
-    type: "string",
-    multiple: true,
-    value: "PATH",
-    help: "of OLD and NEW: a path in Pulumi's ignoreChanges",
-  },
-  olds: { type: "string", value: OLD_IS.join("|"), help: "deprecated alias of --old-is" },
-  help: { type: "boolean", value: "", help: "print this" },
-  version: { type: "boolean", value: "", help: "print the version" },
-} as const;
-
-/** Options that say something of one resource. */
-const OF_A_PAIR = [
-  "type",
-  "old-is",
-  "olds",
-  "dialect",
-  "ignore-changes",
-  "remote",
-  "provider-diff",
-  "update-outputs",
-] as const;
-
-/** What the arguments ask for. Without a document a plan is read from the standard input, if something is piped into it. */
-export function parseRequest(args: readonly string[], isPiped: boolean): Invocation {
-  const { values, positionals } = parsedArguments(args);
-  if (values.help === true) return "help";
-  if (values.version === true) return "version";
-  const documents = documentsOf(positionals, isPiped);
-  const foreign = OF_A_PAIR.filter((name) => values[name] !== undefined);
-  if ("plan" in documents && foreign.length > 0) {
-    throw usage(`--${foreign[0]} is for two documents, and there is one: name OLD and NEW, or leave it out`);
-  }
-  if (values.json === true && values.markdown === true) throw usage("choose one of --json and --markdown");
-  const {
-    type,
-    olds,
-    "old-is": oldIs = olds,
-    dialect,
-    "ignore-changes": ignoreChanges,
+export function parseRequest(args: readonly string[], isPiped: boolean): Request | "help" | "version" {
+  const { values: flags, positionals } = parseArguments(args);
+  if (flags.help) return "help";
+  if (flags.version) return "version";
+  const documents = parseDocuments(positionals, flags, isPiped);
+  const pairOption = Object.keys(PAIR_OPTIONS).find((name) => name in flags);
+  if (pairOption && !("old" in documents)) throw usage(`--${pairOption} requires OLD and NEW`);
+  if (flags.json && flags.markdown) throw usage("--json cannot be used with --markdown");
+  if (flags.title !== undefined && !flags.markdown) throw usage("--title requires --markdown");
+  const { rules = [], allow = [], remote } = flags;
+  const extra = withoutUndefined({
     remote,
-    "provider-diff": providerDiff,
-    "update-outputs": updateOutputs,
-    rules = [],
-    "fail-on": failOn = [],
-    only = [],
-    allow,
-  } = values;
-  if (olds !== undefined && oneOf("olds", olds, OLD_IS) !== oldIs)
-    throw usage("--olds and --old-is disagree: use only --old-is");
-  if (failOn.length === 0 && (only.length > 0 || allow !== undefined)) {
-    throw usage("--only and --allow say what --fail-on leaves out: add --fail-on");
-  }
-  const request: Request = {
+    providerDiff: flags["provider-diff"],
+    updateOutputs: flags["update-outputs"],
+  });
+  const files = [...Object.values(documents).flat(), ...rules, ...Object.values(extra), ...allow];
+  if (files.filter((file) => file === "-").length > 1) throw usage("standard input can be used only once");
+  return {
     documents,
-    output: values.json === true ? "json" : values.markdown === true ? "markdown" : "text",
+    output: flags.json ? "json" : flags.markdown ? "markdown" : "text",
+    title: flags.title,
+    verbose: flags.verbose === true,
+    noColor: flags["no-color"] === true,
+    terraformBin: notEmpty("terraform-bin", flags["terraform-bin"]),
     rules,
-    gate: {
-      failOn: failOn.map((value) => oneOf("fail-on", value, FAIL_ON_WORDS)),
-      only: only.map((pattern) => notEmpty("only", pattern)),
-      allow,
-      knowsCosts: rules.length > 0 || values["provider-diff"] !== undefined,
-    },
-    pair: {
-      ...(type === undefined ? {} : { type: notEmpty("type", type) }),
-      ...(oldIs === undefined ? {} : { oldIs: oneOf("old-is", oldIs, OLD_IS) }),
-      ...(dialect === undefined ? {} : { dialect: oneOf("dialect", dialect, DIALECTS) }),
-      ...(ignoreChanges === undefined ? {} : { ignoreChanges }),
-    },
-    extra: {
-      ...(remote === undefined ? {} : { remote }),
-      ...(providerDiff === undefined ? {} : { providerDiff }),
-      ...(updateOutputs === undefined ? {} : { updateOutputs }),
-    },
+    gate: parseGate(flags),
+    pair: parsePairOptions(flags),
+    extra,
   };
-  const files = [...Object.values(documents), ...rules, ...Object.values(request.extra), ...(allow ?? [])];
-  if (files.filter((file) => file === "-").length > 1) {
-    throw usage("the standard input can be one document: name a file for the other");
-  }
-  return request;
 }
 
-function parsedArguments(args: readonly string[]) {
+function parseArguments(args: readonly string[]) {
   try {
     return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
   } catch (error) {
-    // What Node says first is what is wrong; then it explains how positional arguments begin.
+    // Drop Node's explanation of positional arguments.
     throw usage((error as Error).message.split(". ")[0] ?? "");
   }
 }
 
-function documentsOf(positionals: readonly string[], isPiped: boolean): Documents {
-  const [first, second, ...more] = positionals;
-  if (more.length > 0)
-    throw usage(`there are ${positionals.length} documents: name a plan, or OLD and NEW. ${SEVERAL_PLANS}`);
-  if (first !== undefined && second !== undefined) return { old: first, now: second };
-  if (first !== undefined) return { plan: first };
-  if (isPiped) return { plan: "-" };
-  throw usage("there is nothing to read: name a plan, or OLD and NEW, or pipe a plan into it");
+function parseDocuments(paths: readonly string[], { stacks }: Flags, isPiped: boolean): Documents {
+  const [first, second] = paths;
+  if (first === undefined) {
+    if (stacks) throw usage("--stacks requires at least one file or directory");
+    if (!isPiped) throw usage("no input. Pass a plan, or OLD and NEW");
+    return { plan: "-" };
+  }
+  if (stacks || paths.length > 2 || paths.some(isDirectory)) return { stacks: paths };
+  return second === undefined ? { plan: first } : { old: first, now: second };
 }
 
-function oneOf<Word extends string>(name: string, value: string, words: readonly Word[]): Word {
-  const found = words.find((word) => word === value);
-  if (found === undefined) throw usage(`--${name} must be ${words.join(" or ")}`);
+function parseGate(flags: Flags): Gate {
+  const { "fail-on": failOn = [], only = [], allow } = flags;
+  if (failOn.length === 0 && (only.length > 0 || allow !== undefined))
+    throw usage("--only and --allow require --fail-on");
+  return {
+    failOn: failOn
+      .flatMap((list) => list.split(","))
+      .map((value) => oneOf("fail-on", value, Object.keys(FAIL_ON) as FailOn[])),
+    only: only.map((pattern) => notEmpty("only", pattern)),
+    allow,
+    knowsCosts: flags.rules !== undefined || flags["provider-diff"] !== undefined,
+  };
+}
+
+function parsePairOptions(flags: Flags): Request["pair"] {
+  const { olds, "old-is": oldIs = olds, dialect } = flags;
+  if (olds !== undefined && oneOf("olds", olds, OLD_IS) !== oldIs)
+    throw usage("--olds and --old-is disagree: use only --old-is");
+  return withoutUndefined({
+    type: notEmpty("type", flags.type),
+    oldIs: oldIs === undefined ? undefined : oneOf("old-is", oldIs, OLD_IS),
+    dialect: dialect === undefined ? undefined : oneOf("dialect", dialect, DIALECTS),
+    ignoreChanges: flags["ignore-changes"],
+  });
+}
+
+type Defined<Fields> = { [Key in keyof Fields]?: NonNullable<Fields[Key]> };
+
+const withoutUndefined = <Fields extends object>(fields: Fields): Defined<Fields> =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Defined<Fields>;
+
+function oneOf<Choice extends string>(name: string, value: string, choices: readonly Choice[]): Choice {
+  const found = choices.find((choice) => choice === value);
+  if (found === undefined) throw usage(`--${name} must be one of: ${choices.join(", ")}`);
   return found;
 }
 
-function notEmpty(name: string, value: string): string {
+function notEmpty<Value>(name: string, value: Value): Value {
   if (value === "") throw usage(`--${name} must not be empty`);
   return value;
 }
 
-const usage = (message: string) => new UserError(`${message}.\nRun \`whyreplace --help\` for what there is.`);
-
-/** What there is. */
-export function help(): string {
-  const options = Object.entries(OPTIONS).map(([name, { value, help }]): [string, string] => [
-    value === "" ? `--${name}` : `--${name} ${value}`,
-    help,
-  ]);
-  const exits = EXITS.map(([code, meaning]): [string, string] => [String(code), meaning]);
-  return `Explains why a preview wants to replace a resource.
-
-  whyreplace PLAN       a whole plan, as \`terraform show -json\` writes it
-  whyreplace OLD NEW    two plans, before and after a change: which losses are gone, and which are new
-  whyreplace OLD NEW    two JSON documents: the old and the new properties of one resource
-
-A document is a file, or - for the standard input. Without one, a plan is read from what is piped in.
-
-Options
-${columns(options)}
-
-With --fail-on
-${columns(Object.entries(FAIL_ON))}
-
-Of a plan counts what it says, whatever the rules are; of two plans what NEW says; of two documents of one resource what
-the provider answered, or else the verdict. What may happen counts too.
-
-Limits
-  Each input may have up to ${MAX_MEBIBYTES} MiB and ${MAX_DEPTH} levels of nesting.
-
-Exit codes
-${columns(exits)}
-
-Colours are used on a terminal, unless NO_COLOR is set.
-`;
-}
-
-function columns(rows: readonly (readonly [string, string])[]): string {
-  const width = Math.max(...rows.map(([name]) => name.length));
-  return rows.map(([name, text]) => `  ${name.padEnd(width)}   ${text}`).join("\n");
-}
+const usage = (message: string): UserError =>
+  new UserError(`${message}.\nRun \`whyreplace --help\` for usage.`);

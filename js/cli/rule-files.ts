@@ -1,29 +1,29 @@
-// Rule files, as one rule set.
+// Merges rule files into one rule set.
 
 import type { Diagnostic } from "../generated/types.js";
 import { diagnosticLine } from "../plain/diagnostics.js";
 import { mergeRules, type RuleFile, readRuleFile, readRules } from "../rules.js";
-import { bytesOf, displayName } from "./documents.js";
+import { displayName, readInput } from "./documents.js";
 import { UserError } from "./exit.js";
 
-/** Diagnostics of rule files that are printed one by one; schemas of providers can have thousands. */
+/** A provider schema can produce thousands of diagnostics. */
 const PRINTED = 20;
 
 /** The rules of all files. */
 export interface CombinedRules {
-  /** A rule set; nothing where there is no file. */
+  /** Undefined without rule files. */
   text: Uint8Array | string | undefined;
-  /** What places in the text are places in; nothing where it was put together. */
+  /** The file that positions in `text` refer to. Undefined if the text was merged or converted. */
   file: string | undefined;
-  /** What is to be said of files of other tools. */
+  /** Diagnostics from converting other tools' files. */
   messages: string[];
 }
 
-/** Reads rule files; of several, what the earlier ones say comes first. */
+/** Reads rule files. Earlier files take precedence. */
 export async function combinedRules(names: readonly string[]): Promise<CombinedRules> {
   const files: (RuleFile & { content: Uint8Array })[] = [];
   for (const name of names) {
-    const content = await bytesOf(name);
+    const content = await readInput(name);
     files.push({ ...usable(name, readRuleFile(content)), content });
   }
   const [first, ...others] = files;
@@ -34,14 +34,14 @@ export async function combinedRules(names: readonly string[]): Promise<CombinedR
   }
   const converted = files.filter(({ isConverted }) => isConverted);
   const read = readRules(converted.map(({ content }) => content));
-  // Those of other tools are read as one: in a later one some words mean that it was generated.
+  // Other tools' files are converted together, because their order affects their meaning.
   const ruleSets = files.flatMap((file) =>
     file === converted[0] ? read.rules : file.isConverted ? [] : file.content,
   );
   return { text: mergeRules("{}", ruleSets), file: undefined, messages: messagesOf(read.diagnostics) };
 }
 
-/** A file that can be used; any error refuses it. */
+/** Throws if the file has an error. */
 function usable(name: string, file: RuleFile): RuleFile {
   if (file.isUsable) return file;
   const errors = file.diagnostics.filter(({ severity }) => severity === "error");
@@ -50,7 +50,7 @@ function usable(name: string, file: RuleFile): RuleFile {
   throw new UserError([...lines, ...more(errors.length), ...help].join("\n"));
 }
 
-/** What is wrong in a rule set that is one. */
+/** Errors that imply that the file was recognized as a rule set. */
 const IN_RULES: ReadonlySet<string> = new Set([
   "path-syntax",
   "unknown-word",
@@ -60,11 +60,11 @@ const IN_RULES: ReadonlySet<string> = new Set([
 ]);
 
 const KINDS =
-  "A rule file is a rule set as JSON, resources.yml of Databricks, a Pulumi package schema, or the output of `terraform providers schema -json`.";
+  "Expected a rule set in JSON or YAML, a Databricks resources.yml, a Pulumi package schema, or the output of `terraform providers schema -json`.";
 
 function messagesOf(diagnostics: readonly Diagnostic[]): string[] {
   const lines = diagnostics.slice(0, PRINTED).map((each) => diagnosticLine(each, "rule files"));
   return [...lines, ...more(diagnostics.length)];
 }
 
-const more = (count: number) => (count > PRINTED ? [`${count - PRINTED} more of these.`] : []);
+const more = (count: number) => (count > PRINTED ? [`${count - PRINTED} more not shown.`] : []);

@@ -72,7 +72,7 @@ function diagnosticBlocks({ diagnostics: { items, omitted } }: ReportView): Mark
 }
 
 function diagnosticItem(diagnostic: Diagnostic): string {
-  const { severity, document } = diagnostic;
+  const { severity, document, source } = diagnostic;
   const message = inline(fromMarkup(diagnosticMessage(diagnostic)));
-  return `- ${capitalised(severity)} (${document}${diagnosticPosition(diagnostic)}): ${message}\n`;
+  return `- ${capitalised(severity)} (${inline([source ?? document])}${diagnosticPosition(diagnostic)}): ${message}\n`;
 }

@@ -12,7 +12,7 @@ export const diagnosticLine = (diagnostic: Diagnostic, name: string): string =>
 
 /** An input without a name may have been merged from several files, so its positions are omitted. */
 export function diagnosticText(diagnostic: Diagnostic, names: DocumentNames): string {
-  const name = names[diagnostic.document];
+  const name = diagnostic.source ?? names[diagnostic.document];
   return name === undefined
     ? diagnosticLine({ ...diagnostic, range: null }, diagnostic.document)
     : diagnosticLine(diagnostic, name);

@@ -1,0 +1,103 @@
+// Command-line options and their help text.
+
+import type { Dialect, OldIs } from "../generated/types.js";
+import { FAIL_ON } from "./gate.js";
+import { MAX_DEPTH, MAX_MEBIBYTES } from "./limits.js";
+
+export const OLD_IS: readonly OldIs[] = ["inputs", "state"];
+export const DIALECTS: readonly Dialect[] = ["json", "pulumi"];
+
+const flag = (help: string) => ({ type: "boolean", value: "", help }) as const;
+const single = (value: string, help: string) => ({ type: "string", value, help }) as const;
+const repeated = (value: string, help: string) =>
+  ({ ...single(value, `${help} (repeatable)`), multiple: true }) as const;
+
+const INPUT_OPTIONS = {
+  stacks: flag("Treat every file as a separate stack"),
+  rules: repeated("FILE", "Load rules; earlier files win"),
+  "terraform-bin": single("PATH", "Program that converts binary plans to JSON"),
+};
+
+const OUTPUT_OPTIONS = {
+  json: flag("Print the full report as JSON"),
+  markdown: flag("Print a pull request comment"),
+  title: single("TEXT", "Set the title of the comment"),
+  verbose: flag("Show all changes, values and advice"),
+  "no-color": flag("Disable color"),
+  help: { ...flag("Print help (also -h)"), short: "h" },
+  version: flag("Print the version"),
+};
+
+const GATE_OPTIONS = {
+  "fail-on": repeated("WHAT", "Exit with code 1 if this can happen"),
+  only: repeated("PATTERN", "Gate only these types or addresses"),
+  allow: repeated("FILE", "Load approved exceptions"),
+};
+
+export const PAIR_OPTIONS = {
+  type: single("TYPE", "Resource type, which selects the rules"),
+  "old-is": single(OLD_IS.join("|"), "Whether OLD holds inputs or the full state"),
+  dialect: single(DIALECTS.join("|"), "Equality semantics where no rule applies"),
+  remote: single("FILE", "Live state, for a three-way comparison"),
+  "provider-diff": single("FILE", "A Pulumi provider's Diff response"),
+  "update-outputs": single("FILE", "The outputs that its Update returned"),
+  "ignore-changes": repeated("PATH", "A path in Pulumi's ignoreChanges"),
+  olds: single(OLD_IS.join("|"), "Deprecated alias of --old-is"),
+};
+
+export const OPTIONS = { ...INPUT_OPTIONS, ...OUTPUT_OPTIONS, ...GATE_OPTIONS, ...PAIR_OPTIONS };
+
+const row = (term: string, description: string): string => `  ${term.padEnd(26)}  ${description}`;
+
+const optionRows = (options: Record<string, { value: string; help: string }>): string =>
+  Object.entries(options)
+    .map(([name, { value, help }]) => row(`--${name} ${value}`, help))
+    .join("\n");
+
+export function help(): string {
+  const conditions = Object.entries(FAIL_ON).map(([name, description]) => row(name, description));
+  return `Explain why an infrastructure plan replaces a resource, and how to avoid it.
+
+Usage:
+  whyreplace [OPTIONS] [PLAN]            Explain a plan: text, JSON or binary
+  whyreplace [OPTIONS] OLD NEW           Compare two resources, plans or states
+  whyreplace [OPTIONS] --stacks PATH...  Report on several stacks
+
+With no file, or with -, reads standard input. A directory, or three or more
+files, implies --stacks.
+
+Examples:
+  terraform plan | whyreplace
+  pulumi preview --json | whyreplace
+  whyreplace old.json new.json
+  whyreplace plans/ --markdown --title Production
+  whyreplace plan.json --fail-on replace --fail-on delete --only 'aws_db_*'
+
+Input:
+${optionRows(INPUT_OPTIONS)}
+
+Output:
+${optionRows(OUTPUT_OPTIONS)}
+
+Gate:
+${optionRows(GATE_OPTIONS)}
+
+Values of --fail-on:
+${conditions.join("\n")}
+
+Comparing one resource:
+${optionRows(PAIR_OPTIONS)}
+
+Environment:
+${row("NO_COLOR", "Disable color")}
+${row("FORCE_COLOR", "Use color even if output is not a terminal")}
+
+Exit codes:
+  0  Success
+  1  A change that --fail-on names will or may happen
+  2  Invalid arguments or input, or the gate cannot decide
+
+Limits:
+  Each input may have up to ${MAX_MEBIBYTES} MiB and ${MAX_DEPTH} levels of nesting.
+`;
+}

@@ -1,0 +1,65 @@
+// Expands file and directory arguments into named plan files.
+
+import { readdirSync, realpathSync, statSync } from "node:fs";
+import { join, relative, resolve, sep } from "node:path";
+import { stackNames } from "../stack-names.js";
+import { firstOf, pluralize } from "../text/strings.js";
+import { readError } from "./documents.js";
+import { UserError } from "./exit.js";
+import { printMessages } from "./terminal.js";
+
+/** Files are skipped by name only. Skipping by content would also skip the empty output of a failed plan. */
+const SKIPPED_FILE =
+  /^(?:\.(?!.*(?:plan|\.json|\.txt)).*|readme(?:\.\w+)?|license|makefile|thumbs\.db|package(?:-lock)?\.json|tsconfig\.json)$|\.(?:(?:tf|tofu|tfvars)(?:\.json)?|tfstate(?:\.backup)?|tftpl|hcl|ya?ml|[cm]?[jt]s|py|go|sh)$/i;
+const SKIPPED_DIRECTORIES = [".git", ".github", ".terraform", "node_modules"];
+const MAX_LISTED = 5;
+
+export function isDirectory(path: string): boolean {
+  try {
+    return path !== "-" && statSync(path).isDirectory();
+  } catch {
+    // Reading the path as a file reports the error.
+    return false;
+  }
+}
+
+/** Names are relative to a single directory argument, and otherwise to the working directory. */
+export function stackFiles(paths: readonly string[]): { name: string; file: string }[] {
+  const found = paths.flatMap((path) => (isDirectory(path) ? plansIn(path) : [path]));
+  const files = [...new Map(found.map((file) => [resolve(file), file])).values()];
+  const base = (paths.length === 1 && paths.find(isDirectory)) || ".";
+  const names = stackNames(files.map((file) => relative(base, file).replaceAll(sep, "/")));
+  return files.map((file, index) => ({ name: names[index] ?? file, file }));
+}
+
+function plansIn(root: string): string[] {
+  const plans: string[] = [];
+  const skipped: string[] = [];
+  const visited = new Set<string>();
+  const visit = (directory: string): void => {
+    // Symbolic links can form a cycle.
+    if (visited.has(realpathSync(directory))) return;
+    visited.add(realpathSync(directory));
+    for (const name of list(directory)) {
+      const path = join(directory, name);
+      if (!isDirectory(path)) (SKIPPED_FILE.test(name) ? skipped : plans).push(path);
+      else if (SKIPPED_DIRECTORIES.includes(name)) skipped.push(path);
+      else visit(path);
+    }
+  };
+  visit(root);
+  if (skipped.length > 0)
+    printMessages([
+      `note: skipped ${pluralize(skipped.length, "path")}: ${firstOf(skipped, MAX_LISTED).join(", ")}.`,
+    ]);
+  if (plans.length === 0) throw new UserError(`${root}: no plan files in this directory.`);
+  return plans;
+}
+
+function list(directory: string): string[] {
+  try {
+    return readdirSync(directory).sort();
+  } catch (error) {
+    throw readError(directory, error as Error);
+  }
+}
