@@ -9,7 +9,10 @@ export function runCli(...args: (string | object)[]) {
   const folder = mkdtempSync(join(tmpdir(), "whyreplace-"));
   const words = args.map((argument, index) => {
     if (typeof argument === "string") return argument;
-    writeFileSync(join(folder, `${index}.json`), argument instanceof Uint8Array ? argument : JSON.stringify(argument));
+    writeFileSync(
+      join(folder, `${index}.json`),
+      argument instanceof Uint8Array ? argument : JSON.stringify(argument),
+    );
     return `${index}.json`;
   });
   const result = spawnSync(

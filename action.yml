@@ -1,0 +1,76 @@
+name: whyreplace
+description: Explain the replacements in an infrastructure plan, comment on the pull request, and fail on unapproved changes.
+branding:
+  icon: refresh-cw
+  color: red
+
+inputs:
+  plan:
+    description: Plan files or directories, one per line. Several plans are reported as separate stacks.
+    required: true
+  baseline:
+    description: An earlier plan, template or cdk.out directory to compare a single `plan` with.
+  fail-on:
+    description: Changes that fail the job, separated by commas (replace, delete, update, data-loss, any).
+  only:
+    description: Type or address patterns that the gate applies to, one per line.
+  allow:
+    description: Files of approved exceptions, one per line.
+  rules:
+    description: Rule files, one per line.
+  title:
+    description: The title of the comment. Each title gets its own comment.
+  comment:
+    description: Whether to comment on the pull request.
+    default: "true"
+  token:
+    description: A token that can write pull request comments.
+    default: ${{ github.token }}
+  working-directory:
+    description: The directory that paths are relative to.
+    default: .
+
+outputs:
+  exit-code:
+    description: 0 if the gate passed, 1 if it failed, 2 if it could not decide.
+    value: ${{ steps.report.outputs.exit-code }}
+
+runs:
+  using: composite
+  steps:
+    # The repository has no prebuilt package. hashFiles() cannot read outside the workspace.
+    - id: source
+      shell: bash
+      working-directory: ${{ github.action_path }}
+      run: |
+        hash=$(find Cargo.lock Cargo.toml build.rs package-lock.json data js json-diff scripts src www -type f | sort | xargs cat | git hash-object --stdin)
+        echo "key=whyreplace-$hash" >> "$GITHUB_OUTPUT"
+        echo "package=$(node -p 'path.resolve("dist/package")')" >> "$GITHUB_OUTPUT"
+    - id: cache
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ steps.source.outputs.package }}
+        key: ${{ steps.source.outputs.key }}
+    - if: steps.cache.outputs.cache-hit != 'true'
+      shell: bash
+      working-directory: ${{ github.action_path }}
+      run: npm run prepare
+    - if: steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ steps.source.outputs.package }}
+        key: ${{ steps.source.outputs.key }}
+    - id: report
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env:
+        INPUT_PLAN: ${{ inputs.plan }}
+        INPUT_BASELINE: ${{ inputs.baseline }}
+        INPUT_FAIL_ON: ${{ inputs.fail-on }}
+        INPUT_ONLY: ${{ inputs.only }}
+        INPUT_ALLOW: ${{ inputs.allow }}
+        INPUT_RULES: ${{ inputs.rules }}
+        INPUT_TITLE: ${{ inputs.title }}
+        INPUT_COMMENT: ${{ inputs.comment }}
+        INPUT_TOKEN: ${{ inputs.token }}
+      run: node "$GITHUB_ACTION_PATH/integrations/github.mjs"

@@ -1,0 +1,23 @@
+// @ts-check
+// Runs the CLI for a CI integration.
+
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { commentMarker } from "whyreplace";
+
+const CLI = fileURLToPath(new URL("../dist/package/cli.js", import.meta.url));
+
+/**
+ * Always returns a comment, so that a failed run replaces the previous result.
+ * @param {string[]} args
+ * @param {string | undefined} title
+ * @returns {{ body: string, messages: string[], exitCode: number }}
+ */
+export function createReport(args, title) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, "--markdown", ...args], { encoding: "utf8", stdio: ["inherit", "pipe", "pipe"] });
+  return {
+    body: stdout || `${commentMarker(title)}\n**whyreplace could not check this plan.** See the job log.\n`,
+    messages: (stderr ?? "").split("\n").filter(Boolean),
+    exitCode: status ?? 2,
+  };
+}
