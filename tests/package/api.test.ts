@@ -459,14 +459,14 @@ describe("inputs", () => {
 
 describe("options", () => {
   test.each([
-    [{ rule: {} }, 'no option "rule"'],
-    [{ constructor: 1 }, 'no option "constructor"'],
+    [{ rule: {} }, 'unknown option "rule"'],
+    [{ constructor: 1 }, 'unknown option "constructor"'],
     [{ oldIs: "old" }, '"oldIs" must be "inputs" or "state"'],
-    [{ type: 3 }, '"type" must be a string'],
-    [{ type: "" }, '"type" must be a string'],
+    [{ type: 3 }, '"type" must be a non-empty string'],
+    [{ type: "" }, '"type" must be a non-empty string'],
     [null, "options must be an object"],
-    [{ limits: { deep: 3 } }, 'no limit "deep"'],
-    [{ limits: { depth: -1 } }, '"depth" must be a whole number'],
+    [{ limits: { deep: 3 } }, 'unknown limit "deep"'],
+    [{ limits: { depth: -1 } }, '"depth" must be an integer'],
     [{ reveal: [1] }, '"reveal" must be a list'],
     [{ rules: 3 }, '"rules" must be'],
   ])("%j is a TypeError", (options, message) => {
@@ -868,7 +868,7 @@ describe("rule files of other tools", () => {
 
   test("what is none is said, and what no one reads is refused", () => {
     expect(whyreplace.readRules("[]").diagnostics.map(({ code }) => code)).toEqual(["rule-file-unknown"]);
-    expect(() => whyreplace.readRules(yaml, "chef" as "pulumi-schema")).toThrow('there is no format "chef"');
+    expect(() => whyreplace.readRules(yaml, "chef" as "pulumi-schema")).toThrow('unknown format "chef"');
     expect(() => whyreplace.readRules(3 as unknown as string)).toThrow("text must be");
   });
 });
