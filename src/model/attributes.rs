@@ -22,6 +22,8 @@ pub struct AttributeConventions {
     pub region_fields: BTreeMap<String, usize>,
     /// Read-only attributes, and the attribute that each merges with provider defaults.
     pub derived: BTreeMap<String, String>,
+    /// Read-only attributes, and the attribute that each copies without its sensitivity.
+    pub copied: BTreeMap<String, String>,
     /// Attributes that the state records only as a hash.
     pub hashed: Vec<String>,
     /// The suffix of a flag that makes changes to an attribute force replacement.

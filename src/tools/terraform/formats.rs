@@ -1,12 +1,12 @@
 //! Format detection, and hints for unsupported input.
 
-use super::plan;
 use super::profile::PROFILE;
-use crate::input::reader::{DocumentUnit, Hint, PlanReader, ToolFormats, has_line_starting};
+use super::{plan, text};
+use crate::input::reader::{DocumentUnit, Hint, PlanReader, TextReader, ToolFormats, has_line_starting};
 use crate::schema::Format;
 
 pub static FORMATS: ToolFormats = ToolFormats {
-    description: Some("terraform or tofu show -json"),
+    description: Some("terraform or tofu plan output and show -json"),
     readers: &[PlanReader {
         format: Format::TerraformPlan,
         tool: &PROFILE,
@@ -14,6 +14,15 @@ pub static FORMATS: ToolFormats = ToolFormats {
         read: plan::read,
         unit: DocumentUnit::Plan { skip_echo: true },
     }],
+    text_readers: &[
+        TextReader { format: Format::TerraformText, detect: text::detect, read: text::read },
+        TextReader {
+            format: Format::TerraformStream,
+            detect: text::stream::detect,
+            read: text::stream::read,
+        },
+    ],
+    line_prefix: text::line_prefix,
     hints: &[
         (|root| root.has("@level") && root.has("type"), STREAM),
         (|root| root.has("provider_schemas"), SCHEMA),
@@ -36,7 +45,7 @@ pub static FORMATS: ToolFormats = ToolFormats {
 
 const SHOW: &str = "Run `terraform plan -out=plan.bin`, then `terraform show -json plan.bin > plan.json` (or `tofu` in place of `terraform`), and use plan.json.";
 const STREAM: Hint =
-    Hint { what: "the messages of `terraform plan -json`, which have no values", todo: SHOW };
+    Hint { what: "a Terraform message stream that is reformatted or contains no plan", todo: SHOW };
 const STATE: Hint = Hint { what: "a state of Terraform, which says nothing of a plan", todo: SHOW };
 const BINARY: Hint = Hint {
     what: "a plan file of Terraform as it is saved, which is not JSON",
@@ -47,8 +56,7 @@ const SCHEMA: Hint = Hint {
     todo: "Load it as a rule file; for a plan, run `terraform show -json plan.bin`.",
 };
 const HCL: Hint = Hint { what: "a configuration of Terraform", todo: SHOW };
-const TEXT_PLAN: Hint =
-    Hint { what: "a plan of Terraform as text, in which values are cut and types are missing", todo: SHOW };
+const TEXT_PLAN: Hint = Hint { what: "Terraform plan text in an unsupported wrapper", todo: SHOW };
 
 /// Lines that introduce plan text.
 pub const BANNERS: [&str; 4] = [

@@ -14,5 +14,6 @@ pub mod secrets;
 mod state;
 pub mod state_diff;
 pub mod state_file;
+mod text;
 mod triggers;
 pub mod written;

@@ -32,7 +32,7 @@ const ACTIONS: [(&[&str], Action, Option<ReplaceOrder>); 11] = [
 ];
 
 /// Replacement reasons other than attributes, and their names in a report.
-const OTHER_REASONS: [(&str, &str); 3] = [
+pub const OTHER_REASONS: [(&str, &str); 3] = [
     ("replace_because_tainted", "taint"),
     ("replace_by_request", "request"),
     ("replace_by_triggers", "trigger"),

@@ -1,0 +1,392 @@
+//! A recursive-descent parser for the body of a resource (Terraform 0.12 and later). It recovers from any damage, and records it.
+//!
+//! ```text
+//! entry = [mark] [key "="] value ["->" value] | [mark] name [label] "{" entry* "}" | comment
+//! value = scalar | heredoc | "[" entry* "]" | "{" entry* "}" | "jsonencode(" entry ")"
+//! ```
+
+use super::landmark::{Landmark, is_diff_line, is_fence, split_name, undecorated};
+use super::tree::{DiffEntry, DiffMark, MAX_DEPTH, PrintedValue};
+use super::{heredoc, scalar, wrappers};
+use crate::input::literal::go_string;
+use crate::input::log::LogLine;
+use json_diff::diagnostic::Span;
+
+/// GitHub Actions masks every brace if a multiline secret has one on a line of its own.
+const MASK: &str = "***";
+
+/// The name for list elements whose attribute is not in the fragment.
+const UNKNOWN_ATTRIBUTE: &str = "unknown_attribute";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum BodyKind {
+    /// Ends with its closing brace.
+    Resource,
+    /// Has no opening line, and continues after closing brackets.
+    Fragment,
+    /// Ends before the first line that is not a changed attribute.
+    Outputs,
+}
+
+#[derive(Default)]
+pub struct ResourceBody<'t> {
+    pub entries: Vec<DiffEntry<'t>>,
+    /// The number of lines consumed.
+    pub length: usize,
+    /// The first line that is unreadable, or after which something is missing.
+    pub damage: Option<Span>,
+    pub changes_sensitivity: bool,
+}
+
+pub fn parse<'t>(lines: &'t [LogLine<'t>], kind: BodyKind) -> ResourceBody<'t> {
+    let mut parser =
+        BodyParser { lines, body: ResourceBody::default(), rest: "", depth: 0, is_next_unchanged: false };
+    let entries = parser.top_level(kind);
+    ResourceBody { entries, ..parser.body }
+}
+
+struct BodyParser<'t> {
+    lines: &'t [LogLine<'t>],
+    body: ResourceBody<'t>,
+    /// The unparsed part of the current line.
+    rest: &'t str,
+    depth: usize,
+    /// A comment announced that only the sensitivity of the next value changes.
+    is_next_unchanged: bool,
+}
+
+impl<'t> BodyParser<'t> {
+    fn top_level(&mut self, kind: BodyKind) -> Vec<DiffEntry<'t>> {
+        let (mut entries, mut first_column) = (Vec::new(), None);
+        let mut is_closed = kind == BodyKind::Outputs;
+        while self.advance() {
+            if kind == BodyKind::Outputs && !self.is_output() {
+                self.body.length -= 1;
+                break;
+            }
+            let Some(closer) = self.closer() else {
+                first_column.get_or_insert_with(|| self.column());
+                entries.extend(self.entry(true));
+                continue;
+            };
+            let is_nested = first_column.is_some_and(|first| first > 4 && self.column() >= first);
+            self.eat(closer);
+            if kind == BodyKind::Resource
+                && matches!(closer, "}" | MASK)
+                && !is_nested
+                && self.rest.is_empty()
+            {
+                is_closed = true;
+                break;
+            }
+            self.mark_damaged();
+            let mut orphan = DiffEntry { mark: DiffMark::Change, ..DiffEntry::default() };
+            self.skip_line(&mut orphan);
+            entries.extend(orphan.forces_replacement.then_some(orphan));
+        }
+        if !is_closed {
+            self.mark_damaged();
+        }
+        self.name_elements(&mut entries);
+        entries
+    }
+
+    fn is_output(&self) -> bool {
+        self.rest.starts_with("# ") || is_diff_line(self.rest) || split_name(self.rest).1.starts_with("= ")
+    }
+
+    /// Moves to the next nonblank line if the current one is finished. Returns false at the end of the body.
+    fn advance(&mut self) -> bool {
+        while self.rest.is_empty() {
+            let Some(line) = self.lines.get(self.body.length) else { return false };
+            if is_fence(&line.text) {
+                let Some(length) = wrappers::comment_break(&self.lines[self.body.length..]) else {
+                    return false;
+                };
+                self.body.length += length;
+                continue;
+            }
+            let text = undecorated(&line.text);
+            if Landmark::parse(text).is_some() {
+                return false;
+            }
+            self.rest = text;
+            self.body.length += 1;
+        }
+        true
+    }
+
+    fn line(&self) -> Option<&'t LogLine<'t>> {
+        self.lines.get(self.body.length.saturating_sub(1))
+    }
+
+    fn column(&self) -> usize {
+        self.line().map_or(0, column_of)
+    }
+
+    fn is_next_line_deeper(&self) -> bool {
+        self.lines.get(self.body.length).is_some_and(|next| column_of(next) > self.column())
+    }
+
+    fn mark_damaged(&mut self) {
+        self.body.damage = self.body.damage.or(Some(self.line().map(LogLine::span).unwrap_or_default()));
+    }
+
+    fn eat(&mut self, token: &str) -> bool {
+        self.rest.strip_prefix(token).inspect(|rest| self.rest = rest.trim_start()).is_some()
+    }
+
+    fn skip_line(&mut self, entry: &mut DiffEntry) {
+        entry.forces_replacement |= std::mem::take(&mut self.rest).contains("# forces replacement");
+    }
+
+    fn closer(&self) -> Option<&'static str> {
+        match self.rest.as_bytes().first()? {
+            b'}' => Some("}"),
+            b']' => Some("]"),
+            b')' => Some(")"),
+            b'*' if self.rest.starts_with(MASK)
+                && !split_name(self.rest).1.starts_with('=')
+                && !self.is_next_line_deeper() =>
+            {
+                Some(MASK)
+            }
+            _ => None,
+        }
+    }
+
+    /// Parses the entries up to `expected`. Indentation, if intact, reveals a missing bracket.
+    fn children(&mut self, parent: &mut DiffEntry, expected: &str) -> Vec<DiffEntry<'t>> {
+        self.markers(parent);
+        let (opening_line, column) = (self.body.length, self.column());
+        let is_indented = self.lines.get(opening_line).is_some_and(|next| column_of(next) == column + 4);
+        let (mut entries, mut is_closed) = (Vec::new(), false);
+        self.depth += 1;
+        while self.advance() {
+            if let Some(closer) = self.closer() {
+                is_closed = (closer == expected || closer == MASK || expected == MASK) && self.eat(closer);
+                break;
+            }
+            if is_indented
+                && self.body.length > opening_line
+                && self.column() <= column
+                && is_diff_line(self.rest)
+            {
+                break;
+            }
+            entries.extend(self.entry(expected == "}"));
+        }
+        self.depth -= 1;
+        if !is_closed {
+            self.mark_damaged();
+        }
+        entries
+    }
+
+    /// Parses one entry or comment. Always consumes input.
+    fn entry(&mut self, expects_key: bool) -> Option<DiffEntry<'t>> {
+        let (mark, rest) = DiffMark::split(self.rest);
+        self.rest = rest;
+        if rest.starts_with('#') || rest.starts_with('(') && rest.ends_with(" hidden)") {
+            return self.comment();
+        }
+        let line = self.line()?;
+        let mut entry = DiffEntry { mark, ..DiffEntry::default() };
+        let label = self.key(&mut entry);
+        let is_element = || {
+            rest.starts_with(['"', '{', '[', '<', '*'])
+                || rest.starts_with("jsonencode(")
+                || scalar::printed(rest).is_some()
+                || mark != DiffMark::Same && !expects_key
+        };
+        if entry.key.is_none() && (!is_element() || rest.starts_with("{\"") || rest.starts_with("[.")) {
+            self.mark_damaged();
+            self.rest = "";
+            return Some(DiffEntry::hidden(0));
+        }
+        entry.value = self.value(&mut entry);
+        if entry.key.is_none() && !self.rest.starts_with("=>") && self.eat("=") {
+            entry.key = match std::mem::take(&mut entry.value) {
+                PrintedValue::String(key) => Some(key),
+                PrintedValue::Heredoc(sides) => Some(sides[0].trim_end().to_owned().into()),
+                _ => None,
+            };
+            entry.value = self.value(&mut entry);
+        }
+        self.finish_entry(&mut entry);
+        if entry.key.is_some() || !expects_key {
+            line.claim();
+        }
+        if let (Some(label), PrintedValue::Object(entries)) = (label, &mut entry.value) {
+            entries.push(label);
+        }
+        Some(entry)
+    }
+
+    /// Parses `name =`, or the name of a block. Returns the block's label as an attribute.
+    fn key(&mut self, entry: &mut DiffEntry<'t>) -> Option<DiffEntry<'t>> {
+        let (name, after) = split_name(self.rest);
+        if name.is_empty() || name.ends_with(':') || name == "jsonencode" && after.starts_with('(') {
+            return None;
+        }
+        if let Some(value) = after.strip_prefix('=') {
+            (entry.key, self.rest) = (Some(name.trim_matches(['\'', '“', '”']).into()), value.trim_start());
+            return None;
+        }
+        let (label, after) =
+            go_string(after).map_or((None, after), |(label, rest)| (Some(label), rest.trim_start()));
+        if ["{", MASK, "(known after apply)"].iter().any(|opener| after.starts_with(opener)) {
+            (entry.key, entry.is_block, self.rest) = (Some(name.into()), true, after);
+        }
+        Some(DiffEntry {
+            key: Some("(label)".into()),
+            value: PrintedValue::String(label?),
+            ..DiffEntry::default()
+        })
+    }
+
+    /// Parses everything after the first value.
+    fn finish_entry(&mut self, entry: &mut DiffEntry<'t>) {
+        self.markers(entry);
+        let is_wrapped = |next: &LogLine| next.text.trim_ascii_start().starts_with("-> ");
+        if self.rest.is_empty() && self.lines.get(self.body.length).is_some_and(is_wrapped) {
+            self.advance();
+        }
+        if self.eat("->") || self.eat("→") || self.eat("-&gt;") || self.eat("=>") {
+            self.advance();
+            let new = self.value(entry);
+            // Markdown turns symbols into bullets, so the arrow is more reliable.
+            if entry.mark == DiffMark::Change || !matches!(new, PrintedValue::Literal("null")) {
+                (entry.mark, entry.new) = (DiffMark::Change, Some(new));
+            } else {
+                entry.mark = DiffMark::Remove;
+            }
+            self.markers(entry);
+        }
+        if std::mem::take(&mut self.is_next_unchanged) {
+            entry.mark = DiffMark::Same;
+        }
+        // The poster's own annotation.
+        if self.rest.starts_with(['<', '/', '←']) {
+            self.mark_damaged();
+            self.skip_line(entry);
+        }
+    }
+
+    fn markers(&mut self, entry: &mut DiffEntry) {
+        while !self.rest.is_empty() {
+            if self.eat("# forces replacement") || self.eat("**# forces replacement**") {
+                entry.forces_replacement = true;
+            } else if self.eat("# whitespace changes") {
+                entry.is_reformatted = true;
+                entry.forces_replacement |= self.eat("force replacement");
+            } else if !self.eat(",") {
+                break;
+            }
+        }
+    }
+
+    fn comment(&mut self) -> Option<DiffEntry<'t>> {
+        let comment = std::mem::take(&mut self.rest).trim_start_matches(['#', ' ']);
+        let starts = |prefix| comment.starts_with(prefix);
+        let mut entry = None;
+        if let Some(hidden) = comment.strip_prefix('(').filter(|_| comment.ends_with(" hidden)")) {
+            entry = Some(DiffEntry::hidden(split_name(hidden).0.parse().unwrap_or(0)));
+        } else if starts("At least one attribute in this block") {
+            entry = Some(DiffEntry { value: PrintedValue::Sensitive, ..DiffEntry::default() });
+        } else if starts("Warning: this ") {
+            self.body.changes_sensitivity = true;
+        } else if comment.contains("applying this change") || starts("so its contents") {
+            self.is_next_unchanged = comment.contains("value is unchanged");
+        } else {
+            self.mark_damaged();
+            return Some(DiffEntry::hidden(0));
+        }
+        self.line()?.claim();
+        entry
+    }
+
+    fn value(&mut self, entry: &mut DiffEntry) -> PrintedValue<'t> {
+        if let Some((value, rest)) = scalar::printed(self.rest) {
+            self.rest = rest.trim_start();
+            value
+        } else if self.depth >= MAX_DEPTH {
+            self.mark_damaged();
+            self.skip_line(entry);
+            PrintedValue::Omitted
+        } else if self.eat("<<-EOT") || self.eat("<<~EOT") || self.eat("<<EOT") {
+            self.heredoc(entry)
+        } else if let Some(collection) = self.collection(entry) {
+            collection
+        } else {
+            // A CI system masks values in place, without removing lines.
+            if !["*", "[MASKED]", "<redacted>"].iter().any(|mask| self.rest.starts_with(mask)) {
+                self.mark_damaged();
+            }
+            let (value, rest) = scalar::edited(self.rest);
+            self.rest = rest.trim_start();
+            value
+        }
+    }
+
+    fn collection(&mut self, entry: &mut DiffEntry) -> Option<PrintedValue<'t>> {
+        // `[redacted]`, `{ ... }`
+        let inner = self.rest.strip_prefix(['[', '{']).unwrap_or_default().trim_start();
+        if inner.starts_with(['.', '…'])
+            || self.rest.starts_with('[') && inner.starts_with(char::is_alphabetic)
+        {
+            return None;
+        }
+        if self.eat("jsonencode(") {
+            return Some(PrintedValue::Json(self.children(entry, ")")));
+        }
+        let closer = if self.eat("[") {
+            "]"
+        } else if self.eat("{") {
+            "}"
+        } else {
+            (self.is_next_line_deeper() && self.eat(MASK)).then_some(MASK)?
+        };
+        let mut entries = self.children(entry, closer);
+        if entry.is_block
+            && matches!(entries[..], [DiffEntry { key: None, value: PrintedValue::Sensitive, .. }])
+        {
+            return Some(PrintedValue::Sensitive);
+        }
+        if closer != "}" && !entry.is_block && entries.iter().all(|child| child.key.is_none()) {
+            return Some(PrintedValue::List(entries));
+        }
+        self.name_elements(&mut entries);
+        Some(PrintedValue::object(entries))
+    }
+
+    /// Keeps list elements whose opening line is missing.
+    fn name_elements(&mut self, entries: &mut [DiffEntry]) {
+        for entry in entries.iter_mut().filter(|entry| entry.key.is_none() && !entry.is_hidden()) {
+            (entry.key, entry.is_block) = (Some(UNKNOWN_ATTRIBUTE.into()), true);
+            self.mark_damaged();
+        }
+    }
+
+    fn heredoc(&mut self, entry: &mut DiffEntry) -> PrintedValue<'t> {
+        self.skip_line(entry);
+        let Some(opener) = self.line() else { return PrintedValue::Omitted };
+        let following = &self.lines[self.body.length..];
+        let heredoc = heredoc::read(opener, self.column(), following);
+        if heredoc.is_intact {
+            following[..heredoc.length].iter().for_each(LogLine::claim);
+        } else {
+            self.mark_damaged();
+        }
+        self.body.length += heredoc.length;
+        self.rest = heredoc.rest.trim();
+        PrintedValue::Heredoc(Box::new(heredoc.sides))
+    }
+}
+
+/// The column after the indentation and the symbol.
+fn column_of(line: &LogLine) -> usize {
+    const MAX_COLUMN: usize = 8 * MAX_DEPTH;
+    let start = &line.text[..line.text.floor_char_boundary(MAX_COLUMN)];
+    start.len() - DiffMark::split(start.trim_ascii_start()).1.len()
+}

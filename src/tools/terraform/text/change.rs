@@ -1,0 +1,112 @@
+//! Builds the change of a resource or an output from its printed parts.
+
+use super::body::ResourceBody;
+use super::header::{ResourceHeader, type_in};
+use super::tree::{DiffEntry, DiffMark, PrintedValue};
+use super::values::SideWriter;
+use crate::input::text_plan::TextPlan;
+use crate::model::address::without_instances;
+use crate::model::{ATTRIBUTES, OldObject, ResourceChange, Section};
+use crate::schema::{Action, Stated};
+use crate::tools::terraform::plan::OTHER_REASONS;
+use crate::tools::terraform::profile::PROFILE;
+use json_diff::path::{Path, Step};
+use std::rc::Rc;
+
+/// The address of a fragment that names no resource.
+const UNKNOWN_ADDRESS: &str = "(unknown resource)";
+
+/// A change without values.
+pub fn from_header(plan: &mut TextPlan, header: &ResourceHeader, action: Action) -> ResourceChange {
+    let section = if header.is_drift { Section::Drift } else { Section::Planned };
+    let address = if header.address.is_empty() { UNKNOWN_ADDRESS } else { header.address };
+    let importing = (header.is_imported && action != Action::Import).then_some("importing");
+    let reasons = header.reason.into_iter().chain(importing).map(str::to_owned).collect();
+    let other_reasons = OTHER_REASONS.iter().filter(|(name, _)| header.reason == Some(name));
+    ResourceChange {
+        name: without_instances(address),
+        previous_address: header.previous_address.map(str::to_owned),
+        deposed: header.deposed.map(str::to_owned),
+        deferred: header.is_deferred.then(|| "unknown".to_owned()),
+        stated: Some(Stated { action, reasons, order: header.order }),
+        other_reasons: other_reasons.map(|(_, reason)| *reason).collect(),
+        old_object: if action == Action::Forget { OldObject::Survives } else { OldObject::Managed },
+        delete_event: None,
+        values: plan.values(None, None),
+        ..ResourceChange::new(&PROFILE, section, address.to_owned(), type_in(header.address).to_owned())
+    }
+}
+
+pub fn resource(
+    plan: &mut TextPlan,
+    writer: &mut SideWriter,
+    header: &ResourceHeader,
+    body: ResourceBody,
+) -> ResourceChange {
+    if body.entries.is_empty() {
+        return from_header(plan, header, header.action.unwrap_or(Action::Update));
+    }
+    let mark = match header.action {
+        Some(Action::Create | Action::Read) => DiffMark::Add,
+        Some(Action::Delete | Action::Forget) => DiffMark::Remove,
+        _ => DiffMark::Same,
+    };
+    let facts = writer.write(&DiffEntry {
+        mark,
+        is_block: true,
+        value: PrintedValue::object(body.entries),
+        ..DiffEntry::default()
+    });
+    let is_forced = !facts.replace_paths.is_empty();
+    let action = header.action.unwrap_or(if is_forced { Action::Replace } else { Action::Update });
+    // A replacement makes computed attributes unknown as a whole, so a partly unknown one is probably configured.
+    let configured = (action == Action::Replace && !is_forced).then(|| Rc::new(facts.partly_unknown));
+    let [old, new] = written(writer);
+    ResourceChange {
+        values: plan.values(old, new),
+        replace_paths: if action == Action::Replace { facts.replace_paths } else { Vec::new() },
+        hidden_changes: facts.hidden_changes,
+        inexact_paths: facts.inexact_paths,
+        is_redacted: facts.is_redacted || body.damage.is_some(),
+        secrets: facts.sensitive_paths.iter().flat_map(unmarked_copies).collect(),
+        changes_secrecy: body.changes_sensitivity && action == Action::Update,
+        unknown: Rc::new(facts.unknown),
+        unknown_is_computed: action != Action::Update,
+        open_references: configured.clone().unwrap_or_default(),
+        configured,
+        ..from_header(plan, header, action)
+    }
+}
+
+pub fn output(plan: &mut TextPlan, writer: &mut SideWriter, entry: &DiffEntry) -> Option<ResourceChange> {
+    let name = entry.key.as_deref()?;
+    let action = match entry.mark {
+        DiffMark::Add => Action::Create,
+        DiffMark::Remove => Action::Delete,
+        DiffMark::Change => Action::Update,
+        DiffMark::Same => Action::NoOp,
+    };
+    let facts = writer.write(entry);
+    let [old, new] = written(writer);
+    Some(ResourceChange {
+        stated: Some(Stated { action, reasons: Vec::new(), order: None }),
+        values: plan.values(old, new),
+        is_redacted: facts.is_redacted || !facts.hidden_changes.is_empty(),
+        ..ResourceChange::new(&PROFILE, Section::Output, name.to_owned(), "output".to_owned())
+    })
+}
+
+fn written(writer: &SideWriter) -> [Option<&str>; 2] {
+    writer.json.each_ref().map(|json| (!json.is_empty()).then_some(json.as_str()))
+}
+
+/// Providers copy some attributes without their sensitivity, so `tags_all` can show what `tags` hides.
+fn unmarked_copies(path: &Path) -> impl Iterator<Item = Path> {
+    let name = path.first_name();
+    let copies =
+        ATTRIBUTES.derived.iter().chain(&ATTRIBUTES.copied).filter(move |(_, source)| **source == name);
+    copies.map(|(copy, _)| {
+        let keys = path.0.iter().skip(1).take_while(|step| matches!(step, Step::Key(_))).cloned();
+        Path(std::iter::once(Step::Key(copy.clone())).chain(keys).collect())
+    })
+}

@@ -1,0 +1,66 @@
+//! The errors and warnings that Terraform prints with a plan.
+
+use super::landmark::{Landmark, is_fence};
+use super::run::RunTracker;
+use crate::input::log::LogLine;
+use json_diff::diagnostic::{Code, Problem, Span};
+
+const MAX_DETAIL_LINES: usize = 30;
+
+pub fn report_error(runs: &mut RunTracker, summary: &str, notes: Vec<String>, span: Span) {
+    runs.fail(Problem {
+        notes,
+        ..Problem::new(Code::PlanIncomplete, format!("the run failed: {summary}"), span)
+    });
+}
+
+pub fn report_warning(runs: &mut RunTracker, summary: &str, span: Span) {
+    let is_targeted = summary.starts_with("Resource targeting is in effect");
+    runs.run.is_targeted |= is_targeted;
+    runs.report(Problem::new(
+        if is_targeted { Code::PlanContinued } else { Code::PlanWarning },
+        summary,
+        span,
+    ));
+}
+
+pub fn report_actions(runs: &mut RunTracker, summary: &str, span: Span) {
+    if summary.contains(" to invoke") {
+        runs.report(Problem::new(
+            Code::PlanActions,
+            "the apply also invokes actions, which are not analyzed",
+            span,
+        ));
+    }
+}
+
+/// `  on main.tf line 1, in resource "a" "b":`
+pub fn location(line: &str) -> Option<&str> {
+    let place = line.trim_start_matches(['│', ' ']).strip_prefix("on ")?.strip_suffix(':')?;
+    (place.contains(" line ") && (place.contains(".tf") || place.contains(".tofu"))).then_some(place)
+}
+
+/// The location and first paragraph of the error that precedes `lines`. Source excerpts are skipped, since they may contain secrets.
+pub fn details(lines: &[LogLine]) -> Vec<String> {
+    let (mut notes, mut paragraph) = (Vec::new(), Vec::new());
+    for line in lines.iter().take(MAX_DETAIL_LINES) {
+        let boxed = line.text.strip_prefix('│').map(|rest| rest.strip_prefix(' ').unwrap_or(rest));
+        let text = boxed.unwrap_or(&line.text);
+        let is_prose = text.starts_with(|first: char| !first.is_whitespace() && !first.is_ascii_digit());
+        let is_foreign = is_prose && boxed.is_none() && notes.is_empty();
+        if is_foreign
+            || !is_prose && !paragraph.is_empty()
+            || text.starts_with('╵')
+            || is_fence(text)
+            || Landmark::parse(text).is_some()
+        {
+            break;
+        }
+        match location(text) {
+            Some(place) => notes.push(format!("In {place}.")),
+            None => paragraph.extend(is_prose.then_some(text.trim_end())),
+        }
+    }
+    notes.extend((!paragraph.is_empty()).then(|| paragraph.join(" ")));
+    notes
+}

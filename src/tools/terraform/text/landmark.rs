@@ -1,0 +1,176 @@
+//! Classifies the lines that give plan text its structure.
+
+use super::header::{ResourceHeader, ResourceLine};
+use super::run::{PlanTotals, RunStage};
+use super::tree::DiffMark;
+
+#[derive(Clone, Copy)]
+pub enum Landmark<'t> {
+    /// The beginning of a section.
+    Stage(RunStage),
+    Header(ResourceHeader<'t>),
+    FlatHeader(ResourceHeader<'t>),
+    Resource(ResourceLine<'t>),
+    Summary(PlanTotals),
+    Outputs,
+    /// The closing sentence of a no-change, output-only or refresh-only plan.
+    Closing,
+    /// The heading of a plan that was interrupted by an error.
+    PartialActions,
+    Failed,
+    Error(&'t str),
+    Warning(&'t str),
+}
+
+/// The beginnings of sentences, without a leading product name.
+const SENTENCES: [(&str, Landmark); 23] = [
+    ("Initializing the backend", Landmark::Stage(RunStage::Init)),
+    ("Initializing provider plugins", Landmark::Stage(RunStage::Init)),
+    ("Acquiring state lock", Landmark::Stage(RunStage::Init)),
+    ("Running plan in ", Landmark::Stage(RunStage::Refresh)),
+    ("Refreshing Terraform state", Landmark::Stage(RunStage::Refresh)),
+    ("Note: Objects have changed outside", Landmark::Stage(RunStage::Drift)),
+    ("used the selected providers", Landmark::Stage(RunStage::Legend)),
+    ("An execution plan has been generated", Landmark::Stage(RunStage::Legend)),
+    ("will perform the following actions", Landmark::Stage(RunStage::Actions)),
+    ("The Terraform execution plan has been generated", Landmark::Stage(RunStage::Actions)),
+    ("planned the following actions, but", Landmark::PartialActions),
+    ("Planning failed.", Landmark::Failed),
+    ("Plan Error", Landmark::Failed),
+    ("Plan Failed", Landmark::Failed),
+    ("Changes to Outputs:", Landmark::Outputs),
+    ("No changes. Your infrastructure matches", Landmark::Closing),
+    ("No changes. Your infrastructure still matches", Landmark::Closing),
+    ("No changes. Infrastructure is up-to-date", Landmark::Closing),
+    ("No changes. No objects need to be destroyed", Landmark::Closing),
+    ("This plan does nothing.", Landmark::Closing),
+    ("You can apply this plan to save these new", Landmark::Closing),
+    ("This is a refresh-only plan, so", Landmark::Closing),
+    ("Interrupt received.", Landmark::Failed),
+];
+
+impl<'t> Landmark<'t> {
+    pub fn parse(line: &'t str) -> Option<Self> {
+        let line = undecorated(line);
+        if line.len() < 6 || is_attribute(DiffMark::split(line).1) {
+            return None;
+        }
+        let sentence = line.trim_start_matches(['│', ' ', '*']);
+        if sentence.starts_with(char::is_uppercase)
+            && let Some(landmark) = Landmark::sentence(sentence)
+        {
+            return Some(landmark);
+        }
+        ResourceLine::parse(line)
+            .map(Landmark::Resource)
+            .or_else(|| ResourceHeader::parse(line).map(Landmark::Header))
+            .or_else(|| ResourceHeader::parse_flat(line).map(Landmark::FlatHeader))
+            .or_else(|| is_refresh(line).then_some(Landmark::Stage(RunStage::Refresh)))
+    }
+
+    fn sentence(line: &'t str) -> Option<Self> {
+        let rest = line.strip_prefix("Terraform ").or_else(|| line.strip_prefix("OpenTofu ")).unwrap_or(line);
+        let known = SENTENCES.iter().find(|(start, _)| rest.starts_with(start));
+        known
+            .map(|(_, landmark)| *landmark)
+            .or_else(|| PlanTotals::parse(line).map(Landmark::Summary))
+            .or_else(|| line.strip_prefix("Error: ").map(Landmark::Error))
+            .or_else(|| line.strip_prefix("Warning: ").map(Landmark::Warning))
+    }
+
+    /// Whether nothing but a plan has such a line.
+    pub fn is_conclusive(&self) -> bool {
+        match self {
+            Landmark::Stage(stage) => *stage >= RunStage::Drift,
+            Landmark::Resource(line) => line.action.is_some(),
+            Landmark::FlatHeader(header) => header.order.is_some(),
+            Landmark::Error(_) | Landmark::Warning(_) | Landmark::Failed => false,
+            _ => true,
+        }
+    }
+}
+
+fn is_refresh(line: &str) -> bool {
+    line.starts_with(char::is_lowercase) && line.contains(": Refreshing state...")
+}
+
+/// Removes indentation and Markdown's backticks or bold markers.
+pub fn undecorated(line: &str) -> &str {
+    let line = line.trim_ascii().trim_matches(['`', ' ', '\u{a0}']);
+    let bold = line.strip_prefix("**").and_then(|line| line.strip_suffix("**"));
+    bold.filter(|inner| !inner.is_empty() && !inner.starts_with('*')).unwrap_or(line)
+}
+
+pub fn is_fence(line: &str) -> bool {
+    line.trim_ascii()
+        .strip_prefix("```")
+        .is_some_and(|language| language.bytes().all(|byte| byte.is_ascii_alphabetic()))
+}
+
+pub fn indentation(line: &str) -> usize {
+    line.len() - line.trim_ascii_start().len()
+}
+
+/// Splits off a leading unquoted name, which may be empty.
+pub fn split_name(text: &str) -> (&str, &str) {
+    let end = text
+        .bytes()
+        .position(|byte| matches!(byte, b' ' | b'\t' | b'=' | b'"' | b'{' | b'[' | b'(' | b',' | 0xc2));
+    let (name, rest) = text.split_at(end.unwrap_or(text.len()));
+    (name, rest.trim_ascii_start().trim_start())
+}
+
+fn is_attribute(text: &str) -> bool {
+    let (name, rest) = split_name(text);
+    !name.is_empty() && name != "<" && rest.starts_with('=')
+}
+
+/// Whether a line is a changed attribute or block. It could also come from a diff of the configuration.
+pub fn is_diff_line(line: &str) -> bool {
+    let (mark, rest) = DiffMark::split(undecorated(line));
+    let (name, after) = split_name(rest);
+    let is_entry = after.starts_with("= ") || after == "{" || after.starts_with('"') && after.contains(" = ");
+    mark != DiffMark::Same && is_entry && !name.ends_with(':') || is_plan_diff_line(line)
+}
+
+/// Whether a line has notation that only the body of a planned resource has.
+pub fn is_plan_diff_line(line: &str) -> bool {
+    let (mark, rest) = DiffMark::split(undecorated(line));
+    let (name, after) = split_name(rest);
+    let is_entry = after.starts_with("= ")
+        || mark != DiffMark::Same && after.starts_with(['{', '"'])
+        || name.starts_with([']', '}']);
+    let has_notation = || {
+        ["\" -> ", " -> null", "# forces replacement", "(known after apply)"]
+            .iter()
+            .any(|notation| rest.contains(notation))
+            || !rest.contains('"') && rest.contains(" -> ")
+    };
+    is_entry && !name.ends_with(':') && (mark == DiffMark::Change || has_notation())
+        || rest.starts_with("# (") && rest.ends_with(" hidden)")
+        || rest.ends_with("(forces new resource)")
+        || rest.ends_with("=> <computed>")
+}
+
+/// The text that an unknown logger put before a line of the plan.
+pub fn line_prefix(line: &str) -> Option<&str> {
+    const MAX_LENGTH: usize = 200;
+    if line.trim_ascii_start().starts_with(['{', '"', ':']) {
+        return None;
+    }
+    if Landmark::parse(line).is_some_and(|landmark| landmark.is_conclusive())
+        || is_plan_diff_line(line) && !line.ends_with([')', '>'])
+    {
+        return Some("");
+    }
+    let candidates = line.bytes().take(MAX_LENGTH).take_while(|byte| *byte != b'"').enumerate();
+    let mut starts =
+        candidates.filter(|(_, byte)| b"TONA#~-+".contains(byte)).map(|(start, _)| line.split_at(start));
+    let found = starts.find(|(prefix, rest)| {
+        prefix.ends_with([' ', '>', '.', '\t'])
+            && (Landmark::parse(rest).is_some_and(|landmark| landmark.is_conclusive())
+                || rest.starts_with("~ ") && is_plan_diff_line(rest))
+    });
+    // A lone symbol is part of a diff, and differs from line to line.
+    found.map(|(prefix, _)| prefix).filter(|prefix| !matches!(prefix.trim(), "+" | "-" | "!" | "#"))
+}

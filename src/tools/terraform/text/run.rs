@@ -1,0 +1,252 @@
+//! Separates the plans in a log, and decides whether each is complete.
+
+use crate::input::text_plan::TextPlan;
+use crate::model::{OldObject, ResourceChange, Section};
+use crate::schema::Action;
+use crate::tools::terraform::profile::PROFILE;
+use json_diff::diagnostic::{Code, Problem, Span};
+use std::collections::BTreeSet;
+
+/// The sections of a plan, in order.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RunStage {
+    #[default]
+    Idle,
+    Init,
+    Refresh,
+    Drift,
+    Legend,
+    Actions,
+    Done,
+}
+
+const VERBS: [&str; 5] = ["add", "change", "destroy", "import", "forget"];
+
+/// The counts of a summary line, in the order of `VERBS`.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct PlanTotals([usize; 5]);
+
+impl PlanTotals {
+    /// `Plan: 1 to import, 2 to add, 0 to change, 1 to destroy.`
+    pub fn parse(line: &str) -> Option<PlanTotals> {
+        let counts = line.strip_prefix("Plan:")?.split('.').next()?;
+        let mut totals = PlanTotals::default();
+        for part in counts.split(',') {
+            let (count, verb) = part.trim_matches([' ', '*']).split_once(" to ")?;
+            totals.0[VERBS.iter().position(|known| *known == verb)?] = count.parse().ok()?;
+        }
+        counts.contains("destroy").then_some(totals)
+    }
+
+    fn add(&mut self, change: &ResourceChange) {
+        let Some(stated) = &change.stated else { return };
+        let is = |action| stated.action == action;
+        let survives = change.old_object == OldObject::Survives;
+        let counted = [
+            is(Action::Create) || is(Action::Replace),
+            is(Action::Update),
+            is(Action::Delete) || is(Action::Replace) && !survives,
+            is(Action::Import) || stated.reasons.iter().any(|reason| reason == "importing"),
+            survives,
+        ];
+        for (total, is_counted) in self.0.iter_mut().zip(counted) {
+            *total += usize::from(is_counted);
+        }
+    }
+
+    /// Terraform, unlike `OpenTofu`, does not count forgotten resources.
+    fn mismatch(self, listed: PlanTotals) -> Option<String> {
+        let mut counts = VERBS.iter().zip(self.0).zip(listed.0);
+        let ((verb, stated), listed) = counts
+            .find(|((verb, stated), listed)| stated != listed && (**verb != "forget" || *stated > 0))?;
+        Some(format!("the summary has {stated} to {verb}, but the text lists {listed}"))
+    }
+}
+
+/// One execution of `terraform plan`.
+#[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent observations")]
+pub struct PlanRun {
+    pub name: Option<String>,
+    pub stage: RunStage,
+    pub version: Option<String>,
+    pub is_opentofu: bool,
+    pub is_targeted: bool,
+    /// Whether a heading or a change was read, rather than only a summary.
+    pub has_content: bool,
+    pub has_outputs: bool,
+    /// The last line that belongs to the run.
+    pub span: Span,
+    has_failed: bool,
+    listed: PlanTotals,
+    summary: Option<PlanTotals>,
+    damage: Option<(&'static str, Span)>,
+}
+
+impl PlanRun {
+    pub fn mark_damaged(&mut self, reason: &'static str, span: Span) {
+        self.damage.get_or_insert((reason, span));
+    }
+
+    /// Why changes may be missing.
+    fn defect(&self) -> Option<(String, Span)> {
+        let damage = self.damage.map(|(reason, span)| (reason.to_owned(), span));
+        let reason = match self.summary {
+            None if self.has_failed => return damage,
+            None => return damage.or(Some(("the `Plan:` summary line is missing".to_owned(), self.span))),
+            Some(summary) => summary.mismatch(self.listed),
+        };
+        let reason =
+            reason.or_else(|| (!self.has_content).then(|| "only the summary line is present".to_owned()));
+        reason.map(|reason| (reason, self.span)).or(damage)
+    }
+}
+
+/// Adds a stack to the plan for each run.
+pub struct RunTracker<'p> {
+    pub plan: &'p mut TextPlan,
+    pub run: PlanRun,
+    /// The number of plans that Atlantis announced.
+    pub announced: usize,
+    /// The units that Terragrunt announced.
+    pub units: BTreeSet<String>,
+    pub is_listing_units: bool,
+    /// Units that were initialized and never planned.
+    unplanned: Vec<PlanRun>,
+    /// The number of stacks before the current stream or project.
+    first_stack: usize,
+}
+
+impl<'p> RunTracker<'p> {
+    pub fn new(plan: &'p mut TextPlan) -> Self {
+        RunTracker {
+            plan,
+            run: PlanRun::default(),
+            announced: 0,
+            units: BTreeSet::new(),
+            is_listing_units: false,
+            unplanned: Vec::new(),
+            first_stack: 0,
+        }
+    }
+
+    /// Starts the output of another unit or project.
+    pub fn begin(&mut self, name: Option<String>) {
+        self.end_run();
+        self.run.name = name;
+        self.first_stack = self.plan.stacks.len();
+    }
+
+    /// Moves on to a section. One that is out of order starts another run.
+    pub fn enter(&mut self, stage: RunStage, span: Span) {
+        if self.run.stage == RunStage::Done && !self.run.has_content {
+            // Pull request comments put a copy of the summary first.
+            self.run.stage = RunStage::Idle;
+        } else if self.run.stage == RunStage::Done || stage >= RunStage::Drift && stage <= self.run.stage {
+            self.end_run();
+        }
+        self.run.stage = self.run.stage.max(stage);
+        self.run.has_content |= stage >= RunStage::Drift;
+        self.run.span = span;
+    }
+
+    pub fn add(&mut self, change: ResourceChange, span: Span) {
+        if change.section != Section::Output {
+            self.enter(RunStage::Refresh, span);
+        }
+        if change.section == Section::Planned && change.deferred.is_none() {
+            self.run.listed.add(&change);
+            // A refresh-only plan lists moves among its drift.
+            if change.stated_action() != Some(Action::NoOp) {
+                self.run.stage = RunStage::Actions;
+            }
+        }
+        self.run.has_content = true;
+        self.plan.changes.push(ResourceChange { stack: self.plan.stacks.len(), ..change });
+    }
+
+    /// Ends a run with its summary line, which Atlantis repeats.
+    pub fn summarize(&mut self, totals: PlanTotals, span: Span) {
+        if self.run.summary.is_some_and(|earlier| earlier != totals) {
+            self.end_run();
+        }
+        (self.run.summary, self.run.stage, self.run.span) = (Some(totals), RunStage::Done, span);
+    }
+
+    /// Ends a run that changes no resource.
+    pub fn close(&mut self, span: Span) {
+        if matches!(self.run.stage, RunStage::Legend | RunStage::Actions) {
+            self.end_run();
+        }
+        self.summarize(PlanTotals::default(), span);
+        self.run.has_content = true;
+    }
+
+    pub fn fail(&mut self, problem: Problem) {
+        self.run.has_failed = true;
+        self.report(problem);
+    }
+
+    pub fn report(&mut self, mut problem: Problem) {
+        if let Some(name) = &self.run.name {
+            problem.message = format!("{name}: {}", problem.message);
+        }
+        self.plan.problems.push(problem);
+    }
+
+    pub fn end_run(&mut self) {
+        let next = PlanRun { name: self.run.name.clone(), ..PlanRun::default() };
+        let run = std::mem::replace(&mut self.run, next);
+        match run.stage {
+            RunStage::Idle | RunStage::Init if run.has_failed && run.name.is_some() => self.add_stack(run),
+            RunStage::Init if run.name.is_some() && self.plan.stacks.len() == self.first_stack => {
+                self.unplanned.push(run)
+            }
+            RunStage::Idle | RunStage::Init => {}
+            _ => self.add_stack(run),
+        }
+    }
+
+    fn add_stack(&mut self, run: PlanRun) {
+        if let Some((reason, span)) = run.defect() {
+            let subject = run.name.as_ref().map(|name| format!(" for `{name}`")).unwrap_or_default();
+            self.plan.incomplete(format!("incomplete plan{subject}: {reason}"), span);
+        }
+        let index = self.plan.add_stack(run.name.as_deref(), &PROFILE);
+        let stack = &mut self.plan.stacks[index];
+        (stack.version, stack.complete, stack.omits_unchanged) =
+            (run.version, !run.is_targeted, !run.is_targeted);
+        if run.is_opentofu {
+            stack.tool.cli = Some("tofu");
+        }
+    }
+
+    /// `missing` names the information that a JSON plan would add.
+    pub fn finish(mut self, missing: &str) {
+        self.end_run();
+        self.announced = self.announced.max(self.units.len());
+        // Terragrunt also initializes dependencies that are not part of the run.
+        if self.announced == 0 || self.plan.stacks.len() < self.announced {
+            std::mem::take(&mut self.unplanned).into_iter().for_each(|run| self.add_stack(run));
+        }
+        let (found, announced) = (self.plan.stacks.len(), self.announced);
+        if found < announced {
+            self.plan.incomplete(
+                format!("incomplete log: it announces {announced} plans, but contains {found}"),
+                None,
+            );
+        }
+        if found == 0 && self.plan.problems.iter().any(|problem| problem.code == Code::PlanIncomplete) {
+            self.plan.add_stack(None, &PROFILE);
+        }
+        if let Some(cli) =
+            self.plan.changes.first().and_then(|change| self.plan.stacks[change.stack].tool.cli)
+        {
+            self.plan.report(
+                Code::PlanText,
+                format!("`{cli} show -json PLANFILE` would add {missing}"),
+                None,
+            );
+        }
+    }
+}

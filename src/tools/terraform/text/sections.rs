@@ -1,0 +1,270 @@
+//! Walks through the lines of one stream, and hands each resource to the parser for its layout.
+
+use super::body::{self, BodyKind, ResourceBody};
+use super::diagnostics::{details, report_actions, report_error, report_warning};
+use super::header::{ResourceHeader, ResourceLine};
+use super::landmark::{Landmark, indentation, is_diff_line, is_fence, is_plan_diff_line, undecorated};
+use super::run::{RunStage, RunTracker};
+use super::values::SideWriter;
+use super::{change, flat, wrappers};
+use crate::input::log::LogLine;
+use crate::model::OldObject;
+use crate::schema::Action;
+use json_diff::diagnostic::{Code, Problem, Span};
+
+/// The least indentation of a line inside a multiline value.
+const VALUE_INDENT: usize = 8;
+
+/// How many lines an unescaped ID may span.
+const MAX_ID_LINES: usize = 10;
+
+pub struct SectionReader<'r, 'p, 't> {
+    runs: &'r mut RunTracker<'p>,
+    writer: &'r mut SideWriter,
+    /// The lines that are left.
+    lines: &'t [LogLine<'t>],
+    /// Recognizes attributes outside any resource.
+    is_fragment_line: fn(&str) -> bool,
+    /// The number of lines that are left where the last unsuccessful search for a fragment ended.
+    searched: usize,
+    /// The indentation of the plan's headings.
+    margin: usize,
+}
+
+impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
+    /// If the input `has_structure`, other diffs in it, such as those of `terraform fmt`, are not fragments.
+    pub fn read(
+        runs: &'r mut RunTracker<'p>,
+        writer: &'r mut SideWriter,
+        lines: &'t [LogLine<'t>],
+        has_structure: bool,
+    ) {
+        let is_fragment_line = if has_structure { is_plan_diff_line } else { is_change };
+        let mut reader =
+            SectionReader { runs, writer, lines, is_fragment_line, searched: usize::MAX, margin: 0 };
+        while let Some(line) = reader.lines.first() {
+            match Landmark::parse(&line.text) {
+                Some(landmark) => {
+                    reader.consume(1);
+                    reader.landmark(landmark, line);
+                }
+                None => reader.other_line(line),
+            }
+        }
+    }
+
+    fn consume(&mut self, count: usize) {
+        let (consumed, rest) = self.lines.split_at(count);
+        consumed.iter().for_each(LogLine::claim);
+        self.lines = rest;
+    }
+
+    fn landmark(&mut self, landmark: Landmark<'t>, line: &'t LogLine) {
+        let span = line.span();
+        match landmark {
+            Landmark::Stage(stage) => {
+                self.runs.enter(stage, span);
+                self.margin = indentation(&line.text);
+                self.skip_id(line);
+            }
+            Landmark::Header(header) => self.headed_resource(header, span),
+            Landmark::FlatHeader(header) if self.is_flat_resource(&header) => {
+                self.resource(header, None, span)
+            }
+            Landmark::Resource(opening) if opening.action.is_some() || self.has_fragment_ahead() => {
+                self.resource(ResourceHeader::default(), Some(opening), span);
+            }
+            Landmark::Summary(_) | Landmark::Closing
+                if indentation(&line.text) >= self.margin + VALUE_INDENT =>
+            {
+                self.runs.enter(RunStage::Refresh, span);
+                self.runs.run.mark_damaged("an indented summary may be part of a value", span);
+            }
+            Landmark::Summary(totals) => {
+                self.runs.summarize(totals, span);
+                report_actions(self.runs, &line.text, span);
+            }
+            Landmark::Closing => self.runs.close(span),
+            Landmark::Outputs => self.outputs(span),
+            Landmark::PartialActions | Landmark::Failed => {
+                self.runs.enter(RunStage::Actions, span);
+                self.runs.fail(Problem::new(
+                    Code::PlanIncomplete,
+                    "planning failed, so this plan cannot be applied",
+                    span,
+                ));
+            }
+            Landmark::Error(summary) if !wrappers::is_detailed_exit_code(summary) => {
+                report_error(self.runs, summary, details(self.lines), span);
+            }
+            Landmark::Warning(summary) if self.runs.run.stage > RunStage::Init => {
+                report_warning(self.runs, summary, span)
+            }
+            _ => {}
+        }
+        self.runs.run.is_opentofu |= matches!(landmark, Landmark::Stage(_) | Landmark::PartialActions)
+            && line.text.contains("OpenTofu");
+    }
+
+    fn other_line(&mut self, line: &'t LogLine) {
+        let (text, remaining) = (undecorated(&line.text), self.lines.len());
+        if is_change(text) && self.has_fragment_ahead() {
+            self.resource(ResourceHeader::default(), None, line.span());
+        } else if text.starts_with("action \"") && text.ends_with('{') {
+            self.consume(1);
+            let length = body::parse(self.lines, BodyKind::Resource).length;
+            self.lines = &self.lines[length..];
+        } else {
+            self.runs.run.is_opentofu |= text.starts_with("OpenTofu ");
+            wrappers::read_line(self.runs, line);
+            self.lines = &self.lines[1..];
+            self.skip_id(line);
+        }
+        if self.lines.len() == remaining {
+            self.lines = &self.lines[1..];
+        }
+    }
+
+    /// The lines before the next landmark or fence.
+    fn section(&self) -> impl Iterator<Item = &'t str> + use<'t> {
+        self.lines
+            .iter()
+            .map(|line| &*line.text)
+            .take_while(|line| !is_fence(line) && Landmark::parse(line).is_none())
+    }
+
+    fn has_fragment_ahead(&mut self) -> bool {
+        if self.lines.len() > self.searched {
+            return false;
+        }
+        let is_found = self.section().any(self.is_fragment_line);
+        if !is_found {
+            self.searched = self.lines.len() - self.section().count();
+        }
+        is_found
+    }
+
+    /// `- aws_instance.web` is also how warnings and Markdown list resources.
+    fn is_flat_resource(&self, header: &ResourceHeader) -> bool {
+        let next = self.lines.iter().find(|line| !line.text.trim().is_empty()).map_or("", |line| &line.text);
+        let is_followed =
+            matches!(Landmark::parse(next), Some(Landmark::FlatHeader(_) | Landmark::Summary(_)));
+        header.action != Some(Action::Delete)
+            || self.runs.run.stage == RunStage::Actions
+            || self.runs.run.stage != RunStage::Done && is_followed
+    }
+
+    /// IDs are printed unescaped, so the rest of a multiline ID can look like a resource.
+    fn skip_id(&mut self, line: &LogLine) {
+        let delimiters = [("... [id=", "]"), ("# (imported from \"", "\")")];
+        let Some((_, closer)) = delimiters
+            .iter()
+            .find(|(opener, closer)| !line.text.ends_with(closer) && line.text.contains(opener))
+        else {
+            return;
+        };
+        let is_inside = |line: &&LogLine| {
+            matches!(Landmark::parse(&line.text), None | Some(Landmark::Header(_) | Landmark::Resource(_)))
+        };
+        if let Some(last) =
+            self.lines.iter().take(MAX_ID_LINES).take_while(is_inside).position(|line| line.text == *closer)
+        {
+            self.consume(last + 1);
+        }
+    }
+
+    fn headed_resource(&mut self, mut header: ResourceHeader<'t>, span: Span) {
+        while let Some(line) = self.lines.first() {
+            let text = undecorated(&line.text);
+            match Landmark::parse(text) {
+                Some(Landmark::Resource(opening)) => {
+                    self.consume(1);
+                    return self.resource(header, Some(opening), span);
+                }
+                None if is_fence(&line.text) => {
+                    self.lines = &self.lines[wrappers::comment_break(self.lines).unwrap_or(1)..]
+                }
+                None if text.is_empty() || text.starts_with(['#', '(', '.']) && !text.starts_with("##") => {
+                    header.add_note(text);
+                    self.lines = &self.lines[1..];
+                    self.skip_id(line);
+                }
+                _ => break,
+            }
+        }
+        self.resource(header, None, span);
+        self.runs.run.mark_damaged("a resource has no `resource` line", span);
+    }
+
+    fn body(&mut self, opening: Option<ResourceLine>) -> ResourceBody<'t> {
+        let is_flat = || {
+            self.section()
+                .find(|line| line.contains('=') || is_diff_line(line))
+                .is_none_or(|line| flat::split_row(line).is_some())
+        };
+        let body = match opening {
+            Some(opening) if opening.is_empty => ResourceBody::default(),
+            Some(_) => body::parse(self.lines, BodyKind::Resource),
+            None if is_flat() => flat::parse(self.lines),
+            None => body::parse(self.lines, BodyKind::Fragment),
+        };
+        self.lines = &self.lines[body.length..];
+        body
+    }
+
+    fn resource(&mut self, header: ResourceHeader, opening: Option<ResourceLine>, span: Span) {
+        let mut body = self.body(opening);
+        let symbol = opening.and_then(|opening| opening.action);
+        let damage = match (header.action, symbol) {
+            (None, None) => Some(("the resource's heading is missing, so its action is inferred", span)),
+            _ if header.address.is_empty() => Some(("a resource has no address line", span)),
+            (Some(stated), Some(symbol)) if stated != symbol => {
+                Some(("a resource's heading and symbol disagree", span))
+            }
+            _ => body.damage.map(|span| ("a resource is truncated or was edited", span)),
+        };
+        if header.action.or(symbol).is_none() {
+            body.damage = Some(span);
+        }
+        let address = opening.filter(|_| header.address.is_empty()).map(|opening| opening.address());
+        let header = ResourceHeader {
+            address: address.as_deref().unwrap_or(header.address),
+            action: symbol.filter(|symbol| *symbol == Action::Replace).or(header.action).or(symbol),
+            order: opening.map_or(header.order, |opening| opening.order),
+            ..header
+        };
+        let mut change = change::resource(self.runs.plan, self.writer, &header, body);
+        if let Some(opening) = opening {
+            opening.r#type.clone_into(&mut change.r#type);
+            if opening.forgets && header.action == symbol {
+                change.old_object = OldObject::Survives;
+            }
+        }
+        self.runs.add(change, span);
+        if let Some((reason, span)) = damage {
+            self.runs.run.mark_damaged(reason, span);
+        }
+    }
+
+    fn outputs(&mut self, span: Span) {
+        if self.runs.run.stage != RunStage::Done || self.runs.run.has_outputs {
+            self.runs.enter(RunStage::Refresh, span);
+        }
+        self.runs.run.has_outputs = true;
+        let body = body::parse(self.lines, BodyKind::Outputs);
+        self.lines = &self.lines[body.length..];
+        for entry in &body.entries {
+            if let Some(change) = change::output(self.runs.plan, self.writer, entry) {
+                self.runs.add(change, span);
+            }
+        }
+        if let Some(span) = body.damage {
+            self.runs.run.mark_damaged("an output is truncated or was edited", span);
+        }
+    }
+}
+
+/// Whether a line is a changed attribute in either layout.
+pub fn is_change(line: &str) -> bool {
+    is_diff_line(line) || line.contains("\" => \"") && flat::split_row(line).is_some()
+}

@@ -1,0 +1,127 @@
+//! The messages of `terraform plan -json`, one per line. They have addresses, actions and reasons, but no values.
+
+use super::change::from_header;
+use super::diagnostics::{report_actions, report_error, report_warning};
+use super::header::ResourceHeader;
+use super::landmark::Landmark;
+use super::run::{PlanTotals, RunStage, RunTracker};
+use super::wrappers;
+use crate::input::cursor::Cursor;
+use crate::input::log::{LogLine, LogStream};
+use crate::input::text_plan::TextPlan;
+use crate::schema::{Action, Confidence};
+use json_diff::diagnostic::Span;
+use json_diff::json::{self, Limits};
+
+pub fn detect(streams: &[LogStream]) -> Confidence {
+    let is_from_terraform = |line: &LogLine| {
+        is_message(line)
+            && ["\"terraform.ui\"", "\"tofu.ui\"", "\"planned_change\"", "\"change_summary\""]
+                .iter()
+                .any(|word| line.text.contains(word))
+    };
+    if streams.iter().flat_map(|stream| &stream.lines).any(is_from_terraform) {
+        Confidence::Certain
+    } else {
+        Confidence::None
+    }
+}
+
+fn is_message(line: &LogLine) -> bool {
+    line.text.trim_ascii_start().starts_with("{\"@")
+}
+
+pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
+    let mut runs = RunTracker::new(plan);
+    for stream in streams {
+        runs.begin(stream.name.clone());
+        for line in &stream.lines {
+            if is_message(line) {
+                line.claim();
+                let document = json::read(line.text.as_bytes().to_vec(), Limits::default()).ok();
+                if document
+                    .and_then(|document| message(&mut runs, Cursor::root(&document), line.span()))
+                    .is_none()
+                {
+                    runs.enter(RunStage::Refresh, line.span());
+                    runs.run.mark_damaged("a message is truncated or not supported", line.span());
+                }
+            } else if let Some(Landmark::Stage(stage)) = Landmark::parse(&line.text) {
+                runs.enter(stage, line.span());
+            } else {
+                wrappers::read_line(&mut runs, line);
+            }
+        }
+    }
+    runs.finish("attribute values and the causes of replacements");
+}
+
+/// Returns `None` if the message may describe a change that was not read.
+fn message(runs: &mut RunTracker, message: Cursor, span: Span) -> Option<()> {
+    match message.text_of("type").unwrap_or_default().as_str() {
+        "version" => {
+            runs.enter(RunStage::Legend, span);
+            runs.run.is_opentofu = message.has("tofu");
+            runs.run.version = message.text_of("terraform").or_else(|| message.text_of("tofu"));
+        }
+        "init_output" if runs.run.stage == RunStage::Legend => runs.run.stage = RunStage::Init,
+        "refresh_start" => runs.enter(RunStage::Refresh, span),
+        kind @ ("planned_change" | "resource_drift") => {
+            change(runs, message.get("change")?, kind == "resource_drift", span)?
+        }
+        "change_summary" => {
+            let text = message.text_of("@message")?;
+            if text.starts_with("Plan:") || runs.run.stage != RunStage::Done {
+                runs.summarize(PlanTotals::parse(&text)?, span);
+                report_actions(runs, &text, span);
+            }
+        }
+        "diagnostic" => {
+            let diagnostic = message.get("diagnostic")?;
+            let summary = diagnostic.text_of("summary")?;
+            if diagnostic.text_of("severity")? == "warning" {
+                report_warning(runs, &summary, span);
+            } else {
+                let detail = diagnostic.text_of("detail").unwrap_or_default();
+                report_error(runs, &summary, detail.lines().take(1).map(str::to_owned).collect(), span);
+            }
+        }
+        _ if message.has("change") || message.has("test_plan") => return None,
+        _ => {}
+    }
+    Some(())
+}
+
+fn change(runs: &mut RunTracker, change: Cursor, is_drift: bool, span: Span) -> Option<()> {
+    let action = match change.text_of("action")?.as_str() {
+        "noop" | "move" | "open" => Action::NoOp,
+        "create" => Action::Create,
+        "read" => Action::Read,
+        "update" => Action::Update,
+        "replace" => Action::Replace,
+        "delete" => Action::Delete,
+        "import" => Action::Import,
+        "remove" | "forget" => Action::Forget,
+        _ => return None,
+    };
+    let address = change.get("resource")?.text_of("addr")?;
+    let previous = change.get("previous_resource").and_then(|resource| resource.text_of("addr"));
+    let reason = change.text_of("reason");
+    let header = ResourceHeader {
+        address: &address,
+        previous_address: previous.as_deref(),
+        reason: reason.as_deref().map(|reason| match reason {
+            "tainted" => "replace_because_tainted",
+            "requested" => "replace_by_request",
+            "replace_triggered_by" => "replace_by_triggers",
+            "cannot_update" => "replace_because_cannot_update",
+            same => same,
+        }),
+        is_drift,
+        is_imported: change.has("importing"),
+        ..ResourceHeader::default()
+    };
+    let change = from_header(runs.plan, &header, action);
+    runs.add(change, span);
+    Some(())
+}

@@ -1,0 +1,94 @@
+//! The diff of one resource, as printed.
+
+use json_diff::json;
+use std::borrow::Cow;
+
+/// Deeper values are omitted, which bounds recursion.
+pub const MAX_DEPTH: usize = 48;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum DiffMark {
+    #[default]
+    Same,
+    Add,
+    Remove,
+    Change,
+}
+
+impl DiffMark {
+    /// Splits off a leading symbol. Diff fences write `!` for `~`.
+    pub fn split(text: &str) -> (DiffMark, &str) {
+        let mark = match text.as_bytes() {
+            [b'-', b'0'..=b'9' | b'>' | b'-', ..] => return (DiffMark::Same, text),
+            [b'+', ..] => DiffMark::Add,
+            [b'-', ..] => DiffMark::Remove,
+            [b'~' | b'!', ..] => DiffMark::Change,
+            _ => return (DiffMark::Same, text),
+        };
+        let rest = text[1..].trim_start();
+        (mark, rest.strip_prefix("~ ").unwrap_or(rest))
+    }
+
+    /// Whether the old and the new side have the value.
+    pub fn sides(self) -> [bool; 2] {
+        [self != DiffMark::Add, self != DiffMark::Remove]
+    }
+}
+
+/// An attribute, a nested block or a list element.
+#[derive(Debug, Default)]
+pub struct DiffEntry<'t> {
+    pub mark: DiffMark,
+    pub key: Option<Cow<'t, str>>,
+    pub is_block: bool,
+    pub value: PrintedValue<'t>,
+    /// The value after the arrow.
+    pub new: Option<PrintedValue<'t>>,
+    pub forces_replacement: bool,
+    /// `# whitespace changes`
+    pub is_reformatted: bool,
+}
+
+impl DiffEntry<'_> {
+    /// `# (3 unchanged elements hidden)`
+    pub fn hidden(count: usize) -> Self {
+        DiffEntry { value: PrintedValue::Hidden(count), ..DiffEntry::default() }
+    }
+
+    pub fn is_hidden(&self) -> bool {
+        matches!(self.value, PrintedValue::Hidden(_))
+    }
+}
+
+#[derive(Debug, Default)]
+pub enum PrintedValue<'t> {
+    /// A number, a Boolean or null.
+    Literal(&'t str),
+    String(Cow<'t, str>),
+    /// The old and the new content.
+    Heredoc(Box<[String; 2]>),
+    /// Sorted by key.
+    Object(Vec<DiffEntry<'t>>),
+    List(Vec<DiffEntry<'t>>),
+    /// The argument of `jsonencode`.
+    Json(Vec<DiffEntry<'t>>),
+    Unknown,
+    Sensitive,
+    /// A number of unchanged entries.
+    Hidden(usize),
+    /// Removed by whoever posted the plan.
+    #[default]
+    Omitted,
+}
+
+impl<'t> PrintedValue<'t> {
+    pub fn object(mut entries: Vec<DiffEntry<'t>>) -> Self {
+        entries.sort_by(|left, right| left.key.cmp(&right.key));
+        PrintedValue::Object(entries)
+    }
+
+    pub fn literal(word: &'t str) -> Option<Self> {
+        (matches!(word, "null" | "true" | "false") || json::is_number(word))
+            .then_some(PrintedValue::Literal(word))
+    }
+}

@@ -1,0 +1,312 @@
+//! Converts a printed diff to old and new JSON, and records what the JSON cannot express.
+
+use super::tree::{DiffEntry, DiffMark, PrintedValue};
+use crate::input::literal::is_redacted;
+use crate::input::text_plan::{SENSITIVE, UNKNOWN};
+use crate::schema::Event;
+use json_diff::json::push_quoted;
+use json_diff::path::{Path, Step};
+use std::collections::BTreeSet;
+
+/// Each level of `jsonencode` doubles the backslashes.
+const MAX_JSON_DEPTH: usize = 4;
+
+/// Limits the placeholders that keep list indexes correct, over the whole input.
+const MAX_PLACEHOLDERS: usize = 100_000;
+
+/// Whether to write to the old and to the new side.
+type SideMask = [bool; 2];
+const BOTH: SideMask = [true, true];
+
+#[derive(Default)]
+pub struct DiffFacts {
+    pub replace_paths: Vec<Path>,
+    pub hidden_changes: Vec<(Path, Event)>,
+    pub inexact_paths: Vec<Path>,
+    pub sensitive_paths: Vec<Path>,
+    /// Top-level attributes that are or contain unknown values.
+    pub unknown: BTreeSet<String>,
+    /// Top-level attributes that contain unknown values.
+    pub partly_unknown: BTreeSet<String>,
+    pub is_redacted: bool,
+}
+
+/// The position of a value, as a linked list on the call stack.
+#[derive(Clone, Copy, Default)]
+struct Trail<'p> {
+    parent: Option<&'p Trail<'p>>,
+    key: Option<&'p str>,
+    index: usize,
+    /// Paths end here: inside is embedded JSON, or an element whose index differs between the sides.
+    is_sealed: bool,
+    json_depth: usize,
+}
+
+impl<'p> Trail<'p> {
+    fn child(&'p self, key: Option<&'p str>, index: usize) -> Trail<'p> {
+        if self.is_sealed { *self } else { Trail { parent: Some(self), key, index, ..*self } }
+    }
+
+    fn ancestors(&self) -> impl Iterator<Item = &Trail<'p>> {
+        std::iter::successors(Some(self), |trail| trail.parent).filter(|trail| trail.parent.is_some())
+    }
+
+    fn path(&self) -> Path {
+        let step = |trail: &Trail| {
+            trail.key.map_or(Step::Index(trail.index as i64), |key| Step::Key(key.to_owned()))
+        };
+        let mut steps: Vec<Step> = self.ancestors().map(step).collect();
+        steps.reverse();
+        Path(steps)
+    }
+
+    fn add_to(&self, paths: &mut Vec<Path>) {
+        let path = self.path();
+        if !path.0.is_empty() && paths.last() != Some(&path) {
+            paths.push(path);
+        }
+    }
+}
+
+/// Reused for all resources, to keep its buffers.
+#[derive(Default)]
+pub struct SideWriter {
+    pub json: [String; 2],
+    facts: DiffFacts,
+    placeholders: usize,
+    /// Counts the changes that leave both sides equal and are already accounted for.
+    explained: usize,
+}
+
+impl SideWriter {
+    pub fn write(&mut self, root: &DiffEntry) -> DiffFacts {
+        self.json.iter_mut().for_each(String::clear);
+        self.entry(root, BOTH, &Trail::default());
+        std::mem::take(&mut self.facts)
+    }
+
+    fn sides(&mut self, mask: SideMask) -> impl Iterator<Item = &mut String> {
+        self.json.iter_mut().zip(mask).filter_map(|(json, is_set)| is_set.then_some(json))
+    }
+
+    fn push(&mut self, mask: SideMask, text: &str) {
+        self.sides(mask).for_each(|json| json.push_str(text));
+    }
+
+    fn separate(&mut self, mask: SideMask) {
+        self.sides(mask).filter(|json| !json.ends_with(['{', '['])).for_each(|json| json.push(','));
+    }
+
+    fn lengths(&self) -> [usize; 2] {
+        [self.json[0].len(), self.json[1].len()]
+    }
+
+    fn since(&self, starts: [usize; 2]) -> [&str; 2] {
+        [&self.json[0][starts[0]..], &self.json[1][starts[1]..]]
+    }
+
+    fn entry(&mut self, entry: &DiffEntry, mask: SideMask, trail: &Trail) {
+        let mask = sides_of(entry, mask);
+        if entry.forces_replacement {
+            trail.add_to(&mut self.facts.replace_paths);
+        }
+        if let Some(new) = &entry.new {
+            self.value(entry, &entry.value, [mask[0], false], trail);
+            self.value(entry, new, [false, mask[1]], trail);
+        } else {
+            self.value(entry, &entry.value, mask, trail);
+        }
+    }
+
+    /// Runs `write`, and records a hidden change if `entries` are marked as changed but come out equal.
+    fn expect_difference(
+        &mut self,
+        entries: &[DiffEntry],
+        mask: SideMask,
+        trail: &Trail,
+        write: &dyn Fn(&mut Self),
+    ) {
+        let (starts, explained) = (self.lengths(), self.explained);
+        write(self);
+        let [old, new] = self.since(starts);
+        let is_marked = |entry: &DiffEntry| entry.mark != DiffMark::Same || entry.forces_replacement;
+        if mask == BOTH && explained == self.explained && entries.iter().any(is_marked) && old == new {
+            let event = if entries[0].is_reformatted { Event::Reformatted } else { Event::ValueHidden };
+            self.facts.hidden_changes.push((trail.path(), event));
+            self.explained += 1;
+        }
+    }
+
+    fn value(&mut self, entry: &DiffEntry, value: &PrintedValue, mask: SideMask, trail: &Trail) {
+        match value {
+            PrintedValue::Literal(literal) => self.push(mask, literal),
+            PrintedValue::String(text) => {
+                self.sides(mask).for_each(|json| push_quoted(json, text));
+                if mask != BOTH && is_redacted(text) {
+                    trail.add_to(&mut self.facts.inexact_paths);
+                    self.facts.is_redacted |= !matches!(entry.new, Some(PrintedValue::Unknown));
+                }
+            }
+            PrintedValue::Heredoc(texts) => {
+                for side in (0..2).filter(|side| mask[*side]) {
+                    push_quoted(&mut self.json[side], &texts[side]);
+                    self.facts.is_redacted |= entry.mark != DiffMark::Same && is_redacted(&texts[side]);
+                }
+                trail.add_to(&mut self.facts.inexact_paths);
+            }
+            PrintedValue::Object(entries) => self.object(entries, entry.is_block, mask, trail),
+            PrintedValue::List(entries) => self.list(entries, mask, trail),
+            PrintedValue::Json(entries) if trail.json_depth < MAX_JSON_DEPTH => {
+                self.embedded(entries, mask, trail)
+            }
+            PrintedValue::Unknown => self.unknown(entry, mask, trail),
+            PrintedValue::Sensitive => {
+                let is_unchanged = mask == BOTH && entry.mark == DiffMark::Same && !entry.forces_replacement;
+                self.push(mask, if is_unchanged { "\"(sensitive value)\"" } else { SENSITIVE });
+                trail.add_to(&mut self.facts.sensitive_paths);
+                self.explained += usize::from(trail.json_depth == 0);
+            }
+            PrintedValue::Omitted | PrintedValue::Hidden(_) | PrintedValue::Json(_) => {
+                self.push(mask, "\"...\"");
+                trail.add_to(&mut self.facts.inexact_paths);
+                self.facts.is_redacted |= mask != BOTH;
+            }
+        }
+    }
+
+    fn unknown(&mut self, entry: &DiffEntry, mask: SideMask, trail: &Trail) {
+        self.push([mask[0], false], if entry.is_block { "{}" } else { "null" });
+        self.push([false, mask[1]], if trail.json_depth == 0 { UNKNOWN } else { "\"(known after apply)\"" });
+        let Some(name) = trail.ancestors().last().and_then(|top| top.key) else { return };
+        self.facts.unknown.insert(name.to_owned());
+        if trail.is_sealed || trail.ancestors().count() > 1 {
+            self.facts.partly_unknown.insert(name.to_owned());
+        }
+    }
+
+    /// As in JSON plans, the unset attributes of a block are null, and the removed keys of a map are absent.
+    fn object(&mut self, entries: &[DiffEntry], is_block: bool, mask: SideMask, trail: &Trail) {
+        self.push(mask, "{");
+        for group in entries.chunk_by(|left, right| left.key == right.key) {
+            let first = &group[0];
+            let child = trail.child(first.key.as_deref(), 0);
+            let is_unchanged_secret =
+                matches!(group, [DiffEntry { mark: DiffMark::Same, value: PrintedValue::Sensitive, .. }]);
+            if (first.is_hidden() || is_unchanged_secret) && !first.forces_replacement {
+                trail.add_to(&mut self.facts.inexact_paths);
+                if is_unchanged_secret {
+                    self.value(first, &first.value, [false; 2], &child);
+                }
+            } else {
+                self.member(group, is_block, mask, &child);
+            }
+        }
+        self.push(mask, "}");
+    }
+
+    /// Writes all entries that share a key.
+    fn member(&mut self, group: &[DiffEntry], fills_null: bool, mask: SideMask, trail: &Trail) {
+        let counts = [0, 1].map(|side| group.iter().filter(|entry| entry.mark.sides()[side]).count());
+        let is_list = group[0].is_block || counts[0] > 1 || counts[1] > 1;
+        let mask = [0, 1].map(|side| mask[side] && (fills_null || is_list || counts[side] > 0));
+        self.separate(mask);
+        for json in self.sides(mask) {
+            push_quoted(json, group[0].key.as_deref().unwrap_or_default());
+            json.push(':');
+        }
+        self.expect_difference(group, mask, trail, &|writer| {
+            if let Some(unknown) = group.iter().find(|entry| is_unknown_block(entry)) {
+                writer.list(group, [mask[0], false], trail);
+                writer.entry(unknown, [false, mask[1]], trail);
+            } else if is_list {
+                writer.list(group, mask, trail);
+            } else {
+                writer.push([0, 1].map(|side| mask[side] && counts[side] == 0), "null");
+                for entry in group {
+                    writer.entry(entry, mask, trail);
+                }
+            }
+        });
+    }
+
+    fn list(&mut self, entries: &[DiffEntry], mask: SideMask, trail: &Trail) {
+        self.push(mask, "[");
+        let (mut indexes, mut edited_partial) = ([0, 0], 0);
+        for (position, entry) in entries.iter().enumerate().filter(|(_, entry)| !is_unknown_block(entry)) {
+            if let PrintedValue::Hidden(count) = entry.value {
+                trail.add_to(&mut self.facts.inexact_paths);
+                let count = if position + 1 < entries.len() { self.pad(count, mask) } else { 0 };
+                indexes = indexes.map(|index| index + count);
+                continue;
+            }
+            let sides = sides_of(entry, mask);
+            let has_index = sides == mask && (mask != BOTH || indexes[0] == indexes[1]);
+            let child = if has_index {
+                trail.child(None, indexes[0].max(indexes[1]))
+            } else {
+                Trail { is_sealed: true, ..*trail }
+            };
+            self.separate(sides);
+            let starts = self.lengths();
+            self.expect_difference(std::slice::from_ref(entry), sides, &child, &|writer| {
+                writer.entry(entry, sides, &child)
+            });
+            if entries.len() > 1 && is_partial(entry) {
+                let [old, new] = self.since(starts);
+                edited_partial += usize::from(words(old) != words(new));
+            }
+            indexes = [0, 1].map(|side| indexes[side] + usize::from(sides[side]));
+        }
+        // Two elements that swap their visible attributes look reordered, although their hidden attributes stay in place.
+        self.facts.is_redacted |= mask == BOTH && edited_partial > 1;
+        self.push(mask, "]");
+    }
+
+    fn pad(&mut self, count: usize, mask: SideMask) -> usize {
+        let count = count.min(MAX_PLACEHOLDERS - self.placeholders);
+        self.placeholders += count;
+        for _ in 0..count {
+            self.separate(mask);
+            self.push(mask, "\"(unchanged)\"");
+        }
+        count
+    }
+
+    fn embedded(&mut self, entries: &[DiffEntry], mask: SideMask, trail: &Trail) {
+        trail.add_to(&mut self.facts.inexact_paths);
+        let starts = self.lengths();
+        let inside = Trail { is_sealed: true, json_depth: trail.json_depth + 1, ..*trail };
+        for entry in entries.iter().filter(|entry| !entry.is_hidden()) {
+            self.entry(entry, mask, &inside);
+        }
+        for side in (0..2).filter(|side| mask[*side]) {
+            let document = self.json[side].split_off(starts[side]);
+            push_quoted(&mut self.json[side], &document);
+        }
+    }
+}
+
+fn sides_of(entry: &DiffEntry, mask: SideMask) -> SideMask {
+    let [old, new] = entry.mark.sides();
+    [mask[0] && old, mask[1] && new]
+}
+
+/// `~ disk (known after apply)` stands for all blocks of its type.
+fn is_unknown_block(entry: &DiffEntry) -> bool {
+    entry.is_block && entry.mark != DiffMark::Remove && matches!(entry.value, PrintedValue::Unknown)
+}
+
+/// Whether an updated value has hidden parts.
+fn is_partial(entry: &DiffEntry) -> bool {
+    let (PrintedValue::Object(entries) | PrintedValue::List(entries) | PrintedValue::Json(entries)) =
+        &entry.value
+    else {
+        return false;
+    };
+    entry.mark == DiffMark::Change && entries.iter().any(|child| child.is_hidden() || is_partial(child))
+}
+
+/// The keys and scalars of a value, regardless of order and type.
+fn words(json: &str) -> BTreeSet<&str> {
+    json.split(['"', ',', ':', '[', ']', '{', '}']).collect()
+}

@@ -1,0 +1,100 @@
+//! The lines that Atlantis and Terragrunt put around plans, and repairs for text that lost its line breaks.
+
+use super::header::split_symbol;
+use super::landmark::{is_fence, undecorated};
+use super::run::{RunStage, RunTracker};
+use crate::input::log::LogLine;
+use json_diff::diagnostic::{Code, Problem};
+
+/// Reads a line that is not Terraform's own.
+pub fn read_line(runs: &mut RunTracker, line: &LogLine) {
+    let text = line.text.trim();
+    let tree_item = text.trim_start_matches(['│', ' ']).strip_prefix(['├', '╰', '└']);
+    if let Some(name) = project_name(text) {
+        runs.begin(Some(name));
+        runs.enter(RunStage::Refresh, line.span());
+    } else if let Some(count) =
+        text.strip_prefix("Ran Plan for ").and_then(|rest| rest.split(' ').next()?.parse().ok())
+    {
+        runs.announced = runs.announced.saturating_add(count);
+    } else if text.contains("units will be run") {
+        runs.is_listing_units = true;
+    } else if let Some(unit) = text
+        .strip_prefix("- Unit ")
+        .or_else(|| text.strip_prefix("- Module "))
+        .or(tree_item.filter(|_| runs.is_listing_units))
+    {
+        runs.units.insert(unit.to_owned());
+    } else if (text.starts_with("ERROR ") || text.contains(" level=error ")) && !is_detailed_exit_code(text) {
+        runs.fail(Problem::new(Code::PlanIncomplete, "the log reports an error", line.span()));
+    } else if text.len() > 1 {
+        runs.is_listing_units = false;
+    }
+}
+
+/// With `-detailed-exitcode`, 2 means that the plan succeeded and has changes.
+pub fn is_detailed_exit_code(message: &str) -> bool {
+    ["code 2", "exit status 2"].iter().any(|ending| message.trim_end_matches('.').ends_with(ending))
+}
+
+/// ``### 1. project: `db` dir: `live/db` workspace: `default` `` or ``Ran Plan for dir: `db` workspace: `staging` ``
+fn project_name(line: &str) -> Option<String> {
+    let fields = line.strip_prefix("### ").or_else(|| line.strip_prefix("Ran Plan for "))?;
+    let field = |name: &str| {
+        let value = fields.split_once(name)?.1;
+        value.strip_prefix('`').map_or_else(|| value.split(' ').next(), |quoted| quoted.split('`').next())
+    };
+    Some(match (field("project: "), field("dir: ")?, field("workspace: ")?) {
+        (Some(name), ..) | (None, name, "default") => name.to_owned(),
+        (None, directory, workspace) => format!("{directory}:{workspace}"),
+    })
+}
+
+/// If the fence that starts `lines` is where Atlantis split a long comment, returns the number of lines until the plan resumes.
+pub fn comment_break(lines: &[LogLine]) -> Option<usize> {
+    const MAX_LINES: usize = 20;
+    let length = lines.iter().skip(1).take(MAX_LINES).position(|line| is_fence(&line.text))? + 2;
+    lines[..length].iter().any(|line| line.text.contains("from previous comment")).then_some(length)
+}
+
+/// Whether a line holds several lines of a plan.
+pub fn is_joined(line: &str) -> bool {
+    if line.starts_with("    ") {
+        return false;
+    }
+    let line = undecorated(line);
+    let unquoted = line.split('"').next().unwrap_or_default();
+    let has_joint =
+        ["following actions: ", "(new resource required) "].iter().any(|joint| unquoted.contains(joint))
+            || line.contains(" resource \"") && line.contains("\" { ") && line.contains(" = ");
+    has_joint && line.starts_with(['T', 'O', 'A', '#', '-', '+', '~'])
+}
+
+/// Splits a joined line before each symbol, comment and flat key.
+pub fn split_joined(line: &str) -> Vec<&str> {
+    let (mut parts, mut start, mut is_quoted, mut is_escaped) = (Vec::new(), 0, false, false);
+    for (index, byte) in line.bytes().enumerate() {
+        is_quoted ^= byte == b'"' && !is_escaped;
+        is_escaped = byte == b'\\' && !is_escaped;
+        if byte == b' ' && !is_quoted && is_line_break(&line[start..index], &line[index + 1..]) {
+            parts.push(&line[start..index]);
+            start = index + 1;
+        }
+    }
+    parts.push(&line[start..]);
+    parts
+}
+
+fn is_line_break(before: &str, after: &str) -> bool {
+    let (word, rest) = after.split_once(' ').unwrap_or((after, ""));
+    match word {
+        "#" => !rest.starts_with("forces ") && !rest.starts_with("whitespace "),
+        "Plan:" | "Terraform" | "OpenTofu" | "}" => true,
+        _ => {
+            matches!(split_symbol(word), (Some(_), _, ""))
+                || word.ends_with(':') && rest.trim_start().starts_with(['"', '<'])
+                || before.ends_with('{')
+                || before.ends_with(" hidden)")
+        }
+    }
+}
