@@ -1,5 +1,4 @@
-// Two plans, one made before the configuration was changed and one after: what became of everything that either destroys.
-// Where the two do not say it, nothing is taken for safe.
+// Compares the destructive changes in two plans. Missing information is never treated as safe.
 
 import { happensTo, hasPlanErrors, isPast } from "./actions.js";
 import type { Diagnostic, Input } from "./generated/types.js";
@@ -59,7 +58,7 @@ export interface ComparedPlans {
  *
  * ```js
  * const plans = comparePlans(review(before), review(after));
- * plans.obstacle === null && plans.losses.every(({ fate }) => fate === "gone"); // whether nothing is destroyed any more
+ * plans.obstacle === null && plans.losses.every(({ fate }) => fate === "gone"); // true if nothing is destroyed
  * ```
  *
  * A value that either plan marks as sensitive is redacted in both. This redaction and stack matching by
@@ -105,7 +104,7 @@ function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
 export const isOfTool = (plan: PlainPlan): boolean =>
   toolOf(plan)?.cli != null && (plan.resources.length > 0 || !hasPlanErrors(plan));
 
-/** The first that holds is told. */
+/** The first matching obstacle is reported. */
 const OBSTACLES: readonly (readonly [Obstacle, (old: PlainPlan, now: PlainPlan) => boolean])[] = [
   ["refused", (old, now) => old.format === "refused" || now.format === "refused"],
   ["other-tool", (old, now) => toolOf(old)?.id !== toolOf(now)?.id],
@@ -140,7 +139,7 @@ function haveOtherObjects(old: PlainPlan, now: PlainPlan): boolean {
   });
 }
 
-/** Whether a plan has come true: something that it creates is there in the next one, and was not imported or moved there by it. */
+/** Whether a resource that the old plan creates already exists in the new plan, without an import or move. */
 function wasApplied(old: PlainPlan, now: PlainPlan): boolean {
   if (old.resources.some(isPast)) return true;
   const isOwn = ({ previousAddress, happens }: Resource) =>
@@ -161,8 +160,8 @@ function areStrangers(old: PlainPlan, now: PlainPlan): boolean {
 }
 
 /**
- * The resources of a plan by the object that there is before it: its former address tells that, in both plans. What is only to be
- * created comes last, since another object may have had its address. One text can hold several plans with the same addresses.
+ * Indexes resources by their address in state, which both plans share. Creations come last, because they may
+ * reuse another object's address. Concatenated plans can repeat an address.
  */
 function byObject({ resources }: PlainPlan): Map<string, Resource> {
   const origin = (each: Resource) => each.previousAddress ?? each.address;
@@ -196,7 +195,7 @@ function fateOf(old: Resource | null, now: Resource | null, missing: Fate): Fate
   return action === "delete" ? "now-deleted" : "now-replaced";
 }
 
-/** Whether more happens to a resource than before, short of its loss. What comes new harms nothing that there is. */
+/** Whether an existing resource has more non-destructive changes than before. */
 function isMore(old: Resource | undefined, now: Resource): boolean {
   if (now.deferred !== null || isDestroyed(now)) return false;
   if (isLost(now) && !(old && isLost(old) && !isDestroyed(old))) return true;
@@ -205,6 +204,6 @@ function isMore(old: Resource | undefined, now: Resource): boolean {
   return (action === "forget" || !isLess(action, "update")) && isLess(earlier, action);
 }
 
-/** What is to be said of a plan, under the name of its side. */
+/** Returns a plan's diagnostics, labeled with its side. */
 const aboutSide = ({ diagnostics }: PlainPlan, side: Input): Diagnostic[] =>
   diagnostics.map((each) => (each.document === "plan" ? { ...each, document: side } : each));

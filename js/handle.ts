@@ -1,4 +1,4 @@
-// What lives in the module: how it is asked, and how much of it there is at once.
+// Owns comparisons in WebAssembly memory and limits their total size.
 
 import type { OptionDocuments } from "./core/documents.js";
 import { call, currentInstance, optionBuffers } from "./core/module.js";
@@ -7,17 +7,17 @@ import { checkUnlistedKind } from "./options.js";
 import type { PairRow, PlanRow } from "./rows.js";
 import type { ComparisonHandle } from "./wasm/whyreplace.js";
 
-/** Characters of documents up to which comparisons stay in the module. In a loop nothing is freed by itself. */
+/** The total input length to keep in WebAssembly memory. Finalizers do not run during a synchronous loop. */
 const KEPT = 16_000_000;
 
-/** What the smallest comparison counts as: it holds several kilobytes whatever its documents are. */
+/** The minimum size charged per comparison, to cover its fixed overhead. */
 const LEAST = 2_000;
 
-/** The comparisons that can be made again, the oldest first. */
+/** Evictable comparisons, oldest first. */
 const kept = new Set<Handle>();
 let characters = 0;
 
-/** A comparison in the module, as long as its instance lives and nobody disposed of it. */
+/** A comparison in WebAssembly memory, valid until it is disposed or the module restarts. */
 export class Handle {
   readonly #instance = currentInstance();
   readonly #make: () => ComparisonHandle;
@@ -25,14 +25,14 @@ export class Handle {
   #held: ComparisonHandle | undefined;
   #isDisposed = false;
 
-  /** `length` is that of its texts; of 0 it is never given back to be made again later. */
+  /** `length` is the total input length. Pass 0 to prevent eviction. */
   constructor(make: () => ComparisonHandle, length = 0, held = make()) {
     this.#make = make;
     this.#length = length === 0 ? 0 : Math.max(length, LEAST);
     this.#keep(held);
   }
 
-  /** Holds a comparison, and gives back the oldest others where there are too many. */
+  /** Retains a comparison and evicts the oldest ones that exceed the budget. */
   #keep(held: ComparisonHandle): ComparisonHandle {
     this.#held = held;
     if (this.#length === 0) return held;
@@ -77,7 +77,7 @@ export class Handle {
     return this.use((held) => held.keys(resource, which, from)) as UnlistedKeys;
   }
 
-  /** The same documents with other options. */
+  /** Reevaluates the same documents with other options. */
   decide(options: OptionDocuments): Handle {
     const decided = (held: ComparisonHandle) => call(() => held.decide(...optionBuffers(options)));
     // By then this one may be disposed of.

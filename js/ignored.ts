@@ -1,4 +1,4 @@
-// Which properties of an object nobody compares.
+// Determines which properties of an input object the rules ignore.
 
 import { ALL_BUT_ID, type Step } from "./core/encode.js";
 import { buffer, call, optionBuffers } from "./core/module.js";

@@ -132,7 +132,7 @@ export type PlanOptions = Pick<Options, "rules" | "reveal" | "limits">;
 
 const OF_A_PLAN: readonly string[] = ["rules", "reveal", "limits"] satisfies (keyof PlanOptions)[];
 
-/** What an option must be, and how that is called. */
+/** An option's validator and a description of the expected value. */
 type Check = [is: (value: unknown) => boolean, expected: string];
 
 const oneOf = (...words: string[]): Check => [

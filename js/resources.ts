@@ -1,4 +1,4 @@
-// The resources of a report, whichever kind it is: so one text, one table and one rule set serve both.
+// Uniform access to the resources of a plan or a pair of documents.
 
 import type { ValueChange } from "./generated/types.js";
 import { assumedImpact } from "./impact.js";

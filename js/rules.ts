@@ -1,4 +1,4 @@
-// Rule sets: what is wrong in them, how their text is changed, and rules from suggestions and from files of other tools.
+// Validates, edits, generates and converts rule sets.
 
 import { encoded, type JsonInput } from "./core/documents.js";
 import { buffer, call } from "./core/module.js";
@@ -199,7 +199,10 @@ const suggestionOf = (item: Accepted): Suggestion | null => ("suggestion" in ite
 
 const rulesOf = (suggestion: Suggestion) => [suggestion, ...suggestion.inside];
 
-/** Whose an accepted thing is, and all suggestions that there are. A single resource has all, and nothing of it is read. */
+/**
+ * Maps accepted items to their resources and lists all suggestions. Skips lazy fields if there is only one
+ * resource.
+ */
 function ownersOf(report: PlainReport): {
   ownerOf(item: Accepted): Owner;
   all: Owned[];
@@ -225,7 +228,7 @@ function itemsOf(resource: Resource): { resource: Resource; item: Finding | Grou
   return [...resource.findings, ...resource.groups].map((item) => ({ resource, item }));
 }
 
-/** Whether all resources of a type that have a suggestion for a path are to have the same words there. */
+/** Whether all resources of a type agree on the suggested keywords for a path. */
 function agreement(taken: readonly Owned[], all: readonly Owned[]): (type: string, path: string) => boolean {
   const statements = new Set(taken.map(statement));
   const words = new Map<string, Map<string, string[]>>();
@@ -247,12 +250,12 @@ function agreement(taken: readonly Owned[], all: readonly Owned[]): (type: strin
 
 const keyOf = (type: string, path: string) => JSON.stringify([type, path]);
 
-/** What a suggestion says, whatever it would bring. */
+/** Identifies a suggestion by its rules, ignoring its outcome. */
 function statement({ suggestion: { grade, path, rule, sameIf, inside }, owner: { type } }: Owned): string {
   return JSON.stringify([type, grade, path, rule, sameIf, inside]);
 }
 
-/** The value of a key, made when there is none. */
+/** Returns the value for a key, inserting one if it is missing. */
 function entry<Key, Value>(map: Map<Key, Value>, key: Key, make: () => Value): Value {
   const value = map.get(key) ?? make();
   map.set(key, value);

@@ -1,4 +1,5 @@
-// What a link carries, in the part of an address that browsers send to nobody: `#v1.`, then JSON, deflated, as base64url.
+// Encodes share links as `#v1.` followed by deflated, base64url-encoded JSON. Browsers do not send URL
+// fragments to servers.
 
 import { compactLink, migrateLink } from "./compat/links.js";
 import type { Dialect, OldIs } from "./generated/types.js";
@@ -57,7 +58,7 @@ export interface SharedView {
 }
 
 const VERSION = 1;
-/** How much a link may unpack to: a few kilobytes can hold gigabytes. */
+/** The maximum decompressed size, which guards against decompression bombs. */
 const MOST_BYTES = 8 * 1024 * 1024;
 /** Chromium's URL limit of 2 MiB, minus room for the URL of the page. */
 const MAX_FRAGMENT_LENGTH = 2 * 1024 * 1024 - 2048;
@@ -109,7 +110,7 @@ const PROBLEM = {
   large: "This link's content exceeds the 8 MiB limit.",
 };
 
-/** The text of deflated bytes, read only as far as it may go. */
+/** Inflates bytes to text, stopping at the size limit. */
 async function unpacked(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).getReader();
   const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
@@ -126,7 +127,7 @@ async function unpacked(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   }
 }
 
-/** A stretch of the text, or what is left of it at the end. */
+/** Decodes a chunk, or flushes the decoder at the end. */
 function decodedBy(decoder: TextDecoder, bytes?: Uint8Array): string {
   try {
     return decoder.decode(bytes, { stream: bytes !== undefined });
@@ -147,7 +148,7 @@ function damaged(): never {
   throw new RangeError(PROBLEM.damaged);
 }
 
-/** How many bytes become characters at a time: arguments of a call have a limit. */
+/** The chunk size for converting bytes to characters, below the limit on function arguments. */
 const STEP = 8192;
 
 function base64url(bytes: Uint8Array): string {
@@ -203,6 +204,6 @@ const isViewed = has({
   view: isMissingOr(has({ resource: isMissingOr(isText), filter: isMissingOr(isText) })),
 });
 
-/** Exactly one of the kinds: a link must not say one thing and hold another. */
+/** A link must contain exactly one kind of content. */
 const isShared = (value: unknown): value is Shared =>
   isViewed(value) && KINDS.filter((is) => is(value)).length === 1;

@@ -1,5 +1,5 @@
-// The parts of a resource in which nothing differs and to which nothing happens. Most are such, so the core is not asked, and no part
-// waits to be read: fields that are set one by one are made many times faster than getters.
+// A fast path for unchanged resources. It skips the core and assigns plain fields, which is much faster than
+// defining getters.
 
 import { aliasAffects, aliasResource } from "./compat/aliases.js";
 import type { ResourceAliases } from "./compat/types.js";
@@ -14,7 +14,7 @@ const NO_AFFECTS: Affects = Object.freeze(
   aliasAffects({ total: 0, hasMore: false, listed: Object.freeze([]) as never }),
 );
 
-/** Adds what its values come to. */
+/** Adds the empty comparison fields. */
 export function addEmptyParts(fields: object) {
   const resource = fields as Unfinished<ComparedResource>;
   (resource.verdict as Unfinished<Verdict>).detailedDiff = [];
@@ -24,7 +24,7 @@ export function addEmptyParts(fields: object) {
   resource.groups = [];
 }
 
-/** The same with what it has in a plan. */
+/** Adds the empty comparison and plan fields. */
 export function unchangedResource(fields: ResourceFields): Resource {
   const resource = fields as Unfinished<Resource>;
   aliasResource(resource);

@@ -1,4 +1,4 @@
-// What a document may be, and how it crosses to the module.
+// Validates and encodes documents for the WebAssembly module.
 
 import { type Ignored, jsonText, kindOf } from "./encode.js";
 
@@ -11,7 +11,7 @@ export type JsonInput =
   | { readonly [key: string]: unknown }
   | DataObject;
 
-/** An object of any class but those whose content is not in their fields: promises, maps, blobs, functions and the like. */
+/** Any object except opaque ones such as promises, maps, blobs and functions. */
 type DataObject = object & { readonly [Symbol.iterator]?: never } & {
   readonly [Method in "then" | "arrayBuffer" | "exec" | "call"]?: NoFunction;
 };

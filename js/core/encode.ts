@@ -1,9 +1,9 @@
-// Objects as JSON text.
+// Serializes objects as JSON.
 
-/** A stretch of output, or a value that is still to be written. */
+/** Literal output, or a value to serialize. */
 type Task = { text: string } | { value: unknown; path: string; key: MemberKey } | { leave: object };
 
-/** The name of a member, or the place of an element. */
+/** An object key or array index. */
 type MemberKey = string | number;
 
 /** As the last step of a path: all members of the object except `id`. */
@@ -138,10 +138,10 @@ function idOf(value: unknown): unknown {
   return ["string", "number", "bigint"].includes(typeof id) ? id : undefined;
 }
 
-/** Levels of plain data that are looked through by recursion. */
+/** The recursion limit of the plain-data check. */
 const LEVELS = 50;
 
-/** Whether a value is what `JSON.parse` makes, or nothing: then the engine writes it the same, and ten times as fast. */
+/** Whether a value is plain JSON data, which the much faster `JSON.stringify` can serialize. */
 function isData(value: unknown, levels: number): boolean {
   switch (typeof value) {
     case "string":
@@ -175,7 +175,7 @@ interface ContentElsewhere {
   remedy: string;
 }
 
-/** Each kind is known by what it can do: the class of another realm or library is another class. The first one counts. */
+/** Uses duck typing, because `instanceof` fails across realms and library copies. The first match wins. */
 const CONTENT_ELSEWHERE: readonly ContentElsewhere[] = [
   { is: isPulumiOutput, name: "Output", remedy: "read its value inside apply()" },
   { is: (value) => can(value, "then"), name: "Promise", remedy: "await it first" },
@@ -192,14 +192,14 @@ function isIterable(value: object): boolean {
   return Symbol.iterator in value || Symbol.asyncIterator in value;
 }
 
-/** Whether there is nothing to compare, and it is no plain object that happens to be empty. */
+/** Whether a non-plain object has no fields. */
 function hasNoFields(value: object): boolean {
   const prototype = Object.getPrototypeOf(value) as object | null;
   const isPlain = prototype === null || Object.getPrototypeOf(prototype) === null;
   return !isPlain && Object.keys(value).length === 0;
 }
 
-/** An output has a `toJSON` that answers with advice instead of a value. */
+/** A Pulumi Output's `toJSON` returns an error message instead of its value. */
 function isPulumiOutput(value: unknown): boolean {
   return (value as { __pulumiOutput?: unknown }).__pulumiOutput === true;
 }
@@ -212,7 +212,7 @@ function classOf(value: object): string {
 
 const withArticle = (name: string) => `${/^[aeio]/i.test(name) ? "an" : "a"} ${name}`;
 
-/** The value that JSON.stringify would write: `toJSON` is asked, wrapper objects are unwrapped. */
+/** Calls `toJSON` and unwraps boxed primitives, as `JSON.stringify` does. */
 function plain(value: unknown, key: string): unknown {
   const hasMethod = (typeof value === "object" && value !== null) || typeof value === "bigint";
   const toJSON = hasMethod && !isPulumiOutput(value) ? (value as { toJSON?: unknown }).toJSON : undefined;
@@ -221,7 +221,7 @@ function plain(value: unknown, key: string): unknown {
   return isWrapper ? (result as object).valueOf() : result;
 }
 
-/** Members without undefined ones, which JSON.stringify leaves out too. */
+/** Returns an object's members, omitting undefined ones as `JSON.stringify` does. */
 function members(value: object, path: string): Task[] {
   const present = Object.entries(value).filter(([, member]) => member !== undefined);
   return present.flatMap(([key, member], index): Task[] => [
@@ -230,7 +230,7 @@ function members(value: object, path: string): Task[] {
   ]);
 }
 
-/** Elements; an undefined one is null, as JSON.stringify has it. */
+/** Returns an array's elements, replacing undefined with null as `JSON.stringify` does. */
 function elements(value: unknown[], path: string): Task[] {
   return Array.from(value).flatMap((element, index): Task[] => [
     { text: index === 0 ? "" : "," },
@@ -238,7 +238,7 @@ function elements(value: unknown[], path: string): Task[] {
   ]);
 }
 
-/** One step of a property path, in whyreplace's own spelling. */
+/** Formats one property path segment. */
 function step(key: string, first: boolean): string {
   if (/^\w+$/.test(key)) return first ? key : `.${key}`;
   return `["${key === "*" ? "\\*" : key.replace(/[\\"]/g, "\\$&")}"]`;

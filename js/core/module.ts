@@ -1,13 +1,13 @@
-// The WebAssembly module: how it is started, and how documents get into its memory.
+// Initializes the WebAssembly module and copies documents into its memory.
 
 import * as module from "../wasm/whyreplace.js";
 import type { EncodedDocument, OptionDocuments } from "./documents.js";
 
 let isReady = false;
 let starting: Promise<void> | undefined;
-/** Counts the instances: after a trap, whatever an earlier one held is gone. */
+/** The instance counter. A trap invalidates all handles of earlier instances. */
 let instance = 0;
-/** The module's memory. When that grows, this becomes empty. */
+/** A view of the module's memory. It is detached when the memory grows. */
 let memory = new Uint8Array();
 
 /** Starts the module once; later calls wait for the first. A failed start may be tried again. */
@@ -23,7 +23,7 @@ export function start(instantiate: () => Promise<unknown>): Promise<void> {
   return starting;
 }
 
-/** As every platform can. */
+/** Instantiates the module asynchronously, which works on every platform. */
 export const instantiateFrom = (source: string | object) =>
   module.default({ module_or_path: (readFileUrl(source) ?? source) as WebAssembly.Module });
 
@@ -41,7 +41,7 @@ export function setModuleLoader(load: () => Uint8Array<ArrayBuffer>): void {
   loadModule = load;
 }
 
-/** Whether it runs. Where scripts may read files at once, as in Node, it is started now. */
+/** Whether the module is running. Starts it if files can be read synchronously, as in Node.js. */
 export function isStarted(): boolean {
   if (isReady) return true;
   const bytes = loadModule();
@@ -51,7 +51,7 @@ export function isStarted(): boolean {
   return true;
 }
 
-/** The file of the package; nothing where there are no files, or where this script was bundled into another one. */
+/** Reads the package's .wasm file. Unavailable in browsers and bundles. */
 function fileBeside(): Uint8Array<ArrayBuffer> | undefined {
   try {
     // By a name that bundlers do not look for: they would take the file along, and it is not needed.
@@ -62,12 +62,12 @@ function fileBeside(): Uint8Array<ArrayBuffer> | undefined {
   }
 }
 
-/** The number of the instance that calls run in now. */
+/** Returns the current instance number. */
 export function currentInstance(): number {
   return instance;
 }
 
-/** There is no memory for a document: the one error that leaves the instance as it was. */
+/** A document could not be allocated. This is the only error that leaves the instance usable. */
 class NoMemory extends RangeError {
   constructor() {
     super("not enough memory for this document");
@@ -75,10 +75,9 @@ class NoMemory extends RangeError {
 }
 
 /**
- * Runs a call of the module. Whatever it throws (a trap, an overflow of the stack) ends the instance:
- * nothing in it can be trusted any more, so the next call gets a new one.
+ * Calls into the module. A trap or stack overflow discards the instance, and the next call gets a new one.
  *
- * @throws Error where it must be started first, and whatever the call throws.
+ * @throws Error if the module is not initialized. Errors from the call are rethrown.
  */
 export function call<Result>(run: (exports: typeof module) => Result): Result {
   if (!isStarted()) throw new Error("call and await init() first");
@@ -110,7 +109,7 @@ function restart() {
   memory = new Uint8Array();
 }
 
-/** Where a document stands in the module's memory; 0 for none. */
+/** A document's address in the module's memory; 0 for none. */
 export type Pointer = number;
 
 /** Copies a document into the module. The call that takes it frees it. */
@@ -126,7 +125,7 @@ function ofBytes(bytes: Uint8Array): Pointer {
   return pointer;
 }
 
-/** The same in the module's memory; any may be left out. */
+/** Copies the optional documents into the module's memory. */
 export function optionBuffers([rules, providerDiff, updateOutputs, remote, others]: OptionDocuments) {
   const optional = (input: EncodedDocument | undefined) => (input === undefined ? 0 : buffer(input));
   return [
@@ -140,7 +139,7 @@ export function optionBuffers([rules, providerDiff, updateOutputs, remote, other
 
 const ENCODER = new TextEncoder();
 
-/** `encodeInto` writes straight into the module; one byte a character is enough for most texts. */
+/** `encodeInto` writes directly into the module's memory. Most input needs one byte per character. */
 function ofText(text: string): Pointer {
   const pointer = resized(0, text.length);
   // What is not ASCII takes more: then the buffer is full before the text ends.

@@ -1,47 +1,47 @@
-// What a language must say so that a normaliser can be written in it.
+// The interface that each target language implements.
 
 import type { OldIs } from "../generated/types.js";
 import type { Term } from "./terms.js";
 
 export interface Language {
   /**
-   * The function for each word of the rule language that it can say exactly. `boolean(01)` is the word with just these brackets; for
-   * `default(…)` the function is called with what stands in them, and answers with the one that is meant.
+   * The function template for each supported keyword. A key such as `boolean(01)` matches those exact
+   * arguments. A key such as `default(…)` is a factory that receives the arguments.
    */
   words: Readonly<Record<string, string>>;
-  /** Types, constants and functions that functions use. */
+  /** Helper types, constants and functions. */
   shared: readonly string[];
   /** The import of each name that may be needed. */
   imports: Readonly<Record<string, string>>;
-  /** The names of the functions that lead into lists and maps. */
+  /** The names of the helpers that descend into lists and maps. */
   inside: Readonly<Record<Phase, { elements: string; others: string }>>;
   comment: string;
   indent: string;
-  /** What stands between two functions. */
+  /** The separator between functions. */
   gap: string;
   braces: readonly [open: string, close: string];
   literal(scalar: unknown): string;
-  /** A member up to its value. */
+  /** Renders an object key and its separator. */
   member(name: string): string;
   normalize(forms: string): string;
   changed(pairs: string | null, oldIs: OldIs): string;
   test(old: string, now: string, changed: string): string;
 }
 
-/** First each value gets its form, and then both sides are held against each other. */
+/** `forms` normalizes each side separately; `pairs` then compares both sides. */
 export type Phase = "forms" | "pairs";
 
-/** How a word is called; null if the language has no function for it. */
+/** Returns the expression for a keyword; null if the language does not support it. */
 export function callOf({ words, literal }: Language, term: Term): string | null {
   const made = words[`${term.name}(…)`];
   if (made !== undefined) return `${nameOf(made)}(${term.arguments.map(literal).join(", ")})`;
-  // What stands in quotes is a reason, and so is all that scope words have: they mean nothing here.
+  // Quoted arguments and scope arguments are reasons, which do not affect the code.
   const hasChoice = term.family === "equality" && /\(\s*[^\s")]/.test(term.written);
   const source = words[hasChoice ? term.written.replaceAll(" ", "") : term.name];
   return source === undefined ? null : nameOf(source);
 }
 
-/** All that some code uses of a language, directly or not, in the order of its tables. */
+/** Returns the definitions that `code` transitively uses, in template order. */
 export function usedBy(language: Language, code: string): string[] {
   const all = new Map(
     [...Object.values(language.words), ...language.shared].map((source) => [nameOf(source), source]),
@@ -59,10 +59,10 @@ export function usedBy(language: Language, code: string): string[] {
   return [...all].flatMap(([name, source]) => (used.has(name) ? source.trim() : []));
 }
 
-/** What a piece of source text defines. */
+/** Returns the name that a template defines. */
 const nameOf = (source: string) => /^(?:def |function |type |const )?(\w+)/m.exec(source)?.[1] ?? "";
 
-/** The names that code uses: those in comments, texts and before colons are none. */
+/** Returns the identifiers in source code, excluding comments, strings and object keys. */
 export function namesIn(source: string): Set<string> {
   const code = source.replace(/\/\*\*.*?\*\/|""".*?"""|"(?:[^"\\\n]|\\.)*"|^\s*(?:#|\/\/).*$/gm, "");
   return new Set(code.match(/\w+\b(?!:)/g));

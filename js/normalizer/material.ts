@@ -1,5 +1,5 @@
-// What a normaliser is written from, whatever the language. The core is asked here and nowhere else, and the answer is plain
-// data: the page writes its code without a core.
+// Collects the generator's inputs as plain data, so that the page can generate code without calling the
+// core.
 
 import type { OldIs, ShownValue } from "../generated/types.js";
 import { optionsOf } from "../lazy-report.js";
@@ -10,9 +10,9 @@ import { rulesFor, type WrittenRule } from "./rules.js";
 
 export interface Material {
   rules: WrittenRule[];
-  /** Of a state only those properties count that the program sets. */
+  /** With `"state"`, only configured properties are compared. */
   oldIs: OldIs;
-  /** Properties that differed and can be shown, to test the normaliser with. */
+  /** Non-sensitive properties that differed, for the generated test. */
   differing: Differing[];
 }
 
@@ -23,9 +23,9 @@ export interface Differing extends Pick<ChangedProperty, "property" | "oldValue"
 }
 
 /**
- * The rules that hold, and what differed in the comparison.
+ * Returns the applicable rules and the comparison's differences.
  *
- * @throws TypeError for rules with an error in them, and for rules of several types without a comparison.
+ * @throws TypeError if the rules are invalid, or cover several types and no comparison is given.
  */
 export function materialOf(rules: RuleSet | string | Uint8Array, comparison?: Comparison): Material {
   return {
@@ -52,8 +52,8 @@ function differingIn(comparison: Comparison, rules: RuleSet | string | Uint8Arra
 }
 
 /**
- * Properties that differ and hold no secret, by these rules or by those of the comparison. What was revealed for a report is one still: a
- * test is kept, and read by others. So is what only another type calls secret.
+ * Returns the differing properties that neither rule set marks as secret, for any type. Ignores `reveal`,
+ * because generated tests get committed.
  */
 function unmaskedProperties(comparison: Comparison, rules: RuleSet | string | Uint8Array): Set<string> {
   const { rules: own = "{}" } = optionsOf(comparison);
@@ -68,7 +68,7 @@ function unmaskedProperties(comparison: Comparison, rules: RuleSet | string | Ui
   return new Set(shown.map(({ property }) => property));
 }
 
-/** Properties whose difference the rules of the comparison settle already, so that they are no changes. */
+/** Returns the properties that the comparison's rules already treat as equivalent. */
 function settledProperties({
   findings,
 }: Comparison): Pick<ChangedProperty, "property" | "oldValue" | "newValue">[] {

@@ -1,4 +1,4 @@
-// Rules as code: the normaliser itself, to be pasted into a provider.
+// Generates normalizer code from rules, for use in a provider.
 
 import type { RuleSet } from "../options.js";
 import type { Comparison } from "../report.js";

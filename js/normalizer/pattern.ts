@@ -1,21 +1,21 @@
-// The path of a rule → its steps.
+// Splits a rule's path pattern into segments.
 
-/** Any element of a list, and any element or member at all. */
+/** Wildcards for any list element, and for any element or key. */
 export const ELEMENT = "[*]";
 export const ANY = "*";
-/** A step to some of the elements or members, of which only their values or spelling tell which. */
+/** A segment that selects elements or keys conditionally. */
 export const SOME = "?";
 
-/** One step of a pattern; behind a dot, the name of a member. */
+/** One pattern segment. Keys start with a dot. */
 export type PatternStep = `.${string}` | typeof ELEMENT | typeof ANY | typeof SOME;
 
-/** A name, or what stands in brackets. */
+/** A name or a bracketed selector. */
 const STEP = /\.?([^.[]+)|\[((?:"(?:[^"\\]|\\.)*"|[^"\]])*)\]/gs;
 
-/** A key in quotes in which no star is a wildcard. */
+/** A quoted key without wildcards. */
 const QUOTED_KEY = /^"((?:[^"\\*]|\\.)*)"$/s;
 
-/** The steps of a pattern as the core spells it. */
+/** Splits a pattern in the core's notation into segments. */
 export function stepsOf(path: string): PatternStep[] {
   return [...path.matchAll(STEP)].map(([, name, inBrackets = ""]): PatternStep => {
     if (name !== undefined) return name === "*" ? ANY : `.${name}`;

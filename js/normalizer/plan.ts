@@ -1,47 +1,47 @@
-// The rules of a type → what a normaliser does, place by place, whatever language it is written in.
+// Converts rules to a language-independent tree of normalization steps.
 
 import { ANY, ELEMENT, type PatternStep, SOME } from "./pattern.js";
 import type { PatternRule, Term } from "./terms.js";
 
-/** What is done with the values at one place, and with what is inside them. */
+/** The normalization steps for one path and its children. */
 export interface PlannedPlace {
-  /** Words that give a value its form, before what is inside it gets its own. */
+  /** Keywords applied before the children are normalized. */
   forms: readonly Term[];
-  /** Words that put what is inside a value in order, once that has its form. */
+  /** Keywords that sort the children after they are normalized. */
   orders: readonly Term[];
-  /** Words that need the values of both sides to say whether a difference counts. */
+  /** Keywords that need both the old and the new value. */
   pairs: readonly Term[];
-  /** Words that the normaliser cannot take. */
+  /** Unsupported keywords. */
   left: readonly Term[];
-  /** Members that have a name in the rules. */
+  /** Keys that the rules name explicitly. */
   members: ReadonlyMap<string, PlannedPlace>;
   /** Elements of a list. */
   elements: PlannedPlace | null;
-  /** Whatever has no name. */
+  /** All other children. */
   others: PlannedPlace | null;
 }
 
 export interface NormalizerPlan {
   root: PlannedPlace;
-  /** What the normaliser does not do: rules with the words of them that it cannot take. */
+  /** The rules with unsupported keywords. */
   left: readonly PatternRule[];
 }
 
-/** How a place is reached. */
+/** A path's relation to its ancestors. */
 interface Reached {
   last: PatternStep | null;
-  /** Whether it is in a list whose elements have no partners on the other side. */
+  /** Whether the path is inside a set, whose elements are not paired. */
   isInSet: boolean;
 }
 
-/** What the meaning of words depends on, beside the value. */
+/** The context that affects a keyword's meaning. */
 interface Surroundings extends Reached {
-  /** The steps on which rules lead further in, and the words of these rules. */
+  /** The next segments and the keywords of nested rules. */
   next: ReadonlySet<PatternStep>;
   inside: readonly Term[];
 }
 
-/** A rule, and the steps of its pattern that lead on from a place. */
+/** A rule and the unmatched remainder of its pattern. */
 interface OpenRule {
   rule: PatternRule;
   ahead: readonly PatternStep[];
@@ -53,46 +53,46 @@ const isOneOf =
     names.includes(name);
 
 const isOrder = isOneOf("set", "keyed", "keys-case-insensitive");
-/** Whether a word says of one value by itself that it is as good as missing. */
+/** Whether a keyword can map a value to missing without seeing the other side. */
 const isAbsence = isOneOf("ignore", "ignore-local", "null-is-missing");
 const isDefault = isOneOf("default", "default-of-empty");
 const isScope = ({ family }: Term) => family === "scope";
 const isRelation = (term: Term) => term.kind === "relation" && !isAbsence(term);
 const isPair = (term: Term) => isRelation(term) || (isScope(term) && !isAbsence(term));
 
-/** Whether a word means something between two sides. Secrets are compared as any other value. */
+/** Whether a keyword affects a two-way comparison. */
 const counts = (term: Term) =>
   (isScope(term) || term.family === "equality") && !isOneOf("secret", "ignore-remote")(term);
 
-/** Where functions that are called one after the other would not do what the words of one place mean. */
+/** Cases in which chained functions would not match the core's semantics. */
 const OBSTACLES: readonly ((terms: readonly Term[], at: Surroundings) => boolean)[] = [
-  // An element of a set has no partner that it could be held against.
+  // Set elements are not paired, so pairwise keywords cannot apply.
   (terms, { isInSet }) => isInSet && terms.some(isPair),
-  // A relation looks at the value as the words before it left it, and not at what the words behind it make.
+  // A relation must not see the output of later normalizers.
   (terms) =>
     terms
       .filter((term) => !isOrder(term))
       .slice(0, -1)
       .some(isRelation),
-  // Nor does it see what comes and goes inside.
+  // A relation must not see nested values that were added or removed.
   (terms, { inside }) => terms.some(isRelation) && inside.some((term) => isAbsence(term) || isDefault(term)),
-  // An element is there, even if it is null.
+  // A list element cannot be missing, even if it is null.
   (terms, { last }) => last === ELEMENT && terms.some((term) => isScope(term) || isAbsence(term)),
-  // What is missing has no name by which it could be put in.
+  // A wildcard provides no key under which to insert a default.
   (terms, { last }) => last === ANY && terms.some(isDefault),
-  // Words for single values do not reach into the list that is made of one.
+  // Scalar normalizers would not reach a value that has been wrapped in a list.
   (terms) =>
     terms.some(isOneOf("one-or-many")) &&
     !terms.every((term) => isOneOf("one-or-many", "json")(term) || isOrder(term)),
-  // Names in another letter case have the same rules.
+  // Nested rules would have to match keys case-insensitively.
   (terms, { next }) => terms.some(isOneOf("keys-case-insensitive")) && [...next].some((step) => step !== ANY),
-  // With rules for single elements a list goes by position.
+  // Rules for individual elements force a positional comparison.
   (terms, { next }) => terms.some(isOrder) && next.has(SOME),
-  // What does not count may count again further in.
+  // A nested scope keyword can override an outer one.
   (terms, { inside }) => terms.some(isScope) && inside.some(isScope),
 ];
 
-/** Plans a normaliser out of the words that a language has a function for. */
+/** Plans a normalizer from the keywords that the language supports. */
 export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) => boolean): NormalizerPlan {
   const left = new Map<string, PatternRule>();
   const open = rules.map((rule): OpenRule => ({ rule, ahead: rule.steps }));
@@ -107,7 +107,7 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
     const terms = families.flatMap((family) => family.taken);
     const isInSet = reached.isInSet || terms.some(isOneOf("set"));
     const inside = (last: PatternStep) => placeOf(ledOn(further, last), { last, isInSet });
-    // A wildcard does not stand for what has a rule of its own, and only names can be told from the others.
+    // A wildcard excludes children that have their own rule, and only named keys can be excluded.
     const isFollowed = (step: PatternStep) =>
       next.has(step) && !next.has(SOME) && !(step === ANY && next.has(ELEMENT));
     for (const { rule, ahead } of further) {
@@ -127,7 +127,10 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
     };
   }
 
-  /** The words of a family that hold at a place, those of the first rule that has any: all are taken, or all are left. */
+  /**
+   * Returns the keywords of the first matching rule in a family. They are supported either all together or
+   * not at all.
+   */
   function termsOf(here: readonly OpenRule[], family: Term["family"], surroundings: Surroundings) {
     const isOfFamily = (term: Term) => term.family === family;
     const rule = here.find(({ rule, ahead }) => ahead.length === 0 && rule.terms.some(isOfFamily))?.rule;
@@ -145,7 +148,7 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
   }
 }
 
-/** The rules that lead on from a place by one step: wildcards are met by names, too. */
+/** Advances the rules that match a segment, including wildcard rules. */
 function ledOn(here: readonly OpenRule[], last: PatternStep): OpenRule[] {
   return here.flatMap(({ rule, ahead: [step, ...ahead] }) =>
     step === last || step === ANY ? [{ rule, ahead }] : [],

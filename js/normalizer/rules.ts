@@ -1,10 +1,10 @@
-// The text of a rule set → the rules of one type.
+// Selects the rules for one resource type.
 
 import type { RuleSet } from "../options.js";
 import { ANY_TYPE, checkRules, rulesIn, type TypeRules } from "../rules.js";
 import { ANY, ELEMENT, type PatternStep, stepsOf } from "./pattern.js";
 
-/** A rule as it is written, with the steps of its path. */
+/** A rule and its path segments. */
 export interface WrittenRule {
   path: string;
   steps: readonly PatternStep[];
@@ -12,10 +12,10 @@ export interface WrittenRule {
 }
 
 /**
- * The rules that hold for a type, the most specific ones first. Without a type the rule set must leave no choice; the empty one is
- * that of a comparison of which none was told, for which the rules of the only type hold, as they do in the core.
+ * Returns the rules for a type, most specific first. An empty type selects the rule set's only type, as in
+ * the core.
  *
- * @throws TypeError for a rule set with an error in it, and for one about several types of which none is named.
+ * @throws TypeError if the rules are invalid, or cover several types and `type` is undefined.
  */
 export function rulesFor(rules: RuleSet | string | Uint8Array, type: string | undefined): WrittenRule[] {
   const error = checkRules(rules).find(({ severity }) => severity === "error");
@@ -31,7 +31,7 @@ export function rulesFor(rules: RuleSet | string | Uint8Array, type: string | un
 const namedTypes = (types: readonly TypeRules[]) =>
   types.map(({ type }) => type).filter((type) => type !== ANY_TYPE);
 
-/** The only type of a rule set; of several, none. */
+/** Returns the rule set's type if it has exactly one. */
 function toldType(types: readonly TypeRules[]): string {
   const [only = ANY_TYPE, ...others] = namedTypes(types);
   return others.length === 0 ? only : ANY_TYPE;
@@ -47,7 +47,7 @@ function onlyType(types: readonly TypeRules[]): string {
   return named[0] ?? ANY_TYPE;
 }
 
-/** Of equally long patterns the one that is first more specific comes first; else they stay as they are written. */
+/** Orders patterns by their first more specific segment. Ties keep source order. */
 function bySpecificity(a: WrittenRule, b: WrittenRule): number {
   const [one, other] = [ranks(a), ranks(b)];
   return one < other ? -1 : Number(one > other);

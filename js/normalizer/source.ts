@@ -1,4 +1,4 @@
-// Rules, and what differed → a source file.
+// Renders a normalizer and its test as a source file.
 
 import type { OldIs } from "../generated/types.js";
 import { withNamedCharacters } from "../text/strings.js";
@@ -8,7 +8,7 @@ import { ANY, SOME } from "./pattern.js";
 import { type NormalizerPlan, type PlannedPlace, planOf } from "./plan.js";
 import { type PatternRule, patternRule, type Term } from "./terms.js";
 
-/** Two documents that the file tests itself with. */
+/** The documents for the generated test. */
 interface Sample {
   old: Readonly<Record<string, unknown>>;
   now: Readonly<Record<string, unknown>>;
@@ -16,13 +16,13 @@ interface Sample {
   changed: readonly string[];
 }
 
-/** A normaliser in a language. */
+/** Generates a normalizer in the given language. */
 export function normalizerIn(language: Language, { rules, oldIs, differing }: Material): string {
   const plan = planOf(rules.map(patternRule), (term) => callOf(language, term) !== null);
   return sourceOf(language, plan, oldIs, sampleOf(differing, plan));
 }
 
-/** What differed, but for what does not count and what the normaliser leaves alone. */
+/** Builds the test sample, excluding ignored properties and those with unsupported rules. */
 function sampleOf(differing: Material["differing"], { root, left }: NormalizerPlan): Sample | null {
   const isLeft = (property: string) =>
     left.some(({ steps: [first = ANY] }) => [`.${property}`, ANY, SOME].includes(first));
@@ -40,7 +40,7 @@ function sampleOf(differing: Material["differing"], { root, left }: NormalizerPl
   return { old, now, changed: Object.keys({ ...now, ...old }).filter((name) => changed.has(name)) };
 }
 
-/** The file that does what is planned. */
+/** Renders the source file. */
 function sourceOf(language: Language, plan: NormalizerPlan, oldIs: OldIs, sample: Sample | null): string {
   const { braces, comment, gap, imports } = language;
   const value = (each: unknown) => indented(language, valueCode(language, each));
@@ -80,7 +80,7 @@ function openingLines(left: readonly PatternRule[]): string[] {
 
 const listed = (terms: readonly Term[]) => terms.map(({ written }) => written).join(", ");
 
-/** The words for a place and for what is inside it; null if there are none. */
+/** Renders the steps for a path and its children; null if there are none. */
 function placeCode(language: Language, place: PlannedPlace, phase: Phase): string | null {
   const { braces, comment, inside, literal, member } = language;
   const calls = (terms: readonly Term[]) => terms.flatMap((term) => callOf(language, term) ?? []);
@@ -115,10 +115,10 @@ function valueCode(language: Language, value: unknown): string {
   return bracketed(language, language.braces, members);
 }
 
-/** What stands between brackets in one line at most. */
+/** The maximum length of a bracketed list on one line. */
 const SHORT = 72;
 
-/** Items between brackets: in one line if they are short, else each in its own. */
+/** Renders a bracketed list on one line if it fits, or with one item per line. */
 function bracketed(
   { comment, indent }: Language,
   [open, close]: readonly [string, string],
@@ -135,5 +135,5 @@ function bracketed(
   return `${open.trim()}\n${lines.join("")}${close.trim()}`;
 }
 
-/** Code one level further in, but for its first line. */
+/** Indents every line except the first. */
 const indented = ({ indent }: Language, code: string) => code.replaceAll("\n", `\n${indent}`);

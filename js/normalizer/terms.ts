@@ -1,18 +1,18 @@
-// The words of a rule → terms that can be asked.
+// Parses rule keywords and their arguments.
 
 import { CATALOGUE } from "../generated/catalogue.js";
 import type { WordDescription } from "../generated/types.js";
 import type { PatternStep } from "./pattern.js";
 import type { WrittenRule } from "./rules.js";
 
-/** A word with what stands in its brackets. */
+/** A keyword and its arguments. */
 export interface Term extends Pick<WordDescription, "name" | "family" | "kind"> {
   arguments: readonly unknown[];
-  /** As the rule has it. */
+  /** The keyword's source text. */
   written: string;
 }
 
-/** The words for all paths that a pattern matches. */
+/** A path pattern and its keywords. */
 export interface PatternRule {
   /** The pattern as it is written. */
   path: string;
@@ -26,7 +26,7 @@ export const patternRule = ({ path, steps, words }: WrittenRule): PatternRule =>
   terms: withFilledEmpties(words.map(termOf)),
 });
 
-/** After `empty-is-missing`, a default stands in for empty values too: the two words become one. */
+/** Merges `empty-is-missing` and a following `default` into one keyword. */
 function withFilledEmpties(terms: readonly Term[]): readonly Term[] {
   const first = terms.findIndex(({ name }) => name === "empty-is-missing");
   const isFilled = first >= 0 && terms.slice(first).some(({ name }) => name === "default");
@@ -36,7 +36,7 @@ function withFilledEmpties(terms: readonly Term[]): readonly Term[] {
     .map((term) => (term.name === "default" ? { ...term, name: "default-of-empty" } : term));
 }
 
-/** An argument: a text in quotes, or what stands between commas. */
+/** A quoted string or a bare argument. */
 const ARGUMENT = /"(?:[^"\\]|\\.)*"|[^\s,"][^,"]*/gs;
 
 function termOf(written: string): Term {
@@ -45,7 +45,7 @@ function termOf(written: string): Term {
   return { name, family, kind, arguments: (inBrackets.match(ARGUMENT) ?? []).map(argumentOf), written };
 }
 
-/** A JSON scalar, or the bare word that it is; of `unit=s` the value. */
+/** Parses a JSON scalar or bare word. For `unit=s`, returns the value. */
 function argumentOf(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
