@@ -3,7 +3,6 @@
 use super::folding::folded;
 use json_diff::pulumi_value::Scalar;
 use std::borrow::Cow;
-use unicode_normalization::UnicodeNormalization;
 
 /// A text with its content mapped; anything else, and half characters, stay.
 pub fn mapped(value: Scalar, map: fn(&str) -> String) -> Scalar {
@@ -86,5 +85,12 @@ fn without_single(text: &str, mark: char) -> String {
 
 /// Unicode Normalization Form C.
 pub fn nfc(text: &str) -> String {
-    if text.is_ascii() { text.to_owned() } else { text.nfc().collect() }
+    if text.is_ascii() {
+        return text.to_owned();
+    }
+    // The JavaScript engine already has the Unicode tables.
+    #[cfg(target_family = "wasm")]
+    return js_sys::JsString::from(text).normalize("NFC").into();
+    #[cfg(not(target_family = "wasm"))]
+    unicode_normalization::UnicodeNormalization::nfc(text).collect()
 }
