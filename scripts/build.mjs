@@ -80,6 +80,7 @@ export function buildPage() {
 export function buildPageAlone() {
   vite("vite.config.ts");
   buildDocumentation();
+  vite("documentation.config.ts");
 }
 
 /** Packs the package into a folder as npm would publish it, and returns the archive's path. */

@@ -5,6 +5,7 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import { basename, join } from "node:path";
 import MarkdownIt from "markdown-it";
 import { elementFile, packageFolder, pageFolder } from "./built.mjs";
+import { highlight } from "./highlight.mjs";
 import { root } from "./process.mjs";
 
 /** The pages in the order of the menu: the file, and what the menu calls it. */
@@ -44,6 +45,15 @@ export function buildDocumentation() {
   checkLinks(pages);
   mkdirSync(folder, { recursive: true });
   for (const page of pages) writeFileSync(join(folder, page.file), filled(template, page));
+  const sections = pages.flatMap(({ file, headings }) =>
+    headings.map(({ id, title, text }) => ({
+      href: `${file}#${id}`,
+      page: headings[0].title,
+      heading: title,
+      text,
+    })),
+  );
+  writeFileSync(join(folder, "sections.js"), `export const sections = ${JSON.stringify(sections)};\n`);
   const own = ["documentation.css", "examples.js"].map((name) => join(source, name));
   const shared = [elementFile, join(packageFolder, "module-text.js"), join(root, "www", "src", "page.css")];
   const pictures = readdirSync(documents).filter((name) => /\.(png|svg)$/.test(name));
@@ -51,13 +61,15 @@ export function buildDocumentation() {
     copyFileSync(file, join(folder, basename(file)));
 }
 
+const searchText = (markdown) => markdown.replace(/\]\([^)]*\)|[`[]/g, "");
+
 const htmlOf = (file) => file.replace(/\.md$/, ".html");
 
 /** A page, with its headings and what it links. */
 function pageOf(file) {
   const headings = [];
   const links = [];
-  const markdown = new MarkdownIt({ html: true });
+  const markdown = new MarkdownIt({ html: true, highlight });
   const { rules } = markdown.renderer;
   markdown.core.ruler.push("headings and links", ({ tokens }) => {
     for (const [at, token] of tokens.entries()) {
@@ -65,7 +77,15 @@ function pageOf(file) {
         const { content } = tokens[at + 1];
         const id = anchorOf(content);
         token.attrSet("id", id);
-        headings.push({ id, level: token.tag, html: markdown.renderInline(content) });
+        headings.push({
+          id,
+          level: token.tag,
+          html: markdown.renderInline(content),
+          title: searchText(content),
+          text: "",
+        });
+      } else if (token.content && headings.length > 0) {
+        headings.at(-1).text += ` ${searchText(token.content)}`;
       }
       for (const child of token.children ?? []) {
         if (child.type !== "link_open") continue;
@@ -77,7 +97,7 @@ function pageOf(file) {
   });
   const fence = rules.fence;
   // What is wider than the page is scrolled, with keys too.
-  const code = (...all) => fence(...all).replace("<pre", '<pre tabindex="0"');
+  const code = (...all) => `<div class="code">${fence(...all).replace("<pre", '<pre tabindex="0"')}</div>`;
   rules.fence = (tokens, at, ...rest) => exampleOf(tokens[at], markdown) ?? code(tokens, at, ...rest);
   const body = markdown.render(readFileSync(join(documents, file), "utf8"));
   return { source: file, file: htmlOf(file), body, headings, links };

@@ -95,6 +95,28 @@ describe("the site", () => {
     expect(await violations(shown)).toEqual([]);
   });
 
+  test("search finds a section without sending the query", async () => {
+    const { page } = await site.tab();
+    await page.goto(`${site.url}installation.html`);
+    site.requests.length = 0;
+    await page.getByRole("searchbox").fill("gitlab");
+    await expect
+      .poll(() => page.locator("search a").first().getAttribute("href"))
+      .toBe("pipeline.html#gitlab-ci");
+    expect(site.requests).toEqual([expect.stringMatching(/sections\.js$/)]);
+  });
+
+  test("code is highlighted and can be copied", async () => {
+    const { page } = await site.tab();
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.goto(`${site.url}pipeline.html`);
+    expect(await page.locator(".hljs-attr").first().innerText()).toBe("name:");
+    await page.getByRole("button", { name: "Copy" }).first().click();
+    await expect
+      .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+      .toMatch(/^name: plan\n.*data-loss$/s);
+  });
+
   test("the element is loaded for the first example that comes near, and follows what a reader writes", async () => {
     const { page } = await site.tab();
     await page.setViewportSize({ width: 1280, height: 400 });
