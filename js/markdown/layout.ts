@@ -43,12 +43,16 @@ export function fitBlocks(header: string, blocks: readonly MarkdownBlock[], limi
 const blockText = ({ open = "", close = "" }: MarkdownBlock, rows: readonly string[]): string =>
   rows.length === 0 ? "" : `\n${open}${rows.join("")}${close}`;
 
+/** The end of a long block ranks below the start of every other block. */
+function rankOf({ kind }: MarkdownBlock, index: number): number {
+  const leadingRows = kind === "diff" ? 3 : kind === "table row" ? 100 : 20;
+  return ROW_KINDS.indexOf(kind) + (index < leadingRows ? 0 : ROW_KINDS.length);
+}
+
 /** Blocks of one kind take turns, so that one large stack does not crowd out the others. */
 function selectRows(blocks: readonly MarkdownBlock[], limit: number): Map<MarkdownBlock, string[]> {
   const candidates = blocks
-    .flatMap((block) =>
-      block.rows.map((row, index) => ({ block, row, index, rank: ROW_KINDS.indexOf(block.kind) })),
-    )
+    .flatMap((block) => block.rows.map((row, index) => ({ block, row, index, rank: rankOf(block, index) })))
     .sort((a, b) => a.rank - b.rank || a.index - b.index);
   const kept = new Map<MarkdownBlock, string[]>();
   let room = limit;

@@ -143,7 +143,9 @@ function changesBlock(
 function detailRows(change: ChangeView, alerted: ReadonlySet<number>): string[] {
   const lines = changeDiff(change, alerted);
   const blocks =
-    lines.length === 0 ? diffBlocks([headingDiff(change)]) : diffBlocks(lines, headingText(change));
+    change.attributes.length === 0
+      ? diffBlocks([headingDiff(change), ...lines])
+      : diffBlocks(lines, headingText(change));
   const advice = change.advice.filter(({ recommended }) => !recommended).map((each) => adviceText(each));
   return [...blocks.slice(0, -1), [blocks.at(-1), ...advice].join("")];
 }

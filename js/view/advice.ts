@@ -4,17 +4,17 @@ import { happensTo, isAvoidable, isPast } from "../actions.js";
 import type { Fix, Snippet } from "../fixes/fix.js";
 import { isLost } from "../impact.js";
 import type { Resource } from "../report.js";
-import { pluralize } from "../text/strings.js";
+import { capitalised, pluralize } from "../text/strings.js";
 import { groupBy } from "./collections.js";
 import { dataRisk } from "./impact.js";
 import { limitOf } from "./limits.js";
 import type { CascadeGroup } from "./outline.js";
-import { fromMarkup, joinRich } from "./rich-text.js";
-import type { AdviceView, ViewOptions } from "./types.js";
+import { fromMarkup, joinRich, rich } from "./rich-text.js";
+import type { AdviceView, RichText, ViewOptions } from "./types.js";
 
 export interface AdviceOptions extends ViewOptions {
-  /** The snippets that the report has already shown. Applying one twice can fail or move the wrong object. */
-  shownSnippets?: Set<string>;
+  /** The code and steps that the report has already shown. Applying a snippet twice can fail or move the wrong object. */
+  shownAdvice?: Set<string>;
 }
 
 const LABEL = {
@@ -48,9 +48,26 @@ export function adviceFor(group: CascadeGroup, options: AdviceOptions): AdviceVi
   const [{ root }] = group;
   if (isPast(root)) return [];
   const fixes = options.verbose ? root.fixes : defaultFixes(group);
-  const advice = fixes.map((fix) => fixView(fix, group, options));
-  return fixes.some(({ when }) => when === "if-intended") ? advice : [...advice, ...migrationAdvice(root)];
+  const advice = fixes.map((fix) => ({ ...fixView(fix, group, options), summary: summaryOf(fix) }));
+  if (!fixes.some(({ when }) => when === "if-intended")) advice.push(...migrationAdvice(root));
+  return advice.map((each) => {
+    const isRepeated =
+      each.label === LABEL["if-intended"] &&
+      each.snippets.length === 0 &&
+      !claim(JSON.stringify(each.text), options);
+    return isRepeated
+      ? { ...each, text: rich`${capitalised(SUMMARY[each.kind])}, as described above.`, repeated: true }
+      : each;
+  });
 }
+
+const RENAME_SUMMARY: Partial<Record<Snippet["language"], string>> = {
+  hcl: "add a `moved` block",
+  typescript: "add an alias",
+};
+
+const summaryOf = ({ kind, snippets: [snippet] }: Fix): RichText =>
+  fromMarkup((kind === "move" && snippet && RENAME_SUMMARY[snippet.language]) || SUMMARY[kind]);
 
 function defaultFixes([{ root, dependents }]: CascadeGroup): Fix[] {
   const first = (wanted: Fix["when"]) =>
@@ -99,7 +116,7 @@ function fixView(fix: Fix, group: CascadeGroup, options: AdviceOptions): AdviceV
   ];
   const all = fixes.flatMap(({ snippets }) => (options.verbose ? snippets : snippets.slice(0, 1)));
   const short = all.filter(({ code }) => code.length <= limitOf("snippetCharacters", options));
-  const snippets = unseen(short, group[0].root.stack, options);
+  const snippets = short.filter(({ code }) => claim(`${group[0].root.stack}\n${code}`, options));
   if (snippets.length === 0 && short.length === all.length)
     return { ...adviceView(kind, when, ["Use the code shown above."]), repeated: true };
   const omitted = group.length - 1 - similar.length + all.length - short.length;
@@ -108,11 +125,11 @@ function fixView(fix: Fix, group: CascadeGroup, options: AdviceOptions): AdviceV
   return adviceView(kind, when, [text, cost, rest], mergeByLanguage(snippets));
 }
 
-function unseen(snippets: Snippet[], stack: string, { shownSnippets = new Set() }: AdviceOptions): Snippet[] {
-  return snippets.filter(({ code }) => {
-    const key = `${stack}\n${code}`;
-    return !shownSnippets.has(key) && shownSnippets.add(key);
-  });
+/** Returns true the first time that a report shows this content. */
+function claim(content: string, { shownAdvice }: AdviceOptions): boolean {
+  if (shownAdvice?.has(content)) return false;
+  shownAdvice?.add(content);
+  return true;
 }
 
 const mergeByLanguage = (snippets: Snippet[]): Snippet[] =>

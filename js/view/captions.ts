@@ -50,7 +50,7 @@ export function similarCaption({ similar, sameValues, attributes }: ChangeView):
   const isKnownEqual = sameValues && !attributes.some((row) => row.old?.placeholder || row.new?.placeholder);
   return isKnownEqual || attributes.length === 0
     ? `Same change in ${count}:`
-    : `Same cause in ${count} (values not shown):`;
+    : `Similar change in ${count} (values not shown):`;
 }
 
 export const dependentsCaption = ({ dependents }: ChangeView): string =>

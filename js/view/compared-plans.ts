@@ -92,7 +92,7 @@ function unconfirmedAlerts(losses: readonly Loss[]): PlanAlert[] {
 
 export function comparedPlansView(plans: ComparedPlans, { verbose }: ViewOptions = {}): PlanView {
   const isComparable = areComparable(plans);
-  const options = { verbose, qualified: true, shownSnippets: new Set<string>() };
+  const options = { verbose, qualified: true, shownAdvice: new Set<string>() };
   const categories = isComparable ? categoriesOf(plans).filter(([, { length }]) => length > 0) : [];
   return {
     kind: "plan",

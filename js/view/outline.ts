@@ -1,6 +1,7 @@
 // Groups and orders the resources of a plan without reading their findings.
 
 import { happensTo, hasAction, modifiesObject } from "../actions.js";
+import type { Because } from "../generated/types.js";
 import { isLost } from "../impact.js";
 import type { PlainPlan, Resource } from "../report.js";
 import { addressKey } from "../stacks.js";
@@ -32,8 +33,12 @@ export function outlineOf(resources: readonly Resource[]): Outline {
   const byCategory = groupBy(resources, categoryOf);
   const changes = byCategory.get("changes") ?? [];
   const ungrouped = new Set(changes.filter((resource) => !isLost(resource)).slice(MAX_GROUPED_UPDATES));
-  const cascades = cascadesOf(changes.filter((resource) => !ungrouped.has(resource)));
-  const groups = [...groupBy(cascades, similarityKey).values()];
+  const causesOf = sampledCauses(changes.filter(isLost));
+  const cascades = cascadesOf(
+    changes.filter((resource) => !ungrouped.has(resource)),
+    causesOf,
+  );
+  const groups = [...groupBy(cascades, (cascade) => similarityKey(cascade, causesOf(cascade.root))).values()];
   return {
     destructive: sortByDanger(groups.filter(([first]) => isDestructive(first))),
     updates: [
@@ -72,8 +77,28 @@ const OTHER_ORDER = ["forget", "import", "create", "no-op"];
 const otherRank = (resource: Resource): number =>
   resource.deferred === null ? OTHER_ORDER.indexOf(happensTo(resource).action) : -1;
 
+type CauseLookup = (resource: Resource) => readonly Because[];
+
+const SAMPLE_SIZE = 100;
+
+/**
+ * Reading `because` analyzes the resource. If many resources have the same type, action, forcing attributes and counts, and
+ * a sample of them has identical causes, the rest are grouped with the sample unread.
+ */
+function sampledCauses(resources: readonly Resource[]): CauseLookup {
+  const assumed = new Map<Resource, readonly Because[]>();
+  const buckets = groupBy(resources, ({ stack, type, happens, plain, causedBy, counts }) =>
+    JSON.stringify([stack, type, happens, plain.replaces, causedBy, counts.real, counts.unknown]),
+  );
+  for (const bucket of buckets.values()) {
+    const sample = new Set(bucket.slice(0, SAMPLE_SIZE).map(({ because }) => JSON.stringify(because)));
+    if (sample.size === 1) for (const resource of bucket) assumed.set(resource, bucket[0].because);
+  }
+  return (resource) => assumed.get(resource) ?? resource.because;
+}
+
 /** Returns the address of the resource that is the only cause of this change. */
-function soleCause({ because }: Resource): string | null {
+function soleCause(because: readonly Because[]): string | null {
   const source = because[0]?.of ?? null;
   return because.every(({ of, event }) => of === source && (event === null || event === "dependency"))
     ? source
@@ -81,15 +106,15 @@ function soleCause({ because }: Resource): string | null {
 }
 
 /** Stateful resources and members of a dependency cycle are never folded into another change. */
-function cascadesOf(changes: readonly Resource[]): Cascade[] {
+function cascadesOf(changes: readonly Resource[], causesOf: CauseLookup): Cascade[] {
   const all = changes.map((root): Cascade => ({ root, dependents: [] }));
   const roots = new Map(
     all
-      .filter(({ root }) => root.deposed === null && soleCause(root) === null)
+      .filter(({ root }) => root.deposed === null && soleCause(causesOf(root)) === null)
       .map((cascade) => [addressKey(cascade.root), cascade]),
   );
   return all.filter(({ root: resource }) => {
-    const cause = dataRisk(resource) === 0 ? soleCause(resource) : null;
+    const cause = dataRisk(resource) === 0 ? soleCause(causesOf(resource)) : null;
     const parent = cause === null ? undefined : roots.get(addressKey(resource, cause));
     parent?.dependents.push(resource);
     return parent === undefined;
@@ -98,9 +123,9 @@ function cascadesOf(changes: readonly Resource[]): Cascade[] {
 
 const isDestructive = ({ root, dependents }: Cascade): boolean => isLost(root) || dependents.some(isLost);
 
-function similarityKey(cascade: Cascade): string {
+function similarityKey(cascade: Cascade, because: readonly Because[]): string {
   const { root } = cascade;
-  const { stack, type, because, previousAddress } = root;
+  const { stack, type, previousAddress } = root;
   return (
     JSON.stringify([stack, type, happensTo(root), because, previousAddress, isDestructive(cascade)]) +
     impactKey(root)

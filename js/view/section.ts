@@ -22,7 +22,7 @@ export function sectionRows(
   { resources, drift, outputs }: Pick<PlainPlan, "resources" | "drift" | "outputs">,
   given: ChangeOptions,
 ): Omit<SectionView, "title" | "headline"> {
-  const options = { shownSnippets: new Set<string>(), ...given };
+  const options = { shownAdvice: new Set<string>(), ...given };
   const outline = outlineOf(resources);
   const [listed, secondary] = [limitOf("listed", options), limitOf("secondary", options)];
   const outputRows = truncate(outputs.filter(hasAction), listed, (output) => outputViews(output, options));

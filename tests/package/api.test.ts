@@ -314,10 +314,10 @@ describe("inputs", () => {
       { rules: { t: { a: "immutable" } } },
     );
     expect(resources.map((resource) => whyreplace.toText(resource).split("\n")[0])).toEqual([
-      "± `t.changed` will be replaced, because `a` changes.",
-      "+ `t.new` will be created.",
-      "- `t.gone` will be destroyed, because nothing in the code has this address any more.",
-      "  `t.same` stays as it is.",
+      "-/+ t.changed  (replace)",
+      "  + t.new  (create)",
+      "  - t.gone  (destroy)",
+      "    t.same  (no changes)",
     ]);
   });
 
@@ -327,7 +327,7 @@ describe("inputs", () => {
       return JSON.stringify({ version: 3, deployment: { resources: names.map(resource) } });
     };
     const [, made] = whyreplace.reviewExports(state("old"), state("old", "new")).resources;
-    expect(made && whyreplace.toText(made)).toBe("+ `t:m:T::new` was created.\n");
+    expect(made && whyreplace.toText(made)).toBe("  + t:m:T::new  (created)\n");
     const change = { actions: ["delete"], before: { force_destroy: true }, after: null };
     const bucket = { address: "aws_s3_bucket.a", type: "aws_s3_bucket", mode: "managed", change };
     const later = { ...bucket, change: { actions: ["update"], before: { a: 1 }, after: { a: 2 } } };
@@ -339,8 +339,8 @@ describe("inputs", () => {
     });
     expect(drift.map(({ atStake, fixes }) => [atStake, fixes])).toEqual([[null, []]]);
     expect([...drift, ...resources].map((resource) => whyreplace.toText(resource).split("\n")[0])).toEqual([
-      "- `aws_s3_bucket.a` left the state.",
-      "~ `aws_s3_bucket.a` is put off to a later run.",
+      "  - aws_s3_bucket.a  (removed from state)",
+      "  ~ aws_s3_bucket.a  (update, deferred)",
     ]);
   });
 
@@ -352,7 +352,7 @@ describe("inputs", () => {
         whyreplace.review({ steps: [{ op: "import", urn, oldState: state(2), newState: state(size) }] }),
       );
     expect(text(2)).not.toContain("will fail");
-    expect(text(3)).toContain("`t:m:T::r` will fail until the program says what there is. `size`: 2 → 3.");
+    expect(text(3)).toMatch(/will fail.*size = 2 -> 3/s);
   });
 
   test("of what cannot be read, plain text says why and no more", () => {

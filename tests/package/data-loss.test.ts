@@ -4,7 +4,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Ending, Stake } from "whyreplace";
-import { answer, holding } from "../../www/src/report/presenter.js";
+import { impactText } from "#package/view/impact.js";
+import { planView } from "#package/view/report.js";
+import { plainText } from "#package/view/rich-text.js";
 import { loadedPackage } from "../support/packed.js";
 import { type Planned, planOf, REPLACE } from "../support/plans.js";
 
@@ -31,57 +33,25 @@ const deletedWith = (type: string, settings: Settings): Planned => ({
 });
 
 const stakeOf = (plan: string): Stake | null | undefined => whyreplace.review(plan).resources[0]?.atStake;
-const opening = (...resources: Planned[]) =>
-  whyreplace.toMarkdown(whyreplace.review(planOf(resources))).split("\n")[0];
+const viewOf = (...resources: Planned[]) => planView(whyreplace.review(planOf(resources)));
+const destructiveOf = (...resources: Planned[]) => viewOf(...resources).sections[0]?.destructive.items ?? [];
 
 const DATABASE = { skip_final_snapshot: false, final_snapshot_identifier: null };
 
 describe("of Terraform", () => {
-  test.each<[resource: Planned, ending: Ending, told: string]>([
-    [
-      replacedWith("aws_db_instance", { ...DATABASE, skip_final_snapshot: true }),
-      "deleted",
-      "This deletes all data, users and settings. No copy is made.",
-    ],
-    [
-      replacedWith("aws_db_instance", { ...DATABASE, final_snapshot_identifier: "last-1" }),
-      "copy",
-      "A last snapshot is made: `last-1`.",
-    ],
-    [
-      replacedWith("aws_db_instance", DATABASE),
-      "refused",
-      "The apply will stop here: the last snapshot has no name.",
-    ],
-    [
-      replacedWith("aws_db_instance", { skip_final_snapshot: true, deletion_protection: true }),
-      "refused",
-      "The apply will stop here: it is protected.",
-    ],
-    [
-      replacedWith("aws_s3_bucket", { force_destroy: false }),
-      "refused-not-empty",
-      "The apply will stop here unless it is empty. Emptying it deletes all objects, old versions too.",
-    ],
-    [
-      deletedWith("aws_secretsmanager_secret", { recovery_window_in_days: 7 }),
-      "recoverable",
-      "It can be brought back for 7 days.",
-    ],
-    [
-      deletedWith("google_kms_crypto_key", { destroy_scheduled_duration: "86400s" }),
-      "recoverable",
-      "It can be brought back for 1 day; until then nothing can read what was encrypted with it.",
-    ],
-    [
-      deletedWith("aws_cloudwatch_log_group", { skip_destroy: true }),
-      "kept",
-      "It stays at the service: only the state forgets it.",
-    ],
-    [replacedWith("aws_lb", {}), "deleted", "This changes its DNS name or address."],
-  ])("%o", (resource, ending, told) => {
+  test.each<[resource: Planned, ending: Ending]>([
+    [replacedWith("aws_db_instance", { ...DATABASE, skip_final_snapshot: true }), "deleted"],
+    [replacedWith("aws_db_instance", { ...DATABASE, final_snapshot_identifier: "last-1" }), "copy"],
+    [replacedWith("aws_db_instance", DATABASE), "refused"],
+    [replacedWith("aws_db_instance", { skip_final_snapshot: true, deletion_protection: true }), "refused"],
+    [replacedWith("aws_s3_bucket", { force_destroy: false }), "refused-not-empty"],
+    [deletedWith("aws_secretsmanager_secret", { recovery_window_in_days: 7 }), "recoverable"],
+    [deletedWith("google_kms_crypto_key", { destroy_scheduled_duration: "86400s" }), "recoverable"],
+    [deletedWith("aws_cloudwatch_log_group", { skip_destroy: true }), "kept"],
+    [replacedWith("aws_lb", {}), "deleted"],
+  ])("$address", (resource, ending) => {
     expect(stakeOf(planOf([resource]))?.ending).toBe(ending);
-    expect(opening(resource)).toContain(`. ${told}`);
+    expect(plainText(impactText({ atStake: stakeOf(planOf([resource])) ?? null }))).toMatchSnapshot();
   });
 
   test.each<[why: string, resource: Planned, ending: Ending]>([
@@ -277,10 +247,11 @@ describe("in a plan with more", () => {
     address: `aws_dynamodb_table.${name}`,
   }));
 
-  test("what holds data comes first, and the rest is counted", () => {
-    expect(opening(...others, deletedWith("aws_s3_bucket", { force_destroy: true }))).toBe(
-      "`aws_s3_bucket.main` will be destroyed, and the plan does not say why. This deletes all objects, old versions too. No copy is made. 4 others will be destroyed and created again.",
-    );
+  test("stateful resources come first", () => {
+    expect(destructiveOf(...others, deletedWith("aws_s3_bucket", { force_destroy: true }))[0]).toMatchObject({
+      name: "aws_s3_bucket.main",
+      dataLoss: "yes",
+    });
   });
 
   test("what holds data is named, and not only what it follows", () => {
@@ -294,10 +265,12 @@ describe("in a plan with more", () => {
     const expressions = { of: { references: ["aws_subnet.main.id", "aws_subnet.main"] } };
     const resources = [{ address: follower.address, expressions }];
     const configuration = JSON.stringify({ root_module: { resources } });
-    const text = whyreplace.toMarkdown(whyreplace.review(planOf([subnet, follower], { configuration })));
-    expect(text).toMatch(
-      /^`aws_dynamodb_table\.main` .* `of` comes from `aws_subnet\.main`\. This deletes all rows\./,
-    );
+    const { sections } = planView(whyreplace.review(planOf([subnet, follower], { configuration })));
+    expect(sections[0]?.destructive.items[0]).toMatchObject({
+      name: follower.address,
+      dataLoss: "yes",
+      cause: expect.arrayContaining([{ code: subnet.address }]),
+    });
   });
 
   test("that a new object is the former one is a question where only their values are alike", () => {
@@ -306,29 +279,25 @@ describe("in a plan with more", () => {
       { address: "aws_db_instance.old", actions: ["delete"], before: settings },
       { address: "aws_db_instance.made", actions: ["create"], after: settings },
     ];
-    expect(opening(old, made)).toMatch(
-      /because it looks renamed to .* This is avoidable if it was renamed\./,
-    );
+    expect(destructiveOf(old, made)[0]?.assessment).toEqual(["Avoidable if this is a rename."]);
   });
 
-  test("the safe order is told in steps for few, and once for many", () => {
-    const markdown = (resources: Planned[]) => whyreplace.toMarkdown(whyreplace.review(planOf(resources)));
-    expect(markdown([replacedWith("aws_dynamodb_table", {})])).toContain(
-      "  - To replace without losing data: Export the table, or copy it under another name. ",
-    );
+  test("the steps that keep the data appear once for similar resources", () => {
     const many = tables.map((table, index) => ({ ...table, after: `{"size": ${index + 5}}` }));
-    expect(markdown(many).match(/To replace without losing data/g)).toHaveLength(1);
+    const advice = destructiveOf(...many).flatMap((change) => change.advice);
+    expect(advice.filter(({ label, repeated }) => label === "If intended" && !repeated)).toHaveLength(1);
   });
 });
 
-test.each<[type: string, told: boolean]>([
+test.each<[type: string, isStateless: boolean]>([
   ["terraform_data", true],
   ["aws_iam_role", true],
   ["kubernetes_manifest", false],
   ["store_db", false],
-])("what %s holds is known: %s", (type, isTold) => {
-  const told = "Nothing of this is known to hold data.";
-  expect(opening(replacedWith(type, {}))?.includes(told)).toBe(isTold);
+])("what %s holds is known: %s", (type, isStateless) => {
+  expect(viewOf(replacedWith(type, {})).summary.alerts.some(({ kind }) => kind === "stateless")).toBe(
+    isStateless,
+  );
 });
 
 describe("consumers of the impact", () => {
@@ -340,9 +309,9 @@ describe("consumers of the impact", () => {
   });
 
   test("the report names an unknown type", () => {
-    expect(opening(deletedWith("aws_future_store", {}))).toContain(
-      "unknown whether `aws_future_store` holds data",
-    );
+    expect(viewOf(deletedWith("aws_future_store", {})).summary.alerts).toMatchObject([
+      { kind: "possible-data-loss", details: [expect.arrayContaining([{ code: "aws_future_store" }])] },
+    ]);
   });
 
   test("the report mentions a deferred loss", () => {
@@ -354,18 +323,15 @@ describe("consumers of the impact", () => {
       dataLoss: "yes",
       unknownType: false,
     });
-    expect(whyreplace.toText(report)).toContain("1 with deferred data loss");
+    expect(planView(report).summary.alerts).toMatchObject([{ kind: "data-loss" }]);
   });
 
-  test("the page headline keeps a data loss among many updates", () => {
+  test("the summary keeps a data loss among many updates", () => {
     const others = Array.from({ length: 100 }, (_, index) => ({
       ...retention(1),
       address: `aws_route.r${index}`,
     }));
-    const shape = { resource: null, shown: 1, open: [] };
-    const { plan } = answer(holding(whyreplace.review(planOf([...others, retention(1)])), shape), shape, []);
-    expect(plan?.opening[0]).toContain("aws_cloudwatch_log_group.main");
-    expect(plan?.items.filter(({ isLost }) => isLost)).toHaveLength(1);
+    expect(viewOf(...others, retention(1)).summary.dataLoss.yes).toBe(1);
   });
 
   test("plan comparison lists an update that starts to lose data", () => {
@@ -377,7 +343,7 @@ describe("consumers of the impact", () => {
   test("a stored report without an impact is not called harmless", () => {
     const stored = JSON.parse(JSON.stringify(whyreplace.review(planOf([deletedWith("aws_route", {})]))));
     delete stored.resources[0].impact;
-    expect(whyreplace.toText(stored)).toContain("unknown whether `aws_route` holds data");
+    expect(whyreplace.toText(stored)).toContain("unknown whether aws_route is stateful");
   });
 });
 

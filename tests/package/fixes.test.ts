@@ -190,8 +190,8 @@ test("of resources that are alike, blocks and commands are copied apart", () => 
     ...gone(`${module}.db.a`),
     resource: { ...gone("").resource, type: '"db"', module_address: quoted(module) },
   };
-  const text = whyreplace.toMarkdown(whyreplace.review(planOf([gone("db.a"), inModule])));
-  const [, block, , command] = text.split("```");
+  const text = whyreplace.toMarkdown(whyreplace.review(planOf([gone("db.a"), inModule])), { verbose: true });
+  const [block, command] = text.split("```").filter((part) => /^(?:hcl\nremoved|shell)/.test(part));
   expect(block).toMatch(/^hcl\n[^$]*removed \{[^$]*\}\n *$/);
   expect(command).toMatch(/^shell\n *terraform state rm 'module\.m\["x"\]\.db\.a'\n *$/);
 });

@@ -6,6 +6,7 @@ import { visible } from "../../www/src/ui/visible.js";
 import { allCases } from "../support/cases.js";
 import { expectHarmless, HOSTILE } from "../support/harmless.js";
 import { loadedPackage } from "../support/packed.js";
+import { expectFitsLimits } from "../support/size-limit.js";
 
 const whyreplace = await loadedPackage();
 
@@ -26,10 +27,10 @@ describe("as Markdown", () => {
       remote: '{"a": 1, "b": 9, "c": "x|y"}',
       rules: { "*": { c: 'ignore-remote("by | the service")' } },
     });
-    expect(text).toContain("| Path | Old | New | Remote | Action | Diagnosis |\n");
+    expect(text).toContain("| Key | Old | New | Remote | Action | Diagnosis |\n");
     expect(text).toMatch(/\| `?a`? \| .*1.* \| .*2.* \| .*1.* \| update \| Changed \|/);
     expect(text).toMatch(
-      /\| .*missing \| missing \| .*string \| skip: `by \\\| the service` \| Ignored by rule \|/,
+      /\| \(not set\) \| \(not set\) \| .*string \| skip: `by \\\| the service` \| Ignored by rule \|/,
     );
   });
 
@@ -52,7 +53,7 @@ describe("as Markdown", () => {
     ["a creation", "null", '{"a": 1}', {}],
     ["a document that cannot be read", "{", "{}", {}],
   ])("the verdict of %s comes first", (_, old, now, options) => {
-    expect(markdown(old, now, options).split("\n###")[0]).toMatchSnapshot();
+    expect(markdown(old, now, options).split("\n|")[0]).toMatchSnapshot();
   });
 
   test("causes, a table with one row for a group, suggestions and counts", () => {
@@ -61,16 +62,12 @@ describe("as Markdown", () => {
   });
 
   test("what only the user can know is a question", () => {
-    expect(markdown("{}", '{"a": 1}', { oldIs: "state" })).toMatch(
-      /Only you can know: is it true that the service has this value already, .*\? If so: `a: write-only`\./,
-    );
+    expect(markdown("{}", '{"a": 1}', { oldIs: "state" })).toMatchSnapshot();
   });
 
   test("rules inside of a suggestion, and what it leaves", () => {
     const text = markdown('{"p": "{\\"q\\":[1,2],\\"r\\":1}"}', '{"p": "{\\"q\\": [1,3],\\"r\\":\\"1\\"}"}');
-    expect(text).toContain(
-      "If the value is parsed as JSON: `p: json`; with it `p.r: integer`; 1 real difference is left.",
-    );
+    expect(text).toMatchSnapshot();
   });
 
   test("what is settled says by what, and what has no row is counted", () => {
@@ -79,22 +76,19 @@ describe("as Markdown", () => {
       rules: { "*": { a: "integer" } },
     });
     expect(text).toContain('| `a` | `"1"` string | `1` number | Type mismatch |');
-    expect(text).toContain("Settled by `a: integer`.");
-    expect(text).toContain(
-      "- 1 counted as equal · 1 not managed by the program · 1 unchanged · 1 only spelled differently\n",
-    );
+    expect(text).toMatchSnapshot();
   });
 
   test("diagnostics have their places", () => {
-    expect(markdown('{"a": 1', "{}")).toContain("\n- error, old, line 1, column 8: expected");
+    expect(markdown('{"a": 1', "{}")).toContain("\n- Error (old, line 1, column 8): expected");
   });
 
-  test("numbers stay as they were written, and long values say what is missing", () => {
+  test("numbers stay as they were written, and long values keep the part that differs", () => {
     const long = "x".repeat(1000);
     expect(markdown('{"n": 9007199254740993}', '{"n": 9007199254740992}')).toContain(
       "| `n` | `9007199254740993` number | `9007199254740992` number | Changed |",
     );
-    expect(markdown(`{"n": "${long}"}`, `{"n": "😀${long}"}`)).toContain("x` … 842 more characters string");
+    expect(markdown(`{"n": "${long}"}`, `{"n": "😀${long}"}`)).toContain('| `"😀xxx');
   });
 
   test("what is masked stays masked, whatever was said of it", () => {
@@ -105,7 +99,7 @@ describe("as Markdown", () => {
     const [old = "", now = ""] = documents;
     const rules = { "*": { list: ["secret", "immutable"], "*": "immutable" } };
     const text = markdown(old, now, { rules });
-    expect(text).toContain("| `password` | masked string | masked string |");
+    expect(text).toContain("| `password` | (sensitive value) string | (sensitive value) string |");
     expect(text).not.toMatch(/hunter/);
     expect(markdown(old, now, { rules, reveal: ["password"] })).toContain('| `"hunter2"` string |');
   });
@@ -164,7 +158,6 @@ describe("hostile keys and values", () => {
 });
 
 describe("under a limit", () => {
-  const LIMITS = [0, 1, 5, 10, 20, 40, 80, 120, 200, 300, 500, 1000, 2000, 5000, 20_000, 59_999, 60_000];
   const wide = (value: (at: number) => unknown) =>
     JSON.stringify(Object.fromEntries(Array.from({ length: 1200 }, (_, at) => [`k${at}|\``, value(at)])));
   const documents: [name: string, old: string, now: string, options: Options][] = [
@@ -186,32 +179,7 @@ describe("under a limit", () => {
     "%s: never longer, cut at rows, and what is left out is counted",
     (_, old, now, options) => {
       const report = whyreplace.compare(old, now, options);
-      const whole = whyreplace.toMarkdown(report, 1e9);
-      const lines = new Set(whole.split("\n"));
-      const count = (text: string) =>
-        text.split("\n").filter((line) => /^(?:\| (?!Path|---)|- )/.test(line)).length;
-      const verdict = whole.split("\n###")[0] ?? "";
-      for (const limit of [...LIMITS, whole.length - 1, whole.length, whole.length + 1]) {
-        const text = whyreplace.toMarkdown(report, limit);
-        expect(text.length).toBeLessThanOrEqual(limit);
-        expectHarmless(text.replaceAll("_Cut._", ""));
-        if (limit >= whole.length) expect(text).toBe(whole);
-        if (limit > verdict.length + 30) expect(text.slice(0, verdict.length)).toBe(verdict);
-        const cut = text.split("\n").filter((line) => !lines.has(line));
-        // Where there is no room for the opening, the verdict stands alone.
-        expect(
-          cut.filter(
-            (line) =>
-              !/^(?:\*\*(?:possibly )?[A-Z][^*]+\*\*|_Left out: \d+ [a-z ]+\._|_Cut\._|…|)$/.test(line),
-          ),
-        ).toEqual([]);
-        const left = [...text.matchAll(/^_Left out: (\d+)/gm)].reduce(
-          (sum, [, rows]) => sum + Number(rows),
-          0,
-        );
-        if (left > 0) expect(count(text) + left).toBe(count(whole));
-        else if (limit < whole.length) expect(text.length).toBeLessThan(verdict.length + 25);
-      }
+      expectFitsLimits((limit) => whyreplace.toMarkdown(report, limit));
     },
   );
 

@@ -2,7 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import type { ComparedPlans, Fate, Obstacle } from "whyreplace";
-import { expectHarmless, HOSTILE, withoutMessages } from "../support/harmless.js";
+import { comparedPlansView } from "#package/view/compared-plans.js";
+import { expectHarmless, HOSTILE } from "../support/harmless.js";
 import { loadedPackage } from "../support/packed.js";
 import { type Planned, planOf, replaced, updated } from "../support/plans.js";
 
@@ -11,8 +12,8 @@ const { comparePlans, plansToMarkdown, review } = await loadedPackage();
 const compared = (old: string, now: string) => comparePlans(review(old), review(now));
 const markdown = (old: string, now: string) => plansToMarkdown(compared(old, now));
 
-/** The first line: what the new plan comes to beside the old one. */
-const opening = (old: string, now: string) => markdown(old, now).split("\n")[0];
+/** The comment without its collapsed details. */
+const overview = (old: string, now: string) => markdown(old, now).replace(/<details.*?<\/details>\n/gs, "");
 const fates = ({ losses }: ComparedPlans) =>
   losses.map(({ fate, old, new: now }) => [fate, (now ?? old)?.address]);
 
@@ -36,28 +37,10 @@ const now = (address: string) => ({ previous_address: JSON.stringify(address) })
 
 /** Plans of Terraform, each reduced from one that it made after such a change. */
 describe("what became of a loss", () => {
-  test.each<[name: string, old: Planned[], now: Planned[], fates: [Fate, string][], opening: string]>([
-    [
-      "it is gone",
-      [orders, same("db.a")],
-      [same("db.orders"), same("db.a")],
-      [["gone", "db.orders"]],
-      "The replace of `db.orders` is gone. Nothing new is destroyed.",
-    ],
-    [
-      "it is only updated",
-      [orders],
-      [updated("db.orders", '{"a": 1}', '{"a": 2}')],
-      [["gone", "db.orders"]],
-      "The replace of `db.orders` is gone: it will be updated in place. Nothing new is destroyed.",
-    ],
-    [
-      "it is still there",
-      [orders],
-      [orders],
-      [["same", "db.orders"]],
-      "Still: `db.orders` will be destroyed and created again, because `size` changes. Nothing new is destroyed.",
-    ],
+  test.each<[name: string, old: Planned[], now: Planned[], fates: [Fate, string][]]>([
+    ["it is gone", [orders, same("db.a")], [same("db.orders"), same("db.a")], [["gone", "db.orders"]]],
+    ["it is only updated", [orders], [updated("db.orders", '{"a": 1}', '{"a": 2}')], [["gone", "db.orders"]]],
+    ["it is still there", [orders], [orders], [["same", "db.orders"]]],
     [
       "another one came in its place",
       [orders, same("db.a")],
@@ -66,28 +49,19 @@ describe("what became of a loss", () => {
         ["gone", "db.orders"],
         ["new", "db.a"],
       ],
-      "New: `db.a` will be destroyed, because nothing in the code has this address any more. The replace of `db.orders` is gone.",
     ],
     [
       "a replace became a delete",
       [orders],
       [deleted("db.orders"), same("db.a")],
       [["now-deleted", "db.orders"]],
-      "No longer a replace, but a delete: `db.orders` will be destroyed, and the plan does not say why. Nothing new is destroyed.",
     ],
-    [
-      "a delete became a replace",
-      [deleted("db.orders")],
-      [orders],
-      [["now-replaced", "db.orders"]],
-      "No longer a delete, but a replace: `db.orders` will be destroyed and created again, because `size` changes. Nothing new is destroyed.",
-    ],
+    ["a delete became a replace", [deleted("db.orders")], [orders], [["now-replaced", "db.orders"]]],
     [
       "a `moved` block keeps it",
       [deleted("db.a"), created("db.b")],
       [same("db.b", now("db.a"))],
       [["gone", "db.b"]],
-      "The delete of `db.a` is gone: it is now `db.b`. Nothing new is destroyed.",
     ],
     [
       "a `moved` block keeps it, and another one has its address now",
@@ -96,36 +70,26 @@ describe("what became of a loss", () => {
         each.address === "db.b" ? { ...each, resource: now("db.a") } : each,
       ),
       [["gone", "db.b"]],
-      "The delete of `db.a` is gone: it is now `db.b` and will be updated in place. Nothing new is destroyed.",
     ],
     [
       "it moved in both plans, as did another one",
       [{ ...replaced("db.b", "size", "1", "2"), resource: now("db.a") }, same("db.c", now("db.b"))],
       [same("db.b", now("db.a")), same("db.c", now("db.b"))],
       [["gone", "db.b"]],
-      "The replace of `db.b` is gone. Nothing new is destroyed.",
     ],
     [
       "a `removed` block forgets it",
       [deleted("db.a")],
       [{ ...same("db.a"), actions: ["forget"], after: "null" }],
       [["gone", "db.a"]],
-      "The delete of `db.a` is gone: it will no longer be managed, and not deleted. Nothing new is destroyed.",
     ],
     [
       "it was taken out of the state, or `-target` leaves it out",
       [deleted("db.a"), same("db.b")],
       [same("db.b")],
       [["open", "db.a"]],
-      "No longer managed, or left out of the new plan: `db.a`. Nothing new is destroyed.",
     ],
-    [
-      "nobody knows the old object any more",
-      [orders],
-      [created("db.orders")],
-      [["open", "db.orders"]],
-      "No longer known, and created again: `db.orders`. Nothing new is destroyed.",
-    ],
+    ["nobody knows the old object any more", [orders], [created("db.orders")], [["open", "db.orders"]]],
     [
       "an object that a failed run left is another one than the living one",
       [orders, deleted("db.orders", { deposed: '"5f"' })],
@@ -134,35 +98,25 @@ describe("what became of a loss", () => {
         ["gone", "db.orders"],
         ["same", "db.orders"],
       ],
-      "Still: `db.orders (deposed 5f)` will be destroyed, because an earlier replacement did not finish. The replace of `db.orders` is gone. Nothing new is destroyed.",
     ],
     [
       "the old object is only forgotten now",
       [orders],
       [{ ...orders, actions: ["create", "forget"] }],
       [["gone", "db.orders"]],
-      "The replace of `db.orders` is gone: it will be created again, and the old one forgotten: it goes on to exist. Nothing new is destroyed.",
     ],
     [
       "what was to be created is imported now",
       [orders, created("db.a")],
       [same("db.orders"), { ...same("db.a"), change: { importing: '{"id": "a"}' } }],
       [["gone", "db.orders"]],
-      "The replace of `db.orders` is gone. Nothing new is destroyed.",
     ],
-    [
-      "there was none, and there is none",
-      [same("db.a")],
-      [same("db.a"), created("db.b")],
-      [],
-      "Neither plan destroys anything.",
-    ],
+    ["there was none, and there is none", [same("db.a")], [same("db.a"), created("db.b")], []],
     [
       "what was left alone is changed now",
       [orders, same("db.a")],
       [same("db.orders"), updated("db.a", '{"a": 1}', '{"a": 2}')],
       [["gone", "db.orders"]],
-      "The replace of `db.orders` is gone. Nothing new is destroyed. 1 resource changes that did not before.",
     ],
     [
       "those that are alike are told at once",
@@ -173,11 +127,10 @@ describe("what became of a loss", () => {
         ["gone", "db.users"],
         ["gone", "db.a"],
       ],
-      "The replaces of `db.orders` and `db.users` are gone. The delete of `db.a` is gone. Nothing new is destroyed.",
     ],
-  ])("%s", (_, old, next, expected, sentence) => {
+  ])("%s", (_, old, next, expected) => {
     expect(fates(compared(planOf(old), planOf(next)))).toEqual(expected);
-    expect(opening(planOf(old), planOf(next))).toBe(sentence);
+    expect(overview(planOf(old), planOf(next))).toMatchSnapshot();
   });
 });
 
@@ -186,68 +139,31 @@ test("what is put off to a later run is not safe", () => {
   const [kept, resource_change] = plan.resource_changes;
   const deferred_changes = [{ reason: "provider_config_unknown", resource_change }];
   const later = JSON.stringify({ ...plan, resource_changes: [kept], deferred_changes });
-  expect(opening(planOf([same("db.a"), orders]), later)).toBe(
-    "Put off to a later run: `db.orders`. Nothing new is destroyed.",
-  );
+  expect(overview(planOf([same("db.a"), orders]), later)).toMatchSnapshot();
 });
 
 describe("where the plans do not say it, nothing is called safe", () => {
   const errored = planOf([same("db.orders")]).replace("{", '{"errored": true, ');
   const pulumi = '{"changeSummary": {"same": 3}}';
-  test.each<[name: string, old: string, now: string, obstacle: Obstacle, opening: string]>([
-    [
-      "the new plan is none",
-      planOf([orders]),
-      "{}",
-      "refused",
-      "These plans cannot be compared: one of them cannot be read.",
-    ],
-    [
-      "the old plan is none",
-      "",
-      planOf([orders]),
-      "refused",
-      "These plans cannot be compared: one of them cannot be read.",
-    ],
-    [
-      "the new plan failed",
-      planOf([orders]),
-      errored,
-      "incomplete",
-      "A part of these plans is missing or cannot be read. The replace of `db.orders` is gone.",
-    ],
-    [
-      "the old plan failed",
-      errored,
-      planOf([same("db.orders")]),
-      "incomplete",
-      "A part of these plans is missing or cannot be read.",
-    ],
-    [
-      "two tools",
-      planOf([orders]),
-      pulumi,
-      "other-tool",
-      "These plans cannot be compared: they are of different tools.",
-    ],
-    [
-      "two stacks",
-      planOf([orders]),
-      planOf([same("net.a")]),
-      "other-stack",
-      "These plans cannot be compared: their resources or resource IDs differ. They belong to different stacks, or the first was applied.",
-    ],
+  test.each<[name: string, old: string, now: string, obstacle: Obstacle]>([
+    ["the new plan is none", planOf([orders]), "{}", "refused"],
+    ["the old plan is none", "", planOf([orders]), "refused"],
+    ["the new plan failed", planOf([orders]), errored, "incomplete"],
+    ["the old plan failed", errored, planOf([same("db.orders")]), "incomplete"],
+    ["two tools", planOf([orders]), pulumi, "other-tool"],
+    ["two stacks", planOf([orders]), planOf([same("net.a")]), "other-stack"],
     [
       "the old plan was applied in between",
       planOf([orders, created("db.a")]),
       planOf([same("db.orders"), same("db.a")]),
       "applied",
-      "Something was applied between these plans: what is gone here may be destroyed already. The replace of `db.orders` is gone.",
     ],
-  ])("%s", (_, old, next, obstacle, sentence) => {
+  ])("%s", (_, old, next, obstacle) => {
     const plans = compared(old, next);
     expect(plans.obstacle).toBe(obstacle);
-    expect(plansToMarkdown(plans).split("\n")[0]).toBe(sentence);
+    const { summary } = comparedPlansView(plans);
+    expect(summary.alerts).toMatchObject([{ kind: "obstacle", level: "danger" }]);
+    expect(summary.headline).not.toMatch(/0 new|resolved|None/);
     const isUnread = obstacle === "refused" || obstacle === "incomplete";
     expect(plans.diagnostics.some(({ severity }) => severity === "error")).toBe(isUnread);
   });
@@ -279,28 +195,20 @@ describe("previews of Pulumi leave out what stays as it is", () => {
     expect(compared(run, preview()).obstacle).toBe("applied");
   });
 
-  test.each<[name: string, now: string, opening: string]>([
-    ["a replace", preview(), "The replace of `b:Bucket::logs` is gone. Nothing new is destroyed."],
-    [
-      "a replace, and something else happens",
-      preview(step("update", "other")),
-      "The replace of `b:Bucket::logs` is gone. Nothing new is destroyed. 1 resource changes that did not before.",
-    ],
-    [
-      "in another stack that says nothing",
-      preview(step("update", "other", "production")),
-      "These plans cannot be compared: their resources or resource IDs differ. They belong to different stacks, or the first was applied.",
-    ],
-  ])("%s", (_, next, sentence) => {
-    expect(opening(preview(step("replace", "logs")), next)).toBe(sentence);
+  test.each<[name: string, now: string]>([
+    ["a replace", preview()],
+    ["a replace, and something else happens", preview(step("update", "other"))],
+    ["in another stack that says nothing", preview(step("update", "other", "production"))],
+  ])("%s", (_, next) => {
+    expect(overview(preview(step("replace", "logs")), next)).toMatchSnapshot();
   });
 
   test("an alias keeps what had another name", () => {
     const { newState } = step("update", "files");
     const aliased = { ...step("update", "logs"), urn: newState.urn, newState };
-    expect(opening(preview(step("delete", "logs"), step("create", "files")), preview(aliased))).toBe(
-      "The delete of `b:Bucket::logs` is gone: it is now `b:Bucket::files` and will be updated in place. Nothing new is destroyed.",
-    );
+    expect(
+      overview(preview(step("delete", "logs"), step("create", "files")), preview(aliased)),
+    ).toMatchSnapshot();
   });
 });
 
@@ -308,12 +216,11 @@ describe("many", () => {
   const all = (made: (at: number) => Planned) => Array.from({ length: 12 }, (_, at) => made(at));
   const gone = all((at) => deleted(`db.a[${at}]`));
 
-  test("moves are counted, and the first of them listed", () => {
+  test("moves are counted and listed", () => {
     const moved = all((at) => same(`db.b["${at}"]`, now(`db.a[${at}]`)));
-    const text = markdown(planOf(gone), planOf(moved));
-    expect(text.split("\n")[0]).toBe("All 12 losses are gone. Nothing new is destroyed.");
-    expect(text).toContain('\n### Gone\n\n- The delete of `db.a[0]` is gone: it is now `db.b["0"]`.\n');
-    expect(text).toContain("\n- 2 more like these.\n");
+    const { summary, resolved } = comparedPlansView(compared(planOf(gone), planOf(moved)));
+    expect(summary.headline).toBe("0 new, 12 resolved");
+    expect(resolved.items).toHaveLength(12);
   });
 
   test("several plans in one text have the same addresses, and each resource counts", () => {
@@ -331,26 +238,7 @@ test("each part has what differs in its resources", () => {
     planOf([orders, same("db.users"), same("db.a")]),
     planOf([orders, users, updated("db.a", '{"a": 1}', '{"a": 2}')]),
   );
-  expect(withoutMessages(text).split("\n").slice(1).join("\n")).toBe(`
-### New
-
-- \`db.users\`
-  - MESSAGE
-  - MESSAGE
-    CODE
-
-### Still
-
-- \`db.orders\`
-  - MESSAGE
-  - MESSAGE
-    CODE
-
-### Also new
-
-- \`db.a\` will be updated in place, because \`a\` changes.
-  - MESSAGE
-`);
+  expect(text).toMatchSnapshot();
 });
 
 test("plain data gives the same", () => {
@@ -377,6 +265,6 @@ test("what does not fit is counted", () => {
   const many = Array.from({ length: 200 }, (_, at) => replaced(`db.a${at}`, `size${at}`, "1", "2"));
   const text = plansToMarkdown(compared(planOf([same("db.a0")]), planOf(many)), 2000);
   expect(text.length).toBeLessThanOrEqual(2000);
-  expect(text).toMatch(/^New: 200 resources will be destroyed and created again\./);
-  expect(text).toMatch(/_Left out: \d+ resources\._/);
+  expect(text).toMatch(/^### .* 200 new$/m);
+  expect(text).toMatch(/^_Omitted .* \d+ table rows/m);
 });

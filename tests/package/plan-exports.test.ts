@@ -2,9 +2,11 @@
 
 import { describe, expect, test } from "vitest";
 import type { Finding, Group, Options, PlainPlan, Plan, Resource, Suggestion } from "whyreplace";
-import { expectHarmless, HOSTILE, withoutMessages } from "../support/harmless.js";
+import { planView } from "#package/view/report.js";
+import { expectHarmless, HOSTILE } from "../support/harmless.js";
 import { loadedPackage } from "../support/packed.js";
 import { type Planned, planOf, REPLACE, replaced, updated } from "../support/plans.js";
+import { expectFitsLimits } from "../support/size-limit.js";
 
 const whyreplace = await loadedPackage();
 
@@ -42,10 +44,9 @@ describe("as Markdown", () => {
   const markdown = (plan: string, options: Options = {}) =>
     whyreplace.toMarkdown(whyreplace.review(plan, options));
 
-  /** The first line: what the plan comes to. */
-  const opening = (plan: string, options: Options = {}) => markdown(plan, options).split("\n")[0];
+  const view = (plan: string, options: Options = {}) => planView(whyreplace.review(plan, options));
 
-  test("what happens and why, each resource, and what needs no words", () => {
+  test("a plan with every basic action", () => {
     const plan = planOf([
       { address: "db.same", actions: ["no-op"], before: '{"a": 1}', after: '{"a": 1}' },
       { address: "db.made", actions: ["create"], after: '{"a": 1}' },
@@ -53,29 +54,7 @@ describe("as Markdown", () => {
       replaced("db.main", "size", '"5"', "5"),
       { address: "db.gone", actions: ["delete"], before: '{"a": 1, "b": 2}' },
     ]);
-    // The core's sentences are its own to word.
-    const text = withoutMessages(markdown(plan));
-    expect(
-      text,
-    ).toBe(`\`db.main\` will be destroyed and created again, because \`size\` changes. \`db.gone\` will be destroyed, and the plan does not say why. The loss of \`db.main\` is avoidable: the values are equivalent; the other one is real. Also 1 update and 1 new.
-
-### What changes
-
-- \`db.main\`
-  - MESSAGE
-  - MESSAGE
-    CODE
-- \`db.gone\`
-  - MESSAGE
-    CODE
-- \`db.changed\` will be updated in place, because \`a\` changes.
-  - MESSAGE
-
-### Besides
-
-- 1 new: \`db.made\`.
-- 1 unchanged.
-`);
+    expect(markdown(plan)).toMatchSnapshot();
   });
 
   const many = (name: (at: number) => string, property: (at: number) => string) =>
@@ -92,51 +71,32 @@ describe("as Markdown", () => {
     change: { replace_paths: '[["size"]]', after_unknown: '{"size": true}' },
   };
 
-  test.each<[name: string, plan: string, expected: string]>([
+  test.each<[name: string, plan: string]>([
     [
-      "one cause in many resources is told once",
+      "one cause in many resources is explained once",
       many(
         (at) => `db.a[${at}]`,
         () => "size",
       ),
-      "`db.a[0]`, `db.a[1]`, `db.a[2]` and 2 more will be destroyed and created again, because `size` changes. All of this is avoidable: the values are equivalent.",
     ],
     [
-      "many causes are counted",
+      "different causes are listed separately",
       many(
         (at) => `db.a${at}`,
         (at) => `size${at}`,
       ),
-      "5 resources will be destroyed and created again. All of this is avoidable: the values are equivalent.",
     ],
-    [
-      "what follows is counted with its root",
-      planOf(CASCADE.resources, CASCADE),
-      "`net.a` will be destroyed and created again, because `size` changes. So will `net.b`, which depends on it. All of this is avoidable: the values are equivalent.",
-    ],
-    [
-      "an event has its own words",
-      planOf([tainted]),
-      "`db.a` will be created again, and then the old one destroyed, because a tainted object is always replaced.",
-    ],
-    [
-      "what replaces is destroyed, whatever the unknown value turns out to be",
-      planOf([open]),
-      "`db.a` will be destroyed and created again, because `size` changes.",
-    ],
+    ["what follows is counted with its root", planOf(CASCADE.resources, CASCADE)],
+    ["an event has its own words", planOf([tainted])],
+    ["what replaces is destroyed, whatever the unknown value turns out to be", planOf([open])],
     [
       "an update for what is unknown may be none",
       planOf([{ ...updated("db.a", '{"a": 1}', "{}"), change: { after_unknown: '{"a": true}' } }]),
-      "Nothing is destroyed. 1 update.",
     ],
-    [
-      "a read is no change",
-      planOf([{ address: "data.db.a", actions: ["read"], after: "{}" }]),
-      "Nothing changes.",
-    ],
-    ["nothing to do", planOf([{ ...updated("db.a", "{}", "{}"), actions: ["no-op"] }]), "Nothing changes."],
-  ])("%s", (_, plan, expected) => {
-    expect(opening(plan)).toBe(expected);
+    ["a read is no change", planOf([{ address: "data.db.a", actions: ["read"], after: "{}" }])],
+    ["nothing to do", planOf([{ ...updated("db.a", "{}", "{}"), actions: ["no-op"] }])],
+  ])("%s", (_, plan) => {
+    expect(whyreplace.toText(whyreplace.review(plan))).toMatchSnapshot();
   });
 
   const change = (address: string, more: Partial<Planned>): Planned => ({
@@ -155,15 +115,13 @@ describe("as Markdown", () => {
     configuration: JSON.stringify({ root_module: { resources } }),
   });
 
-  test.each<[name: string, plan: string, opening: string, told: string[]]>([
+  test.each<[name: string, plan: string]>([
     [
       "a deposed object beside the living one of its address",
       planOf([
         replaced("db.a", "size", "1", "2"),
         change("db.a", { actions: ["delete"], after: "null", resource: { deposed: '"5f"' } }),
       ]),
-      "`db.a` will be destroyed and created again, because `size` changes. `db.a (deposed 5f)` will be destroyed, because an earlier replacement did not finish.",
-      ["- `db.a`\n"],
     ],
     [
       "an update that replaces what depends on it",
@@ -171,8 +129,6 @@ describe("as Markdown", () => {
         [updated("db.a", '{"a": 1}', '{"a": 2}'), takes("db.b", REPLACE)],
         configured([{ address: "db.b", ...taking("db.a") }]),
       ),
-      "`db.a` will be updated in place, because `a` changes. `db.b`, which depends on it, will be destroyed and created again.",
-      ["- `db.a`\n"],
     ],
     [
       "a circle",
@@ -183,8 +139,6 @@ describe("as Markdown", () => {
           { address: "db.b", ...taking("db.a") },
         ]),
       ),
-      "`db.a` will be destroyed and created again, because `b` comes from `db.b`. `db.b` will be destroyed and created again, because `b` comes from `db.a`.",
-      ["- `db.a`\n", "- `db.b`\n"],
     ],
     [
       "a part that cannot be read may do anything",
@@ -192,18 +146,13 @@ describe("as Markdown", () => {
         change("db.a", { actions: ["delete"], resource: { address: "null" } }),
         { address: "db.b", actions: ["no-op"], before: "{}", after: "{}" },
       ]),
-      "A part of this plan is missing or cannot be read. In the rest nothing changes.",
-      ["### Notes\n"],
     ],
     [
       "an object that is replaced and not destroyed",
       planOf([change("db.a", { actions: ["create", "forget"], change: { replace_paths: '[["a"]]' } })]),
-      "Nothing is destroyed. 1 replaced, with the old one kept.",
-      ["the old one forgotten: it goes on to exist, because `a` changes.\n"],
     ],
-  ])("%s", (_, plan, first, told) => {
-    expect(opening(plan)).toBe(first);
-    for (const each of told) expect(markdown(plan)).toContain(each);
+  ])("%s", (_, plan) => {
+    expect(whyreplace.toText(whyreplace.review(plan))).toMatchSnapshot();
   });
 
   test("what is put off does not happen now", () => {
@@ -211,44 +160,41 @@ describe("as Markdown", () => {
       resource_changes: [object];
     };
     const deferred = [{ reason: "provider_config_unknown", resource_change: resource_changes[0] }];
-    const text = markdown(JSON.stringify({ ...plan, resource_changes: [], deferred_changes: deferred }));
-    expect(text.split("\n")[0]).toBe("Nothing is destroyed.");
-    expect(text).toContain("- 1 put off to a later run: `db.a`.\n");
+    const { summary } = view(JSON.stringify({ ...plan, resource_changes: [], deferred_changes: deferred }));
+    expect(summary.totals).toMatchObject([{ kind: "defer", count: 1 }]);
+    expect(summary.alerts.flatMap(({ resources }) => resources)).toEqual([0]);
   });
 
   test("a plan that failed is no plan to apply, whatever is in it", () => {
     const plan = planOf([replaced("db.a", "size", "1", "2")]).replace("{", '{"errored": true, ');
-    expect(opening(plan)).toMatch(/^Planning failed: nothing happens before .*: `db\.a` will be destroyed/);
+    expect(view(plan).summary.alerts[0]).toMatchObject({ kind: "failed", level: "danger" });
   });
 
   test("rules do not change what happens", () => {
     const plan = planOf([replaced("db.a", "size", '"5"', "5")]);
-    expect(opening(plan, { rules: { db: { size: "integer" } } })).toBe(opening(plan));
+    expect(view(plan, { rules: { db: { size: "integer" } } }).summary).toEqual(view(plan).summary);
   });
 
-  test("what somebody else changed is told where the plan leaves it as it is", () => {
+  test("drift is listed unless the plan reverts it", () => {
     const drift = [updated("db.b", '{"a": 1}', '{"a": 2}')];
-    const plan = planOf([], { drift });
-    expect(opening(plan)).toBe("Nothing is destroyed. It only updates the state.");
-    const told = "- `db.b` was changed outside. `a`: 1 → 2.\n";
-    expect(markdown(plan)).toContain(told);
-    expect(markdown(planOf([updated("db.a", '{"a": 1}', '{"a": 2}')], { drift }))).toContain(told);
-    expect(markdown(planOf([updated("db.b", '{"a": 2}', '{"a": 1}')], { drift }))).not.toContain(told);
+    const listed = (...resources: Planned[]) =>
+      view(planOf(resources, { drift })).sections[0]?.drift.items.map(({ name }) => name);
+    expect(listed()).toEqual(["db.b"]);
+    expect(listed(updated("db.a", '{"a": 1}', '{"a": 2}'))).toEqual(["db.b"]);
+    expect(listed(updated("db.b", '{"a": 2}', '{"a": 1}'))).toEqual([]);
   });
 
-  test("who goes with a resource has its line, and none of its own", () => {
-    const text = markdown(planOf(CASCADE.resources, CASCADE));
-    expect(text).toContain("  - Destroyed and created again because of it: `net.b`.\n");
-    expect(text).not.toContain("\n- `net.b`");
+  test("a dependent is listed under the root of its cascade", () => {
+    expect(view(planOf(CASCADE.resources, CASCADE)).sections[0]?.destructive.items).toMatchObject([
+      { name: "net.a", dependents: { items: [{ name: "net.b", action: "replace" }] } },
+    ]);
   });
 
   test("an address that was another one, and outputs", () => {
     const plan = planOf([tainted], {
       outputs: [{ address: "url", actions: ["update"], before: '"x"', after: '"y"' }],
     });
-    const text = markdown(plan);
-    expect(text).toContain("- `db.before` is now `db.a`.\n");
-    expect(text).toContain("### Outputs\n\n- `url` changes.\n");
+    expect(markdown(plan)).toMatchSnapshot();
   });
 
   test("what is masked stays masked", () => {
@@ -263,17 +209,8 @@ describe("as Markdown", () => {
       },
       updated("db.b", '{"password": "hunter2"}', '{"password": "hunter3"}'),
     ]);
-    expect(markdown(plan)).toContain("because `key` changes");
+    expect(markdown(plan)).toContain("key = (sensitive value)");
     expect(markdown(plan)).not.toMatch(/hunter/);
-  });
-
-  test("of a resource with many differences some are told, and the rest is counted", () => {
-    const wide = (value: number) =>
-      JSON.stringify(Object.fromEntries(Array.from({ length: 50 }, (_, at) => [`k${at}`, value + at])));
-    const text = markdown(planOf([updated("db.a", wide(100), wide(200))]));
-    expect(text.match(/^ {2}- /gm)).toHaveLength(11);
-    expect(text).toContain("  - 40 more differences.\n");
-    expect(opening(planOf([updated("db.a", wide(100), wide(200))]))).toBe("Nothing is destroyed. 1 update.");
   });
 
   test.each(HOSTILE)("%j breaks nothing", (text) => {
@@ -302,37 +239,22 @@ describe("as Markdown", () => {
 });
 
 describe("under a limit", () => {
-  const LIMITS = [0, 1, 50, 200, 500, 1000, 3000, 10_000, 60_000];
   const many = (count: number) =>
     planOf(
       // Each for a reason of its own, so that none is told with another.
       Array.from({ length: count }, (_, at) => replaced(`db.a["${at}|\`"]`, `size${at}`, `"${at}"`, `${at}`)),
     );
 
-  test.each([1, 3, 700])(
+  test.each([1, 3, 120])(
     "%d resources: never longer, whole blocks, and what is left out is counted",
     (count) => {
       const report = whyreplace.review(many(count));
-      const whole = whyreplace.toMarkdown(report, 1e9);
-      const lines = new Set(whole.split("\n"));
-      for (const limit of [...LIMITS, whole.length - 1, whole.length]) {
-        const text = whyreplace.toMarkdown(report, limit);
-        expect(text.length).toBeLessThanOrEqual(limit);
-        if (limit >= whole.length) expect(text).toBe(whole);
-        const added = text.split("\n").filter((line) => !lines.has(line));
-        expect(added.filter((line) => !/^(?:_Left out: \d+ [a-z ]+\._|_Cut\._|…|)$/.test(line))).toEqual([]);
-        const rows = text.match(/^- /gm)?.length ?? 0;
-        const left = [...text.matchAll(/^_Left out: (\d+)/gm)].reduce(
-          (sum, [, some]) => sum + Number(some),
-          0,
-        );
-        if (left > 0) expect(rows + left).toBe(count);
-      }
+      expectFitsLimits((limit) => whyreplace.toMarkdown(report, limit));
     },
   );
 
   test("by default it is what a comment may have", () => {
-    const text = whyreplace.toMarkdown(whyreplace.review(many(700)));
+    const text = whyreplace.toMarkdown(whyreplace.review(many(300)), { verbose: true });
     expect(text.length).toBeLessThanOrEqual(60_000);
     expect(text.length).toBeGreaterThan(55_000);
   });
@@ -405,9 +327,9 @@ describe("as rules", () => {
     const rules = whyreplace.toRules(report, suggestionsOf(report, ["certain"]));
     const settled = whyreplace.review(plan, { rules });
     expect(settled.resources.map(({ verdict }) => verdict.action)).toEqual(["no-op", "no-op"]);
-    expect(whyreplace.toMarkdown(settled)).toContain(
-      "  - Destroyed and created again because of it: `net.b`.\n",
-    );
+    expect(planView(settled).sections[0]?.destructive.items[0]?.dependents.items).toMatchObject([
+      { name: "net.b", action: "replace" },
+    ]);
   });
 
   test("one accepted suggestion stands for all that say the same", () => {

@@ -58,32 +58,35 @@ export const HOSTILE = [
 /** Reads Markdown as a reader does: lines, cells, code spans; what is outside of code spans must be plain words. */
 export function expectHarmless(markdown: string, columns = 4) {
   expect(markdown).not.toMatch(/[^\n\P{C}]|\p{Zl}|\p{Zp}|(?! )\p{Zs}|\p{Default_Ignorable_Code_Point}/u);
-  const outside = markdown.replace(CODE_BLOCK, "");
+  const outside = markdown.replace(MARKER, "").replace(CODE_BLOCK, "");
   expect(outside.split("\n").filter((line) => !isHarmless(line, columns))).toEqual([]);
 }
 
 /** A block of code, which holds whatever is in it as long as no line of that closes it. */
 const CODE_BLOCK = /^( *)(`{3,})[a-z]+\n(?:\1(?! *\2).*\n)*\1\2$/gm;
 
-/** The Markdown of a plan without the core's sentences, which are its own to word, and without code. */
-export const withoutMessages = (markdown: string) =>
-  markdown.replace(CODE_BLOCK, "$1CODE").replace(/^ {2}- .*$/gm, "  - MESSAGE");
-
 function isHarmless(line: string, columns: number): boolean {
-  if (!line.startsWith("|")) return HARMLESS.test(outsideOfCode(line).replace(LEAD_IN, ""));
+  if (STRUCTURE.test(line)) return true;
+  if (!line.startsWith("|")) return isPlain(outsideOfCode(line).replace(ALERT_LINE, "$1"));
   // Bars by both rules that there are: escaped by any backslash before them, or by an odd number.
   const bars = [/(?<!\\)\|/g, /(?<!(?<!\\)(?:\\\\)*\\)\|/g].map((bar) => line.match(bar)?.length);
   const cells = line.split(/(?<!\\)\|/).map((cell) => outsideOfCode(cell.replaceAll("\\|", "|")));
-  return bars.every((count) => count === columns + 1) && cells.every((cell) => HARMLESS.test(cell));
+  return bars.every((count) => count === columns + 1) && cells.every(isPlain);
 }
 
-/** The bold words that open a paragraph of the two-document verdict. Listed exactly, so that injected emphasis still fails. */
-const LEAD_IN =
-  /^\*\*(?:Verdict|Fix|No changes|The documents are identical|\d+ differences?|\d+ type mismatch(?:es)?(?:, \d+ other differences?)?)\.\*\*/;
+const MARKER = /^<!-- whyreplace(?::(?:[\w%.!~*'()]|-(?!-))+)? -->\n/;
 
-/** Our own signs, and words without anything inside. */
-const HARMLESS =
-  /^(?:\*\*[A-Za-z (,)-]+:?\*\*|#{3,4} |_Left out: \d+ [a-z ]+\._| {2}- |- |---|[ ·→…=();:,.?'"&]|[A-Za-z]+(?:[-'][A-Za-z]+)*|\b\d{1,6}(?:-bit)?)*$/;
+/** Whole lines of the comment's own markup. */
+const STRUCTURE =
+  /^(?:>|> \[!(?:CAUTION|WARNING)\]|<details(?: open)?><summary>[A-Za-z\d ]+<\/summary>|<\/details>|_Truncated\._|_Omitted to fit the size limit: [a-z\d, ]+\._)$/;
+
+const ALERT_LINE = /^> (?:\*\*(.*)\*\*$|- )/;
+
+/** The comment's own inline markup, plain words and short numbers. */
+const HARMLESS_TOKEN =
+  /\*\*[A-Za-z (,)-]{2,}:?\*\*|^#{3,4} |^- |---|[ ·→↳…=();:,.?'"&]|\b[A-Z][A-Za-z]{0,3}\d{1,2}\b|[A-Za-z]+(?:[-'][A-Za-z]+)*|\b\d{1,6}(?:-bit)?/g;
+
+const isPlain = (text: string): boolean => text.replace(HARMLESS_TOKEN, "") === "";
 
 /** A line with each code span as a blank, as CommonMark finds them. */
 function outsideOfCode(line: string): string {

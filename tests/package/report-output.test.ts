@@ -1,0 +1,118 @@
+// Snapshots of the terminal report and the pull request comment, and their agreement with the view that the page renders.
+
+import { readdirSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import type { PlainPlan } from "whyreplace";
+import { sumBy, totalOf } from "#package/view/collections.js";
+import { orderedResources } from "#package/view/outline.js";
+import { planView } from "#package/view/report.js";
+import { planSummary } from "#package/view/summary.js";
+import corpus from "../corpus-counts.json";
+import { isAvailable, readPlan } from "../support/corpus.js";
+import { expectHarmless } from "../support/harmless.js";
+import { loadedPackage } from "../support/packed.js";
+import { planOf, replaced, updated } from "../support/plans.js";
+
+const { review, toMarkdown, toText } = await loadedPackage();
+
+test.each([
+  "a-bucket-renamed",
+  "a-container-image",
+  "a-database-encryption",
+  "a-one-cause-many-replaces",
+  "b-drift-open-port",
+  "c-noise-beside-real-change",
+  "c-number-against-text",
+  "d-bucket-renamed-in-code",
+  "d-subnet-removed-from-middle",
+  "e-database-password",
+  "e-import-with-difference",
+  "e-outputs-only",
+  "e-refresh-only",
+])("snapshot of %s", async (name) => {
+  const report = review(readPlan(`terraform-aws/${name}.json`));
+  await expect(toText(report, 100)).toMatchFileSnapshot(`../snapshots/reports/${name}.txt`);
+  await expect(toMarkdown(report)).toMatchFileSnapshot(`../snapshots/reports/${name}.md`);
+});
+
+/** Reads the numbers back from rendered output. */
+function printedCounts(output: string) {
+  const headline = /^(?:### )?(?:Plan|Changes): (.*)$/m.exec(output)?.[1] ?? "";
+  const number = (pattern: RegExp, text: string) => Number(pattern.exec(text)?.[1] ?? 0);
+  return {
+    create: number(/(\d+) (?:to )?create/, headline),
+    update: number(/(\d+) (?:to )?update/, headline),
+    replace: number(/(\d+) (?:to )?replace/, headline),
+    delete: number(/(\d+) (?:to destroy|removed)/, headline),
+    yes: number(/^(?:> \*\*)?Data loss in (\d+)/m, output),
+    possible: number(/^(?:> \*\*)?Possible data loss in (\d+)/m, output),
+  };
+}
+
+function expectAgreement(report: PlainPlan) {
+  const { resources } = report;
+  const actions = resources.map(({ happens, verdict, deferred }) =>
+    deferred ? "defer" : (happens ?? verdict).action,
+  );
+  const values = [...actions, ...resources.map(({ impact }) => impact.dataLoss)];
+  const expected = Object.fromEntries(
+    Object.keys(printedCounts("")).map((key) => [key, values.filter((value) => value === key).length]),
+  );
+  const [summary, markdown] = [structuredClone(planSummary(report)), toMarkdown(report)];
+  expect(printedCounts(toText(report))).toEqual(expected);
+  expect(printedCounts(markdown)).toEqual(expected);
+  expect({ ...printedCounts(`Plan: ${summary.headline}`), ...summary.dataLoss }).toEqual(expected);
+  expect(markdown.length).toBeLessThanOrEqual(60_000);
+  expectHarmless(markdown);
+}
+
+function expectEveryChangeCounted(report: PlainPlan) {
+  const { sections } = structuredClone(planView(report));
+  const lists = sections.flatMap(({ destructive, updates, others }) => [destructive, updates, others]);
+  const rows = lists.flatMap(({ items }) => items);
+  const shown = sumBy(rows, ({ similar, dependents }) => 1 + totalOf(similar) + totalOf(dependents));
+  const changes = report.resources.filter(
+    ({ happens, verdict, deferred, previousAddress }) =>
+      deferred || previousAddress || !["no-op", "read"].includes((happens ?? verdict).action),
+  );
+  expect(shown + sumBy(lists, ({ omitted }) => omitted)).toBe(changes.length);
+  const order = orderedResources(report).map(({ id }) => id);
+  const ids = rows.map(({ id }) => id);
+  expect(order).toHaveLength(report.resources.length);
+  expect(order.filter((id) => ids.includes(id))).toEqual(ids);
+}
+
+describe("all outputs agree on totals, data loss and order", () => {
+  const applied = readdirSync("tests/corpus/terraform-aws").filter((name) => name.endsWith(".gz"));
+  const plans = [
+    ...applied.map((name) => `terraform-aws/${name.replace(/\.gz$/, "")}`),
+    ...Object.entries(corpus).flatMap(([file, { format }]) => (format === "refused" ? [] : file)),
+  ];
+
+  test.for(plans)("%s", (file, { skip }) => {
+    skip(!isAvailable(file), "the external corpus is absent");
+    const report = review(readPlan(file));
+    expectAgreement(report);
+    expectEveryChangeCounted(report);
+    report.dispose();
+  });
+
+  test("with more changes than a report shows", () => {
+    const changes = Array.from({ length: 210 }, (_, index) => [
+      replaced(`aws_route.r${index}`, `key${index}`, "1", "2"),
+      updated(`aws_route.u${index}`, '{"a": 0}', `{"a": ${index + 1}}`),
+      { address: `aws_route.c${index}`, actions: ["create"], after: "{}" },
+    ]).flat();
+    const retention = updated(
+      "aws_cloudwatch_log_group.app",
+      '{"retention_in_days": 365}',
+      '{"retention_in_days": 1}',
+    );
+    const report = review(
+      planOf([...changes, retention, replaced("aws_dynamodb_table.t", "name", '"a"', '"b"')]),
+    );
+    expect(planSummary(report).dataLoss.yes).toBe(2);
+    expectAgreement(report);
+    expectEveryChangeCounted(report);
+  });
+});
