@@ -68,6 +68,8 @@ export function causeText(resource: Resource): RichText {
   const events = resource.because.filter(({ event }) => event !== null);
   const isExplained = describe(events.filter(({ path }) => path === null)).length > 0;
   const text = describe(isExplained ? events : resource.because);
+  if (!isExplained && resource.because.some(({ probable }) => probable))
+    return rich`Probably because ${text}`;
   return text.length === 0 && isDestroyed(resource) && !isPast(resource) ? ["Not stated in the plan"] : text;
 }
 

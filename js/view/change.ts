@@ -42,7 +42,7 @@ export function groupView(group: CascadeGroup, sameValues: boolean, options: Cha
     cause: causeText(root),
     causeIsInDiff:
       root.because.length > 0 &&
-      root.because.every((cause) => isOwnAttribute(cause) && cause.by === "local") &&
+      root.because.every((cause) => isOwnAttribute(cause) && cause.by === "local" && !cause.probable) &&
       diff.attributes.some(
         ({ forcesReplacement }) => forcesReplacement || happensTo(root).action === "update",
       ),

@@ -13,7 +13,7 @@ export const bySeverity = (diagnostics: readonly Diagnostic[]): Diagnostic[] =>
 /** Returns the first few diagnostics of each code. */
 export function diagnosticRows(all: readonly Diagnostic[], options: ViewOptions): Truncated<Diagnostic> {
   const items = [...groupBy(bySeverity(all), ({ code }) => code).values()].flatMap((group) =>
-    group.slice(0, limitOf(group[0].severity === "error" ? "secondary" : "diagnostics", options)),
+    group.slice(0, limitOf(group[0].severity === "note" ? "diagnostics" : "secondary", options)),
   );
   return { items, omitted: all.length - items.length };
 }

@@ -9,13 +9,13 @@ const LIMITS = {
   listed: 200,
   /** Similar resources or dependents named under one change. */
   related: 20,
-  /** Drifted resources and provider traces. */
+  /** Drifted resources, provider traces, and errors or warnings with the same code. */
   secondary: 20,
   /** Modified attributes of a resource. Additions, removals and attributes that force replacement are always shown. */
   attributes: 30,
   /** Modified keys of two documents. */
   pairAttributes: 500,
-  /** Diagnostics with the same code. Errors are limited by `secondary`. */
+  /** Notes with the same code. */
   diagnostics: 3,
   /** Consecutive changed characters. */
   changedCharacters: 1_000,

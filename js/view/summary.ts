@@ -50,7 +50,9 @@ function incompleteAlert(report: PlainPlan): PlanAlert {
   const warning = "It may omit changes, including destructive ones.";
   if (diagnostics.some(({ code }) => code === "plan-incomplete"))
     return planAlert("failed", "danger", rich`${plan} failed or is truncated. ${warning}`);
-  return hasPlanErrors(report)
+  return diagnostics.some(
+    ({ document, severity, code }) => document === "plan" && severity === "error" && code !== "plan-fragment",
+  )
     ? planAlert("incomplete", "danger", rich`${plan} could not be read in full. ${warning}`)
     : planAlert("incomplete", "warning", rich`${plan} is partial. ${warning}`);
 }

@@ -197,9 +197,9 @@ describe("under a limit", () => {
         wide((at) => `${at}`),
         wide((at) => at),
       ),
-      4000,
+      10_000,
     );
-    expect(text.match(/^### .*/gm)).toEqual(["### Differences", "### What they are", "### Counts"]);
+    expect(text).toMatch(/^\| `.*^- `.*^_Omitted/ms);
   });
 });
 
