@@ -136,6 +136,8 @@ export {
   toFragment,
 } from "./share.js";
 export { replacementOrder } from "./text/verdict.js";
+export { reviewTemplates, type TemplateOptions } from "./tools/cloudformation/review.js";
+export { cloudFormationRules } from "./tools/cloudformation/rules.js";
 
 /**
  * Compares the old and new documents of one resource. Pass null for a resource that does not exist.

@@ -65,6 +65,7 @@ export type PlaceInPlan =
   | "stack"
   | "address"
   | "qualifiedAddress"
+  | "constructPath"
   | "previousAddress"
   | "deposed"
   | "deferred"

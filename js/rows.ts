@@ -43,6 +43,7 @@ type ChangeRow = [
   VerdictRow,
   CountsRow,
   ...ValuesOf<ResourceFields, ["updateBody", "causedBy", "previousAddress", "deposed", "deferred"]>,
+  string | null,
 ];
 type HappensRow = ValuesOf<Happens, ["action", "order", "certainty", "reasons"]>;
 type OutcomeRow = ValuesOf<Outcome, ["action", "atLeast", "certainty", "replaces"]>;
@@ -63,9 +64,9 @@ export function fieldsOf([
   change,
   stack,
 ]: ResourceRow): ResourceFields {
-  const [plain, verdict, counts, updateBody, causedBy, previousAddress, deposed, deferred] =
+  const [plain, verdict, counts, updateBody, causedBy, previousAddress, deposed, deferred, constructPath] =
     change ?? noChange(unchanged);
-  return {
+  const fields: ResourceFields = {
     id,
     stack,
     address,
@@ -80,12 +81,15 @@ export function fieldsOf([
     causedBy,
     updateBody,
   };
+  if (constructPath !== null) fields.constructPath = constructPath;
+  return fields;
 }
 
 const noChange = (unchanged: number): ChangeRow => [
   ["no-op", "no-op", "definite", []],
   ["no-op", "no-op", "definite", [], false, false, [], [], false],
   [0, 0, 0, 0, 0, 0, unchanged, 0],
+  null,
   null,
   null,
   null,

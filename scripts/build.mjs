@@ -64,7 +64,8 @@ export function buildTypeScript() {
   placeTypes();
   for (const script of ["import", "require", "node-bundle", "command"])
     vite("package.config.ts", "--mode", script);
-  copyFileSync(join(scriptsFolder, "generated", "catalogue.js"), join(packageFolder, "catalogue.js"));
+  for (const name of ["catalogue.js", "cloudformation-schemas.js"])
+    copyFileSync(join(scriptsFolder, "generated", name), join(packageFolder, name));
   placeElement();
 }
 
@@ -140,7 +141,11 @@ function packedModule() {
 function placeTypes() {
   const folder = join(packageFolder, "types");
   runTool("typescript", "tsc", ["--project", join(root, "js", "tsconfig.types.json")]);
-  const entries = ["index.d.ts", join("generated", "catalogue.d.ts")].map((name) => join(folder, name));
+  const entries = [
+    "index.d.ts",
+    join("generated", "catalogue.d.ts"),
+    join("generated", "cloudformation-schemas.d.ts"),
+  ].map((name) => join(folder, name));
   const tsc = toolPath("typescript", "tsc");
   const used = output(process.execPath, [tsc, "--listFilesOnly", "--ignoreConfig", ...entries]).split("\n");
   for (const name of readdirSync(folder, { recursive: true })) {

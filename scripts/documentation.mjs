@@ -15,6 +15,7 @@ export const PAGES = {
   "rules.md": "Rules",
   "installation.md": "Installation",
   "command-line.md": "Command line",
+  "cloudformation.md": "CloudFormation and the CDK",
   "pipeline.md": "In a pipeline",
   "javascript.md": "JavaScript",
   "element.md": "In your own page",

@@ -16,13 +16,14 @@ const BUNDLED = ["diff", "lit", "lit-element", "lit-html", "@lit/reactive-elemen
 const LICENCES = {
   "Apache-2.0": "Apache License",
   MIT: "Permission is hereby granted, free of charge, to any",
+  "MIT-0": "MIT No Attribution",
   "BSD-3-Clause": "Neither the name of the copyright holder",
   "Unicode-3.0": "UNICODE LICENSE V3",
 };
 
 /** Each with its name, version, licence, address (a purl), and the folder where its licence is. */
 export function shippedComponents() {
-  return [...crates(), ...npmPackages()];
+  return [...crates(), ...npmPackages(), ...schemaSources()];
 }
 
 /** Who made what, under which licence, and the text of each licence once. */
@@ -110,6 +111,19 @@ function npmPackages() {
       folder,
     };
   });
+}
+
+/** The packages that the CloudFormation schema table is derived from. */
+function schemaSources() {
+  const folder = join(root, "data", "cloudformation");
+  const sources = Object.values(JSON.parse(readFileSync(join(folder, "sources.json"), "utf8")));
+  return sources.map(({ name, version, license, ecosystem }) => ({
+    name,
+    version,
+    licence: license,
+    purl: `pkg:${ecosystem}/${name.replace("@", "%40")}@${version}`,
+    folder,
+  }));
 }
 
 function cargo(command, ...args) {

@@ -13,6 +13,7 @@ use crate::schema::{
     Group, Impact, Input, Options, PropertyDiff, ProviderCall, ReallyChanges, Report, Resource, Stake,
     SuggestedOutcomes, UnlistedKeys, UnlistedKind, ValueChange,
 };
+use crate::tools::cloudformation::stack::{self, TemplateContext};
 use crate::{diagnostics, formats, syntax};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, LineIndex, ParseFailure, Source};
@@ -106,6 +107,37 @@ impl Comparison {
     ) -> Comparison {
         let read = |(name, bytes)| (name, formats::read_stack(bytes, limits(options.limits)));
         Comparison::of_stacks(inputs.into_iter().map(read).collect(), rules, options)
+    }
+
+    /// Predicts a stack update from an old and a new `CloudFormation` template. `schemas` is the table of create-only properties.
+    pub fn review_templates(
+        templates: [Vec<u8>; 2],
+        context: TemplateContext,
+        schemas: &str,
+        rules: Option<Vec<u8>>,
+        options: Options,
+    ) -> Comparison {
+        match stack::read(templates, context, schemas, limits(options.limits)) {
+            Ok(plan) => Comparison::of_plan(ReviewedPlan::new(Rc::new(plan), rules, options)),
+            Err((failure, input)) => Comparison::refused(&[(Some(failure), input)], rules, None),
+        }
+    }
+
+    /// Predicts the updates of several named stacks as one report.
+    pub fn review_template_stacks(
+        stacks: impl Iterator<Item = (String, ([Vec<u8>; 2], TemplateContext))>,
+        schemas: &str,
+        rules: Option<&[u8]>,
+        options: &Options,
+    ) -> Comparison {
+        let read = |(name, (templates, context))| {
+            (
+                name,
+                stack::read(templates, context, schemas, limits(options.limits))
+                    .map_err(|(failure, _)| failure),
+            )
+        };
+        Comparison::of_stacks(stacks.map(read).collect(), rules, options)
     }
 
     /// Decides about the same documents again, with other rules and options, without reading them again.

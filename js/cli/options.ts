@@ -42,10 +42,22 @@ export const PAIR_OPTIONS = {
   "provider-diff": single("FILE", "A Pulumi provider's Diff response"),
   "update-outputs": single("FILE", "The outputs that its Update returned"),
   "ignore-changes": repeated("PATH", "A path in Pulumi's ignoreChanges"),
+  "aws-rules": flag("Use AWS's create-only properties for --type"),
   olds: single(OLD_IS.join("|"), "Deprecated alias of --old-is"),
 };
 
-export const OPTIONS = { ...INPUT_OPTIONS, ...OUTPUT_OPTIONS, ...GATE_OPTIONS, ...PAIR_OPTIONS };
+export const TEMPLATE_OPTIONS = {
+  parameter: repeated("NAME=VALUE", "A parameter's old and new value"),
+  "old-parameter": repeated("NAME=VALUE", "Its deployed value, if different"),
+};
+
+export const OPTIONS = {
+  ...INPUT_OPTIONS,
+  ...OUTPUT_OPTIONS,
+  ...GATE_OPTIONS,
+  ...PAIR_OPTIONS,
+  ...TEMPLATE_OPTIONS,
+};
 
 const row = (term: string, description: string): string => `  ${term.padEnd(26)}  ${description}`;
 
@@ -87,6 +99,9 @@ ${conditions.join("\n")}
 
 Comparing one resource:
 ${optionRows(PAIR_OPTIONS)}
+
+Comparing two CloudFormation templates or cdk.out directories:
+${optionRows(TEMPLATE_OPTIONS)}
 
 Environment:
 ${row("NO_COLOR", "Disable color")}

@@ -7,11 +7,12 @@ import type { PlanOptions } from "../options.js";
 import type { Report } from "../report.js";
 import { joined } from "../text/strings.js";
 import { readPlan } from "./binary-plan.js";
+import { assemblyReport, templateReport, withAwsRules } from "./cloudformation.js";
 import { readInput } from "./documents.js";
 import { UserError } from "./exit.js";
 import type { Request } from "./request.js";
 import type { CombinedRules } from "./rule-files.js";
-import { stackFiles } from "./stack-files.js";
+import { isDirectory, stackFiles } from "./stack-files.js";
 
 /** With two plans, the comparison is printed and the new plan is gated, unless the old one is unreadable. */
 export interface Reports {
@@ -20,10 +21,14 @@ export interface Reports {
 }
 
 export async function reportsOf(
-  { documents, pair, extra, terraformBin }: Request,
+  { documents, pair, extra, terraformBin, awsRules, parameters }: Request,
   { text }: CombinedRules,
 ): Promise<Reports> {
-  const rules = text === undefined ? {} : { rules: text };
+  const rules = awsRules
+    ? { rules: withAwsRules(text, pair.type) }
+    : text === undefined
+      ? {}
+      : { rules: text };
   const load = (file: string) => readPlan(file, terraformBin);
   if ("stacks" in documents) {
     const inputs: StackInput[] = [];
@@ -31,14 +36,24 @@ export async function reportsOf(
     return alone(reviewStacks(inputs, rules));
   }
   if ("plan" in documents) return alone(review(await load(documents.plan), rules));
+  const ofMany = (what: string, reports: Reports): Reports => {
+    const foreign = Object.keys({ ...pair, ...extra }).map(optionName);
+    if (foreign.length === 0) return reports;
+    throw new UserError(`${joined(foreign)} cannot be used with two ${what}.`);
+  };
+  if (isDirectory(documents.old))
+    return ofMany(
+      "directories",
+      alone(await assemblyReport(documents.old, documents.now, parameters, rules)),
+    );
   const [old, now] = [await load(documents.old), await load(documents.now)];
+  const prediction = templateReport(old, now, parameters, rules);
+  if (prediction !== undefined) return ofMany("templates", alone(prediction));
   const read = Object.entries(extra).map(async ([option, file]) => [option, await readInput(file)] as const);
   const options = { ...pair, ...Object.fromEntries(await Promise.all(read)) };
   const many = reportsOfMany(old, now, rules);
   if (many === undefined) return alone(compare(old, now, { ...options, ...rules }));
-  const foreign = Object.keys(options).map(optionName);
-  if (foreign.length === 0) return many.reports;
-  throw new UserError(`${joined(foreign)} cannot be used with two ${many.what}.`);
+  return ofMany(many.what, many.reports);
 }
 
 /** Returns the flag for an option of `compare`. */

@@ -2,9 +2,11 @@
 
 import { parseArgs } from "node:util";
 import type { Options } from "../options.js";
+import { isAssembly } from "./cloud-assembly.js";
+import type { ParameterFlags } from "./cloudformation.js";
 import { UserError } from "./exit.js";
 import { FAIL_ON, type FailOn, type Gate } from "./gate.js";
-import { DIALECTS, OLD_IS, OPTIONS, PAIR_OPTIONS } from "./options.js";
+import { DIALECTS, OLD_IS, OPTIONS, PAIR_OPTIONS, TEMPLATE_OPTIONS } from "./options.js";
 import { isDirectory } from "./stack-files.js";
 
 /** Input paths; `-` is standard input. */
@@ -18,6 +20,8 @@ export interface Request {
   noColor: boolean;
   terraformBin: string | undefined;
   rules: readonly string[];
+  awsRules: boolean;
+  parameters: ParameterFlags;
   gate: Gate;
   /** Options of `compare`. */
   pair: Pick<Options, "type" | "oldIs" | "dialect" | "ignoreChanges">;
@@ -32,7 +36,7 @@ export function parseRequest(args: readonly string[], isPiped: boolean): Request
   if (flags.help) return "help";
   if (flags.version) return "version";
   const documents = parseDocuments(positionals, flags, isPiped);
-  const pairOption = Object.keys(PAIR_OPTIONS).find((name) => name in flags);
+  const pairOption = Object.keys({ ...PAIR_OPTIONS, ...TEMPLATE_OPTIONS }).find((name) => name in flags);
   if (pairOption && !("old" in documents)) throw usage(`--${pairOption} requires OLD and NEW`);
   if (flags.json && flags.markdown) throw usage("--json cannot be used with --markdown");
   if (flags.title !== undefined && !flags.markdown) throw usage("--title requires --markdown");
@@ -52,6 +56,8 @@ export function parseRequest(args: readonly string[], isPiped: boolean): Request
     noColor: flags["no-color"] === true,
     terraformBin: notEmpty("terraform-bin", flags["terraform-bin"]),
     rules,
+    awsRules: flags["aws-rules"] === true,
+    parameters: [flags["old-parameter"] ?? [], flags.parameter ?? []],
     gate: parseGate(flags),
     pair: parsePairOptions(flags),
     extra,
@@ -74,7 +80,8 @@ function parseDocuments(paths: readonly string[], { stacks }: Flags, isPiped: bo
     if (!isPiped) throw usage("no input. Pass a plan, or OLD and NEW");
     return { plan: "-" };
   }
-  if (stacks || paths.length > 2 || paths.some(isDirectory)) return { stacks: paths };
+  const areAssemblies = paths.length === 2 && paths.every(isAssembly);
+  if (stacks || paths.length > 2 || (paths.some(isDirectory) && !areAssemblies)) return { stacks: paths };
   return second === undefined ? { plan: first } : { old: first, now: second };
 }
 
@@ -88,7 +95,7 @@ function parseGate(flags: Flags): Gate {
       .map((value) => oneOf("fail-on", value, Object.keys(FAIL_ON) as FailOn[])),
     only: only.map((pattern) => notEmpty("only", pattern)),
     allow,
-    knowsCosts: flags.rules !== undefined || flags["provider-diff"] !== undefined,
+    knowsCosts: flags.rules !== undefined || "aws-rules" in flags || flags["provider-diff"] !== undefined,
   };
 }
 

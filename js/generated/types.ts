@@ -18,7 +18,7 @@ export type Certainty = "past" | "definite" | "possible";
 /**
  * What the input was read as.
  */
-export type Format = "pair" | "pairs" | "mixed" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "terraform-state" | "pulumi-grpc-log" | "terraform-plan" | "terraform-text" | "terraform-stream" | "pulumi-text" | "databricks-plan" | "diff-log" | "refused";
+export type Format = "pair" | "pairs" | "mixed" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "terraform-state" | "pulumi-grpc-log" | "terraform-plan" | "terraform-text" | "terraform-stream" | "pulumi-text" | "databricks-plan" | "cloudformation-change-set" | "cloudformation-templates" | "diff-log" | "refused";
 
 /**
  * One state with its own address space. Renames, drift and cascades never cross stacks.
@@ -241,6 +241,10 @@ stack: string,
  */
 address: string, 
 /**
+ * The path of the construct that declares a changed resource, if the input records it.
+ */
+constructPath?: string, 
+/**
  * The resource type. For a pair of documents, the `type` option.
  */
 type: string, 
@@ -375,7 +379,7 @@ probable?: boolean, };
 /**
  * A cause of an action other than a changed property.
  */
-export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "count-index" | "each-key" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "other-name" | "unreturned" | "value-hidden" | "reformatted" | "read-late" | "shifted";
+export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "condition" | "type-change" | "count-index" | "each-key" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "other-name" | "unreturned" | "value-hidden" | "reformatted" | "read-late" | "shifted";
 
 /**
  * A fix that the user can apply to a planned change.

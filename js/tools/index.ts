@@ -25,6 +25,8 @@ export const FORMAT = {
   "terraform-state": "Terraform state",
   "pulumi-grpc-log": "Pulumi provider log",
   "databricks-plan": "Databricks plan",
+  "cloudformation-change-set": "CloudFormation change set",
+  "cloudformation-templates": "CloudFormation templates",
   "diff-log": "log of differences",
   pairs: "list of pairs",
   mixed: "plans in several formats",

@@ -230,6 +230,12 @@ codes! {
     PlanSeveral "plan-several" Note;
     /// Nothing of what changes would be sent.
     UpdateSendsNothing "update-sends-nothing" Warning;
+    /// The tool or the service is expected to reject the change.
+    DeploymentFails "deployment-fails" Warning;
+    /// The change may fail, or may do more harm than its action shows.
+    DeploymentRisk "deployment-risk" Warning;
+    /// A prediction depends on something that the input lacks.
+    PredictionLimit "prediction-limit" Note;
     /// A text that is no rule file of any tool that can be read.
     RuleFileUnknown "rule-file-unknown" Error;
     /// A key of a rule file that is not known.

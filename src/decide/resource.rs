@@ -237,6 +237,7 @@ impl ResourceDecision {
     pub fn resource(&self, documents: &Documents) -> Resource {
         Resource {
             id: 0,
+            construct_path: None,
             stack: String::new(),
             address: String::new(),
             r#type: self.options.r#type.clone().unwrap_or_default(),

@@ -32,7 +32,9 @@ pub struct StateSecret {
 }
 
 pub fn may_have_state_secrets(document: &Document) -> bool {
-    [MARK, SECRET_KIND].iter().any(|mark| json::find(document.bytes(document.root()), mark).is_some())
+    [MARK, SECRET_KIND, b"NoEcho"]
+        .iter()
+        .any(|mark| json::find(document.bytes(document.root()), mark).is_some())
 }
 
 pub fn state_secrets(document: &Document) -> Vec<StateSecret> {
@@ -65,6 +67,7 @@ impl SecretSearch<'_> {
             }
             self.add_sensitive_attributes(node);
             self.add_kubernetes_secrets(node);
+            self.add_no_echo_default(node);
             for member in document.members(node) {
                 self.within(Step::Key(document.text(member.key)), |search| search.visit(member.value));
             }
@@ -116,6 +119,16 @@ impl SecretSearch<'_> {
         // Providers may keep anything in their private data.
         if let Some(private) = document.member(instance, "private") {
             self.add(&["private"], private);
+        }
+    }
+
+    /// Reads a `CloudFormation` parameter: `{"NoEcho": true, "Default": "..."}`.
+    fn add_no_echo_default(&mut self, parameter: NodeId) {
+        let document = self.document;
+        if document.member(parameter, "NoEcho").is_some_and(|flag| !document.raw(flag).contains("false"))
+            && let Some(default) = document.member(parameter, "Default")
+        {
+            self.add(&["Default"], default);
         }
     }
 

@@ -121,5 +121,6 @@ fn is_same_name(key: &str, name: &str) -> bool {
         let stem = ["ies", "s", "y"].iter().find_map(|suffix| text.strip_suffix(suffix)).unwrap_or(text);
         stem.bytes().filter(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase())
     }
-    key.as_bytes().first() == name.as_bytes().first() && letters(key).eq(letters(name))
+    key.bytes().next().map(|byte| byte.to_ascii_lowercase()) == name.bytes().next()
+        && letters(key).eq(letters(name))
 }

@@ -43,6 +43,11 @@ pub fn assess(plan: &ReviewedPlan, id: u32) -> Option<(Impact, Option<Stake>)> {
     match change.old_object {
         OldObject::Survives => return Some((Impact::default(), Some(category?.stake(Ending::Kept)))),
         OldObject::Absent => return Some((Impact { destruction, ..Impact::default() }, None)),
+        OldObject::Snapshot => {
+            let note = Some("A final snapshot is taken");
+            let stake = category.map(|category| Stake { note, ..category.stake(Ending::Copy) });
+            return Some((Impact { destruction, ..Impact::default() }, stake));
+        }
         OldObject::Managed => {}
     }
     let reuses_name = |property: &str| {

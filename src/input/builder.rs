@@ -26,6 +26,8 @@ pub struct PlanBuilder<'s> {
     mark: Span,
     /// An empty object, for formats that omit them.
     pub empty: Span,
+    /// JSON that a reader produced. It follows the sentinels in the finished source.
+    appended: String,
     /// Where damaged documents end.
     pub cuts: Vec<u32>,
     pub stacks: IndexMap<String, Stack>,
@@ -43,6 +45,7 @@ impl<'s> PlanBuilder<'s> {
             limits,
             mark,
             empty: empty_behind(mark),
+            appended: String::new(),
             cuts: Vec::new(),
             stacks: IndexMap::new(),
             changes: Vec::new(),
@@ -57,24 +60,29 @@ impl<'s> PlanBuilder<'s> {
         if self.stacks.is_empty() {
             self.stack(DEFAULT_STACK.to_owned(), tool);
         }
-        let PlanBuilder { source, mark, stacks, changes, secrets, marked, problems, is_past, .. } = self;
+        let source = self.finished_source();
+        let PlanBuilder { mark, stacks, changes, secrets, marked, problems, is_past, .. } = self;
         let stacks = stacks.into_values().collect();
         let span = Span { start: 0, end: source.text().len() as u32 };
         let segments = vec![Segment { span, status: SegmentStatus::Read }];
         let sides = ComparedSides::Planned;
-        Plan {
-            source: source.clone(),
-            mark,
-            format,
-            stacks,
-            changes,
-            secrets,
-            marked,
-            segments,
-            problems,
-            is_past,
-            sides,
+        Plan { source, mark, format, stacks, changes, secrets, marked, segments, problems, is_past, sides }
+    }
+
+    /// Adds a value that the input does not contain as JSON. Its span is readable only in the finished plan.
+    pub fn append(&mut self, json: &str) -> Span {
+        let start = self.empty.end + self.appended.len() as u32;
+        self.appended.extend([json, "\n"]);
+        Span { start, end: start + json.len() as u32 }
+    }
+
+    fn finished_source(&self) -> Source {
+        if self.appended.is_empty() {
+            return self.source.clone();
         }
+        let text = self.source.text();
+        let tail = self.source.slice(Span { start: text.len() as u32, end: self.empty.end });
+        Source::with_tail(text.to_owned(), &[tail, &self.appended]).0
     }
 
     /// Returns the index of the stack with this name, adding it if necessary.

@@ -61,7 +61,10 @@ pub fn fold_type(name: &str) -> String {
 
 /// For `aws:s3/bucket:Bucket`, returns `aws:s3:Bucket`, `aws_s3bucket` and whether the package is native.
 fn parse_token(naming: &TokenNaming, token: &str) -> Option<(String, String, bool)> {
-    let [package, module, name] = token.split(':').collect::<Vec<_>>()[..] else { return None };
+    let [package, module, name] = token.split(':').filter(|part| !part.is_empty()).collect::<Vec<_>>()[..]
+    else {
+        return None;
+    };
     let module = module.split('/').next()?;
     let scope = format!("{package}:{module}");
     let provider = naming.packages.get(package).map_or(package, String::as_str);

@@ -2,7 +2,7 @@
 
 use super::address::WantedInstance;
 use super::profile::ToolProfile;
-use crate::schema::{Action, CallEnd, Event, LinkKind, OldIs, ProviderMethod, Stated};
+use crate::schema::{Action, CallEnd, Certainty, Event, Grade, LinkKind, OldIs, ProviderMethod, Stated};
 use json_diff::diagnostic::Span;
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
@@ -26,6 +26,8 @@ pub enum OldObject {
     Managed,
     /// It only leaves the state: it is external, retained or forgotten.
     Survives,
+    /// The tool destroys it after taking a snapshot.
+    Snapshot,
     /// There is none: the resource only groups others, which have their own changes.
     Absent,
 }
@@ -39,6 +41,11 @@ pub struct ResourceChange {
     /// The address without instance keys, as dependencies refer to it.
     pub name: String,
     pub r#type: String,
+    pub construct_path: Option<String>,
+    /// Set on the removed half of a rename that the reader found.
+    pub rename: Option<Rename>,
+    /// Whether the stated action is certain, if the reader knows. Otherwise unknown values decide.
+    pub certainty: Option<Certainty>,
     /// The address that it had.
     pub previous_address: Option<String>,
     /// The key of a deposed object.
@@ -91,6 +98,18 @@ pub struct ResourceChange {
     pub has_unknown_reason: bool,
     /// Provider calls in log order. Empty for other formats.
     pub calls: Vec<LoggedCall>,
+}
+
+/// A removed resource's successor under another address.
+#[derive(Clone, Debug)]
+pub struct Rename {
+    /// An index into `Plan::changes`.
+    pub to: usize,
+    pub grade: Grade,
+    /// Whether any property changes too.
+    pub has_changes: bool,
+    /// Properties that force replacement even under the old address, and whether each is derived from the construct path.
+    pub forcing: Vec<(String, bool)>,
 }
 
 /// One call in a provider log.
@@ -204,6 +223,9 @@ impl ResourceChange {
             name: address.clone(),
             address,
             r#type,
+            construct_path: None,
+            rename: None,
+            certainty: None,
             previous_address: None,
             deposed: None,
             deferred: None,

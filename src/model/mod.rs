@@ -11,7 +11,7 @@ pub use address::{
 };
 pub use attributes::ATTRIBUTES;
 pub use change::{
-    ChangeValues, Dependency, LoggedCall, OldObject, ResourceChange, Section, Settings, SideSpans,
+    ChangeValues, Dependency, LoggedCall, OldObject, Rename, ResourceChange, Section, Settings, SideSpans,
     StatedChange, WrittenResource,
 };
 pub use plan::{ComparedSides, Plan, Segment, SegmentStatus};

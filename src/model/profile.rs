@@ -23,6 +23,8 @@ pub struct ToolProfile {
     pub diffs_on_apply: bool,
     /// Whether a replacement can propagate to dependents without a stated reason.
     pub cascades_silently: bool,
+    /// Whether a rename is fixed by keeping the old address rather than by a move. The reader then finds the renames.
+    pub pins_addresses: bool,
     /// Whether a replacement trigger is a resource rather than a value.
     pub triggers_by_resource: bool,
     /// Whether text output lists drift like planned changes, and retained resources like deletions.
@@ -49,6 +51,7 @@ impl ToolProfile {
         plans_state: false,
         diffs_on_apply: false,
         cascades_silently: true,
+        pins_addresses: false,
         triggers_by_resource: false,
         prints_state_changes: false,
     };

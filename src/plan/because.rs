@@ -102,6 +102,10 @@ impl ReviewedPlan {
         let index = id as usize;
         let Some(change) = self.inputs.plan.changes.get(index) else { return ReallyChanges::Unknown };
         let action = self.happens(index);
+        let removed = self.twins().former[index].map_or(change, |twin| &self.changes()[twin.change]);
+        if removed.rename.as_ref().is_some_and(|rename| rename.has_changes) {
+            return ReallyChanges::Yes;
+        }
         if self.of_twin(index, action).is_some() {
             return if change.is_redacted { ReallyChanges::Unknown } else { ReallyChanges::ProbablyNot };
         }
@@ -171,10 +175,10 @@ impl ReviewedPlan {
         let [later, former] = [later[index], former[index]].map(|twin| twin.filter(is_known));
         let is = |twin: &Twin, wanted| self.happens(twin.change) == wanted;
         match (action, former, later) {
-            (Action::Delete, _, Some(twin)) if is(&twin, Action::Create) => {
+            (Action::Delete | Action::Forget, _, Some(twin)) if is(&twin, Action::Create) => {
                 Some(self.twin(Event::Renamed, twin.change))
             }
-            (Action::Create, Some(twin), _) if is(&twin, Action::Delete) => {
+            (Action::Create, Some(twin), _) if is(&twin, Action::Delete) || is(&twin, Action::Forget) => {
                 Some(self.twin(Event::Renamed, twin.change))
             }
             // Where another item was taken out, the object of the last one goes.

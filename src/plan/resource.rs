@@ -243,6 +243,7 @@ fn described(plan: &Plan, index: usize, resource: Resource) -> Resource {
         id: index as u32,
         stack: plan.stacks[change.stack].name.clone(),
         address: change.address.clone(),
+        construct_path: change.construct_path.clone(),
         r#type: change.r#type.clone(),
         previous_address: change.previous_address.clone(),
         deposed: change.deposed.clone(),
@@ -265,6 +266,9 @@ fn described(plan: &Plan, index: usize, resource: Resource) -> Resource {
 fn certainty(plan: &Plan, change: &ResourceChange, action: Action, resource: &Resource) -> Certainty {
     if plan.has_happened(change) {
         return Certainty::Past;
+    }
+    if let Some(certainty) = change.certainty {
+        return certainty;
     }
     let Counts { real, spurious, masked, unknown, .. } = resource.counts;
     let is_open = if change.tool.diffs_on_apply {

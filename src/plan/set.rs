@@ -2,6 +2,7 @@
 
 use super::{ReviewedPlan, summary};
 use crate::explain::SecretTexts;
+use crate::input::builder::DEFAULT_STACK;
 use crate::model::ToolProfile;
 use crate::schema::{Diagnostic, Format, Options, Report, Stack};
 use std::rc::Rc;
@@ -128,7 +129,9 @@ impl SetMember {
         let mut report = self.plan.report();
         let Some(name) = &self.name else { return report };
         let is_single = report.stacks.len() == 1;
-        let qualify = |stack: &str| if is_single { name.clone() } else { format!("{name}/{stack}") };
+        let qualify = |stack: &str| {
+            if is_single || stack == DEFAULT_STACK { name.clone() } else { format!("{name}/{stack}") }
+        };
         for stack in &mut report.stacks {
             stack.name = qualify(&stack.name);
         }

@@ -186,7 +186,7 @@ structs! {
     PropertyDiff: path kind input_diff;
     ProviderCall: method end preview has_old refused ignore_changes happens disagreements changes;
     Report: schema format identical summary stacks resources drift outputs;
-    Resource: id stack address r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
+    Resource: id stack address construct_path r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
     Stack: name tool version complete omits_unchanged;
     Settlement: kind text;
     Because: path event of by probable;

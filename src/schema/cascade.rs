@@ -38,6 +38,10 @@ words! { (test)
         Repetition = "repetition",
         /// The object is left over from an earlier replacement.
         Deposed = "deposed",
+        /// The condition that enables the resource changes.
+        Condition = "condition",
+        /// The resource's type changes.
+        TypeChange = "type-change",
         /// The index is no longer within `count`.
         CountIndex = "count-index",
         /// The key is no longer in `for_each`.

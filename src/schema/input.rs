@@ -36,6 +36,10 @@ words! { (test)
         PulumiText = "pulumi-text",
         /// `databricks bundle plan -o json`.
         DatabricksPlan = "databricks-plan",
+        /// `aws cloudformation describe-change-set`.
+        CloudFormationChangeSet = "cloudformation-change-set",
+        /// A prediction from an old and a new `CloudFormation` template.
+        CloudFormationTemplates = "cloudformation-templates",
         /// Lines that a provider printed while comparing.
         DiffLog = "diff-log",
         /// Not read; the diagnostics say why.

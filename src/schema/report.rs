@@ -112,6 +112,10 @@ pub struct Resource {
     pub stack: String,
     /// The address or URN; empty for a pair of documents.
     pub address: String,
+    /// The path of the construct that declares a changed resource, if the input records it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub construct_path: Option<String>,
     /// The resource type. For a pair of documents, the `type` option.
     pub r#type: String,
     /// The previous address, if the resource moved.
@@ -160,6 +164,7 @@ impl From<Outcome> for Resource {
             id: 0,
             stack: String::new(),
             address: String::new(),
+            construct_path: None,
             r#type: String::new(),
             previous_address: None,
             deposed: None,

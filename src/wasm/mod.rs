@@ -5,6 +5,7 @@
 
 mod buffers;
 mod rows;
+mod templates;
 
 use crate::diagnostics::diagnostics;
 use crate::report::ExtraInputs;
@@ -91,6 +92,42 @@ impl ComparisonHandle {
         let inputs = names.into_iter().zip(plans.into_iter().map(take)).collect();
         let (rules, options) = (optional(rules), self::options(options));
         ComparisonHandle(comparison::Comparison::review_stacks(inputs, rules.as_deref(), &options))
+    }
+
+    /// See [`comparison::Comparison::review_templates`].
+    #[wasm_bindgen(js_name = reviewTemplates)]
+    pub fn review_templates(
+        old: u32,
+        new: u32,
+        context: u32,
+        schemas: u32,
+        rules: u32,
+        options: Option<Object>,
+    ) -> ComparisonHandle {
+        let (texts, context) = templates::take_stack([old, new, context]);
+        let (schemas, rules, options) =
+            (templates::take_text(schemas), optional(rules), self::options(options));
+        ComparisonHandle(comparison::Comparison::review_templates(texts, context, &schemas, rules, options))
+    }
+
+    /// See [`comparison::Comparison::review_template_stacks`]. `texts` has three buffers per stack.
+    #[wasm_bindgen(js_name = reviewTemplateStacks)]
+    pub fn review_template_stacks(
+        names: Vec<String>,
+        texts: &[u32],
+        schemas: u32,
+        rules: u32,
+        options: Option<Object>,
+    ) -> ComparisonHandle {
+        let stacks = names.into_iter().zip(texts.as_chunks().0.iter().copied().map(templates::take_stack));
+        let (schemas, rules, options) =
+            (templates::take_text(schemas), optional(rules), self::options(options));
+        ComparisonHandle(comparison::Comparison::review_template_stacks(
+            stacks,
+            &schemas,
+            rules.as_deref(),
+            &options,
+        ))
     }
 
     /// See [`comparison::Comparison::decide`].

@@ -27,6 +27,7 @@ fn resource_row(comparison: &Comparison, resource: &Resource) -> impl Serialize 
         id,
         stack,
         address,
+        construct_path,
         r#type,
         previous_address,
         deposed,
@@ -50,6 +51,7 @@ fn resource_row(comparison: &Comparison, resource: &Resource) -> impl Serialize 
             previous_address,
             deposed,
             deferred,
+            construct_path,
         )
     });
     (id, address, r#type, happens, counts.unchanged, change, stack)

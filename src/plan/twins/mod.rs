@@ -25,6 +25,11 @@ use std::collections::BTreeSet;
 /// Searches each stack separately: a move cannot cross states.
 pub fn twins(plan: &Plan, graph: &DependencyGraph, limits: Limits) -> Twins {
     let mut twins = Twins::new(plan.changes.len());
+    for (index, change) in plan.changes.iter().enumerate() {
+        if let Some(rename) = &change.rename {
+            twins.pair(index, rename.to, rename.grade);
+        }
+    }
     let mut stacks: Vec<_> = plan.stacks.iter().map(|_| Vec::new()).collect();
     for candidate in candidates(plan, graph, limits) {
         stacks[plan.changes[candidate.index].stack].push(candidate);
@@ -39,7 +44,7 @@ pub fn twins(plan: &Plan, graph: &DependencyGraph, limits: Limits) -> Twins {
 
 /// The changes of all types of which an object may have another address: something of them goes and something comes, or they have lists.
 fn candidates<'p>(plan: &'p Plan, graph: &DependencyGraph, limits: Limits) -> Vec<Candidate<'p>> {
-    let changes = || plan.changes.iter().enumerate();
+    let changes = || plan.changes.iter().enumerate().filter(|(_, change)| !change.tool.pins_addresses);
     let types = |wanted: Action| -> BTreeSet<&str> {
         let found = changes().filter(|(_, change)| action(change) == Some(wanted));
         found.map(|(_, change)| change.r#type.as_str()).collect()

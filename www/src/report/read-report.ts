@@ -247,6 +247,7 @@ const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
   id: count,
   stack: text,
   address: text,
+  constructPath: (value, path) => (value === undefined ? undefined : text(value, path)),
   qualifiedAddress: (value, path) => (value === undefined ? undefined : text(value, path)),
   previousAddress: maybe(text),
   deposed: maybe(text),

@@ -1,0 +1,121 @@
+// Reads the stacks of a `cdk.out` folder.
+
+import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
+import { join, sep } from "node:path";
+import { decodeText } from "../decode.js";
+import { readError, readInput } from "./documents.js";
+import { UserError } from "./exit.js";
+import { isDirectory } from "./stack-files.js";
+
+export interface AssemblyStack {
+  template: string;
+  /** The templates of nested stacks, by file name. */
+  nested: Record<string, string>;
+  /** The pseudo parameters that the manifest determines. */
+  environment: Record<string, string>;
+}
+
+interface AssemblyArtifact {
+  type?: string;
+  environment?: string;
+  properties?: { templateFile?: string; directoryName?: string; stackName?: string };
+}
+
+const MANIFEST = "manifest.json";
+const TEMPLATE = ".template.json";
+const NESTED = ".nested.template.json";
+
+export const isAssembly = (path: string): boolean =>
+  isDirectory(path) &&
+  (existsSync(join(path, "cdk.out")) ||
+    list(path).some((name) => name.endsWith(TEMPLATE) || name === MANIFEST));
+
+/** Returns the stacks by artifact ID, including those of stages. */
+export async function readAssembly(folder: string): Promise<Map<string, AssemblyStack>> {
+  const stacks = new Map<string, AssemblyStack>();
+  const nested = await nestedTemplates(folder);
+  for (const [id, artifact] of Object.entries(artifactsIn(folder))) {
+    if (artifact?.type === "cdk:cloud-assembly") {
+      for (const entry of await readAssembly(inside(folder, artifact.properties?.directoryName)))
+        stacks.set(...entry);
+    } else if (artifact?.type === "aws:cloudformation:stack") {
+      const template = decodeText(await readInput(inside(folder, artifact.properties?.templateFile)));
+      stacks.set(id, {
+        template,
+        nested: usedBy(template, nested),
+        environment: environmentOf(id, artifact),
+      });
+    }
+  }
+  return stacks;
+}
+
+/** The manifest excludes stale templates from earlier runs. Without one, every template is a stack. */
+function artifactsIn(folder: string): Record<string, AssemblyArtifact | null> {
+  const file = join(folder, MANIFEST);
+  if (!existsSync(file)) {
+    if (list(folder).some((name) => name.startsWith("assembly-")))
+      throw new UserError(`${file}: no such file.`);
+    const templates = list(folder).filter((name) => name.endsWith(TEMPLATE) && !name.endsWith(NESTED));
+    return Object.fromEntries(
+      templates.map((templateFile) => [
+        templateFile.slice(0, -TEMPLATE.length),
+        { type: "aws:cloudformation:stack", properties: { templateFile } },
+      ]),
+    );
+  }
+  try {
+    const { artifacts, missing } = JSON.parse(decodeText(readFileSync(file)).trimStart());
+    if (missing?.length > 0)
+      throw new Error("context lookups are unresolved, so the templates have placeholder values");
+    return artifacts ?? {};
+  } catch (error) {
+    throw readError(file, error instanceof SyntaxError ? new Error("invalid JSON") : (error as Error));
+  }
+}
+
+async function nestedTemplates(folder: string): Promise<Map<string, string>> {
+  const templates = new Map<string, string>();
+  for (const name of list(folder).filter((each) => each.endsWith(NESTED)))
+    templates.set(name, decodeText(await readInput(join(folder, name))));
+  return templates;
+}
+
+function usedBy(template: string, available: ReadonlyMap<string, string>): Record<string, string> {
+  const used: Record<string, string> = {};
+  const pending = [template];
+  for (const text of pending) {
+    for (const [, name = ""] of text.matchAll(/"aws:asset:path"\s*:\s*"([^"]*)"/g)) {
+      const child = available.get(name);
+      if (child === undefined || name in used) continue;
+      used[name] = child;
+      pending.push(child);
+    }
+  }
+  return used;
+}
+
+function environmentOf(id: string, { environment, properties }: AssemblyArtifact): Record<string, string> {
+  if (environment === undefined) return {};
+  const [, account, region] = /^aws:\/\/(.+)\/(.+)$/.exec(environment) ?? [];
+  return {
+    "AWS::StackName": String(properties?.stackName ?? id),
+    ...(account && account !== "unknown-account" && { "AWS::AccountId": account }),
+    ...(region && region !== "unknown-region" && { "AWS::Region": region }),
+  };
+}
+
+/** A manifest may refer only to paths below its folder, which also rules out cycles. */
+function inside(folder: string, name: unknown): string {
+  const path = join(folder, String(name));
+  if (existsSync(path) && realpathSync(path).startsWith(realpathSync(folder) + sep)) return path;
+  throw new UserError(`${join(folder, MANIFEST)}: ${JSON.stringify(name)} is not in this directory.`);
+}
+
+function list(folder: string): string[] {
+  try {
+    return readdirSync(folder).sort();
+  } catch (error) {
+    throw readError(folder, error as Error);
+  }
+}

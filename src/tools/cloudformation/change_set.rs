@@ -1,0 +1,209 @@
+//! Reads the output of `aws cloudformation describe-change-set`, with or without `--include-property-values`.
+
+use super::difference::{Chance, Differ};
+use super::emit::StackEmitter;
+use super::profile::{PROFILE, REMOVED};
+use super::transition::{DELETION_POLICY, Definition, REPLACE_POLICY, Retention, Transition, Transitions};
+use super::value::Expr;
+use crate::input::builder::{DEFAULT_STACK, PlanBuilder};
+use crate::input::cursor::Cursor;
+use crate::schema::Action;
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::json::{self, Limits};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+const UNKNOWN: &str = "{{changeSet:KNOWN_AFTER_APPLY}}";
+
+/// A change set without changes has the status `FAILED` and one of these reasons.
+const NO_CHANGES: [&str; 2] =
+    ["The submitted information didn't contain changes", "No updates are to be performed"];
+
+/// Whether a value is an element of `Changes`.
+pub fn is_entry(value: Cursor) -> bool {
+    value.has("ResourceChange")
+}
+
+pub fn read(builder: &mut PlanBuilder, documents: &[Cursor]) {
+    let (entries, change_sets): (Vec<Cursor>, Vec<Cursor>) =
+        documents.iter().partition(|each| is_entry(**each));
+    let ids: BTreeSet<String> = change_sets.iter().filter_map(|root| root.text_of("ChangeSetId")).collect();
+    for root in change_sets {
+        builder.expect_list(root, "Changes");
+        builder.problems.extend(incompleteness(root));
+        read_stack(builder, root.text_of("StackName"), root.elements_of("Changes").as_slice(), &ids);
+    }
+    if let Some(first) = entries.first() {
+        let problem = Problem::new(
+            Code::PlanIncomplete,
+            "the input has only some fields of a change set",
+            first.span(),
+        );
+        builder.problems.push(problem.with_note("Run `describe-change-set` without `--query`."));
+        read_stack(builder, None, &entries, &ids);
+    }
+}
+
+fn incompleteness(root: Cursor) -> Option<Problem> {
+    let reason = root.text_of("StatusReason").unwrap_or_default();
+    let (field, message, note) = match root.text_of("Status").as_deref() {
+        _ if root.get("NextToken").is_some() => (
+            "NextToken",
+            "the change set has more pages",
+            "Run `describe-change-set` without `--max-items` or `--no-paginate`.",
+        ),
+        Some("FAILED") if NO_CHANGES.iter().any(|phrase| reason.starts_with(phrase)) => return None,
+        // The reason is not quoted, because it can contain parameter values.
+        Some("FAILED") => {
+            ("StatusReason", "CloudFormation failed to create the change set", "See its `StatusReason`.")
+        }
+        Some("CREATE_COMPLETE") | None if root.get("Changes").is_some() => return None,
+        _ => (
+            "Status",
+            "the change set has no final list of changes",
+            "Run `aws cloudformation wait change-set-create-complete`, then `describe-change-set`.",
+        ),
+    };
+    Some(Problem::new(Code::PlanIncomplete, message, root.span_of(field)).with_note(note))
+}
+
+fn read_stack(builder: &mut PlanBuilder, name: Option<String>, entries: &[Cursor], ids: &BTreeSet<String>) {
+    let mut name = name.unwrap_or_else(|| DEFAULT_STACK.to_owned());
+    if builder.stacks.contains_key(&name) {
+        name = format!("{name} ({})", builder.stacks.len() + 1);
+    }
+    let stack = builder.stack(name, &PROFILE);
+    builder.stacks[stack].omits_unchanged = true;
+    let mut all = Vec::new();
+    for entry in entries {
+        if !builder.is_whole(*entry, "a change") {
+            continue;
+        }
+        let change = entry.get("ResourceChange").unwrap_or(*entry);
+        let Some(mut resource) = transition(change, builder.limits) else {
+            let message =
+                "skipped a change without a `LogicalResourceId`, a `ResourceType` or a known `Action`";
+            builder.report(Code::PlanEntry, message, entry.span());
+            continue;
+        };
+        let nested = change.text_of("ChangeSetId");
+        resource.is_accounted_for = nested.as_ref().is_some_and(|id| ids.contains(id));
+        let is_nested = nested.is_some() || resource.latest().behavior().is_nested_stack();
+        if is_nested && !resource.is_accounted_for && resource.action != Action::Forget {
+            let message = format!("the changes in nested stack `{}` were not read", resource.id);
+            let note = "Create the change set with `--include-nested-stacks`, and append the description of each nested change set to the input.";
+            builder.problems.push(Problem::new(Code::PlanIncomplete, message, entry.span()).with_note(note));
+        }
+        all.push(resource);
+    }
+    // A change set lists only the references that cause a change.
+    let emitter = StackEmitter { stack, differ: Differ(&|_| Chance::Maybe), no_echo: &BTreeSet::new() };
+    emitter.resources(builder, &Transitions::new(all));
+}
+
+fn transition(change: Cursor, limits: Limits) -> Option<Transition<'static>> {
+    let (action, chance) = stated_action(change)?;
+    let r#type = change.text_of("ResourceType")?;
+    let exists = [!matches!(action, Action::Create | Action::Import), action != Action::Delete];
+    let contexts = ["BeforeContext", "AfterContext"].map(|field| context(change.get(field)?, limits));
+    let has_values = contexts.iter().zip(exists).all(|(context, exists)| context.is_some() || !exists);
+    let mut sides = contexts.map(|context| {
+        Definition::new(r#type.clone(), context.filter(|_| has_values).unwrap_or_default(), true.into())
+    });
+    let mut resource = Transition::new(change.text_of("LogicalResourceId")?, [None, None]);
+    (resource.action, resource.chance, resource.has_values) = (action, chance, has_values);
+    if exists == [true, true] {
+        for detail in change.elements_of("Details") {
+            read_detail(detail, &mut resource, &mut sides);
+        }
+    }
+    let [old, new] = sides.map(Rc::new);
+    (resource.old, resource.new) = (exists[0].then_some(old), exists[1].then_some(new));
+    resource.retention = retention(change, &resource);
+    if action == Action::Delete {
+        (resource.action, resource.reason) = (resource.retention.removal(), Some(REMOVED));
+    }
+    Some(resource)
+}
+
+fn stated_action(change: Cursor) -> Option<(Action, Chance)> {
+    let replacement = change.get("Replacement").and_then(Cursor::written);
+    Some(match (change.text_of("Action")?.as_str(), replacement.as_deref()) {
+        ("Add", _) => (Action::Create, Chance::Yes),
+        ("Import", _) => (Action::Import, Chance::Yes),
+        ("Remove", _) => (Action::Delete, Chance::Yes),
+        ("Modify", Some("True" | "true")) => (Action::Replace, Chance::Yes),
+        ("Modify", Some("False" | "false")) | ("SyncWithActual", _) => (Action::Update, Chance::Yes),
+        ("Modify" | "Dynamic", _) => (Action::Replace, Chance::Maybe),
+        _ => return None,
+    })
+}
+
+/// Reads a resource's values from a JSON string or an object. A truncated string counts as a change set without values.
+fn context(node: Cursor, limits: Limits) -> Option<Expr> {
+    let value = match node.text() {
+        Some(text) => Expr::from_json(Cursor::root(&json::read(text.into_bytes(), limits).ok()?), 0),
+        None => Expr::from_json(node, 0),
+    };
+    matches!(value, Expr::Map(_)).then(|| with_unknowns(&value))
+}
+
+fn with_unknowns(value: &Expr) -> Expr {
+    value.rewrite(&|inner| inner.scalar()?.contains(UNKNOWN).then_some(Expr::Unknown))
+}
+
+fn read_detail(detail: Cursor, resource: &mut Transition, sides: &mut [Definition; 2]) {
+    let Some(target) = detail.get("Target") else { return };
+    let attribute = target.text_of("Attribute");
+    let is_property = matches!(attribute.as_deref(), Some("Properties" | "Tags") | None);
+    let Some(name) = target.text_of("Name").filter(|_| is_property).or(attribute) else { return };
+    let is_first = resource.changed.insert(name.clone(), Chance::Yes).is_none();
+    let path = target.text_of("Path").and_then(|path| Some(path.strip_prefix("/Properties/")?.to_owned()));
+    let path = path.unwrap_or_else(|| name.clone());
+    if resource.action == Action::Replace
+        && matches!(target.text_of("RequiresRecreation").as_deref(), Some("Always" | "Conditionally"))
+        && resource.forced_by.last() != Some(&path)
+    {
+        resource.forced_by.push(path.clone());
+    }
+    if matches!(detail.text_of("ChangeSource").as_deref(), Some("ResourceReference" | "ResourceAttribute")) {
+        sides[1].references.extend(detail.text_of("CausingEntity").map(|entity| (name.clone(), entity)));
+    }
+    if !resource.has_values && path == name {
+        for (side, field) in sides.iter_mut().zip(["BeforeValue", "AfterValue"]) {
+            if let Some(value) = target.get(field) {
+                set_property(side, &name, with_unknowns(&Expr::from_json(value, 0)));
+            }
+        }
+    }
+    // Masked, truncated and dynamic values can look equal although they change.
+    let [old, new] = sides.each_ref().map(|side| side.properties.get(&name));
+    if is_first && is_property && (resource.has_values || !old.is_absent()) {
+        let unmasked = new.rewrite(&|value| value.scalar()?.contains("****").then_some(Expr::Unknown));
+        let planned =
+            if Differ::STATIC.differs(old, &unmasked) == Chance::No { Expr::Unknown } else { unmasked };
+        set_property(&mut sides[1], &name, planned);
+    }
+}
+
+fn set_property(side: &mut Definition, name: &str, value: Expr) {
+    if let (Expr::Map(fields), false) = (&mut side.properties, value.is_absent()) {
+        fields.insert(name.to_owned(), value);
+    }
+}
+
+fn retention(change: Cursor, resource: &Transition) -> Retention {
+    let policy = match resource.action {
+        Action::Delete => DELETION_POLICY,
+        Action::Replace => REPLACE_POLICY,
+        _ => return Retention::Delete,
+    };
+    let is_visible = resource.sides().any(|side| !side.attributes.get(policy).is_absent());
+    let declared = if is_visible { resource.worst_retention(policy) } else { Retention::Delete };
+    let Some(stated) = change.text_of("PolicyAction") else { return declared };
+    let stated = Retention::parse(stated.trim_start_matches("ReplaceAnd"));
+    let is_changing = resource.changed.contains_key(policy)
+        || change.texts("Scope").iter().any(|scope| scope == policy)
+        || resource.sides().any(|side| side.retention(policy) != resource.latest().retention(policy));
+    if is_changing { stated.max(declared) } else { stated }
+}

@@ -1,0 +1,189 @@
+//! Converts the transitions of a stack to the plan model.
+
+use super::difference::{Chance, Differ};
+use super::profile::{PROFILE, TYPE_CHANGE};
+use super::transition::{Definition, Transition, Transitions};
+use super::value::{Expr, split_reference};
+use super::{renames, warnings};
+use crate::input::builder::PlanBuilder;
+use crate::model::{ChangeValues, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans};
+use crate::schema::{Action, Certainty, LinkKind, ReplaceOrder, Stated};
+use json_diff::path::{Path, Step};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+pub struct StackEmitter<'e> {
+    pub stack: usize,
+    pub differ: Differ<'e>,
+    pub no_echo: &'e BTreeSet<String>,
+}
+
+impl StackEmitter<'_> {
+    pub fn resources(&self, builder: &mut PlanBuilder, resources: &Transitions) {
+        builder.problems.extend(warnings::find(resources));
+        let first = builder.changes.len();
+        for (resource, rename) in resources.all.iter().zip(renames::find(resources, &mut builder.problems)) {
+            let mut change = self.describe(resource);
+            change.rename = rename.map(|rename| Rename { to: first + rename.to, ..rename });
+            if let Some((_, false)) = warnings::cleanup_target(resource, resources) {
+                change.old_object = OldObject::Absent;
+            }
+            self.link(&mut change, resource);
+            self.add_resource_values(builder, &mut change, resource);
+            builder.changes.push(change);
+        }
+    }
+
+    pub fn output(&self, builder: &mut PlanBuilder, name: &str, sides: [&Expr; 2]) {
+        let chance = self.differ.differs(sides[0], sides[1]);
+        let action = match sides {
+            _ if chance == Chance::No => return,
+            [Expr::Absent, _] => Action::Create,
+            [_, Expr::Absent] => Action::Delete,
+            _ => Action::Update,
+        };
+        let mut change = ResourceChange::new(&PROFILE, Section::Output, name.to_owned(), String::new());
+        (change.stack, change.stated, change.certainty) =
+            (self.stack, Some(Stated::of(action)), Some(certainty(chance)));
+        change.values = ChangeValues::Pair(self.values(builder, &mut change.secrets, sides));
+        builder.changes.push(change);
+    }
+
+    fn describe(&self, resource: &Transition) -> ResourceChange {
+        let deletes_first = resource.schema.map(|schema| schema.deletes_first);
+        let order = deletes_first
+            .map(|first| if first { ReplaceOrder::DeleteFirst } else { ReplaceOrder::CreateFirst });
+        // The old type determines which data is at stake.
+        let r#type = resource.old.as_deref().unwrap_or(resource.latest()).r#type.clone();
+        ResourceChange {
+            stack: self.stack,
+            construct_path: resource
+                .latest()
+                .construct_path()
+                .filter(|_| resource.action != Action::NoOp)
+                .map(str::to_owned),
+            stated: Some(Stated {
+                reasons: resource.reason.iter().map(|reason| (*reason).to_owned()).collect(),
+                order: order.filter(|_| resource.action == Action::Replace),
+                ..Stated::of(resource.action)
+            }),
+            certainty: Some(certainty(resource.chance)),
+            other_reasons: resource.reason.into_iter().filter(|reason| *reason == TYPE_CHANGE).collect(),
+            old_object: resource.old_object(),
+            replace_paths: resource.forced_by.iter().map(|path| replace_path(path, resource)).collect(),
+            ..ResourceChange::new(&PROFILE, Section::Planned, resource.id.clone(), r#type)
+        }
+    }
+
+    /// Records dependencies, and which properties change because of them.
+    fn link(&self, change: &mut ResourceChange, resource: &Transition) {
+        let mut cascading = BTreeSet::new();
+        for (property, target) in &resource.latest().references {
+            let is_changed = resource.changed.contains_key(property);
+            let is_cause = is_changed && self.differ.0(&Expr::Reference(target.clone())) > Chance::No;
+            if is_cause {
+                cascading.insert(property.clone());
+            }
+            change.dependencies.push(Dependency {
+                property: (is_cause || !is_changed).then(|| property.clone()),
+                ..Dependency::new(split_reference(target).0.to_owned(), LinkKind::Reference)
+            });
+        }
+        let declared = resource.latest().attributes.get("DependsOn").items().iter().filter_map(Expr::scalar);
+        change.dependencies.extend(declared.map(|id| Dependency::new(id.to_owned(), LinkKind::Dependency)));
+        change.unknown = Rc::new(cascading);
+        change.open_references = Rc::clone(&change.unknown);
+    }
+
+    fn add_resource_values(
+        &self,
+        builder: &mut PlanBuilder,
+        change: &mut ResourceChange,
+        resource: &Transition,
+    ) {
+        if resource.action == Action::NoOp {
+            let span = Some(builder.append(&resource.latest().properties.to_json()));
+            change.values = ChangeValues::Pair(SideSpans { old: span, new: span, ..SideSpans::default() });
+            return;
+        }
+        let old = resource.old.as_ref().filter(|_| resource.action != Action::Create);
+        let new = resource.new.as_ref().filter(|_| !resource.is_removal());
+        let [old, new] = [old, new].map(|side| side.map(|side| flatten(side, resource)).unwrap_or_default());
+        let mut sides = self.values(builder, &mut change.secrets, [&old, &new]);
+        if !resource.has_values {
+            let hidden =
+                resource.changed.keys().filter(|name| old.get(name).is_absent() && new.get(name).is_absent());
+            let mask = Expr::map(&mut hidden.map(|name| (name.clone(), true.into())));
+            sides.elided = Some(builder.append(&mask.to_json()));
+        }
+        change.values = ChangeValues::Pair(sides);
+    }
+
+    fn values(
+        &self,
+        builder: &mut PlanBuilder,
+        secrets: &mut Vec<Path>,
+        [old, new]: [&Expr; 2],
+    ) -> SideSpans {
+        if !self.no_echo.is_empty() {
+            self.find_secrets([old, new], &mut Vec::new(), secrets);
+        }
+        let [old, new] = [old, &self.differ.planned(old, new)]
+            .map(|side| (!side.is_absent()).then(|| builder.append(&side.to_json())));
+        SideSpans { old, new, ..SideSpans::default() }
+    }
+
+    /// Marks changed values with a `NoEcho` parameter on either side, because the other side may spell out the secret.
+    fn find_secrets(&self, [old, new]: [&Expr; 2], path: &mut Vec<Step>, found: &mut Vec<Path>) {
+        let is_secret = |value: &Expr| matches!(value, Expr::Parameter(name) if self.no_echo.contains(name));
+        if let (Expr::Map(fields), Expr::Map(_)) = (old, new) {
+            for (key, value) in fields {
+                path.push(Step::Key(key.clone()));
+                self.find_secrets([value, new.get(key)], path, found);
+                path.pop();
+            }
+        } else if !old.is_absent() && !new.is_absent() && self.differ.differs(old, new) > Chance::No {
+            let is_aligned = !old.items().is_empty() && old.items().len() == new.items().len();
+            let moves_secret =
+                |(old, new): (&Expr, &Expr)| old.contains(&is_secret) != new.contains(&is_secret);
+            if is_aligned && !old.items().iter().zip(new.items()).any(moves_secret) {
+                path.push(Step::AnyElement);
+                old.items()
+                    .iter()
+                    .zip(new.items())
+                    .for_each(|(old, new)| self.find_secrets([old, new], path, found));
+                path.pop();
+            } else if old.contains(&is_secret) || new.contains(&is_secret) {
+                found.push(Path(path.clone()));
+            }
+        }
+    }
+}
+
+fn certainty(chance: Chance) -> Certainty {
+    if chance == Chance::Yes { Certainty::Definite } else { Certainty::Possible }
+}
+
+/// Follows a schema path as far as both sides are maps, which is where the report shows the difference.
+fn replace_path(path: &str, resource: &Transition) -> Path {
+    let mut sides: Vec<&Expr> = resource.sides().map(|side| &side.properties).collect();
+    let mut steps = Vec::new();
+    for key in path.split('/').take_while(|key| *key != "*") {
+        steps.push(Step::Key(key.to_owned()));
+        sides = sides.iter().map(|side| side.get(key)).collect();
+        if !sides.iter().all(|side| matches!(side, Expr::Map(_))) {
+            break;
+        }
+    }
+    Path(steps)
+}
+
+/// Puts properties and attributes in one map, so that paths start with the property name.
+fn flatten(side: &Definition, resource: &Transition) -> Expr {
+    let mut fields = side.properties.fields().clone();
+    for (name, value) in side.attributes.fields() {
+        let is_taken = resource.sides().any(|side| !side.properties.get(name).is_absent());
+        fields.insert(if is_taken { format!("{name} (attribute)") } else { name.clone() }, value.clone());
+    }
+    Expr::Map(fields)
+}

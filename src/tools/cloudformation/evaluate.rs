@@ -1,0 +1,192 @@
+//! Evaluates the expressions of one template.
+
+use super::functions;
+use super::parameters::Bindings;
+use super::value::{Expr, MAX_DEPTH, NODE_SIZE};
+use crate::input::cursor::Cursor;
+use indexmap::IndexMap;
+use json_diff::json::NodeKind;
+use std::cell::Cell;
+
+/// Conditions and `Fn::Sub` can expand exponentially, so evaluation may allocate only this many bytes.
+const BASE_BUDGET: usize = 1 << 21;
+const BUDGET_PER_BYTE: usize = 64;
+
+pub struct Evaluator<'t> {
+    bindings: &'t Bindings,
+    conditions: IndexMap<String, Cursor<'t>>,
+    mappings: Expr,
+    depth: Cell<usize>,
+    /// `None` once a limit is exceeded.
+    budget: Cell<Option<usize>>,
+    has_transform: Cell<bool>,
+}
+
+impl<'t> Evaluator<'t> {
+    pub fn new(template: Cursor<'t>, bindings: &'t Bindings) -> Evaluator<'t> {
+        let mut conditions = IndexMap::new();
+        conditions.extend(template.members_of("Conditions"));
+        let mappings = template.get("Mappings").map(|node| Expr::from_json(node, 0)).unwrap_or_default();
+        let has_macro = |section: Cursor| section.members().any(|(key, _)| key.starts_with("Fn::"));
+        let has_transform = template.get("Transform").is_some()
+            || has_macro(template)
+            || template.members().any(|(_, section)| has_macro(section))
+            || mappings.contains(&|value| !value.get("Fn::Transform").is_absent());
+        let budget = template.json().len().saturating_mul(BUDGET_PER_BYTE).saturating_add(BASE_BUDGET);
+        Evaluator {
+            bindings,
+            conditions,
+            mappings,
+            depth: Cell::new(0),
+            budget: Cell::new(Some(budget)),
+            has_transform: Cell::new(has_transform),
+        }
+    }
+
+    pub fn has_transform(&self) -> bool {
+        self.has_transform.get()
+    }
+
+    pub fn is_exhausted(&self) -> bool {
+        self.budget.get().is_none()
+    }
+
+    pub fn evaluate(&self, node: Cursor) -> Expr {
+        if self.depth.get() == MAX_DEPTH {
+            self.budget.set(None);
+        }
+        if self.spend(NODE_SIZE).is_none() {
+            return Expr::Unknown;
+        }
+        self.depth.update(|depth| depth + 1);
+        let value = match node.kind() {
+            NodeKind::Map => self.object(node),
+            NodeKind::List => Expr::List(
+                node.elements().map(|item| self.evaluate(item)).filter(|item| !item.is_absent()).collect(),
+            ),
+            _ => self.spend(node.json().len()).map_or(Expr::Unknown, |()| Expr::from_json(node, 0)),
+        };
+        self.depth.update(|depth| depth - 1);
+        value
+    }
+
+    /// Returns a Boolean, or the expression that the named condition depends on.
+    pub fn condition(&self, name: &str) -> Expr {
+        self.conditions.get(name).map_or(Expr::Unknown, |node| self.evaluate(*node))
+    }
+
+    fn spend(&self, bytes: usize) -> Option<()> {
+        self.budget.update(|budget| budget?.checked_sub(bytes));
+        self.budget.get().map(drop)
+    }
+
+    fn copy(&self, value: &Expr) -> Expr {
+        if self.is_exhausted() || self.spend(value.size()).is_none() { Expr::Unknown } else { value.clone() }
+    }
+
+    fn object(&self, node: Cursor) -> Expr {
+        let members = node.members();
+        if members.as_slice().iter().any(|(key, _)| key == "Fn::Transform") {
+            self.has_transform.set(true);
+        }
+        if let [(name, argument)] = members.as_slice() {
+            if name == "Ref" || name.starts_with("Fn::") {
+                return self.function(name, *argument);
+            }
+            if name == "Condition"
+                && let Some(condition) = argument.text().filter(|name| self.conditions.contains_key(name))
+            {
+                return self.condition(&condition);
+            }
+        }
+        Expr::map(&mut members.map(|(key, value)| (key, self.evaluate(value))))
+    }
+
+    fn function(&self, name: &str, argument: Cursor) -> Expr {
+        if name == "Fn::If"
+            && let [condition, then, otherwise] = argument.elements().as_slice()
+        {
+            return self.choose(self.condition(&condition.text().unwrap_or_default()), *then, *otherwise);
+        }
+        let argument = self.evaluate(argument);
+        self.apply(name, &argument).unwrap_or_else(|| Expr::Call(name.to_owned(), Box::new(argument)))
+    }
+
+    fn choose(&self, condition: Expr, then: Cursor, otherwise: Cursor) -> Expr {
+        if let Some(holds) = condition.truth() {
+            return self.evaluate(if holds { then } else { otherwise });
+        }
+        let (then, otherwise) = (self.evaluate(then), self.evaluate(otherwise));
+        if then == otherwise { then } else { Expr::call("Fn::If", vec![condition, then, otherwise]) }
+    }
+
+    fn apply(&self, name: &str, argument: &Expr) -> Option<Expr> {
+        match (name, argument.items()) {
+            ("Ref" | "Fn::GetAtt", []) => Some(self.resolve(argument.scalar()?)),
+            ("Fn::GetAtt", [id, rest @ ..]) => {
+                let names: Option<Vec<&str>> = argument.items().iter().map(Expr::scalar).collect();
+                Some(match names {
+                    Some(names) => Expr::Reference(names.join(".")),
+                    None => Expr::call(name, [&[self.resolve(id.scalar()?)], rest].concat()),
+                })
+            }
+            ("Fn::Sub", []) => Some(self.substitute(argument.scalar()?, &Expr::Absent)),
+            ("Fn::Sub", [text, rest @ ..]) => {
+                Some(self.substitute(text.scalar()?, rest.first().unwrap_or(&Expr::Absent)))
+            }
+            ("Fn::Join", [separator, list]) => {
+                self.spend(separator.size().saturating_mul(list.items().len()))?;
+                functions::join(separator, list)
+            }
+            ("Fn::Select", [index, list]) => functions::select(index, list),
+            ("Fn::Split", [separator, text]) => Some(self.copy(&functions::split(separator, text)?)),
+            ("Fn::FindInMap", arguments) => {
+                let (keys, options) = arguments.split_at_checked(3)?;
+                let default = options.first().map_or(&Expr::Unknown, |options| options.get("DefaultValue"));
+                Some(self.copy(&functions::lookup(&self.mappings, keys, default)))
+            }
+            ("Fn::Equals", [left, right]) => {
+                match [left, right].map(|side| self.bindings.reveal(side).scalar()) {
+                    [Some(left), Some(right)] => Some((left == right).into()),
+                    [Some(_), None] => Some(Expr::call(name, vec![right.clone(), left.clone()])),
+                    _ => None,
+                }
+            }
+            ("Fn::Not", [operand]) => Some((!operand.truth()?).into()),
+            ("Fn::And" | "Fn::Or", operands @ [_, ..]) => {
+                self.spend(argument.size())?;
+                Some(functions::connective(name, name == "Fn::Or", operands))
+            }
+            _ => None,
+        }
+    }
+
+    fn resolve(&self, name: &str) -> Expr {
+        match self.bindings.values.get(name) {
+            Some(value) => self.copy(value),
+            None if name == "AWS::NoValue" => Expr::Absent,
+            None if name.starts_with("AWS::") => Expr::Parameter(name.to_owned()),
+            None => Expr::Reference(name.to_owned()),
+        }
+    }
+
+    /// Expands `${Name}` and `${Resource.Attribute}`. `${!Name}` is the literal text `${Name}`.
+    fn substitute(&self, mut text: &str, variables: &Expr) -> Expr {
+        let mut parts = Vec::new();
+        while let Some((before, rest)) = text.split_once("${")
+            && let Some((name, after)) = rest.split_once('}')
+        {
+            parts.push(Expr::Text(before.to_owned()));
+            if let Some(literal) = rest.strip_prefix('!') {
+                parts.push(Expr::Text("${".to_owned()));
+                text = literal;
+                continue;
+            }
+            let variable = variables.fields().get(name.trim());
+            parts.push(variable.map_or_else(|| self.resolve(name.trim()), |value| self.copy(value)));
+            text = after;
+        }
+        parts.push(Expr::Text(text.to_owned()));
+        Expr::concat(parts)
+    }
+}

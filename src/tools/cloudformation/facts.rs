@@ -1,0 +1,67 @@
+//! Behavior that the resource schemas do not describe. `data/cloudformation/README.md` documents each field.
+
+use super::value::Expr;
+use crate::input::cursor::Cursor;
+use json_diff::json::{self, Limits};
+use std::sync::LazyLock;
+
+static BEHAVIOR: LazyLock<Expr> = LazyLock::new(|| {
+    let text = include_str!("../../../data/cloudformation/behavior.json");
+    let document = json::read(text.into(), Limits::default()).ok().expect("tests validate the embedded data");
+    Expr::from_json(Cursor::root(&document), 0)
+});
+
+#[derive(Clone, Copy)]
+pub struct TypeBehavior(&'static Expr);
+
+impl TypeBehavior {
+    pub fn of(resource_type: &str) -> TypeBehavior {
+        TypeBehavior(BEHAVIOR.get(resource_type))
+    }
+
+    pub fn supports_snapshots(self) -> bool {
+        !self.0.get("snapshot").is_absent()
+    }
+
+    pub fn snapshots_by_default(self) -> bool {
+        self.0.get("snapshot").scalar() == Some("default")
+    }
+
+    pub fn is_nested_stack(self) -> bool {
+        self.0.get("kind").scalar() == Some("stack")
+    }
+
+    pub fn is_version(self) -> bool {
+        self.0.get("kind").scalar() == Some("version")
+    }
+
+    pub fn is_telemetry(self) -> bool {
+        self.0.get("kind").scalar() == Some("telemetry")
+    }
+
+    pub fn cluster_property(self) -> Option<&'static str> {
+        self.0.get("clusterProperty").scalar()
+    }
+
+    pub fn name_property(self) -> Option<&'static str> {
+        self.0.get("nameProperty").scalar()
+    }
+
+    /// The property that references the resource to empty, and the tag that enables it.
+    pub fn empties(self) -> Option<(&'static str, &'static str)> {
+        self.0.get("empties").scalar().zip(self.0.get("ifTagged").scalar())
+    }
+
+    /// The property whose update changes an attribute.
+    pub fn attribute_source(self, attribute: &str) -> Option<&'static str> {
+        self.0.get("attributes").get(attribute).scalar()
+    }
+
+    pub fn rejected_updates(self) -> impl Iterator<Item = &'static str> {
+        self.0.get("rejectedUpdates").items().iter().filter_map(Expr::scalar)
+    }
+
+    pub fn replacement_note(self, property: &str) -> Option<&'static str> {
+        self.0.get("replacementNotes").get(property).scalar()
+    }
+}

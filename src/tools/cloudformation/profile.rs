@@ -1,0 +1,22 @@
+//! The semantics of `CloudFormation`.
+
+use crate::model::{ConfigSyntax, ToolProfile};
+use crate::schema::{Event, Tool};
+
+pub const REMOVED: &str = "removed";
+pub const CONDITION: &str = "condition";
+pub const TYPE_CHANGE: &str = "type-change";
+
+pub static PROFILE: ToolProfile = ToolProfile {
+    info: Tool {
+        id: "cloudformation",
+        cli: Some("aws"),
+        counts_unchanged: false,
+        ..ToolProfile::DEFAULT.info
+    },
+    syntax: ConfigSyntax::Yaml,
+    reasons: &[(REMOVED, Event::Removed), (CONDITION, Event::Condition), (TYPE_CHANGE, Event::TypeChange)],
+    cascades_silently: false,
+    pins_addresses: true,
+    ..ToolProfile::DEFAULT
+};

@@ -1,0 +1,225 @@
+//! One logical ID before and after an update, from either a change set or two templates.
+
+use super::difference::Chance;
+use super::facts::TypeBehavior;
+use super::schemas::TypeSchema;
+use super::value::{Expr, Fields, split_reference};
+use crate::model::OldObject;
+use crate::schema::Action;
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+pub const DELETION_POLICY: &str = "DeletionPolicy";
+pub const REPLACE_POLICY: &str = "UpdateReplacePolicy";
+
+/// An evaluated resource.
+#[derive(Default)]
+pub struct Definition {
+    pub r#type: String,
+    /// A map.
+    pub properties: Expr,
+    /// A map of `Metadata`, `DependsOn` and the policies.
+    pub attributes: Expr,
+    pub condition: Expr,
+    /// Top-level properties, and the references in them.
+    pub references: Vec<(String, String)>,
+}
+
+impl Definition {
+    /// Splits an evaluated entry of `Resources`.
+    pub fn new(r#type: String, body: Expr, condition: Expr) -> Definition {
+        let (mut properties, mut attributes) = (Expr::Map(Fields::new()), Fields::new());
+        for (key, value) in if let Expr::Map(fields) = body { fields } else { Fields::new() } {
+            match key.as_str() {
+                "Type" | "Condition" => {}
+                "Properties" if matches!(value, Expr::Map(_)) => properties = value,
+                // A function computes all properties, so any of them may change.
+                "Properties" => {
+                    properties = Expr::map(&mut std::iter::once(("Fn::Properties".to_owned(), value)))
+                }
+                _ => drop(attributes.insert(key, value)),
+            }
+        }
+        if let Some(ids) = attributes.get_mut("DependsOn") {
+            let sorted: BTreeSet<&str> = ids.items().iter().chain([&*ids]).filter_map(Expr::scalar).collect();
+            *ids = Expr::List(sorted.into_iter().map(|id| Expr::Text(id.to_owned())).collect());
+        }
+        let mut references = Vec::new();
+        for (property, value) in properties.fields() {
+            value.visit(&mut |inner| {
+                if let Expr::Reference(target) = inner {
+                    references.push((property.clone(), target.clone()));
+                }
+            });
+        }
+        references.dedup();
+        Definition { r#type, properties, attributes: Expr::Map(attributes), condition, references }
+    }
+
+    pub fn behavior(&self) -> TypeBehavior {
+        TypeBehavior::of(&self.r#type)
+    }
+
+    pub fn construct_path(&self) -> Option<&str> {
+        self.attributes.get("Metadata").get("aws:cdk:path").scalar()
+    }
+
+    pub fn asset_path(&self) -> Option<&str> {
+        self.attributes.get("Metadata").get("aws:asset:path").scalar()
+    }
+
+    pub fn referenced_ids(&self) -> impl Iterator<Item = &str> {
+        self.references.iter().map(|(_, target)| split_reference(target).0)
+    }
+
+    /// Reads one of the two policies. One that cannot be evaluated counts as `Delete`.
+    pub fn retention(&self, policy: &str) -> Retention {
+        let (value, behavior) = (self.attributes.get(policy), self.behavior());
+        match Retention::parse(value.scalar().unwrap_or_default()) {
+            _ if value.is_absent() && policy == DELETION_POLICY && behavior.snapshots_by_default() => {
+                Retention::Snapshot
+            }
+            Retention::Snapshot if !behavior.supports_snapshots() => Retention::Delete,
+            retention => retention,
+        }
+    }
+
+    /// Whether a cluster holds this instance's data.
+    fn is_cluster_member(&self) -> bool {
+        let cluster = self.behavior().cluster_property().map(|name| self.properties.get(name));
+        matches!(cluster, Some(Expr::Reference(_)))
+            || cluster.and_then(Expr::scalar).is_some_and(|id| !id.is_empty())
+    }
+}
+
+/// What happens to the old physical resource, from best to worst.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Retention {
+    Retain,
+    Snapshot,
+    #[default]
+    Delete,
+}
+
+impl Retention {
+    pub fn parse(policy: &str) -> Retention {
+        match policy {
+            "Retain" | "RetainExceptOnCreate" => Retention::Retain,
+            "Snapshot" => Retention::Snapshot,
+            _ => Retention::Delete,
+        }
+    }
+
+    pub fn removal(self) -> Action {
+        if self == Retention::Retain { Action::Forget } else { Action::Delete }
+    }
+}
+
+pub struct Transition<'s> {
+    pub id: String,
+    pub old: Option<Rc<Definition>>,
+    pub new: Option<Rc<Definition>>,
+    pub schema: Option<TypeSchema<'s>>,
+    pub action: Action,
+    /// Whether the action happens.
+    pub chance: Chance,
+    pub reason: Option<&'static str>,
+    pub retention: Retention,
+    /// Top-level properties that change or may change.
+    pub changed: IndexMap<String, Chance>,
+    /// Schema paths that force or may force replacement.
+    pub forced_by: Vec<String>,
+    /// False for a change set without property values.
+    pub has_values: bool,
+    /// Whether other changes in the report account for any data that this one deletes.
+    pub is_accounted_for: bool,
+}
+
+impl<'s> Transition<'s> {
+    /// At least one side must exist.
+    pub fn new(id: String, [old, new]: [Option<Rc<Definition>>; 2]) -> Transition<'s> {
+        Transition {
+            id,
+            old,
+            new,
+            schema: None,
+            action: Action::NoOp,
+            chance: Chance::Yes,
+            reason: None,
+            retention: Retention::Delete,
+            changed: IndexMap::new(),
+            forced_by: Vec::new(),
+            has_values: true,
+            is_accounted_for: false,
+        }
+    }
+
+    pub fn sides(&self) -> impl Iterator<Item = &Definition> {
+        self.old.iter().chain(&self.new).map(Rc::as_ref)
+    }
+
+    pub fn latest(&self) -> &Definition {
+        self.new.as_ref().or(self.old.as_ref()).expect("a transition has a side")
+    }
+
+    pub fn is_removal(&self) -> bool {
+        matches!(self.action, Action::Delete | Action::Forget)
+    }
+
+    pub fn destroys(&self) -> bool {
+        matches!(self.action, Action::Delete | Action::Replace) && self.retention != Retention::Retain
+    }
+
+    /// If the update also changes a policy, either version may apply.
+    pub fn worst_retention(&self, policy: &str) -> Retention {
+        self.sides().map(|side| side.retention(policy)).max().unwrap_or_default()
+    }
+
+    pub fn old_object(&self) -> OldObject {
+        match self.retention {
+            Retention::Retain => OldObject::Survives,
+            _ if self.is_accounted_for || self.old.as_ref().is_some_and(|old| old.is_cluster_member()) => {
+                OldObject::Absent
+            }
+            Retention::Snapshot => OldObject::Snapshot,
+            Retention::Delete => OldObject::Managed,
+        }
+    }
+
+    /// The properties that make up a custom name. Empty if `CloudFormation` generates the name.
+    pub fn name_properties(&self) -> Vec<&str> {
+        let side = self.latest();
+        let names = self.schema.map(|schema| schema.identity).or(side.behavior().name_property());
+        let names: Vec<&str> = names.unwrap_or_default().split(' ').collect();
+        if side.properties.get(names[0]).is_absent() { Vec::new() } else { names }
+    }
+
+    /// A key that two resources share only if they have the same custom name.
+    pub fn custom_name(&self) -> Option<String> {
+        let side = self.latest();
+        let values =
+            Expr::List(self.name_properties().iter().map(|name| side.properties.get(name).clone()).collect());
+        let is_hidden = |value: &Expr| *value == Expr::Unknown || value.scalar() == Some("****");
+        (!values.items().is_empty() && !values.contains(&is_hidden))
+            .then(|| side.r#type.clone() + &values.to_json())
+    }
+}
+
+/// The resources of one stack.
+pub struct Transitions<'s> {
+    pub all: Vec<Transition<'s>>,
+    pub index: IndexMap<String, usize>,
+}
+
+impl<'s> Transitions<'s> {
+    pub fn new(all: Vec<Transition<'s>>) -> Transitions<'s> {
+        let mut index = IndexMap::new();
+        index.extend(all.iter().map(|each| each.id.clone()).zip(0..));
+        Transitions { all, index }
+    }
+
+    pub fn get(&self, id: &str) -> Option<&Transition<'s>> {
+        self.index.get(id).map(|index| &self.all[*index])
+    }
+}

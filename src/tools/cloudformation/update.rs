@@ -1,0 +1,188 @@
+//! The evaluated old and new template of one stack.
+
+use super::difference::{Chance, Differ};
+use super::evaluate::Evaluator;
+use super::facts::TypeBehavior;
+use super::parameters::StackParameters;
+use super::predict::reference_change;
+use super::template::entries;
+use super::transition::{Definition, Transition, Transitions};
+use super::value::{Expr, split_reference};
+use crate::diagnostics::listed;
+use crate::input::cursor::Cursor;
+use indexmap::IndexMap;
+use json_diff::diagnostic::{Code, Problem};
+use json_diff::json::are_same;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+pub type OutputChanges = IndexMap<String, Chance>;
+
+pub struct StackUpdate<'s> {
+    pub parameters: StackParameters,
+    pub resources: Transitions<'s>,
+    /// Old and new.
+    pub outputs: [Expr; 2],
+    /// Keyed by `Stack.Outputs.Name`.
+    pub nested_outputs: OutputChanges,
+}
+
+impl<'s> StackUpdate<'s> {
+    pub fn new(
+        templates: [Cursor; 2],
+        parameters: StackParameters,
+        problems: &mut Vec<Problem>,
+    ) -> StackUpdate<'s> {
+        let evaluators = [0, 1].map(|side| Evaluator::new(templates[side], &parameters.bindings[side]));
+        let is_same = |section| {
+            templates[0].get(section).map(Cursor::json) == templates[1].get(section).map(Cursor::json)
+        };
+        let has_same_scope =
+            parameters.bindings[0] == parameters.bindings[1] && is_same("Conditions") && is_same("Mappings");
+        let resources = resources(templates, &evaluators, has_same_scope);
+        let outputs = [0, 1].map(|side| outputs(templates[side], &evaluators[side]));
+        let has_module = resources.all.iter().any(|each| each.latest().r#type.ends_with("::MODULE"));
+        if has_module || evaluators.iter().any(Evaluator::has_transform) {
+            let message =
+                "a template uses a transform or a module, which can add, change or remove any resource";
+            problems.push(
+                Problem::new(Code::PlanIncomplete, message, None).with_note("Review a change set instead."),
+            );
+        } else {
+            problems.extend(unresolved_references(&resources));
+        }
+        if evaluators.iter().any(Evaluator::is_exhausted) {
+            let message = "a template has a circular condition, or an expression that is too deep or too large to evaluate";
+            problems.push(Problem::new(Code::PlanIncomplete, message, None));
+        }
+        drop(evaluators);
+        StackUpdate { parameters, resources, outputs, nested_outputs: OutputChanges::new() }
+    }
+
+    /// Whether a parameter or a reference resolves to another value after the update.
+    pub fn symbol_change(&self, symbol: &Expr) -> Chance {
+        let change = match symbol {
+            Expr::Parameter(name) => self.parameters.changes.get(name).copied(),
+            Expr::Reference(target) => self.nested_outputs.get(target).copied().or_else(|| {
+                let (id, attribute) = split_reference(target);
+                Some(reference_change(self.resources.get(id)?, attribute))
+            }),
+            _ => None,
+        };
+        change.unwrap_or_default()
+    }
+
+    fn output_change(&self, name: &str, field: &str) -> Chance {
+        let [old, new] = self.outputs.each_ref().map(|side| side.get(name).get(field));
+        Differ(&|symbol| self.symbol_change(symbol)).differs(old, new)
+    }
+
+    pub fn output_changes(&self) -> OutputChanges {
+        let mut changes = OutputChanges::new();
+        changes.extend(
+            self.outputs[1].fields().keys().map(|name| (name.clone(), self.output_change(name, "Value"))),
+        );
+        changes
+    }
+
+    pub fn export_warnings(&self) -> Vec<Problem> {
+        let exported =
+            self.outputs[0].fields().iter().filter(|(_, output)| !output.get("Export").is_absent());
+        let is_changed = |name: &str| {
+            ["Value", "Export", "Condition"].iter().any(|field| self.output_change(name, field) > Chance::No)
+        };
+        let warning = |name| {
+            let message = format!(
+                "the update fails if another stack imports output `{name}`: an export in use cannot change"
+            );
+            Problem::new(Code::DeploymentRisk, message, None)
+                .with_note("Check with `aws cloudformation list-imports --export-name NAME`.")
+        };
+        exported.filter(|(name, _)| is_changed(name)).map(|(name, _)| warning(name)).collect()
+    }
+
+    /// Names the parameters that could settle a possible action.
+    pub fn open_parameters(&self) -> Option<Problem> {
+        let mut names = BTreeSet::new();
+        for resource in self.resources.all.iter().filter(|each| each.chance == Chance::Maybe) {
+            for side in resource.sides() {
+                for value in
+                    resource.changed.keys().map(|name| side.properties.get(name)).chain([&side.condition])
+                {
+                    value.visit(&mut |inner| {
+                        if let Expr::Parameter(name) = inner {
+                            names.insert(name.as_str());
+                        }
+                    });
+                }
+            }
+        }
+        names.first()?;
+        let message = format!("the outcome may depend on the value of {}", listed(names.into_iter(), ", "));
+        let note = "A default is not the deployed value. Supply values with `--parameter NAME=VALUE` or `parameters`.";
+        Some(Problem::new(Code::PredictionLimit, message, None).with_note(note))
+    }
+}
+
+/// Pairs resources by logical ID. Identical text in the same scope is evaluated once.
+fn resources<'s>(
+    templates: [Cursor; 2],
+    evaluators: &[Evaluator; 2],
+    has_same_scope: bool,
+) -> Transitions<'s> {
+    let mut remaining = IndexMap::new();
+    remaining.extend(entries(templates[0], "Resources"));
+    let mut all = Vec::new();
+    for (id, node) in entries(templates[1], "Resources") {
+        let new = definition(node, &evaluators[1]);
+        let old = remaining.swap_remove(&id).map(|old| {
+            let is_same = has_same_scope && are_same(old.json().as_bytes(), node.json().as_bytes());
+            if is_same { Rc::clone(&new) } else { definition(old, &evaluators[0]) }
+        });
+        all.push(Transition::new(id, [old, Some(new)]));
+    }
+    all.extend(
+        remaining
+            .into_iter()
+            .map(|(id, old)| Transition::new(id, [Some(definition(old, &evaluators[0])), None])),
+    );
+    all.retain(|each| !each.sides().map(Definition::behavior).all(TypeBehavior::is_telemetry));
+    Transitions::new(all)
+}
+
+fn definition(node: Cursor, evaluator: &Evaluator) -> Rc<Definition> {
+    let r#type = node.text_of("Type").unwrap_or_default();
+    Rc::new(Definition::new(r#type, evaluator.evaluate(node), condition(node, evaluator)))
+}
+
+fn condition(node: Cursor, evaluator: &Evaluator) -> Expr {
+    node.get("Condition")
+        .map_or_else(|| true.into(), |name| evaluator.condition(&name.written().unwrap_or_default()))
+}
+
+fn outputs(template: Cursor, evaluator: &Evaluator) -> Expr {
+    Expr::map(&mut entries(template, "Outputs").filter_map(|(name, node)| {
+        let condition =
+            Some(condition(node, evaluator)).filter(|condition| condition.truth() != Some(false))?;
+        let Expr::Map(mut fields) = evaluator.evaluate(node) else { return None };
+        fields.insert("Condition".to_owned(), condition);
+        Some((name, Expr::Map(fields)))
+    }))
+}
+
+fn unresolved_references(resources: &Transitions) -> Option<Problem> {
+    let enabled = resources
+        .all
+        .iter()
+        .filter_map(|each| each.new.as_ref())
+        .filter(|new| new.condition.truth() != Some(false));
+    let ids = enabled.flat_map(|new| new.referenced_ids());
+    let missing: BTreeSet<&str> =
+        ids.filter(|id| resources.get(id).is_none_or(|target| target.new.is_none())).collect();
+    missing.first()?;
+    let message = format!(
+        "the update is expected to fail: the new template references undefined {}",
+        listed(missing.into_iter(), ", ")
+    );
+    Some(Problem::new(Code::DeploymentFails, message, None))
+}
