@@ -16,6 +16,7 @@ export const PAGES = {
   "installation.md": "Installation",
   "command-line.md": "Command line",
   "cloudformation.md": "CloudFormation and the CDK",
+  "input-formats.md": "Input formats",
   "pipeline.md": "In a pipeline",
   "javascript.md": "JavaScript",
   "element.md": "In your own page",

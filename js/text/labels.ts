@@ -44,6 +44,9 @@ const OBSERVATION: Partial<Record<Cause, string>> = {
   precision: "Precision differs",
 };
 
+/** The JSON that represents a placeholder such as `[Object]`. */
+export const OMITTED_SENTINEL = '"(a value that the input has omitted)"';
+
 const BY_CLASS: Partial<Record<LabelFields["class"], string>> = {
   unknown: "Known after apply",
   masked: "Sensitive",
@@ -54,6 +57,8 @@ const CHANGE = { add: "Added", delete: "Removed", update: "Changed", move: "Chan
 
 export function labelOf(difference: LabelFields): string {
   const { kind, cause, reallyChanges, old, new: now } = difference;
+  if (difference.class === "unknown" && [old, now].some((side) => side?.text?.includes(OMITTED_SENTINEL)))
+    return "Omitted from the input";
   if (isTypeMismatch(difference)) {
     const isReordered = reallyChanges === "unknown" && old?.type === now?.type;
     return isReordered ? "Type mismatch, order differs" : TYPE_MISMATCH[reallyChanges];

@@ -1,6 +1,7 @@
 // Prepares an old and a new value for display, on one line each or as a line diff.
 
 import type { ShownValue } from "../generated/types.js";
+import { OMITTED_SENTINEL } from "../text/labels.js";
 import { expandedLines, parseJson, singleLine, UNKNOWN_VALUE, unescapeHtml } from "./json-format.js";
 import { diffLines, diffSpans, elide, limitedSpans } from "./text-diff.js";
 import type { AttributeView, DiffLine, ValueSpan, ValueView, ViewOptions } from "./types.js";
@@ -16,7 +17,8 @@ const visibleText = (value: ShownValue | null): string | null =>
     ? null
     : value.text && unescapeHtml(value.text);
 
-function placeholderOf({ type }: ShownValue): string {
+function placeholderOf({ type, text }: ShownValue): string {
+  if (text === OMITTED_SENTINEL) return "(omitted)";
   if (type === "unknown") return UNKNOWN_VALUE;
   return type === "null" ? "null" : "(sensitive value)";
 }

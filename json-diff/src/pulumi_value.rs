@@ -53,6 +53,9 @@ pub const SIGNATURES: [(&str, ValueType); 7] = [
 /// What tools print in place of a secret.
 pub const MASK: &str = "[secret]";
 
+/// Replaces a placeholder such as `[Object]`. It compares like an unknown value, and has the same length.
+pub const OMITTED: &str = "(a value that the input has omitted)";
+
 /// A scalar lifted out of a document, so that rules can look at it.
 #[derive(Clone, Debug)]
 pub enum Scalar<'d> {
@@ -200,7 +203,7 @@ fn is_mark(content: &[u8]) -> bool {
     match content.len() {
         8 => is(&MASK),
         32 => is(&signature::KEY),
-        36 => signature::UNKNOWNS.iter().any(is),
+        36 => is(&OMITTED) || signature::UNKNOWNS.iter().any(is),
         _ => false,
     }
 }

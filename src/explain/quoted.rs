@@ -3,6 +3,7 @@
 use super::cause::type_name;
 use crate::schema::ShownValue;
 use json_diff::kinds::ValueType;
+use json_diff::pulumi_value::OMITTED;
 
 /// How much of a long value is quoted, in characters.
 const QUOTED: usize = 60;
@@ -28,6 +29,7 @@ pub fn value_names<const SIDES: usize>(shown: [Option<&ShownValue>; SIDES]) -> [
         let shown = shown?;
         let name = type_name(shown.r#type);
         Some(match line {
+            Some(line) if line.trim_matches('"') == OMITTED => "(omitted)".to_owned(),
             // The text is the tool's own mark for it.
             _ if shown.r#type == ValueType::Unknown => name.to_owned(),
             None if shown.r#type == ValueType::Null => name.to_owned(),

@@ -8,7 +8,7 @@ use super::name::Syntax;
 use super::writer::{JsonWriter, point};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{is_number, push_quoted};
-use json_diff::pulumi_value::signature;
+use json_diff::pulumi_value::OMITTED;
 
 /// Bounds recursion.
 const MAX_DEPTH: u32 = 200;
@@ -238,7 +238,7 @@ impl<'t> LiteralParser<'t> {
     /// Consumes a placeholder and writes a value that equals nothing.
     fn omit(&mut self, length: usize) {
         let start = self.out.json.len();
-        push_quoted(&mut self.out.json, signature::UNKNOWNS[2]);
+        push_quoted(&mut self.out.json, OMITTED);
         self.advance(length, Syntax::Abbreviated);
         let message = "this value is abbreviated or has no JSON form, so it cannot be compared";
         let mut problem = Problem::new(Code::ValueOmitted, message, self.out.span_from(start));

@@ -2,13 +2,13 @@
 
 use super::profile::PROFILE;
 use super::stack_export::deployment;
-use super::{events, grpc_log, preview};
+use super::{events, grpc_log, preview, text};
 use crate::input::cursor::Cursor;
-use crate::input::reader::{DocumentUnit, Hint, PlanReader, ToolFormats};
+use crate::input::reader::{DocumentUnit, Hint, PlanReader, TextReader, ToolFormats};
 use crate::schema::Format;
 
 pub static FORMATS: ToolFormats = ToolFormats {
-    description: Some("pulumi preview --json, engine events and provider logs of Pulumi"),
+    description: Some("pulumi preview (text or --json), Pulumi engine events and provider logs"),
     readers: &[
         PlanReader {
             format: Format::PulumiPreview,
@@ -34,6 +34,7 @@ pub static FORMATS: ToolFormats = ToolFormats {
             unit: DocumentUnit::Record,
         },
     ],
+    text_readers: &[TextReader { format: Format::PulumiText, detect: text::detect, read: text::read }],
     hints: &[
         (|root| deployment(root).is_some(), EXPORT),
         (|root| root.has("result") && root.elements_of("resources").any(|each| each.has("urn")), SUMMARY),
@@ -49,10 +50,7 @@ pub static FORMATS: ToolFormats = ToolFormats {
 };
 
 const PREVIEW: &str = "Run `pulumi preview --json > plan.json` and use plan.json.";
-const TEXT_PREVIEW: Hint = Hint {
-    what: "a preview of Pulumi as text, in which values are cut and types are missing",
-    todo: PREVIEW,
-};
+const TEXT_PREVIEW: Hint = Hint { what: "Pulumi output without a readable step", todo: PREVIEW };
 const EXPORT: Hint = Hint {
     what: "a state of Pulumi, which says nothing of a plan",
     todo: "Run `pulumi preview --json > plan.json` and use plan.json; or export the state a second time, later, and compare the two as old and new.",

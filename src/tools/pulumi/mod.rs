@@ -16,4 +16,5 @@ pub mod stack_export;
 mod stacks;
 pub mod state;
 pub mod step;
+mod text;
 pub mod urn;

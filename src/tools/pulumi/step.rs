@@ -23,7 +23,7 @@ use std::rc::Rc;
 
 /// The part that a step plays for its resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum StepRole {
+pub enum StepRole {
     /// All that happens to it.
     Whole,
     /// Creates the replacement.
@@ -55,6 +55,10 @@ const OPS: [(&str, Action, StepRole); 15] = [
     // The result arrives in a separate step.
     ("refresh", Action::Read, StepRole::Refresh),
 ];
+
+pub fn operation(name: &str) -> Option<(Action, StepRole)> {
+    OPS.iter().find(|(op, ..)| *op == name).map(|(_, action, role)| (*action, *role))
+}
 
 /// Field names in previews and in events.
 const NAMES: [(&str, &str); 5] = [
@@ -147,7 +151,7 @@ impl PreviewStep {
     }
 
     fn known(&self) -> Option<(Action, StepRole)> {
-        OPS.iter().find(|(op, ..)| *op == self.op).map(|(_, action, role)| (*action, *role))
+        operation(&self.op)
     }
 
     fn action(&self) -> Option<Action> {
@@ -287,11 +291,14 @@ impl Steps {
     }
 }
 
-/// Infers the replacement order. The `replace` step follows whichever half runs first.
 fn order(steps: &[PreviewStep]) -> Option<ReplaceOrder> {
     let is_part =
         |step: &&PreviewStep| step.role() == StepRole::Old || step.action() == Some(Action::Replace);
-    let mut parts = steps.iter().filter(is_part).map(PreviewStep::role);
+    replace_order(steps.iter().filter(is_part).map(PreviewStep::role))
+}
+
+/// Infers the replacement order. The `replace` step follows whichever half runs first.
+pub fn replace_order(mut parts: impl Iterator<Item = StepRole>) -> Option<ReplaceOrder> {
     match (parts.next()?, parts.next()) {
         (StepRole::New, _) | (StepRole::Whole, Some(StepRole::Old)) => Some(ReplaceOrder::CreateFirst),
         (StepRole::Old, _) | (StepRole::Whole, Some(StepRole::New)) => Some(ReplaceOrder::DeleteFirst),

@@ -9,7 +9,12 @@ pub fn fields(urn: &str) -> Option<[&str; 4]> {
 }
 
 pub fn place(urn: &str) -> Place {
-    let Some([_, _, types, name]) = fields(urn) else { return Place::dotted(urn) };
+    // The tree of a text preview shows only `TYPE::NAME`.
+    let Some((types, name)) =
+        fields(urn).map(|[_, _, types, name]| (types, name)).or_else(|| urn.split_once("::"))
+    else {
+        return Place::dotted(urn);
+    };
     let parents = types.rsplit_once('$').map_or("", |(parents, _)| parents);
     Place { module: parents.to_owned(), name: name.to_owned(), key: String::new() }
 }

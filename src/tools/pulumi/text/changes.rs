@@ -1,0 +1,230 @@
+//! Converts the steps of one run to resource changes.
+
+use super::grouping::StepGroup;
+use super::heading::TextStep;
+use super::properties::{self, PrintedProperty};
+use super::run::TextRun;
+use super::values::{members, object_sides, value_sides};
+use crate::input::log::LogLine;
+use crate::input::text_plan::TextPlan;
+use crate::model::{OldObject, ResourceChange, Section};
+use crate::schema::{Action, Event, Stated};
+use crate::tools::pulumi::profile::PROFILE;
+use crate::tools::pulumi::stacks::STACK;
+use crate::tools::pulumi::step::{StepRole, replace_order};
+use crate::tools::pulumi::urn;
+use indexmap::IndexMap;
+use json_diff::diagnostic::Span;
+use json_diff::path::{Path, Step};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// Adds the changes of a run, and returns the position of the first damage in its properties.
+pub fn push_changes(plan: &mut TextPlan, run: &TextRun, groups: &[StepGroup], stack: usize) -> Option<Span> {
+    let mut parent_types = BTreeSet::from([STACK]);
+    let qualified_types = run.blocks.iter().filter_map(|block| urn::fields(block.urn?));
+    parent_types.extend(qualified_types.flat_map(|[_, _, types, _]| types.rsplit('$').skip(1)));
+    let is_destroy = groups.iter().any(|group| group.main().r#type == STACK && group.main().op == "delete");
+    let mut builder = RunConverter {
+        plan,
+        stack,
+        section: if run.is_refresh() { Section::Drift } else { Section::Planned },
+        delete_event: if is_destroy { Event::Destroy } else { Event::Removed },
+        parent_types,
+        addresses: IndexMap::new(),
+        first_damage: None,
+    };
+    for group in groups {
+        builder.push_resource(group);
+    }
+    builder.push_outputs(&run.outputs);
+    builder.first_damage
+}
+
+struct RunConverter<'p> {
+    plan: &'p mut TextPlan,
+    stack: usize,
+    section: Section,
+    delete_event: Event,
+    parent_types: BTreeSet<&'p str>,
+    /// How often each address without a URN was used.
+    addresses: IndexMap<String, usize>,
+    first_damage: Option<Span>,
+}
+
+impl RunConverter<'_> {
+    fn push_resource(&mut self, group: &StepGroup) {
+        let main = group.main();
+        let address = self.address(group);
+        let mut change = ResourceChange {
+            stack: self.stack,
+            ..ResourceChange::new(&PROFILE, self.section, address, main.r#type.to_owned())
+        };
+        for step in &group.0 {
+            self.push_drift(step, &change);
+        }
+        if main.role() == StepRole::Refresh || main.op == "same" && self.section == Section::Drift {
+            return;
+        }
+        change.stated = Some(stated(group));
+        change.delete_event = Some(self.delete_event);
+        change.old_object = self.old_object(group);
+        change.deposed = main.id.filter(|_| main.role() == StepRole::Old).map(str::to_owned);
+        if main.is_protected {
+            Rc::make_mut(&mut change.settings).insert("protect".to_owned(), "true".to_owned());
+        }
+        let properties = self.properties(group, &mut change);
+        let [old, new] = object_sides(&properties, &mut change);
+        change.values = match main.action() {
+            Some(Action::Create) => self.plan.values(None, Some(&new)),
+            Some(Action::Delete | Action::Forget) => self.plan.values(Some(&old), None),
+            Some(Action::NoOp) => self.plan.values(Some("{}"), Some("{}")),
+            _ => {
+                add_causes_without_values(group, &properties, &mut change);
+                self.plan.values(Some(&old), Some(&new))
+            }
+        };
+        self.plan.changes.push(change);
+    }
+
+    /// The URN if it is shown, and otherwise its last two fields.
+    fn address(&mut self, group: &StepGroup) -> String {
+        if let Some(urn) = group.0.iter().find_map(|step| step.urn) {
+            return urn.to_owned();
+        }
+        let address = match (group.main().r#type, group.0.iter().find(|step| !step.name.is_empty())) {
+            ("", _) => "(unknown resource)".to_owned(),
+            (r#type, None) => r#type.to_owned(),
+            (r#type, Some(step)) => format!("{type}::{}", step.name),
+        };
+        let count = self.addresses.entry(address.clone()).or_default();
+        *count += 1;
+        if *count == 1 { address } else { format!("{address} ({count})") }
+    }
+
+    fn old_object(&self, group: &StepGroup) -> OldObject {
+        let main = group.main();
+        let is_component = main.id.is_none() && self.parent_types.contains(main.r#type);
+        if is_component {
+            OldObject::Absent
+        } else if main.is_retained || group.0.iter().any(|step| step.op.starts_with("discard")) {
+            OldObject::Survives
+        } else {
+            OldObject::Managed
+        }
+    }
+
+    /// The properties of the most detailed step, completed with the old inputs that a `delete-replaced` step lists.
+    fn properties<'t>(
+        &mut self,
+        group: &StepGroup<'_, 't>,
+        change: &mut ResourceChange,
+    ) -> Vec<PrintedProperty<'t>> {
+        let main = group.main();
+        let (mut shown, mut old_inputs) = (Vec::new(), Vec::new());
+        for step in &group.0 {
+            let (properties, damage) = properties::parse(&step.body);
+            self.first_damage = self.first_damage.or(damage);
+            change.is_redacted |= damage.is_some();
+            // `create-replacement` compares inputs, whereas `replace` can include outputs.
+            let is_preferred = step.role() == StepRole::New || !has_changes(&shown);
+            if step.role() == StepRole::Old {
+                old_inputs.extend(properties);
+            } else if step.action() == main.action()
+                && !properties.is_empty()
+                && (shown.is_empty() || is_preferred && has_changes(&properties))
+            {
+                shown = properties;
+            }
+        }
+        let mut keys = BTreeSet::new();
+        keys.extend(shown.iter().map(|property| property.key));
+        let is_complete = main.role() == StepRole::Old;
+        shown.extend(
+            old_inputs
+                .into_iter()
+                .filter(|property| (is_complete || property.marker.is_empty()) && keys.insert(property.key)),
+        );
+        shown
+    }
+
+    /// A refresh prints the changes that it finds as outputs.
+    fn push_drift(&mut self, step: &TextStep, resource: &ResourceChange) {
+        let (outputs, _) = properties::parse(&step.outputs);
+        let is_refresh =
+            step.role() == StepRole::Refresh || self.section == Section::Drift && step.op == "same";
+        if is_refresh && has_changes(&outputs) {
+            let mut drift = ResourceChange {
+                section: Section::Drift,
+                stated: Some(Stated::of(Action::Update)),
+                ..resource.clone()
+            };
+            let [old, new] = object_sides(&outputs, &mut drift);
+            drift.values = self.plan.values(Some(&old), Some(&new));
+            self.plan.changes.push(drift);
+        }
+    }
+
+    fn push_outputs<'t>(&mut self, lines: &[&'t LogLine<'t>]) {
+        let (outputs, _) = properties::parse(lines);
+        for entries in members(&outputs).filter(|entries| !entries[0].marker.is_empty()) {
+            let mut change = ResourceChange::new(
+                &PROFILE,
+                Section::Output,
+                entries[0].key.to_owned(),
+                "output".to_owned(),
+            );
+            let [old, new] = value_sides(entries, &mut change);
+            let values = self.plan.values(old.as_deref(), new.as_deref());
+            self.plan.changes.push(ResourceChange { values, stack: self.stack, ..change });
+        }
+    }
+}
+
+fn has_changes(properties: &[PrintedProperty]) -> bool {
+    properties.iter().any(|property| !property.marker.is_empty())
+}
+
+/// Changed properties without a header are at least an update.
+fn stated(group: &StepGroup) -> Stated {
+    let main = group.main();
+    match main.action().unwrap_or(Action::Update) {
+        Action::Delete if main.is_retained => Stated::of(Action::Forget),
+        Action::Replace => {
+            let parts = group
+                .0
+                .iter()
+                .filter(|step| step.role() == StepRole::Old || step.action() == Some(Action::Replace));
+            let reasons = Vec::from_iter(main.is_retained.then(|| "forget".to_owned()));
+            Stated { action: Action::Replace, reasons, order: replace_order(parts.map(|step| step.role())) }
+        }
+        action => Stated::of(action),
+    }
+}
+
+/// Adds the keys that only a row names, and a changed provider.
+fn add_causes_without_values(group: &StepGroup, properties: &[PrintedProperty], change: &mut ResourceChange) {
+    let is_replaced = change.stated_action() == Some(Action::Replace);
+    let mut seen = BTreeSet::new();
+    seen.extend(
+        properties.iter().filter(|property| !property.marker.is_empty()).map(|property| property.key),
+    );
+    let steps = group.0.iter().filter(|step| step.role() != StepRole::Refresh);
+    for &key in steps.flat_map(|step| &step.changed_keys) {
+        match key {
+            // Rows list these options as if they were properties.
+            "provider" | "protect" if is_replaced => {}
+            _ if !seen.insert(key) => {}
+            "taint" if is_replaced => change.other_reasons.push("taint"),
+            _ => change.hidden_changes.push((Path(vec![Step::Key(key.to_owned())]), Event::ValueHidden)),
+        }
+    }
+    if is_replaced && group.0.iter().any(|step| step.changes_provider) {
+        // A provider upgrade is printed the same way, and rarely forces replacement.
+        if seen.is_empty() {
+            change.other_reasons.push("provider");
+        } else {
+            change.hidden_changes.push((Path(vec![Step::Key("provider".to_owned())]), Event::ValueHidden));
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Groups the steps of a run by resource.
+
+use super::heading::TextStep;
+use super::run::TextRun;
+use crate::schema::Action;
+use crate::tools::pulumi::step::StepRole;
+use indexmap::IndexMap;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+/// The steps of one object, in input order. Never empty.
+pub struct StepGroup<'r, 't>(pub Vec<&'r TextStep<'t>>);
+
+impl<'r, 't> StepGroup<'r, 't> {
+    /// The step that determines the action. A replacement outranks its own delete step, and a block outranks a row.
+    pub fn main(&self) -> &'r TextStep<'t> {
+        let rank = |step: &&TextStep| {
+            let action = step.action().unwrap_or(Action::Update);
+            (
+                step.role() != StepRole::Refresh,
+                action == Action::Replace,
+                action,
+                step.urn.is_some(),
+                Reverse(step.role()),
+            )
+        };
+        self.0.iter().copied().max_by_key(rank).unwrap_or(self.0[0])
+    }
+
+    /// Whether the totals count this resource under `op`.
+    pub fn is_counted_as(&self, op: &str) -> bool {
+        self.0.iter().any(|step| step.op == op || op == "replace" && step.role() == StepRole::New)
+    }
+}
+
+pub fn group_steps<'r, 't>(run: &'r TextRun<'t>) -> Vec<StepGroup<'r, 't>> {
+    let mut groups = group_blocks(&run.blocks);
+    let mut unmatched: IndexMap<_, Vec<usize>> = IndexMap::new();
+    for (index, group) in groups.iter().enumerate().rev() {
+        let main = group.main();
+        unmatched.entry((short_type(main.r#type), main.name)).or_default().push(index);
+    }
+    // A run can show both forms. A block without a URN has no name.
+    for rows in group_rows(&run.rows) {
+        let row = rows.main();
+        let mut names = [row.name, ""].into_iter().take(if row.op == "same" { 1 } else { 2 });
+        match names.find_map(|name| unmatched.get_mut(&(short_type(row.r#type), name))?.pop()) {
+            Some(index) => groups[index].0.extend(rows.0),
+            None => groups.push(rows),
+        }
+    }
+    groups
+}
+
+/// A deletion that is not part of a replacement is its own object, even if it shares a URN.
+fn group_blocks<'r, 't>(blocks: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
+    let mut replaced = BTreeSet::new();
+    replaced.extend(
+        blocks
+            .iter()
+            .filter(|block| block.action() == Some(Action::Replace))
+            .map(|block| (block.urn, block.id)),
+    );
+    let mut occurrences: IndexMap<_, usize> = IndexMap::new();
+    group_by(blocks, |index, block| {
+        let is_part = match block.role() {
+            StepRole::Old => replaced.contains(&(block.urn, block.id)),
+            _ => block.action() == Some(Action::Replace),
+        };
+        let is_removal = matches!(block.action(), Some(Action::Delete | Action::Forget));
+        match block.urn {
+            Some(urn) if is_part || !is_removal => (urn, "", 0),
+            // Without URNs, the nth `++` of a type belongs to its nth `+-`.
+            None if is_part => (
+                "",
+                block.r#type,
+                *occurrences.entry((block.r#type, block.op)).and_modify(|count| *count += 1).or_default(),
+            ),
+            _ => ("", "", index),
+        }
+    })
+}
+
+fn group_rows<'r, 't>(rows: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
+    group_by(rows, |index, row| {
+        (row.r#type, row.name, if row.is_table_row { index } else { usize::from(row.op == "delete") })
+    })
+}
+
+fn group_by<'r, 't>(
+    steps: &'r [TextStep<'t>],
+    mut key: impl FnMut(usize, &TextStep<'t>) -> (&'t str, &'t str, usize),
+) -> Vec<StepGroup<'r, 't>> {
+    let mut groups: IndexMap<_, Vec<_>> = IndexMap::new();
+    for (index, step) in steps.iter().enumerate() {
+        groups.entry(key(index, step)).or_default().push(step);
+    }
+    groups.into_values().map(StepGroup).collect()
+}
+
+/// Rows shorten `aws:rds/instance:Instance` to `aws:rds:Instance`.
+fn short_type(r#type: &str) -> (&str, &str) {
+    let (module, name) = r#type.rsplit_once(':').unwrap_or(("", r#type));
+    (module.split('/').next().unwrap_or(module), name)
+}

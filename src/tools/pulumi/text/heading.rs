@@ -1,0 +1,167 @@
+//! Parses the lines that introduce a step:
+//!
+//! ```text
+//!     +-aws:rds/instance:Instance: (replace) 🔒
+//!  +-  └─ aws:rds:Instance  orders  replace  [diff: ~engine]
+//! ```
+
+use super::line::MarkedLine;
+use crate::input::log::LogLine;
+use crate::schema::Action;
+use crate::tools::pulumi::step::{StepRole, operation};
+use crate::tools::pulumi::urn;
+
+/// A row's marker, its operation, and the start of its status in every tense.
+const ROW_OPERATIONS: [(&str, &str, &str); 14] = [
+    ("+", "create", "creat"),
+    ("-", "delete", "delet"),
+    ("~", "update", "updat"),
+    ("~", "refresh", "refresh"),
+    ("+-", "replace", "replac"),
+    ("++", "create-replacement", "creat"),
+    ("--", "delete-replaced", "delet"),
+    (">", "read", "read"),
+    (">-", "read", "read"),
+    (">>", "read-replacement", "read"),
+    ("<", "discard", "discard"),
+    ("<<", "discard-replaced", "discard"),
+    ("=", "import", "import"),
+    ("=>", "import-replacement", "import"),
+];
+
+/// A `--diff` block or a row of the tree.
+#[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent annotations of a step")]
+pub struct TextStep<'t> {
+    /// Empty if a fragment does not show it.
+    pub op: &'t str,
+    pub r#type: &'t str,
+    pub name: &'t str,
+    pub urn: Option<&'t str>,
+    pub id: Option<&'t str>,
+    pub column: usize,
+    pub is_retained: bool,
+    pub is_protected: bool,
+    pub changes_provider: bool,
+    /// Each table row is a distinct resource, whereas progress lines repeat.
+    pub is_table_row: bool,
+    /// The names in a row's `[diff: …]`.
+    pub changed_keys: Vec<&'t str>,
+    pub body: Vec<&'t LogLine<'t>>,
+    pub outputs: Vec<&'t LogLine<'t>>,
+}
+
+impl<'t> TextStep<'t> {
+    pub fn from_header(line: MarkedLine<'t>) -> Option<Self> {
+        let (subject, rest) = line.content.split_once(": (")?;
+        let (label, locks) = rest.split_once(')')?;
+        let op = label.trim_end_matches("[retain]");
+        let is_op = op.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-')
+            && !matches!(op, "json" | "yaml");
+        let is_urn = urn::fields(subject).is_some();
+        let is_component = operation(op).is_some() && !subject.contains([' ', '"']);
+        (is_op && (is_urn || is_type(subject) || is_component)).then_some(())?;
+        let (is_retained, is_protected) = (op != label, locks.contains('🔒'));
+        let mut step = TextStep {
+            op,
+            r#type: subject,
+            column: line.column,
+            is_retained,
+            is_protected,
+            ..TextStep::default()
+        };
+        if is_urn {
+            step.set_urn(subject);
+        }
+        Some(step)
+    }
+
+    pub fn from_row(line: MarkedLine<'t>, is_table_row: bool) -> Option<Self> {
+        let content = line
+            .content
+            .trim_start_matches(|character: char| character.is_whitespace() || "├└│─".contains(character));
+        let has_branch = content.len() < line.content.len();
+        let (r#type, rest) = content.split_once(char::is_whitespace)?;
+        let rest = rest.trim_start();
+        let is_table_row = is_table_row || has_branch;
+        (!rest.starts_with([':', '=']) && (is_type(r#type) || is_table_row && !r#type.ends_with(':')))
+            .then_some(())?;
+        let (cells, diff) = rest.split_once("[diff: ").unwrap_or((rest, ""));
+        let (name, op, status) = split_status(cells, line.marker, is_table_row)?;
+        (is_type(r#type) || op != "same").then_some(())?;
+        let mut step = TextStep { op, r#type, name, is_table_row, ..TextStep::default() };
+        step.is_retained = status.contains("[retain]");
+        step.changed_keys = changed_keys(diff.split(']').next().unwrap_or_default());
+        step.changes_provider = step.changed_keys.contains(&"provider");
+        Some(step)
+    }
+
+    /// Reads an `[id=…]`, `[urn=…]` or `[provider…]` line.
+    pub fn read_metadata(&mut self, content: &'t str) {
+        let inner = content.strip_suffix(']').unwrap_or(content);
+        if let Some(urn) = inner.strip_prefix("[urn=") {
+            self.set_urn(urn);
+        }
+        self.id = self.id.or(inner.strip_prefix("[id="));
+        self.changes_provider |= inner.starts_with("[provider: ");
+    }
+
+    fn set_urn(&mut self, urn: &'t str) {
+        if let Some([_, _, types, name]) = urn::fields(urn) {
+            if self.r#type.is_empty() || self.r#type == urn {
+                self.r#type = types.rsplit('$').next().unwrap_or(types);
+            }
+            (self.urn, self.name) = (Some(urn), name);
+        }
+    }
+
+    pub fn action(&self) -> Option<Action> {
+        operation(self.op).map(|(action, _)| action)
+    }
+
+    pub fn role(&self) -> StepRole {
+        operation(self.op).map_or(StepRole::Whole, |(_, role)| role)
+    }
+}
+
+pub fn is_metadata(content: &str) -> bool {
+    ["[id=", "[urn=", "[provider=", "[provider: "].iter().any(|prefix| content.starts_with(prefix))
+}
+
+fn is_type(text: &str) -> bool {
+    text.starts_with(char::is_alphabetic)
+        && text.ends_with(char::is_alphanumeric)
+        && text.matches(':').count() >= 2
+        && !text.contains("::")
+        && text.chars().all(|character| character.is_alphanumeric() || ":/._-".contains(character))
+}
+
+/// Splits `my name  replacing (2s)` into the name, the operation and the status. Names can contain spaces.
+fn split_status<'t>(
+    cells: &'t str,
+    marker: &str,
+    is_table_row: bool,
+) -> Option<(&'t str, &'static str, &'t str)> {
+    let with_status = cells.match_indices(char::is_whitespace).find_map(|(offset, space)| {
+        let status = cells[offset + space.len()..].trim_start_matches('*');
+        let (_, op, _) =
+            ROW_OPERATIONS.iter().find(|(sign, _, stem)| *sign == marker && status.starts_with(stem))?;
+        Some((cells[..offset].trim_end(), *op, status))
+    });
+    with_status.or_else(|| {
+        let op = match marker {
+            "" => "same",
+            _ => ROW_OPERATIONS.iter().find(|(sign, ..)| is_table_row && *sign == marker)?.1,
+        };
+        Some((cells.split(if is_table_row { "  " } else { " " }).next()?, op, ""))
+    })
+}
+
+/// Splits `+a,b-c~d`. The groups come in this order, so only the first hyphen before `~` is a sign.
+fn changed_keys(diff: &str) -> Vec<&str> {
+    let (rest, updated) = diff.split_once('~').unwrap_or((diff, ""));
+    let (added, removed) = rest.split_once('-').unwrap_or((rest, ""));
+    let keys =
+        [added.trim_start_matches('+'), removed, updated].into_iter().flat_map(|group| group.split(','));
+    keys.map(str::trim).filter(|key| !key.is_empty()).collect()
+}

@@ -1,0 +1,138 @@
+//! Reads Pulumi's human-readable output: `--diff`, the default tree, and progress lines (upstream: `pkg/backend/display`).
+//!
+//! The text does not say which property forces a replacement, so causes are probable.
+
+mod changes;
+mod grouping;
+mod heading;
+mod line;
+mod properties;
+mod run;
+mod summary;
+mod values;
+
+use super::profile::PROFILE;
+use super::urn;
+use crate::input::log::LogStream;
+use crate::input::text_plan::TextPlan;
+use crate::schema::Confidence;
+use grouping::{StepGroup, group_steps};
+use heading::TextStep;
+use json_diff::diagnostic::Code;
+use line::MarkedLine;
+use run::{TextRun, banner, runs};
+use summary::COUNTED;
+
+pub fn detect(streams: &[LogStream]) -> Confidence {
+    let mut confidence = Confidence::None;
+    for line in streams
+        .iter()
+        .flat_map(|stream| &stream.lines)
+        .filter(|line| line.text.contains(':') || line.text.contains("Previewing"))
+    {
+        let line = MarkedLine::new(&line.text);
+        let is_step = |step: TextStep| step.action().is_some() && step.r#type.contains(':');
+        if banner(line.content).is_some_and(|(command, _)| command.starts_with("Previewing"))
+            || ["[urn=urn:pulumi:", "pulumi:pulumi:Stack "]
+                .iter()
+                .any(|start| line.content.starts_with(start))
+            || TextStep::from_header(line).is_some_and(is_step)
+            || !line.marker.is_empty() && TextStep::from_row(line, false).is_some_and(is_step)
+        {
+            return Confidence::Certain;
+        }
+        if properties::is_changed_property(line) {
+            confidence = Confidence::Likely;
+        }
+    }
+    confidence
+}
+
+pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
+    let (mut has_preview, mut has_values) = (false, false);
+    for stream in streams {
+        let mut all = runs(&stream.lines);
+        all.dedup_by(|run, previous| repeats_preview(run, previous));
+        for run in &all {
+            has_preview |= run.is_preview();
+            has_values |= !run.blocks.is_empty();
+            read_run(plan, run, stream.name.as_deref());
+        }
+    }
+    if plan.stacks.is_empty() {
+        read_run(plan, &TextRun::default(), None);
+    } else {
+        plan.is_past = !has_preview;
+    }
+    let missing = if has_values { "unchanged values" } else { "the values" };
+    let message = format!(
+        "`pulumi preview --json` would add {missing}, dependencies and the properties that force replacement"
+    );
+    plan.report(Code::PlanText, message, None);
+}
+
+fn read_run(plan: &mut TextPlan, run: &TextRun, stream_name: Option<&str>) {
+    let from_urn = run
+        .blocks
+        .iter()
+        .find_map(|block| urn::fields(block.urn?))
+        .map(|[stack, project, ..]| [project, stack].join("/"));
+    let stack = plan.add_stack(from_urn.as_deref().or(run.stack).or(stream_name), &PROFILE);
+    let groups = group_steps(run);
+    let damage = run.first_damage.or(changes::push_changes(plan, run, &groups, stack));
+    if has_failed(run) {
+        // Error messages can contain secrets, so only the position is reported.
+        plan.report(
+            Code::PlanIncomplete,
+            "Pulumi reported an error, so changes may be missing",
+            run.first_error,
+        );
+    } else if let Some(reason) = incompleteness(run, &groups) {
+        plan.incomplete(format!("{reason}, so changes may be missing"), None);
+    } else if damage.is_some() {
+        plan.incomplete("the text is abbreviated or damaged here, so changes may be missing", damage);
+    } else {
+        return;
+    }
+    plan.stacks[stack].complete = false;
+}
+
+fn has_failed(run: &TextRun) -> bool {
+    run.first_error.is_some() || run.totals.as_ref().is_some_and(|totals| totals.errored > 0)
+}
+
+fn incompleteness(run: &TextRun, groups: &[StepGroup]) -> Option<String> {
+    if run.blocks.iter().any(|block| block.op.is_empty()) {
+        return Some("a resource header is missing (the update shown may be a replacement)".to_owned());
+    }
+    let Some(totals) = &run.totals else { return Some("the text has no `Resources:` summary".to_owned()) };
+    for ((op, _), expected) in COUNTED.iter().zip(totals.counts) {
+        let found = groups.iter().filter(|group| group.is_counted_as(op)).count();
+        if found != expected {
+            return Some(format!("the summary has {expected} to {op}, but the text shows {found}"));
+        }
+    }
+    if totals.has_unknown_operation
+        || totals.changes.is_some_and(|sum| sum != totals.counts.iter().sum::<usize>())
+    {
+        return Some("the summary counts changes that the text does not show".to_owned());
+    }
+    // The totals omit deletions left over from an earlier replacement, so they cannot prove that no step was cut off.
+    (!run.has_start).then(|| "the beginning of the output is missing".to_owned())
+}
+
+/// Whether a run is the successful second half of `pulumi up`, with exactly the changes of its preview.
+fn repeats_preview(run: &TextRun, preview: &TextRun) -> bool {
+    let changes = |run: &TextRun| {
+        let groups = group_steps(run);
+        let changed = groups.iter().map(StepGroup::main).filter(|step| step.op != "same");
+        let mut listing: Vec<String> =
+            changed.map(|step| [step.op, step.r#type, step.name].join(" ")).collect();
+        listing.sort();
+        (!has_failed(run) && incompleteness(run, &groups).is_none()).then_some(listing)
+    };
+    preview.is_preview()
+        && !run.is_preview()
+        && run.stack == preview.stack
+        && changes(run).is_some_and(|applied| changes(preview) == Some(applied))
+}

@@ -1,0 +1,216 @@
+//! Parses the body of a `--diff` block into a tree. Brackets define the structure, and indentation recovers from missing ones.
+
+use super::line::MarkedLine;
+use crate::input::literal::{go_string, is_redacted};
+use crate::input::log::LogLine;
+use crate::input::text_plan::{SENSITIVE, UNKNOWN};
+use json_diff::diagnostic::Span;
+use json_diff::json::is_number;
+
+/// Bounds recursion.
+const MAX_DEPTH: usize = 100;
+
+const FORCES_REPLACEMENT: &str = " # forces replacement";
+
+pub struct PrintedProperty<'t> {
+    pub marker: &'static str,
+    /// A name, or `[N]` in a list.
+    pub key: &'t str,
+    pub value: PropertyValue<'t>,
+    /// The value after `=>`.
+    pub new_value: Option<PropertyValue<'t>>,
+    pub forces_replacement: bool,
+}
+
+pub enum PropertyValue<'t> {
+    Json(&'t str),
+    String(String),
+    /// A string that only describes the value: an asset hash, or the visible part of a line diff.
+    Excerpt(String),
+    /// `encoding` is `json`, `yaml` or `json => yaml` for a string that Pulumi decoded.
+    Container {
+        is_list: bool,
+        encoding: Option<&'t str>,
+        children: Vec<PrintedProperty<'t>>,
+    },
+    Hidden,
+}
+
+type ValuePair<'t> = (PropertyValue<'t>, Option<PropertyValue<'t>>);
+
+/// Returns the properties and the position of the first damage.
+pub fn parse<'t>(lines: &[&'t LogLine<'t>]) -> (Vec<PrintedProperty<'t>>, Option<Span>) {
+    let mut parser = PropertyParser { lines, current: None, depth: 0, first_damage: None };
+    (parser.children(None), parser.first_damage)
+}
+
+/// Recognizes a changed property without its header.
+pub fn is_changed_property(line: MarkedLine) -> bool {
+    let is_value =
+        |value: &str| line.marker == "~" && (value.ends_with(['{', '[']) || value.contains(" => "));
+    split_property(line.content).is_some_and(|(key, value)| !key.contains([' ', '"']) && is_value(value))
+}
+
+fn split_property(content: &str) -> Option<(&str, &str)> {
+    let (key, value) = content.split_once(": ").or_else(|| Some((content.strip_suffix(':')?, "")))?;
+    Some((key.trim_end(), value.trim_start()))
+}
+
+fn is_closing(content: &str) -> bool {
+    matches!(content.trim_end_matches(FORCES_REPLACEMENT), "}" | "]")
+}
+
+struct PropertyParser<'l, 't> {
+    lines: &'l [&'t LogLine<'t>],
+    current: Option<&'t LogLine<'t>>,
+    depth: usize,
+    first_damage: Option<Span>,
+}
+
+impl<'t> PropertyParser<'_, 't> {
+    fn next_if(
+        &mut self,
+        accepts: impl FnOnce(MarkedLine) -> bool,
+    ) -> Option<(&'t LogLine<'t>, MarkedLine<'t>)> {
+        let (&line, rest) = self.lines.split_first()?;
+        let marked = Some(MarkedLine::new(&line.text)).filter(|marked| accepts(*marked))?;
+        (self.lines, self.current) = (rest, Some(line));
+        Some((line, marked))
+    }
+
+    fn mark_damage(&mut self) {
+        self.first_damage = self.first_damage.or(self.current.map(LogLine::span));
+    }
+
+    fn children(&mut self, parent_column: Option<usize>) -> Vec<PrintedProperty<'t>> {
+        // Columns up to 2 are log noise or lost indentation.
+        let is_inside = |line: MarkedLine| {
+            is_closing(line.content) || line.column <= 2 || Some(line.column) > parent_column
+        };
+        let mut children = Vec::new();
+        while let Some((line, marked)) = self.next_if(is_inside) {
+            if is_closing(marked.content) && parent_column.is_some() {
+                line.claim();
+                return children;
+            }
+            if let Some(property) = self.property(marked) {
+                line.claim();
+                children.push(property);
+            } else if !marked.marker.is_empty()
+                || is_closing(marked.content)
+                || is_redacted(marked.content.split(' ').next().unwrap_or_default())
+            {
+                self.mark_damage();
+            }
+        }
+        if parent_column.is_some() {
+            self.mark_damage();
+        }
+        children
+    }
+
+    fn property(&mut self, line: MarkedLine<'t>) -> Option<PrintedProperty<'t>> {
+        matches!(line.marker, "" | "+" | "-" | "~").then_some(())?;
+        let content = line.content.trim_end_matches(FORCES_REPLACEMENT);
+        let (key, (value, new_value)) = if let Some(path) = content.strip_suffix(" (hidden)") {
+            (path, (PropertyValue::Hidden, None))
+        } else {
+            let (key, text) = split_property(content).filter(|(key, _)| !key.contains(" = "))?;
+            let unreadable = (!line.marker.is_empty()).then_some((PropertyValue::Hidden, None));
+            (key, self.values(text, line).or(unreadable)?)
+        };
+        // For a container, the annotation follows the closing bracket.
+        let forces_replacement = content.len() < line.content.len()
+            || self.current.is_some_and(|last| last.text.ends_with(FORCES_REPLACEMENT));
+        Some(PrintedProperty { marker: line.marker, key, value, new_value, forces_replacement })
+    }
+
+    fn values(&mut self, text: &'t str, line: MarkedLine) -> Option<ValuePair<'t>> {
+        if text.is_empty() && line.marker == "~" {
+            return Some(self.line_diff(line.column));
+        }
+        if text.starts_with("asset(") || text.starts_with("archive(") {
+            return self.asset(text, line.column);
+        }
+        let (value, rest) = self.value(text, line.column)?;
+        // After a decoded string, the arrow starts a new line.
+        let new_text = rest
+            .trim_start()
+            .strip_prefix("=>")
+            .or_else(|| Some(self.next_if(|next| next.marker == "=>")?.1.content));
+        match new_text {
+            Some(text) => {
+                let (new_value, rest) = self.value(text.trim_start(), line.column)?;
+                is_comment(rest).then_some((value, Some(new_value)))
+            }
+            None => is_comment(rest).then_some((value, None)),
+        }
+    }
+
+    /// Returns the value at the start of `text` and the rest of the line.
+    fn value(&mut self, text: &'t str, column: usize) -> Option<(PropertyValue<'t>, &'t str)> {
+        let decoded = text.strip_prefix('(').and_then(|rest| rest.split_once(") "));
+        let (encoding, text) = decoded.map_or((None, text), |(encoding, rest)| (Some(encoding), rest));
+        if let Some((string, rest)) = go_string(text) {
+            return Some((PropertyValue::String(string.into_owned()), rest));
+        }
+        if let Some((_, rest)) = text.strip_prefix('b').and_then(go_string) {
+            return Some((PropertyValue::Excerpt(text[..text.len() - rest.len()].to_owned()), rest));
+        }
+        let (word, rest) = text.split_at(text.find(' ').unwrap_or(text.len()));
+        let container =
+            |children| PropertyValue::Container { is_list: word.starts_with('['), encoding, children };
+        let value = match word {
+            "{" | "[" if is_comment(rest) && self.depth < MAX_DEPTH => {
+                self.depth += 1;
+                let children = self.children(Some(column));
+                self.depth -= 1;
+                container(children)
+            }
+            "{}" | "[]" => container(Vec::new()),
+            "<null>" | "null" => PropertyValue::Json("null"),
+            "[secret]" => PropertyValue::Json(SENSITIVE),
+            "[unknown]" | "undefined" => PropertyValue::Json(UNKNOWN),
+            _ if word.starts_with("output<") || word.starts_with("computed<") => PropertyValue::Json(UNKNOWN),
+            _ if word == "true" || word == "false" || is_number(word) => PropertyValue::Json(word),
+            _ => return None,
+        };
+        Some((value, rest))
+    }
+
+    fn line_diff(&mut self, column: usize) -> ValuePair<'t> {
+        let (mut old, mut new) = (Vec::new(), Vec::new());
+        while let Some((line, marked)) = self.next_if(|next| next.column > column) {
+            line.claim();
+            // The text starts one level deeper, and can itself start with `- `.
+            let aligned = line.text.split_at_checked(column + 4).map(|(margin, text)| (margin.trim(), text));
+            let (marker, text) = aligned
+                .filter(|(marker, _)| matches!(*marker, "" | "+" | "-"))
+                .unwrap_or((marked.marker, marked.content));
+            let text = text.trim_end_matches(FORCES_REPLACEMENT);
+            old.extend((marker != "+").then_some(text));
+            new.extend((marker != "-").then_some(text));
+        }
+        (PropertyValue::Excerpt(old.join("\n")), Some(PropertyValue::Excerpt(new.join("\n"))))
+    }
+
+    /// Reads the hashes of `archive(file:2a03253->4c74cbf) { … }` and skips the contents.
+    fn asset(&mut self, text: &str, column: usize) -> Option<ValuePair<'t>> {
+        let (label, contents) = text.split_once(')')?;
+        if !contents.ends_with('}') {
+            while let Some((line, _)) = self.next_if(|next| next.column > column) {
+                line.claim();
+            }
+            self.next_if(|next| is_closing(next.content));
+        }
+        let (kind, hashes) = label.split_at(label.rfind([':', '('])? + 1);
+        let mut sides = hashes.split("->").map(|hash| PropertyValue::Excerpt(format!("{kind}{hash})")));
+        Some((sides.next()?, sides.next()))
+    }
+}
+
+/// Whether the rest of a line is empty or a remark by the person who pasted it.
+fn is_comment(rest: &str) -> bool {
+    let rest = rest.trim_start();
+    rest.is_empty() || ["#", "//", "<-", "<=", "←"].iter().any(|start| rest.starts_with(start))
+}

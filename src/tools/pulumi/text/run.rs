@@ -1,0 +1,247 @@
+//! Splits a log into runs of the CLI, and each run into steps.
+
+use super::heading::{TextStep, is_metadata};
+use super::line::MarkedLine;
+use super::properties::is_changed_property;
+use super::summary::{Totals, count};
+use crate::input::log::LogLine;
+use crate::tools::pulumi::stacks::STACK;
+use json_diff::diagnostic::Span;
+
+const COMMANDS: [&str; 8] = [
+    "Previewing update",
+    "Previewing destroy",
+    "Previewing refresh",
+    "Previewing import",
+    "Updating",
+    "Destroying",
+    "Refreshing",
+    "Importing",
+];
+
+#[derive(Default)]
+pub struct TextRun<'t> {
+    /// One of [`COMMANDS`], or empty.
+    pub command: &'t str,
+    pub stack: Option<&'t str>,
+    /// Whether the first step is known to be included.
+    pub has_start: bool,
+    pub blocks: Vec<TextStep<'t>>,
+    pub rows: Vec<TextStep<'t>>,
+    pub outputs: Vec<&'t LogLine<'t>>,
+    pub totals: Option<Totals>,
+    pub first_error: Option<Span>,
+    /// The first line that looks like a change and could not be read.
+    pub first_damage: Option<Span>,
+}
+
+impl TextRun<'_> {
+    pub fn is_preview(&self) -> bool {
+        self.command.starts_with("Previewing")
+            || self.command.is_empty() && !self.totals.as_ref().is_some_and(|totals| totals.is_past)
+    }
+
+    pub fn is_refresh(&self) -> bool {
+        matches!(self.command, "Previewing refresh" | "Refreshing")
+    }
+
+    fn has_steps(&self) -> bool {
+        !self.blocks.is_empty() || !self.rows.is_empty()
+    }
+
+    fn is_empty(&self) -> bool {
+        self.command.is_empty() && !self.has_steps() && self.totals.is_none()
+    }
+}
+
+/// Parses `Previewing update (org/dev):` into the command and the stack.
+pub fn banner(content: &str) -> Option<(&str, &str)> {
+    COMMANDS.into_iter().find_map(|command| {
+        let stack =
+            content.strip_prefix(command)?.strip_prefix(" (")?.trim_end_matches(':').strip_suffix(')')?;
+        Some((command, stack))
+    })
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum RunSection {
+    #[default]
+    Other,
+    Table,
+    Body,
+    StepOutputs,
+    StackOutputs,
+    Diagnostics,
+    Totals,
+}
+
+#[derive(Default)]
+struct RunScanner<'t> {
+    finished: Vec<TextRun<'t>>,
+    run: TextRun<'t>,
+    section: RunSection,
+    /// Whether a diff repeats the tree that just ended, as after choosing "details" in `pulumi up`.
+    shows_details: bool,
+}
+
+pub fn runs<'t>(lines: &'t [LogLine<'t>]) -> Vec<TextRun<'t>> {
+    let mut scanner = RunScanner::default();
+    for line in lines {
+        let marked = MarkedLine::new(&line.text);
+        if marked.content.is_empty() && marked.marker.is_empty() {
+            continue;
+        }
+        if scanner.read_heading(marked)
+            || scanner.read_total(marked)
+            || scanner.read_step(marked, line.span())
+        {
+            line.claim();
+        } else {
+            scanner.read_content(line, marked);
+        }
+    }
+    scanner.finish_run();
+    scanner.finished
+}
+
+impl<'t> RunScanner<'t> {
+    fn finish_run(&mut self) {
+        let run = std::mem::take(&mut self.run);
+        self.finished.extend((!run.is_empty()).then_some(run));
+        self.shows_details = false;
+    }
+
+    /// Whether a line is indented below the current block. Multiline strings can contain anything.
+    fn is_nested(&self, line: MarkedLine) -> bool {
+        matches!(self.section, RunSection::Body | RunSection::StepOutputs)
+            && self.run.blocks.last().is_some_and(|block| line.column > block.column)
+    }
+
+    fn read_heading(&mut self, line: MarkedLine<'t>) -> bool {
+        self.section = match line.content {
+            "outputs:--" => self.outputs_section(line),
+            _ if self.is_nested(line) || !line.marker.is_empty() => return false,
+            "Resources:" => RunSection::Totals,
+            "Outputs:" => RunSection::StackOutputs,
+            "Diagnostics:" | "Configuration:" | "Policies:" | "Policy Violations:" => RunSection::Diagnostics,
+            "Changes:" => RunSection::Other,
+            header if header.split_whitespace().take(2).eq(["Type", "Name"]) => {
+                if self.run.totals.is_some() {
+                    self.finish_run();
+                }
+                self.run.has_start |= !self.run.has_steps();
+                RunSection::Table
+            }
+            content => {
+                let Some((command, stack)) = banner(content) else { return false };
+                self.finish_run();
+                self.run = TextRun { command, stack: Some(stack), has_start: true, ..TextRun::default() };
+                RunSection::Other
+            }
+        };
+        if self.section == RunSection::StackOutputs {
+            self.run.outputs.clear();
+        }
+        true
+    }
+
+    /// The stack's outputs follow the last of its children, at the stack's own level.
+    fn outputs_section(&self, line: MarkedLine) -> RunSection {
+        let stack = self.run.blocks.first().filter(|block| block.r#type == STACK);
+        if stack.is_some_and(|stack| line.column <= stack.column + 6) {
+            RunSection::StackOutputs
+        } else {
+            RunSection::StepOutputs
+        }
+    }
+
+    fn read_total(&mut self, line: MarkedLine) -> bool {
+        let Some((number, label)) = count(line).filter(|_| self.section == RunSection::Totals) else {
+            return false;
+        };
+        self.run.totals.get_or_insert_default().add(number, label, !line.marker.is_empty());
+        true
+    }
+
+    fn read_step(&mut self, line: MarkedLine<'t>, span: Span) -> bool {
+        if let Some(block) = TextStep::from_header(line) {
+            if block.action().is_none() {
+                self.run.first_damage.get_or_insert(span);
+            }
+            self.push_block(block);
+        } else if is_metadata(line.content) {
+            self.read_metadata(line);
+        } else if let Some(row) = self.row(line) {
+            if self.run.totals.is_some() {
+                self.finish_run();
+            }
+            if line.content.contains("failed**") {
+                self.run.first_error.get_or_insert(span);
+            }
+            self.section = if row.is_table_row { RunSection::Table } else { RunSection::Other };
+            self.run.rows.push(row);
+        } else {
+            return false;
+        }
+        true
+    }
+
+    /// Unmarked rows resemble ordinary log lines, so they count only in a table.
+    fn row(&self, line: MarkedLine<'t>) -> Option<TextStep<'t>> {
+        let is_in_table = self.section == RunSection::Table;
+        (is_in_table || !line.marker.is_empty()).then(|| TextStep::from_row(line, is_in_table))?
+    }
+
+    fn push_block(&mut self, block: TextStep<'t>) {
+        self.shows_details |=
+            self.run.totals.is_some() && self.run.blocks.is_empty() && !self.run.rows.is_empty();
+        if self.run.totals.is_some() && !self.shows_details {
+            self.finish_run();
+        }
+        self.run.has_start |= !self.run.has_steps() && block.r#type == STACK && block.op != "delete";
+        self.run.blocks.push(block);
+        self.section = RunSection::Body;
+    }
+
+    fn read_metadata(&mut self, line: MarkedLine<'t>) {
+        let is_expected = |block: &TextStep| {
+            block.urn.is_none() || block.body.is_empty() && !line.content.starts_with("[urn=")
+        };
+        let repeats_urn =
+            |block: &TextStep| block.urn.is_some_and(|urn| line.content == format!("[urn={urn}]"));
+        if self.section != RunSection::Body
+            || !self.run.blocks.last().is_some_and(|block| is_expected(block) || repeats_urn(block))
+        {
+            self.push_block(TextStep::default());
+        }
+        if let Some(block) = self.run.blocks.last_mut() {
+            block.read_metadata(line.content);
+        }
+    }
+
+    fn read_content(&mut self, line: &'t LogLine<'t>, marked: MarkedLine) {
+        if marked.content.starts_with("error: ")
+            && !self.is_nested(marked)
+            && !marked.content.starts_with("error: \"")
+        {
+            self.run.first_error.get_or_insert(line.span());
+            return;
+        }
+        let is_outside_block = matches!(self.section, RunSection::Other | RunSection::Table);
+        if is_outside_block && self.run.totals.is_none() && is_changed_property(marked) {
+            self.push_block(TextStep::default());
+        }
+        match (self.section, self.run.blocks.last_mut()) {
+            (RunSection::Body, Some(block)) => block.body.push(line),
+            (RunSection::StepOutputs, Some(block)) => block.outputs.push(line),
+            (RunSection::StackOutputs, _) => self.run.outputs.push(line),
+            (RunSection::Table, _) if !marked.marker.is_empty() || matches!(marked.content, "..." | "…") => {
+                self.run.first_damage.get_or_insert(line.span());
+            }
+            (RunSection::Totals, _) if marked.content.starts_with("Duration:") => {
+                self.section = RunSection::Other
+            }
+            _ => {}
+        }
+    }
+}

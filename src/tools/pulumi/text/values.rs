@@ -1,0 +1,183 @@
+//! Rebuilds old and new JSON from printed properties, and records what the text leaves out.
+
+use super::properties::{PrintedProperty, PropertyValue};
+use crate::input::literal::{go_string, is_redacted};
+use crate::input::text_plan::{SENSITIVE, UNKNOWN};
+use crate::model::ResourceChange;
+use crate::schema::Event;
+use json_diff::json::quoted;
+use json_diff::path::{Path, PathSyntax, Step};
+
+/// Stands for an unchanged list item that was not printed, so that later items keep their indexes.
+const SKIPPED_ITEM: &str = "\"…\"";
+const MAX_SKIPPED_ITEMS: usize = 1000;
+
+type JsonSides = [Option<String>; 2];
+
+/// Returns the old and new object.
+pub fn object_sides(properties: &[PrintedProperty], change: &mut ResourceChange) -> [String; 2] {
+    SideBuilder::new(change).container(properties, false, "")
+}
+
+/// Returns the old and new value of one property, which takes two entries if its shape changes.
+pub fn value_sides(entries: &[PrintedProperty], change: &mut ResourceChange) -> JsonSides {
+    SideBuilder::new(change).member(entries, "")
+}
+
+/// Groups `- key` with the `+ key` that follows it.
+pub fn members<'p, 't>(
+    properties: &'p [PrintedProperty<'t>],
+) -> impl Iterator<Item = &'p [PrintedProperty<'t>]> {
+    properties
+        .chunk_by(|first, second| first.key == second.key && (first.marker, second.marker) == ("-", "+"))
+}
+
+struct SideBuilder<'c> {
+    change: &'c mut ResourceChange,
+    steps: Vec<Step>,
+    /// Inside a decoded string: the length of that string's path.
+    decoded_depth: Option<usize>,
+    skipped_items: usize,
+}
+
+impl SideBuilder<'_> {
+    fn new(change: &mut ResourceChange) -> SideBuilder<'_> {
+        SideBuilder { change, steps: Vec::new(), decoded_depth: None, skipped_items: 0 }
+    }
+
+    fn path(&self) -> Path {
+        Path(self.steps[..self.decoded_depth.unwrap_or(self.steps.len())].to_vec())
+    }
+
+    fn container(&mut self, children: &[PrintedProperty], is_list: bool, inherited: &str) -> [String; 2] {
+        let mut sides = [Vec::new(), Vec::new()];
+        let mut next_index: u32 = 0;
+        for entries in members(children) {
+            let key = entries[0].key;
+            let prefix = if is_list {
+                let index = key.trim_matches(['[', ']']).parse().unwrap_or(next_index);
+                self.skip_items(&mut sides, index.saturating_sub(next_index) as usize);
+                next_index = index.saturating_add(1);
+                self.steps.push(Step::Index(index.into()));
+                String::new()
+            } else {
+                self.steps.push(Step::Key(key.to_owned()));
+                quoted(key) + ":"
+            };
+            let values = self.member(entries, inherited);
+            self.steps.pop();
+            self.skip_items(&mut sides, usize::from(is_list && values == [None, None]));
+            for (side, value) in sides.iter_mut().zip(values) {
+                side.extend(value.map(|value| format!("{prefix}{value}")));
+            }
+        }
+        sides.map(
+            |side| if is_list { format!("[{}]", side.join(",")) } else { format!("{{{}}}", side.join(",")) },
+        )
+    }
+
+    fn skip_items(&mut self, sides: &mut [Vec<String>; 2], count: usize) {
+        if count > MAX_SKIPPED_ITEMS - self.skipped_items {
+            self.change.is_redacted = true;
+            return;
+        }
+        self.skipped_items += count;
+        for side in sides {
+            side.resize(side.len() + count, SKIPPED_ITEM.to_owned());
+        }
+    }
+
+    /// `inherited` is the marker of an enclosing value that is added or removed as a whole.
+    fn member(&mut self, entries: &[PrintedProperty], inherited: &str) -> JsonSides {
+        let hidden_before = self.change.hidden_changes.len();
+        let (mut old, mut new, mut is_marked) = (None, None, false);
+        for entry in entries {
+            let marker = match entry.marker {
+                _ if !inherited.is_empty() => inherited,
+                "" if entry.new_value.is_some() => "~",
+                marker => marker,
+            };
+            let [before, after] = self.entry(entry, marker);
+            (old, new) = (old.or(before), new.or(after));
+            is_marked |= !marker.is_empty();
+            self.change.replace_paths.extend(entry.forces_replacement.then(|| self.path()));
+        }
+        let has_secret = || old.as_ref().is_some_and(|json| json.contains(SENSITIVE));
+        if is_marked && old == new && self.change.hidden_changes.len() == hidden_before && !has_secret() {
+            self.change.hidden_changes.push((self.path(), Event::ValueHidden));
+        }
+        [old, new]
+    }
+
+    fn entry(&mut self, entry: &PrintedProperty, marker: &str) -> JsonSides {
+        match (&entry.value, &entry.new_value) {
+            (PropertyValue::Hidden, _) => {
+                // `hideDiffs` prints whole paths at the top level.
+                let printed =
+                    Path::parse(entry.key, PathSyntax::Engine).ok().filter(|_| self.steps.len() == 1);
+                self.change.hidden_changes.push((printed.unwrap_or_else(|| self.path()), Event::ValueHidden));
+                [None, None]
+            }
+            (old, Some(new)) => {
+                let unquoted = requoted_document(old).zip(requoted_document(new));
+                let (old, new) = unquoted.as_ref().map_or((old, new), |(old, new)| (old, new));
+                let ([old, _], [_, new]) = (self.value(old, "-"), self.value(new, "+"));
+                [old, new]
+            }
+            (value, None) => self.value(value, marker),
+        }
+    }
+
+    fn value(&mut self, value: &PropertyValue, marker: &str) -> JsonSides {
+        let [old, new] = match value {
+            PropertyValue::Hidden => return [None, None],
+            PropertyValue::Json(SENSITIVE | UNKNOWN) if marker.is_empty() => return [None, None],
+            PropertyValue::Json(json) => [*json; 2].map(str::to_owned),
+            PropertyValue::String(text) | PropertyValue::Excerpt(text) => {
+                if matches!(value, PropertyValue::Excerpt(_)) || is_redacted(text) {
+                    self.change.inexact_paths.push(self.path());
+                    self.change.is_redacted |= !marker.is_empty();
+                }
+                [text; 2].map(|text| quoted(text))
+            }
+            PropertyValue::Container { is_list, encoding, children } => {
+                self.nested(children, *is_list, *encoding, marker)
+            }
+        };
+        [(marker != "+").then_some(old), (marker != "-").then_some(new)]
+    }
+
+    fn nested(
+        &mut self,
+        children: &[PrintedProperty],
+        is_list: bool,
+        encoding: Option<&str>,
+        marker: &str,
+    ) -> [String; 2] {
+        if marker == "~" || encoding.is_some() {
+            self.change.inexact_paths.push(self.path());
+        }
+        // Decoding YAML drops comments such as `#cloud-config`, and a removal with an addition can hide a move.
+        let has_lone =
+            |marker| members(children).any(|entries| matches!(entries, [entry] if entry.marker == marker));
+        self.change.is_redacted |= !marker.is_empty() && encoding.is_some_and(|encoding| encoding != "json")
+            || is_list && has_lone("-") && has_lone("+");
+        let inherited = if marker == "~" { "" } else { marker };
+        if encoding.is_none() || self.decoded_depth.is_some() {
+            return self.container(children, is_list, inherited);
+        }
+        // The value stays a string, because types and order matter inside an embedded document.
+        self.decoded_depth = Some(self.steps.len());
+        let sides = self.container(children, is_list, inherited);
+        self.decoded_depth = None;
+        sides.map(|json| quoted(&json))
+    }
+}
+
+/// Pulumi quotes JSON and YAML strings twice when only their formatting differs.
+fn requoted_document(value: &PropertyValue) -> Option<PropertyValue<'static>> {
+    let PropertyValue::String(text) = value else { return None };
+    let (inner, rest) = go_string(text)?;
+    let is_document = inner.trim_start().starts_with(['{', '[']) || inner.contains('\n');
+    (rest.is_empty() && is_document).then(|| PropertyValue::String(inner.into_owned()))
+}
