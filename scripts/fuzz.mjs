@@ -29,6 +29,18 @@ const SEEDS = {
     cases("cases").map((each) =>
       [textOf(each, "old"), textOf(each, "new"), JSON.stringify(patterns(each))].join("\0"),
     ),
+  syntaxes: () => [
+    "a: &a {x: 0x1F, y: !Ref é}\nb:\n  <<: [*a]\n  c: |\n    d\n---\n- yes",
+    "apiVersion: v1\nkind: Secret\nmetadata: {uid: a}\ndata: {a: b}",
+    '```json\n{"a": [1,], /* b */} // c\n```',
+    "T { a: [Object], b: Map(1) { 'c' => 1n }, d: 'e' +\n 'f', g: [ ... 2 more items ], h: undefined }",
+    "{'a': (None, b'\\x00'), 1: Decimal('1'), u'b': <T object>}",
+    '{"lineage":"a","resources":[{"type":"t","name":"n","instances":[{"attributes":{"id":"1"}}]}]}',
+  ],
+  "pulumi-text": () => {
+    const corpus = join(root, "tests", "corpus", "pulumi-text");
+    return readdirSync(corpus).map((name) => readFileSync(join(corpus, name), "utf8"));
+  },
   plans: () => cases("plans").map((each) => each.text ?? JSON.stringify(each.plan)),
 };
 

@@ -42,8 +42,15 @@ const LONGEST: usize = 2000;
 
 type Target = fn(&str);
 
-const TARGETS: [(&str, Target); 5] =
-    [("parser", parsers::agree), ("paths", paths), ("rules", rules), ("compare", compare), ("plans", plans)];
+const TARGETS: [(&str, Target); 7] = [
+    ("parser", parsers::agree),
+    ("paths", paths),
+    ("rules", rules),
+    ("compare", compare),
+    ("plans", plans),
+    ("syntaxes", syntaxes),
+    ("pulumi-text", plans),
+];
 
 static TARGET: LazyLock<Target> = LazyLock::new(|| {
     let wanted = std::env::var("FUZZ_TARGET").unwrap_or_default();
@@ -142,4 +149,18 @@ fn shows_inside(word: EqualityWord) -> bool {
 /// A text that is a plan or may be one.
 fn plans(text: &str) {
     whole_report::is_refused(text, &mut Dice::new(text.len() as u64)).unwrap();
+}
+
+/// A document in any syntax has no real difference from itself, and its positions are inside the text.
+fn syntaxes(text: &str) {
+    let length = text.encode_utf16().count() as u32;
+    let same = whyreplace::compare(text.into(), text.into(), None, Options::default());
+    if same.report().identical {
+        assert_eq!(same.report().resources[0].counts.real, 0);
+    }
+    let removed = whyreplace::compare(text.into(), "{}".into(), None, Options::default());
+    let values = removed.findings(0).into_iter().filter_map(|finding| finding.old?.range);
+    let problems = same.diagnostics().into_iter().filter_map(|diagnostic| diagnostic.range);
+    assert!(values.chain(problems).all(|range| range.end.offset <= length));
+    whyreplace::Comparison::review_exports(text.into(), text.into(), None, Options::default()).diagnostics();
 }

@@ -25,9 +25,10 @@ export function pairView(report: PlainReport, options: ViewOptions): PairView {
 
 function comparisonView(resource: Resource, report: PlainReport, options: ViewOptions): ComparisonView {
   const differences = differencesOf(resource);
-  const expanded = differences.map((difference) => expandGroup(difference, { report }));
+  const listed = options.verbose ? differences : differences.filter((each) => !isServerSet(each));
+  const expanded = listed.map((difference) => expandGroup(difference, { report }));
   // The rule for a group appears once, on its first row.
-  const origins = new Map(expanded.map(([first], index) => [first, differences[index]]));
+  const origins = new Map(expanded.map(([first], index) => [first, listed[index]]));
   const all = expanded.flat();
   const rows = withinLimit(all, limitOf("pairAttributes", options)).map((row) => ({
     ...attributeView(row, options),
@@ -37,6 +38,7 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   const spellings = spellingsOf(report).map((spelling) => spellingRow(spelling, options));
   const unlisted = Object.entries({
     unchanged: resource.counts.unchanged,
+    "set by Kubernetes": differences.length - listed.length,
     "not in the configuration": resource.counts.unmanaged,
     "in a different notation": resource.counts.spelling - spellings.length,
   });
@@ -46,6 +48,10 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
     unlisted: unlisted.flatMap(([label, count]) => (count > 0 ? `${count} ${label}` : [])).join(", "),
   };
 }
+
+/** Whether a built-in rule for Kubernetes manifests ignores the difference. */
+export const isServerSet = ({ finding }: Difference): boolean =>
+  finding?.settledBy?.text.endsWith('ignore("set by Kubernetes")') ?? false;
 
 function threeWayOf(finding: Finding | undefined, options: ViewOptions): PairAttribute["threeWay"] {
   if (finding?.action == null) return null;

@@ -28,6 +28,7 @@ const WRAPPERS: Record<string, (text: string) => string> = {
   CRLF: (text) => text.replaceAll("\n", "\r\n"),
   colors: (text) => text.replace(/^.+$/gm, "\x1b[38;5;3m$&\x1b[0m"),
   "GitHub Actions": (text) => text.replace(/^/gm, "2025-03-01T10:00:00.1234567Z "),
+  "a task runner": (text) => text.replace(/^/gm, "infra:preview: "),
   GitLab: (text) => text.replace(/^/gm, "2025-03-01T10:00:00.123456Z 01O "),
   "a diff fence": (text) => `\`\`\`diff\n${text.replace(/^( +)([-+~]+)/gm, "$2$1")}\`\`\`\n`,
 };
@@ -139,6 +140,19 @@ test("replacement steps give the order and the old settings", () => {
   expect(review(steps.join("")).resources).toMatchObject([
     { happens: { action: "replace", order: "delete-first" }, impact: { dataLoss: "yes" } },
   ]);
+});
+
+test("an old object under another URN belongs to a replacement only if its steps are shown", () => {
+  const steps = block("+-", "replace") + block("--", "delete-replaced").replace("main", "old");
+  expect(actions(review(steps))).toEqual(["replace main", "delete old"]);
+  expect(actions(review(block("++", "create-replacement") + steps))).toEqual(["replace main"]);
+});
+
+test("the details of a tree add values to its rows", () => {
+  const details = fixture("diff").replace(/.*/, "").split("\nResources:")[0];
+  const plan = review(`${fixture("tree")}Do you want to perform this update? details${details}`);
+  expect([plan.resources.length, errors(plan)]).toEqual([5, []]);
+  expect(changed(plan)[2]?.findings).toMatchObject([{ path: "engine" }]);
 });
 
 test("retained and refreshed resources are not deletions", () => {

@@ -175,6 +175,9 @@ describe("Kubernetes manifests", () => {
     const report = compare(live, desired);
     expect(report).toMatchObject({ verdict: { action: "no-op" }, counts: { ignored: 4 } });
     expect(codes(report)).toEqual(["input-syntax", "input-syntax", "server-fields"]);
+    expect(
+      [toText(report), toText(report, { verbose: true })].map((text) => text.includes("metadata.uid")),
+    ).toEqual([false, true]);
     expect(real(compare(`${live}---\n${live}`, `${desired}---\n${desired}`))).toEqual([]);
   });
 

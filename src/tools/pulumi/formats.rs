@@ -35,6 +35,7 @@ pub static FORMATS: ToolFormats = ToolFormats {
         },
     ],
     text_readers: &[TextReader { format: Format::PulumiText, detect: text::detect, read: text::read }],
+    line_prefix: text::line_prefix,
     hints: &[
         (|root| deployment(root).is_some(), EXPORT),
         (|root| root.has("result") && root.elements_of("resources").any(|each| each.has("urn")), SUMMARY),

@@ -6,8 +6,8 @@ use crate::input::builder::{DEFAULT_STACK, PlanBuilder};
 use crate::input::cursor::Cursor;
 use crate::input::extract::with_marks;
 use crate::model::address::without_instances;
-use crate::model::{ChangeValues, ComparedSides, Dependency, Plan, ResourceChange, Section, SideSpans};
-use crate::schema::{Action, Format, LinkKind, Stated};
+use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
+use crate::schema::{Action, Format, Stated};
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{self, Decimal, Limits, NO_MARKS, NodeKind, Source};
@@ -126,11 +126,6 @@ fn resource_change(pair: ObjectPair) -> Option<ResourceChange> {
         stated: Some(Stated::of(action)),
         delete_event: None,
         secrets: sensitive.map(|name| Path(vec![Step::Key(name.clone())])).collect(),
-        dependencies: object
-            .dependencies
-            .iter()
-            .map(|address| Dependency::new(address.clone(), LinkKind::Dependency))
-            .collect(),
         values: values(pair.map(|side| Some(side?.attributes))),
         ..ResourceChange::new(&PROFILE, Section::Planned, object.address.clone(), object.r#type.clone())
     })

@@ -8,7 +8,7 @@ use json_diff::json::{NodeKind, quoted};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// By type, sensitive attributes that older Terraform versions do not mark in the state.
+/// By type, secrets that older Terraform versions do not mark in the state, and unsalted hashes of secrets.
 static UNMARKED_SECRETS: LazyLock<BTreeMap<String, Vec<String>>> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../../../data/sensitive/terraform.json"))
         .expect("embedded data is valid")
@@ -22,7 +22,6 @@ pub struct StateObject<'d> {
     pub attributes: Cursor<'d>,
     /// Top-level attributes that contain a sensitive value.
     pub sensitive: Vec<String>,
-    pub dependencies: Vec<String>,
 }
 
 /// Keyed by address and deposed key.
@@ -91,7 +90,6 @@ fn object<'d>(resource: Cursor, instance: Cursor<'d>) -> Option<StateObject<'d>>
         is_data_source,
         attributes,
         sensitive,
-        dependencies: [instance.texts("dependencies"), instance.texts("depends_on")].concat(),
     })
 }
 

@@ -70,6 +70,8 @@ impl RunConverter<'_> {
         change.delete_event = Some(self.delete_event);
         change.old_object = self.old_object(group);
         change.deposed = main.id.filter(|_| main.role() == StepRole::Old).map(str::to_owned);
+        let mut urns = group.0.iter().filter_map(|step| step.urn);
+        change.previous_address = urns.find(|urn| *urn != change.address).map(str::to_owned);
         if main.is_protected {
             Rc::make_mut(&mut change.settings).insert("protect".to_owned(), "true".to_owned());
         }
@@ -89,7 +91,7 @@ impl RunConverter<'_> {
 
     /// The URN if it is shown, and otherwise its last two fields.
     fn address(&mut self, group: &StepGroup) -> String {
-        if let Some(urn) = group.0.iter().find_map(|step| step.urn) {
+        if let Some(urn) = group.main().urn.or_else(|| group.0.iter().find_map(|step| step.urn)) {
             return urn.to_owned();
         }
         let address = match (group.main().r#type, group.0.iter().find(|step| !step.name.is_empty())) {
@@ -98,8 +100,8 @@ impl RunConverter<'_> {
             (r#type, Some(step)) => format!("{type}::{}", step.name),
         };
         let count = self.addresses.entry(address.clone()).or_default();
-        *count += 1;
-        if *count == 1 { address } else { format!("{address} ({count})") }
+        *count += usize::from(group.main().role() != StepRole::Refresh);
+        if *count <= 1 { address } else { format!("{address} ({count})") }
     }
 
     fn old_object(&self, group: &StepGroup) -> OldObject {

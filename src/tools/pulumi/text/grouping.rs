@@ -61,6 +61,7 @@ fn group_blocks<'r, 't>(blocks: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
             .filter(|block| block.action() == Some(Action::Replace))
             .map(|block| (block.urn, block.id)),
     );
+    let mut awaiting = awaiting_deletion(blocks);
     let mut occurrences: IndexMap<_, usize> = IndexMap::new();
     group_by(blocks, |index, block| {
         let is_part = match block.role() {
@@ -68,6 +69,12 @@ fn group_blocks<'r, 't>(blocks: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
             _ => block.action() == Some(Action::Replace),
         };
         let is_removal = matches!(block.action(), Some(Action::Delete | Action::Forget));
+        if !is_part
+            && block.role() == StepRole::Old
+            && let Some(new_urn) = block.id.and_then(|id| awaiting.swap_remove(id))
+        {
+            return (new_urn, "", 0);
+        }
         match block.urn {
             Some(urn) if is_part || !is_removal => (urn, "", 0),
             // Without URNs, the nth `++` of a type belongs to its nth `+-`.
@@ -79,6 +86,15 @@ fn group_blocks<'r, 't>(blocks: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
             _ => ("", "", index),
         }
     })
+}
+
+/// Maps IDs to the URNs of `++` steps without a `--` step. With an alias, that step has the same ID but the old URN.
+fn awaiting_deletion<'t>(blocks: &[TextStep<'t>]) -> IndexMap<&'t str, &'t str> {
+    let with_role = |role| blocks.iter().filter(move |block| block.role() == role);
+    let mut deleted = BTreeSet::new();
+    deleted.extend(with_role(StepRole::Old).map(|block| (block.urn, block.id)));
+    let unpaired = with_role(StepRole::New).filter(|block| !deleted.contains(&(block.urn, block.id)));
+    unpaired.filter_map(|block| block.id.zip(block.urn)).collect()
 }
 
 fn group_rows<'r, 't>(rows: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {

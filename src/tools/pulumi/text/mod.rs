@@ -48,6 +48,13 @@ pub fn detect(streams: &[LogStream]) -> Confidence {
     confidence
 }
 
+/// Returns the text that a logger put before the banner.
+pub fn line_prefix(line: &str) -> Option<&str> {
+    let line = Some(line.trim_end()).filter(|line| line.ends_with([':', ')']))?;
+    let (prefix, rest) = line.split_at(line.find("Previewing ")?);
+    banner(rest).map(|_| prefix)
+}
+
 pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
     let (mut has_preview, mut has_values) = (false, false);
     for stream in streams {

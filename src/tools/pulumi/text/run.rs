@@ -239,7 +239,8 @@ impl<'t> RunScanner<'t> {
                 self.run.first_damage.get_or_insert(line.span());
             }
             (RunSection::Totals, _) if marked.content.starts_with("Duration:") => {
-                self.section = RunSection::Other
+                self.run.totals.get_or_insert_default();
+                self.section = RunSection::Other;
             }
             _ => {}
         }
