@@ -3,41 +3,53 @@
 // Each situation is planned, the package says what will happen and what can be done about it, the plan is applied in a copy, and the first
 // step is taken in the configuration and planned again. So three things are counted: whether what was said happened, whether the step
 // saved the object, and whether it made anything else worse.
+//
+// It runs each of `terraform`, `tofu` and `terraform1.5` that is installed, or the executables in TERRAFORM_BINARIES, separated like PATH.
 
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { SITUATIONS } from "../tests/terraform/situations.mjs";
-import { output, runAsScript } from "./process.mjs";
+import { runAsScript } from "./process.mjs";
 
-/** The share of steps that must save what they are for; what was said and what else happens must be right always. */
-const SAVED = 0.9;
+const BINARIES = process.env.TERRAFORM_BINARIES?.split(delimiter) ?? ["terraform", "tofu", "terraform1.5"];
 
-const QUIET = { encoding: "utf8", env: { ...process.env, TF_IN_AUTOMATION: "1", NO_COLOR: "1" } };
+const QUIET = {
+  encoding: "utf8",
+  env: { ...process.env, TF_IN_AUTOMATION: "1", NO_COLOR: "1", CHECKPOINT_DISABLE: "1" },
+};
+
+/** The executable under test: its path, its command name and its minor version. */
+let tool;
 
 await runAsScript(import.meta.url, async ([wanted = ""]) => {
-  if (output("terraform", ["version"]) === undefined) {
-    console.log("skipped: terraform is not installed");
-    return;
-  }
   const whyreplace = await import("../dist/package/index.js");
   await whyreplace.init();
+  const results = BINARIES.flatMap((binary) => {
+    const { stdout } = spawnSync(binary, ["version"], QUIET);
+    const [title, product, minor] = /^(Terraform|OpenTofu) v1\.(\d+)\S*/m.exec(stdout ?? "") ?? [];
+    if (title === undefined) {
+      console.log(`skipped: ${binary} is not installed`);
+      return [];
+    }
+    tool = { binary, cli: product === "OpenTofu" ? "tofu" : "terraform", minor: Number(minor) };
+    const situations = SITUATIONS.filter(({ name, requires }) => name.includes(wanted) && (requires?.(tool) ?? true));
+    return situations.map((situation) => ({ ...run(situation, whyreplace), name: `${title}: ${situation.name}` }));
+  });
+  report(results);
+});
+
+function run(situation, whyreplace) {
   const folder = mkdtempSync(join(tmpdir(), "whyreplace-terraform-"));
   try {
-    const situations = SITUATIONS.filter(({ name }) => name.includes(wanted));
-    const results = situations.map((situation, index) => {
-      try {
-        return judged(situation, join(folder, String(index)), whyreplace);
-      } catch ({ message }) {
-        return { name: situation.name, untrue: [], unsaved: [message], worse: [], step: "" };
-      }
-    });
-    report(results);
+    return judged(situation, join(folder, "root"), whyreplace);
+  } catch ({ message }) {
+    return { untrue: [], unsaved: [message], worse: [], step: "" };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-});
+}
 
 /** What came of one situation: each fault is a sentence. */
 function judged(situation, folder, { review }) {
@@ -48,7 +60,7 @@ function judged(situation, folder, { review }) {
   rmSync(join(folder, "store"), { recursive: true, force: true });
   write(folder, after);
   terraform(folder, "init", "-input=false");
-  for (const command of meanwhile) shell(folder, command);
+  for (const command of meanwhile) terraform(folder, ...command);
   const plan = planned(folder, options);
   const { resources } = review(plan);
   const happened = applied(folder);
@@ -60,17 +72,19 @@ function judged(situation, folder, { review }) {
     return is === said ? [] : [`${resource.address}: said ${said}, and ${is} happened`];
   });
   const lost = resources.filter(({ happens: { action } }) => action === "replace" || action === "delete");
-  const resource = target === undefined ? lost[0] : lost.find(({ address }) => address === target);
+  const resource = target === undefined ? lost[0] : resources.find(({ address }) => address === target);
   const fix = resource?.fixes[0];
   if (fix === undefined) return { name, untrue, unsaved: ["there is no step"], worse: [], step: "" };
-  take(folder, fix);
-  const [destroyed, stillDestroyed] = [plan, planned(folder)].map(destroyedIn);
+  follow(folder, fix, situation.manual);
+  const replanned = planned(folder);
+  const [destroyed, stillDestroyed] = [plan, replanned].map(destroyedIn);
   const id = idOf(plan, resource.address);
+  const remains = stillDestroyed.has(id) || (fix.when === "recommended" && isUpdated(replanned, id));
   return {
     name,
-    step: fix.kind,
+    step: `${fix.kind} (${fix.when})`,
     untrue,
-    unsaved: stillDestroyed.has(id) ? [`${resource.address} is still destroyed`] : [],
+    unsaved: remains ? [`${resource.address} still changes`] : [],
     worse: [...stillDestroyed].filter((id) => !destroyed.has(id)).map((id) => `${id} is destroyed, too`),
   };
 }
@@ -83,26 +97,31 @@ function write(folder, files) {
   }
 }
 
-/** Takes a step: a command is run, a `resource` block overrides the one that there is, and any other block stands in a file of its own. */
+/** Applies the snippet, and the manual edit that the text asks for. */
+function follow(folder, fix, manual) {
+  if (manual === undefined || fix.snippets.length > 0) take(folder, fix);
+  if (manual === undefined) return;
+  if (!manual.advice.test(`${fix.text} ${fix.cost}`)) throw new Error(`unexpected advice: ${fix.text}`);
+  edit(join(folder, manual.file ?? "main.tf"), manual.from, manual.to);
+}
+
+/** Runs a command, writes a `resource` or `module` block to an override file, or adds any other block. */
 function take(folder, { snippets: [snippet], kind }) {
-  if (kind === "read-early") return edit(folder, /depends_on .*/, "");
   if (snippet === undefined) throw new Error(`the step ${kind} has nothing to copy`);
   const { language, code } = snippet;
   if (language === "shell") return shell(folder, code);
-  // An empty list overrides nothing, so it is written in place of the one that there is.
-  if (kind === "trigger")
-    return edit(folder, /replace_triggered_by = .*/, /replace_triggered_by = .*/.exec(code)[0]);
   const module = /^# in module\.(\w+)/.test(code) ? "store" : ".";
-  const isResource = /^(?:#.*\n)?resource /.test(code);
+  const isResource = /^(?:#.*\n)?(?:resource|module) /.test(code);
   writeFileSync(join(folder, module, isResource ? "step_override.tf" : "step.tf"), code);
 }
 
-function edit(folder, line, text) {
-  const main = join(folder, "main.tf");
-  writeFileSync(
-    main,
-    readFileSync(main, "utf8").replace(line, () => text),
-  );
+function edit(file, from, to) {
+  writeFileSync(file, readFileSync(file, "utf8").replace(from, to));
+}
+
+function isUpdated(plan, id) {
+  const changes = JSON.parse(plan).resource_changes ?? [];
+  return changes.some(({ change }) => change.before?.id === id && change.actions.includes("update"));
 }
 
 function planned(folder, options = []) {
@@ -150,11 +169,13 @@ function idOf(plan, address) {
 }
 
 function terraform(folder, ...args) {
-  return succeeded(args.join(" "), spawnSync("terraform", args, { cwd: folder, ...QUIET }));
+  return succeeded(args.join(" "), spawnSync(tool.binary, args, { cwd: folder, ...QUIET }));
 }
 
 function shell(folder, command) {
-  return succeeded(command, spawnSync("sh", ["-ec", command], { cwd: folder, ...QUIET }));
+  if (!command.startsWith(`${tool.cli} `)) throw new Error(`expected a ${tool.cli} command: ${command}`);
+  const script = `${tool.cli}() { command "$0" "$@"; }\n${command}`;
+  return succeeded(command, spawnSync("sh", ["-ec", script, tool.binary], { cwd: folder, ...QUIET }));
 }
 
 function succeeded(command, { status, stdout, stderr, error }) {
@@ -173,5 +194,5 @@ function report(results) {
   console.log(`\nsaid what happened: ${count - untrue} of ${count}`);
   console.log(`the step saved the object: ${count - unsaved} of ${count}`);
   console.log(`nothing else got worse: ${count - worse} of ${count}`);
-  if (untrue + worse > 0 || count - unsaved < count * SAVED) throw new Error("that is not good enough");
+  if (untrue + worse + unsaved > 0) throw new Error("that is not good enough");
 }

@@ -2,6 +2,7 @@
 //
 // `before` and `after` are the text of `main.tf`, or files by name; `meanwhile` are commands that are run in between, `options` those of
 // the plan. `target` is the resource whose step is tried, if it is not the first that is destroyed.
+// `manual` is an edit that the fix describes in prose, which must match `advice`. `requires` selects the tools that support the syntax.
 
 const trigger = (value, more = "") =>
   `resource "terraform_data" "server" {\n  triggers_replace = ${value}\n${more}}\n`;
@@ -30,7 +31,7 @@ ${trigger("data.terraform_remote_state.other.outputs.image")}`;
 
 const OTHER_STATE = JSON.stringify({
   version: 4,
-  terraform_version: "1.11.4",
+  terraform_version: "1.5.0",
   serial: 1,
   lineage: "other",
   resources: [],
@@ -43,11 +44,36 @@ const setting = (value) => `resource "terraform_data" "setting" {\n  input = "${
 const HOSTILE =
   "$\u007baws:username} %{if x} $$\u007by} %%{z} \"q\" 'a' $(id) `b` \\n \\ \n\t\u2028\b\f \u{1f600}";
 
+const KEYED = {
+  "count            = length(local.items)": "for_each = toset(local.items)",
+  "local.items[count.index]": "each.key",
+  "count.index": "each.key",
+};
+
+const TO_FOR_EACH = {
+  advice: /`for_each`, keyed by the value of `triggers_replace`/,
+  from: /count += .*|local\.items\[count\.index\]|count\.index/g,
+  to: (text) => KEYED[text],
+};
+
+const sharedModule = (port) => ({
+  "main.tf": `${call("net", `  v = ${port}\n`)}${call("app", "  v = module.net.id\n")}${call("other", "  v = 1\n")}`,
+  "store/main.tf": `variable "v" {}\n${trigger("var.v")}output "id" {\n  value = terraform_data.server.id\n}\n`,
+});
+
+const throughTemplate = (value) => `${trigger(value)}locals {
+  host = "db-\${terraform_data.server.id}"
+}
+resource "terraform_data" "app" {
+  triggers_replace = local.host
+}
+`;
+
 export const SITUATIONS = [
   { name: "a number as text", before: trigger("{ port = 8080 }"), after: trigger('{ port = "8080" }') },
   { name: "true as text", before: trigger("{ on = true }"), after: trigger('{ on = "true" }') },
   { name: "another order", before: trigger('["a", "b"]'), after: trigger('["b", "a"]') },
-  { name: "a list as a set", before: trigger('["a", "b"]'), after: trigger('toset(["a", "b"])') },
+  { name: "a list as a set", manual: { advice: /previous type/, from: "toset", to: "" }, before: trigger('["a", "b"]'), after: trigger('toset(["a", "b"])') },
   { name: "another letter case", before: trigger('"Orders"'), after: trigger('"orders"') },
   {
     name: "JSON with another layout",
@@ -88,7 +114,7 @@ export const SITUATIONS = [
     after: `resource "terraform_data" "key" {}\n${trigger("{ key = terraform_data.key.id }")}`,
   },
   {
-    name: "data that are read late",
+    name: "data that are read late", manual: { advice: /Remove `depends_on`/, from: /depends_on .*/, to: "" },
     before: { "main.tf": `${setting("a")}${READER}`, "other.tfstate": OTHER_STATE },
     after: `${setting("b")}${READER}`,
   },
@@ -133,18 +159,18 @@ export const SITUATIONS = [
     after: named("orders").replace("{\n", '{\n  for_each = toset(["eu"])\n'),
   },
   {
-    name: "an item taken out of the middle",
+    name: "an item taken out of the middle", manual: TO_FOR_EACH,
     before: list(["north", "south", "east", "west"]),
     after: list(["north", "east", "west"]),
     target: "terraform_data.item[2]",
   },
   {
-    name: "an item put in front",
+    name: "an item put in front", manual: TO_FOR_EACH,
     before: list(["north", "south", "east"]),
     after: list(["west", "north", "south", "east"]),
   },
   {
-    name: "a list that hangs on one that moved",
+    name: "a list that hangs on one that moved", manual: TO_FOR_EACH,
     before: list(
       ["north", "south", "east"],
       'resource "terraform_data" "user" {\n  count            = length(local.items)\n  triggers_replace = terraform_data.item[count.index].id\n}\n',
@@ -173,7 +199,7 @@ export const SITUATIONS = [
     name: "tainted",
     before: trigger('"v1"'),
     after: trigger('"v1"'),
-    meanwhile: ["terraform taint terraform_data.server"],
+    meanwhile: [["taint", "terraform_data.server"]],
   },
   {
     name: "asked for",
@@ -183,7 +209,7 @@ export const SITUATIONS = [
   },
   { name: "all is to go", before: trigger('"v1"'), after: trigger('"v1"'), options: ["-destroy"] },
   {
-    name: "triggered by another one",
+    name: "triggered by another one", manual: { advice: /from `replace_triggered_by`/, from: "[terraform_data.setting]", to: "[]" },
     before: `${setting("a")}${trigger('"v1"', "  lifecycle {\n    replace_triggered_by = [terraform_data.setting]\n  }\n")}`,
     after: `${setting("b")}${trigger('"v1"', "  lifecycle {\n    replace_triggered_by = [terraform_data.setting]\n  }\n")}`,
   },
@@ -194,7 +220,7 @@ export const SITUATIONS = [
     after: { "main.tf": setting("a") },
   },
   {
-    name: "one of several with another value",
+    name: "one of several with another value", manual: { advice: /= "b"` for this instance only/, from: '"c"', to: '"b"' },
     before: `resource "terraform_data" "site" {
   for_each         = { eu = "a", us = "b" }
   triggers_replace = each.value
@@ -216,4 +242,34 @@ export const SITUATIONS = [
     before: trigger("1", "  lifecycle {\n    create_before_destroy = true\n  }\n"),
     after: trigger('"1"', "  lifecycle {\n    create_before_destroy = true\n  }\n"),
   },
+  { name: "a shared module", before: sharedModule('"80"'), after: sharedModule(80), target: "module.app.terraform_data.server" },
+  { name: "a template in a local value", before: throughTemplate("1"), after: throughTemplate('"1"'), target: "terraform_data.app" },
+  { name: "a key named for", before: trigger('{ "for" = 1 }'), after: trigger('{ "for" = "1" }') },
+  { name: "a spurious update", before: setting("1"), after: setting("1").replace('"1"', "1"), target: "terraform_data.setting" },
+  { name: "a new count of zero", before: trigger("1"), after: trigger("1", "  count = 0\n") },
+  {
+    name: "a module with a count of zero",
+    before: { "main.tf": call("storage"), "store/main.tf": STORE },
+    after: { "main.tf": call("storage", "  count = 0\n"), "store/main.tf": STORE },
+  },
+  {
+    name: "a disabled resource",
+    requires: ({ cli, minor }) => cli === "tofu" && minor >= 11,
+    before: trigger("1"),
+    after: trigger("1", "  lifecycle {\n    enabled = false\n  }\n"),
+    manual: { advice: /`lifecycle.enabled` true/, from: "false", to: "true" },
+  },
+  {
+    name: "tainted and changed",
+    before: trigger('"v1"'),
+    after: trigger('"v2"'),
+    meanwhile: [["taint", "terraform_data.server"]],
+    manual: { advice: /`triggers_replace` may still force/, from: "v2", to: "v1" },
+  },
+  ...["tolist", "toset"].map((convert) => ({
+    name: `a value converted with ${convert}`,
+    before: trigger(`${convert}(["a", "b"])`),
+    after: trigger(`${convert}(["a", "c"])`),
+    manual: { advice: new RegExp(convert), file: "step_override.tf", from: /\[.*\]/, to: `${convert}($&)` },
+  })),
 ];
