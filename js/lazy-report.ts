@@ -16,6 +16,7 @@ import type {
   Format,
   Impact,
   Outcome,
+  Stack,
   Stake,
   UnlistedKind,
 } from "./generated/types.js";
@@ -92,11 +93,11 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
  */
 export function planOf(handle: Handle): Plan {
   const [schema, format, summary, resources, drift, outputs, stacks] = handle.report();
-  const tools = new Map(stacks.map(({ name, tool }) => [name, tool.id]));
+  const stacksByName = new Map(stacks.map((stack) => [stack.name, stack]));
   const sections = sectionsOf({ resources, drift, outputs }, (row: ResourceRow) => {
     const fields = qualify(fieldsOf(row), stacks);
     if (isUnchanged(row)) return unchangedResource(fields);
-    const source: PartSource = { handle, id: fields.id, format, tool: tools.get(fields.stack) };
+    const source: PartSource = { handle, id: fields.id, format, stack: stacksByName.get(fields.stack) };
     aliasResource(fields);
     withParts(fields.verdict, VERDICT_PARTS, source);
     return withParts(fields, RESOURCE_PARTS, source);
@@ -138,7 +139,7 @@ interface PartSource {
   /** The cached result of {@link assessment}. */
   assessed?: readonly [Impact, Stake | null];
   format: Format;
-  tool?: string | undefined;
+  stack?: Stack | undefined;
   /** Of two documents: what they were compared with. */
   options?: Options;
 }
@@ -157,8 +158,8 @@ const LAZY = {
   affects: ({ handle, id }) => aliasAffects(handle.use((held) => held.affects(id))),
   impact: (source) => assessment(source)[0],
   atStake: (source) => assessment(source)[1],
-  fixes: ({ handle, id, tool }) =>
-    (handle.use((held) => held.fixes(id)) as FixFields[]).map((fix) => fixOf(fix, tool)),
+  fixes: ({ handle, id, stack }) =>
+    (handle.use((held) => held.fixes(id)) as FixFields[]).map((fix) => fixOf(fix, stack)),
   diagnostics: ({ handle, options }) =>
     aliasDiagnostics(
       handle.use((held) => held.diagnostics()),

@@ -34,8 +34,13 @@ await runAsScript(import.meta.url, async ([wanted = ""]) => {
       return [];
     }
     tool = { binary, cli: product === "OpenTofu" ? "tofu" : "terraform", minor: Number(minor) };
-    const situations = SITUATIONS.filter(({ name, requires }) => name.includes(wanted) && (requires?.(tool) ?? true));
-    return situations.map((situation) => ({ ...run(situation, whyreplace), name: `${title}: ${situation.name}` }));
+    const situations = SITUATIONS.filter(
+      ({ name, requires }) => name.includes(wanted) && (requires?.(tool) ?? true),
+    );
+    return situations.map((situation) => ({
+      ...run(situation, whyreplace),
+      name: `${title}: ${situation.name}`,
+    }));
   });
   report(results);
 });

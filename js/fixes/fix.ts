@@ -1,36 +1,48 @@
-// The types of a step, which the files of all tools share.
+// The public shape of a fix, and the interface that each tool implements.
 
-import type { FixFields, FixKind, FixWhen, Grade } from "../generated/types.js";
+import type { FixedProperty, FixFields, FixKind, FixWhen, Grade } from "../generated/types.js";
 
-/** A step that a reader can take about a change. */
+/** Advice about a planned change. */
 export interface Fix {
   kind: FixKind;
   /** The situation in which the fix applies. */
   when: FixWhen;
-  /** Whether there is evidence that the change returns in every plan, so that even an update deserves advice. */
+  /** Whether the change is drift or is likely to return after an apply, so that even an update deserves advice. */
   recurring: boolean;
-  /** The resource whose code or state it changes: of a cascade, the root. */
+  /** The resource to fix. For a cascade, this is the root. */
   address: string;
-  /** What to do, and what that brings. */
+  /** The advice, with code in backticks. */
   text: string;
-  /** What it costs; empty where it costs nothing. */
+  /** A caveat or side effect; empty if there is none. */
   cost: string;
-  /** "certain", or how likely it is that the step fits: then its text is a question. */
+  /** Confidence that the fix applies. */
   grade: Grade;
-  /** What to copy: the same step in each language that the tool has. Empty where the text says all. */
+  /** Alternative ways to apply the fix, preferred first. Empty if no code is safe to copy. */
   snippets: Snippet[];
 }
 
-/** Something to copy. */
+/** Code or commands to copy. */
 export interface Snippet {
   language: "hcl" | "shell" | "typescript" | "python" | "yaml" | "json";
   code: string;
 }
 
-/** What a tool has to copy for each kind of step; for those that are missing, the text says all. */
-export type SnippetTable = Partial<Record<FixKind, (fix: FixFields) => Snippet[]>> & {
+/** The executable that made the plan. */
+export interface Executable {
+  cli: string;
+  version: string | null;
+}
+
+/** A tool's snippets by kind of fix, and its wording. */
+export type SnippetTable = Partial<Record<FixKind, (fix: FixFields, executable: Executable) => Snippet[]>> & {
   /** The options that force a replacement, as Markdown. */
   replaceOptions?: string;
   /** How to stop a trigger from replacing the resource. */
   triggerAdvice?: string;
+  /** The option that ignores these properties, as one line of code. */
+  ignoreOption?: (properties: readonly FixedProperty[]) => string;
+  /** A limitation of the tool that affects a fix, or an empty string. */
+  caveat?: (fix: FixFields) => string;
+  /** Converts the names in knowledge base advice, which uses Terraform's. */
+  translate?: (advice: string, fix: FixFields) => string;
 };

@@ -1,97 +1,159 @@
-// What can be done about a change, in the language of the reader's tool.
+// Renders the core's fixes as text and snippets for the user's tool.
 
-import type { FixFields, FixKind } from "../generated/types.js";
-import { joined } from "../text/strings.js";
+import type { FixFields, FixKind, Stack } from "../generated/types.js";
 import { SNIPPETS } from "../tools/index.js";
+import { shortAddress } from "../tools/names.js";
+import { ignoreText, keepText, providerText, reviewText } from "./attribute-text.js";
 import type { Fix, Snippet, SnippetTable } from "./fix.js";
+import { code, codeList, namesIn, sentences } from "./phrases.js";
 
-/** For a tool whose language is not known. */
-const OTHER: SnippetTable = { keep: (fix) => [json(fix)] };
+/** For a tool whose language is unknown. */
+const GENERIC: SnippetTable = { keep: (fix) => [json(fix)] };
 
-/** A step for a reader, out of what the core says of it. */
-export function fixOf(fix: FixFields, tool = ""): Fix {
-  const { kind, when, address, grade } = fix;
-  const table = SNIPPETS[tool] ?? OTHER;
-  const [text, cost = ""] = SENTENCES[kind](fix, table);
-  return {
-    kind,
-    when,
-    recurring: when === "recommended",
-    address,
-    text,
-    cost,
-    grade,
-    snippets: table[kind]?.(fix) ?? [],
+/** The kinds that edit the resource's definition. */
+const EDITS: readonly FixKind[] = [
+  "keep",
+  "in-place",
+  "ignore",
+  "yield",
+  "rename",
+  "trigger",
+  "protect",
+  "enable",
+];
+
+export function fixOf(fields: FixFields, stack: Stack | undefined): Fix {
+  const table = SNIPPETS[stack?.tool.id ?? ""] ?? GENERIC;
+  const fix = {
+    ...fields,
+    advice: fields.advice && (table.translate?.(fields.advice, fields) ?? fields.advice),
   };
+  const { kind, when, recurring, address, grade } = fix;
+  const executable = { cli: stack?.tool.cli ?? "", version: stack?.version ?? null };
+  const snippets = hasSnippet(fix) ? (table[kind]?.(fix, executable) ?? []) : [];
+  const text = sentences(
+    TEXTS[kind](fix, table, snippets.length > 0),
+    externalModuleText(fix),
+    remainingText(fix),
+  );
+  const cost = sentences(costOf(fix, snippets), table.caveat?.(fix));
+  return { kind, when, recurring, address, text, cost, grade, snippets };
 }
 
-/** The recorded properties. */
+function hasSnippet({ kind, target, properties, diagnosis }: FixFields): boolean {
+  if (EDITS.includes(kind) && target !== "resource" && target !== "module-argument") return false;
+  if (kind === "yield") return diagnosis === "managed";
+  if (kind !== "keep") return true;
+  return (
+    properties.length > 0 && properties.every(({ recorded, form }) => recorded !== null && form !== "member")
+  );
+}
+
 const json = ({ properties }: FixFields): Snippet => ({
   language: "json",
   code: `{${properties.map(({ name, recorded }) => `${JSON.stringify(name)}: ${recorded}`).join(", ")}}`,
 });
 
-const namesIn = ({ properties }: FixFields) =>
-  joined(properties.map(({ blocks, name }) => `\`${[...blocks, name].join(".")}\``));
+function externalModuleText({ kind, target, module }: FixFields): string {
+  if (target !== "external-module" || !EDITS.includes(kind)) return "";
+  return kind === "ignore"
+    ? `Only the external module ${code(module)} can declare this: use an input or a version that does, or pass it the current value.`
+    : `The resource is in the external module ${code(module)}: use one of its inputs, or pin a version that does this.`;
+}
 
-/** What differs in something that is replaced for another reason. */
-const besides = (fix: FixFields): [cost?: string] =>
-  fix.properties.length === 0 ? [] : [`The change of ${namesIn(fix)} may replace it all the same.`];
+function remainingText({ kind, remaining }: FixFields): string {
+  if (remaining.length === 0 || kind === "review") return "";
+  const mayReplace = ["move", "untaint", "plan-again", "trigger"].includes(kind);
+  return `The change to ${codeList(remaining)} ${mayReplace ? "may still force a replacement" : "remains"}.`;
+}
 
-/** What to do, and what it costs. */
-const SENTENCES = {
-  keep: (fix) => {
-    const wasThere = fix.properties.some(({ recorded }) => recorded !== "null");
-    const source = fix.other === null ? "" : `, or put \`${fix.other}\` back if that changed`;
-    const names = namesIn(fix);
-    return [`To avoid this, ${wasThere ? `write ${names} as before` : `leave out ${names}`}${source}.`];
-  },
-  "in-place": () => ["To keep it, let it change in place."],
-  ignore: (fix) => {
-    const where = fix.address.endsWith("]") ? ", at each of its instances" : "";
-    return [`Ignore changes of ${namesIn(fix)}.`, `Later ones are ignored, too${where}.`];
-  },
-  rename: (fix) => [
-    `Write \`${fix.other}\` in place of ${namesIn(fix)}: under that name the service has it.`,
-  ],
-  return: (fix) => [`Let the provider return ${namesIn(fix)} from \`create\` and \`update\`, too.`],
-  "read-early": ({ other }) => [
-    `Take \`depends_on\` out of \`${other}\`, or out of the module around it: then it is read before the plan is made, and what did not change is known.`,
-  ],
-  yield: (fix) => [
-    `Let only one of them set ${namesIn(fix)}: leave it out here, or ignore it. \`${fix.other}\` sets it, too, and each apply undoes the other.`,
-  ],
-  move: (fix) => {
-    const [{ from, to } = { from: "", to: "" }] = fix.moves;
-    const unless = fix.properties.length === 0 ? "" : `, unless the change of ${namesIn(fix)} replaces it`;
-    return fix.grade === "certain"
-      ? [`Say that it is the same object: then it is kept${unless}.`]
-      : [
-          `If \`${to}\` is the former \`${from}\`, say so: then it is kept${unless}.`,
-          "If they are two, the new one takes over the old one's object.",
-        ];
-  },
-  renumber: ({ moves }) => {
-    const cost = "The state changes at once. `for_each` in place of `count` keeps this from coming back.";
-    if (moves.length === 0) {
-      return ["Tell the state which object has which number now: here that takes more than 100 moves.", cost];
-    }
-    const removed = moves.filter(({ to }) => /_removed\d*$/.test(to)).map(({ from }) => `\`${from}\``);
-    const rest = removed.length === 0 ? "nothing goes" : `only the object of ${joined(removed)} goes`;
-    return [`Tell the state which object has which number now: then ${rest}.`, cost];
-  },
-  adopt: () => ["Its type has another name now. Let go of the old one, and import it under the new one."],
-  untaint: (fix) => ["Take its mark off, if the object is fine.", ...besides(fix)],
-  "plan-again": (fix, { replaceOptions }) => [
-    `Plan again, without the option that asks for it${replaceOptions ? `, such as ${replaceOptions}` : ""}.`,
-    ...besides(fix),
-  ],
-  trigger: (fix, { triggerAdvice = "Leave its replacement trigger unchanged." }) => [
-    triggerAdvice,
-    ...besides(fix),
-  ],
-  forget: () => ["Keep it, and only take it out of the state.", "Nothing manages it from then on."],
-  "forget-instance": () => ["Keep it, and only take it out of the state.", "The state changes at once."],
-  finish: () => ["Nothing: an earlier replacement ends with it, and its successor is there."],
-  protect: () => ["Refuse to destroy it.", "Every plan that would do so fails as a whole."],
-} satisfies Record<FixKind, (fix: FixFields, tool: SnippetTable) => [text: string, cost?: string]>;
+function costOf({ kind, grade, address }: FixFields, [snippet]: readonly Snippet[]): string {
+  switch (kind) {
+    case "ignore":
+    case "yield":
+      return snippet
+        ? `Your own later edits are ignored too${address.endsWith("]") ? ", in every instance" : ""}.`
+        : "";
+    case "move":
+      return grade === "certain"
+        ? ""
+        : "If they are different resources, the new one takes over the old object and its data.";
+    case "for-each":
+      return "Update references that use an index.";
+    case "renumber":
+      return "The commands change the state immediately.";
+    case "forget":
+    case "forget-instance":
+      return snippet?.language === "shell" ? "The command changes the state immediately." : "";
+    case "delete-first":
+      return "The object is unavailable until it is recreated.";
+    case "protect":
+      return "This does not remove the change: any plan that would destroy the resource fails.";
+    default:
+      return "";
+  }
+}
+
+function moveText({ grade, moves: [move] }: FixFields): string {
+  return grade === "certain" || move === undefined
+    ? "Declare the rename to keep the existing object."
+    : `If ${code(move.from)} was renamed to ${code(move.to)}, declare the rename to keep the existing object.`;
+}
+
+function renumberText({ moves }: FixFields): string {
+  const removed = moves.filter(({ to }) => /_removed\d*$/.test(to)).map(({ from }) => from);
+  return sentences(
+    "Restore the list order and add new items at the end, or move each object to its new index in the state.",
+    removed.length > 0 && `After the moves, only the former ${codeList(removed)} will be destroyed.`,
+    "Using `for_each` with `moved` blocks instead of `count` prevents this.",
+  );
+}
+
+const TEXTS: Record<FixKind, (fix: FixFields, tool: SnippetTable, hasCode: boolean) => string> = {
+  keep: keepText,
+  ignore: ignoreText,
+  review: reviewText,
+  provider: providerText,
+  workaround: ({ advice }) => advice ?? "",
+  "in-place": (fix) => `Revert the edit, or turn off ${namesIn(fix)} to apply it in place.`,
+  rename: (fix) =>
+    `Use ${code(fix.other)} instead of ${namesIn(fix)}: the service reports the value under that name.`,
+  return: (fix) => `Return ${namesIn(fix)} from the provider's \`create\` and \`update\` methods.`,
+  "read-early": ({ other }) =>
+    `Remove \`depends_on\` from ${code(other)} or its enclosing module, so that it is read during planning. If it looks up a resource in this configuration, refer to that resource directly.`,
+  yield: (fix, _, hasCode) =>
+    sentences(
+      `${code(fix.other)} also manages ${namesIn(fix)}, so each apply undoes the other.`,
+      fix.advice ?? "Manage the setting in only one of the two resources.",
+      hasCode && "To keep both resources, ignore the setting here.",
+    ),
+  move: moveText,
+  "for-each": ({ other }) =>
+    `Replace \`count\` with \`for_each\`, keyed by the value of ${code(other)}, and add \`moved\` blocks to keep the existing objects.`,
+  renumber: renumberText,
+  adopt: () =>
+    "The resource type changed. Remove the object from the state and import it under the new type.",
+  untaint: () => "Untaint the resource if the object is healthy.",
+  "plan-again": (_, { replaceOptions = "the option that requested this action" }) =>
+    `Plan again without ${replaceOptions}.`,
+  trigger: (_, { triggerAdvice = "Restore the previous value of the replacement trigger." }) => triggerAdvice,
+  restore: () => "Restore the resource in the configuration.",
+  enable: () => "Make `lifecycle.enabled` true again.",
+  forget: (_, __, hasCode) =>
+    `Restore the resource in the configuration${hasCode ? ", or stop managing it without destroying it" : ""}.`,
+  "forget-instance": () =>
+    "Restore the `count`, `for_each` or condition that created this instance, or stop managing it without destroying it.",
+  finish: () => "No action is needed: this deletes an object left over from an earlier replacement.",
+  stage: ({ other }) =>
+    `Update ${code(shortAddress(other ?? ""))} first, then preview again. Its outputs are unknown until then, and the replacement disappears if they do not change.`,
+  "delete-first": () =>
+    "Delete the old object first. Both have the same name, so otherwise the creation fails or the deletion removes the new object.",
+  migrate: ({ diagnosis, advice }) =>
+    sentences(
+      diagnosis === "encryption"
+        ? "Encryption cannot be changed in place: copy a snapshot or backup with the new encryption key, and restore from that copy."
+        : "Migrate the data first.",
+      advice,
+    ),
+  protect: () => "Protect the resource from destruction.",
+};

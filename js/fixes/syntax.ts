@@ -1,24 +1,24 @@
-// Values and texts in the languages of the tools: whatever somebody recorded is written as the text that it is, and never as code.
+// Writes JSON values as literals of each tool's language. Input is always escaped, never emitted as code.
 
 import { HIDDEN, unlessEmpty } from "../text/strings.js";
 
-/** How a language writes what JSON can say. */
+/** The literal syntax of a language. */
 export interface Syntax {
   text(text: string): string;
-  /** A name, or a key that may be any text. */
+  /** Writes an object key, quoted if necessary. */
   key(key: string): string;
   /** Between a key and its value. */
   assigns: string;
   words: Readonly<Record<string, string>>;
-  /** Behind each member that stands in a line of its own. */
+  /** The terminator of a member in a multiline object. */
   ends: string;
-  /** Keys that its tool writes for itself: no program has them. */
+  /** The tool's internal keys, which are omitted. */
   ownKeys: readonly string[];
 }
 
 const PULUMI_KEYS = ["__defaults", "__internal"];
 
-/** A text with the escapes that all of these languages know; so is what cannot be seen, or moves what can. */
+/** Quotes a string with escapes common to all languages, including for invisible and bidirectional characters. */
 function quoted(text: string, long = longEscape): string {
   const known = JSON.stringify(text).replace(/\\./g, (mark) => KNOWN[mark] ?? mark);
   return known.replace(HIDDEN, (character) =>
@@ -30,19 +30,20 @@ const KNOWN: Readonly<Record<string, string>> = { "\\b": "\\u0008", "\\f": "\\u0
 const escaped = (character: string, digits: number, mark: string) =>
   `\\${mark}${(character.codePointAt(0) ?? 0).toString(16).padStart(digits, "0")}`;
 
-/** Characters beyond the first plane: JavaScript writes them in another way than the others. */
+/** Escapes a character outside the Basic Multilingual Plane. */
 const longEscape = (character: string) => escaped(character, 8, "U");
 
 const IDENTIFIER = /^[A-Za-z_]\w*$/;
 const identifierOr = (other: (key: string) => string) => (key: string) =>
   IDENTIFIER.test(key) ? key : other(key);
 
-/** Inside a text of HCL `${` and `%{` begin an expression, unless their first character stands twice. */
+/** Escapes the template sequences `${` and `%{`. */
 const hclText = (text: string) => quoted(text).replace(/[$%](?=\{)/g, "$&$&");
 
 export const HCL: Syntax = {
   text: hclText,
-  key: identifierOr(hclText),
+  // A bare `for` would start a for expression.
+  key: (key) => (key === "for" ? hclText(key) : identifierOr(hclText)(key)),
   assigns: " = ",
   words: {},
   ends: "",
@@ -82,7 +83,7 @@ export const YAML: Syntax = { ...PYTHON, words: {}, ownKeys: [] };
 /** A word for a POSIX shell. */
 export const shellWord = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
 
-/** What fits into a line stands in one. */
+/** The longest collection that is written on one line. */
 const WIDTH = 60;
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|[[\]{}]|[^\s[\]{},:"]+/g;
@@ -115,4 +116,20 @@ export function valueIn(syntax: Syntax, json: string, indent = ""): string {
     return `${open}\n${items.map((each) => `${inner}${each}${ends}\n`).join("")}${indent}${close}`;
   };
   return value(indent);
+}
+
+/** Splits a JSON list into its elements, or an object into alternating keys and values, without parsing numbers. */
+export function childrenOf(json: string): string[] {
+  const children: string[] = [];
+  let [depth, start] = [0, 0];
+  for (const { 0: token, index } of json.matchAll(TOKEN)) {
+    if (depth === 1) start = index;
+    if (token === "[" || token === "{") {
+      depth++;
+      continue;
+    }
+    if (token === "]" || token === "}") depth--;
+    if (depth === 1) children.push(json.slice(start, index + token.length));
+  }
+  return children;
 }

@@ -379,12 +379,28 @@ probable?: boolean, };
 /**
  * A cause of an action other than a changed property.
  */
-export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "condition" | "type-change" | "count-index" | "each-key" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "other-name" | "unreturned" | "value-hidden" | "reformatted" | "read-late" | "shifted";
+export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "condition" | "type-change" | "count-index" | "each-key" | "disabled" | "provider-value" | "no-input-change" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "other-name" | "unreturned" | "value-hidden" | "reformatted" | "read-late" | "shifted";
 
 /**
  * A fix that the user can apply to a planned change.
  */
 export type FixFields = { kind: FixKind, when: FixWhen, 
+/**
+ * Whether the change is drift or is likely to return after an apply.
+ */
+recurring: boolean, 
+/**
+ * The planned action on the resource to fix.
+ */
+action: Action, diagnosis: Diagnosis, 
+/**
+ * How the values differ.
+ */
+cause: Cause | null, 
+/**
+ * Sentences from the knowledge base.
+ */
+advice: string | null, target: FixTarget, 
 /**
  * The resource to fix. For a cascade, this is the root.
  */
@@ -394,11 +410,11 @@ address: string, type: string,
  */
 name: string, 
 /**
- * The enclosing modules or the parent types; empty if there are none.
+ * The enclosing modules or the parent types; empty if there are none. If `target` is a module, its address.
  */
 module: string, 
 /**
- * Another resource that the fix refers to, or the source of a property's value.
+ * Depending on the kind: another resource or attribute, the source or owner of a value, or the address in state.
  */
 other: string | null, 
 /**
@@ -410,6 +426,14 @@ grade: Grade,
  */
 properties: Array<FixedProperty>, 
 /**
+ * The paths to ignore if the other reading of an undecidable change is true.
+ */
+ignorable: Array<FixedProperty>, 
+/**
+ * The properties that still change after the fix.
+ */
+remaining: Array<string>, 
+/**
  * The address changes, in the order to apply them. Empty for a list of more than 100 items.
  */
 moves: Array<AddressMove>, };
@@ -417,12 +441,27 @@ moves: Array<AddressMove>, };
 /**
  * The kind of a fix.
  */
-export type FixKind = "move" | "renumber" | "adopt" | "keep" | "in-place" | "read-early" | "rename" | "return" | "yield" | "ignore" | "untaint" | "plan-again" | "trigger" | "forget" | "forget-instance" | "finish" | "protect";
+export type FixKind = "move" | "renumber" | "adopt" | "keep" | "in-place" | "read-early" | "rename" | "return" | "yield" | "ignore" | "untaint" | "plan-again" | "trigger" | "forget" | "forget-instance" | "finish" | "protect" | "for-each" | "restore" | "enable" | "review" | "provider" | "workaround" | "stage" | "delete-first" | "migrate";
 
 /**
  * The situation in which a fix applies.
  */
 export type FixWhen = "recommended" | "if-unintended" | "if-intended";
+
+/**
+ * Where the user can make an edit.
+ */
+export type FixTarget = "resource" | "instance" | "module-argument" | "module-input" | "external-module";
+
+/**
+ * The explanation of a change on which a fix is based.
+ */
+export type Diagnosis = "changed" | "added" | "removed" | "equivalent" | "similar" | "reformatted" | "service-added" | "not-read-back" | "managed" | "maybe-managed" | "drift" | "added-outside" | "reads-empty" | "provider-value" | "provider-setting" | "no-visible-change" | "unknown" | "each-run" | "lost-reference" | "secret" | "encryption" | "known-issue";
+
+/**
+ * How a property is written in the configuration.
+ */
+export type PropertyForm = "attribute" | "untyped" | "block" | "member";
 
 /**
  * A property that a fix applies to.
@@ -435,7 +474,11 @@ blocks: Array<string>, name: string,
 /**
  * The value in state, as JSON; null if it is unknown or sensitive.
  */
-recorded: string | null, };
+recorded: string | null, 
+/**
+ * The whole path, with list indexes.
+ */
+steps: Array<PathStep>, form: PropertyForm, };
 
 /**
  * A change of an object's address.
@@ -1012,7 +1055,10 @@ message: string,
 /**
  * The input that it is about.
  */
-document: Input,
+document: Input, 
+/**
+ * The name of that input, in a report on several named inputs.
+ */
 source?: string, 
 /**
  * Where in that input, if it is about a place.

@@ -1,6 +1,7 @@
-// Steps for a Databricks bundle: lines of `databricks.yml`, and for authors of the command line's resources an entry of `resources.yml`.
+// Snippets for Databricks bundles: `databricks.yml`, and `resources.yml` for contributors to the CLI.
 
 import type { Snippet, SnippetTable } from "../fixes/fix.js";
+import { pathOf } from "../fixes/phrases.js";
 import { shellWord, valueIn, YAML } from "../fixes/syntax.js";
 import type { FixedProperty, FixFields } from "../generated/types.js";
 
@@ -10,10 +11,13 @@ export const DATABRICKS: SnippetTable = {
     {
       language: "yaml",
       code: [
-        "# in resources.yml of the command line's own source, not in databricks.yml",
+        "# In the Databricks CLI's resources.yml, not in databricks.yml",
         ...nested(
           ["resources", type, "ignore_remote_changes"],
-          properties.flatMap(({ name }) => [`- field: ${YAML.text(name)}`, "  reason: managed"]),
+          properties.flatMap((property) => [
+            `- field: ${YAML.text(pathOf({ ...property, form: "attribute" }))}`,
+            "  reason: managed",
+          ]),
         ),
       ].join("\n"),
     },
@@ -24,27 +28,28 @@ export const DATABRICKS: SnippetTable = {
   "plan-again": () => [shell("databricks bundle plan")],
 };
 
-/** The command looks the resource up in the configuration. */
-function unbound({ name }: FixFields): Snippet[] {
+/** The command looks the resource up in the configuration, and does not accept sub-resources such as grants. */
+function unbound({ name, address }: FixFields): Snippet[] {
+  if (address.split(".").length > 3) return [];
   return [
-    shell(`# with its definition back in databricks.yml
+    shell(`# Restore its definition in databricks.yml first.
 databricks bundle deployment unbind ${shellWord(name)}`),
   ];
 }
 
 const shell = (code: string): Snippet => ({ language: "shell", code });
 
-/** Lines of a resource where they stand in `databricks.yml`. */
+/** Nests lines under the resource's keys in `databricks.yml`. */
 const yaml = ({ address }: FixFields, inside: readonly string[]): Snippet => ({
   language: "yaml",
   code: nested(address.split("."), inside).join("\n"),
 });
 
-/** YAML wants each line of a list further in than its key. */
+/** Continuation lines must be indented deeper than their key. */
 const lines = ({ blocks, name, recorded }: FixedProperty) =>
   nested(blocks, `${keyOf(name)}: ${valueIn(YAML, recorded ?? "null", "  ")}`.split("\n"));
 
-/** Lines below keys that stand below one another. */
+/** Indents lines under nested keys. */
 function nested(keys: readonly string[], inside: readonly string[]): string[] {
   return [
     ...keys.map((key, depth) => `${"  ".repeat(depth)}${keyOf(key)}:`),
@@ -52,7 +57,7 @@ function nested(keys: readonly string[], inside: readonly string[]): string[] {
   ];
 }
 
-/** A plain key is one that YAML reads as no other value. */
+/** Quotes a key unless YAML reads it as a plain string. */
 const keyOf = (key: string) =>
   /^[A-Za-z_][\w-]*$/.test(key) && !/^(?:true|false|yes|no|on|off|null|y|n)$/i.test(key)
     ? key

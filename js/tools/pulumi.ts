@@ -1,61 +1,81 @@
-// Steps in the languages of Pulumi programs, and for its command line.
+// Snippets for Pulumi programs and the Pulumi CLI.
 
 import type { Snippet, SnippetTable } from "../fixes/fix.js";
-import { PYTHON, shellWord, TYPESCRIPT, valueIn } from "../fixes/syntax.js";
-import type { FixFields } from "../generated/types.js";
+import { pathOf } from "../fixes/phrases.js";
+import { PYTHON, type Syntax, shellWord, TYPESCRIPT, valueIn } from "../fixes/syntax.js";
+import type { FixedProperty, FixFields } from "../generated/types.js";
 
-/** The same option of a resource in TypeScript and Python. */
-const option = (name: string, inTypeScript: string, inPython: string): Snippet[] => [
-  { language: "typescript", code: `{ ${name}: ${inTypeScript} }` },
-  { language: "python", code: `pulumi.ResourceOptions(${snakeCase(name)}=${inPython})` },
+const PYTHON_KEYWORD =
+  /^(?:and|as|assert|async|await|break|class|continue|def|del|elif|else|except|exec|finally|for|from|global|if|import|in|is|lambda|nonlocal|not|or|pass|print|raise|return|try|while|with|yield)$/;
+
+/** A resource option in both languages. */
+const option = (name: string, typescript: string, python: string): Snippet[] => [
+  { language: "typescript", code: `{ ${name}: ${typescript} }` },
+  { language: "python", code: `pulumi.ResourceOptions(${pythonName(name)}=${python})` },
 ];
 
-const shell = (command: string): Snippet[] => [{ language: "shell", code: command }];
+const flag = (name: string): Snippet[] => option(name, "true", "True");
+const shell = (code: string): Snippet[] => [{ language: "shell", code }];
 
-const flag = (name: string) => option(name, "true", "True");
+/** Pulumi's path syntax escapes only quotes. */
+const quoteKey = (key: string): string => `"${key.replaceAll('"', '\\"')}"`;
 
-const listed = ({ properties }: FixFields) =>
-  `[${properties.map(({ name }) => TYPESCRIPT.text(name)).join(", ")}]`;
+const pathList = (properties: readonly FixedProperty[], syntax: Syntax): string =>
+  `[${properties.map((property) => syntax.text(pathOf({ ...property, form: "attribute" }, quoteKey))).join(", ")}]`;
 
-const ignored = (fix: FixFields) => option("ignoreChanges", listed(fix), listed(fix));
+const ignore = ({ properties }: FixFields): Snippet[] =>
+  option("ignoreChanges", pathList(properties, TYPESCRIPT), pathList(properties, PYTHON));
 
 export const PULUMI: SnippetTable = {
   replaceOptions: "`--replace`",
-  triggerAdvice: "Leave its `replacementTrigger` as it was.",
-  keep: recorded,
-  "in-place": recorded,
-  ignore: ignored,
-  yield: ignored,
-  move: (fix) => {
-    const alias = aliasOf(fix);
-    return option("aliases", `[${alias.typescript}]`, `[${alias.python}]`);
-  },
-  // It refuses a replace only if the resource is protected both before and after.
+  triggerAdvice: "Restore the previous value of `replacementTrigger`.",
+  ignoreOption: (properties) => `ignoreChanges: ${pathList(properties, TYPESCRIPT)}`,
+  translate,
+  keep: assign,
+  "in-place": assign,
+  ignore,
+  yield: ignore,
+  move: alias,
+  // A replacement is refused only if the resource is protected in both the state and the program.
   protect: ({ address }) => [
-    ...shell(`# and in the program: protect: true\npulumi state protect ${shellWord(address)}`),
+    ...shell(
+      `# Requires Pulumi 3.168. Also set protect: true in the program.\npulumi state protect ${shellWord(address)}`,
+    ),
     ...flag("protect"),
   ],
-  forget: deleted,
-  "forget-instance": deleted,
-  untaint: ({ address }) => shell(`pulumi state untaint ${shellWord(address)}`),
+  forget: removeFromState,
+  "forget-instance": removeFromState,
+  untaint: ({ address, other }) =>
+    shell(`# Requires Pulumi 3.192.\npulumi state untaint ${shellWord(other ?? address)}`),
   "plan-again": () => shell("pulumi preview"),
+  stage: ({ other }) => shell(`pulumi up --target ${shellWord(other ?? "")}`),
+  "delete-first": () => flag("deleteBeforeReplace"),
 };
 
-/** Pulumi refuses to forget what is protected, and what others depend on. */
-function deleted({ address }: FixFields): Snippet[] {
-  return shell(`# with --force if it is protected; first what depends on it
-pulumi state delete ${shellWord(address)}`);
+/** Converts attribute names in code spans to camel case. Resource types keep their Terraform names. */
+function translate(advice: string): string {
+  const camelCase = (name: string): string =>
+    name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
+  return advice.replace(/`[^`]*`/g, (span) =>
+    span.replace(/^`(?!(?:aws|azurerm|azuread|google|kubernetes)_)[a-z]\w*/, camelCase),
+  );
 }
 
-/** Arguments of the resource as they are recorded; one that is not there is left out of the program. */
-function recorded({ properties }: FixFields): Snippet[] {
-  const there = properties.filter(({ recorded }) => recorded !== null && recorded !== "null");
-  if (there.length === 0) return [];
-  const lines = (comment: string, write: (name: string, json: string) => string) =>
-    there
-      .map(({ blocks, name, recorded }) => {
-        const place = blocks.length === 0 ? "" : `${comment} in ${blocks.join(".")}\n`;
-        return `${place}${write(name, recorded ?? "null")},`;
+function removeFromState({ address }: FixFields): Snippet[] {
+  return shell(
+    `# Remove its dependents first. Add --force if it is protected.\npulumi state delete ${shellWord(address)}`,
+  );
+}
+
+/** Writes the arguments that have a current value. The text names those to remove. */
+function assign({ properties }: FixFields): Snippet[] {
+  const present = properties.filter(({ recorded }) => recorded !== "null");
+  if (present.length === 0) return [];
+  const lines = (comment: string, write: (name: string, json: string) => string): string =>
+    present
+      .map((property) => {
+        const parent = pathOf({ ...property, steps: property.steps.slice(0, -1) });
+        return `${parent && `${comment} in ${parent}\n`}${write(property.name, property.recorded ?? "null")},`;
       })
       .join("\n");
   return [
@@ -63,25 +83,31 @@ function recorded({ properties }: FixFields): Snippet[] {
       language: "typescript",
       code: lines("//", (name, json) => `${TYPESCRIPT.key(name)}: ${valueIn(TYPESCRIPT, json)}`),
     },
-    {
-      language: "python",
-      code: lines("#", (name, json) => `${snakeCase(name)}=${valueIn(PYTHON, json)}`),
-    },
+    { language: "python", code: lines("#", pythonArgument) },
   ];
 }
 
-/** Python's names of properties and options. */
-const snakeCase = (name: string) =>
-  name.replace(/(?<=[a-z0-9])[A-Z]/g, (letter) => `_${letter}`).toLowerCase();
+function pythonArgument(name: string, json: string): string {
+  const value = valueIn(PYTHON, json);
+  return /^[A-Za-z_]\w*$/.test(name) ? `${pythonName(name)}=${value}` : `**{${PYTHON.text(name)}: ${value}}`;
+}
 
-/** What an object was called: by its name alone where nothing else changed, which fits every stack. */
-function aliasOf({ moves }: FixFields): { typescript: string; python: string } {
+/** Follows the Python SDK generator: `publicIPAddress` is `public_ip_address`, and `podIPs` is `pod_ips`. */
+function pythonName(name: string): string {
+  const words = name.replace(/(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z](?!s(?![a-z]))[a-z])/g, "_");
+  return words.toLowerCase().replace(PYTHON_KEYWORD, "$&_");
+}
+
+/** Uses the old name if nothing else changed, because that works in every stack. Otherwise uses the old URN. */
+function alias({ moves }: FixFields): Snippet[] {
   const { from = "", to = "" } = moves[0] ?? {};
   const [before, after] = [from, to].map((urn) => /^(.*?::.*?::.*?)::(.*)$/s.exec(urn));
-  if (before === null || before === undefined || before[1] !== after?.[1]) {
-    const urn = TYPESCRIPT.text(from);
-    return { typescript: urn, python: urn };
-  }
-  const name = TYPESCRIPT.text(before[2] ?? "");
-  return { typescript: `{ name: ${name} }`, python: `pulumi.Alias(name=${name})` };
+  if (!before || before[1] !== after?.[1])
+    return option("aliases", `[${TYPESCRIPT.text(from)}]`, `[${PYTHON.text(from)}]`);
+  const name = before[2] ?? "";
+  return option(
+    "aliases",
+    `[{ name: ${TYPESCRIPT.text(name)} }]`,
+    `[pulumi.Alias(name=${PYTHON.text(name)})]`,
+  );
 }

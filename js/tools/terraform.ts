@@ -1,73 +1,116 @@
-// Steps in the language of Terraform and OpenTofu. Each `resource` block is whole: in a file whose name ends in `_override.tf` it can be
-// tried without touching any other.
+// Snippets for Terraform and OpenTofu. A `resource` or `module` block contains only the arguments to change.
 
-import type { Snippet, SnippetTable } from "../fixes/fix.js";
-import { HCL, shellWord, valueIn } from "../fixes/syntax.js";
+import type { Executable, Snippet, SnippetTable } from "../fixes/fix.js";
+import { assignment, block, blockBody } from "../fixes/hcl.js";
+import { pathOf } from "../fixes/phrases.js";
+import { HCL, shellWord } from "../fixes/syntax.js";
 import type { FixedProperty, FixFields } from "../generated/types.js";
 
-const hcl = (code: string): Snippet[] => [{ language: "hcl", code }];
+/** The first 1.x release with each block. OpenTofu's `removed` block had no `lifecycle` before 1.10. */
+const FIRST_MINOR = { moved: { terraform: 1, tofu: 6 }, removed: { terraform: 7, tofu: 10 } };
+
+const INSTANCE_KEY = /\[(?:"(?:[^"\\]|\\.)*"|\d+)\]/g;
+
+const hcl = (...blocks: string[][]): Snippet[] => [
+  { language: "hcl", code: blocks.map((lines) => lines.join("\n")).join("\n\n") },
+];
 const shell = (...commands: string[]): Snippet[] => [{ language: "shell", code: commands.join("\n") }];
+
+const ignoreOption = (properties: readonly FixedProperty[]): string =>
+  `ignore_changes = [${properties.map((property) => pathOf(property, HCL.text)).join(", ")}]`;
 
 export const TERRAFORM: SnippetTable = {
   replaceOptions: "`-destroy` or `-replace`",
   triggerAdvice:
-    "Take out of `replace_triggered_by` what need not replace it: of a whole resource, one attribute may be enough.",
-  keep: (fix) => resource(fix, fix.properties.map(property)),
-  "in-place": (fix) => resource(fix, fix.properties.map(property)),
-  ignore: (fix) => resource(fix, [lifecycle(`ignore_changes = [${names(fix)}]`)]),
-  yield: (fix) => resource(fix, [lifecycle(`ignore_changes = [${names(fix)}]`)]),
-  trigger: (fix) => resource(fix, [lifecycle("replace_triggered_by = []")]),
-  protect: (fix) => resource(fix, [lifecycle("prevent_destroy = true")]),
-  move: ({ moves }) =>
-    hcl(moves.map(({ from, to }) => `moved {\n  from = ${from}\n  to   = ${to}\n}`).join("\n\n")),
-  adopt: ({ address, moves, properties }) => {
-    const id = properties.map(({ recorded }) => JSON.parse(recorded ?? '"ID"') as string).join("/");
-    const to = moves[0]?.to ?? address;
-    return hcl(`${removed(address)}\n\nimport {\n  to = ${to}\n  id = ${HCL.text(id)}\n}`);
-  },
-  // A block takes all instances, and knows those of no module.
-  forget: ({ address }) =>
-    wholeOf(address).includes("[")
-      ? shell(`terraform state rm ${shellWord(address)}`)
-      : hcl(removed(address)),
-  renumber: ({ moves }) =>
-    moves.length === 0
-      ? []
-      : shell(...moves.map(({ from, to }) => `terraform state mv ${shellWord(from)} ${shellWord(to)}`)),
-  "forget-instance": ({ address }) => shell(`terraform state rm ${shellWord(address)}`),
-  untaint: ({ address }) => shell(`terraform untaint ${shellWord(address)}`),
-  "plan-again": () => shell("terraform plan"),
+    "Remove the changed resource from `replace_triggered_by`, or narrow the reference to one attribute.",
+  ignoreOption,
+  caveat,
+  keep: assign,
+  "in-place": assign,
+  ignore: (fix) => lifecycle(fix, ignoreOption(fix.properties)),
+  yield: (fix) => lifecycle(fix, ignoreOption(fix.properties)),
+  protect: (fix) => lifecycle(fix, "prevent_destroy = true"),
+  move,
+  "for-each": move,
+  renumber: moveInState,
+  adopt,
+  forget: (fix, executable) => [
+    ...(canUseRemoved(fix, executable) ? hcl(removed(fix.address)) : []),
+    ...shell(removeFromState(fix, executable)),
+  ],
+  "forget-instance": (fix, executable) => shell(removeFromState(fix, executable)),
+  untaint: ({ address, other }, { cli }) => shell(`${cli} untaint ${shellWord(other ?? address)}`),
+  "plan-again": (_, { cli }) => shell(`${cli} plan`),
 };
 
-/** The block of a resource with nothing but what a step is about. */
-function resource({ module, type, name }: FixFields, lines: readonly string[]): Snippet[] {
-  // One block stands for all instances of its module.
-  const place = module === "" ? "" : `# in ${withoutInstances(module)}\n`;
-  return hcl(`${place}resource "${type}" "${name}" {\n${lines.map((line) => `  ${line}\n`).join("")}}`);
+/** An unknown version is assumed to be recent. */
+function supports(feature: keyof typeof FIRST_MINOR, { cli, version }: Executable): boolean {
+  const [, major, minor] = /^v?(\d+)\.(\d+)/.exec(version ?? "") ?? [];
+  if (major !== "1") return major !== "0";
+  return Number(minor) >= FIRST_MINOR[feature][cli === "tofu" ? "tofu" : "terraform"];
 }
 
-/** The key or number of an instance. */
-const INSTANCE = /\[(?:"(?:[^"\\]|\\.)*"|\d+)\]/g;
-
-const withoutInstances = (address: string) => address.replace(INSTANCE, "");
-
-const lifecycle = (line: string) => `lifecycle {\n    ${line}\n  }`;
-
-const names = ({ properties }: FixFields) => properties.map(({ name }) => name).join(", ");
-
-/** An attribute as it is recorded, in the blocks around it. */
-function property({ blocks, name, recorded }: FixedProperty): string {
-  const indent = "  ".repeat(blocks.length + 1);
-  const value = valueIn(HCL, recorded ?? "null", indent);
-  const open = blocks.map((block, depth) => `${block} {\n${"  ".repeat(depth + 2)}`).join("");
-  const close = blocks.map((_, depth) => `\n${"  ".repeat(blocks.length - depth)}}`).join("");
-  return `${open}${name} = ${value}${close}`;
+function caveat({ kind, properties, target }: FixFields): string {
+  if (
+    kind === "ignore" &&
+    properties.some(({ steps }) => steps.some((step) => typeof step === "number" && step > 0))
+  ) {
+    return "If the block is a set, it has no indexes and can only be ignored as a whole.";
+  }
+  if (kind !== "keep") return "";
+  if (properties.some(({ form, recorded }) => form === "untyped" && /^[[{]/.test(recorded ?? ""))) {
+    return "The plan does not show collection types: if this was a list, set or map, wrap it in `tolist`, `toset` or `tomap`.";
+  }
+  const hasBlock = properties.some(({ form, recorded }) => form === "block" && recorded?.includes("{"));
+  return hasBlock && target === "resource" ? "Omit any read-only attributes." : "";
 }
 
-/** The resource that an instance is of. */
-const wholeOf = (address: string) =>
-  address.replace(INSTANCE, (key, from: number) => (from + key.length === address.length ? "" : key));
+function assign(fix: FixFields): Snippet[] {
+  if (fix.target === "module-argument") {
+    const [, parent = "", name = ""] = /^(?:(.*)\.)?module\.([^.]*)$/s.exec(fix.module) ?? [];
+    const argument = assignment(fix.other ?? "", fix.properties[0]?.recorded ?? "null");
+    return inModule(parent, block(`module ${HCL.text(name)}`, argument));
+  }
+  const body = blockBody(fix.properties);
+  return body.length === 0 ? [] : resource(fix, body);
+}
 
-/** Instances have no block of their own: it takes all of a resource. */
-const removed = (address: string) =>
-  `removed {\n  from = ${wholeOf(address)}\n  lifecycle {\n    destroy = false\n  }\n}`;
+const lifecycle = (fix: FixFields, line: string): Snippet[] => resource(fix, block("lifecycle", [line]));
+
+/** A fragment of plan text may not name its resource. */
+const resource = ({ module, type, name }: FixFields, body: string[]): Snippet[] =>
+  type === "" ? hcl(body) : inModule(module, block(`resource ${HCL.text(type)} ${HCL.text(name)}`, body));
+
+const inModule = (module: string, lines: string[]): Snippet[] =>
+  hcl(module === "" ? lines : [`# in ${module.replace(INSTANCE_KEY, "").replace(/\s/g, " ")}`, ...lines]);
+
+function move(fix: FixFields, executable: Executable): Snippet[] {
+  if (!supports("moved", executable)) return moveInState(fix, executable);
+  return hcl(...fix.moves.map(({ from, to }) => block("moved", [`from = ${from}`, `to   = ${to}`])));
+}
+
+function moveInState({ moves }: FixFields, { cli }: Executable): Snippet[] {
+  if (moves.length === 0) return [];
+  return shell(...moves.map(({ from, to }) => `${cli} state mv ${shellWord(from)} ${shellWord(to)}`));
+}
+
+function adopt(fix: FixFields, executable: Executable): Snippet[] {
+  const id = fix.properties.map(({ recorded }) => JSON.parse(recorded ?? "null") ?? "ID").join("/");
+  const to = fix.moves[0]?.to ?? fix.address;
+  return canUseRemoved(fix, executable)
+    ? hcl(removed(fix.address), block("import", [`to = ${to}`, `id = ${HCL.text(id)}`]))
+    : shell(`${executable.cli} import ${shellWord(to)} ${shellWord(id)}`, removeFromState(fix, executable));
+}
+
+const removeFromState = ({ address, other }: FixFields, { cli }: Executable): string =>
+  `${cli} state rm ${shellWord(other ?? address)}`;
+
+/** A `removed` block cannot address one instance of a module. */
+const canUseRemoved = ({ address }: FixFields, executable: Executable): boolean =>
+  supports("removed", executable) && !withoutLastKey(address).includes("[");
+
+const withoutLastKey = (address: string): string =>
+  address.replace(INSTANCE_KEY, (key, start: number) => (start + key.length === address.length ? "" : key));
+
+const removed = (address: string): string[] =>
+  block("removed", [`from = ${withoutLastKey(address)}`, ...block("lifecycle", ["destroy = false"])]);

@@ -1,24 +1,38 @@
-//! Steps about objects that are the same under another address: said once for a whole module or resource where all of it moves.
+//! Fixes for objects that only change their address. One move covers a whole module or resource where possible.
 
-use super::properties::named;
-use super::step::step;
+use super::rekey::keyed_moves;
+use super::step::{recommended_if, step};
 use crate::decide::Documents;
 use crate::model::{ATTRIBUTES, AddressPart, address_of, address_parts};
 use crate::plan::{ReviewedPlan, Twin, Values};
-use crate::schema::{Action, AddressMove, Fix, FixKind, FixedProperty};
+use crate::schema::{Action, AddressMove, Fix, FixKind, FixTarget, FixedProperty, Grade};
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
 use std::collections::BTreeSet;
 
-/// Items of a list up to which their moves are listed: of more, nobody makes each by hand.
-const ITEMS: usize = 100;
+/// The largest list whose moves are spelled out.
+const MAX_INSTANCES: usize = 100;
 
-/// The steps for an object that has a twin, or is in a list that moved.
+/// Returns the fixes for a renamed object or an instance of a shifted list.
 pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
-    let Some(twin) = plan.twins().later[index] else { return renumbered(plan, index).into_iter().collect() };
-    let is_renamed = plan.happens(index) == Action::Delete && plan.happens(twin.change) == Action::Create;
-    let fix = if is_renamed { Some(moved(plan, index, twin)) } else { renumbered(plan, index) };
-    fix.into_iter().collect()
+    let twins = plan.twins();
+    let Some(twin) = twins.later[index].or(twins.former[index]) else { return Vec::new() };
+    let when = recommended_if(twin.grade != Grade::Ask);
+    if plan.happens(index) == Action::Delete && plan.happens(twin.change) == Action::Create {
+        return vec![Fix { when, ..moved(plan, index, twin) }];
+    }
+    if !is_shifted(plan, index) {
+        return Vec::new();
+    }
+    let shared = plan.list_fixes(index, || list_fixes(plan, index)).iter();
+    shared
+        .map(|fix| Fix {
+            when,
+            other: fix.other.clone(),
+            moves: fix.moves.clone(),
+            ..step(plan, fix.kind, index)
+        })
+        .collect()
 }
 
 fn moved(plan: &ReviewedPlan, index: usize, twin: Twin) -> Fix {
@@ -26,19 +40,18 @@ fn moved(plan: &ReviewedPlan, index: usize, twin: Twin) -> Fix {
     let own = AddressMove { from: before.address.clone(), to: after.address.clone() };
     if before.r#type == after.r#type {
         let moves = vec![widest(plan, before.stack, &own).unwrap_or(own)];
-        let properties = differing(plan, index, twin.change).iter().map(|name| named(name, None)).collect();
-        return Fix { grade: twin.grade, moves, properties, ..step(plan, FixKind::Move, index) };
+        let remaining = differing(plan, index, twin.change);
+        return Fix { grade: twin.grade, moves, remaining, ..step(plan, FixKind::Move, index) };
     }
     let parts = ATTRIBUTES.import_ids.get(&after.r#type).cloned().unwrap_or_else(|| vec!["id".to_owned()]);
     let reviewed = plan.resource(index as u32);
     let recorded = |name: &String| reviewed.as_ref()?.recorded(&Path(vec![Step::Key(name.clone())]));
-    let property =
-        |name: &String| FixedProperty { blocks: Vec::new(), name: name.clone(), recorded: recorded(name) };
+    let property = |name: &String| FixedProperty::named(name, recorded(name));
     let properties = parts.iter().map(property).collect();
     Fix { grade: twin.grade, moves: vec![own], properties, ..step(plan, FixKind::Adopt, index) }
 }
 
-/// The properties that the program sets otherwise than one object has them: their change may replace it all the same.
+/// Returns the configured properties that differ from the old object, and so may still force replacement.
 fn differing(plan: &ReviewedPlan, index: usize, successor: usize) -> Vec<String> {
     let values = |index: usize, side: fn(&Documents) -> &Document| {
         let reviewed = plan.resource(index as u32)?;
@@ -52,7 +65,7 @@ fn differing(plan: &ReviewedPlan, index: usize, successor: usize) -> Vec<String>
     differ.map(|(name, _)| name.to_owned()).collect()
 }
 
-/// The move of the whole module, or else of the whole resource, if all that is in it moves along.
+/// Widens a move to the enclosing module or resource, if everything in it moves.
 fn widest(plan: &ReviewedPlan, stack: usize, AddressMove { from, to }: &AddressMove) -> Option<AddressMove> {
     let (from, to) = (address_parts(from), address_parts(to));
     let shared = from.iter().rev().zip(to.iter().rev()).take_while(|(one, other)| one == other).count();
@@ -86,25 +99,23 @@ fn without_last_key(parts: &[AddressPart]) -> String {
     whole.strip_suffix(key).unwrap_or(&whole).to_owned()
 }
 
-/// The moves in the state that give the items of a list, and of those that are linked with it, their own places again.
-fn renumbered(plan: &ReviewedPlan, index: usize) -> Option<Fix> {
+fn is_shifted(plan: &ReviewedPlan, index: usize) -> bool {
     let twins = plan.twins();
-    let is_shifted = |change: usize| {
-        let is_item = |twin: &Twin| plan.changes()[twin.change].name == plan.changes()[change].name;
-        twins.later[change].or(twins.former[change]).is_some_and(|twin| is_item(&twin))
-    };
-    if !is_shifted(index) {
-        return None;
-    }
-    let step = step(plan, FixKind::Renumber, index);
-    if plan.instances_of(index).len() > ITEMS {
-        return Some(step);
+    let twin = twins.later[index].or(twins.former[index]);
+    twin.is_some_and(|twin| plan.changes()[twin.change].name == plan.changes()[index].name)
+}
+
+/// Returns the fixes for a shifted list and the lists that shift with it: stable keys first, then state commands.
+fn list_fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
+    let renumber = step(plan, FixKind::Renumber, index);
+    if plan.instances_of(index).len() > MAX_INSTANCES {
+        return vec![renumber];
     }
     let mut lists = vec![plan.instances_of(index)];
     let mut next = 0;
     while let Some(list) = lists.get(next) {
         let linked: BTreeSet<usize> = list.iter().flat_map(|item| plan.linked(*item)).collect();
-        for other in linked.into_iter().filter(|other| is_shifted(*other)) {
+        for other in linked.into_iter().filter(|other| is_shifted(plan, *other)) {
             if !lists.contains(&plan.instances_of(other)) {
                 lists.push(plan.instances_of(other));
             }
@@ -114,16 +125,22 @@ fn renumbered(plan: &ReviewedPlan, index: usize) -> Option<Fix> {
     // Every linked list gets the same fix.
     lists.sort_unstable();
     let moves = lists.iter().flat_map(|list| moves_of_list(plan, list)).collect();
-    Some(Fix { moves, ..step })
+    let keyed = keyed_moves(plan, &lists).filter(|_| renumber.target == FixTarget::Resource);
+    let keyed = keyed.map(|(attribute, moves)| Fix {
+        other: Some(attribute),
+        moves,
+        ..step(plan, FixKind::ForEach, index)
+    });
+    keyed.into_iter().chain([Fix { moves, ..renumber }]).collect()
 }
 
-/// The moves of one list in an order in which each place is free when something comes to it: first what really goes gets out of the way.
+/// Orders the moves of one list so that each destination is free.
 fn moves_of_list(plan: &ReviewedPlan, list: &[usize]) -> Vec<AddressMove> {
     let twins = plan.twins();
     let address = |change: usize| plan.changes()[change].address.clone();
     let (mut moves, mut removed) = (Vec::new(), 0);
     let mut is_moved = BTreeSet::default();
-    // Chains begin where something comes in whose own object has no later place, or at a place that was free.
+    // A chain starts at an index that is new or whose object is removed.
     let items = || list.iter().copied();
     for end in items().filter(|item| twins.former[*item].is_some() && twins.later[*item].is_none()) {
         if plan.happens(end) != Action::Create {
@@ -139,7 +156,7 @@ fn moves_of_list(plan: &ReviewedPlan, list: &[usize]) -> Vec<AddressMove> {
             to = from.change;
         }
     }
-    // The others changed places in a circle: one steps aside until its own is free.
+    // The rest form cycles, which need a temporary address.
     for first in items() {
         let mut to = first;
         while let Some(from) = twins.former[to].filter(|from| !is_moved.contains(&from.change)) {

@@ -1,203 +1,358 @@
-//! Steps about properties: written as they are recorded, changed in place, left to another resource, or ignored.
+//! Fixes for changed attributes. The cause is fixed first; ignoring leads only if the configuration does not control the value.
 
-use super::step::step;
-use crate::decide::SiteDecision;
-use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange, WrittenResource};
-use crate::plan::{ChangeCause, ReviewedPlan, is_derived};
+use super::ignore_paths::ignored_property;
+use super::restore::restore;
+use super::step::{recommended_if, step};
+use crate::knowledge::ResourceKnowledge;
+use crate::model::{ATTRIBUTES, ResourceChange};
+use crate::plan::{ChangeCause, ReviewedPlan, is_empty};
 use crate::report::ReviewedResource;
-use crate::schema::{Action, ChangedBy, Event, Fix, FixKind, FixedProperty};
+use crate::schema::{
+    Action, ChangedBy, Diagnosis, Event, Fix, FixKind, FixWhen, FixedProperty, PropertyForm,
+};
+use crate::tools::pulumi::engine::language;
 use json_diff::json::NodeKind;
-use json_diff::path::{Path, PathSyntax, Step};
-use std::collections::BTreeSet;
+use json_diff::path::{Path, Step};
 
-/// The longest recorded value that somebody would copy into a program, in bytes.
-const LONGEST: usize = 10_000;
+/// With more differences than this, a fix names no attributes.
+const MAX_CAUSES: usize = 100;
 
-/// The most properties that are written down: of more, nobody copies the values.
-const PROPERTIES: usize = 100;
-
-/// Instances of one resource that are held against one another; of more, nobody writes down one value.
-const INSTANCES: usize = 100;
-
-/// The steps about what differs and is not taken from another resource.
-pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
-    let all = plan.causes(index as u32);
-    let causes: Vec<&ChangeCause> = all.iter().filter(|cause| plan.is_own(index, cause)).collect();
-    let Some(reviewed) = plan.resource(index as u32) else { return Vec::new() };
-    // What the program neither set nor sets is not for it to change.
-    let is_there = |cause: &&ChangeCause| {
-        let property = Path(vec![Step::Key(cause.difference.property())]);
-        [&reviewed.documents.old, &reviewed.documents.new].iter().any(|side| property.find(side).is_some())
-    };
-    if causes.is_empty() || !reviewed.has_three_sides() && !causes.iter().any(is_there) {
-        return Vec::new();
-    }
-    let change = &plan.changes()[index];
-    let with = |kind, properties: Vec<FixedProperty>| Fix { properties, ..step(plan, kind, index) };
-    let names: BTreeSet<String> = causes.iter().map(|cause| cause.difference.property()).collect();
-    let named: Vec<FixedProperty> = names.iter().map(|name| named(name, None)).collect();
-    if let [ChangeCause { other_name: Some(other), .. }] = causes.as_slice() {
-        return vec![Fix { other: Some(other.clone()), ..with(FixKind::Rename, named) }];
-    }
-    if causes.iter().all(|cause| cause.is_unreturned) {
-        return vec![with(FixKind::Return, named)];
-    }
-    let is_replaced = plan.happens(index) == Action::Replace && names.len() <= PROPERTIES;
-    let replaced = names.iter().filter(|_| is_replaced);
-    let switches: Vec<FixedProperty> = replaced.filter_map(|name| switch(&reviewed, name)).collect();
-    // A part of it that another resource gives would be written as it was there.
-    let is_given =
-        all.iter().any(|cause| !plan.is_own(index, cause) && names.contains(&cause.difference.property()));
-    // What had the id of an object that goes would hold on to it.
-    let is_lost = |name: &String| {
-        let is_taken = change.open_references.contains(name)
-            || change.dependencies.iter().any(|used| used.property.as_ref() == Some(name));
-        let text = || plan.old_text(index, &Path(vec![Step::Key(name.clone())]));
-        is_taken && text().is_some_and(|text| plan.has_lost_id(index, &text))
-    };
-    let is_bound = is_given || names.iter().any(is_lost);
-    let recorded = if is_bound { None } else { recorded(plan, index, &reviewed, &causes) };
-    let rival = causes.iter().find_map(|cause| cause.rival);
-    let mut fixes = Vec::new();
-    if let Some(rival) = rival {
-        let other = Some(plan.changes()[rival].address.clone());
-        fixes.push(Fix { other, ..with(FixKind::Yield, named.clone()) });
-    }
-    let late = plan.because(index as u32).into_iter().find(|because| because.event == Some(Event::ReadLate));
-    fixes.extend(late.map(|late| Fix { other: late.of, ..with(FixKind::ReadEarly, named.clone()) }));
-    if !switches.is_empty() {
-        fixes.push(with(FixKind::InPlace, switches));
-    }
-    let source = names.iter().next().and_then(|name| change.written.as_ref()?.sources.get(name));
-    let kept = recorded.filter(|_| rival.is_none()).map(|recorded| Fix {
-        other: source.filter(|_| names.len() == 1).cloned(),
-        ..with(FixKind::Keep, recorded)
-    });
-    fixes.extend(kept);
-    // With three sides only what somebody changed at the service can be ignored: the program's own changes are made all the same.
-    let is_of_program = || {
-        let findings = reviewed.findings();
-        let is_cause = |path: &str| causes.iter().any(|cause| cause.difference.path == path);
-        findings.iter().any(|finding| finding.side != ChangedBy::Remote && is_cause(&finding.path))
-    };
-    let can_be_ignored = !is_bound && (!reviewed.has_three_sides() || !is_of_program());
-    if can_be_ignored {
-        fixes.push(with(FixKind::Ignore, named));
-    }
-    fixes
-}
-
-/// The properties that really differ.
-pub fn differing(plan: &ReviewedPlan, index: usize) -> Vec<FixedProperty> {
-    let names =
-        plan.resource(index as u32).map(|reviewed| reviewed.decision().properties(SiteDecision::is_real));
-    names.unwrap_or_default().iter().map(|name| named(name, None)).collect()
-}
-
-pub fn named(name: &str, recorded: Option<String>) -> FixedProperty {
-    FixedProperty { blocks: Vec::new(), name: name.to_owned(), recorded }
-}
-
-/// The switch that lets a property change in place, if it is the other way now.
-fn switch(reviewed: &ReviewedResource, property: &str) -> Option<FixedProperty> {
-    let document = &reviewed.documents.new;
-    let name = format!("{property}{}", ATTRIBUTES.replace_switch_suffix);
-    let switch = Path(vec![Step::Key(name.clone())]).find(document)?;
-    (document.kind(switch) == NodeKind::True).then(|| named(&name, Some("false".to_owned())))
-}
-
-/// What is recorded of the properties that differ; nothing unless all of it can be written.
-fn recorded(
-    plan: &ReviewedPlan,
+/// A resource, and the causes of its change that do not come from another resource.
+struct Advisor<'p> {
+    plan: &'p ReviewedPlan,
     index: usize,
-    reviewed: &ReviewedResource,
-    causes: &[&ChangeCause],
-) -> Option<Vec<FixedProperty>> {
+    change: &'p ResourceChange,
+    reviewed: &'p ReviewedResource,
+    knowledge: ResourceKnowledge,
+    causes: Vec<&'p ChangeCause>,
+}
+
+pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
+    let Some(reviewed) = plan.resource(index as u32) else { return Vec::new() };
     let change = &plan.changes()[index];
-    let mut attributes = Vec::new();
-    for cause in causes {
-        let path = Path::parse(&cause.difference.path, PathSyntax::Own).ok()?;
-        let attribute = attribute(change.tool.syntax, change.written.as_deref(), &path)?;
-        if attributes.contains(&attribute) {
-            continue;
-        }
-        if attributes.len() == PROPERTIES {
-            return None;
-        }
-        attributes.push(attribute);
+    let causes = own_causes(plan, index, &reviewed);
+    if causes.len() > MAX_CAUSES {
+        return vec![step(plan, FixKind::Keep, index)];
     }
-    let mut all: Vec<FixedProperty> = Vec::new();
-    for attribute in attributes {
-        if is_derived(&attribute.first_name()) || may_be_block(change, reviewed, &attribute) {
-            return None;
-        }
-        let recorded = reviewed.recorded(&attribute)?;
-        let new = &reviewed.documents.new;
-        if attribute.find(new).is_some_and(|node| new.raw(node) == recorded) {
-            // It is written so already.
-            return None;
-        }
-        let mut blocks: Vec<String> = attribute.0.iter().filter_map(key).collect();
-        let property = FixedProperty { name: blocks.pop()?, blocks, recorded: Some(recorded) };
-        let is_long = property.recorded.as_ref().is_some_and(|value| value.len() > LONGEST);
-        if is_long || ATTRIBUTES.hashed.contains(&property.name) {
-            return None;
-        }
-        if !is_same_for_all(plan, index, &attribute) {
-            return None;
-        }
-        all.push(property);
+    if causes.is_empty() {
+        return hidden_change(plan, index).into_iter().collect();
     }
-    Some(all)
+    Advisor { plan, index, change, reviewed: &reviewed, knowledge: reviewed.knowledge(), causes }.fixes()
 }
 
-/// Whether something is recorded as blocks are, and the program does not show that it is none: all of its blocks may have been taken out.
-fn may_be_block(change: &ResourceChange, reviewed: &ReviewedResource, attribute: &Path) -> bool {
-    let old = &reviewed.documents.old;
-    let is_written = || {
-        let written = change.written.as_ref();
-        attribute.0.len() == 1
-            && written.is_some_and(|written| written.properties.contains(&attribute.first_name()))
+fn own_causes<'p>(plan: &'p ReviewedPlan, index: usize, reviewed: &ReviewedResource) -> Vec<&'p ChangeCause> {
+    let sides = [&reviewed.documents.old, &reviewed.documents.new];
+    let mut causes: Vec<&ChangeCause> = plan.causes(index as u32).iter().collect();
+    // Providers report null for empty, and the reverse, beside the change that triggered an update.
+    let is_incidental = |cause: &&ChangeCause| {
+        !cause.difference.forces_replace
+            && cause.difference.suggested.is_some()
+            && !reviewed.has_three_sides()
+            && sides.iter().all(|side| is_empty(side, &cause.path))
     };
-    let has_objects = |list| {
-        old.kind(list) == NodeKind::List && old.elements(list).any(|item| old.kind(item) == NodeKind::Map)
+    if causes.len() <= MAX_CAUSES && !causes.iter().all(is_incidental) {
+        causes.retain(|cause| !is_incidental(cause));
+    }
+    let is_input = |cause: &ChangeCause| {
+        let property = Path(vec![Step::Key(cause.difference.property())]);
+        reviewed.has_three_sides() || sides.iter().any(|side| property.find(side).is_some())
     };
-    change.tool.syntax == ConfigSyntax::Blocks
-        && attribute.find(old).is_some_and(has_objects)
-        && !is_written()
+    causes
+        .into_iter()
+        .filter(|cause| plan.is_own(index, cause) && is_input(cause))
+        .take(MAX_CAUSES + 1)
+        .collect()
 }
 
-/// Whether all instances of a resource have the same recorded: what is written of one is written of all.
-fn is_same_for_all(plan: &ReviewedPlan, index: usize, path: &Path) -> bool {
-    let instances = plan.instances_of(index);
-    let existing = instances.iter().filter(|index| plan.happens(**index) != Action::Create);
-    let mut recorded = existing.map(|index| plan.old_text(*index, path));
-    let first = recorded.next();
-    instances.len() <= INSTANCES && recorded.all(|other| Some(other) == first)
+/// Advises on attributes that text marks as changed without showing their values.
+fn hidden_change(plan: &ReviewedPlan, index: usize) -> Option<Fix> {
+    let hidden: Vec<_> = plan.changes()[index].hidden_causes().take(MAX_CAUSES).collect();
+    let properties =
+        hidden.iter().map(|(path, _)| FixedProperty::new(&path.0, PropertyForm::Attribute, None)).collect();
+    let is_reformatted = hidden.iter().all(|(_, event)| *event == Event::Reformatted);
+    let diagnosis = if is_reformatted { Diagnosis::Reformatted } else { Diagnosis::Changed };
+    (!hidden.is_empty()).then(|| Fix {
+        properties,
+        diagnosis,
+        recurring: is_reformatted,
+        ..step(plan, FixKind::Keep, index)
+    })
 }
 
-/// The attribute that a difference is in, with the blocks around it; nothing if it is a whole block. In YAML everything can be written by
-/// itself, in a program of Pulumi an object: what else its property holds may have changed on purpose.
-fn attribute(syntax: ConfigSyntax, written: Option<&WrittenResource>, path: &Path) -> Option<Path> {
-    let is_plain = !path.0.is_empty() && path.0.iter().all(|step| key(step).is_some());
-    match syntax {
-        ConfigSyntax::Yaml if is_plain => return Some(path.clone()),
-        ConfigSyntax::Program if is_plain => {
-            return Some(Path(path.0[..path.0.len().saturating_sub(1).max(1)].to_vec()));
+impl<'p> Advisor<'p> {
+    fn fixes(&self) -> Vec<Fix> {
+        if let Some(fix) = self
+            .rival()
+            .or_else(|| self.other_name())
+            .or_else(|| self.unreturned())
+            .or_else(|| self.lost_reference())
+        {
+            return vec![fix];
         }
-        _ => {}
+        let mut fixes: Vec<Fix> =
+            [self.read_early(), self.trap(), self.ignore_uncontrolled()].into_iter().flatten().collect();
+        if let Some(review) = self.review() {
+            fixes.push(review);
+        } else {
+            let keep = self.keep();
+            let in_place = self
+                .in_place()
+                .filter(|_| keep.as_ref().is_none_or(|keep| keep.when != FixWhen::Recommended));
+            fixes.extend([self.provider(), in_place, keep].into_iter().flatten());
+            if fixes.iter().all(|fix| fix.kind != FixKind::Ignore) && self.can_ignore() {
+                fixes.push(Fix {
+                    diagnosis: Diagnosis::Changed,
+                    advice: None,
+                    recurring: false,
+                    ..self.fix(FixKind::Ignore, &self.causes)
+                });
+            }
+        }
+        fixes
     }
-    let mut names = Vec::new();
-    for (index, step) in path.0.iter().enumerate() {
-        names.extend(key(step));
-        let is_block = written.is_some_and(|written| written.blocks.contains(&names.join(".")));
-        if !is_block && key(step).is_some() {
-            return Some(Path(path.0[..=index].to_vec()));
+
+    fn select(&self, is_selected: &dyn Fn(&ChangeCause) -> bool) -> Option<Vec<&'p ChangeCause>> {
+        let selected: Vec<_> = self.causes.iter().copied().filter(|cause| is_selected(cause)).collect();
+        (!selected.is_empty()).then_some(selected)
+    }
+
+    /// Creates a fix for some of the causes, which must not be empty.
+    fn fix(&self, kind: FixKind, causes: &[&ChangeCause]) -> Fix {
+        let lead = causes.iter().find(|cause| !self.is_spurious(cause)).unwrap_or(&causes[0]);
+        let mut fix = Fix {
+            diagnosis: lead.diagnosis,
+            cause: Some(lead.difference.cause),
+            advice: lead.fact.map(|fact| fact.reason.clone()),
+            recurring: causes.iter().any(|cause| cause.is_taken_back) || lead.diagnosis.is_recurring(),
+            ..step(self.plan, kind, self.index)
+        };
+        for cause in &self.causes {
+            if causes.iter().any(|selected| selected.path == cause.path) {
+                push_new(&mut fix.properties, ignored_property(self.change, self.reviewed, &cause.path));
+            } else {
+                push_new(&mut fix.remaining, cause.difference.path.clone());
+            }
+        }
+        fix
+    }
+
+    /// Recommends a fix only if it leaves no cause behind.
+    fn recommend(&self, kind: FixKind, causes: &[&ChangeCause], is_certain: bool) -> Fix {
+        let is_complete = causes.len() == self.causes.len() && !self.change.has_unseen_changes();
+        let fix = self.fix(kind, causes);
+        Fix { when: recommended_if(is_certain && is_complete), recurring: is_certain || fix.recurring, ..fix }
+    }
+
+    fn is_spurious(&self, cause: &ChangeCause) -> bool {
+        cause.really_changes(self.change).is_spurious()
+    }
+
+    fn is_replaced(&self) -> bool {
+        self.plan.happens(self.index) == Action::Replace
+    }
+
+    fn rival(&self) -> Option<Fix> {
+        let causes = self.select(&|cause| cause.rival.is_some())?;
+        let rival = causes[0].rival?;
+        let can_ignore = rival.explains_all && !causes.iter().any(|cause| cause.is_security_setting);
+        Some(Fix {
+            other: Some(self.plan.changes()[rival.change].address.clone()),
+            advice: rival.conflict.map(|conflict| conflict.advice.clone()),
+            diagnosis: if can_ignore { Diagnosis::Managed } else { Diagnosis::Changed },
+            ..self.recommend(FixKind::Yield, &causes, true)
+        })
+    }
+
+    fn other_name(&self) -> Option<Fix> {
+        let other = self.causes.iter().find_map(|cause| cause.other_name.clone())?;
+        let causes = self.select(&|cause| cause.other_name.as_ref() == Some(&other))?;
+        Some(Fix { other: Some(other), ..self.recommend(FixKind::Rename, &causes, true) })
+    }
+
+    /// Only the author of a provider can change what it returns.
+    fn unreturned(&self) -> Option<Fix> {
+        let is_author = language(&self.change.r#type).is_some() || !self.change.calls.is_empty();
+        (is_author && self.causes.iter().all(|cause| cause.is_unreturned))
+            .then(|| self.recommend(FixKind::Return, &self.causes, true))
+    }
+
+    /// Restoring or ignoring a reference would leave it pointing at an object that no longer exists.
+    fn lost_reference(&self) -> Option<Fix> {
+        let old = &self.reviewed.documents.old;
+        let causes = self.select(&|cause| {
+            let name = cause.difference.property();
+            let is_reference = cause.is_unknown() && self.change.written.is_none()
+                || self.change.open_references.contains(&name)
+                || self.change.dependencies.iter().any(|used| used.property.as_ref() == Some(&name));
+            is_reference
+                && cause.path.find(old).is_some_and(|node| self.plan.has_lost_id(self.index, old.raw(node)))
+        })?;
+        Some(Fix { diagnosis: Diagnosis::LostReference, ..self.fix(FixKind::Review, &causes) })
+    }
+
+    fn read_early(&self) -> Option<Fix> {
+        let mut late = self.plan.because(self.index as u32);
+        late.retain(|because| because.event == Some(Event::ReadLate));
+        let other = late.first()?.of.clone();
+        let causes = self.select(&|cause| {
+            late.iter()
+                .any(|because| because.of == other && because.path.as_ref() == Some(&cause.difference.path))
+        })?;
+        Some(Fix { other, ..self.recommend(FixKind::ReadEarly, &causes, true) })
+    }
+
+    fn trap(&self) -> Option<Fix> {
+        let fact = self.causes.iter().find_map(|cause| self.knowledge.trap(&cause.path))?;
+        let trap = fact.trap.as_ref()?;
+        let causes = self.select(&|cause| {
+            self.knowledge.trap(&cause.path).is_some_and(|other| std::ptr::eq(other, fact))
+        })?;
+        let kind = if trap.ignore { FixKind::Ignore } else { FixKind::Workaround };
+        Some(Fix {
+            diagnosis: Diagnosis::KnownIssue,
+            advice: Some(format!("{} {}", fact.reason, trap.advice)),
+            other: trap.use_instead.clone(),
+            recurring: true,
+            ..self.recommend(kind, &causes, causes.iter().all(|cause| self.is_spurious(cause)))
+        })
+    }
+
+    /// Ignores values that something else owns or that the provider cannot read.
+    fn ignore_uncontrolled(&self) -> Option<Fix> {
+        let is_imported =
+            self.change.stated.iter().flat_map(|stated| &stated.reasons).any(|reason| reason == "importing");
+        let causes = self.select(&|cause| match cause.diagnosis {
+            Diagnosis::NotReadBack => true,
+            _ if cause.is_security_setting || self.reviewed.has_three_sides() => false,
+            Diagnosis::Managed => true,
+            // Ignoring an added list element would ignore the whole list.
+            Diagnosis::ServiceAdded => matches!(cause.path.0.last(), Some(Step::Key(_))),
+            // Text usually omits drift.
+            Diagnosis::MaybeManaged => self.change.has_elided_values(),
+            Diagnosis::Added => self.is_replaced() && is_imported,
+            Diagnosis::ProviderValue => self.is_replaced() && self.was_null(cause),
+            _ => false,
+        })?;
+        let is_certain = causes.iter().all(|cause| {
+            self.is_spurious(cause)
+                || cause.diagnosis == Diagnosis::Managed
+                || cause.diagnosis == Diagnosis::NotReadBack && (is_imported || cause.is_taken_back)
+        });
+        let manager = causes.iter().find_map(|cause| cause.fact?.managed_by.clone());
+        Some(Fix { other: manager, recurring: true, ..self.recommend(FixKind::Ignore, &causes, is_certain) })
+    }
+
+    fn was_null(&self, cause: &ChangeCause) -> bool {
+        let old = &self.reviewed.documents.old;
+        cause.path.find(old).is_none_or(|node| matches!(old.raw(node), "null" | "\"\""))
+    }
+
+    fn is_secret(&self, cause: &ChangeCause) -> bool {
+        !self.reviewed.has_three_sides() && self.reviewed.recorded(&cause.path).is_none()
+    }
+
+    /// Real changes to credentials and security settings get no snippet that would undo or hide them.
+    fn review(&self) -> Option<Fix> {
+        let causes = self.select(&|cause| {
+            let is_notation = matches!(
+                cause.diagnosis,
+                Diagnosis::Similar | Diagnosis::EachRun | Diagnosis::NoVisibleChange
+            ) || self.is_spurious(cause);
+            !is_notation
+                && (cause.is_security_setting
+                    || cause.diagnosis == Diagnosis::Changed && self.is_secret(cause))
+        })?;
+        let mut fix = Fix { advice: self.possible_conflict(), ..self.fix(FixKind::Review, &causes) };
+        if fix.diagnosis == Diagnosis::Changed && self.is_secret(causes[0]) {
+            fix.diagnosis = Diagnosis::Secret;
+        }
+        fix.other =
+            self.change.written.as_ref().and_then(|written| written.source(&causes[0].path.0).cloned());
+        Some(fix)
+    }
+
+    /// A rival can be in another stack, or among the unchanged resources that the input omits.
+    fn possible_conflict(&self) -> Option<String> {
+        let mut removed = self
+            .causes
+            .iter()
+            .filter(|cause| matches!(cause.diagnosis, Diagnosis::Removed | Diagnosis::AddedOutside));
+        removed.find_map(|cause| Some(self.knowledge.conflicts(&cause.path).first()?.1.advice.clone()))
+    }
+
+    /// Points to the provider if no value in the resource's configuration can remove the difference.
+    fn provider(&self) -> Option<Fix> {
+        let causes = self.select(&|cause| self.needs_provider(cause))?;
+        Some(self.fix(FixKind::Provider, &causes))
+    }
+
+    fn needs_provider(&self, cause: &ChangeCause) -> bool {
+        match cause.diagnosis {
+            Diagnosis::ReadsEmpty | Diagnosis::ProviderSetting => true,
+            Diagnosis::NoVisibleChange => {
+                !ATTRIBUTES.is_untyped(&self.change.r#type, &cause.path.first_name())
+            }
+            Diagnosis::ProviderValue => self.was_null(cause),
+            _ => false,
         }
     }
-    None
+
+    fn keep(&self) -> Option<Fix> {
+        let causes =
+            self.select(&|cause| !self.needs_provider(cause) && cause.diagnosis != Diagnosis::NotReadBack)?;
+        let summary =
+            self.recommend(FixKind::Keep, &causes, causes.iter().all(|cause| self.is_spurious(cause)));
+        let Fix { properties, target, module, other, mut remaining, .. } =
+            restore(self.plan, self.index, self.reviewed, &causes);
+        for name in &summary.remaining {
+            push_new(&mut remaining, name.clone());
+        }
+        let is_removal = matches!(summary.diagnosis, Diagnosis::Removed | Diagnosis::AddedOutside);
+        let advice = if is_removal { self.possible_conflict() } else { summary.advice.clone() };
+        let ignorable = if self.can_ignore() { summary.properties.clone() } else { Vec::new() };
+        Some(Fix { advice, target, module, other, properties, ignorable, remaining, ..summary })
+    }
+
+    /// Turns off a flag such as `user_data_replace_on_change`.
+    fn in_place(&self) -> Option<Fix> {
+        let new = &self.reviewed.documents.new;
+        let flag = |cause: &ChangeCause| {
+            Path(vec![Step::Key(cause.difference.property() + &ATTRIBUTES.replace_switch_suffix)])
+        };
+        let causes = self.select(&|cause| {
+            self.is_replaced() && flag(cause).find(new).is_some_and(|node| new.kind(node) == NodeKind::True)
+        })?;
+        let mut properties = Vec::new();
+        for cause in &causes {
+            push_new(
+                &mut properties,
+                FixedProperty::new(&flag(cause).0, PropertyForm::Attribute, Some("false".to_owned())),
+            );
+        }
+        Some(Fix { properties, ..self.fix(FixKind::InPlace, &causes) })
+    }
+
+    fn can_ignore(&self) -> bool {
+        if self
+            .causes
+            .iter()
+            .any(|cause| cause.is_security_setting || cause.diagnosis == Diagnosis::ProviderSetting)
+        {
+            return false;
+        }
+        // A three-way tool can ignore only remote changes.
+        let is_cause = |path: &str| self.causes.iter().any(|cause| cause.difference.path == path);
+        !self.reviewed.has_three_sides()
+            || self
+                .reviewed
+                .findings()
+                .iter()
+                .all(|finding| finding.side == ChangedBy::Remote || !is_cause(&finding.path))
+    }
 }
 
-fn key(step: &Step) -> Option<String> {
-    if let Step::Key(key) = step { Some(key.clone()) } else { None }
+fn push_new<T: PartialEq>(list: &mut Vec<T>, item: T) {
+    if !list.contains(&item) {
+        list.push(item);
+    }
 }

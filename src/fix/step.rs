@@ -1,26 +1,36 @@
-//! What every step has.
+//! The fields that all fixes share.
 
 use crate::model::{Place, ResourceChange};
 use crate::plan::ReviewedPlan;
-use crate::schema::{Fix, FixKind, FixWhen, Grade, ReallyChanges};
+use crate::schema::{Diagnosis, Fix, FixKind, FixTarget, FixWhen, Grade};
 
-/// A step that needs nothing but the address.
+/// Creates a fix without properties, which applies if the change is unintended.
 pub fn step(plan: &ReviewedPlan, kind: FixKind, index: usize) -> Fix {
-    let ResourceChange { address, r#type, tool, .. } = &plan.changes()[index];
+    let ResourceChange { address, r#type, tool, written, .. } = &plan.changes()[index];
     let Place { module, name, .. } = (tool.parse_address)(address);
+    let external = written.as_ref().and_then(|written| written.external_module.clone());
     Fix {
         kind,
-        when: match plan.really_changes(index as u32) {
-            ReallyChanges::No | ReallyChanges::ProbablyNot => FixWhen::Recommended,
-            _ => FixWhen::IfUnintended,
-        },
+        when: FixWhen::IfUnintended,
+        recurring: false,
+        action: plan.happens(index),
+        diagnosis: Diagnosis::Changed,
+        cause: None,
+        advice: None,
         address: address.clone(),
         r#type: r#type.clone(),
         name,
-        module,
+        target: if external.is_some() { FixTarget::ExternalModule } else { FixTarget::Resource },
+        module: external.unwrap_or(module),
         other: None,
         grade: Grade::Certain,
         properties: Vec::new(),
+        ignorable: Vec::new(),
+        remaining: Vec::new(),
         moves: Vec::new(),
     }
+}
+
+pub fn recommended_if(condition: bool) -> FixWhen {
+    if condition { FixWhen::Recommended } else { FixWhen::IfUnintended }
 }

@@ -24,10 +24,29 @@ pub struct AttributeConventions {
     pub derived: BTreeMap<String, String>,
     /// Read-only attributes, and the attribute that each copies without its sensitivity.
     pub copied: BTreeMap<String, String>,
+    /// Attributes that only describe an object, even if it is a security resource.
+    pub descriptive: Vec<String>,
+    /// Attributes that exist only to force replacement and never reach a service.
+    pub triggers: Vec<String>,
+    /// By resource type, the attributes that accept any type.
+    untyped: BTreeMap<String, Vec<String>>,
+    /// Lowercase parts of the names of encryption settings.
+    encryption_words: Vec<String>,
     /// Attributes that the state records only as a hash.
     pub hashed: Vec<String>,
     /// The suffix of a flag that makes changes to an attribute force replacement.
     pub replace_switch_suffix: String,
     /// By resource type, the attributes that form an import ID, if not `id`.
     pub import_ids: BTreeMap<String, Vec<String>>,
+}
+
+impl AttributeConventions {
+    pub fn is_untyped(&self, resource_type: &str, attribute: &str) -> bool {
+        self.untyped.get(resource_type).is_some_and(|names| names.iter().any(|name| name == attribute))
+    }
+
+    pub fn is_encryption(&self, path: &str) -> bool {
+        let path = path.to_ascii_lowercase();
+        self.encryption_words.iter().any(|word| path.contains(word))
+    }
 }

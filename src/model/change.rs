@@ -4,7 +4,7 @@ use super::address::WantedInstance;
 use super::profile::ToolProfile;
 use crate::schema::{Action, CallEnd, Certainty, Event, Grade, LinkKind, OldIs, ProviderMethod, Stated};
 use json_diff::diagnostic::Span;
-use json_diff::path::Path;
+use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -138,8 +138,52 @@ pub struct WrittenResource {
     pub properties: BTreeSet<String>,
     /// Paths of nested blocks: `disk`, `disk.encryption`.
     pub blocks: BTreeSet<String>,
-    /// The reference assigned to each property: `var.size`.
+    /// Paths of attributes, including those in blocks: `disk.size`.
+    pub attributes: BTreeSet<String>,
+    /// By attribute path, the only reference in its expression: `var.size`.
     pub sources: BTreeMap<String, String>,
+    pub inputs: Vec<ModuleInput>,
+    /// The outermost enclosing module that is downloaded, and so cannot be edited.
+    pub external_module: Option<String>,
+    /// Whether several module calls use this definition.
+    pub is_shared: bool,
+}
+
+/// The module input that supplies an attribute.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ModuleInput {
+    pub attribute: String,
+    /// The address of the module call.
+    pub module: String,
+    pub name: String,
+    /// The argument as JSON, if it is a literal. It may be sensitive.
+    pub constant: Option<String>,
+}
+
+impl WrittenResource {
+    pub fn has_block(&self, path: &[Step]) -> bool {
+        self.blocks.contains(&dotted(path))
+    }
+
+    pub fn has_attribute(&self, path: &[Step]) -> bool {
+        self.attributes.contains(&dotted(path))
+    }
+
+    pub fn source(&self, path: &[Step]) -> Option<&String> {
+        self.sources.get(&dotted(path))
+    }
+
+    pub fn input(&self, path: &[Step]) -> Option<&ModuleInput> {
+        let attribute = dotted(path);
+        self.inputs.iter().find(|input| input.attribute == attribute)
+    }
+}
+
+/// `disk[0].size` → `disk.size`
+fn dotted(path: &[Step]) -> String {
+    let keys =
+        path.iter().filter_map(|step| if let Step::Key(key) = step { Some(key.as_str()) } else { None });
+    keys.collect::<Vec<_>>().join(".")
 }
 
 /// Settings by name, each as JSON.
@@ -259,6 +303,11 @@ impl ResourceChange {
 
     pub fn stated_action(&self) -> Option<Action> {
         self.stated.as_ref().map(|stated| stated.action)
+    }
+
+    /// Whether a change of provider is the only reason for a replacement.
+    pub fn follows_provider(&self) -> bool {
+        self.other_reasons == ["provider"] && self.replace_paths.is_empty()
     }
 
     /// Whether a missing attribute may be hidden rather than unset.

@@ -11,8 +11,8 @@ pub use address::{
 };
 pub use attributes::ATTRIBUTES;
 pub use change::{
-    ChangeValues, Dependency, LoggedCall, OldObject, Rename, ResourceChange, Section, Settings, SideSpans,
-    StatedChange, WrittenResource,
+    ChangeValues, Dependency, LoggedCall, ModuleInput, OldObject, Rename, ResourceChange, Section, Settings,
+    SideSpans, StatedChange, WrittenResource,
 };
 pub use plan::{ComparedSides, Plan, Segment, SegmentStatus};
 pub use profile::{ConfigSyntax, ReferenceDetail, ToolProfile};

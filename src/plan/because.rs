@@ -5,8 +5,10 @@ use super::change_causes::ChangeCause;
 use super::fixpoint::PlanInputs;
 use super::twins::{Twin, Twins, Values, twins};
 use crate::decide::limits;
-use crate::model::{ReferenceDetail, ResourceChange};
-use crate::schema::{Action, Because, ChangedBy, Classification, Event, Grade, LinkKind, ReallyChanges};
+use crate::model::{ChangeValues, ReferenceDetail, ResourceChange, Section, SideSpans};
+use crate::schema::{
+    Action, Because, ChangedBy, Classification, Diagnosis, Event, Grade, LinkKind, ReallyChanges,
+};
 use json_diff::path::{Path, PathSyntax};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -71,6 +73,10 @@ impl ReviewedPlan {
         if all.is_empty() && change.changes_secrecy {
             all.push(self.event(index, Event::Sensitivity));
         }
+        if all.is_empty() && self.has_no_input_change(index) {
+            let path = change.changed_paths.iter().flatten().next().map(Path::to_string);
+            all.push(Because { path, ..self.event(index, Event::NoInputChange) });
+        }
         let is_followed = all.is_empty() && self.roots.get(index).is_some_and(|root| *root != index);
         if is_followed {
             all.push(self.event(index, Event::Dependency));
@@ -80,22 +86,71 @@ impl ReviewedPlan {
 
     /// Whether anything changes that somebody cares about. What follows another resource is as real as that.
     pub fn really_changes(&self, id: u32) -> ReallyChanges {
-        self.really_changes_with(id, &|root| {
-            // Nobody knows what data will be that are read only during the apply.
-            if self.happens(root) == Action::Read {
-                return ReallyChanges::Unknown;
-            }
-            let answer = || self.really_changes_with(root as u32, &|_| ReallyChanges::Unknown);
-            let answer = *self.caches[root].really_changes.get_or_init(answer);
-            // `dependsOn` does not prove where an unknown value comes from, so it cannot clear a change.
-            if self.changes()[root].tool.references == ReferenceDetail::Resource
-                && answer != ReallyChanges::Yes
-            {
-                ReallyChanges::Unknown
-            } else {
-                answer
-            }
-        })
+        let index = id as usize;
+        let verdict = self.really_changes_with(id, &|root| self.root_verdict(root));
+        if !verdict.is_spurious()
+            || self.roots[index] == index
+            || self.of_twin(index, self.happens(index)).is_some()
+        {
+            return verdict;
+        }
+        std::cmp::max_by_key(verdict, self.other_roots_verdict(index), |verdict| *verdict as u8)
+    }
+
+    /// Whether a second cascade, which is not spurious, also reaches the resource.
+    pub fn has_real_root(&self, index: usize) -> bool {
+        self.roots[index] != index && !self.other_roots_verdict(index).is_spurious()
+    }
+
+    /// The verdict that a root passes on to its cascade.
+    pub(super) fn root_verdict(&self, root: usize) -> ReallyChanges {
+        if self.happens(root) == Action::Read {
+            return ReallyChanges::Unknown;
+        }
+        let verdict = || self.really_changes_with(root as u32, &|_| ReallyChanges::Unknown);
+        let verdict = *self.caches[root].really_changes.get_or_init(verdict);
+        // `dependsOn` does not prove where an unknown value comes from, so it cannot clear a change.
+        if self.changes()[root].tool.references == ReferenceDetail::Resource && verdict.is_spurious() {
+            ReallyChanges::Unknown
+        } else {
+            verdict
+        }
+    }
+
+    /// Returns the updated resource whose unknown outputs are the only reason for a replacement that the apply can still cancel.
+    pub fn awaited_update(&self, index: usize) -> Option<usize> {
+        let change = &self.changes()[index];
+        if !change.tool.diffs_on_apply
+            || self.happens(index) != Action::Replace
+            || !change.other_reasons.is_empty()
+        {
+            return None;
+        }
+        let outcomes = self.inputs.outcomes(&self.resources);
+        let mut sources = self.causes(index as u32).iter().map(|cause| {
+            self.inputs
+                .graph
+                .source_of(index, &cause.difference.property(), &outcomes)
+                .filter(|_| cause.is_unknown())
+        });
+        let source = sources.next()??;
+        (self.happens(source) == Action::Update && sources.all(|other| other == Some(source)))
+            .then_some(source)
+    }
+
+    /// Whether the provider reports a change although all inputs are visible and equal.
+    fn has_no_input_change(&self, index: usize) -> bool {
+        let change = &self.changes()[index];
+        change.tool.diffs_on_apply
+            && change.section == Section::Planned
+            && matches!(change.stated_action(), Some(Action::Update | Action::Replace))
+            && matches!(change.values, ChangeValues::Pair(SideSpans { old: Some(_), new: Some(_), elided: None, .. }))
+            && change.other_reasons.is_empty()
+            && self.resources[index].is_readable
+            && self.roots[index] == index
+            && self.causes(index as u32).is_empty()
+            // Without a named path, a replacement may have been requested on the command line.
+            && (self.happens(index) == Action::Update || change.changed_paths.is_some())
     }
 
     fn really_changes_with(&self, id: u32, of_root: &dyn Fn(usize) -> ReallyChanges) -> ReallyChanges {
@@ -113,6 +168,10 @@ impl ReviewedPlan {
             Action::Create | Action::Delete => return ReallyChanges::Yes,
             Action::Replace | Action::Update => {}
             _ => return ReallyChanges::No,
+        }
+        let provider = change.follows_provider().then(|| self.changing(index, LinkKind::Provider)).flatten();
+        if self.awaited_update(provider.unwrap_or(index)).is_some() || self.has_no_input_change(index) {
+            return ReallyChanges::Unknown;
         }
         if !change.other_reasons.is_empty() {
             return ReallyChanges::Yes;
@@ -242,45 +301,28 @@ impl ReviewedPlan {
     }
 
     fn property(&self, index: usize, cause: &ChangeCause) -> Because {
-        if let Some(rival) = cause.rival {
-            return Because { path: Some(cause.difference.property()), ..self.twin(Event::Rival, rival) };
-        }
-        let path = Some(cause.difference.path.clone());
-        if let Some(other) = &cause.other_name {
-            let (event, of) = (Some(Event::OtherName), Some(other.clone()));
-            return Because {
-                path: Some(cause.difference.property()),
-                event,
-                of,
-                by: ChangedBy::Local,
-                probable: false,
-            };
-        }
-        if cause.is_unreturned {
-            return Because {
-                path,
-                event: Some(Event::Unreturned),
-                of: None,
-                by: ChangedBy::Local,
-                probable: false,
-            };
-        }
-        if cause.is_made_anew(&self.inputs.plan.changes[index]) {
-            return Because {
-                path,
-                event: Some(Event::EachRun),
-                of: None,
-                by: ChangedBy::Local,
-                probable: false,
-            };
-        }
-        let root = self.root_of(index, cause).map(|root| &self.inputs.plan.changes[root]);
-        let of = root.map(|root| root.address.clone());
-        if root.is_some_and(is_read_late) {
-            return Because { path, event: Some(Event::ReadLate), of, by: ChangedBy::Local, probable: false };
-        }
-        let by = if of.is_none() && cause.is_taken_back { ChangedBy::Remote } else { ChangedBy::Local };
-        Because { path, event: None, of, by, probable: false }
+        let change = &self.changes()[index];
+        let root = self.root_of(index, cause).map(|root| &self.changes()[root]);
+        let source = root.map(|root| root.address.clone());
+        let (event, of) = match (cause.rival, &cause.other_name) {
+            (Some(rival), _) => (Some(Event::Rival), Some(self.changes()[rival.change].address.clone())),
+            (_, Some(other)) => (Some(Event::OtherName), Some(other.clone())),
+            _ if cause.is_unreturned || cause.diagnosis == Diagnosis::NotReadBack && cause.is_taken_back => {
+                (Some(Event::Unreturned), None)
+            }
+            _ if cause.is_made_anew(change) => (Some(Event::EachRun), None),
+            _ if root.is_some_and(is_read_late) => (Some(Event::ReadLate), source),
+            _ if root.is_none() && cause.diagnosis == Diagnosis::ProviderValue => {
+                (Some(Event::ProviderValue), None)
+            }
+            _ => (None, source),
+        };
+        let is_whole_property = matches!(event, Some(Event::Rival | Event::OtherName));
+        let path =
+            if is_whole_property { cause.difference.property() } else { cause.difference.path.clone() };
+        let is_drift = event.is_none() && of.is_none() && cause.is_taken_back;
+        let by = if is_drift { ChangedBy::Remote } else { ChangedBy::Local };
+        Because { path: Some(path), event, of, by, probable: false }
     }
 
     /// A resource that changes and has this link with one.

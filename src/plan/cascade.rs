@@ -275,6 +275,28 @@ impl DependencyGraph {
         self.source(index, &|name| name == property, outcomes)
     }
 
+    /// The nearest changing instance behind each reference in the wanted properties.
+    pub fn all_sources(
+        &self,
+        index: usize,
+        is_wanted: &dyn Fn(&str) -> bool,
+        outcomes: &PlanOutcomes,
+    ) -> Vec<usize> {
+        let dependencies = &outcomes.change(index).dependencies;
+        let references = self.uses[index].chunk_by(|one, other| one.dependency == other.dependency);
+        let nearest = references.filter_map(|edges| {
+            let Dependency { property, attribute, .. } = &dependencies[edges[0].dependency];
+            property.as_deref().filter(|property| is_wanted(property))?;
+            let is_unknown = |source: usize| match attribute {
+                Some(attribute) => outcomes.change(source).unknown.contains(attribute),
+                None => outcomes.action(source) != Action::Update,
+            };
+            let changing = edges.iter().filter(|edge| outcomes.may_change(edge.to) && is_unknown(edge.to));
+            changing.min_by_key(|edge| self.nearness(index, edge, outcomes))
+        });
+        nearest.map(|edge| edge.to).collect()
+    }
+
     fn source(
         &self,
         index: usize,

@@ -2,14 +2,17 @@
 //! that another resource sets the same thing, that a value is new at each run.
 
 use super::ReviewedPlan;
+use super::diagnosis::Diagnoser;
 use super::fixpoint::PlanInputs;
+use super::rivals::Rival;
 use super::same_content::{is_same_content, is_same_file};
 use super::twins::{ENOUGH, Values};
 use crate::decide::limits;
 use crate::equivalence::is_generated_value;
+use crate::knowledge::{AttributeFact, fold_name};
 use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::report::{CountedDifference, ReviewedResource};
-use crate::schema::{Action, Cause, ChangeKind, Classification, Grade, ReallyChanges};
+use crate::schema::{Action, Cause, ChangeKind, Classification, Diagnosis, Grade, ReallyChanges};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, PathSyntax};
 use json_diff::path_set::PatternSet;
@@ -19,16 +22,24 @@ use std::rc::Rc;
 /// Differences whose contents are read to see whether they are the same: one of more is a change all the same.
 const READ: usize = 100;
 
-/// Resources that use one, among which the one is looked for that made a change outside.
-const USERS: usize = 20;
+/// Bounds the differences of one resource that are diagnosed, and the properties for which a rival is searched.
+const MAX_DIAGNOSED: usize = 200;
+const MAX_RIVAL_SEARCHES: usize = 10;
 
 /// A difference behind what happens, with what the rest of the plan says of it.
+#[expect(clippy::struct_excessive_bools, reason = "independent pieces of evidence")]
 pub struct ChangeCause {
     pub difference: CountedDifference,
+    /// The parsed path of the difference.
+    pub path: Path,
+    pub diagnosis: Diagnosis,
+    /// The knowledge base entry behind the diagnosis.
+    pub fact: Option<&'static AttributeFact>,
+    pub is_security_setting: bool,
     /// The program takes back what somebody changed outside.
     pub is_taken_back: bool,
     /// Another resource of the plan that did what is taken back.
-    pub rival: Option<usize>,
+    pub rival: Option<Rival>,
     /// The property under which the service has what this one is set to.
     pub other_name: Option<String>,
     /// Only the state does not have it: the provider did not return what it was given.
@@ -56,7 +67,18 @@ impl ChangeCause {
     pub fn really_changes(&self, change: &ResourceChange) -> ReallyChanges {
         match self.difference.class {
             _ if self.is_unreturned || self.other_name.is_some() => ReallyChanges::No,
-            _ if self.rival.is_some() => ReallyChanges::ProbablyNot,
+            // A replacement recreates the rival's value too, but an update really removes it.
+            _ if self.rival.is_some_and(|rival| rival.explains_all)
+                && change.stated_action() == Some(Action::Replace) =>
+            {
+                ReallyChanges::ProbablyNot
+            }
+            _ if self.rival.is_some() => ReallyChanges::Yes,
+            _ if self.diagnosis == Diagnosis::NotReadBack => ReallyChanges::Unknown,
+            // One plan cannot show whether the service or a person added the value.
+            _ if self.diagnosis == Diagnosis::AddedOutside && !self.is_security_setting => {
+                ReallyChanges::Unknown
+            }
             Classification::Masked if change.has_elided_values() => ReallyChanges::Unknown,
             // The tool saw both values.
             Classification::Masked => ReallyChanges::Yes,
@@ -103,8 +125,7 @@ impl ReviewedPlan {
         self.caches.get(id as usize).map_or(&[], |cache| cache.causes.get_or_init(|| self.found_causes(id)))
     }
 
-    fn found_causes(&self, id: u32) -> Vec<ChangeCause> {
-        let Some(reviewed) = self.resource(id) else { return Vec::new() };
+    fn causal_differences(&self, id: u32, reviewed: &ReviewedResource) -> Vec<CountedDifference> {
         let action = self.happens(id as usize);
         let mut differences = reviewed.counted_differences();
         // What the plan names forces it, whatever a rule calls the same.
@@ -126,21 +147,26 @@ impl ReviewedPlan {
             _ => 3,
         });
         leave_out_repeated(&mut differences);
-        let drift = self.drift(&self.inputs.plan.changes[id as usize]);
-        let change = &self.changes()[id as usize];
-        let [recorded, asked] =
-            [&reviewed.documents.old, &reviewed.documents.new].map(|side| Values::of(side));
-        let given = self.given_before(id as usize);
-        let is_unreturned = |difference: &CountedDifference| {
-            let path = Path::parse(&difference.path, PathSyntax::Own).unwrap_or_default();
-            let value = |document: &Document| path.find(document).map(|node| document.raw(node).to_owned());
-            difference.kind == ChangeKind::Add
-                && given
-                    .as_ref()
-                    .and_then(&value)
-                    .is_some_and(|given| value(&reviewed.documents.new) == Some(given))
-        };
+        // A computed attribute can be listed as forcing the very replacement that made it unknown.
+        if let Some(written) = &self.changes()[id as usize].written {
+            retain_if_any(&mut differences, |difference| {
+                difference.cause != Cause::Unknown
+                    || difference.path != difference.property()
+                    || written.properties.contains(&difference.path)
+            });
+        }
+        differences
+    }
+
+    fn found_causes(&self, id: u32) -> Vec<ChangeCause> {
+        let Some(reviewed) = self.resource(id) else { return Vec::new() };
+        let (index, documents) = (id as usize, &reviewed.documents);
+        let change = &self.changes()[index];
+        let drift = self.drift(change);
+        let [recorded, asked] = [&documents.old, &documents.new].map(|side| Values::of(side));
+        let prior_inputs = self.prior_inputs(index);
         let cause = |(number, mut difference): (usize, CountedDifference)| {
+            let path = Path::parse(&difference.path, PathSyntax::Own).unwrap_or_default();
             let is_asked = difference.suggested.is_none()
                 && difference.really_changes == ReallyChanges::Yes
                 && number < READ;
@@ -148,33 +174,72 @@ impl ReviewedPlan {
                 difference.suggested = Some(Grade::Likely);
                 difference.really_changes = ReallyChanges::Unknown;
             }
-            let drift = drift
+            let value = |document: &Document| path.find(document).map(|node| document.raw(node).to_owned());
+            let is_same_input = prior_inputs
                 .as_ref()
-                .filter(|drift| drift.is_taken_back(&difference, &reviewed.documents.new, &asked));
-            let rival = drift.and_then(|drift| self.rival(id as usize, &difference.property(), drift));
-            let is_unreturned = is_unreturned(&difference);
-            let other_name = other_name(change, &difference, &recorded, &asked);
-            let was_generated = difference.class == Classification::Unknown
-                && was_generated(&reviewed.documents.old, &difference.path);
+                .and_then(&value)
+                .is_some_and(|prior| value(&documents.new) == Some(prior));
+            let is_unreturned = is_same_input && difference.kind == ChangeKind::Add;
+            let differs_from_state =
+                is_same_input && !is_unreturned && difference.really_changes == ReallyChanges::Yes;
             ChangeCause {
-                difference,
-                is_taken_back: drift.is_some(),
-                rival,
-                other_name,
+                is_taken_back: differs_from_state
+                    || drift
+                        .as_ref()
+                        .is_some_and(|drift| drift.is_taken_back(&difference, &documents.new, &asked)),
+                other_name: other_name(change, &difference, &recorded, &asked),
+                was_generated: difference.class == Classification::Unknown
+                    && was_generated(&documents.old, &difference.path),
                 is_unreturned,
-                was_generated,
+                difference,
+                path,
+                diagnosis: Diagnosis::Changed,
+                fact: None,
+                is_security_setting: false,
+                rival: None,
             }
         };
-        differences.into_iter().enumerate().map(cause).collect()
+        let mut causes: Vec<_> =
+            self.causal_differences(id, &reviewed).into_iter().enumerate().map(cause).collect();
+        if change.section == Section::Planned
+            && !self.has_happened(change)
+            && matches!(self.happens(index), Action::Update | Action::Replace)
+        {
+            self.diagnose(index, &reviewed, &mut causes);
+        }
+        causes
     }
 
-    /// What the program set before, where that is not what is compared: some providers see only what they returned.
-    fn given_before(&self, index: usize) -> Option<Document> {
+    fn diagnose(&self, index: usize, reviewed: &ReviewedResource, causes: &mut [ChangeCause]) {
+        let change = &self.changes()[index];
+        let diagnoser = Diagnoser { change, reviewed, knowledge: reviewed.knowledge() };
+        let mut rivals: Vec<(String, Option<Rival>)> = Vec::new();
+        for cause in causes.iter_mut().take(MAX_DIAGNOSED) {
+            (cause.diagnosis, cause.fact) = match cause {
+                _ if cause.is_unreturned => (Diagnosis::NotReadBack, None),
+                _ if cause.is_made_anew(change) => (Diagnosis::EachRun, None),
+                _ => diagnoser.diagnose(&cause.difference, &cause.path, cause.is_taken_back),
+            };
+            cause.is_security_setting = diagnoser.is_security_setting(&cause.path);
+            let property = cause.difference.property();
+            if let Some((_, rival)) = rivals.iter().find(|(name, _)| *name == property) {
+                cause.rival = *rival;
+            } else if rivals.len() < MAX_RIVAL_SEARCHES && !cause.difference.really_changes.is_spurious() {
+                cause.rival = self.rival(index, reviewed, &property, cause.is_taken_back);
+                rivals.push((property, cause.rival));
+            }
+        }
+    }
+
+    /// Returns the previous inputs, if the provider compared with the state instead.
+    fn prior_inputs(&self, index: usize) -> Option<Document> {
         let PlanInputs { plan, options, .. } = &self.inputs;
-        let ChangeValues::Pair(SideSpans { old, is_state: true, .. }) = &plan.changes[index].values else {
+        let ChangeValues::Pair(SideSpans { old, is_state, state_paths, .. }) = &plan.changes[index].values
+        else {
             return None;
         };
-        pulumi_value::read_part(&plan.source, (*old)?, limits(options.limits)).ok()
+        let old = old.filter(|_| *is_state || !state_paths.is_empty())?;
+        pulumi_value::read_part(&plan.source, old, limits(options.limits)).ok()
     }
 
     fn drift(&self, change: &ResourceChange) -> Option<Drift> {
@@ -190,26 +255,6 @@ impl ReviewedPlan {
         let mut same = at_address.filter(|index| self.changes()[**index].deposed == change.deposed);
         same.next().filter(|_| change.section == Section::Planned).map(|index| *index as u32)
     }
-
-    /// Another resource that made the change that is taken back, as an attachment does beside an inline block: it has all of an item that was
-    /// added. A part of one is no proof: each group of a firewall lets something out to `0.0.0.0/0`.
-    fn rival(&self, index: usize, property: &str, drift: &Drift) -> Option<usize> {
-        let documents = &drift.reviewed.documents;
-        let [before, mut added] =
-            [&documents.old, &documents.new].map(|document| Values::items(document, property));
-        added.retain(|item| item.texts.iter().any(|text| text.len() >= ENOUGH) && !before.contains(item));
-        if added.is_empty() {
-            return None;
-        }
-        let is_part = |user: &usize| self.changes()[*user].r#type != self.changes()[index].r#type;
-        let has_added = |user: &usize| {
-            let user = self.resource(*user as u32).map(|user| Values::of(&user.documents.old));
-            let has =
-                |values: &Values| added.iter().any(|item| item.texts.iter().all(|text| values.has(text)));
-            user.as_ref().is_some_and(has)
-        };
-        self.inputs.graph.users(index).filter(is_part).take(USERS).find(has_added)
-    }
 }
 
 /// The property under which the service has what another one is set to for the first time, again and again: `security_groups` of an
@@ -224,15 +269,15 @@ fn other_name(
     let value = asked.get(&name).filter(|value| !value.is_open)?;
     let is_telling = value.texts.iter().any(|text| text.len() >= ENOUGH);
     let was_empty = recorded.get(&name).is_none_or(|value| value.texts.is_empty());
-    let written = &change.written.as_ref()?.properties;
-    // The same text alone tells nothing: a bucket's tag `Name` is mostly its id.
-    let is_part = |other: &str| {
-        let has = |word: &str| other.split('_').any(|same| same.trim_end_matches('s') == word);
-        name.split('_').all(|word| has(word.trim_end_matches('s')))
+    let is_configured = |other: &str| match &change.written {
+        Some(written) => written.properties.contains(other),
+        None => asked.get(other).is_some_and(|value| !value.is_open),
     };
+    // Equal values alone are no evidence: a bucket's `Name` tag is often its ID.
+    let is_part = |other: &str| fold_name(other).contains(fold_name(&name).trim_end_matches('s'));
     let mut others = recorded.iter().filter(|(other, same)| {
-        let is_free = *other != name && !written.contains(*other) && !is_derived(other);
-        is_free && is_part(other) && same.texts == value.texts
+        let is_free = *other != name && !is_configured(other) && !is_derived(other);
+        was_empty && same.texts == value.texts && is_free && is_part(other)
     });
     let found = others.next().filter(|_| is_telling && was_empty && others.next().is_none());
     found.map(|(other, _)| other.to_owned())

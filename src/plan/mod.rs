@@ -11,9 +11,12 @@ mod because;
 mod cascade;
 mod change_causes;
 mod conversation;
+mod diagnosis;
 mod fixpoint;
 mod no_op;
+mod other_roots;
 mod resource;
+mod rivals;
 mod same_content;
 mod set;
 mod settings;
@@ -24,6 +27,7 @@ mod unchanged_inputs;
 
 pub use affects::is_change;
 pub use change_causes::{ChangeCause, is_derived};
+pub use diagnosis::is_empty;
 pub use set::PlanSet;
 pub use summary::summary;
 pub use twins::{Twin, Values};
@@ -35,8 +39,8 @@ use crate::formats::many_resources_warning;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SegmentStatus};
 use crate::report::ReviewedResource;
 use crate::schema::{
-    Action, AddressMove, Affects, Diagnostic, Fix, Input, Options, Outcome, ReallyChanges, Report, Resource,
-    Severity, Stack, SuggestedOutcomes,
+    Action, AddressMove, Affects, Certainty, Diagnostic, Fix, Input, LinkKind, Options, Outcome,
+    ReallyChanges, Report, Resource, Severity, Stack, SuggestedOutcomes,
 };
 use cascade::{DependencyGraph, caused_by};
 use fixpoint::PlanInputs;
@@ -48,7 +52,7 @@ use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
 use resource::{DependencyEffects, ResourceOutcome};
 use std::cell::{OnceCell, RefCell};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use twins::Twins;
 
@@ -71,6 +75,10 @@ pub struct ReviewedPlan {
     caches: Vec<ResourceCache>,
     /// The numbers of the changes whose objects go, and what the service calls these; found when it is first asked for.
     lost_ids: OnceCell<Vec<(usize, String)>>,
+    /// Built when a rival is first searched for.
+    type_indexes: OnceCell<Vec<TypeIndex>>,
+    /// Built when a spurious cascade is first read.
+    other_roots: OnceCell<Vec<ReallyChanges>>,
     /// Moves of whole modules and resources, and whether everything in them moves along.
     whole_moves: RefCell<IndexMap<(usize, AddressMove), bool>>,
 }
@@ -82,6 +90,15 @@ struct ResourceCache {
     really_changes: OnceCell<ReallyChanges>,
     /// Steps at the resource itself.
     fixes: OnceCell<Vec<Fix>>,
+    /// The fixes for the shifted list that starts with this resource.
+    list_fixes: OnceCell<Vec<Fix>>,
+}
+
+/// The resources of one type.
+struct TypeIndex {
+    name: String,
+    changes: Vec<usize>,
+    by_value: OnceCell<BTreeMap<String, Vec<usize>>>,
 }
 
 impl ReviewedPlan {
@@ -127,6 +144,7 @@ impl ReviewedPlan {
         }
         inputs.secret_texts = Rc::new(secret_texts);
         let mut resources = inputs.decide_all(alone);
+        inherit_provider_certainty(&inputs, &mut resources);
         let roots = inputs.graph.roots(&inputs.outcomes(&resources));
         for (index, root) in roots.iter().enumerate().filter(|(index, root)| index != *root) {
             resources[index].resource.caused_by = Some(caused_by(*root, &inputs.outcomes(&resources)));
@@ -141,6 +159,8 @@ impl ReviewedPlan {
             problems,
             last_read: RefCell::default(),
             lost_ids: OnceCell::new(),
+            type_indexes: OnceCell::new(),
+            other_roots: OnceCell::new(),
             caches,
             whole_moves: RefCell::default(),
         }
@@ -157,6 +177,12 @@ impl ReviewedPlan {
     /// Steps at a resource itself, found once.
     pub fn own_fixes(&self, index: usize, find: impl FnOnce() -> Vec<Fix>) -> &[Fix] {
         self.caches[index].fixes.get_or_init(find)
+    }
+
+    /// Caches the fixes that all instances of a shifted list share.
+    pub fn list_fixes(&self, index: usize, find: impl FnOnce() -> Vec<Fix>) -> &[Fix] {
+        let first = self.instances_of(index).first().unwrap_or(&index);
+        self.caches[*first].list_fixes.get_or_init(find)
     }
 
     /// Whether everything under an address moves along, checked once.
@@ -306,6 +332,25 @@ impl ReviewedPlan {
             problems.extend(contradiction(change, &decided.resource));
         }
         diagnostics(problems, Input::Plan, &plan.source)
+    }
+}
+
+/// A resource that is replaced only because of its provider is no more certain to be replaced than the provider.
+fn inherit_provider_certainty(inputs: &PlanInputs, resources: &mut [ResourceOutcome]) {
+    for (index, change) in
+        inputs.plan.changes.iter().enumerate().filter(|(_, change)| change.follows_provider())
+    {
+        let is_uncertain = inputs.graph.used(index).any(|(used, dependency)| {
+            let Resource { happens, counts, .. } = &resources[used].resource;
+            change.dependencies[dependency].kind == LinkKind::Provider
+                && counts.real + counts.masked == 0
+                && happens.as_ref().is_some_and(|happens| {
+                    happens.action == Action::Replace && happens.certainty == Certainty::Possible
+                })
+        });
+        if is_uncertain && let Some(happens) = &mut resources[index].resource.happens {
+            happens.certainty = Certainty::Possible;
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use super::fixpoint::PlanInputs;
 use super::twins::ENOUGH;
 use super::{ReviewedPlan, resource};
-use crate::decide::limits;
+use crate::decide::{Documents, limits};
 use crate::schema::Action;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
@@ -44,10 +44,21 @@ impl ReviewedPlan {
         ids.iter().take(SEARCHED).any(|id| is_other(&id))
     }
 
+    /// Parses the values of a resource without comparing them.
+    pub fn documents(&self, index: usize) -> Option<Documents> {
+        let PlanInputs { plan, options, .. } = &self.inputs;
+        resource::documents(plan, &plan.changes[index], limits(options.limits)).ok()
+    }
+
+    /// Returns the ID that the input records outside the compared values. It may be sensitive.
+    pub fn exported_id(&self, index: usize) -> Option<&str> {
+        let span = self.changes()[index].exported_values.first()?;
+        self.inputs.plan.source.slice(*span).strip_prefix('"')?.strip_suffix('"')
+    }
+
     /// What is recorded at a path as it is written, to compare it. It may be secret.
     pub fn old_text(&self, index: usize, path: &Path) -> Option<String> {
-        let PlanInputs { plan, options, .. } = &self.inputs;
-        let documents = resource::documents(plan, &plan.changes[index], limits(options.limits)).ok()?;
+        let documents = self.documents(index)?;
         let node = path.find(&documents.old)?;
         Some(documents.old.raw(node).to_owned())
     }

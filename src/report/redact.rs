@@ -4,13 +4,13 @@
 use crate::explain::SecretTexts;
 use crate::schema::{
     Action, AddressMove, Affected, Affects, AlignedElements, Because, CallEnd, CanonicalValues, Cause,
-    CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty, Classification, Counts, Diagnostic,
-    DiffKind, Embedded, Event, Evidence, FieldAction, Finding, FindingDetail, Fix, FixKind, FixWhen,
-    FixedProperty, Format, Grade, Group, Happens, Impact, InnerRule, Input, Link, LinkKind, MovedElement,
-    Outcome, PathStep, PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder,
-    Report, Resource, SettledBy, Settlement, Severity, ShownValue, Stack, Stake, SuggestedOutcomes,
-    Suggestion, Summary, TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueType,
-    Verdict,
+    CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty, Classification, Counts, Diagnosis,
+    Diagnostic, DiffKind, Embedded, Event, Evidence, FieldAction, Finding, FindingDetail, Fix, FixKind,
+    FixTarget, FixWhen, FixedProperty, Format, Grade, Group, Happens, Impact, InnerRule, Input, Link,
+    LinkKind, MovedElement, Outcome, PathStep, PropertyDiff, ProviderCall, ProviderMethod, Range,
+    ReallyChanges, ReplaceOrder, Report, Resource, SettledBy, Settlement, Severity, ShownValue, Stack, Stake,
+    SuggestedOutcomes, Suggestion, Summary, TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody,
+    ValueChange, ValueType, Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -81,7 +81,7 @@ macro_rules! without_names {
 
 without_names! {
     bool u32 &'static str
-    Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind FixWhen Format Grade Input LinkKind ProviderMethod Range
+    Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind FixWhen FixTarget Diagnosis Format Grade Input LinkKind ProviderMethod Range
     ReallyChanges ReplaceOrder SettledBy Severity Summary Tool ValueType
     CanonicalValues Evidence ShownValue TextPart
 }
@@ -120,6 +120,7 @@ impl Redact for ChangedProperty {
 /// What is recorded is JSON that somebody copies: it is given whole or not at all.
 impl Redact for FixedProperty {
     fn redact(&mut self, secrets: &SecretTexts) {
+        self.steps.redact(secrets);
         self.blocks.redact(secrets);
         self.name.redact(secrets);
     }
@@ -178,7 +179,7 @@ structs! {
     Finding: id path steps kind old new remote side class cause action reason forces_replace consequence settled_by embedded message
         group suggestion really_changes evidence;
     FindingDetail: canonical text inner alignment;
-    Fix: kind when address r#type name module other grade properties moves;
+    Fix: kind when recurring action diagnosis cause advice target ignorable remaining address r#type name module other grade properties moves;
     Group: id path cause message findings total forces_replace moved keys suggestion really_changes evidence old new;
     Link: from property kind;
     MovedElement: from to matched_by;

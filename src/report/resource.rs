@@ -2,6 +2,7 @@
 
 use super::explained_decision::ExplainedDecision;
 use crate::decide::{Documents, ResourceDecision, StatedChanges, ThreeSides, ThreeWay};
+use crate::knowledge::ResourceKnowledge;
 use crate::report::findings::{plan_only, three_way};
 use crate::report::suggestions::three_way::{
     ThreeWaySuggestion, add_suggestions, outcome_up_to, suggestions,
@@ -10,6 +11,7 @@ use crate::schema::{
     Action, ChangedBy, FieldAction, Finding, FindingDetail, Grade, Group, Outcome, PropertyDiff, Resource,
     SuggestedOutcomes, UnlistedKeys, UnlistedKind, Verdict,
 };
+use json_diff::diff::DocumentRefs;
 use json_diff::path::{Path, PathSyntax};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -101,6 +103,12 @@ impl ReviewedResource {
         let is_secret = |node| self.explained.masking.hides(document, node, path);
         (!is_masked && !node.is_some_and(is_secret))
             .then(|| node.map_or_else(|| "null".to_owned(), |node| document.raw(node).to_owned()))
+    }
+
+    /// Returns the knowledge base entries for the resource.
+    pub fn knowledge(&self) -> ResourceKnowledge {
+        let documents = DocumentRefs { old: &self.documents.old, new: &self.documents.new };
+        ResourceKnowledge::new(self.decision().options.r#type.as_deref().unwrap_or_default(), documents)
     }
 
     pub fn decision(&self) -> &Rc<ResourceDecision> {

@@ -46,6 +46,12 @@ words! { (test)
         CountIndex = "count-index",
         /// The key is no longer in `for_each`.
         EachKey = "each-key",
+        /// `lifecycle.enabled` is false.
+        Disabled = "disabled",
+        /// The provider supplies a value that the configuration does not set.
+        ProviderValue = "provider-value",
+        /// The provider reports a change although no input differs.
+        NoInputChange = "no-input-change",
         /// The plan destroys everything.
         Destroy = "destroy",
         /// The resource is tainted, by a failed creation or manually.

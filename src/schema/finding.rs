@@ -25,6 +25,12 @@ words! { (test)
     }
 }
 
+impl ReallyChanges {
+    pub fn is_spurious(self) -> bool {
+        matches!(self, ReallyChanges::No | ReallyChanges::ProbablyNot)
+    }
+}
+
 /// A resource's differences, counted by class. Every property of a created or deleted resource counts as real.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]

@@ -25,7 +25,7 @@ pub use finding::{
     Cause, ChangedBy, Classification, Counts, Evidence, Finding, Group, MovedElement, ReallyChanges,
     SettledBy, Settlement,
 };
-pub use fix::{AddressMove, Fix, FixKind, FixWhen, FixedProperty};
+pub use fix::{AddressMove, Diagnosis, Fix, FixKind, FixTarget, FixWhen, FixedProperty, PropertyForm};
 pub use impact::{DataLoss, Destruction, Ending, HoldsData, Impact, Stake};
 pub use input::{Confidence, DetectedFormat, Diagnostic, Format, Input};
 pub use json_diff::kinds::{ChangeKind, Dialect, Embedded, Position, Range, Severity, ValueType};
@@ -65,7 +65,7 @@ mod tests {
         let config = Config::default();
         let declarations = declarations!(&config;
             Action FieldAction Certainty Format Stack Tool Report Summary ActionCounts Outcome Verdict PropertyDiff DiffKind
-            Resource Happens ProviderMethod CallEnd ProviderCall ValueChange Because Event Fix FixKind FixWhen FixedProperty AddressMove ReallyChanges ReplaceOrder SuggestedOutcomes Counts Affects Affected Link LinkKind CausedBy UpdateBody ChangedProperty PropertyAction PathStep Finding ChangeKind ChangedBy Classification
+            Resource Happens ProviderMethod CallEnd ProviderCall ValueChange Because Event Fix FixKind FixWhen FixTarget Diagnosis PropertyForm FixedProperty AddressMove ReallyChanges ReplaceOrder SuggestedOutcomes Counts Affects Affected Link LinkKind CausedBy UpdateBody ChangedProperty PropertyAction PathStep Finding ChangeKind ChangedBy Classification
             Cause Evidence Settlement SettledBy Embedded MovedElement Group FindingDetail CanonicalValues TextPart TextOp AlignedElements Suggestion InnerRule Grade UnlistedKind UnlistedKeys UnlistedKey ShownValue ValueType MaskReason Diagnostic Severity Input
             Impact Destruction DataLoss Stake HoldsData Ending
             Range Position DetectedFormat Confidence WordDescription Family EqualityKind Dialect ThreeWayPolicy Override OldIs LimitOptions

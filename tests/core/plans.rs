@@ -31,7 +31,7 @@ fn because(because: &Because) -> String {
 
 /// `kind property=RECORDED from -> to`: what there is of it.
 fn fix(fix: &Fix) -> String {
-    let properties = fix.properties.iter().map(|FixedProperty { blocks, name, recorded }| {
+    let properties = fix.properties.iter().map(|FixedProperty { blocks, name, recorded, .. }| {
         let path = [blocks.as_slice(), std::slice::from_ref(name)].concat().join(".");
         format!(" {path}{}", recorded.as_ref().map(|json| format!("={json}")).unwrap_or_default())
     });

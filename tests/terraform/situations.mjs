@@ -73,7 +73,12 @@ export const SITUATIONS = [
   { name: "a number as text", before: trigger("{ port = 8080 }"), after: trigger('{ port = "8080" }') },
   { name: "true as text", before: trigger("{ on = true }"), after: trigger('{ on = "true" }') },
   { name: "another order", before: trigger('["a", "b"]'), after: trigger('["b", "a"]') },
-  { name: "a list as a set", manual: { advice: /previous type/, from: "toset", to: "" }, before: trigger('["a", "b"]'), after: trigger('toset(["a", "b"])') },
+  {
+    name: "a list as a set",
+    manual: { advice: /previous type/, from: "toset", to: "" },
+    before: trigger('["a", "b"]'),
+    after: trigger('toset(["a", "b"])'),
+  },
   { name: "another letter case", before: trigger('"Orders"'), after: trigger('"orders"') },
   {
     name: "JSON with another layout",
@@ -114,7 +119,8 @@ export const SITUATIONS = [
     after: `resource "terraform_data" "key" {}\n${trigger("{ key = terraform_data.key.id }")}`,
   },
   {
-    name: "data that are read late", manual: { advice: /Remove `depends_on`/, from: /depends_on .*/, to: "" },
+    name: "data that are read late",
+    manual: { advice: /Remove `depends_on`/, from: /depends_on .*/, to: "" },
     before: { "main.tf": `${setting("a")}${READER}`, "other.tfstate": OTHER_STATE },
     after: `${setting("b")}${READER}`,
   },
@@ -159,18 +165,21 @@ export const SITUATIONS = [
     after: named("orders").replace("{\n", '{\n  for_each = toset(["eu"])\n'),
   },
   {
-    name: "an item taken out of the middle", manual: TO_FOR_EACH,
+    name: "an item taken out of the middle",
+    manual: TO_FOR_EACH,
     before: list(["north", "south", "east", "west"]),
     after: list(["north", "east", "west"]),
     target: "terraform_data.item[2]",
   },
   {
-    name: "an item put in front", manual: TO_FOR_EACH,
+    name: "an item put in front",
+    manual: TO_FOR_EACH,
     before: list(["north", "south", "east"]),
     after: list(["west", "north", "south", "east"]),
   },
   {
-    name: "a list that hangs on one that moved", manual: TO_FOR_EACH,
+    name: "a list that hangs on one that moved",
+    manual: TO_FOR_EACH,
     before: list(
       ["north", "south", "east"],
       'resource "terraform_data" "user" {\n  count            = length(local.items)\n  triggers_replace = terraform_data.item[count.index].id\n}\n',
@@ -209,7 +218,8 @@ export const SITUATIONS = [
   },
   { name: "all is to go", before: trigger('"v1"'), after: trigger('"v1"'), options: ["-destroy"] },
   {
-    name: "triggered by another one", manual: { advice: /from `replace_triggered_by`/, from: "[terraform_data.setting]", to: "[]" },
+    name: "triggered by another one",
+    manual: { advice: /from `replace_triggered_by`/, from: "[terraform_data.setting]", to: "[]" },
     before: `${setting("a")}${trigger('"v1"', "  lifecycle {\n    replace_triggered_by = [terraform_data.setting]\n  }\n")}`,
     after: `${setting("b")}${trigger('"v1"', "  lifecycle {\n    replace_triggered_by = [terraform_data.setting]\n  }\n")}`,
   },
@@ -220,7 +230,8 @@ export const SITUATIONS = [
     after: { "main.tf": setting("a") },
   },
   {
-    name: "one of several with another value", manual: { advice: /= "b"` for this instance only/, from: '"c"', to: '"b"' },
+    name: "one of several with another value",
+    manual: { advice: /= "b"` for this instance only/, from: '"c"', to: '"b"' },
     before: `resource "terraform_data" "site" {
   for_each         = { eu = "a", us = "b" }
   triggers_replace = each.value
@@ -242,10 +253,25 @@ export const SITUATIONS = [
     before: trigger("1", "  lifecycle {\n    create_before_destroy = true\n  }\n"),
     after: trigger('"1"', "  lifecycle {\n    create_before_destroy = true\n  }\n"),
   },
-  { name: "a shared module", before: sharedModule('"80"'), after: sharedModule(80), target: "module.app.terraform_data.server" },
-  { name: "a template in a local value", before: throughTemplate("1"), after: throughTemplate('"1"'), target: "terraform_data.app" },
+  {
+    name: "a shared module",
+    before: sharedModule('"80"'),
+    after: sharedModule(80),
+    target: "module.app.terraform_data.server",
+  },
+  {
+    name: "a template in a local value",
+    before: throughTemplate("1"),
+    after: throughTemplate('"1"'),
+    target: "terraform_data.app",
+  },
   { name: "a key named for", before: trigger('{ "for" = 1 }'), after: trigger('{ "for" = "1" }') },
-  { name: "a spurious update", before: setting("1"), after: setting("1").replace('"1"', "1"), target: "terraform_data.setting" },
+  {
+    name: "a spurious update",
+    before: setting("1"),
+    after: setting("1").replace('"1"', "1"),
+    target: "terraform_data.setting",
+  },
   { name: "a new count of zero", before: trigger("1"), after: trigger("1", "  count = 0\n") },
   {
     name: "a module with a count of zero",

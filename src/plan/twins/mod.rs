@@ -13,7 +13,7 @@ mod values;
 
 pub use evidence::ENOUGH;
 pub use table::{Twin, Twins};
-pub use values::Values;
+pub use values::{KnownValue, Values};
 
 use super::cascade::DependencyGraph;
 use crate::model::{Plan, ResourceChange};

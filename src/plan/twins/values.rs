@@ -13,21 +13,29 @@ pub struct Values(Vec<(String, KnownValue)>);
 impl Values {
     /// The known values of a document, without what Pulumi's providers filled in.
     pub fn of(document: &Document) -> Values {
-        let root = document.root();
+        Values::at(document, document.root())
+    }
+
+    /// The same for a nested object.
+    pub fn at(document: &Document, root: NodeId) -> Values {
         if document.kind(root) != NodeKind::Map {
             return Values::default();
         }
-        let defaults = document.member(root, "__defaults").map(|names| known(document, names));
+        let defaults = document.member(root, "__defaults").map(|names| KnownValue::at(document, names));
         let is_default =
             |name: &String| name == "__defaults" || defaults.as_ref().is_some_and(|names| names.has(name));
         let members = document.members(root);
         let members = members.map(|member| (document.text(member.key), member.value));
         let written = members.filter(|(name, _)| !is_default(name));
-        Values(written.map(|(name, value)| (name, known(document, value))).collect())
+        Values(written.map(|(name, value)| (name, KnownValue::at(document, value))).collect())
     }
 
     pub fn get(&self, name: &str) -> Option<&KnownValue> {
         self.0.iter().find(|(other, _)| other == name).map(|(_, value)| value)
+    }
+
+    pub fn retain(&mut self, keep: impl Fn(&str) -> bool) {
+        self.0.retain(|(name, _)| keep(name));
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (&str, &KnownValue)> {
@@ -37,14 +45,6 @@ impl Values {
     /// Whether a text is one of them, or in one.
     pub fn has(&self, text: &str) -> bool {
         self.0.iter().any(|(_, value)| value.has(text))
-    }
-
-    /// What is known of each item of a list; what is no list has none.
-    pub fn items(document: &Document, property: &str) -> Vec<KnownValue> {
-        let list = document.member(document.root(), property);
-        let list = list.filter(|list| document.kind(*list) == NodeKind::List);
-        let items = list.into_iter().flat_map(|list| document.elements(list));
-        items.map(|item| known(document, item)).collect()
     }
 
     /// The first text of a property.
@@ -63,6 +63,14 @@ pub struct KnownValue {
 }
 
 impl KnownValue {
+    pub fn at(document: &Document, node: NodeId) -> KnownValue {
+        let mut texts = Vec::new();
+        collect(document, node, EMBEDDED, &mut texts);
+        texts.sort();
+        let is_open = document.descendants(node).any(|inner| pulumi_value::is_unknown(document, inner));
+        KnownValue { texts, is_open }
+    }
+
     /// Whether it may be this one.
     pub fn fits(&self, other: Option<&KnownValue>) -> bool {
         let none = KnownValue::default();
@@ -77,14 +85,6 @@ impl KnownValue {
     pub fn has(&self, text: &str) -> bool {
         self.texts.iter().any(|each| each == text)
     }
-}
-
-fn known(document: &Document, node: NodeId) -> KnownValue {
-    let mut texts = Vec::new();
-    collect(document, node, EMBEDDED, &mut texts);
-    texts.sort();
-    let is_open = document.descendants(node).any(|inner| pulumi_value::is_unknown(document, inner));
-    KnownValue { texts, is_open }
 }
 
 /// Collects values with content. Of a JSON document in a text, those that are in it: how it is laid out does not matter.

@@ -10,6 +10,11 @@ use indexmap::IndexMap;
 use json_diff::json::{Document, NodeKind};
 use std::collections::BTreeSet;
 
+/// Shorter values can occur inside another string by coincidence.
+const MIN_INTERPOLATED_LENGTH: usize = 8;
+/// Bounds the substring search.
+const MAX_SEARCHED: usize = 200;
+
 /// Which attribute had a value that is unknown now; nothing if those of several resources had it.
 type Sources = IndexMap<String, Option<Dependency>>;
 
@@ -85,12 +90,29 @@ fn followed(change: &ResourceChange, old: &Document, sources: &Sources) -> Vec<D
         let property = old.text(member.key);
         let texts = old.descendants(member.value).filter(|node| old.kind(*node) == NodeKind::String);
         for text in texts.filter(|_| is_open(&property)) {
-            let Some(Some(source)) = sources.get(&old.text(text)) else { continue };
-            let source = Dependency { property: Some(property.clone()), ..source.clone() };
-            if source.address != change.name && !found.contains(&source) {
-                found.push(source);
+            for source in sources_in(&old.text(text), sources) {
+                let source = Dependency { property: Some(property.clone()), ..source.clone() };
+                if source.address != change.name && !found.contains(&source) {
+                    found.push(source);
+                }
             }
         }
     }
     found
+}
+
+/// Returns the source of a whole string, or else the sources that a template such as `"db-${id}"` interpolated.
+fn sources_in<'s>(text: &str, sources: &'s Sources) -> Vec<&'s Dependency> {
+    if let Some(source) = sources.get(text) {
+        return source.iter().collect();
+    }
+    let is_interpolated = |value: &str| {
+        value.len() >= MIN_INTERPOLATED_LENGTH
+            && text.split_once(value).is_some_and(|(before, after)| {
+                !before.ends_with(|end: char| end.is_ascii_alphanumeric())
+                    && !after.starts_with(|start: char| start.is_ascii_alphanumeric())
+            })
+    };
+    let found = sources.iter().take(MAX_SEARCHED).filter(|(value, _)| is_interpolated(value));
+    found.filter_map(|(_, source)| source.as_ref()).collect()
 }

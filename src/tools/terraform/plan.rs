@@ -50,12 +50,7 @@ fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
     let stack = &mut builder.stacks[stack];
     stack.version = top.text_of("terraform_version");
     stack.complete = !is_partial(top);
-    let is_from_opentofu = |name: Cursor| name.json().starts_with("\"registry.opentofu.org/");
-    if top
-        .elements_of("resource_changes")
-        .filter_map(|change| change.get("provider_name"))
-        .any(is_from_opentofu)
-    {
+    if is_from_opentofu(top) {
         stack.tool.cli = Some("tofu");
     }
     version(builder, top);
@@ -103,6 +98,20 @@ fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
         builder.changes.push(entry);
     }
     infer_destroy(&mut builder.changes, is_partial(top));
+}
+
+/// Goes by the provider registry or, for built-in providers, by `applyable`, which Terraform has written since 1.8.
+fn is_from_opentofu(top: Cursor) -> bool {
+    let providers = || top.elements_of("resource_changes").filter_map(|change| change.get("provider_name"));
+    let minor = top
+        .text_of("terraform_version")
+        .and_then(|version| version.strip_prefix("1.")?.split('.').next()?.parse::<u32>().ok());
+    providers().any(|name| name.json().starts_with("\"registry.opentofu.org/"))
+        || minor >= Some(8)
+            && top.has("errored")
+            && !top.has("applyable")
+            && top.has("timestamp")
+            && providers().all(|name| name.json().starts_with("\"terraform.io/builtin/"))
 }
 
 /// Whether `-target` or a deferral left changes for another run.

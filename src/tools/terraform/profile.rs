@@ -13,6 +13,7 @@ pub static PROFILE: ToolProfile = ToolProfile {
         ("delete_because_wrong_repetition", Event::Repetition),
         ("delete_because_count_index", Event::CountIndex),
         ("delete_because_each_key", Event::EachKey),
+        ("delete_because_enabled_false", Event::Disabled),
     ],
     late_read_reason: Some("read_because_dependency_pending"),
     plans_state: true,

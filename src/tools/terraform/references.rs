@@ -1,10 +1,10 @@
 //! Resolves each property's references to resources, through variables, modules and outputs (upstream:
 //! `internal/command/jsonconfig`).
 
-use super::written::{Providers, written};
+use super::written::{Providers, source, written};
 use crate::input::cursor::Cursor;
 use crate::model::address::{AddressPart, WantedInstance, is_around, parts};
-use crate::model::{Dependency, Settings, WrittenResource};
+use crate::model::{Dependency, ModuleInput, Settings, WrittenResource};
 use crate::schema::LinkKind;
 use indexmap::{IndexMap, IndexSet};
 use json_diff::json::{Document, NodeKind};
@@ -17,6 +17,9 @@ const DEPTH: u32 = 20;
 /// References that are followed for one property. Each is followed once for each instance of its module that is meant, and
 /// instances multiply with each module inside another.
 const FOLLOWED: usize = 1_000;
+
+/// The longest module argument that is copied for each attribute that uses it.
+const MAX_CONSTANT_LENGTH: usize = 1_000;
 
 /// What the configuration says of each resource, by its address without instances.
 #[derive(Default)]
@@ -47,7 +50,7 @@ impl Configuration {
         let mut configuration =
             Configuration { resources: IndexMap::new(), providers: Providers::new(top, variables) };
         let module = Module { prefix: String::new(), instances: Vec::new(), cursor: root, calls: None };
-        configuration.module(&module, DEPTH);
+        configuration.module(&module, DEPTH, false);
         configuration
     }
 
@@ -56,20 +59,37 @@ impl Configuration {
         self.resources.get(name)
     }
 
-    fn module(&mut self, module: &Module, depth: u32) {
+    fn module(&mut self, module: &Module, depth: u32, is_shared: bool) {
+        let external_module = module.external();
         for resource in module.cursor.elements_of("resources") {
             let Some(address) = resource.text_of("address") else { continue };
+            let written = written(resource);
+            let inputs = written
+                .sources
+                .iter()
+                .filter_map(|(attribute, source)| module.input(attribute, source))
+                .collect();
             let configured = ConfiguredResource {
-                written: Rc::new(written(resource)),
+                written: Rc::new(WrittenResource {
+                    inputs,
+                    external_module: external_module.clone(),
+                    is_shared,
+                    ..written
+                }),
                 settings: self.providers.of(resource),
                 ..configured(module, resource)
             };
             self.resources.insert(format!("{}{address}", module.prefix), configured);
         }
         let Some(depth) = depth.checked_sub(1) else { return };
+        let mut seen = BTreeSet::new();
+        let sources = module.cursor.members_of("module_calls").filter_map(|(_, call)| call.text_of("source"));
+        let repeated: BTreeSet<String> = sources.filter(|source| !seen.insert(source.clone())).collect();
         for (name, call) in module.cursor.members_of("module_calls") {
+            let is_shared =
+                is_shared || call.text_of("source").is_some_and(|source| repeated.contains(&source));
             let Some(cursor) = call.get("module") else { continue };
-            self.module(&module.inner(&name, WantedInstance::Same, call, cursor), depth);
+            self.module(&module.inner(&name, WantedInstance::Same, call, cursor), depth, is_shared);
         }
     }
 }
@@ -86,6 +106,37 @@ struct Module<'m> {
 }
 
 impl<'m> Module<'m> {
+    fn address(&self) -> String {
+        self.prefix.trim_end_matches('.').to_owned()
+    }
+
+    /// Returns the outermost module around or at this one whose source is not a local path.
+    fn external(&self) -> Option<String> {
+        let (caller, call) = self.calls?;
+        let is_external = call.text_of("source").is_some_and(|source| !source.starts_with(['.', '/']));
+        caller.external().or_else(|| is_external.then(|| self.address()))
+    }
+
+    /// Follows a variable to the outermost module call that passes it on.
+    fn input(&self, attribute: &str, reference: &str) -> Option<ModuleInput> {
+        let (caller, call) = self.calls?;
+        let name = parts(reference.strip_prefix("var.")?).first()?.name;
+        let argument = call.get("expressions").and_then(|expressions| expressions.get(name));
+        let outer = argument.and_then(source).and_then(|reference| caller.input(attribute, &reference));
+        outer.or_else(|| {
+            caller.external().is_none().then(|| ModuleInput {
+                attribute: attribute.to_owned(),
+                module: self.address(),
+                name: name.to_owned(),
+                constant: argument
+                    .and_then(|argument| argument.get("constant_value"))
+                    .map(|value| value.json())
+                    .filter(|json| json.len() <= MAX_CONSTANT_LENGTH)
+                    .map(str::to_owned),
+            })
+        })
+    }
+
     /// A module that this one calls.
     fn inner(
         &'m self,

@@ -86,31 +86,30 @@ fn settings(provider: Cursor, variables: Option<Cursor>) -> Settings {
     settings.into_iter().collect()
 }
 
-/// What is written of one resource.
+/// Reads the shape of a resource's configuration.
 pub fn written(resource: Cursor) -> WrittenResource {
-    let expressions = resource.get("expressions");
-    let mut paths = Vec::new();
-    let mut open: Vec<(Vec<String>, Cursor)> =
-        expressions.iter().flat_map(|all| members(&[], *all)).collect();
+    let properties = resource.members_of("expressions").map(|(name, _)| name).collect();
+    let mut written = WrittenResource { properties, ..WrittenResource::default() };
+    let mut open = resource.get("expressions").map_or(Vec::new(), |all| members(&[], all));
     while let Some((path, expression)) = open.pop() {
-        if is_value(expression) || path.len() > DEPTH {
-            continue;
+        let name = path.join(".");
+        if !is_value(expression) && path.len() <= DEPTH {
+            for block in blocks(expression) {
+                open.extend(members(&path, block));
+            }
+            written.blocks.insert(name);
+        } else if !written.attributes.insert(name.clone()) {
+            // Repeated blocks can have different sources.
+            written.sources.remove(&name);
+        } else if let Some(source) = source(expression) {
+            written.sources.insert(name, source);
         }
-        for block in blocks(expression) {
-            open.extend(members(&path, block));
-        }
-        paths.push(path.join("."));
     }
-    let top = || expressions.iter().flat_map(|all| all.members());
-    WrittenResource {
-        properties: top().map(|(name, _)| name).collect(),
-        blocks: paths.into_iter().collect(),
-        sources: top().filter_map(|(name, expression)| Some((name, source(expression)?))).collect(),
-    }
+    written
 }
 
 /// The one input, local value, data source or module that an expression refers to.
-fn source(expression: Cursor) -> Option<String> {
+pub fn source(expression: Cursor) -> Option<String> {
     let references = expression.texts("references");
     let (first, others) = references.split_first()?;
     let is_one = others.iter().all(|other| is_around(other, first));

@@ -1,0 +1,44 @@
+//! Finds the deepest path that a tool can ignore.
+
+use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange};
+use crate::report::ReviewedResource;
+use crate::schema::{FixedProperty, PropertyForm};
+use json_diff::json::{Document, NodeKind};
+use json_diff::path::{Path, Step};
+
+pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> FixedProperty {
+    let has_blocks = change.tool.syntax == ConfigSyntax::Blocks;
+    let mut steps = path.0.clone();
+    if let Some(Step::Key(name)) = steps.first_mut()
+        && let Some(configured) = ATTRIBUTES.derived.get(name)
+    {
+        name.clone_from(configured);
+    }
+    let is_addressable = |length: &usize| match &path.0[*length] {
+        Step::Key(_) => !has_blocks || !ATTRIBUTES.is_untyped(&change.r#type, &path.first_name()),
+        // A replace path stops at a set, whose elements have no index.
+        Step::Index(_) => !has_blocks || !change.replace_paths.iter().any(|forcing| forcing.0 == path.0[..*length]),
+        _ => false,
+    } && !is_string(&reviewed.documents.old, &path.0[..*length]);
+    steps.truncate(1 + (1..steps.len()).take_while(is_addressable).count());
+    // Ignoring one position would not hide an insertion or a removal.
+    while matches!(steps.as_slice(), [_, .., Step::Index(_)]) {
+        steps.pop();
+    }
+    let is_key = matches!(steps.as_slice(), [.., Step::Key(_), Step::Key(_)])
+        && is_map(&reviewed.documents.old, &steps[..steps.len() - 1]);
+    FixedProperty::new(&steps, if is_key { PropertyForm::Member } else { PropertyForm::Attribute }, None)
+}
+
+/// A path into a string addresses an embedded document.
+fn is_string(document: &Document, steps: &[Step]) -> bool {
+    Path(steps.to_vec()).find(document).is_some_and(|node| document.kind(node) == NodeKind::String)
+}
+
+/// JSON does not distinguish maps from objects, but nearly all maps hold only strings.
+fn is_map(document: &Document, steps: &[Step]) -> bool {
+    let object = Path(steps.to_vec()).find(document).filter(|node| document.kind(*node) == NodeKind::Map);
+    object.is_none_or(|object| {
+        document.members(object).all(|member| document.kind(member.value) == NodeKind::String)
+    })
+}

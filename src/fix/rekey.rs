@@ -1,0 +1,65 @@
+//! Replaces shifted indexes with stable keys, taken from an attribute that identifies each instance.
+
+use crate::model::Place;
+use crate::plan::ReviewedPlan;
+use crate::schema::{Action, AddressMove};
+use json_diff::path::Path;
+
+const MAX_KEY_LENGTH: usize = 120;
+const MAX_CANDIDATES: usize = 5;
+
+/// Returns the identifying attribute and the moves for lists that shift together.
+pub fn keyed_moves(plan: &ReviewedPlan, lists: &[&[usize]]) -> Option<(String, Vec<AddressMove>)> {
+    let (attribute, keys) = lists.iter().find_map(|list| keys_of(plan, list))?;
+    let mut moves = Vec::new();
+    for index in lists.iter().flat_map(|list| survivors(plan, list)) {
+        let change = &plan.changes()[index];
+        let position = Place::dotted(&change.address).key;
+        let (_, key) = keys.iter().find(|(other, _)| *other == position)?;
+        let resource = change.address.strip_suffix(&position)?;
+        moves.push(AddressMove { from: change.address.clone(), to: format!("{resource}[{key}]") });
+    }
+    Some((attribute, moves))
+}
+
+/// The instances whose objects are still wanted.
+fn survivors<'p>(plan: &'p ReviewedPlan, list: &'p [usize]) -> impl Iterator<Item = usize> + 'p {
+    let twins = plan.twins();
+    list.iter().copied().filter(move |index| {
+        twins.later[*index].is_some()
+            || twins.former[*index].is_none()
+                && !matches!(plan.happens(*index), Action::Create | Action::Delete)
+    })
+}
+
+/// Returns an attribute with a distinct string for each survivor, and each survivor's index with that string as JSON.
+fn keys_of(plan: &ReviewedPlan, list: &[usize]) -> Option<(String, Vec<(String, String)>)> {
+    // Unchanged instances need a move too, and text does not list them.
+    let position = |index: &usize| Place::dotted(&plan.changes()[*index].address).key;
+    let has_all =
+        (0..list.len()).all(|number| list.iter().any(|index| position(index) == format!("[{number}]")));
+    let shifted =
+        list.iter().find(|index| matches!(plan.happens(**index), Action::Replace | Action::Update))?;
+    let has_last = !plan.changes()[*shifted].has_elided_values()
+        || list.iter().any(|index| matches!(plan.happens(*index), Action::Create | Action::Delete));
+    let causes =
+        plan.causes(*shifted as u32).iter().filter(|cause| has_all && has_last && !cause.is_unknown());
+    causes.take(MAX_CANDIDATES).find_map(|cause| {
+        let mut keys: Vec<(String, String)> = Vec::new();
+        for index in survivors(plan, list) {
+            let key =
+                key_at(plan, index, &cause.path).filter(|key| keys.iter().all(|(_, other)| other != key))?;
+            keys.push((position(&index), key));
+        }
+        Some((cause.difference.path.clone(), keys))
+    })
+}
+
+/// Accepts only strings that need no escaping in an address.
+fn key_at(plan: &ReviewedPlan, index: usize, path: &Path) -> Option<String> {
+    let json = plan.resource(index as u32)?.recorded(path)?;
+    let is_plain =
+        json.bytes().all(|byte| (byte.is_ascii_graphic() || byte == b' ') && !b"\\{".contains(&byte));
+    (json.starts_with('"') && is_plain && json.len() <= MAX_KEY_LENGTH && !plan.changes()[index].is_redacted)
+        .then_some(json)
+}

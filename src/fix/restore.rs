@@ -1,0 +1,224 @@
+//! Builds the fix that sets attributes to their current values, at the place where the user can edit them.
+
+use super::step::step;
+use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange};
+use crate::plan::{ChangeCause, ReviewedPlan, Values, is_derived, is_empty};
+use crate::report::ReviewedResource;
+use crate::schema::{
+    Action, Classification, Fix, FixKind, FixTarget, FixedProperty, PropertyForm, ReallyChanges,
+};
+use json_diff::json::{Document, NodeKind};
+use json_diff::path::{Path, PathSyntax, Step};
+
+/// The longest value to copy into a snippet, in bytes.
+const MAX_VALUE_LENGTH: usize = 10_000;
+const MAX_INSTANCES: usize = 100;
+const MAX_OTHER_CHANGES: usize = 20;
+
+pub fn restore(
+    plan: &ReviewedPlan,
+    index: usize,
+    reviewed: &ReviewedResource,
+    causes: &[&ChangeCause],
+) -> Fix {
+    let change = &plan.changes()[index];
+    let mut fix = step(plan, FixKind::Keep, index);
+    let mut paths: Vec<Path> = causes.iter().map(|cause| cause.path.clone()).collect();
+    if fix.action == Action::Replace && !reviewed.has_three_sides() {
+        let (related, unrelated) = other_changes(reviewed, causes);
+        paths.extend(related);
+        fix.remaining = unrelated;
+    }
+    let mut assignments: Vec<_> = paths.iter().map(|path| assignment(plan, index, reviewed, path)).collect();
+    let enclosing: Vec<Path> = assignments.iter().map(|(path, _)| path.clone()).collect();
+    assignments.retain(|(path, _)| !enclosing.iter().any(|other| other != path && other.contains(path)));
+    let mut assigned: Vec<Path> = Vec::new();
+    for (path, form) in assignments {
+        if !assigned.contains(&path) {
+            fix.properties.push(FixedProperty::new(&path.0, form, current_value(change, reviewed, &path)));
+            assigned.push(path);
+        }
+    }
+    locate(plan, index, reviewed, &assigned, fix)
+}
+
+/// Splits the changes that force nothing into those that belong to a cause, such as the definition of a renamed key, and the rest.
+fn other_changes(reviewed: &ReviewedResource, causes: &[&ChangeCause]) -> (Vec<Path>, Vec<String>) {
+    let sides = [&reviewed.documents.old, &reviewed.documents.new];
+    let values = sides.map(|side| Values::of(side));
+    let mentions = |property: &str, cause: &ChangeCause| {
+        sides.iter().zip(&values).all(|(side, values)| {
+            let text = cause
+                .path
+                .find(side)
+                .filter(|node| side.kind(*node) == NodeKind::String)
+                .map(|node| side.text(node));
+            text.zip(values.get(property)).is_some_and(|(text, value)| value.has(&text))
+        })
+    };
+    let (mut related, mut unrelated) = (Vec::new(), Vec::new());
+    let differences = reviewed.counted_differences();
+    let others = differences.iter().filter(|difference| {
+        difference.class == Classification::Different
+            && !difference.forces_replace
+            && !is_derived(&difference.property())
+            && causes.iter().all(|cause| cause.difference.path != difference.path)
+    });
+    for difference in others.take(MAX_OTHER_CHANGES) {
+        let (path, property) =
+            (Path::parse(&difference.path, PathSyntax::Own).unwrap_or_default(), difference.property());
+        let is_in_block = matches!(path.0.get(1), Some(Step::Index(_)));
+        // A replacement drops computed blocks and scalar defaults from the plan.
+        let was_map = path.find(sides[0]).is_some_and(|node| sides[0].kind(node) == NodeKind::Map);
+        let is_dropped = is_empty(sides[1], &Path(vec![Step::Key(property.clone())]));
+        let is_noise =
+            is_dropped && (is_in_block || !was_map) || sides.iter().all(|side| is_empty(side, &path));
+        if is_in_block
+            && causes.iter().any(|cause| cause.path.first_name() != property && mentions(&property, cause))
+        {
+            related.push(Path(path.0[..1].to_vec()));
+        } else if difference.really_changes == ReallyChanges::Yes
+            && !is_noise
+            && !unrelated.contains(&property)
+        {
+            unrelated.push(property);
+        }
+    }
+    (related, unrelated)
+}
+
+/// Returns the smallest assignable value around a difference, or the difference itself if that value cannot be copied whole.
+fn assignment(
+    plan: &ReviewedPlan,
+    index: usize,
+    reviewed: &ReviewedResource,
+    path: &Path,
+) -> (Path, PropertyForm) {
+    let change = &plan.changes()[index];
+    let key_count = path.0.iter().take_while(|step| matches!(step, Step::Key(_))).count();
+    let (length, form) = match change.tool.syntax {
+        ConfigSyntax::Blocks => block_assignment(change, reviewed, path),
+        ConfigSyntax::Program if key_count == path.0.len() => {
+            (key_count.saturating_sub(1), PropertyForm::Attribute)
+        }
+        ConfigSyntax::Yaml | ConfigSyntax::Program => (key_count, PropertyForm::Attribute),
+        _ => (1, PropertyForm::Attribute),
+    };
+    let whole = Path(path.0.iter().take(length.max(1)).cloned().collect());
+    // Copying the whole value would hard-code the parts that come from another resource.
+    let has_reference = plan
+        .causes(index as u32)
+        .iter()
+        .any(|cause| whole.contains(&cause.path) && cause.is_unknown() && !plan.is_own(index, cause));
+    let is_visible = reviewed.has_three_sides()
+        || [&reviewed.documents.old, &reviewed.documents.new].iter().any(|side| path.find(side).is_some());
+    if whole != *path && (has_reference || is_visible && current_value(change, reviewed, &whole).is_none()) {
+        return (path.clone(), PropertyForm::Member);
+    }
+    (whole, form)
+}
+
+fn block_assignment(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    path: &Path,
+) -> (usize, PropertyForm) {
+    if ATTRIBUTES.is_untyped(&change.r#type, &path.first_name()) {
+        return (1, PropertyForm::Untyped);
+    }
+    let is_block = |steps: &[Step]| match &change.written {
+        Some(written) if written.has_block(steps) => true,
+        Some(written) if written.has_attribute(steps) => false,
+        _ => {
+            [&reviewed.documents.old, &reviewed.documents.new].iter().any(|side| is_object_list(side, steps))
+        }
+    };
+    let mut block_length = 1;
+    for length in (1..=path.0.len()).filter(|length| matches!(path.0[length - 1], Step::Key(_))) {
+        if !is_block(&path.0[..length]) {
+            return (length, PropertyForm::Attribute);
+        }
+        block_length = length;
+    }
+    (block_length, PropertyForm::Block)
+}
+
+fn is_object_list(document: &Document, steps: &[Step]) -> bool {
+    let list = Path(steps.to_vec()).find(document).filter(|list| document.kind(*list) == NodeKind::List);
+    list.and_then(|list| document.elements(list).next())
+        .is_some_and(|first| document.kind(first) == NodeKind::Map)
+}
+
+/// Returns the current value as JSON, unless it is sensitive, inexact, too long or already configured.
+fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> Option<String> {
+    let (old, new) = (&reviewed.documents.old, &reviewed.documents.new);
+    let is_inexact = change.inexact_paths.iter().any(|inexact| path.contains(inexact));
+    let is_long = path.find(old).is_some_and(|node| old.raw(node).len() > MAX_VALUE_LENGTH);
+    let is_keyed = !reviewed.has_three_sides() && path.0.iter().any(|step| matches!(step, Step::Match(_)));
+    if is_inexact || is_long || is_keyed || is_derived(&path.first_name()) {
+        return None;
+    }
+    let value = reviewed.recorded(path)?;
+    let is_hash = ATTRIBUTES.hashed.contains(&path.first_name())
+        && value.trim_matches('"').bytes().all(|byte| byte.is_ascii_hexdigit());
+    let is_configured = path.find(new).is_some_and(|node| new.raw(node) == value);
+    (!is_hash && !is_configured && value.len() <= MAX_VALUE_LENGTH).then_some(value)
+}
+
+/// Points the fix at the module input or the expression that supplies the value.
+fn locate(
+    plan: &ReviewedPlan,
+    index: usize,
+    reviewed: &ReviewedResource,
+    paths: &[Path],
+    mut fix: Fix,
+) -> Fix {
+    let change = &plan.changes()[index];
+    let mut is_shared = !has_same_values(plan, index, paths);
+    if let Some(written) = &change.written {
+        if let [path] = paths {
+            fix.other = written.source(&path.0).cloned();
+            if let Some(input) = written.input(&path.0) {
+                let new = &reviewed.documents.new;
+                let is_direct = !is_shared
+                    && path
+                        .find(new)
+                        .zip(input.constant.as_ref())
+                        .is_some_and(|(node, constant)| is_same_literal(new.raw(node), constant));
+                let target = if is_direct { FixTarget::ModuleArgument } else { FixTarget::ModuleInput };
+                return Fix { target, module: input.module.clone(), other: Some(input.name.clone()), ..fix };
+            }
+        }
+        let is_expression =
+            |path: &Path| change.configured.as_ref().is_some_and(|names| names.contains(&path.first_name()));
+        is_shared |= written.is_shared && paths.iter().any(is_expression);
+    }
+    if is_shared && fix.target == FixTarget::Resource {
+        fix.target = FixTarget::Instance;
+    }
+    fix
+}
+
+/// Ignores layout, and the conversion of a number to a string.
+fn is_same_literal(one: &str, other: &str) -> bool {
+    let is_significant = |byte: &u8| !byte.is_ascii_whitespace() && *byte != b'"';
+    one.bytes().filter(is_significant).eq(other.bytes().filter(is_significant))
+}
+
+/// Whether one literal fits every instance of the resource. Text omits the unchanged instances.
+fn has_same_values(plan: &ReviewedPlan, index: usize, paths: &[Path]) -> bool {
+    let (change, instances) = (&plan.changes()[index], plan.instances_of(index));
+    if instances.len() > MAX_INSTANCES || change.has_elided_values() && change.name != change.address {
+        return false;
+    }
+    let values = |index: usize| {
+        let old = plan.documents(index)?.old;
+        Some(
+            paths.iter().map(|path| path.find(&old).map(|node| old.raw(node).to_owned())).collect::<Vec<_>>(),
+        )
+    };
+    instances.len() < 2 || {
+        let own = values(index);
+        instances.iter().all(|other| plan.happens(*other) == Action::Create || values(*other) == own)
+    }
+}

@@ -1,0 +1,117 @@
+//! Explains why an attribute differs, from the configuration, the drift and the knowledge base.
+
+use super::twins::KnownValue;
+use crate::knowledge::{AttributeFact, ResourceKnowledge};
+use crate::model::{ATTRIBUTES, ResourceChange};
+use crate::report::{CountedDifference, ReviewedResource};
+use crate::schema::{Cause, ChangeKind, Classification, Diagnosis, ReallyChanges};
+use json_diff::json::{Document, NodeKind};
+use json_diff::path::{Path, Step};
+
+pub struct Diagnoser<'p> {
+    pub change: &'p ResourceChange,
+    pub reviewed: &'p ReviewedResource,
+    pub knowledge: ResourceKnowledge,
+}
+
+impl Diagnoser<'_> {
+    /// Returns the best-supported explanation, and the knowledge base entry behind it.
+    pub fn diagnose(
+        &self,
+        difference: &CountedDifference,
+        path: &Path,
+        is_drift: bool,
+    ) -> (Diagnosis, Option<&'static AttributeFact>) {
+        let documents = &self.reviewed.documents;
+        let is_cleared = difference.really_changes.is_spurious();
+        let is_known = difference.class != Classification::Unknown;
+        let is_removed = difference.kind == ChangeKind::Delete
+            || is_unset(&documents.new, path) && !is_empty(&documents.old, path);
+        let was_empty = is_known && self.was_empty(path);
+        if let Some(fact) = self.knowledge.added_by_service(path).filter(|_| is_removed && is_cleared) {
+            return (Diagnosis::ServiceAdded, Some(fact));
+        }
+        if is_cleared {
+            return (Diagnosis::Equivalent, None);
+        }
+        if let Some(fact) = self.knowledge.not_read_back(path).filter(|_| was_empty) {
+            return (Diagnosis::NotReadBack, Some(fact));
+        }
+        if let Some(fact) = self.knowledge.externally_managed(path).filter(|_| is_known) {
+            return (if is_drift { Diagnosis::Managed } else { Diagnosis::MaybeManaged }, Some(fact));
+        }
+        let diagnosis = match difference.class {
+            _ if difference.cause == Cause::Contract => Diagnosis::NoVisibleChange,
+            Classification::Unknown => Diagnosis::Unknown,
+            Classification::Different
+                if difference.really_changes == ReallyChanges::Unknown && !is_removed && !was_empty =>
+            {
+                Diagnosis::Similar
+            }
+            _ if ATTRIBUTES.triggers.contains(&path.first_name()) => Diagnosis::Changed,
+            _ if is_drift && was_empty => Diagnosis::ReadsEmpty,
+            _ if is_drift && is_removed => Diagnosis::AddedOutside,
+            _ if is_drift => Diagnosis::Drift,
+            _ if ATTRIBUTES.derived.contains_key(&path.first_name()) => Diagnosis::ProviderSetting,
+            _ if self.is_provider_value(path) => Diagnosis::ProviderValue,
+            _ if was_empty => Diagnosis::Added,
+            _ if is_removed => Diagnosis::Removed,
+            _ => Diagnosis::Changed,
+        };
+        (diagnosis, None)
+    }
+
+    /// Whether hiding or reverting a change of this attribute could weaken security.
+    pub fn is_security_setting(&self, path: &Path) -> bool {
+        let name = path.first_name();
+        let is_label = ATTRIBUTES.names.contains(&name)
+            || ATTRIBUTES.descriptive.contains(&name)
+            || ATTRIBUTES.derived.contains_key(&name);
+        !is_label && self.knowledge.security_sensitive(path).is_some()
+    }
+
+    /// Whether a whole attribute goes from its zero value to another value. Adding to a non-empty list or map does not count.
+    fn was_empty(&self, path: &Path) -> bool {
+        let documents = &self.reviewed.documents;
+        let is_member = match path.0.as_slice() {
+            [.., Step::Index(_)] => true,
+            [.., Step::Key(_), Step::Key(_)] => path.find(&documents.old).is_none(),
+            _ => false,
+        };
+        let attribute = Path(path.0[..path.0.len() - usize::from(is_member)].to_vec());
+        is_empty(&documents.old, &attribute) && !is_empty(&documents.new, path)
+    }
+
+    /// Whether the plan has a scalar that the configuration does not set. Dynamic blocks are absent from a plan's configuration, so
+    /// only attributes of the resource and of static blocks qualify.
+    fn is_provider_value(&self, path: &Path) -> bool {
+        let new = &self.reviewed.documents.new;
+        let Some((Step::Key(name), parent)) = path.0.split_last() else { return false };
+        if is_unset(new, path)
+            || path.find(new).is_some_and(|node| matches!(new.kind(node), NodeKind::List | NodeKind::Map))
+        {
+            return false;
+        }
+        let Some(written) = &self.change.written else {
+            let defaults = Path([parent, &[Step::Key("__defaults".to_owned())]].concat()).find(new);
+            return defaults.is_some_and(|names| KnownValue::at(new, names).has(name));
+        };
+        !written.properties.is_empty()
+            && (parent.is_empty() || written.has_block(parent))
+            && !written.has_attribute(&path.0)
+    }
+}
+
+fn is_unset(document: &Document, path: &Path) -> bool {
+    path.find(document).is_none_or(|node| matches!(document.raw(node), "null" | "\"\""))
+}
+
+/// Whether a value is missing or contains only zero values, which providers store for what they cannot read.
+pub fn is_empty(document: &Document, path: &Path) -> bool {
+    path.find(document).is_none_or(|node| {
+        document.descendants(node).all(|inner| {
+            matches!(document.kind(inner), NodeKind::List | NodeKind::Map)
+                || matches!(document.raw(inner), "null" | "false" | "0" | "\"\"")
+        })
+    })
+}
