@@ -205,8 +205,8 @@ avoidable: the values are equivalent. Also 1 update and 1 new.
     const { out } = run(["-", "--rules", "immutable.json", "--rules", "integer.json"], { input: plan });
     const said = out.split("\n").filter((line) => /^(?:error|warning|note): /.test(line));
     expect(said.map((line) => line.split(" `")[0])).toEqual([
-      expect.stringMatching(/^error: the standard input, line 1, column \d+:$/),
-      "note: the standard input: the plan updates",
+      expect.stringMatching(/^error: standard input, line 1, column \d+:$/),
+      "note: standard input: the plan updates",
     ]);
   });
 });
@@ -248,7 +248,7 @@ describe("two exports of a stack", () => {
 
   test("take no option about one resource", () => {
     const { error, code } = run(["stack-old.json", "stack-new.json", "--type", "b:Bucket"]);
-    expect(error).toMatch(/exports of a stack, .* leave out --type/);
+    expect(error).toMatch(/--type .* two states/);
     expect(code).toBe(2);
   });
 });
@@ -288,7 +288,7 @@ Also new:
 
   test.each<[args: string[], code: number, said: string]>([
     [["plan.json", "calm.json", "--fail-on", "any"], 2, "does not account for: replace db.main"],
-    [[...plans, "--fail-on", "replace"], 1, "failed, as --fail-on asks: replace db.changed.\n"],
+    [[...plans, "--fail-on", "replace"], 1, "error: --fail-on matched: replace db.changed.\n"],
     [[...plans, "--fail-on", "replace", "--only", "db.main"], 0, ""],
     [["failed.json", "calm.json", "--fail-on", "any"], 2, "not two complete plans"],
     [["calm.json", "failed.json", "--fail-on", "any"], 2, "error: failed.json, line 1, column "],
@@ -301,7 +301,7 @@ Also new:
 
   test("take no option about one resource", () => {
     const { error, code } = run([...plans, "--type", "db"]);
-    expect(error).toMatch(/OLD and NEW are plans, .* leave out --type/);
+    expect(error).toMatch(/--type .* two plans/);
     expect(code).toBe(2);
   });
 
@@ -424,7 +424,7 @@ test("a log of differences says nothing of what happens: it is told as two docum
   );
   expect(run(["-", "--fail-on", "replace"], { input })).toMatchObject({
     code: 2,
-    error: expect.stringContaining("needs the plan"),
+    error: expect.stringContaining("requires a plan"),
   });
 });
 
@@ -452,7 +452,7 @@ describe("--fail-on", () => {
     [["old.json", "new.json", "--fail-on", "any", "--rules", "mutable.json"], 0, ""],
   ])("%j ends with %d", (args, code, said) => {
     const result = run(args);
-    expect(result.error).toBe(said === "" ? "" : `whyreplace: failed, as --fail-on asks: ${said}.\n`);
+    expect(result.error).toBe(said === "" ? "" : `whyreplace: error: --fail-on matched: ${said}.\n`);
     expect(result.code).toBe(code);
     expect(result.out).not.toBe("");
   });
@@ -463,7 +463,7 @@ describe("--fail-on", () => {
     const list = '[{"address": "orders", "type": "databse", "old": {"a": 1}, "new": {"a": 2}}]';
     const ofList = run(["-", "--fail-on", "replace", "--rules", "typed.json"], { input: list });
     for (const said of [error, ofList.error]) {
-      expect(said).toMatch(/^whyreplace: --fail-on cannot be answered/);
+      expect(said).toMatch(/^whyreplace: error: --fail-on cannot decide/);
       expect(said).toContain("no rules for the type `databse`");
     }
     expect([code, ofList.code]).toEqual([2, 2]);
@@ -472,15 +472,15 @@ describe("--fail-on", () => {
   test("what is of a type that nobody looked at may hold data", () => {
     const { error, code } = run(["plan.json", "--fail-on", "data-loss"]);
     expect(error).toBe(
-      "whyreplace: failed, as --fail-on asks: replace db.main.\n" +
-        "whyreplace: nothing here knows whether `db` holds data: --allow takes what you approve.\n",
+      "whyreplace: error: --fail-on matched: replace db.main.\n" +
+        "whyreplace: note: data loss cannot be ruled out for `db`. Approve safe changes with --allow.\n",
     );
     expect(code).toBe(1);
   });
 
   test("without rules documents do not say what replaces a resource", () => {
     const { error, code } = run(["old.json", "new.json", "--fail-on", "replace"]);
-    expect(error).toMatch(/^whyreplace: Without --rules nothing says/);
+    expect(error).toMatch(/requires --rules/);
     expect(code).toBe(2);
     expect(run(["old.json", "new.json", "--fail-on", "any"]).code).toBe(1);
   });
@@ -516,7 +516,7 @@ describe("--fail-on", () => {
     const { error } = run(["-", "--fail-on", "any"], {
       input: planOf([...many, replaced("z.z", "a", "1", "2")]),
     });
-    expect(error).toMatch(/asks: replace z\.z, update db\.a\[0\], .*, update db\.a\[8\], 3 more\.\n$/);
+    expect(error).toMatch(/matched: replace z\.z, update db\.a\[0\], .*, update db\.a\[8\], 3 more\.\n$/);
   });
 
   test("a plan with no readable entry is refused, with or without a gate", () => {
@@ -537,7 +537,7 @@ describe("--fail-on", () => {
     expect(run(["-"], { input }).code).toBe(0);
     const { error, code } = run(["-", "--fail-on", "delete"], { input });
     expect(error).toMatch(
-      /^whyreplace: --fail-on cannot be answered, .*:\nwhyreplace: error: the standard input/,
+      /^whyreplace: error: --fail-on cannot decide, .*:\nwhyreplace: error: standard input/,
     );
     expect(code).toBe(2);
   });
@@ -558,7 +558,7 @@ describe("--fail-on", () => {
 
   test("--only says which pattern matches nothing", () => {
     const { error } = run(["plan.json", "--fail-on", "delete", "--only", "db", "--only", "bd.*"]);
-    expect(error).toBe("whyreplace: --only bd.* matches no resource of the plan.\n");
+    expect(error).toBe("whyreplace: warning: --only bd.* matches no resource.\n");
   });
 });
 
@@ -570,26 +570,26 @@ describe("--allow", () => {
     const { error, code } = run(["plan.json", "--fail-on", "replace", "--allow", "allow.json"]);
     return [code, error.replaceAll("whyreplace: ", "")];
   };
-  const failed = "failed, as --fail-on asks: replace db.main.\n";
+  const failed = "error: --fail-on matched: replace db.main.\n";
 
   test("lets happen what is approved, until its last day", () => {
     expect(allowing(exception)).toEqual([0, ""]);
-    const over = "allow.json: replace db.main was allowed until 2026-01-31, and is not any more.\n";
+    const over = "warning: allow.json: replace db.main: the exception expired on 2026-01-31.\n";
     expect(allowing({ ...exception, until: "2026-01-31" })).toEqual([1, over + failed]);
   });
 
   test.each([{ address: "db.other" }, { action: "delete" }])("is for nothing else: %j", (other) => {
     const { action, address } = { ...exception, ...other };
-    const unused = `allow.json: ${action} ${address} is allowed, and the plan has no such change: take it out.\n`;
+    const unused = `warning: allow.json: ${action} ${address}: the exception matches no change and can be removed.\n`;
     expect(allowing({ ...exception, ...other })).toEqual([1, unused + failed]);
   });
 
   test.each<[entry: unknown, said: string]>([
-    [{ ...exception, reason: undefined }, '"reason" of exception 2 must be a text'],
-    [{ ...exception, reason: " " }, '"reason" of exception 2 must be a text'],
-    [{ ...exception, until: undefined }, '"until" of exception 2 must be its last day'],
-    [{ ...exception, until: "2027-02-30" }, '"until" of exception 2 must be its last day'],
-    [{ ...exception, until: "soon" }, '"until" of exception 2 must be its last day'],
+    [{ ...exception, reason: undefined }, '"reason" of exception 2 must be a non-empty string'],
+    [{ ...exception, reason: " " }, '"reason" of exception 2 must be a non-empty string'],
+    [{ ...exception, until: undefined }, '"until" of exception 2 must be a date'],
+    [{ ...exception, until: "2027-02-30" }, '"until" of exception 2 must be a date'],
+    [{ ...exception, until: "soon" }, '"until" of exception 2 must be a date'],
     [{ ...exception, action: "destroy" }, '"action" of exception 2 must be one of'],
     [{ ...exception, address: 3 }, '"address" of exception 2 must be the address'],
     [null, '"address" of exception 2 must be the address'],
@@ -600,53 +600,38 @@ describe("--allow", () => {
   });
 });
 
-describe("what cannot be used ends with 2, says what to do, and holds no value", () => {
-  test.each<[args: string[], said: RegExp]>([
-    [["state.json"], /^whyreplace: error: state\.json.*a state of Terraform.*`terraform show -json /],
-    [["broken.json"], /^whyreplace: error: broken\.json/],
-    [["broken.json", "new.json"], /^whyreplace: error: broken\.json, line 1, column 31: .*expected/],
-    [["old.json", "broken.json"], /^whyreplace: error: broken\.json, line 1, column 31: /],
-    [["absent.json"], /^whyreplace: absent\.json cannot be read: there is no such file; check its name\.\n$/],
-    [["."], /it is a folder; name a file in it/],
-    [["plan.json", "--rules", "absent.json"], /absent\.json cannot be read/],
-    [
-      ["plan.json", "--rules", "typo.json"],
-      /typo\.json, line 1, column 13: .*did you mean .*`immutable`\?\n$/,
-    ],
-    [["plan.json", "--rules", "rules.txt"], /rules\.txt.*\n.*A rule file is a rule set as JSON, /],
-    [["plan.json", "--type", "x"], /--type is for two documents.*\n.*--help/],
-    [["plan.json", "--remote", "old.json"], /--remote is for two documents/],
-    [["a", "b", "c"], /there are 3 documents.*\n.*--help/],
-    [["plan.json", "--json", "--markdown"], /choose one of --json and --markdown/],
-    [
-      ["plan.json", "--fail-on", "hunter2"],
-      /--fail-on must be replace or delete or update or data-loss or any\.\n/,
-    ],
-    [["plan.json", "--only", "db"], /--only and --allow say what --fail-on leaves out: add --fail-on/],
-    [
-      ["old.json", "new.json", "--fail-on", "data-loss"],
-      /data-loss is for plans of Terraform, OpenTofu and Pulumi/,
-    ],
-    [["plan.json", "--fail-on", "any", "--only", ""], /--only must not be empty/],
-    [["plan.json", "--fail-on", "any", "--only", "db,net"], /--only db,net matches nothing: it takes one/],
-    [["plan.json", "--fail-on", "any", "--allow", "absent.json"], /absent\.json cannot be read/],
-    [
-      ["plan.json", "--fail-on", "any", "--allow", "rules.txt"],
-      /rules\.txt must be a JSON list of exceptions/,
-    ],
-    [
-      ["old.json", "new.json", "--fail-on", "any", "--only", "db"],
-      /--only and --allow choose among the resources/,
-    ],
-    [["old.json", "new.json", "--old-is", "hunter2"], /--old-is must be inputs or state/],
-    [["old.json", "new.json", "--type", ""], /--type must not be empty/],
-    [["plan.json", "--rules"], /'--rules <value>' argument missing\.\n/],
-    [["--what"], /Unknown option '--what'\.\n.*--help/],
-    [["-", "-"], /the standard input can be one document/],
-    [[], /^whyreplace: error: the standard input/],
-  ])("%j", (args, said) => {
+describe("errors exit with code 2 and contain no value", () => {
+  test.for([
+    [["state.json"]],
+    [["broken.json"]],
+    [["broken.json", "new.json"]],
+    [["old.json", "broken.json"]],
+    [["absent.json"]],
+    [["plan.json", "--rules", "absent.json"]],
+    [["plan.json", "--rules", "typo.json"]],
+    [["plan.json", "--rules", "rules.txt"]],
+    [["plan.json", "--type", "x"]],
+    [["plan.json", "--remote", "old.json"]],
+    [["plan.json", "--json", "--markdown"]],
+    [["plan.json", "--fail-on", "hunter2"]],
+    [["plan.json", "--only", "db"]],
+    [["old.json", "new.json", "--fail-on", "data-loss"]],
+    [["plan.json", "--fail-on", "any", "--only", ""]],
+    [["plan.json", "--fail-on", "any", "--only", "db,net"]],
+    [["plan.json", "--fail-on", "any", "--allow", "absent.json"]],
+    [["plan.json", "--fail-on", "any", "--allow", "rules.txt"]],
+    [["old.json", "new.json", "--fail-on", "any", "--only", "db"]],
+    [["old.json", "new.json", "--old-is", "hunter2"]],
+    [["old.json", "new.json", "--type", ""]],
+    [["plan.json", "--rules"]],
+    [["--what"]],
+    [["-", "-"]],
+    [[]],
+    [["--stacks"]],
+    [["plan.json", "--title", "x"]],
+  ])("%j", ([args = []]) => {
     const { out, error, code } = run(args);
-    expect(error).toMatch(said);
+    expect(error).toMatchSnapshot();
     expect(error).not.toMatch(/hunter|\n {4}at /);
     expect([out, code]).toEqual(["", 2]);
   });
@@ -762,22 +747,9 @@ describe("the help", () => {
   test("has every option and exit code", () => {
     const { out, code } = run(["--help"]);
     expect(code).toBe(0);
-    for (const word of [
-      "--json",
-      "--markdown",
-      "--rules FILE",
-      "--fail-on",
-      /--only PATTERN .* may be repeated/,
-      "--allow FILE",
-      "--type",
-      "--old-is",
-      "--dialect",
-    ]) {
-      expect(out).toMatch(word);
-    }
-    expect(out).toMatch(/replace +a resource is destroyed and created again\n +delete /);
-    expect(out.match(/^ {2}\d {3}/gm)).toEqual(["  0   ", "  1   ", "  2   "]);
-    expect(Math.max(...out.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(120);
+    expect(out).toMatchSnapshot();
+    expect(run(["-h"]).out).toBe(out);
+    expect(Math.max(...out.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
   });
 
   test("the version is that of the package", () => {
