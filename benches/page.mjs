@@ -14,7 +14,7 @@ import { median, printRow } from "./measure.mjs";
 import { PLANS } from "./plan-data.mjs";
 
 const ROUNDS = 5;
-/** How long the page waits for another key: TYPING_MS in www/src/why-replace.ts. */
+/** How long the page waits for another key: TYPING_MS in www/src/input/controller.ts. */
 const DEBOUNCE_MS = 200;
 
 const { url, close } = await serve(pageFolder, 0);

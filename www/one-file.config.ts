@@ -1,14 +1,13 @@
-// Pages that are one file each, with their scripts, style sheets, worker and module in it: they need no server, and work
-// in the opaque origin of a sandbox. The mode is the name of one.
+// Builds the self-contained pages, which work without a server and in a sandbox. The mode selects the page.
 
 import { defineConfig } from "vite";
 import { inlined } from "./build/inlined.js";
-import { made } from "./build/made.js";
 import { withNotices } from "./build/notices.js";
 import { path } from "./build/paths.js";
 import { withPolicy } from "./build/policy.js";
 import { withoutSinks } from "./build/sinks.js";
 import { TARGETS } from "./build/targets.js";
+import { withWorker } from "./build/worker.js";
 
 const PAGES: Readonly<Record<string, string>> = { "why-replace": "index.html", embed: "embed.html" };
 
@@ -19,7 +18,7 @@ export default defineConfig(({ mode }) => {
     root: path("."),
     base: "./",
     publicDir: false as const,
-    plugins: [made(), withNotices(), inlined(`${mode}.html`), withoutSinks(), withPolicy()],
+    plugins: [withWorker(), withNotices(), inlined(`${mode}.html`), withoutSinks(), withPolicy()],
     build: {
       ...TARGETS,
       outDir: path("../dist/www"),

@@ -2,8 +2,8 @@
 // that all of them share.
 
 import { defineConfig } from "vite";
-import { withTextBeside } from "./build/module-text.js";
 import { compiled, path } from "./build/paths.js";
+import { withSharedModules } from "./build/shared-modules.js";
 
 /** By the mode: the file, what it is made of, and its kind. */
 const SCRIPTS = {
@@ -18,7 +18,7 @@ export default defineConfig(({ mode }) => {
   return {
     publicDir: false as const,
     logLevel: "warn" as const,
-    plugins: [withTextBeside()],
+    plugins: [withSharedModules("module-text.js")],
     ssr: { noExternal: ["diff"] },
     build: {
       target: "es2022",

@@ -94,7 +94,7 @@ export class Hosted {
   }
 
   title(at = 0) {
-    return this.element(at).locator(".opening h2, .verdict h2").first();
+    return this.element(at).locator(".plan-summary h2, .verdict h2").first();
   }
 
   /** What the events told so far. */

@@ -17,8 +17,8 @@ import { browserPath } from "../../scripts/browser.mjs";
 import { pageFolder } from "../../scripts/built.mjs";
 import { serve } from "../../scripts/serve.mjs";
 
-/** Long enough for two slow cores that do other things too, and shorter than a test may take: what it waited for is said. */
-const PATIENCE = 30_000;
+/** Generous for a busy machine, but below the test timeout, so that a failure names its locator. */
+const { BROWSER_TIMEOUT_MS = 30_000 } = process.env;
 
 const FLAGS = [
   "--no-sandbox",
@@ -69,7 +69,7 @@ export class Site {
 
   async context(options: BrowserContextOptions = {}): Promise<BrowserContext> {
     const context = await this.browser.newContext({ viewport: VIEWPORT, permissions: CLIPBOARD, ...options });
-    context.setDefaultTimeout(PATIENCE);
+    context.setDefaultTimeout(Number(BROWSER_TIMEOUT_MS));
     return context;
   }
 
@@ -240,8 +240,18 @@ export class Shown {
     return [...new Set(await this.page.locator(".replaces").allInnerTexts())];
   }
 
-  async counts(): Promise<string> {
-    return this.page.locator(".counts").innerText();
+  /** Sets properties of the element. */
+  async set(properties: object): Promise<void> {
+    await this.page
+      .locator("why-replace")
+      .evaluate((element, properties) => void Object.assign(element, properties), properties);
+  }
+
+  /** The value of an attribute on each element that matches a selector. */
+  attributes(selector: string, name: string): Promise<(string | null)[]> {
+    return this.page
+      .locator(selector)
+      .evaluateAll((all, name) => all.map((each) => each.getAttribute(name)), name);
   }
 
   /** Each row as it reads: key, old, type, new, type, class. */
@@ -279,7 +289,7 @@ export class Shown {
 
   /** By which words the values at a path are compared; of two documents it is there in a row that is open. */
   comparison(path: string) {
-    return this.row(path).getByRole("combobox", { name: "Compares as" });
+    return this.row(path).getByRole("combobox", { name: "Compare as" });
   }
 
   /** Looks into a row of two documents, unless it is open. */
@@ -305,7 +315,7 @@ export function actionsIn(scope: Page | Locator): Promise<(string | null)[]> {
   return scope.locator(".outcome").evaluateAll((all) => all.map((each) => each.getAttribute("data-action")));
 }
 
-/** Chooses a word for a rule: the others are offered once the select has the focus. */
+/** Selects a rule keyword, leaving the focus on the select as a user would. */
 export async function choose(select: Locator, word: string) {
   await select.focus();
   await select.selectOption(word);

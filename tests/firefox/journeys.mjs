@@ -42,19 +42,19 @@ const JOURNEYS = {
   "two texts become a normaliser": [
     ...PAIR,
     [click("button", "Treat as equal"), { [OUTCOMES]: /Normalized: NO-OP/ }],
-    [click("[role=tab]", "Python"), { "pre.taken": /^# Made by whyreplace.*"partitions": integer/ }],
+    [click("[role=tab]", "Python"), { "pre.preview": /^# Made by whyreplace.*"partitions": integer/ }],
   ],
   "a plan is pasted anywhere": [
     [
       paste(terraformPlan()),
       {
-        ".opening h2": /^store_topic\.orders and store_topic\.events will be destroyed and created again/,
-        "#list": /^DELETED - store_key\.gone REPLACED -\/\+ store_topic\.orders/,
+        ".plan-summary h2": /4 to replace/,
+        "#list": /^-\/\+ store_topic\.orders/,
       },
     ],
     [
       click("#list li", "store_topic.renamed"),
-      { [DETAILED]: "store_topic.renamed", ".detail tbody.row": /^name "a" "b" Forces the replacement/ },
+      { [DETAILED]: "store_topic.renamed", ".detail tbody.row": /^name forces replacement "a" "b"/ },
     ],
   ],
   "a plan is read with the keyboard alone": [
@@ -63,7 +63,7 @@ const JOURNEYS = {
     [press("Tab"), { "#list:focus": /./ }],
     [press("ArrowDown"), { [CHOSEN]: "store_topic.events", [DETAILED]: "store_topic.events" }],
     [press("ArrowUp"), { [CHOSEN]: "store_topic.orders", [DETAILED]: "store_topic.orders" }],
-    [press("Enter"), { ".detail :focus": /^-\/\+ store_topic\.orders Will be destroyed/ }],
+    [press("Enter"), { ".detail :focus": /^-\/\+ store_topic\.orders replace/ }],
     [press("/"), { "#search:focus": "" }],
   ],
   "a link opens with the same verdict": [
@@ -72,7 +72,7 @@ const JOURNEYS = {
     [
       followLink,
       {
-        ".strip": /^Opened from a link/,
+        ".notice": /^Opened from a link/,
         [TITLE]: "1 type mismatch, 1 other difference",
         [OUTCOMES]: /^Strict comparison: UPDATE/,
       },
@@ -80,8 +80,8 @@ const JOURNEYS = {
   ],
   "the comment is copied as Markdown": [
     ...PAIR,
-    [click("[role=tab]", "Comment"), { "pre.taken": /1 type mismatch, 1 other difference/ }],
-    [click(".take button", "Copy"), { ".done": /^Copied: / }],
+    [click("[role=tab]", "Markdown"), { "pre.preview": /1 type mismatch, 1 other difference/ }],
+    [click(".export button", "Copy"), { ".toast": /^Copied: / }],
     [click("button", "Clear"), { "#old-field:focus": "" }],
     [press("Control+v"), { "#old-field": /1 type mismatch, 1 other difference.*\| `partitions` \|/ }],
   ],
@@ -131,7 +131,7 @@ async function travel(firefox, url, steps) {
 /** Opens the page in a new tab. It asks for its own files until all is there: the code to take away comes last. */
 async function visit(firefox, url) {
   const tab = await firefox.open(url);
-  await see(tab, "pre.taken", /./);
+  await see(tab, "pre.preview", /./);
   firefox.requests = firefox.requests.filter(({ context }) => context !== tab.context);
   return tab;
 }

@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Plan, Resource } from "whyreplace";
 import { compare, init, review } from "whyreplace";
+import { planSummary } from "#package/view/summary.js";
+import type { Inputs } from "../../www/src/engine/inputs.js";
 import { EXAMPLES } from "../../www/src/examples/examples.js";
-import type { Example } from "../../www/src/examples/first.js";
-import { UNLISTED } from "../../www/src/messages.js";
 import { Site } from "../browser/page.js";
 
 await init();
@@ -17,7 +17,7 @@ const generated = (name: string) =>
   readFileSync(new URL(`../plans/generated/${name}.json`, import.meta.url), "utf8");
 
 /** What the page is given. */
-type Given = Pick<Example, "plan" | "old" | "new" | "type" | "oldIs" | "rules">;
+type Given = Record<"plan" | "old" | "new" | "type" | "rules", string> & { oldIs: "inputs" | "state" };
 
 const NOTHING: Given = { plan: "", old: "", new: "", type: "", oldIs: "inputs", rules: "{}" };
 
@@ -59,7 +59,9 @@ async function expectShown(
   expect(flagged).toBe(all.filter(({ path }) => inPlan.some((forces) => forces.path === path)).length);
 }
 
-const PAIRS = EXAMPLES.filter(({ plan, id }) => plan === "" && id !== "invalid");
+const withDefaults = (inputs: Partial<Inputs>) => ({ ...NOTHING, ...inputs }) as Given;
+const INPUTS = EXAMPLES.map(({ id, inputs }) => ({ id, ...withDefaults(inputs) }));
+const PAIRS = INPUTS.filter(({ plan, id }) => plan === "" && !["invalid", "cloudformation"].includes(id));
 
 describe("a pair", () => {
   test.each(PAIRS.map((example) => [example.id, example] as const))("%s", async (_id, example) => {
@@ -87,6 +89,7 @@ describe("a pair", () => {
       if (which !== "unmanaged") await button.click();
       await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(total);
       await button.click();
+      await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(0);
     }
     report.dispose();
   });
@@ -94,7 +97,7 @@ describe("a pair", () => {
 
 /** Those that change alike have one row, until one goes to another of them. */
 async function unfoldList() {
-  const folded = shown.page.locator("#list li", { has: shown.page.locator(".alike") });
+  const folded = shown.page.locator("#list li", { has: shown.page.locator(".similar") });
   for (let left = await folded.count(); left > 0; left -= 1) {
     await folded.first().click();
     await shown.page.locator(".verdict details > summary").click();
@@ -104,7 +107,7 @@ async function unfoldList() {
 }
 
 const PLANS: readonly (readonly [name: string, given: Given])[] = [
-  ...EXAMPLES.filter(({ plan }) => plan !== "").map((example) => [example.id, example] as const),
+  ...INPUTS.filter(({ plan }) => plan !== "").map((example) => [example.id, example] as const),
   ...["features", "spurious-replaces"].map((name) => [name, { ...NOTHING, plan: generated(name) }] as const),
   [
     "spurious-replaces, with rules",
@@ -120,6 +123,10 @@ describe("a plan", () => {
     const all = resources(report);
     await give({ ...NOTHING, plan, rules });
     await shown.page.locator("#list li").first().waitFor();
+    expect(await shown.page.locator(".plan-summary h2").innerText()).toContain(planSummary(report).headline);
+    for (const { kind, count } of planSummary(report).totals) {
+      expect(await shown.page.locator(`.filter[data-filter=${kind}] b`).innerText()).toBe(String(count));
+    }
     const reached = new Set<string>();
     for (const filter of await shown.page.locator(".filters input").all()) {
       await filter.check();
@@ -139,10 +146,10 @@ describe("a plan", () => {
         );
         const unlisted = (["unchanged", "ignored", "unmanaged"] as const).flatMap((which) => {
           const { total } = report.keys(resource.id, which);
-          return total === 0 ? [] : [`${total} ${UNLISTED[which]}`];
+          return total === 0 ? [] : [total];
         });
-        const told = shown.page.locator(".facts div", { hasText: "Properties not listed" }).locator("dd");
-        expect((await told.allTextContents()).join()).toBe(unlisted.join(", "));
+        const counts = await shown.page.locator("[id^=unlisted-]").allInnerTexts();
+        expect(counts.map((text) => Number.parseInt(text, 10))).toEqual(unlisted);
       }
     }
     expect(reached.size).toBe(all.length);

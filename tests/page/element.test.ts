@@ -57,11 +57,7 @@ describe("what it is given", () => {
     ["dialect", { old: '{"a": null}', new: "{}", dialect: "pulumi" }, "No changes"],
     ["oldIs", { old: '{"a": 1, "b": 2}', new: '{"a": 1}', oldIs: "state" }, "No changes, 1 key not compared"],
     ["the deprecated oldIs: guess", { old: '{"a": "1", "b": 2}', new: '{"a": 1}', oldIs: "guess" }, HEADLINE],
-    [
-      "a plan",
-      { plan: terraformPlan() },
-      "store_topic.orders and store_topic.events will be destroyed and created again, because partitions changes.",
-    ],
+    ["a plan", { plan: terraformPlan() }, "Plan: 1 to create, 1 to update, 4 to replace, 1 to destroy"],
   ])("properties: %s", (_, set, title) =>
     within({ body: "<why-replace></why-replace>" }, async (host) => {
       await host.set(set);
@@ -172,7 +168,7 @@ describe("a good guest", () => {
       await expect.poll(verdicts).toEqual([first, inPlace]);
       await host.element(1).locator("tr[tabindex]").first().focus();
       expect(await host.paste(terraformPlan())).toBe(true);
-      await expect.poll(() => host.title(1).innerText()).toMatch(/will be destroyed/);
+      await expect.poll(() => host.title(1).innerText()).toContain("4 to replace");
       expect(await verdict(0)).toEqual(first);
     }));
 
@@ -284,25 +280,17 @@ describe("strict hosts", () => {
         .locator(".verdict")
         .evaluate((verdict) => getComputedStyle(verdict).borderInlineStartWidth);
       expect(surface).toBe("5px");
-      await host.element().locator("pre.taken").waitFor();
+      await host.element().locator("pre.preview").waitFor();
     }),
   );
 
   test.each([
-    [
-      "no WebAssembly",
-      STRICT.replace(" 'wasm-unsafe-eval'", ""),
-      /^This page forbids WebAssembly: 'wasm-unsafe-eval'/,
-    ],
-    [
-      "no worker",
-      STRICT.replace("worker-src blob:", "worker-src 'none'"),
-      /^This page forbids workers made from a blob: worker-src blob:/,
-    ],
+    ["no WebAssembly", STRICT.replace(" 'wasm-unsafe-eval'", ""), /'wasm-unsafe-eval'/],
+    ["no worker", STRICT.replace("worker-src blob:", "worker-src 'none'"), /worker-src blob:/],
     [
       "no policy of trusted types for the worker",
       `${STRICT}; ${TRUSTED.replace(" whyreplace ", " ")}`,
-      /Trusted Types the policy whyreplace\.$/,
+      /whyreplace to trusted-types/,
     ],
   ])("%s: says so in a sentence, with what to do", async (_, policy, sentence) => {
     const host = await hosts.show({ policy, body: SPURIOUS });
@@ -396,7 +384,7 @@ describe("the manifest", () => {
         );
       expect(names("cssParts")).toEqual([...new Set(parts)].sort());
       const declared = /:host \{[^}]*\}/
-        .exec(readFileSync("www/src/styles.css", "utf8"))?.[0]
+        .exec(readFileSync("www/src/ui/base.css", "utf8"))?.[0]
         .match(/--[\w-]+(?=:)/g);
       expect(names("cssProperties")).toEqual([...new Set(declared)].sort());
       await host.page.addStyleTag({

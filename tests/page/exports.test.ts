@@ -1,40 +1,34 @@
 // What is taken along from the page: seen as it is copied, whole, and without what was masked.
 
 import { readFileSync } from "node:fs";
-import type { Page } from "playwright-core";
+
 import { beforeEach, describe, expect, test } from "vitest";
+import { init, review, toMarkdown } from "whyreplace";
 import { Site, violations } from "../browser/page.js";
 import { databricksPlan, terraformPlan } from "../browser/plan.js";
 
+await init();
 const site = await Site.open();
 const shown = await site.tab();
-/** Another page, which may read the clipboard whatever the first one may. */
-let reader: Page;
 
-beforeEach(async () => {
-  await site.page();
-  reader = await shown.page.context().newPage();
-  await reader.route(site.url, (route) => route.fulfill({ body: "" }));
-  await reader.goto(site.url);
-  await shown.page.bringToFront();
-});
+beforeEach(() => site.page());
 
-type Tab = "Comment" | "Rules" | "JSON report" | "TypeScript" | "Python";
+type Tab = "Markdown" | "Rules" | "JSON report" | "TypeScript" | "Python";
 /** Those that there are of everything; code is written of two documents. */
-const TABS: readonly Tab[] = ["Comment", "Rules", "JSON report"];
+const TABS: readonly Tab[] = ["Markdown", "Rules", "JSON report"];
 
-const preview = () => shown.page.locator("pre.taken").innerText();
+const preview = () => shown.page.locator("pre.preview").innerText();
 const tab = (name: Tab) => shown.page.getByRole("tab", { name, exact: true });
 const suggestions = () => shown.page.getByRole("checkbox", { name: /suggestions/ });
-const done = () => shown.page.locator(".done").innerText();
+const done = () => shown.page.locator(".toast").innerText();
 const status = () => shown.page.locator("#status").innerText();
 
 async function openTab(name: Tab) {
-  await shown.page.locator(".take").evaluate((details: HTMLDetailsElement) => {
+  await shown.page.locator(".export").evaluate((details: HTMLDetailsElement) => {
     details.open = true;
   });
   await tab(name).click();
-  await shown.page.locator("pre.taken").waitFor();
+  await shown.page.locator("pre.preview").waitFor();
 }
 
 async function openPlan(plan = terraformPlan()) {
@@ -44,18 +38,14 @@ async function openPlan(plan = terraformPlan()) {
   await shown.page.locator(".detail .address").waitFor();
 }
 
-/** Does something to the clipboard from the other page, since only the one in front may. */
-async function inReader<Result>(act: () => Promise<Result>): Promise<Result> {
-  await reader.bringToFront();
-  const result = await reader.evaluate(act);
-  await shown.page.bringToFront();
-  return result;
-}
-
-const clipboard = () => inReader(() => navigator.clipboard.readText());
+/** These use the prototype's getter, because some tests replace `navigator.clipboard`. */
+const clipboard = () =>
+  shown.page.evaluate(() => Reflect.get(Navigator.prototype, "clipboard", navigator).readText());
+const resetClipboard = () =>
+  shown.page.evaluate(() => Reflect.get(Navigator.prototype, "clipboard", navigator).writeText("nothing"));
 
 async function copy(): Promise<string> {
-  await inReader(() => navigator.clipboard.writeText("nothing"));
+  await resetClipboard();
   await shown.page.getByRole("button", { name: "Copy", exact: true }).click();
   await expect.poll(done).toMatch(/^Copied: /);
   await expect.poll(clipboard).not.toBe("nothing");
@@ -75,11 +65,11 @@ describe.each(["a pair", "a plan"] as const)("of %s", (what) => {
 
   test.each<[tab: Tab, file: string, of: Record<typeof what, RegExp>]>([
     [
-      "Comment",
+      "Markdown",
       "whyreplace.md",
       {
         "a pair": /1 type mismatch, 1 other difference[\s\S]*REPLACE[\s\S]*\| `max_attempts` \|/,
-        "a plan": /^`store_topic\.orders` [\s\S]*will be destroyed[\s\S]*\n### What changes\n/,
+        "a plan": /4 to replace[\s\S]*store_topic\.orders/,
       },
     ],
     [
@@ -177,19 +167,18 @@ describe("what is long", () => {
     await openTab("JSON report");
     const { text } = await download();
     expect((JSON.parse(text) as { resources: object[] }).resources).toHaveLength(2008);
-    const seen = await shown.page.locator("pre.taken").evaluate((pre) => pre.textContent);
+    const seen = await shown.page.locator("pre.preview").evaluate((pre) => pre.textContent);
     expect(seen).toBe(text.slice(0, 20_000));
-    expect(await shown.page.locator("#taken .note").last().innerText()).toBe(
-      `… ${(text.length - 20_000).toLocaleString("en")} more characters. Copied and downloaded as a whole.`,
+    expect(await shown.page.locator("#exported .omitted").innerText()).toBe(
+      `… ${(text.length - 20_000).toLocaleString("en")} more characters`,
     );
   });
 
-  test("fits into a comment as Markdown, and says what is left out", async () => {
-    await openTab("Comment");
+  test("is exported as the same Markdown that the package produces", async () => {
+    await openTab("Markdown");
     const text = await copy();
-    expect(text.length).toBeGreaterThan(50_000);
+    expect(text).toBe(toMarkdown(review(terraformPlan(2000))));
     expect(text.length).toBeLessThanOrEqual(60_000);
-    expect(text).toMatch(/_Left out: \d+ resources\._/);
   });
 });
 
@@ -212,23 +201,23 @@ describe("the key m", () => {
   test("copies the Markdown, whatever is open, and says so", async () => {
     await shown.page.locator(".verdict").focus();
     await shown.page.keyboard.press("m");
-    await expect.poll(done).toMatch(/^Copied: Comment, \d+ B$/);
-    await expect.poll(status).toMatch(/^Copied: Comment/);
+    await expect.poll(done).toMatch(/^Copied: Markdown, \d+ B$/);
+    await expect.poll(status).toMatch(/^Copied: Markdown/);
     expect(await clipboard()).toMatchSnapshot();
-    await expect.poll(() => shown.page.locator(".done").count(), { timeout: 10_000 }).toBe(0);
+    await expect.poll(() => shown.page.locator(".toast").count(), { timeout: 10_000 }).toBe(0);
   });
 
   test("is a letter in a text field, and nothing when letters are off", async () => {
     await shown.field("old").focus();
     await shown.page.keyboard.press("m");
     expect(await shown.field("old").inputValue()).toContain("m");
-    await shown.page.getByRole("button", { name: "Keys", exact: true }).click();
-    expect(await shown.page.locator("#help").innerText()).toContain("copy as Markdown");
+    await shown.page.getByRole("button", { name: "Shortcuts", exact: true }).click();
+    expect(await shown.page.locator("#help").innerText()).toContain("Copy as Markdown");
     await shown.page.locator("#letters").uncheck();
     await shown.page.locator("#help").getByRole("button", { name: "Close" }).click();
     await shown.page.locator(".verdict").focus();
     await shown.page.keyboard.press("m");
-    expect(await shown.page.locator(".done").count()).toBe(0);
+    expect(await shown.page.locator(".toast").count()).toBe(0);
   });
 
   test("has nothing to copy where nothing was compared, whatever was before", async () => {
@@ -258,40 +247,40 @@ describe("where the clipboard", () => {
 
   test.each(["none", "refused"] as const)("is %s, it is copied by selection", async (clipboard) => {
     await instead(clipboard, true);
-    await openTab("Comment");
+    await openTab("Markdown");
     expect(await copy()).toBe(await preview());
     const focused = () =>
       shown.page.evaluate(
         () => document.querySelector("why-replace")?.shadowRoot?.activeElement?.textContent,
       );
     expect((await focused())?.trim()).toBe("Copy");
-    expect(await shown.page.locator("textarea.for-readers").count()).toBe(0);
+    expect(await shown.page.locator("textarea.visually-hidden").count()).toBe(0);
   });
 
   test("is refused in every way, it is said", async () => {
     await instead("refused", false);
-    await openTab("Comment");
+    await openTab("Markdown");
     await shown.page.getByRole("button", { name: "Copy", exact: true }).click();
-    await expect.poll(done).toBe("The browser did not let it be copied. Download it, or select the text.");
+    await expect.poll(done).toMatch(/blocked/);
   });
 });
 
 test("it is that of the last result while there is no other", async () => {
-  await openTab("Comment");
+  await openTab("Markdown");
   const before = await copy();
   await shown.page.locator(".rules > summary").click();
   await shown.field("rules").fill("{,}");
   await shown.page.locator("#rules-problem .problem").waitFor();
   expect(await copy()).toBe(before);
   await tab("JSON report").click();
-  await expect.poll(() => shown.page.locator("#taken").innerText()).toContain("nothing to copy yet");
+  await expect.poll(() => shown.page.locator("#exported").innerText()).toContain("nothing to copy yet");
   expect(await shown.page.getByRole("button", { name: "Copy", exact: true }).isDisabled()).toBe(true);
   await shown.after(() => shown.field("rules").fill("{}"));
   await expect.poll(preview).toContain('"format": "pair"');
 });
 
 test("without a mouse", async () => {
-  await shown.page.locator(".take > summary").focus();
+  await shown.page.locator(".export > summary").focus();
   const { keyboard } = shown.page;
   // It is open by itself; what opens it closes it, too.
   await keyboard.press("Enter");
@@ -319,7 +308,7 @@ test("without a mouse", async () => {
   // The text itself is a stop, for it scrolls.
   await keyboard.press("Tab");
   await keyboard.press("Tab");
-  expect(await shown.page.locator("pre.taken:focus").count()).toBe(1);
+  expect(await shown.page.locator("pre.preview:focus").count()).toBe(1);
 });
 
 test("nothing is asked for, and a narrow page does not scroll sideways", async () => {

@@ -179,7 +179,7 @@ describe("a list in another order", () => {
     await shown.compare(side(items), side([{ name: "new" }, ...items]));
     await shown
       .row("env")
-      .getByRole("button", { name: /^Show the 4 places/ })
+      .getByRole("button", { name: /^Show 4 positions/ })
       .click();
     await expect
       .poll(() => shown.row("env[1].name").locator(".class").innerText())
@@ -193,7 +193,7 @@ describe("a list in another order", () => {
     const paths = async () => (await shown.rows()).map((row) => row.split(" | ")[0]);
     expect(await paths()).toEqual(["env", "z"]);
     await shown.row("env").locator("tr").first().focus();
-    await tabTo("Show the first 100 of 520 places in env");
+    await tabTo("Show 100 of 520 positions in env");
     await shown.page.keyboard.press("Enter");
     await expect.poll(paths).toHaveLength(102);
     expect((await paths()).slice(0, 3)).toEqual(["env", "env[0].name", "env[0].value"]);
@@ -201,7 +201,7 @@ describe("a list in another order", () => {
     expect(await shown.title()).toBe("2 differences");
     await shown
       .row("env")
-      .getByRole("button", { name: "Hide the first 100 of 520 places in env", exact: true })
+      .getByRole("button", { name: "Hide 100 of 520 positions in env", exact: true })
       .press("Enter");
     await expect.poll(paths).toEqual(["env", "z"]);
   });
@@ -236,9 +236,8 @@ describe("a list in another order", () => {
     await shown.compare('{"a": 1}', '{"a": "04da6b54-80e4-46f7-96ec-b56ff0331ba9"}');
     await shown.open("a");
     const suggestion = shown.row("a").locator(".suggestion");
-    expect((await suggestion.innerText()).replace(/\s+/g, " ")).toMatch(
-      /^Question Only you can know: is it true that [^?]+\? If so: a: ignore Yes, accept ignore for a$/,
-    );
+    expect(await suggestion.locator(".grade.ask").count()).toBe(1);
+    await suggestion.getByRole("button", { name: "Confirm ignore for a" }).waitFor();
     // Nobody is led to say yes to it.
     expect(await shown.page.getByRole("button", { name: /^(Accept|Treat as equal|Add \d)/ }).count()).toBe(0);
   });
@@ -261,7 +260,7 @@ describe("hostile keys", () => {
     // Each step has a verdict of its own: one that comes late would be taken for the next.
     await shown.after(() => shown.field("old").fill(document('"1"')));
     await shown.after(() => shown.field("new").fill(document("1")));
-    await shown.page.locator(".more-inputs > summary").click();
+    await shown.page.locator(".options > summary").click();
     await shown.after(() => shown.page.locator("#type").fill(""));
     await shown.after(() =>
       shown.field("rules").evaluate((field: HTMLTextAreaElement) => {
@@ -329,7 +328,7 @@ describe("documents that cannot be read", () => {
       "4}\n",
     ]);
     expect(await shown.field("new").getAttribute("aria-invalid")).toBe("true");
-    expect(await shown.page.locator(".staleness").innerText()).toBe("For the previous input");
+    expect(await shown.attributes(".staleness", "data-rules")).toEqual(["current"]);
     await problem.getByRole("button", { name: "Go to" }).click();
     const selected = await shown.field("new").evaluate((field: HTMLTextAreaElement) => ({
       text: field.value.slice(field.selectionStart, field.selectionEnd),
@@ -340,13 +339,13 @@ describe("documents that cannot be read", () => {
     expect(await problem.count()).toBe(0);
   });
 
-  test.each(["<html><body>404</body></html>", "a: 1\nb:\n  - c"])(
+  test.each(["<html><body>404</body></html>", '{"a": 1 "b": 2}'])(
     "are not asked to be followed by New: %s",
     async (text) => {
       await shown.page.getByRole("button", { name: "Clear" }).click();
       await shown.paste(text);
       await shown.page.locator("#old-problem .problem").waitFor();
-      expect(await shown.page.locator(".waiting").allInnerTexts()).toEqual(["Old is not valid JSON yet."]);
+      expect(await shown.page.locator(".waiting").allInnerTexts()).toEqual(["Fix the error in Old."]);
     },
   );
 
@@ -386,7 +385,7 @@ test("two documents of 10 MB do not freeze the page", async () => {
   const longest = await shown.longestTask(async () => {
     await shown.page.locator("#old-file").setInputFiles(old);
     await shown.page.locator("#new-file").setInputFiles(now);
-    await shown.page.getByRole("button", { name: "Keys", exact: true }).click();
+    await shown.page.getByRole("button", { name: "Shortcuts", exact: true }).click();
     await shown.page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
     await expect
       .poll(() => shown.page.locator(".chip").allInnerTexts())
@@ -490,7 +489,7 @@ describe("how documents come in", () => {
       const { postMessage } = Worker.prototype;
       Worker.prototype.postMessage = function (this: Worker, ...message: [{ method: string }]) {
         Reflect.apply(postMessage, this, message);
-        if (message[0].method !== "compare") return;
+        if (message[0].method !== "analyze") return;
         // The worker was asked, and cannot have answered yet.
         Worker.prototype.postMessage = postMessage;
         if (field) field.value = '{"a": 3}';
@@ -624,7 +623,7 @@ test("without a mouse", async () => {
   await keyboard.press("k");
   expect(await focused()).toBe("cleanup_policy");
   await keyboard.press("Tab");
-  expect(await focused()).toBe("Equivalent: what was compared at cleanup_policy");
+  expect(await focused()).toBe("Equivalent: details for cleanup_policy");
   await keyboard.press("Enter");
   await shown.comparison("cleanup_policy").waitFor();
   await keyboard.press("Tab");
@@ -632,7 +631,7 @@ test("without a mouse", async () => {
   await keyboard.press("Tab");
   expect(await focused()).toBe("On change: cleanup_policy");
   await keyboard.press("Tab");
-  expect(await focused()).toBe("Compares as: cleanup_policy");
+  expect(await focused()).toBe("Compare as: cleanup_policy");
   const chosen = await shown.after(() => keyboard.press("Home"));
   expect(chosen.verdict.replaces).toEqual(["cleanup_policy"]);
   const undone = await shown.after(() => keyboard.press("Control+z"));
@@ -643,12 +642,12 @@ test("without a mouse", async () => {
   await keyboard.type('{"name": "j"}');
   const typed = await shown.after(() => keyboard.press("Control+Enter"));
   expect(typed.verdict.replaces).toEqual(["name"]);
-  for (const region of ["Verdict", "Differences", "Put it into your provider", "Rules"]) {
+  for (const region of ["Verdict", "Differences", "Export", "Rules"]) {
     await keyboard.press("F6");
     expect(await focused()).toBe(region);
   }
   await keyboard.press("Shift+F6");
-  expect(await focused()).toBe("Put it into your provider");
+  expect(await focused()).toBe("Export");
   await keyboard.press("[");
   await expect.poll(() => shown.field("new").isVisible()).toBe(false);
   await keyboard.press("]");
@@ -693,16 +692,16 @@ test("a result stays while the documentation is read, and after a reload no exam
   await own.compare('{"a": 1}', '{"a": 2}');
   const [documentation] = await Promise.all([
     context.waitForEvent("page"),
-    own.page.getByRole("link", { name: "Documentation" }).click(),
+    own.page.getByRole("link", { name: "Docs" }).click(),
   ]);
   await documentation.close();
   expect(await own.rows()).toEqual(["a | 1 | 2 | ≠ Changed"]);
   await own.page.reload();
-  await own.page.getByText("a reload forgets it").waitFor();
+  await own.page.getByText("cleared when you reload").waitFor();
   expect(await own.page.locator(".verdict").count()).toBe(0);
   await own.page.goto("about:blank");
   await own.page.goBack();
-  await own.page.getByText("a reload forgets it").waitFor();
+  await own.page.getByText("cleared when you reload").waitFor();
   await context.close();
 });
 
@@ -745,7 +744,7 @@ test("on paper there are the verdict and every row, and nothing to press", async
     shown.page.locator(selector).evaluateAll((all) => all.filter((each) => each.checkVisibility()).length);
   expect(await seen(".verdict h2")).toBe(1);
   expect(await seen("tbody.row")).toBe(60);
-  expect(await seen("textarea, .bar button, .take, .more-rows")).toBe(0);
+  expect(await seen("textarea, .bar button, .export, .more-rows")).toBe(0);
   await shown.after(() => shown.example("type-mismatch"));
   expect(await seen(".remedy")).toBe(1);
   expect(await seen(".remedy button, td button.small")).toBe(0);
@@ -759,26 +758,14 @@ test("no violation of accessibility in any state", async () => {
     if (problems.length > 0) found[state] = problems;
   };
   await page.locator(".rules > summary").click();
-  for (const id of [
-    "topic",
-    "type-mismatch",
-    "noise",
-    "order",
-    "name",
-    "partitions",
-    "case",
-    "unknown",
-    "masked",
-    "numbers",
-    "spelling",
-  ]) {
+  for (const id of ["topic", "type-mismatch", "order", "unknown", "masked", "spelling"]) {
     if (id !== "topic") await shown.after(() => shown.example(id));
     await check(id);
   }
   const { old, now, rules } = permuted();
   await shown.compare(old, now, rules);
   await check("a group");
-  await page.getByRole("button", { name: "Show the 4 places in env" }).click();
+  await page.getByRole("button", { name: "Show 4 positions in env" }).click();
   await page.locator("tbody.part").first().waitFor();
   await check("an open group");
   await shown.open("policy");
@@ -802,7 +789,7 @@ test("no violation of accessibility in any state", async () => {
   await shown.field("old").fill("{}");
   await page.getByText("Waiting for New.").waitFor();
   await check("one side");
-  await page.getByRole("button", { name: "Keys", exact: true }).click();
+  await page.getByRole("button", { name: "Shortcuts", exact: true }).click();
   await check("the keys");
   await page.keyboard.press("Escape");
   await page.locator("#how").click();

@@ -28,17 +28,17 @@ test("the page as one file judges a pair and a plan from a disk, and asks for no
   page.on("request", (request) => asked.push(request.url()));
   const address = pathToFileURL(join(pageFolder, "why-replace.html")).href;
   await page.goto(address);
-  const title = page.locator(".opening h2, .verdict h2").first();
+  const title = page.locator(".plan-summary h2, .verdict h2").first();
   await title.waitFor();
   expect(await title.innerText()).toBe("2 type mismatches, 1 other difference");
   await page.locator("#new-field").fill('{"partitions": 3}');
   await expect.poll(() => title.innerText()).toBe("1 type mismatch, 2 other differences");
-  await page.locator("pre.taken").waitFor();
+  await page.locator("pre.preview").waitFor();
   await page.evaluate(
     (plan) => Object.assign(document.querySelector("why-replace") ?? {}, { plan }),
     terraformPlan(),
   );
-  await expect.poll(() => title.innerText()).toMatch(/will be destroyed/);
+  await expect.poll(() => title.innerText()).toContain("4 to replace");
   expect(await page.getByRole("button", { name: "Share…" }).count()).toBe(0);
   await page.locator("#how").click();
   expect(await page.locator("#check a").count()).toBe(0);
@@ -77,7 +77,7 @@ describe("the frame", () => {
 
   test("shows what the page around asks for, and tells it the verdict", async () => {
     const page = await framed();
-    const title = page.frameLocator("iframe").locator(".opening h2, .verdict h2").first();
+    const title = page.frameLocator("iframe").locator(".plan-summary h2, .verdict h2").first();
     const inputs = { old: '{"a": "1"}', new: '{"a": 1}', rules: '{"t": {"a": "integer"}}', type: "t" };
     await post(page, { whyreplace: 1, kind: "show", id: "first", inputs });
     await expect.poll(() => title.innerText()).toBe("1 type mismatch");
@@ -87,7 +87,7 @@ describe("the frame", () => {
       id: 2,
       inputs: { plan: terraformPlan(), readonly: true, theme: "dark" },
     });
-    await expect.poll(() => title.innerText()).toMatch(/will be destroyed/);
+    await expect.poll(() => title.innerText()).toContain("4 to replace");
     expect(await page.frameLocator("iframe").locator(".input, .rules, .bar > button").count()).toBe(2);
     // The same documents in another look are answered, too.
     await post(page, {
@@ -113,7 +113,7 @@ describe("the frame", () => {
     const page = await framed();
     const frame = page.frameLocator("iframe");
     await post(page, { whyreplace: 1, kind: "show", inputs: { old: "1", new: "2", readonly: true } });
-    await frame.locator(".take > summary").click();
+    await frame.locator(".export > summary").click();
     await frame.getByRole("button", { name: "Copy", exact: true }).click();
     await expect.poll(() => frame.locator("#status").innerText()).toMatch(/^Copied: TypeScript/);
   });
@@ -156,17 +156,13 @@ describe("a message to the frame", () => {
     [
       "another version",
       { whyreplace: 2, kind: "show", id: "a" },
-      refused("this frame speaks version 1", "a"),
+      refused("unsupported version, expected 1", "a"),
     ],
     ["another kind", { whyreplace: 1, kind: "hide" }, refused('kind must be "show"')],
     ["no inputs", message({}), refused("inputs must be an object")],
-    ["an input that there is not", message({ inputs: { news: "1" } }), refused("there is no input news")],
-    [
-      "one of every object",
-      message({ inputs: { constructor: 1 } }),
-      refused("there is no input constructor"),
-    ],
-    ["no text", message({ inputs: { old: { a: 1 } } }), refused("old must be text or a Blob")],
+    ["an input that there is not", message({ inputs: { news: "1" } }), refused("unknown input: news")],
+    ["one of every object", message({ inputs: { constructor: 1 } }), refused("unknown input: constructor")],
+    ["no text", message({ inputs: { old: { a: 1 } } }), refused("old must be a string or a Blob")],
     ["no choice", message({ inputs: { oldIs: "old" } }), refused('oldIs must be "inputs" or "state"')],
     [
       "what is left out is as in a new frame",

@@ -51,9 +51,9 @@ describe("the core job: two texts in, a normaliser out", () => {
       await act();
       if (says === "paste Old") await shown.page.getByText("Waiting for New.").waitFor();
     }
-    await expect.poll(() => shown.page.locator(".done").innerText()).toMatch(/^Copied: Python/);
+    await expect.poll(() => shown.page.locator(".toast").innerText()).toMatch(/^Copied: Python/);
     const code = await clipboard();
-    expect(code).toMatch(/^# Made by whyreplace/);
+    expect(code).toContain("def changed(");
     for (const key of ["partitions", "retention_ms", "cleanup_policy"]) expect(code).toContain(`"${key}": `);
   });
 
@@ -72,7 +72,7 @@ describe("the core job: two texts in, a normaliser out", () => {
 
   test("includes suggestions that have evidence, unless they are turned off", async () => {
     await shown.compare(OLD, NEW);
-    const code = () => shown.page.locator("pre.taken").innerText();
+    const code = () => shown.page.locator("pre.preview").innerText();
     await expect.poll(code).toMatch(/partitions: asInteger/);
     await shown.page.getByRole("checkbox", { name: /suggestions/ }).uncheck();
     await expect.poll(code).not.toMatch(/asInteger/);
@@ -83,7 +83,7 @@ test("both input boxes are within the first screen of a phone", async () => {
   const viewport = { width: 390, height: 664 };
   const context = await site.context({ viewport });
   const phone = await site.page(context);
-  await phone.page.locator("pre.taken").waitFor();
+  await phone.page.locator("pre.preview").waitFor();
   expect(await phone.page.evaluate(() => scrollY)).toBe(0);
   for (const side of ["old", "new"] as const) {
     expect(await phone.field(side).isVisible(), side).toBe(true);
@@ -197,7 +197,7 @@ describe("a list row", () => {
   test("shows both values of a short list and opens its positions", async () => {
     await shown.compare('{"a": [1, 2]}', '{"a": [2, 1]}');
     expect(await texts(".value")).toEqual(["[1, 2]", "[2, 1]"]);
-    await button("Show the 2 places in a").click();
+    await button("Show 2 positions in a").click();
     await expect.poll(() => texts(".path")).toEqual(["a", "a[0]", "a[1]"]);
   });
 
@@ -313,23 +313,20 @@ describe("what else somebody knows", () => {
 
   test("is folded, decides with the documents, and goes with a link", async () => {
     await shown.compare('{"a": 1, "b": 1}', '{"a": 2, "b": 2}');
-    expect(await field("What the service has now").isVisible()).toBe(false);
-    await shown.page.locator(".more-inputs > summary").click();
-    const remote = await shown.after(() => field("What the service has now").fill('{"a": 2, "b": 1}'));
+    expect(await field("Live state").isVisible()).toBe(false);
+    await shown.page.locator(".options > summary").click();
+    const remote = await shown.after(() => field("Live state").fill('{"a": 2, "b": 1}'));
     expect(remote.counts).toMatchObject({ spurious: 1, real: 1 });
-    expect(await shown.page.locator("thead").innerText()).toMatch(/the service now/i);
+    expect(await shown.page.locator("thead").innerText()).toMatch(/Live/);
     await field("Ignored changes").fill("b");
     await shown.after(() => field("Ignored changes").press("Tab"));
     expect((await shown.actions()).at(-1)).toBe("no-op");
-    await field("What your provider answered to Diff").fill('{"changes": true, "replaces": ["a"]}');
-    await shown.page
-      .locator(".notes")
-      .getByText(/provider's Diff says so/)
-      .waitFor();
+    await field("Provider Diff response").fill('{"changes": true, "replaces": ["a"]}');
+    await shown.page.locator(".notes li").first().waitFor();
     expect(await violations(shown)).toEqual([]);
     await shown.page.keyboard.press("Escape");
     await button("Share…").click();
-    await shown.page.getByRole("radio", { name: "With values" }).check();
+    await shown.page.getByRole("radio", { name: "Full input" }).check();
     const link = await shown.page.locator("#share .link-line input").inputValue();
     await shown.page.keyboard.press("Escape");
     await button("Clear").click();
@@ -339,13 +336,13 @@ describe("what else somebody knows", () => {
 
   test("says what is wrong where it was written", async () => {
     await shown.compare('{"a": 1}', '{"a": 2}');
-    await shown.page.locator(".more-inputs > summary").click();
-    await field("What the service has now").fill("{oops");
-    const problem = shown.page.locator(".more-inputs .problem");
+    await shown.page.locator(".options > summary").click();
+    await field("Live state").fill("{oops");
+    const problem = shown.page.locator(".options .problem");
     await problem.waitFor();
     expect(await problem.innerText()).toMatch(/^Line 1, column 2: /);
     expect(await shown.page.locator(".notes").count()).toBe(0);
-    await shown.after(() => field("What the service has now").fill(""));
+    await shown.after(() => field("Live state").fill(""));
     expect(await problem.count()).toBe(0);
   });
 });

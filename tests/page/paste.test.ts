@@ -70,7 +70,7 @@ describe("a paste into a field with a text of one's own", () => {
     await shown.paste(
       "Terraform will perform the following actions:\n  # store_topic.orders must be replaced",
     );
-    await shown.page.locator(".given").waitFor();
+    await shown.page.locator(".source").waitFor();
     await shown.page.getByRole("button", { name: "Compare two documents" }).click();
     expect(await texts()).toEqual([OWN, OWN]);
   });
@@ -119,7 +119,7 @@ test("a file that is chosen for a side ends the example, with its rules and type
 
 test.each([
   ["how to check", () => shown.page.locator("#how").click()],
-  ["the keys", () => shown.page.getByRole("button", { name: "Keys", exact: true }).click()],
+  ["the keys", () => shown.page.getByRole("button", { name: "Shortcuts", exact: true }).click()],
 ])("behind the open dialog about %s nothing is pasted", async (_, open) => {
   const before = await texts();
   await open();
@@ -138,12 +138,12 @@ describe("the focus goes to the answer", () => {
   test("of a plan that was pasted into a field", async () => {
     await clickInto("new");
     await shown.paste(terraformPlan());
-    await expect.poll(focused).toContain("opening");
+    await expect.poll(focused).toContain("plan-summary");
   });
 
   test("of an example that was chosen where there was nothing", async () => {
     await clear();
     await shown.page.locator(".empty .card").first().press("Enter");
-    await expect.poll(focused).toMatch(/opening|verdict/);
+    await expect.poll(focused).toMatch(/plan-summary|verdict/);
   });
 });

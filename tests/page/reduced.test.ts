@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import type { Options, PlainComparison, PlainPlan, PlainReport } from "whyreplace";
-import { typesOnly, withoutPlaces } from "../../www/src/share/reduced.js";
+import { typesOnly, withoutRanges } from "../../www/src/share/reduced.js";
 import { allCases, normalizerVectors, planCases } from "../support/cases.js";
 import { loadedPackage } from "../support/packed.js";
 
@@ -207,12 +207,12 @@ describe("what is left", () => {
 
 test("positions, which tell how long a value is, are in no report that leaves", () => {
   const report = compared('{"password": "correct horse"}', '{"password": "battery staple"}', {});
-  expect(JSON.stringify(withoutPlaces(report))).not.toMatch(/offset|horse|staple/);
+  expect(JSON.stringify(withoutRanges(report))).not.toMatch(/offset|horse|staple/);
 });
 
 test("spellings lose their source ranges", () => {
   const report = compared('{"a": 2.0}', '{"a": 2}', {});
-  expect(withoutPlaces(report)).toMatchObject({
+  expect(withoutRanges(report)).toMatchObject({
     spellings: [{ old: { text: "2.0", range: null }, new: { text: "2", range: null } }],
   });
   expect(typesOnly(report)).not.toHaveProperty("spellings");

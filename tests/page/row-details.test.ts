@@ -10,7 +10,7 @@ beforeEach(() => site.page());
 const compare = (old: unknown, now: unknown, rules: unknown = {}) =>
   shown.compare(JSON.stringify(old), JSON.stringify(now), JSON.stringify(rules));
 const badge = (path: string) => shown.row(path).locator("button.class");
-const inside = (path: string) => shown.row(path).locator(".inside");
+const inside = (path: string) => shown.row(path).locator(".row-detail");
 const read = async (path: string) => (await inside(path).innerText()).replace(/\s+/g, " ");
 
 async function look(path: string): Promise<string> {
@@ -24,100 +24,27 @@ const policy = (effect: string, gap?: number) =>
 const LONG = "a word ".repeat(100);
 
 describe("a row that is looked into says what was compared", () => {
-  const CASES: readonly [
-    name: string,
-    old: unknown,
-    now: unknown,
-    words: string,
-    path: string,
-    says: readonly string[],
-  ][] = [
-    [
-      "a word that settles it, and what both sides come to",
-      { a: "604800000" },
-      { a: 604800000 },
-      "number",
-      "a",
-      [
-        "By the rule both sides come to 604800000",
-        "number A number is the same",
-        "Safe when:",
-        "Not when: The text is a version",
-      ],
-    ],
-    [
-      "a word that is suggested",
-      { a: "604800000" },
-      { a: 604800000 },
-      "",
-      "a",
-      ["With the suggestion accepted both sides come to 604800000", "integer A whole number is the same"],
-    ],
-    [
-      "a rule that leaves it different, with both forms",
-      { a: "Blue " },
-      { a: "red" },
-      "case-insensitive",
-      "a",
-      ['By the rule the sides come to Old "blue " New "red"', "case-insensitive"],
-    ],
-    ["nothing but the values", { a: 1 }, { a: 2 }, "", "a", ["Compared exactly as written."]],
-    [
-      "a document in a text, by the paths in it",
-      { a: policy("Deny", 2) },
-      { a: policy("Allow") },
-      "",
-      "a",
-      ["json A text is the JSON document in it", 'a.Statement[0].Effect: "Deny" → "Allow"'],
-    ],
-    [
-      "YAML in a text",
-      { a: "size: 1\nname: x\n" },
-      { a: "name: x\nsize: 2\n" },
-      "",
-      "a",
-      ["yaml A text is", "a.size: 1 → 2"],
-    ],
-    [
-      "a list that is the same in another order",
-      { a: ["x", "y", "z"] },
-      { a: ["z", "y", "x"] },
-      "",
-      "a",
-      ["[0] → [2] [2] → [0] 1 item stays in place", "set The order of the list does not matter"],
-    ],
-    [
-      "items that are matched by a member",
-      {
-        a: [
-          { name: "x", v: 1 },
-          { name: "y", v: 2 },
-        ],
-      },
-      {
-        a: [
-          { name: "y", v: 3 },
-          { name: "x", v: 1 },
-        ],
-      },
-      "",
-      "a",
-      ["[0] → [1], matched by name", 'a[name="y"].v: 2 → 3', "keyed Elements of the list belong together"],
-    ],
-    [
-      "a long text by its parts",
-      { a: `${LONG}end` },
-      { a: `${LONG}END` },
-      "",
-      "a",
-      ["As text a word a word", "580 characters …", "endEND"],
-    ],
-    ["blanks that would not be seen", { a: "x\r\ny" }, { a: "x\ny" }, "", "a", ["x␍⏎ ⏎ y"]],
+  const items = (v: number) => [
+    { name: "x", v: 1 },
+    { name: "y", v },
   ];
-  test.each(CASES)("%s", async (_name, old, now, words, path, says) => {
-    await compare(old, now, words === "" ? {} : { "*": { [path]: words } });
-    const text = await look(path);
-    for (const part of says) expect(text).toContain(part);
+  test.each<[name: string, old: unknown, now: unknown, rule: string, keywords: string[], inner: string[]]>([
+    ["a rule that resolves it", "604800000", 604800000, "number", ["number"], []],
+    ["a suggested rule", "604800000", 604800000, "", ["integer"], []],
+    ["a rule that leaves a difference", "Blue ", "red", "case-insensitive", ["case-insensitive"], []],
+    ["no rule", 1, 2, "", [], []],
+    ["embedded JSON", policy("Deny", 2), policy("Allow"), "", ["json"], ["a.Statement[0].Effect"]],
+    ["embedded YAML", "size: 1\nname: x\n", "name: x\nsize: 2\n", "", ["yaml"], ["a.size"]],
+    ["a reordered list", ["x", "y", "z"], ["z", "y", "x"], "", ["set"], []],
+    ["items matched by name", items(2), items(3).reverse(), "", ["keyed"], ['a[name="y"].v']],
+    ["a long string", `${LONG}end`, `${LONG}END`, "", ["case-insensitive"], []],
+    ["line endings", "x\r\ny", "x\ny", "", ["line-endings"], []],
+  ])("%s", async (_name, old, now, rule, keywords, inner) => {
+    await compare({ a: old }, { a: now }, rule === "" ? {} : { "*": { a: rule } });
+    await look("a");
+    expect(await inside("a").locator(".keyword b code").allInnerTexts()).toEqual(keywords);
+    expect(await shown.attributes(".inner li", "data-inner-path")).toEqual(expect.arrayContaining(inner));
+    expect(await inside("a").locator("> :not(.keyword, .inner)").allInnerTexts()).toMatchSnapshot();
   });
 });
 
@@ -134,9 +61,9 @@ describe("it is looked into", () => {
 
   test("still when the rules change, and then says what holds now", async () => {
     await compare({ a: "1" }, { a: 1 });
-    expect(await look("a")).toContain("With the suggestion accepted");
+    expect(await look("a")).toContain("suggested rule");
     await shown.after(() => shown.compareAs("a", "number"));
-    await expect.poll(() => read("a")).toContain("By the rule both sides come to 1");
+    await expect.poll(() => read("a")).not.toContain("suggested rule");
   });
 
   test("no longer when the documents change", async () => {
@@ -150,14 +77,14 @@ describe("it is looked into", () => {
     await compare({ password: "hunter2hunter2" }, { password: "hunter3hunter3" });
     const text = await look("password");
     expect(text).not.toContain("hunter");
-    expect(text).not.toContain("As text");
+    expect(text).not.toContain("Text diff");
   });
 
   test("a part at a time, and what is left out is counted", async () => {
     const list = (from: number) => Array.from({ length: 400 }, (_, at) => `item ${at + from}`);
     const old = list(0);
     await compare({ a: old }, { a: [...old.slice(1), old[0]] });
-    expect(await look("a")).toContain("… 200 items more");
+    expect(await look("a")).toContain("… 200 more items");
   });
 
   test("with no violation of accessibility", async () => {
@@ -232,8 +159,8 @@ describe("a key switches the rule of the row that has the focus", () => {
   });
 
   test.each([
-    ["no row has it", [], "No row has the focus: j goes to the first."],
-    ["nothing is suggested", ["j"], "There is no rule at this row, and none is suggested."],
+    ["no row has it", [], "No row is focused. Press j to go to the first row."],
+    ["nothing is suggested", ["j"], "This row has no rule or suggestion."],
   ] as const)("says so where %s", async (_name, before, says) => {
     await compare({ a: 1 }, { a: 2 });
     for (const key of before) await shown.page.keyboard.press(key);

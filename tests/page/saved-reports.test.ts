@@ -61,10 +61,7 @@ describe("a pair", () => {
       'tags | ["x", "y", "z"] | ["z", "x", "y"] | ? Order differs',
       'partitions | "6" string | 6 number | ≈ Type mismatch',
     ]);
-    expect(await texts(".input.given p")).toEqual([
-      "A recorded result · pair",
-      "Its documents are not here: no rule can be tried on them, and what is masked cannot be shown.",
-    ]);
+    expect(await texts(".source.saved p")).toMatchSnapshot();
     expect(await shown.page.locator("select, textarea, .rules, .immutable, .suggestion button").count()).toBe(
       0,
     );
@@ -87,7 +84,7 @@ describe("a pair", () => {
     await shown.row("k619").waitFor();
     await shown
       .row("list")
-      .getByRole("button", { name: /Show the \d places/ })
+      .getByRole("button", { name: /Show \d positions/ })
       .click();
     await shown.row("list[0]").waitFor();
     expect(await shown.page.locator("tbody.row").count()).toBe(624);
@@ -102,9 +99,9 @@ describe("a pair", () => {
   test("is taken along as Markdown and as JSON", async () => {
     const report = pair();
     await show(report);
-    await shown.page.locator(".take summary").click();
-    expect(await texts("[role=tab]")).toEqual(["Comment", "JSON report"]);
-    const preview = shown.page.locator("pre.taken");
+    await shown.page.locator(".export summary").click();
+    expect(await texts("[role=tab]")).toEqual(["Markdown", "JSON report"]);
+    const preview = shown.page.locator("pre.preview");
     expect((await preview.innerText()).trim()).toBe(whyreplace.toMarkdown(report).trim());
     await shown.page.getByRole("tab", { name: "JSON report" }).click();
     await expect.poll(() => preview.innerText().then((text) => text.startsWith("{"))).toBe(true);
@@ -118,9 +115,7 @@ describe("a plan", () => {
     await shown.page.locator(".detail .address").waitFor();
     const options = await texts("[role=option]");
     expect(options.length).toBeGreaterThan(4);
-    await expect
-      .poll(() => texts("[role=option]").then((options) => options.join()))
-      .toMatch(/partitions changes/);
+    await expect.poll(() => texts("#list .cause code")).toContain("partitions");
     await shown.page.locator("[role=option]", { hasText: "store_bucket.logs" }).click();
     await expect.poll(() => texts(".detail .address code")).toEqual(["store_bucket.logs"]);
     expect(await shown.page.locator("select").count()).toBe(0);
@@ -147,39 +142,39 @@ describe("what is no report", () => {
   };
   const finding = (at: number, field: string) => ["findings", at, field];
   test.each<[name: string, report: () => unknown, message: string]>([
-    ["a text that is no JSON", () => "<b>no</b>", "it should be JSON."],
-    ["nothing", () => null, "it should be an object."],
-    ["a number", () => 3, "it should be an object."],
-    ["an empty object", () => ({}), "schema should be 1."],
-    ["an invalid version", withAt(["schema"], 0), "schema should be 1."],
-    ["no findings", withAt(["findings"], {}), "findings should be a list."],
+    ["a text that is no JSON", () => "<b>no</b>", "the input must be JSON."],
+    ["nothing", () => null, "the input must be an object."],
+    ["a number", () => 3, "the input must be an object."],
+    ["an empty object", () => ({}), "schema must be 1."],
+    ["an invalid version", withAt(["schema"], 0), "schema must be 1."],
+    ["no findings", withAt(["findings"], {}), "findings must be a list."],
     [
       "a plan without resources",
       () => ({ ...plain(whyreplace.review(terraformPlan())), resources: {} }),
-      "resources should be a list.",
+      "resources must be a list.",
     ],
     [
       "an unknown class",
       withAt(finding(1, "class"), "constructor"),
-      "findings[1].class should be one of real, spurious, unknown, masked, ignored.",
+      "findings[1].class must be one of real, spurious, unknown, masked, ignored.",
     ],
     [
       "an unknown action",
       withAt(["verdict", "action"], "__proto__"),
-      "verdict.action should be one of no-op, read, forget, import, create, update, replace, delete.",
+      "verdict.action must be one of no-op, read, forget, import, create, update, replace, delete.",
     ],
     [
       "markup for a value",
       withAt(finding(0, "old"), "<img src=x onerror=alert(1)>"),
-      "findings[0].old should be an object.",
+      "findings[0].old must be an object.",
     ],
-    ["a count that is none", withAt(["counts", "real"], -1), "counts.real should be a count."],
+    ["a count that is none", withAt(["counts", "real"], -1), "counts.real must be a non-negative integer."],
   ])("%s gives a message", async (_, report, message) => {
     await strict();
     await set(report());
     const failure = shown.page.locator(".failure");
     await failure.waitFor();
-    expect(await failure.innerText()).toBe(`This is no report of whyreplace: ${message}`);
+    expect(await failure.innerText()).toBe(`Invalid report: ${message}`);
     // And the next one is shown.
     await set(pair());
     await shown.page.locator(".verdict").waitFor();
@@ -208,7 +203,7 @@ describe("what is no report", () => {
 test("a report gives way to documents, and back", async () => {
   await site.page();
   await set(pair());
-  await shown.page.locator(".input.given").waitFor();
+  await shown.page.locator(".source.saved").waitFor();
   // Nor is anything said of rules that are not its own.
   expect(await shown.page.locator("details.settled").count()).toBe(0);
   const told = await shown.after(() =>
@@ -220,7 +215,7 @@ test("a report gives way to documents, and back", async () => {
   expect(told.verdict.action).toBe("update");
   expect(await shown.page.locator(".immutable input").count()).toBe(1);
   await set(pair());
-  await shown.page.locator(".input.given").waitFor();
+  await shown.page.locator(".source.saved").waitFor();
   // What is pasted takes its place.
   await shown.page.evaluate((plan) => {
     const data = new DataTransfer();
@@ -229,6 +224,6 @@ test("a report gives way to documents, and back", async () => {
     document.body.dispatchEvent(event);
   }, terraformPlan());
   await shown.page.locator("[role=option]").first().waitFor();
-  expect(await texts(".given strong")).toEqual(["pasted text"]);
+  expect(await texts(".source strong")).toEqual(["Pasted text"]);
   workers.length = 0;
 });

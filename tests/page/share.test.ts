@@ -17,8 +17,8 @@ const OLD = `{"partitions": "6", "owner": "alice", "password": "${SECRETS[0]}", 
 const NEW = `{"partitions": 6, "owner": "robert", "password": "${SECRETS[1]}", "tags": ["west", "east"]}`;
 const RULES = '{"*": {"partitions": ["immutable", "integer"], "owner": "immutable"}}';
 
-type Mode = "With values" | "Masked" | "Types only";
-const MODES: readonly Mode[] = ["With values", "Masked", "Types only"];
+type Mode = "Full input" | "Redacted" | "Types only";
+const MODES: readonly Mode[] = ["Full input", "Redacted", "Types only"];
 
 const dialog = () => shown.page.locator("#share");
 const radio = (mode: Mode) => dialog().getByRole("radio", { name: mode });
@@ -51,7 +51,7 @@ async function share(mode?: Mode): Promise<string> {
 async function opened(link: string): Promise<Shown> {
   const page = await shown.page.context().newPage();
   await page.goto(link);
-  await page.locator(".strip, .failure").first().waitFor();
+  await page.locator(".notice, .failure").first().waitFor();
   return new Shown(page, shown.faults);
 }
 
@@ -76,7 +76,7 @@ function letters(count: number, seed = 7): string {
 describe("what a link carries is what opens", () => {
   test.each<[mode: Mode, rows: (string | RegExp)[], checkboxes: number]>([
     [
-      "With values",
+      "Full input",
       [
         'owner | "alice" | "robert" | ≠ Changed',
         "password | •••• Show the values of password | •••• Show the values of password | ≠ Changed",
@@ -85,7 +85,7 @@ describe("what a link carries is what opens", () => {
       4,
     ],
     [
-      "Masked",
+      "Redacted",
       [
         'owner | "alice" | "robert" | ≠ Changed',
         "password | •••• | •••• | ≠ Changed",
@@ -110,7 +110,7 @@ describe("what a link carries is what opens", () => {
     expect([await other.title(), await other.replaces()]).toEqual([title, replaces]);
     expect((await other.rows()).filter((row) => !row.startsWith("tags"))).toEqual(rows);
     expect(await other.page.locator(".immutable input").count()).toBe(checkboxes);
-    expect(await other.page.locator(".strip").innerText()).toMatch(
+    expect(await other.page.locator(".notice").innerText()).toMatch(
       /^Opened from a link; treat it as untrusted\./,
     );
     // It is in neither the address bar nor the history.
@@ -125,7 +125,7 @@ describe("what a link carries is what opens", () => {
         Object.assign(document.querySelector("why-replace") ?? {}, { type: "topic", oldIs: "state" });
       }),
     );
-    const other = await opened(await share("With values"));
+    const other = await opened(await share("Full input"));
     await other.page.locator("tbody.row").first().waitFor();
     await other.page.locator(".input > summary").click();
     expect(await other.page.locator("#type").inputValue()).toBe("topic");
@@ -137,7 +137,7 @@ describe("what a link carries is what opens", () => {
 
   test("of a plan the list and the resource are as they were", async () => {
     await openPlan(terraformPlan());
-    await shown.page.getByRole("radio", { name: "replaced" }).check();
+    await shown.page.getByRole("radio", { name: "Replace" }).check();
     await shown.page.locator("[role=option]", { hasText: "store_topic.renamed" }).click();
     await expect
       .poll(() => shown.page.locator(".detail .address code").innerText())
@@ -147,7 +147,7 @@ describe("what a link carries is what opens", () => {
       await expect
         .poll(() => other.page.locator(".detail .address code").innerText())
         .toBe("store_topic.renamed");
-      expect(await other.page.getByRole("radio", { name: "replaced" }).isChecked()).toBe(true);
+      expect(await other.page.getByRole("radio", { name: "Replace" }).isChecked()).toBe(true);
       await other.page.close();
       await shown.page.keyboard.press("Escape");
     }
@@ -159,8 +159,8 @@ describe("what a link carries is what opens", () => {
     shown = await opened(link);
     await shown.page.locator("tbody.row").first().waitFor();
     const again = await share();
-    expect(await chosen()).toEqual(["Masked"]);
-    expect(await radio("With values").count()).toBe(0);
+    expect(await chosen()).toEqual(["Redacted"]);
+    expect(await radio("Full input").count()).toBe(0);
     expect(JSON.parse(payloadOf(again))).toEqual(JSON.parse(payloadOf(link)));
   });
 });
@@ -178,17 +178,21 @@ describe("what a link must not carry", () => {
       for (const resource of all as HTMLElement[]) {
         resource.click();
         const root = document.querySelector("why-replace")?.shadowRoot;
-        for (const times of [1, 2]) {
-          for (const fold of root?.querySelectorAll("details") ?? []) fold.open = true;
-          for (const fold of root?.querySelectorAll<HTMLElement>(".detail [aria-expanded=false]") ?? [])
-            fold.click();
-          await new Promise((resolve) => setTimeout(resolve, 20 * times));
+        const title = (element?: Element | null) => element?.getAttribute("title");
+        const pause = () => new Promise((resolve) => setTimeout(resolve, 10));
+        while (title(root?.querySelector(".address")) !== title(resource.querySelector(".name")))
+          await pause();
+        markup.push(root?.innerHTML ?? "");
+        const closed = () => root?.querySelector<HTMLElement>(".detail [aria-expanded=false]");
+        for (let button = closed(); button; button = closed()) {
+          button.click();
+          while (button === closed()) await pause();
         }
         markup.push(root?.innerHTML ?? "");
       }
       return markup;
     });
-    const links = [payloadOf(await share("Masked"))];
+    const links = [payloadOf(await share("Redacted"))];
     await shown.page.keyboard.press("Escape");
     links.push(payloadOf(await share("Types only")));
     const outside = await shown.page.evaluate(() =>
@@ -204,7 +208,7 @@ describe("what a link must not carry", () => {
     expect(seen.filter((markup) => markup.includes("••••")).length).toBeGreaterThan(3);
   });
 
-  test.each<[mode: Mode]>([["Masked"], ["Types only"]])("%s: no secret, shown or not", async (mode) => {
+  test.each<[mode: Mode]>([["Redacted"], ["Types only"]])("%s: no secret, shown or not", async (mode) => {
     await shown.compare(OLD, NEW, RULES);
     await shown.after(() => shown.row("password").getByRole("button", { name: "Show" }).first().click());
     expect(await shown.row("password").innerText()).toContain(SECRETS[0]);
@@ -213,7 +217,7 @@ describe("what a link must not carry", () => {
   });
 
   test.each<[mode: Mode, key: string]>([
-    ["Masked", "password"],
+    ["Redacted", "password"],
     ["Types only", "size"],
   ])("%s: no %s that differs only in notation", async (mode, key) => {
     await shown.compare(`{"${key}": 918273645.0}`, `{"${key}": 918273645}`);
@@ -231,43 +235,46 @@ describe("what a link must not carry", () => {
     expect(payload).not.toMatch(/alice|robert/);
     expect(payload).toContain(keys[100]);
     await dialog().getByRole("button", { name: "Copy as Markdown" }).click();
-    await expect.poll(said).toBe("The Markdown is copied.");
+    await expect.poll(said).toBe("Markdown copied.");
     const markdown = await shown.page.evaluate(() => navigator.clipboard.readText());
     expect(markdown).toContain(keys[100]);
     expect(markdown).not.toMatch(/alice|robert/);
   });
 
-  test.each<[name: string, old: string, now: string, mode: Mode, danger: string | null]>([
-    ["no secret", '{"a": 1}', '{"a": 2}', "With values", null],
+  test.each<[name: string, old: string, now: string, mode: Mode, danger: RegExp | null]>([
     [
-      "a secret that differs",
-      OLD,
-      NEW,
-      "Masked",
-      "2 values that are masked here can be read by whoever has the link.",
+      "a sensitive output",
+      '{"a": 1, "b": {"sensitive": true}}',
+      '{"a": 2, "b": {"sensitive": true}}',
+      "Redacted",
+      /may contain/,
     ],
+    ["no secret", '{"a": 1}', '{"a": 2}', "Full input", null],
+    ["a secret that differs", OLD, NEW, "Redacted", /2 sensitive values/],
     [
       "one that does not",
       '{"a": 1, "db_passwd": "x"}',
       '{"a": 2, "db_passwd": "x"}',
-      "Masked",
-      "Something in the documents sounds like a secret (a password, a token, a key, …). Whoever has the link can read it.",
+      "Redacted",
+      /may contain/,
     ],
     [
       "one that is marked",
       '{"a": 1, "b": {"4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", "value": "x"}}',
       '{"a": 2, "b": {"4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", "value": "x"}}',
-      "Masked",
-      "Something in the documents sounds like a secret (a password, a token, a key, …). Whoever has the link can read it.",
+      "Redacted",
+      /may contain/,
     ],
   ])("with %s the choice is made first", async (_, old, now, mode, danger) => {
     await shown.compare(old, now);
     await share();
     expect(await chosen()).toEqual([mode]);
     expect(await dialog().locator(".danger").count()).toBe(0);
-    await radio("With values").check();
+    await radio("Full input").check();
     await field().waitFor();
-    expect(await dialog().locator(".danger").allInnerTexts()).toEqual(danger === null ? [] : [danger]);
+    expect(await dialog().locator(".danger").allInnerTexts()).toEqual(
+      danger === null ? [] : [expect.stringMatching(danger)],
+    );
   });
 });
 
@@ -287,20 +294,20 @@ describe("how long it is", () => {
     const { length } = await share();
     expect(await notes()).toEqual([
       `The link has ${length.toLocaleString("en")} characters.`,
-      "Over 2,000 characters: chat tools may cut it. What is never cut:",
+      expect.stringContaining("2,000"),
     ]);
     const download = shown.page.waitForEvent("download");
-    await dialog().getByRole("button", { name: "Save the report" }).click();
+    await dialog().getByRole("button", { name: "Download report" }).click();
     expect((await download).suggestedFilename()).toBe("whyreplace-report.json");
   });
 
   test("a longer one is not offered", async () => {
     await shown.compare(`{"a": "${letters(200_000)}"}`, '{"a": "b"}');
     await shown.page.keyboard.press("l");
-    await dialog().getByText("which few programs pass on whole").waitFor();
+    await dialog().locator(".too-large").waitFor();
     expect(await field().count()).toBe(0);
     await dialog().getByRole("button", { name: "Copy as Markdown" }).click();
-    await expect.poll(said).toBe("The Markdown is copied.");
+    await expect.poll(said).toBe("Markdown copied.");
     await radio("Types only").check();
     await field().waitFor();
     expect((await field().inputValue()).length).toBeLessThan(1000);
@@ -311,10 +318,10 @@ describe("how long it is", () => {
     expect(plan.length).toBeGreaterThan(9_000_000);
     await openPlan(plan);
     await shown.page.keyboard.press("l");
-    await dialog().getByText("This is too much for a link.").waitFor();
+    await dialog().locator(".too-large").waitFor();
     for (const mode of MODES) {
       await radio(mode).check();
-      await dialog().getByText("This is too much for a link.").waitFor();
+      await dialog().locator(".too-large").waitFor();
       expect(await field().count()).toBe(0);
     }
     await shown.page.keyboard.press("Escape");
@@ -336,7 +343,7 @@ describe("the dialog", () => {
         const inside = document.querySelector("why-replace")?.shadowRoot?.activeElement;
         return inside?.getAttribute("aria-label") ?? inside?.parentElement?.textContent?.trim();
       });
-    await expect.poll(focused).toBe("Masked");
+    await expect.poll(focused).toBe("Redacted");
     await press("ArrowDown");
     await expect.poll(chosen).toEqual(["Types only"]);
     await field().waitFor();
@@ -351,7 +358,7 @@ describe("the dialog", () => {
     ).toEqual([0, link.length]);
     await press("Tab");
     await press("Enter");
-    await expect.poll(said).toBe("The link is copied.");
+    await expect.poll(said).toBe("Link copied.");
     expect(await shown.page.evaluate(() => navigator.clipboard.readText())).toBe(link);
     await press("Escape");
     expect(await dialog().isVisible()).toBe(false);
@@ -366,7 +373,7 @@ describe("the dialog", () => {
 
   test("no violation of accessibility", async () => {
     await shown.compare(OLD, NEW, RULES);
-    await share("With values");
+    await share("Full input");
     expect(await violations(shown)).toEqual([]);
     const link = await chosenLink("Types only");
     const other = await opened(link);
@@ -417,18 +424,18 @@ describe("links that come later", () => {
     ] as const) {
       await go(fragmentOf({ old, new: now }));
       await expect.poll(() => shown.title()).toBe(action);
-      expect(await shown.page.locator(".strip").count()).toBe(1);
+      expect(await shown.page.locator(".notice").count()).toBe(1);
       expect(shown.page.url()).toBe(site.url);
     }
     await shown.page.getByRole("button", { name: "Clear" }).click();
-    await expect.poll(() => shown.page.locator(".strip").count()).toBe(0);
+    await expect.poll(() => shown.page.locator(".notice").count()).toBe(0);
   });
 
   test("the same one can be opened twice", async () => {
     const fragment = fragmentOf({ old: '{"a": 1}', new: '{"a": 2}' });
     for (const _ of ["once", "twice"]) {
       await go(fragment);
-      await shown.page.locator(".strip").waitFor();
+      await shown.page.locator(".notice").waitFor();
       await expect.poll(() => shown.title()).toBe("1 difference");
       await shown.page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 100)));
       expect(await shown.page.locator(".verdict").count()).toBe(1);
@@ -448,34 +455,19 @@ describe("links that come later", () => {
     await go("#version");
     expect(shown.page.url()).toBe(`${site.url}#version`);
     expect(await shown.title()).toBe(title);
-    expect(await shown.page.locator(".strip, .failure").count()).toBe(0);
+    expect(await shown.page.locator(".notice, .failure").count()).toBe(0);
   });
 
-  test.each<[name: string, fragment: () => string, message: string]>([
-    [
-      "a cut one",
-      () => fragmentOf({ old: OLD, new: NEW }).slice(0, -20),
-      "This link is damaged: a part of it is missing or was changed on the way.",
-    ],
-    [
-      "one of another version",
-      () => fragmentOf({ old: OLD, new: NEW }).replace("v1", "v7"),
-      "This link is of version 7, and only version 1 can be read here.",
-    ],
-    [
-      "a bomb",
-      () => fragmentOf(`{"plan": "${" ".repeat(100_000_000)}"}`),
-      "This link unpacks to more than 8 MiB and was not read.",
-    ],
-    ["something else", () => fragmentOf({ url: "x" }), "This link holds nothing that whyreplace can show."],
-    [
-      "no report",
-      () => fragmentOf({ report: { schema: "<img src=x>" } }),
-      "This is no report of whyreplace: schema should be 1.",
-    ],
-  ])("%s gives a message, and the page lives on", async (_, fragment, message) => {
+  test.each<[name: string, fragment: () => string]>([
+    ["a cut one", () => fragmentOf({ old: OLD, new: NEW }).slice(0, -20)],
+    ["one of another version", () => fragmentOf({ old: OLD, new: NEW }).replace("v1", "v7")],
+    ["a bomb", () => fragmentOf(`{"plan": "${" ".repeat(100_000_000)}"}`)],
+    ["something else", () => fragmentOf({ url: "x" })],
+    ["no report", () => fragmentOf({ report: { schema: "<img src=x>" } })],
+  ])("%s gives a message, and the page lives on", async (_, fragment) => {
     await go(fragment());
-    await expect.poll(() => shown.page.locator(".failure").allInnerTexts()).toEqual([message]);
+    const message = await shown.page.locator(".failure").innerText();
+    expect(message).toMatchSnapshot();
     expect(shown.page.url()).toBe(site.url);
     expect(await shown.page.locator("img").count()).toBe(0);
     await shown.page.getByRole("button", { name: "Clear" }).click();
@@ -483,24 +475,24 @@ describe("links that come later", () => {
     expect(await shown.page.locator(".failure").count()).toBe(0);
     // And the same one as the first thing of a page.
     const other = await opened(site.url + fragment());
-    expect(await other.page.locator(".failure").allInnerTexts()).toEqual([message]);
+    expect(await other.page.locator(".failure").innerText()).toBe(message);
   });
 });
 
 test("nothing is requested, neither for making a link nor for opening one", async () => {
   await shown.compare(OLD, NEW, RULES);
-  await share("Masked");
+  await share("Redacted");
   const asked: string[] = [];
   const context = shown.page.context();
   context.on("request", (request) => asked.push(request.url()));
   await context.setOffline(true);
   await shown.page.keyboard.press("Escape");
-  const link = await share("With values");
+  const link = await share("Full input");
   await shown.page.evaluate((link) => {
     const anchor = Object.assign(document.createElement("a"), { href: link });
     document.body.append(anchor);
     anchor.click();
   }, new URL(link).hash);
-  await shown.page.locator(".strip").waitFor();
+  await shown.page.locator(".notice").waitFor();
   expect(asked.filter((url) => !url.startsWith("blob:"))).toEqual([]);
 });

@@ -1,17 +1,17 @@
 // The page's plain modules, as tables.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import { type Action, type Affected, init } from "whyreplace";
+import { type Action, type Affected, init, review } from "whyreplace";
 import { startOf } from "#package/text/strings.js";
-import { rulesView, withAccepted } from "../../www/src/engine/rule-edits.js";
-import { inOrder, sideNamed } from "../../www/src/engine/source.js";
-import { commandOf, type Focus, type Key } from "../../www/src/keyboard/shortcuts.js";
-import type { Filter } from "../../www/src/messages.js";
-import { inPlaces, placesByDanger } from "../../www/src/plan/danger.js";
-import { BOX, graphOf } from "../../www/src/plan/graph.js";
-import { FILTER_NAMES, LIST_PAGE, Resources } from "../../www/src/plan/listing.js";
+
+import { editRules, parseRules } from "../../www/src/engine/rule-edits.js";
+import { oldThenNew, sideNamed } from "../../www/src/input/file-names.js";
+import { type Focus, type Key, keyName } from "../../www/src/keyboard/shortcuts.js";
+import { type CascadeNode, cascadeOf } from "../../www/src/plan/cascade.js";
+import { type Filter, filtersOf, LIST_PAGE_SIZE, Listing } from "../../www/src/plan/listing.js";
 import { excerpt, fieldOffset } from "../../www/src/report/excerpt.js";
-import type { Item } from "../../www/src/report/types.js";
+import { Presenter } from "../../www/src/report/presenter.js";
+import { type ListItem, NO_SELECTION } from "../../www/src/report/types.js";
 import { History } from "../../www/src/rules/history.js";
 import { visible } from "../../www/src/ui/visible.js";
 
@@ -29,13 +29,13 @@ test.each<[rules: string, type: string, address: string | null, section: string]
 ])(
   "in %s, choices about the type %j and the address %j are written under %j",
   (rules, type, address, section) => {
-    expect(rulesView(rules, { type, address }).section).toBe(section);
+    expect(parseRules(rules, { type, address }).section).toBe(section);
   },
 );
 
 test("what the rules say is found by path, and accepted suggestions stand behind it", () => {
   const rules = '{"t": {"a[\\"b\\"]": "trim", "c": "x", "c": "y"}}';
-  expect([...rulesView(rules, { type: "t", address: null }).words]).toEqual([
+  expect([...parseRules(rules, { type: "t", address: null }).keywords]).toEqual([
     ["c", ["x"]],
     ["a.b", ["trim"]],
   ]);
@@ -44,9 +44,13 @@ test("what the rules say is found by path, and accepted suggestions stand behind
     { path: "a.b", rule: ["nfc"], sameIf: null },
     { path: "a.__proto__", rule: ["set"], sameIf: null },
   ];
-  expect(withAccepted('{"t": {"a.b": "trim"}}', "t", [{ ...rest, path: "a", rule: ["json"], inside }])).toBe(
-    '{"t": {"a.b": ["trim", "nfc"], "a": "json", "a.__proto__": "set"}}',
-  );
+  expect(
+    editRules(
+      '{"t": {"a.b": "trim"}}',
+      { type: "t", address: null },
+      { suggestions: [{ ...rest, path: "a", rule: ["json"], inside }] },
+    ),
+  ).toBe('{"t": {"a.b": ["trim", "nfc"], "a": "json", "a.__proto__": "set"}}');
 });
 
 describe("an excerpt", () => {
@@ -105,13 +109,15 @@ test.each<[text: string, most: number, expected: { text: string; more: number }]
 
 test.each<[first: string, second: string, expected: string]>([
   ["new.json", "old.json", "old.json"],
+  ["terraform.tfstate", "terraform.tfstate.backup", "terraform.tfstate.backup"],
+  ["new.json", "a.json", "a.json"],
   ["a.json", "b.json", "a.json"],
   ["after.json", "state-before.json", "state-before.json"],
   ["gold.json", "threshold.json", "gold.json"],
   ["plan.json", "stateOld.json", "stateOld.json"],
   ["state.json", "preview.json", "state.json"],
 ])("of %s and %s the old one is %s", (first, second, expected) => {
-  expect(inOrder([{ name: first }, { name: second }])[0]?.name).toBe(expected);
+  expect(oldThenNew({ name: first }, { name: second })[0].name).toBe(expected);
 });
 
 test.each<[name: string, expected: string | undefined]>([
@@ -125,31 +131,25 @@ test.each<[name: string, expected: string | undefined]>([
 });
 
 test.each<[key: Partial<Key>, focus: Focus, lettersOn: boolean, expected: string | undefined]>([
-  [{ key: "j" }, "page", true, "next-row"],
+  [{ key: "j" }, "page", true, "j"],
   [{ key: "j" }, "text", true, undefined],
   [{ key: "j" }, "page", false, undefined],
-  [{ key: "j", ctrlKey: true }, "page", true, undefined],
-  [{ key: "?", shiftKey: true }, "page", true, "help"],
-  [{ key: "n" }, "page", true, "next-resource"],
-  [{ key: "p" }, "page", true, "previous-resource"],
-  [{ key: "/" }, "page", true, "search"],
-  [{ key: "/" }, "text", true, undefined],
-  [{ key: "r" }, "page", true, "only-replace"],
-  [{ key: "m" }, "page", true, "copy"],
-  [{ key: "m" }, "choice", true, undefined],
+  [{ key: "j", ctrlKey: true }, "page", true, "Ctrl+J"],
+  [{ key: "?", shiftKey: true }, "page", true, "?"],
+  [{ key: "m" }, "select", true, undefined],
   [{ key: "constructor" }, "page", true, undefined],
-  [{ key: "z", ctrlKey: true }, "page", false, "undo"],
-  [{ key: "Z", metaKey: true, shiftKey: true }, "page", true, "redo"],
+  [{ key: "z", ctrlKey: true }, "page", false, "Ctrl+Z"],
+  [{ key: "Z", metaKey: true, shiftKey: true }, "page", true, "Ctrl+Shift+Z"],
   [{ key: "z", ctrlKey: true }, "text", true, undefined],
-  [{ key: "z", ctrlKey: true }, "choice", true, "undo"],
-  [{ key: "j" }, "choice", true, undefined],
-  [{ key: "Enter", ctrlKey: true }, "text", true, "compare"],
-  [{ key: "¡", code: "Digit1", altKey: true }, "text", true, "to-old"],
-  [{ key: "F6", shiftKey: true }, "text", false, "previous-region"],
-  [{ key: "Escape" }, "text", false, "close"],
+  [{ key: "z", ctrlKey: true }, "select", true, "Ctrl+Z"],
+  [{ key: "j" }, "select", true, undefined],
+  [{ key: "Enter", ctrlKey: true }, "text", true, "Ctrl+Enter"],
+  [{ key: "¡", code: "Digit1", altKey: true }, "text", true, "Alt+1"],
+  [{ key: "F6", shiftKey: true }, "text", false, "Shift+F6"],
+  [{ key: "Escape" }, "text", false, undefined],
 ])("the key %j", (key, focus, lettersOn, expected) => {
   const plain = { key: "", code: "", altKey: false, ctrlKey: false, metaKey: false, shiftKey: false };
-  expect(commandOf({ ...plain, ...key }, focus, lettersOn)).toBe(expected);
+  expect(keyName({ ...plain, ...key }, focus, lettersOn)).toBe(expected);
 });
 
 test("a history goes back and forward, and takes typing as one step", () => {
@@ -165,211 +165,122 @@ test("a history goes back and forward, and takes typing as one step", () => {
   expect(history.redo("c")).toBe(undefined);
 });
 
-function item(id: number, action: Action, more: Partial<Item> = {}): Item {
-  const rest = {
-    section: "resources",
-    type: "t",
-    isPossible: false,
-    deposed: null,
-    stake: 0,
-    isLost: false,
-    replaces: [],
-    reasons: [],
-    causedBy: null,
-    isSettled: false,
+function item(id: number, action: Action, more: Partial<ListItem> = {}): ListItem {
+  const heading = {
+    id,
+    action,
+    name: "",
+    stack: "",
+    symbol: "",
+    label: "",
+    destructive: false,
+    dataLoss: "no",
   } as const;
-  return { ...rest, id, address: `a.n${id}`, action, ...more } as Item;
+  return {
+    ...heading,
+    section: "resources",
+    address: `a.n${id}`,
+    type: "t",
+    totals: action === "no-op" || action === "read" ? [] : [action],
+    groupKey: null,
+    equalByRules: false,
+    ...more,
+  };
 }
 
-describe("the resources of a plan", () => {
-  test.each<[name: string, item: Item, filters: Filter[]]>([
-    ["a replace", item(0, "replace"), ["changes", "replace"]],
-    ["a replace by no rule", item(0, "replace", { isSettled: true }), ["changes", "replace"]],
-    ["a create", item(0, "create"), ["changes", "create"]],
-    ["an import", item(0, "import"), ["changes", "import"]],
-    ["one that is forgotten", item(0, "forget"), ["changes", "forget"]],
-    ["a delete", item(0, "delete"), ["changes", "delete"]],
-    ["nothing", item(0, "no-op"), ["no-op"]],
-    ["a read", item(0, "read"), ["read"]],
-    ["drift", item(0, "update", { section: "drift" }), ["drift"]],
-    ["an output", item(0, "update", { section: "outputs" }), ["outputs"]],
-  ])("%s is in its lists", (_name, item, expected) => {
-    const resources = new Resources();
-    const items = [item];
-    expect(FILTER_NAMES.filter((filter) => resources.matching(items, filter).length > 0)).toEqual(expected);
-  });
+describe("the resource list", () => {
+  test.each<[item: ListItem, filters: Filter[]]>([
+    [item(0, "replace", { equalByRules: true }), ["changes", "replace"]],
+    [item(0, "import"), ["changes", "import"]],
+    [item(0, "forget"), ["changes", "forget"]],
+    [item(0, "no-op", { totals: ["move"] }), ["changes", "move"]],
+    [item(0, "delete", { totals: ["defer"] }), ["changes", "defer"]],
+    [item(0, "no-op"), ["no-op"]],
+    [item(0, "read"), ["read"]],
+    [item(0, "update", { section: "drift" }), ["drift"]],
+    [item(0, "update", { section: "outputs" }), ["outputs"]],
+  ])("filters $action in $section", (item, expected) => expect(filtersOf(item)).toEqual(expected));
 
-  test.each<[query: string, expected: number[]]>([
+  test.each<[query: string, ids: number[]]>([
     ["", [0, 1, 2]],
     ["  ", [0, 1, 2]],
     ["n1", [1]],
     ["A.N TYPE", [2]],
     ["type n1", []],
     [".*", []],
-  ])("are searched for %j", (query, expected) => {
+  ])("searches for %j", (query, ids) => {
     const items = [item(0, "update"), item(1, "update"), item(2, "update", { type: "some_type" })];
-    const resources = Object.assign(new Resources(), { query });
-    expect(resources.matching(items).map(({ id }) => id)).toEqual(expected);
+    expect(new Listing(items).with({ query }).matches.map(({ id }) => id)).toEqual(ids);
   });
 
-  test.each<[name: string, items: [Action, isPossible?: boolean][], expected: number[]]>([
-    [
-      "each kind has its place",
-      [
-        ["no-op"],
-        ["read"],
-        ["forget"],
-        ["import"],
-        ["create"],
-        ["update"],
-        ["replace", true],
-        ["replace"],
-        ["delete"],
-      ],
-      [8, 7, 6, 5, 4, 3, 2, 1, 0],
-    ],
-    ["within one the plan's order stays", [["update"], ["delete"], ["update"], ["delete"]], [1, 3, 0, 2]],
-    ["only a replacement moves for being open", [["update", true], ["update"]], [0, 1]],
-  ])("stand in order of danger: %s", (_name, kinds, expected) => {
-    const items = kinds.map(([action, isPossible = false], id) => item(id, action, { isPossible }));
-    expect(inPlaces(items, placesByDanger(items)).map(({ id }) => id)).toEqual(expected);
-  });
-
-  test("those that hold data stand first, whatever else is destroyed", () => {
-    const items = [item(0, "delete"), item(1, "replace", { stake: 1 }), item(2, "delete", { stake: 2 })];
-    expect(inPlaces(items, placesByDanger(items)).map(({ id }) => id)).toEqual([2, 1, 0]);
-  });
-
-  test("keep their places; what is new comes last", () => {
-    const places = placesByDanger([item(0, "update"), item(1, "replace")]);
-    const later = [item(0, "delete"), item(1, "no-op"), item(2, "delete")];
-    expect(inPlaces(later, places).map(({ id }) => id)).toEqual([1, 0, 2]);
-  });
-
-  test("are shown a page at a time, and any of them can be shown", () => {
-    const items = Array.from({ length: LIST_PAGE * 2 + 1 }, (_, id) =>
+  test("changes the page, filter and search to show a resource", () => {
+    const items = Array.from({ length: LIST_PAGE_SIZE * 2 + 1 }, (_, id) =>
       item(id, id === 7 ? "no-op" : "update"),
     );
-    const resources = new Resources();
-    expect(resources.shown(items)).toHaveLength(LIST_PAGE);
-    resources.reveal(items, items[LIST_PAGE * 2] as Item);
-    expect([resources.page, resources.filter]).toEqual([1, "changes"]);
-    expect(resources.shown(items).at(-1)?.item.id).toBe(LIST_PAGE * 2);
-    resources.page = 9;
-    expect([resources.pageOf(items), resources.shown(items).at(-1)?.item.id]).toEqual([1, LIST_PAGE * 2]);
-    expect(resources.shown([])).toEqual([]);
-    resources.query = "n8";
-    resources.reveal(items, items[7] as Item);
-    expect([resources.page, resources.filter, resources.query]).toEqual([0, "no-op", ""]);
-    expect(resources.shown(items).map(({ item }) => item.id)).toEqual([7]);
+    const listing = new Listing(items);
+    expect(listing.pageRows).toHaveLength(LIST_PAGE_SIZE);
+    expect(listing.showing(items.at(-1) as ListItem).page).toBe(1);
+    expect(listing.with({ page: 9 }).page).toBe(1);
+    expect(listing.with({ query: "n8" }).showing(items[7] as ListItem).state).toMatchObject({
+      filter: "no-op",
+      query: "",
+    });
   });
 
-  test.each<[name: string, items: Partial<Item>[], rows: [id: number, alike: number][]]>([
-    ["four of one cause", Array(4).fill({ causedBy: "a.b" }), [[0, 3]]],
-    [
-      "three of one cause",
-      Array(3).fill({ causedBy: "a.b" }),
-      [
-        [0, 0],
-        [1, 0],
-        [2, 0],
-      ],
-    ],
-    [
-      "what holds data",
-      Array(4).fill({ causedBy: "a.b", stake: 1 }),
-      [
-        [0, 0],
-        [1, 0],
-        [2, 0],
-        [3, 0],
-      ],
-    ],
-    [
-      "another property that forces it",
-      [...Array(4).fill({ replaces: ["x"] }), { replaces: ["y"] }],
-      [
-        [0, 3],
-        [4, 0],
-      ],
-    ],
-  ])("stand in one row if they change alike: %s", (_name, kinds, expected) => {
-    const items = kinds.map((more, id) => item(id, "replace", more));
-    const rows = () => resources.shown(items).map(({ item, alike }) => [item.id, alike.length]);
-    const resources = new Resources();
-    expect(rows()).toEqual(expected);
-    resources.reveal(items, items[3] ?? (items[0] as Item));
-    expect(rows()).toHaveLength(items.length);
+  test.each<[name: string, type: string, actions: string[], paths: string, similar: number[]]>([
+    ["four replacements with one cause", "aws_route", ["delete", "create"], "xxxx", [3]],
+    ["three replacements", "aws_route", ["delete", "create"], "xxx", [0, 0, 0]],
+    ["replacements with two causes", "aws_route", ["delete", "create"], "xxxxy", [3, 0]],
+    ["stateful resources", "aws_ebs_volume", ["delete", "create"], "xxxx", [0, 0, 0, 0]],
+    ["updates", "aws_route", ["update"], "xxxx", [0, 0, 0, 0]],
+  ])("groups %s", (_name, type, actions, paths, similar) => {
+    const resource_changes = [...paths].map((path, index) => ({
+      address: `${type}.n${index}`,
+      type,
+      change: {
+        actions,
+        before: { [path]: 1 },
+        after: { [path]: 2 },
+        replace_paths: actions.length > 1 ? [[path]] : [],
+      },
+    }));
+    const items =
+      new Presenter(review({ format_version: "1.2", resource_changes })).result(NO_SELECTION).plan?.items ??
+      [];
+    const listing = new Listing(items);
+    expect(listing.rows.map((row) => row.similar.length)).toEqual(similar);
+    expect(listing.showing(items[2] as ListItem).rows).toHaveLength(paths.length);
   });
 
-  test("stand in one row as soon, however many they are", () => {
-    const items = Array.from({ length: 20_000 }, (_, id) => item(id, "replace"));
+  test("groups in linear time", () => {
+    const items = Array.from({ length: 20_000 }, (_, id) => item(id, "replace", { groupKey: "same" }));
     const start = performance.now();
-    expect(new Resources().shown(items).map(({ alike }) => alike.length)).toEqual([19_999]);
-    // If each of them looks at all of the others, it takes 10 seconds.
+    expect(new Listing(items).rows.map(({ similar }) => similar.length)).toEqual([19_999]);
+    // Quadratic grouping takes 10 seconds.
     expect(performance.now() - start).toBeLessThan(2500);
-  });
-
-  test("an update has its own row: its cause is not known at once", () => {
-    const items = Array.from({ length: 4 }, (_, id) => item(id, "update"));
-    expect(new Resources().shown(items)).toHaveLength(4);
   });
 });
 
-describe("the picture of who is hit", () => {
-  const hit = (address: string, from: string, property = "id"): Affected => ({
+describe("the tree of affected resources", () => {
+  const affected = (address: string, from: string): Affected => ({
     address,
     action: "replace",
-    via: [{ from, property, isReplaced: true } as unknown as Affected["via"][number]],
+    via: [{ from, property: "id", kind: "property" }],
   });
-  const many = (name: string, from: string) =>
-    Array.from({ length: 4 }, (_, n) => hit(`${name}.n${n}`, from));
+  const four = Array.from({ length: 4 }, (_, index) => affected(`b.n${index}`, "a.a"));
+  const sizes = (nodes: CascadeNode[]): unknown[] =>
+    nodes.map(({ similar, children }) => [1 + similar.length, ...sizes(children)]);
 
-  test.each<[name: string, hit: Affected[], boxes: [count: number, column: number, row: number][]]>([
-    ["nobody", [], [[1, 0, 0]]],
+  test.each<[name: string, affected: Affected[], sizes: unknown[]]>([
+    ["none", [], []],
+    ["a chain", [affected("b.b", "a.a"), affected("c.c", "b.b")], [[1, [1]]]],
+    ["siblings", [affected("b.b", "a.a"), affected("c.c", "a.a")], [[1], [1]]],
+    ["similar leaves", four, [[4]]],
     [
-      "a chain",
-      [hit("b.b", "a.a"), hit("c.c", "b.b")],
-      [
-        [1, 0, 0],
-        [1, 1, 0],
-        [1, 2, 0],
-      ],
+      "a parent among similar leaves",
+      [...four, affected("b.on", "a.a"), affected("c.c", "b.on")],
+      [[4], [1, [1]]],
     ],
-    [
-      "two",
-      [hit("b.b", "a.a"), hit("c.c", "a.a")],
-      [
-        [1, 0, 0],
-        [1, 1, 0],
-        [1, 1, 1],
-      ],
-    ],
-    [
-      "many that are alike",
-      many("b", "a.a"),
-      [
-        [1, 0, 0],
-        [4, 1, 0],
-      ],
-    ],
-    [
-      "many, of which one leads on",
-      [...many("b", "a.a"), hit("b.on", "a.a"), hit("c.c", "b.on")],
-      [
-        [1, 0, 0],
-        [4, 1, 0],
-        [1, 1, 1],
-        [1, 2, 1],
-      ],
-    ],
-  ])("%s", (_name, hit, expected) => {
-    const { boxes } = graphOf("a.a", "replace", hit);
-    const places = boxes.map(({ addresses, x, y }) => [
-      addresses.length,
-      x / (BOX.width + BOX.right),
-      y / (BOX.height + BOX.below),
-    ]);
-    expect(places).toEqual(expected);
-  });
+    ["a cycle", [affected("b.b", "a.a"), affected("a.a", "b.b")], [[1, [1]]]],
+  ])("%s", (_name, all, expected) => expect(sizes(cascadeOf("a.a", all))).toEqual(expected));
 });

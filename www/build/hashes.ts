@@ -1,17 +1,15 @@
-// What the page on a server says of what is beside it: the documentation, itself as one file, and how to compare its files with what
-// others were sent.
+// Adds the links and file hashes that only the hosted page has.
 
 import { createHash } from "node:crypto";
 import type { Plugin } from "vite";
 
-/** What stands in the page where each is said. */
+/** Placeholders in index.html. */
 const PLACES = { documentation: "<!-- documentation -->", files: "<!-- files -->" };
 
-/** Writes the SHA-256 of every other file of the page into it. */
 export function withHashes(): Plugin {
   return {
     name: "with-hashes",
-    // After what vite still changes in scripts.
+    // Runs after Vite has finalized the scripts.
     generateBundle: {
       order: "post",
       handler(_options, bundle) {
@@ -24,10 +22,10 @@ export function withHashes(): Plugin {
           .map(({ name, content }) => `<br><code>${hash(content)}</code> ${name}`);
         const html = String(page.source);
         for (const place of Object.values(PLACES))
-          if (!html.includes(place)) this.error(`the page has no place for what is beside it: ${place}`);
+          if (!html.includes(place)) this.error(`missing placeholder: ${place}`);
         page.source = html
-          // Beside the page: what was pasted is nowhere else.
-          .replace(PLACES.documentation, '<a href="./docs/index.html" target="_blank">Documentation</a>')
+          // Opens in a new tab, so that the pasted input is not lost.
+          .replace(PLACES.documentation, '<a href="./docs/index.html" target="_blank">Docs</a>')
           .replace(PLACES.files, items(lines.sort()));
       },
     },
@@ -35,13 +33,12 @@ export function withHashes(): Plugin {
 }
 
 const items = (hashes: readonly string[]) => `<li>
-          <strong>Keep it.</strong>
-          <a href="./why-replace.html" download>Download this page as one file</a>: it works from a disk,
-          without a server, and under the same policy.
+          <strong>Keep a copy.</strong>
+          <a href="./why-replace.html" download>Download this page as one file</a>. It works without a
+          server, under the same policy.
         </li>
         <li>
-          <strong>Compare the files.</strong> Save what the page loads and compare it with a build of your
-          own, or with what somebody else was sent. The SHA-256 of each file:
+          <strong>Verify the files.</strong> Compare these SHA-256 hashes with those of your own build:
           ${hashes.join("\n")}
         </li>`;
 

@@ -1,13 +1,11 @@
-// A page as one file: its scripts and style sheets stand in it.
-
 import type { Plugin } from "vite";
 import { notices } from "./notices.js";
 
-/** Puts all of a page's files into its HTML, under a name. */
+/** Inlines the scripts and style sheets of a page into one HTML file. */
 export function inlined(name: string): Plugin {
   return {
     name: "inlined",
-    // After what vite still changes in scripts.
+    // Runs after Vite has finalized the scripts.
     generateBundle: {
       order: "post",
       handler(_options, bundle) {
@@ -28,7 +26,7 @@ export function inlined(name: string): Plugin {
             /<link rel="stylesheet"[^>]* href="([^"]+)">/g,
             (_, file) => `<style>${take(file)}</style>`,
           );
-        // A single file travels alone.
+        // The file is distributed alone, so it includes the license notices.
         page.source += `<!--\n${notices()}-->\n`;
         page.fileName = name;
         const left = Object.keys(bundle).filter((file) => bundle[file] !== page);
@@ -38,7 +36,7 @@ export function inlined(name: string): Plugin {
   };
 }
 
-/** A script in which nothing ends the element that it stands in; what it means is the same. */
+/** Escapes the sequences that would end a script element. */
 function unbroken(script: string): string {
   return script.trim().replaceAll("</script", "<\\/script").replaceAll("<!--", "\\x3c!--");
 }

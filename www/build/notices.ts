@@ -1,4 +1,4 @@
-// The work of others that is bundled: its licences ask that their notice goes with every copy. scripts/shipped.mjs makes the text.
+// License notices for bundled third-party code, which scripts/shipped.mjs generates.
 
 import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
@@ -8,12 +8,12 @@ const FILE = "THIRD-PARTY-NOTICES.txt";
 
 export const notices = () => readFileSync(packaged(FILE), "utf8");
 
-/** Names the packages in each script at its start, and fails a build with one that the notices lack. */
+/** Adds a banner to each script, and fails the build if a bundled package has no notice. */
 export function withNotices(): Plugin {
   return {
     name: "with-notices",
     generateBundle: {
-      // After what removes comments.
+      // Runs after the minifier has removed comments.
       order: "post",
       handler(_options, bundle) {
         for (const output of Object.values(bundle)) {
@@ -29,7 +29,7 @@ export function withNotices(): Plugin {
   };
 }
 
-/** The npm package that a module is of, if it is not one of ours. */
+/** The npm package that contains a module, if any. */
 function packageOf(module: string): string[] {
   const [, name] = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(module) ?? [];
   return name === undefined ? [] : [name];

@@ -1,9 +1,6 @@
-// The page's Content-Security-Policy, which names no address: nothing can be asked of any host, the page's own included.
-//
-// A policy binds what comes after it. So the head names all that the page needs, and ends with the policy; what is imported
-// later is there by then. To allow files by address or by hash would leave a way out: a script could add a secret to an allowed
-// address, or give an allowed hash for any address. Elements that run the scripts name them, since Safari fetches again
-// what is only preloaded.
+// The page's Content Security Policy allows no hosts, not even its own.
+// It applies only to what follows it, so the head loads every script first. Allowing scripts by URL or hash would let
+// one leak data in a query string. Script elements are used because Safari fetches preloaded modules again.
 
 import type { Plugin } from "vite";
 
@@ -18,16 +15,16 @@ const POLICY = [
   "trusted-types lit-html whyreplace",
 ].join("; ");
 
-/** Ends a page's head with the scripts that are imported later, and with the policy. */
+/** Appends the dynamically imported scripts and then the policy to the head. */
 export function withPolicy(): Plugin {
   return {
     name: "with-policy",
     transformIndexHtml: {
-      // After vite named the first script and the style sheet.
+      // Runs after Vite has added the entry script and style sheet.
       order: "post",
       handler(html, { bundle = {} }) {
         const later = Object.values(bundle).filter((file) => file.type === "chunk" && !file.isEntry);
-        const files = later.map(({ fileName }) => fileName).sort(lazyLast);
+        const files = later.map(({ fileName }) => fileName).sort(wasmFirst);
         const scripts = files.map(
           (file) => `<script type="module" fetchpriority="low" src="./${file}"></script>`,
         );
@@ -41,5 +38,5 @@ export function withPolicy(): Plugin {
   };
 }
 
-/** The first verdict waits for the others. */
-const lazyLast = (a: string, b: string) => Number(a.includes("/lazy-")) - Number(b.includes("/lazy-"));
+/** The first verdict needs only the WebAssembly module. */
+const wasmFirst = (a: string, b: string) => Number(b.includes("/wasm-")) - Number(a.includes("/wasm-"));

@@ -1,6 +1,6 @@
 import type { Plugin } from "vite";
 
-/** What a script that sends nothing does not name. `fetch` is not among them: the page's policy stops it. */
+/** APIs that can send data. `fetch` is allowed, because the Content Security Policy blocks it. */
 const SINKS: ReadonlySet<string> = new Set([
   "location",
   "RTCPeerConnection",
@@ -13,10 +13,10 @@ const SINKS: ReadonlySet<string> = new Set([
   "cookieStore",
 ]);
 
-/** What a link has a host looked up or connected by; nothing else is called so. */
+/** Resource hints that contact a host. */
 const HINTS = /\b(?:dns-prefetch|preconnect)\b/g;
 
-/** As much as is needed of a node of a syntax tree. */
+/** The relevant fields of a syntax tree node. */
 interface Node {
   type?: string;
   name?: string;
@@ -24,7 +24,7 @@ interface Node {
   property?: Node;
 }
 
-/** Fails a build with a script that could send something, or open an address. */
+/** Fails the build if a script could send data or navigate. */
 export function withoutSinks(): Plugin {
   return {
     name: "without-sinks",
@@ -38,7 +38,7 @@ export function withoutSinks(): Plugin {
   };
 }
 
-/** The sinks that a script uses: it is read as a tree, since its texts may speak of them. */
+/** Searches the syntax tree, because string literals may mention the same names. */
 function sinksIn(tree: unknown): string[] {
   if (typeof tree !== "object" || tree === null) return [];
   const { type, name = "", object, property } = tree as Node;

@@ -1,4 +1,4 @@
-/** The first browsers that know light-dark(). */
+/** The oldest browsers that support `light-dark()`. */
 export const TARGETS = {
   target: "es2022",
   cssTarget: ["chrome123", "edge123", "firefox120", "safari17.5"],

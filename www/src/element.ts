@@ -1,68 +1,58 @@
-// The package's `whyreplace/element`: `<why-replace>` in a page that is about something else. Its documents stand in the
-// HTML, and what happens elsewhere in the page is not for it.
+// The entry point of `whyreplace/element`. It adds slots and lazy loading, and leaves the host page's events alone.
 
 import { unsafeCSS } from "lit";
 import styles from "./element.css?inline";
-import { FIELDS } from "./engine/analysis.js";
-import { hadFocus } from "./ui/focus.js";
+import { DOCUMENTS } from "./engine/inputs.js";
 import { WhyReplace } from "./why-replace.js";
 
-/** What is so near to what is seen soon will be. */
-const NEAR = "400px";
-
-class WhyReplaceInPage extends WhyReplace {
+class EmbeddedWhyReplace extends WhyReplace {
   static override readonly styles = [WhyReplace.styles, unsafeCSS(styles)];
 
-  /** What was read of the slots: a document that was changed in the element stays as it is. */
-  readonly #read = new Map<string, string>();
-  /** The parser may bring the slots after the element. */
-  readonly #slots = new MutationObserver(() => this.#readSlots());
+  /** The text last read from each slot, so that an unchanged slot does not overwrite the user's edits. */
+  readonly #slotTexts = new Map<string, string>();
+  /** The HTML parser may add the slots after the element. */
+  readonly #slotObserver = new MutationObserver(() => this.#readSlots());
+  #viewportObserver: IntersectionObserver | undefined;
 
-  /** Is there while the element waits to be near what is seen. */
-  #nearing: IntersectionObserver | undefined;
-
-  override connectedCallback() {
-    if (this.getAttribute("loading") !== "lazy") return this.#begin();
-    this.#nearing = new IntersectionObserver(
-      (entries) => {
-        if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-        this.#nearing?.disconnect();
-        this.#begin();
-      },
-      { rootMargin: NEAR },
-    );
-    this.#nearing.observe(this);
+  override connectedCallback(): void {
+    if (this.getAttribute("loading") === "lazy") {
+      this.#viewportObserver = new IntersectionObserver(
+        (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#start(),
+        { rootMargin: "400px" },
+      );
+      this.#viewportObserver.observe(this);
+    } else this.#start();
   }
 
-  #begin() {
-    super.connectedCallback();
-    this.#readSlots();
-    this.#slots.observe(this, { subtree: true, childList: true, characterData: true });
-  }
-
-  override disconnectedCallback() {
+  override disconnectedCallback(): void {
     super.disconnectedCallback();
-    this.#nearing?.disconnect();
-    this.#slots.disconnect();
+    this.#viewportObserver?.disconnect();
+    this.#slotObserver.disconnect();
   }
 
-  /** What happens inside it, and keys and pastes that are nobody's while it had the focus last. */
-  protected override isFor(event: Event): boolean {
+  /** Handles its own events, and also keys and pastes while nothing is focused if it had the focus last. */
+  protected override handles(event: Event): boolean {
     if (event.defaultPrevented) return false;
     if (event.composedPath().includes(this)) return true;
-    const isNobodys = !(event instanceof DragEvent) && document.activeElement === document.body;
-    return isNobodys && hadFocus(this);
+    const isUnclaimed = !(event instanceof DragEvent) && document.activeElement === document.body;
+    return isUnclaimed && WhyReplace.active === this;
   }
 
-  #readSlots() {
-    for (const field of [...FIELDS, "report"]) {
-      const text = this.querySelector(`:scope > [slot="${field}"]`)?.textContent?.trim();
-      if (text === undefined || text === this.#read.get(field)) continue;
-      this.#read.set(field, text);
-      Reflect.set(this, field, text);
+  #start(): void {
+    this.#viewportObserver?.disconnect();
+    super.connectedCallback();
+    this.#readSlots();
+    this.#slotObserver.observe(this, { subtree: true, childList: true, characterData: true });
+  }
+
+  #readSlots(): void {
+    for (const name of [...DOCUMENTS, "rules"] as const) {
+      const text = this.querySelector(`:scope > [slot="${name}"]`)?.textContent?.trim();
+      if (text === undefined || text === this.#slotTexts.get(name)) continue;
+      this.#slotTexts.set(name, text);
+      this[name] = text;
     }
   }
 }
 
-// Unless the page has one already.
-if (customElements.get("why-replace") === undefined) customElements.define("why-replace", WhyReplaceInPage);
+if (customElements.get("why-replace") === undefined) customElements.define("why-replace", EmbeddedWhyReplace);

@@ -1,94 +1,61 @@
-// What crosses between the frame and the page around it, in version 1; docs/element.md describes it for others.
+// The messages between embed.html and its parent page. See docs/element.md.
 
-import type { Dialect, OldIs } from "whyreplace";
-import { DIALECT } from "./messages.js";
-
-import type { VerdictDetail, WhyReplaceElement } from "./public.js";
+import { DEFAULT_INPUTS, type Inputs } from "./engine/inputs.js";
+import type { VerdictDetail } from "./public.js";
 import { THEMES, type Theme } from "./theme.js";
 
 export const VERSION = 1;
 
-/** What is to be shown: what is left out is as in a new frame. */
-export type FrameInputs = Pick<
-  WhyReplaceElement,
-  "old" | "new" | "plan" | "report" | "rules" | "type" | "oldIs" | "dialect" | "readonly"
-> & { theme: Theme };
+type FrameInputs = Omit<Inputs, "options"> & { readonly: boolean; theme: Theme };
+type RequestId = string | number | null;
+type Refusal = { kind: "refused"; id: RequestId; reason: string };
+type Check = [expected: string, isValid: (value: unknown) => boolean];
 
-/** To the frame. */
-export interface Show {
-  whyreplace: typeof VERSION;
-  kind: "show";
-  /** Comes back with the answer. */
-  id?: string | number;
-  inputs: Partial<FrameInputs>;
-}
-
-/** From the frame. */
+export type FrameRequest = { id: RequestId; inputs: FrameInputs };
 export type FrameMessage =
   | { kind: "ready" }
-  | { kind: "verdict"; id: string | number | null; verdict: VerdictDetail }
-  | { kind: "refused"; id: string | number | null; reason: string };
-
-/** What a message asks for; undefined for one that is not ours. */
-export type FrameRequest =
-  | { id: string | number | null; inputs: FrameInputs }
-  | (FrameMessage & { kind: "refused" })
-  | undefined;
-
-const NEW: FrameInputs = {
-  old: "",
-  new: "",
-  plan: "",
-  report: undefined,
-  rules: "{}",
-  type: "",
-  oldIs: "inputs" satisfies OldIs,
-  dialect: "json" satisfies Dialect,
-  readonly: false,
-  theme: "auto",
-};
-
-const isText = (value: unknown) => typeof value === "string";
-const isSource = (value: unknown) => isText(value) || value instanceof Blob;
-const isOneOf = (names: readonly string[]) => (value: unknown) => names.some((name) => name === value);
-
-/** For each input what it may be, for people and as a test. */
-const KINDS: Record<keyof FrameInputs, [says: string, is: (value: unknown) => boolean]> = {
-  old: ["text or a Blob", isSource],
-  new: ["text or a Blob", isSource],
-  plan: ["text or a Blob", isSource],
-  report: ["a report, as plain data or as JSON", (value) => isText(value) || isRecord(value)],
-  rules: ["text", isText],
-  type: ["text", isText],
-  oldIs: choice(["inputs", "state"]),
-  dialect: choice(Object.keys(DIALECT)),
-  readonly: ["true or false", (value) => typeof value === "boolean"],
-  theme: choice(THEMES),
-};
-
-function choice(names: readonly string[]): [string, (value: unknown) => boolean] {
-  return [names.map((name) => `"${name}"`).join(" or "), isOneOf(names)];
-}
-
-/** Reads a message. */
-export function readRequest(message: unknown): FrameRequest {
-  if (!isRecord(message) || !Object.hasOwn(message, "whyreplace")) return undefined;
-  const { whyreplace: version, kind, id: given, inputs } = message;
-  const id = typeof given === "string" || typeof given === "number" ? given : null;
-  const refused = (reason: string) => ({ kind: "refused", id, reason }) as const;
-  if (version !== VERSION) return refused(`this frame speaks version ${VERSION}`);
-  if (kind !== "show") return refused('kind must be "show"');
-  if (!isRecord(inputs)) return refused("inputs must be an object");
-  const accepted: Record<string, unknown> = {};
-  for (const [key, value] of Object.entries(inputs)) {
-    const name = key === "olds" ? "oldIs" : key;
-    if (!Object.hasOwn(KINDS, name)) return refused(`there is no input ${name}`);
-    const [says, is] = KINDS[name as keyof FrameInputs];
-    if (!is(value)) return refused(`${key} must be ${says}`);
-    accepted[name] = value;
-  }
-  return { id, inputs: { ...NEW, ...accepted } };
-}
+  | { kind: "verdict"; id: RequestId; verdict: VerdictDetail }
+  | Refusal;
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null;
+const oneOf = (...values: unknown[]): Check => [
+  values.map((value) => JSON.stringify(value)).join(" or "),
+  (value) => values.includes(value),
+];
+const STRING: Check = ["a string", (value) => typeof value === "string"];
+const SOURCE: Check = ["a string or a Blob", (value) => typeof value === "string" || value instanceof Blob];
+
+const CHECKS: Record<keyof FrameInputs, Check> = {
+  old: SOURCE,
+  new: SOURCE,
+  plan: SOURCE,
+  report: ["an object or a JSON string", (value) => typeof value === "string" || isRecord(value)],
+  rules: STRING,
+  type: STRING,
+  oldIs: oneOf("inputs", "state"),
+  dialect: oneOf("json", "pulumi"),
+  readonly: oneOf(true, false),
+  theme: oneOf(...THEMES),
+};
+
+/** Validates a message and fills in defaults. Returns undefined for an unrelated message. */
+export function readRequest(message: unknown): FrameRequest | Refusal | undefined {
+  if (!isRecord(message) || !Object.hasOwn(message, "whyreplace")) return undefined;
+  const { whyreplace: version, kind, id: given, inputs } = message;
+  const id = typeof given === "string" || typeof given === "number" ? given : null;
+  const refuse = (reason: string): Refusal => ({ kind: "refused", id, reason });
+  if (version !== VERSION) return refuse(`unsupported version, expected ${VERSION}`);
+  if (kind !== "show") return refuse('kind must be "show"');
+  if (!isRecord(inputs)) return refuse("inputs must be an object");
+  const { options: _options, ...defaults } = DEFAULT_INPUTS;
+  const accepted: FrameInputs = { ...defaults, readonly: false, theme: "auto" };
+  for (const [key, value] of Object.entries(inputs)) {
+    const name = key === "olds" ? "oldIs" : key;
+    if (!Object.hasOwn(CHECKS, name)) return refuse(`unknown input: ${name}`);
+    const [expected, isValid] = CHECKS[name as keyof FrameInputs];
+    if (!isValid(value)) return refuse(`${key} must be ${expected}`);
+    Reflect.set(accepted, name, value);
+  }
+  return { id, inputs: accepted };
+}

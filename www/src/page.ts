@@ -1,82 +1,56 @@
-// The page around the element: the theme, and how to check what it says about the network.
+// The entry point of the standalone page: shared links, the theme and the privacy dialog.
 
-import { FIRST_EXAMPLE } from "./examples/first.js";
+import { EXAMPLES } from "./examples/examples.js";
 import { THEMES, type Theme } from "./theme.js";
 import { WhyReplace } from "./why-replace.js";
 
-const find = <Name extends Element>(selector: string) => document.querySelector<Name>(selector);
+/** The only value that the page stores. */
+const THEME_KEY = "whyreplace-theme";
 
-const [address = ""] = document.URL.split("#");
+const [pageUrl = ""] = document.URL.split("#");
+const element = () => document.querySelector("why-replace") as WhyReplace;
+const themeButton = document.querySelector("#theme") as HTMLButtonElement;
+const privacyDialog = document.querySelector("#check") as HTMLDialogElement;
 
-/** What a link carries. It does not stay in the address bar: that is kept in the history, and passed on. */
-function fragment(): string | undefined {
+/** Opens a shared link, and removes its data from the address bar and the history. */
+function openLink(): boolean {
   const { hash } = new URL(document.URL);
-  if (!/^#v\d/.test(hash)) return undefined;
-  history.replaceState(null, "", address);
-  return hash;
+  if (!/^#v\d/.test(hash)) return false;
+  history.replaceState(null, "", pageUrl);
+  void element().open(hash);
+  return true;
 }
 
-/** On a reload and on the way back, an example would be taken for the result that was here. */
-const isReturn = performance
-  .getEntriesByType("navigation")
-  .some((entry) => /reload|back/.test((entry as PerformanceNavigationTiming).type));
-
-const element = () => find<WhyReplace>("why-replace");
-const opened = fragment();
-if (opened !== undefined || isReturn) element()?.removeAttribute("example");
-customElements.define("why-replace", WhyReplace);
-Object.assign(element() ?? {}, {
-  examples: [FIRST_EXAMPLE],
-  // A link to a file leads nowhere on another machine.
-  shareBase: address.startsWith("file:") ? undefined : address.split("?")[0],
-} satisfies Partial<WhyReplace>);
-
-const open = (link: string | undefined) => link !== undefined && void element()?.open(link);
-open(opened);
-addEventListener("hashchange", () => open(fragment()));
-
-void import("./examples/examples.js").then(({ EXAMPLES }) => {
-  Object.assign(element() ?? {}, { examples: EXAMPLES } satisfies Partial<WhyReplace>);
-});
-
-/** The only thing that this page ever stores. */
-const STORED = "whyreplace-theme";
-
-function storedTheme(): Theme {
+/** Applies and stores a theme. Without one, applies the stored theme. */
+function applyTheme(chosen?: Theme): Theme {
+  let theme = chosen ?? "auto";
   try {
-    const stored = localStorage.getItem(STORED);
-    return THEMES.find((theme) => theme === stored) ?? "auto";
+    if (chosen !== undefined) localStorage.setItem(THEME_KEY, chosen);
+    theme = THEMES.find((name) => name === localStorage.getItem(THEME_KEY)) ?? theme;
   } catch {
-    // A page in a sandbox has no storage.
-    return "auto";
+    // A sandboxed page has no storage.
   }
-}
-
-function store(theme: Theme) {
-  try {
-    localStorage.setItem(STORED, theme);
-  } catch {
-    // Then it holds for this visit.
-  }
-}
-
-const button = find<HTMLButtonElement>("#theme");
-
-function show(theme: Theme) {
   document.documentElement.setAttribute("data-theme", theme);
-  if (button !== null) button.textContent = `Theme: ${theme}`;
+  themeButton.textContent = `Theme: ${theme}`;
+  return theme;
 }
 
-let theme = storedTheme();
-show(theme);
-button?.addEventListener("click", () => {
-  theme = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? "auto";
-  store(theme);
-  show(theme);
+customElements.define("why-replace", WhyReplace);
+element().examples = EXAMPLES;
+// A file URL does not work on another machine.
+element().shareBase = pageUrl.startsWith("file:") ? undefined : pageUrl.split("?")[0];
+
+// After a reload or back navigation, an example could be mistaken for the user's previous result.
+const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+if (openLink() || /reload|back/.test(visit?.type ?? "")) element().removeAttribute("example");
+addEventListener("hashchange", openLink);
+
+let theme = applyTheme();
+themeButton.addEventListener("click", () => {
+  theme = applyTheme(THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length]);
 });
 
-const check = find<HTMLDialogElement>("#check");
-find("#how")?.addEventListener("click", () => check?.showModal());
-// Behind the open dialog nothing takes keys or pastes.
-for (const name of ["keydown", "paste"])
-  addEventListener(name, (event) => check?.open && event.stopPropagation(), { capture: true });
+document.querySelector("#how")?.addEventListener("click", () => privacyDialog.showModal());
+for (const type of ["keydown", "paste"]) {
+  addEventListener(type, (event) => privacyDialog.open && event.stopPropagation(), { capture: true });
+}

@@ -1,4 +1,4 @@
-// What `whyreplace/element` registers, as its users see it: the types of the package's element.js.
+// The type declarations of `whyreplace/element`.
 
 import type {
   AliasedSummary,
@@ -11,56 +11,60 @@ import type {
   Verdict,
 } from "whyreplace";
 
-/** What is said about two documents. */
+/** The verdict on two documents. */
 export interface PairVerdict {
   format: "pair";
-  /** What would happen if no rule made values equal. */
+  /** The outcome of a strict comparison, without normalizers. */
   plain: Outcome;
   /** @deprecated Use `plain`. */
   raw: Outcome;
-  /** What happens with the rules in force. */
+  /** The outcome with all rules applied. */
   verdict: Verdict;
+  /** The number of properties in each class. */
   counts: Counts;
 }
 
-/** What is said about a plan. */
+/** The verdict on a plan, two state files or two templates. */
 export interface PlanVerdict {
   format: Exclude<Format, "pair" | "refused">;
+  /** The number of resources for each action. */
   summary: AliasedSummary;
 }
 
-/** The detail of the event `why-replace-verdict`. */
+/** The `detail` of a `why-replace-verdict` event. */
 export type VerdictDetail = PairVerdict | PlanVerdict;
 
-/** `<why-replace>`. */
+/** The `<why-replace>` element, which explains a plan or the differences between two documents. */
 export interface WhyReplaceElement extends HTMLElement {
-  /** What is recorded, and what the program asks for now: JSON, as text or as a file. */
+  /** The old document, state file or CloudFormation template, as JSON or YAML. */
   old: string | Blob;
+  /** The new document, state file or CloudFormation template, as JSON or YAML. */
   new: string | Blob;
-  /** A whole plan, in place of the two. */
+  /** A plan, as JSON or text. Takes precedence over `old` and `new`. */
   plan: string | Blob;
-  /** A report that was made before, as plain data or as JSON, in place of what it was made of; without one, undefined. */
+  /** A saved report, as an object or JSON. Takes precedence over other input, and needs no WebAssembly. */
   report: unknown;
-  /** The rule set, as JSON; what is chosen in the table is written into it. */
+  /** The rule set. Choices that the user makes in the table update it. */
   rules: string;
-  /** The resource type, which selects the rules. */
+  /** The resource type, which selects the rules for two documents. */
   type: string;
-  /** What the old document is; `"guess"` is a deprecated alias of `"inputs"`. */
+  /** Whether `old` is the previous input or the provider's state. `"guess"` is a deprecated alias of `"inputs"`. */
   oldIs: OldIs | "guess";
   /** @deprecated Use `oldIs`. */
   olds: OldIs;
+  /** The built-in equality. With `"pulumi"`, a null property equals a missing one. */
   dialect: Dialect;
-  /** What else is known of the two documents, as text: what the service reports now, and so on. */
+  /** Additional input for two documents, such as the live state. */
   options: SharedOptions;
-  /** The address of a page that opens shared links, such as the project's own; without it nothing is offered to be shared. */
+  /** The URL of a page that opens shared links. The Share button appears only if this is set. */
   shareBase: string | undefined;
-  /** Whether only the result is shown, and nothing can be changed in it. */
+  /** Whether to hide the input and disable rule changes. */
   readonly: boolean;
-  /** Resolves when what was set is shown; a verdict on it comes later, with the event. */
+  /** Resolves when property changes are rendered. The result follows with the `why-replace-verdict` event. */
   readonly updateComplete: Promise<boolean>;
 }
 
-/** The attributes of the tag, for frameworks that have a list of tags. */
+/** The element's HTML attributes, for declaring the tag in JSX or a framework. */
 export interface WhyReplaceAttributes {
   old?: string;
   new?: string;
@@ -73,7 +77,7 @@ export interface WhyReplaceAttributes {
   olds?: OldIs;
   dialect?: Dialect;
   readonly?: boolean;
-  /** `"lazy"`: begins when it comes near what is seen. */
+  /** Defers loading until the element is near the viewport. */
   loading?: "lazy";
 }
 
@@ -81,7 +85,7 @@ declare global {
   interface HTMLElementTagNameMap {
     "why-replace": WhyReplaceElement;
   }
-  // It bubbles: the document and the window hear it, too.
+  // The event bubbles to the document and the window.
   interface GlobalEventHandlersEventMap {
     "why-replace-verdict": CustomEvent<VerdictDetail>;
   }

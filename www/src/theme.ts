@@ -1,3 +1,3 @@
-/** The look: that of the browser unless one is asked for. */
+/** `auto` follows the browser. */
 export const THEMES = ["auto", "light", "dark"] as const;
 export type Theme = (typeof THEMES)[number];

@@ -1,6 +1,4 @@
-// What the build makes; see build/made.ts.
-
-/** The worker's script as text. */
+/** The bundled worker; see build/worker.ts. */
 declare module "virtual:worker" {
   const text: string;
   export default text;

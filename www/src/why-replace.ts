@@ -2,43 +2,26 @@ import {
   type CSSResultGroup,
   html,
   LitElement,
-  nothing,
   type PropertyDeclarations,
   type PropertyValues,
-  type TemplateResult,
   unsafeCSS,
 } from "lit";
 import type { Dialect, OldIs, SharedOptions } from "whyreplace";
-import { aliasSummary } from "#package/compat/aliases.js";
-import { ComparisonController, DOCUMENTS, type Inputs, isNothing } from "./engine/analysis.js";
-import { type Given, NOTHING, SETTINGS } from "./engine/inputs.js";
-import type { Example } from "./examples/first.js";
-import { emptyState, examplesMenu } from "./examples/view.js";
-import { InputPart } from "./input/controller.js";
-import { Intake } from "./input/drop.js";
-import { inputView, planInput, rulesInput } from "./input/view.js";
-import { commandsFor } from "./keyboard/commands.js";
-import { commandOf } from "./keyboard/shortcuts.js";
-import { lazy, loadLazy } from "./load-lazy.js";
-import { TEXT } from "./messages.js";
-import { OutputPart } from "./output.js";
-import pairStyles from "./pair/pair.css?inline";
-import type { PlanVerdict, VerdictDetail, WhyReplaceElement } from "./public.js";
-import type { Answer, Source } from "./report/types.js";
-import { ResultPart } from "./result.js";
-import { RuleChoices } from "./rules/controller.js";
+import { shortcutsOf } from "./app/commands.js";
+import { type App, createApp } from "./app/features.js";
+import { appView } from "./app/view.js";
+import { DEFAULT_INPUTS, DOCUMENTS, SETTINGS } from "./engine/inputs.js";
+import type { Source } from "./engine/source.js";
+import type { Example } from "./examples/examples.js";
+import { handleDrag, handlePaste } from "./input/drop.js";
+import { focusOf, helpDialog, keyName } from "./keyboard/shortcuts.js";
+import type { WhyReplaceElement } from "./public.js";
 import styles from "./styles.css?inline";
-import { Announcer } from "./ui/announcer.js";
-import { focusOf, isActive, makeActive } from "./ui/focus.js";
-import { Navigation } from "./ui/navigation.js";
-import { isDecided } from "./ui/tone.js";
+import { showIf, type View } from "./ui/text.js";
 
-/**
- * `<why-replace>`: two documents, or a plan in their place, and a rule set in, the verdict and its reasons out. A `report`
- * that was made before takes their place: it is shown without WebAssembly and without a worker.
- */
-export class WhyReplace extends LitElement implements WhyReplaceElement, Given {
-  static override readonly styles: CSSResultGroup = [unsafeCSS(styles), unsafeCSS(pairStyles)];
+/** The `<why-replace>` element. public.d.ts documents its properties. */
+export class WhyReplace extends LitElement implements WhyReplaceElement {
+  static override readonly styles: CSSResultGroup = unsafeCSS(styles);
   static override readonly properties: PropertyDeclarations = {
     old: {},
     new: {},
@@ -55,13 +38,12 @@ export class WhyReplace extends LitElement implements WhyReplaceElement, Given {
     examples: { attribute: false },
     example: {},
   };
-
-  declare readonly renderRoot: ShadowRoot;
+  /** The element that had the focus last. It receives the events that occur outside all elements. */
+  protected static active: WhyReplace | undefined;
 
   declare old: Source;
   declare new: Source;
   declare plan: Source;
-  /** A report as plain data or as JSON, in place of what it was made of. */
   declare report: unknown;
   declare rules: string;
   declare type: string;
@@ -69,68 +51,22 @@ export class WhyReplace extends LitElement implements WhyReplaceElement, Given {
   declare dialect: Dialect;
   declare options: SharedOptions;
   declare readonly: boolean;
-  /** What can be opened from the menu. */
-  declare examples: readonly Example[];
-  /** The address of the page that opens shared links; without it nothing is offered to be shared. */
   declare shareBase: string | undefined;
-  /** The id of the example to open with. */
+  /** The entries of the Examples menu. */
+  declare examples: readonly Example[];
+  /** The ID of the example to load. */
   declare example: string | undefined;
 
-  readonly #comparison = new ComparisonController(
-    this,
-    (answer) => this.#decided(answer),
-    async (report, shape) => new (await loadLazy()).Recorded(report, shape),
-  );
-  readonly #navigation = new Navigation(this);
-  readonly #announcer = new Announcer(this);
-  readonly #choices = new RuleChoices(this, this.#comparison, this.#announcer, () =>
-    this.#input.stopTyping(),
-  );
-  readonly #result = new ResultPart(this, this.#comparison, this.#choices, this.#navigation, this.#announcer);
-  readonly #output = new OutputPart(
-    this,
-    this.#comparison,
-    this.#navigation,
-    this.#announcer,
-    () => this.#result.plan?.resources,
-    (given) => {
-      this.#input.begin(given);
-      // The verdict is seen first.
-      this.#input.fold(false);
-    },
-  );
-  readonly #input = new InputPart(
-    this,
-    this.#comparison,
-    this.#choices,
-    this.#navigation,
-    this.#announcer,
-    () => this.#output.leave(),
-  );
-  readonly #intake = new Intake(this, {
-    isFor: (event) => !this.readonly && this.isFor(event),
-    keepsPaste: (event) => this.#isBehindDialog || focusOf(event) === "text",
-    takeText: (text) => this.#input.take(text),
-    takeFiles: (files, side) => this.#input.takeFiles(files, side),
-  });
-  readonly #commands = commandsFor({
-    page: this,
-    comparison: this.#comparison,
-    choices: this.#choices,
-    navigation: this.#navigation,
-    announcer: this.#announcer,
-    input: this.#input,
-    output: this.#output,
-    result: this.#result,
-  });
-  /** The example to open with may come later than its id. */
-  #isExampleWanted = false;
-  #areLettersOn = true;
+  readonly #app: App = createApp(this);
+  readonly #shortcuts = shortcutsOf(this.#app);
+  #listeners: AbortController | undefined;
+  #singleKeys = true;
+  #isDragging = false;
 
   constructor() {
     super();
-    Object.assign(this, NOTHING, { examples: [], readonly: false });
-    this.addEventListener("focusin", () => makeActive(this));
+    Object.assign(this, DEFAULT_INPUTS, { examples: [], readonly: false });
+    this.addEventListener("focusin", () => (WhyReplace.active = this));
   }
 
   /** @deprecated Use `oldIs`. */
@@ -142,132 +78,80 @@ export class WhyReplace extends LitElement implements WhyReplaceElement, Given {
     this.oldIs = value ?? "inputs";
   }
 
-  override connectedCallback() {
+  /** Opens a shared link, given its URL fragment including the `#`. */
+  open(fragment: string): Promise<void> {
+    const { share, input } = this.#app;
+    return share.openLink(fragment, (inputs) => {
+      input.reset(inputs);
+      input.setOpen("documents", false);
+    });
+  }
+
+  override connectedCallback(): void {
     super.connectedCallback();
-    window.addEventListener("keydown", this.#keyPressed);
+    this.#listeners = new AbortController();
+    const { signal } = this.#listeners;
+    addEventListener("keydown", (event) => this.#onKey(event), { signal });
+    addEventListener("paste", (event) => this.#onPaste(event), { signal });
+    for (const type of ["dragover", "dragleave", "drop"] as const) {
+      addEventListener(type, (event) => this.#onDrag(event), { signal });
+    }
   }
 
-  override disconnectedCallback() {
+  override disconnectedCallback(): void {
     super.disconnectedCallback();
-    window.removeEventListener("keydown", this.#keyPressed);
-    if (isActive(this)) makeActive(undefined);
+    this.#listeners?.abort();
+    if (WhyReplace.active === this) WhyReplace.active = undefined;
   }
 
-  protected override willUpdate(changed: PropertyValues) {
-    const example = this.examples.find(({ id }) => id === this.example);
-    if (changed.has("example")) this.#isExampleWanted = true;
-    if (this.#isExampleWanted && example !== undefined) {
-      this.#isExampleWanted = false;
-      this.#input.load(example);
+  protected override willUpdate(changed: PropertyValues): void {
+    const { analysis, input, rules } = this.#app;
+    const example = changed.has("example") && this.examples.find(({ id }) => id === this.example);
+    if (example) input.reset(example.inputs, example);
+    if (changed.has("report")) analysis.clear();
+    if (DOCUMENTS.some((name) => changed.has(name))) {
+      analysis.documentsChanged();
+      rules.documentsChanged();
     }
-    this.#comparison.inputs = this.#inputs();
-    this.#input.checkExample();
-    this.#renew((...names) => names.some((name) => changed.has(name)));
-    this.#input.unfoldProblems();
-    // No result brings it then.
-    if (lazy === undefined && isNothing(this)) void loadLazy().then(() => this.requestUpdate());
+    if ([...DOCUMENTS, ...SETTINGS].some((name) => changed.has(name))) analysis.schedule(input.debounceMs);
+    input.beforeRender();
   }
 
-  /** What was known is forgotten as far as it was about something else, and what is there now is compared. */
-  #renew(hasChanged: (...names: (keyof Given)[]) => boolean) {
-    if (hasChanged("plan", "report")) this.#result.plan?.renew();
-    if (hasChanged("report")) this.#comparison.forget();
-    if (hasChanged(...DOCUMENTS, "report")) {
-      this.#comparison.renew();
-      this.#choices.renew();
-    }
-    if (hasChanged(...DOCUMENTS, "report", ...SETTINGS)) this.#comparison.schedule(this.#input.patience);
-  }
-
-  #inputs(): Inputs {
-    const { old, new: now, plan, report, type, dialect, options } = this;
-    const oldIs = this.oldIs === "guess" ? "inputs" : this.oldIs;
-    const rules = this.rules.trim() === "" ? "{}" : this.rules;
-    const settings = { ...options, ...(type === "" ? {} : { type }), rules, oldIs, dialect };
-    return { old, new: now, plan, report, settings };
-  }
-
-  async #decided(answer: Answer) {
-    await this.#result.decided(answer, this.#input, this.#output);
-    const { plan, format } = answer;
-    if (plan !== null) {
-      this.#tellVerdict({
-        format: format as PlanVerdict["format"],
-        summary: aliasSummary({ ...plan.summary }),
-      });
-    } else if (isDecided(answer)) {
-      const { plain, verdict, counts } = answer.resource;
-      this.#tellVerdict({ format: "pair", plain, raw: plain, verdict, counts });
-    }
-  }
-
-  #tellVerdict(detail: VerdictDetail) {
-    this.dispatchEvent(new CustomEvent("why-replace-verdict", { detail, bubbles: true, composed: true }));
-  }
-
-  protected override render() {
-    const load = (example: Example) => this.#input.load(example);
-    const lettersSwitched = (areOn: boolean) => {
-      this.#areLettersOn = areOn;
+  protected override render(): View {
+    const help = helpDialog(this.#shortcuts, this.#singleKeys, (singleKeys) => {
+      this.#singleKeys = singleKeys;
       this.requestUpdate();
-    };
-    const { status, done } = this.#announcer;
-    lazy?.dress(this.renderRoot);
-    return html`
-      ${this.readonly ? nothing : this.#bar(load)}
-      ${this.#output.sharingView()}
-      ${this.readonly ? nothing : inputView(this.#input)}
-      ${!isNothing(this) ? this.#result.view(this.#input, this.#output) : this.readonly ? nothing : emptyState(this.examples, load)}
-      ${this.readonly || this.#comparison.isRecorded ? nothing : rulesInput(this.#input)}
-      ${lazy?.help(this.#areLettersOn, lettersSwitched)}
-      <p class="for-readers" role="status" id="status">${status}</p>
-      ${done === "" ? nothing : html`<p class="done" aria-hidden="true">${done}</p>`}
-      ${this.#intake.isOver ? html`<div class="drop">${TEXT.dropHere}</div>` : nothing}
-    `;
+    });
+    return html`${appView(this.#app, this.examples)} ${help}
+      ${showIf(this.#isDragging, html`<div class="drop">Drop a plan, two files to compare, or the plans of several stacks</div>`)}`;
   }
 
-  #bar(load: (example: Example) => void): TemplateResult {
-    const { isRecorded, isCurrent } = this.#comparison;
-    const { isPlan } = this.#input;
-    const { canUndo } = this.#choices;
-    const { undo, share, help } = this.#commands;
-    return html`<div class="bar">
-        ${this.examples.length > 0 ? examplesMenu(this.examples, load) : nothing}
-        ${isPlan || isRecorded ? nothing : html`<button @click=${() => this.#input.swap()}>Swap ⇄</button>`}
-        <button @click=${() => this.#input.clear()}>Clear</button>
-        ${isPlan ? planInput(this.#input) : html`<span class="gap"></span>`}
-        ${
-          isRecorded || (isPlan && !canUndo)
-            ? nothing
-            : html`<button aria-disabled=${!canUndo} @click=${undo}>Undo rule change</button>`
-        }
-        ${this.shareBase === undefined ? nothing : html`<button ?disabled=${!isCurrent} @click=${share}>Share…</button>`}
-        <button @click=${help}>Keys <kbd aria-hidden="true">?</kbd></button>
-      </div>`;
+  /** Whether this element handles an event on the window. */
+  protected handles(_event: Event): boolean {
+    WhyReplace.active ??= this;
+    return WhyReplace.active === this;
   }
 
-  /** Opens what a link carries: the part of its address from the `#` on. */
-  async open(fragment: string) {
-    await this.#output.open(fragment);
+  #accepts(event: Event): boolean {
+    return this.handles(event) && this.renderRoot.querySelector("dialog[open]") === null;
   }
 
-  /** Whether something that happens in the page is for this element. */
-  protected isFor(_event: Event): boolean {
-    return isActive(this);
+  #onKey(event: KeyboardEvent): void {
+    const name = keyName(event, focusOf(event), this.#singleKeys);
+    if (name === undefined || event.defaultPrevented || !this.#accepts(event)) return;
+    const action = this.#shortcuts.map(([, actions]) => actions[name]).find(Boolean);
+    if (action !== undefined) event.preventDefault();
+    action?.();
   }
 
-  get #isBehindDialog(): boolean {
-    return this.renderRoot.querySelector("dialog[open]") !== null;
+  #onPaste(event: ClipboardEvent): void {
+    if (!this.readonly && this.#accepts(event) && focusOf(event) !== "text")
+      handlePaste(this.#app.input, event);
   }
 
-  #keyPressed = (event: KeyboardEvent) => {
-    if (!this.isFor(event) || event.defaultPrevented) return;
-    const command = commandOf(event, focusOf(event), this.#areLettersOn);
-    if (command === undefined) return;
-    if (command !== "close") {
-      if (this.#isBehindDialog) return;
-      event.preventDefault();
-    }
-    this.#commands[command]();
-  };
+  #onDrag(event: DragEvent): void {
+    const isDragging = !this.readonly && this.handles(event) && handleDrag(this.#app.input, event);
+    if (isDragging !== this.#isDragging) this.requestUpdate();
+    this.#isDragging = isDragging;
+  }
 }

@@ -1,139 +1,111 @@
-// A promise for every question to the worker. A newer run replaces one that still goes on after a moment, by ending
-// the worker: nothing can interrupt WebAssembly.
+// Calls the worker's methods. WebAssembly cannot be interrupted, so canceling terminates the worker.
 
 import workerText from "virtual:worker";
 import { NoModule, packedModule } from "#package/core/packed.js";
-import { REFUSED } from "../messages.js";
-import type { Arguments, Call, Method, Reply, Result } from "../report/types.js";
+import { UserError } from "../report/errors.js";
+import type { Methods, Reply } from "./worker.js";
 
-/** How long a newer run waits for a running one. */
-const PATIENCE_MS = 300;
+export type Method = keyof Methods;
+export type Args<M extends Method> = Parameters<Methods[M]>;
+export type Returned<M extends Method> = Promise<Awaited<ReturnType<Methods[M]>>>;
 
-/** A newer run took the place of this one. */
-export class Superseded extends Error {}
+/** How long a new run waits for the current one before terminating it. */
+const GRACE_MS = 300;
 
-/** The worker, or the tab's memory, gave way. */
-export class Crashed extends Error {}
+/** The user canceled the call, or the element was removed. */
+export class Canceled extends Error {}
+/** A newer run replaced the call. */
+export class Superseded extends Canceled {}
 
-/** What was given is not what it should be, or what is needed cannot be had; the message says so to the user. */
-export class Unusable extends Error {}
+/** Shared by all elements and workers of the page. */
+let compiledModule: Promise<WebAssembly.Module> | undefined;
+let workerUrl: string | undefined;
 
-interface Waiting {
-  resolve: (result: Result<Method>) => void;
-  reject: (error: Error) => void;
-}
-
-/** One per element; all share the compiled module. */
-export class Engine {
-  readonly #waiting = new Map<number, Waiting>();
+export class WorkerClient {
+  readonly #pending = new Map<number, { resolve(result: never): void; reject(error: Error): void }>();
   #worker: Worker | undefined;
   #started: Promise<void> | undefined;
   #calls = 0;
-  #runs = 0;
+  #stopReason: Error | undefined;
 
-  /** Starts the worker. */
-  async start(): Promise<void> {
-    this.#started ??= module()
+  start(): Promise<void> {
+    compiledModule ??= packedModule();
+    this.#started ??= compiledModule
       .then((module) => this.#send("start", [module]))
       .catch((error: unknown) => {
-        throw error instanceof Superseded ? error : new Unusable(whyNotStarted(error));
+        throw error instanceof Canceled ? error : new UserError(startupMessage(error));
       });
     return this.#started;
   }
 
-  /** Asks after all that was asked before. */
-  async ask<M extends Method>(method: M, ...args: Arguments<M>): Promise<Result<M>> {
-    await this.start();
+  async call<M extends Method>(method: M, ...args: Args<M>): Returned<M> {
+    const started = this.start();
+    await started;
+    if (started !== this.#started) throw this.#stopReason;
     return this.#send(method, args);
   }
 
-  /** Asks in place of all that was asked before. */
-  async run<M extends "compare" | "review" | "decide">(method: M, ...args: Arguments<M>): Promise<Result<M>> {
-    this.#runs += 1;
-    const run = this.#runs;
+  /** Waits briefly for pending calls, and returns whether they have finished. */
+  async becomesIdle(): Promise<boolean> {
     await this.start();
-    await this.#idle();
-    if (run !== this.#runs) throw new Superseded();
-    if (this.#waiting.size > 0) this.stop(new Superseded());
-    return this.ask(method, ...args);
+    const deadline = performance.now() + GRACE_MS;
+    while (this.#pending.size > 0 && performance.now() < deadline) {
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    }
+    return this.#pending.size === 0;
   }
 
-  /** Ends the worker with all that it does; the next question starts another. */
-  stop(reason: Error) {
+  /** Terminates the worker and rejects its pending calls. The next call starts a new one. */
+  stop(reason: Error): void {
     this.#worker?.terminate();
-    this.#worker = undefined;
-    this.#started = undefined;
-    const waiting = [...this.#waiting.values()];
-    this.#waiting.clear();
-    for (const { reject } of waiting) reject(reason);
+    this.#worker = this.#started = undefined;
+    this.#stopReason = reason;
+    for (const { reject } of this.#pending.values()) reject(reason);
+    this.#pending.clear();
   }
 
-  /** Resolves when nothing runs any more, or when patience ends. */
-  async #idle() {
-    const until = performance.now() + PATIENCE_MS;
-    while (this.#waiting.size > 0 && performance.now() < until) await pause(10);
+  #send<M extends Method>(method: M, args: Args<M>): Returned<M> {
+    this.#worker ??= this.#spawn();
+    const id = ++this.#calls;
+    this.#worker.postMessage({ id, method, args });
+    return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));
   }
 
-  #send<M extends Method>(method: M, args: Arguments<M>): Promise<Result<M>> {
-    this.#worker ??= this.#start();
-    this.#calls += 1;
-    const call = { id: this.#calls, method, args } as Call;
-    return new Promise<Result<M>>((resolve, reject) => {
-      this.#waiting.set(call.id, { resolve: resolve as Waiting["resolve"], reject });
-      this.#worker?.postMessage(call);
+  #spawn(): Worker {
+    workerUrl ??= createWorkerUrl();
+    const worker = new Worker(workerUrl);
+    worker.addEventListener("message", ({ data }: MessageEvent<Reply>) => {
+      const call = this.#pending.get(data.id);
+      this.#pending.delete(data.id);
+      if ("error" in data) call?.reject(data.isForUser ? new UserError(data.error) : new Error(data.error));
+      else call?.resolve(data.result as never);
     });
-  }
-
-  #start(): Worker {
-    const worker = new Worker(workerUrl());
-    worker.addEventListener("message", ({ data }: MessageEvent<Reply>) => this.#settle(data));
-    const crash = () => this.#worker === worker && this.stop(new Crashed());
+    // A worker usually crashes because it is out of memory.
+    const crash = () => this.#worker === worker && this.stop(new RangeError("the worker crashed"));
     worker.addEventListener("error", crash);
     worker.addEventListener("messageerror", crash);
     return worker;
   }
+}
 
-  #settle(reply: Reply) {
-    const waiting = this.#waiting.get(reply.id);
-    this.#waiting.delete(reply.id);
-    if ("error" in reply) waiting?.reject(new Error(reply.error));
-    else waiting?.resolve(reply.result);
+function startupMessage(error: unknown): string {
+  if (error instanceof NoModule) {
+    return "Cannot load module-text.js. Deploy it next to element.js, and allow it in script-src.";
   }
+  return String(error).includes("WebAssembly")
+    ? "This page blocks WebAssembly. Add 'wasm-unsafe-eval' to script-src in its Content Security Policy."
+    : "This page blocks the worker. Add worker-src blob: to its Content Security Policy. If it requires Trusted Types, add whyreplace to trusted-types.";
 }
 
-/** What is refused: the module's text, what is in it, or else the worker. */
-function whyNotStarted(error: unknown): string {
-  if (error instanceof NoModule) return REFUSED.file;
-  return String(error).includes("WebAssembly") ? REFUSED.wasm : REFUSED.worker;
-}
-
-const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
-
-let compiled: Promise<WebAssembly.Module> | undefined;
-
-/** The compiled module, once for all elements of the page and all their workers. */
-function module(): Promise<WebAssembly.Module> {
-  compiled ??= packedModule();
-  return compiled;
-}
-
-/** What of Trusted Types is used here; TypeScript's library does not have them. */
+/** TypeScript's DOM library does not declare Trusted Types. */
 interface TrustedTypes {
-  createPolicy(
-    name: string,
-    rules: { createScriptURL: (url: string) => string },
-  ): { createScriptURL(url: string): string };
+  createPolicy<Rules>(name: string, rules: Rules): Rules;
 }
 
-let address: string | undefined;
-
-/** The worker's script as a blob, through the one policy that the page allows for it. */
-function workerUrl(): string {
-  if (address === undefined) {
-    const blob = URL.createObjectURL(new Blob([workerText], { type: "text/javascript" }));
-    const { trustedTypes } = globalThis as { trustedTypes?: TrustedTypes };
-    const policy = trustedTypes?.createPolicy("whyreplace", { createScriptURL: (url) => url });
-    address = policy?.createScriptURL(blob) ?? blob;
-  }
-  return address;
+/** Only a worker created from a blob inherits the page's Content Security Policy. */
+function createWorkerUrl(): string {
+  const url = URL.createObjectURL(new Blob([workerText], { type: "text/javascript" }));
+  const { trustedTypes } = globalThis as { trustedTypes?: TrustedTypes };
+  const policy = trustedTypes?.createPolicy("whyreplace", { createScriptURL: (url: string) => url });
+  return policy?.createScriptURL(url) ?? url;
 }

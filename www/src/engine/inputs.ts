@@ -1,31 +1,42 @@
-// What the element is given: documents, or a report in their place, and what decides about them.
+// The element's properties that determine the result.
 
-import type { Dialect, OldIs, SharedOptions } from "whyreplace";
-import type { Source } from "../report/types.js";
-import type { DOCUMENTS } from "./analysis.js";
+import type { WhyReplaceElement } from "../public.js";
+import { isEmpty, sizeOf } from "./source.js";
 
-export interface Given extends Record<(typeof DOCUMENTS)[number], Source> {
-  /** A report as plain data or as JSON, in place of what it was made of. */
-  report: unknown;
-  rules: string;
-  type: string;
-  oldIs: OldIs | "guess";
-  dialect: Dialect;
-  options: SharedOptions;
-}
-
-/** What decides about the documents. */
+export const DOCUMENTS = ["old", "new", "plan", "report"] as const;
 export const SETTINGS = ["rules", "type", "oldIs", "dialect", "options"] as const;
 
-/** What an element begins with. */
-export const NOTHING: Given = {
+export type Inputs = Pick<WhyReplaceElement, (typeof DOCUMENTS | typeof SETTINGS)[number]>;
+
+export const NO_RULES = "{}";
+
+export const DEFAULT_INPUTS: Inputs = {
   old: "",
   new: "",
   plan: "",
   report: undefined,
-  rules: "{}",
+  rules: NO_RULES,
   type: "",
   oldIs: "inputs",
   dialect: "json",
   options: {},
 };
+
+export const hasInput = (inputs: Inputs): boolean =>
+  inputs.report !== undefined || ![inputs.old, inputs.new, inputs.plan].every(isEmpty);
+
+export const inputSize = (inputs: Inputs): number =>
+  isEmpty(inputs.plan) ? sizeOf(inputs.old) + sizeOf(inputs.new) : sizeOf(inputs.plan);
+
+/** The settings as options of `compare`. */
+export function settingsOf({ options, type, rules, oldIs, dialect }: Inputs) {
+  return {
+    ...options,
+    ...(type === "" ? {} : { type }),
+    rules: rules.trim() === "" ? NO_RULES : rules,
+    oldIs: oldIs === "guess" ? "inputs" : oldIs,
+    dialect,
+  };
+}
+
+export type Settings = ReturnType<typeof settingsOf> & { reveal: readonly string[] };

@@ -1,37 +1,69 @@
-// The rules as they are written: the worker reads and changes them for the page, with the core.
+// Reads and edits the text of a rule set. Runs in a worker.
 
-import { mergeRules, rulesIn, type Suggestion } from "whyreplace";
-import type { RulesView, Subject } from "../report/types.js";
+import { type Diagnostic, type Family, mergeRules, rulesIn, type Suggestion, setWords } from "whyreplace";
+import { readRuleFile } from "#package/rules.js";
+import { readSource, textOf } from "./source.js";
 
-/** The type that stands for all. */
 const ANY_TYPE = "*";
 
-/** The rules, and what they say where choices about a subject are written. */
-export function rulesView(text: string, about: Subject): RulesView {
+/** The resource that an edit is for. Two documents have no address, and may have no type. */
+export interface RuleTarget {
+  type: string;
+  address: string | null;
+}
+
+export interface ParsedRules {
+  text: string;
+  types: string[];
+  /** The type or address under which edits are written. */
+  section: string;
+  /** The keywords of that section, by path. */
+  keywords: ReadonlyMap<string, string[]>;
+}
+
+export type RuleEdit =
+  | { path: string; keywords: readonly string[]; families: readonly Family[] }
+  | { suggestions: readonly Suggestion[] }
+  | { ruleSets: readonly string[]; types: readonly string[] | undefined };
+
+export interface LoadedRuleFile {
+  name: string;
+  diagnostics: Diagnostic[];
+  /** Null if the file has errors. */
+  loaded: { text: string; rules: number; types: number; skippedTypes: number } | null;
+}
+
+export function parseRules(text: string, target: RuleTarget): ParsedRules {
   const all = rulesIn(text) ?? [];
   const types = all.map(({ type }) => type).filter((type) => type !== ANY_TYPE);
-  const section = sectionOf(types, about);
+  const section = sectionFor(target, types);
   const rules = all.find(({ type }) => type === section)?.rules ?? [];
-  // Of two rules for one path the first is the one that is changed.
-  const words = new Map(rules.reverse().map(({ path, words }) => [path, words]));
-  return { text, section, types, words };
+  // If a path has two rules, edits change the first.
+  return { text, section, types, keywords: new Map(rules.reverse().map(({ path, words }) => [path, words])) };
 }
 
-/**
- * Of a resource of a plan its address, if it has rules of its own, else its type, or any where a log names none; of a pair the type
- * that is given, the only one that there is, or any.
- */
-function sectionOf(types: readonly string[], { type, address }: Subject): string {
+function sectionFor({ type, address }: RuleTarget, types: readonly string[]): string {
   if (address !== null) return types.includes(address) ? address : type || ANY_TYPE;
-  const [only = ANY_TYPE, ...others] = types;
-  return type !== "" ? type : others.length === 0 ? only : ANY_TYPE;
+  return type || (types.length === 1 && types[0]) || ANY_TYPE;
 }
 
-/** The rules with suggestions accepted in a section. */
-export function withAccepted(rules: string, section: string, accepted: readonly Suggestion[]): string {
-  const added = accepted.flatMap((suggestion) => [suggestion, ...suggestion.inside]);
-  return mergeRules(
-    rules,
-    added.map(({ path, rule }) => ({ [section]: { [path]: rule } })),
-  );
+export function editRules(text: string, target: RuleTarget, edit: RuleEdit): string {
+  if ("ruleSets" in edit) return mergeRules(text, edit.ruleSets, edit.types);
+  const { section } = parseRules(text, target);
+  if ("path" in edit) return setWords(text, section, edit.path, edit.keywords, edit.families);
+  const rules = edit.suggestions.flatMap((suggestion) => [suggestion, ...suggestion.inside]);
+  const ruleSets = rules.map(({ path, rule }) => ({ [section]: { [path]: rule } }));
+  return mergeRules(text, ruleSets);
+}
+
+/** Reads a rule file, and counts its rules for `types` or, by default, for all types. */
+export async function loadRuleFile(file: File, types?: readonly string[]): Promise<LoadedRuleFile> {
+  const { rules: content, diagnostics, isUsable } = readRuleFile(textOf(await readSource(file)));
+  if (!isUsable) return { name: file.name, diagnostics, loaded: null };
+  const text = textOf(content);
+  const all = rulesIn(text) ?? [];
+  const used = all.filter(({ type }) => types?.includes(type) ?? true);
+  const rules = used.reduce((count, { rules }) => count + rules.length, 0);
+  const loaded = { text, rules, types: used.length, skippedTypes: all.length - used.length };
+  return { name: file.name, diagnostics, loaded };
 }

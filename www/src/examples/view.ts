@@ -1,58 +1,41 @@
-import { html, type TemplateResult } from "lit";
-import { isEmpty, sizeOf } from "../engine/source.js";
-import { SIDE, size, TEXT } from "../messages.js";
-import type { Side, Source } from "../report/types.js";
-import type { Example } from "./first.js";
+import { html } from "lit";
+import { region } from "../ui/fields.js";
+import { showIf, type View } from "../ui/text.js";
+import type { Example } from "./examples.js";
 
-/** The examples as a menu. */
-export function examplesMenu(examples: readonly Example[], load: (example: Example) => void): TemplateResult {
-  const chosen = (event: Event, example: Example) => {
-    const menu = (event.target as HTMLElement).closest("details");
-    if (menu !== null) menu.open = false;
+export function examplesMenu(examples: readonly Example[], load: (example: Example) => void): View {
+  const close = ({ target }: Event) => {
+    const menu = (target as HTMLElement).closest("details");
+    menu?.removeAttribute("open");
     menu?.querySelector("summary")?.focus();
-    load(example);
   };
-  const closed = (event: FocusEvent) => {
-    const menu = event.currentTarget as HTMLDetailsElement;
-    if (event.relatedTarget instanceof Node && !menu.contains(event.relatedTarget)) menu.open = false;
+  const onFocusOut = ({ currentTarget, relatedTarget }: FocusEvent) => {
+    const menu = currentTarget as HTMLDetailsElement;
+    if (relatedTarget instanceof Node && !menu.contains(relatedTarget)) menu.open = false;
   };
-  return html`<details class="menu" @focusout=${closed}>
-    <summary class="button">Examples</summary>
-    <div>${groups(examples, chosen)}</div>
+  const menu = html`<details class="menu" @focusout=${onFocusOut}
+    @keydown=${(event: KeyboardEvent) => event.key === "Escape" && close(event)}>
+    <summary class="button small">Examples</summary>
+    <div @click=${close}>${cards(examples, load)}</div>
   </details>`;
+  return showIf(examples.length > 0, menu);
 }
 
-/** What an empty page says: how to begin. */
-export function emptyState(examples: readonly Example[], load: (example: Example) => void): TemplateResult {
-  return html`<section role="group" class="empty" data-region tabindex="-1" aria-labelledby="empty-name">
-    <h2 id="empty-name">Paste a plan or two documents, or begin with an example</h2>
-    <p>${TEXT.nothingLeaves}</p>
-    ${groups(examples, (_, example) => load(example))}
-  </section>`;
+export function emptyView(examples: readonly Example[], load: (example: Example) => void): View {
+  const content = html`<h2>Paste a plan or two documents${showIf(examples.length > 0, ", or try an example")}</h2>
+    <p>Your input stays in this tab and is cleared when you reload.</p>
+    ${cards(examples, load)}`;
+  return region("Get started", "empty", content);
 }
 
-/** The examples under their headings. */
-function groups(examples: readonly Example[], chosen: (event: Event, example: Example) => void) {
+function cards(examples: readonly Example[], load: (example: Example) => void): View {
+  const card = (example: Example) => html`<li>
+    <button class="card" data-example=${example.id} @click=${() => load(example)}>
+      <b>${example.name}</b> <span>${example.description}</span>
+    </button>
+  </li>`;
   return [...new Set(examples.map(({ group }) => group))].map(
     (group) => html`<p class="group">${group}</p>
-      <ul class="cards" aria-label=${group}>
-        ${examples.filter((example) => example.group === group).map((example) => html`<li>${card(example, (event) => chosen(event, example))}</li>`)}
-      </ul>`,
+      <ul class="cards" aria-label=${group}>${examples.filter((example) => example.group === group).map(card)}</ul>`,
   );
-}
-
-function card({ id, name, says }: Example, chosen: (event: Event) => void): TemplateResult {
-  return html`<button class="card" data-example=${id} @click=${chosen}><b>${name}</b> <span>${says}</span></button>`;
-}
-
-export function waiting(text: string): TemplateResult {
-  return html`<p class="waiting">${text}</p>`;
-}
-
-/** The input in one line, while it is folded. */
-export function inputSummary(old: Source, now: Source, type: string): TemplateResult {
-  const part = (side: Side, source: Source) =>
-    `${SIDE[side]} ${isEmpty(source) ? "empty" : size(sizeOf(source))}`;
-  const of = type === "" ? "" : ` · ${type}`;
-  return html`<small>${part("old", old)} · ${part("new", now)}${of}</small>`;
 }

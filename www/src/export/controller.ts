@@ -1,123 +1,104 @@
-// What can be taken along from the report that is shown: made when it is looked at or copied, and once.
+// Generates each export when it is first previewed or copied.
 
-import { PYTHON } from "#package/normalizer/python.js";
-import { normalizerIn } from "#package/normalizer/source.js";
-import { TYPESCRIPT } from "#package/normalizer/typescript.js";
-import { type ComparisonController, sizeOfAll } from "../engine/analysis.js";
-import { Superseded } from "../engine/client.js";
+import { Canceled } from "../engine/client.js";
+import { inputSize } from "../engine/inputs.js";
+import type { ExportKind } from "../engine/session.js";
 import { FIELD_LIMIT } from "../engine/source.js";
-import { LAZY_TEXT, type Taken } from "../lazy/messages.js";
-import type { TakeawayText } from "../report/types.js";
-import { copied } from "../ui/clipboard.js";
-import { takeawayText } from "./text.js";
+import type { ExportedText } from "../report/types.js";
+import { COPY_BLOCKED, copy } from "../ui/clipboard.js";
+import type { Context } from "../ui/context.js";
+import { fileSize } from "../ui/text.js";
 
-const LANGUAGES = { typescript: TYPESCRIPT, python: PYTHON };
+const CODE_HINT =
+  "Call changed(old, new) in your provider's diff to get the properties that differ after normalization.";
+export const NOTHING_TO_COPY = "There is nothing to copy yet.";
 
-/** What there is of a report that was made before, which does not tell its rules; of a plan; and of two documents. */
-const KINDS = {
-  recorded: ["markdown", "report"],
-  plan: ["markdown", "rules", "report"],
-  pair: ["typescript", "python", "rules", "markdown", "report"],
-} satisfies Record<string, readonly Taken[]>;
+export const EXPORTS: Record<ExportKind, { name: string; file: string; hint: string }> = {
+  typescript: { name: "TypeScript", file: "normalize.ts", hint: CODE_HINT },
+  python: { name: "Python", file: "normalize.py", hint: CODE_HINT },
+  rules: { name: "Rules", file: "whyreplace-rules.json", hint: "A rule file for --rules or the API." },
+  markdown: { name: "Markdown", file: "whyreplace.md", hint: "A comment for a pull request or an issue." },
+  report: { name: "JSON report", file: "whyreplace-report.json", hint: "The same output as --json." },
+};
 
-export class Takeaways {
-  /** What somebody opened, chose or wanted, as far as they did. */
-  #chosen: { isOpen?: boolean; what?: Taken; isSuggested?: boolean } = {};
-  #shown: { what: Taken; text: TakeawayText } | undefined;
-  #made = new Map<string, Promise<TakeawayText>>();
-  #wanted: Promise<TakeawayText> | undefined;
+interface ExportState {
+  isOpen: boolean;
+  kind: ExportKind;
+  withSuggestions: boolean;
+}
 
-  constructor(
-    private readonly comparison: ComparisonController,
-    private readonly place: { readonly readonly: boolean },
-  ) {}
+export class ExportController {
+  /** After a new result, the previous preview stays until the next one is ready. */
+  preview: (ExportedText & { kind: ExportKind }) | undefined;
+  /** The user's overrides of the default state. */
+  readonly #choices: Partial<ExportState> = {};
+  #cache = new Map<string, Promise<ExportedText>>();
+  #request = 0;
 
-  /** Whether it is of two documents, whose normaliser is what most people came for. */
-  get isOfPair(): boolean {
-    const { isRecorded, answer } = this.comparison;
-    return !isRecorded && answer !== undefined && answer.plan === null;
+  constructor(private readonly context: Context) {}
+
+  get kinds(): readonly [ExportKind, ...ExportKind[]] {
+    const { isSaved, result } = this.context.analysis;
+    if (isSaved) return ["markdown", "report"];
+    return result?.pair
+      ? ["typescript", "python", "rules", "markdown", "report"]
+      : ["markdown", "rules", "report"];
   }
 
-  get all(): readonly Taken[] {
-    return KINDS[this.isOfPair ? "pair" : this.comparison.isRecorded ? "recorded" : "plan"];
+  /** For two small documents, the panel starts open with the generated normalizer. */
+  get state(): ExportState {
+    const { host } = this.context;
+    const hasCode = this.kinds.includes("typescript");
+    const isOpen = hasCode && inputSize(host) <= FIELD_LIMIT && !host.readonly;
+    const kind = this.kinds.find((kind) => kind === this.#choices.kind) ?? this.kinds[0];
+    return { isOpen, withSuggestions: hasCode, ...this.#choices, kind };
   }
 
-  get what(): Taken {
-    const { all } = this;
-    return all.find((what) => what === this.#chosen.what) ?? all[0] ?? "markdown";
+  resultChanged(): void {
+    this.#cache = new Map();
+    void this.#loadPreview();
   }
 
-  /** Of two documents it is seen at once, unless they are so long that it takes a while, or only the result is wanted. */
-  get isOpen(): boolean {
-    const isShort = sizeOfAll(this.comparison.inputs) <= FIELD_LIMIT;
-    return this.#chosen.isOpen ?? (this.isOfPair && isShort && !this.place.readonly);
+  update(change: Partial<ExportState>): void {
+    // Rendering the default state also fires `toggle`.
+    if (change.isOpen === this.state.isOpen) return;
+    Object.assign(this.#choices, change);
+    this.preview = undefined;
+    this.context.host.requestUpdate();
+    void this.#loadPreview();
   }
 
-  /** Whether the rules are to have those that are suggested, too. */
-  get isSuggested(): boolean {
-    return this.#chosen.isSuggested ?? this.isOfPair;
-  }
-
-  /** What was made is of another report. */
-  renew() {
-    this.#made = new Map();
-  }
-
-  /** What is shown: the last one until the next is made. */
-  get shown(): TakeawayText | undefined {
-    return this.#shown?.what === this.what ? this.#shown.text : undefined;
-  }
-
-  /** The chosen text, or another one, of the report that is shown. */
-  of(what = this.what, isSuggested = this.isSuggested): Promise<TakeawayText> {
-    const name = `${what} ${isSuggested}`;
-    const made = this.#made;
-    // Without a result, what was made is of documents that are gone.
-    const before = this.comparison.answer && made.get(name);
-    if (before !== undefined) return before;
-    const making = this.#make(what, isSuggested);
-    made.set(name, making);
-    making.catch(() => made.delete(name));
-    return making;
-  }
-
-  /** Chooses another text; that of before is not shown in its place. */
-  choose(change: { what?: Taken; isSuggested?: boolean }) {
-    Object.assign(this.#chosen, change);
-    this.#shown = undefined;
-  }
-
-  /** Opens or closes it; that it is open by itself is no choice. */
-  toggle(isOpen: boolean) {
-    if (isOpen !== this.isOpen) this.#chosen.isOpen = isOpen;
-  }
-
-  /** Brings what is chosen, while it is looked at. */
-  async show(): Promise<void> {
-    if (!this.isOpen) return;
-    const { what } = this;
-    const wanted = this.of(what);
-    this.#wanted = wanted;
-    const text = await wanted.catch(() => undefined);
-    if (text !== undefined && this.#wanted === wanted) this.#shown = { what, text };
-  }
-
-  /** Copies a text, and says what became of that. Nothing may be waited for before the clipboard is asked. */
-  async copied(what: Taken, near: ShadowRoot, isSuggested?: boolean): Promise<string> {
-    const text = this.of(what, isSuggested).then(({ whole }) => whole);
+  async copy(kind: ExportKind, withSuggestions?: boolean): Promise<void> {
+    const { announcer } = this.context;
+    const blob = this.generate(kind, withSuggestions).then(({ blob }) => blob);
     try {
-      return (await copied(text, near)) ? LAZY_TEXT.copied(what, (await text).size) : LAZY_TEXT.notCopied;
+      const isCopied = await copy(this.context, blob);
+      announcer.toast(
+        isCopied ? `Copied: ${EXPORTS[kind].name}, ${fileSize((await blob).size)}` : COPY_BLOCKED,
+      );
     } catch {
-      return LAZY_TEXT.notMade;
+      announcer.toast(NOTHING_TO_COPY);
     }
   }
 
-  async #make(what: Taken, isSuggested: boolean): Promise<TakeawayText> {
-    if (!this.comparison.isCurrent) throw new Superseded();
-    if (what === "typescript" || what === "python") {
-      return takeawayText(normalizerIn(LANGUAGES[what], await this.comparison.material(isSuggested)));
-    }
-    if (what === "rules" && !isSuggested) return takeawayText(this.comparison.inputs.settings.rules);
-    return this.comparison.take(what);
+  async generate(kind: ExportKind, withSuggestions = this.state.withSuggestions): Promise<ExportedText> {
+    const { analysis } = this.context;
+    const [cache, key] = [this.#cache, `${kind} ${withSuggestions}`];
+    const cached = analysis.result && cache.get(key);
+    if (cached !== undefined) return cached;
+    if (!analysis.isCurrent) throw new Canceled();
+    const text = analysis.query("export", kind, withSuggestions);
+    cache.set(key, text);
+    text.catch(() => cache.delete(key));
+    return text;
+  }
+
+  async #loadPreview(): Promise<void> {
+    const { isOpen, kind } = this.state;
+    const request = ++this.#request;
+    const text = isOpen ? await this.generate(kind).catch(() => undefined) : undefined;
+    if (request !== this.#request) return;
+    this.preview = text && { ...text, kind };
+    this.context.host.requestUpdate();
   }
 }

@@ -1,82 +1,58 @@
-import { html, nothing, type TemplateResult } from "lit";
-import { LAZY_TEXT, TAKEAWAY, type Taken } from "../lazy/messages.js";
-import { TEXT } from "../messages.js";
-import { saved } from "../ui/clipboard.js";
-import { marked } from "../ui/text.js";
-import type { Takeaways } from "./controller.js";
+import { html } from "lit";
+import type { ExportKind } from "../engine/session.js";
+import { download } from "../ui/clipboard.js";
+import { checkbox, isOpen, region } from "../ui/fields.js";
+import { omitted, showIf, userText, type View } from "../ui/text.js";
+import { EXPORTS, type ExportController, NOTHING_TO_COPY } from "./controller.js";
 
-export interface TakeawaysView {
-  takeaways: Takeaways;
-  toggled(isOpen: boolean): void;
-  chosen(change: Parameters<Takeaways["choose"]>[0]): void;
-  copy(): void;
-}
-
-/** What can be taken along, each text as it will be copied. */
-export function takeawaysView(view: TakeawaysView): TemplateResult {
-  const { what, all, isOpen, isSuggested, isOfPair, shown } = view.takeaways;
-  const names = all.map((what) => TAKEAWAY[what].name).join(", ");
-  const title = isOfPair ? "Put it into your provider" : "Export";
-  return html`<section role="group" data-region tabindex="-1" aria-label=${title}><details
-    class="take"
-    .open=${isOpen}
-    @toggle=${(event: Event) => view.toggled((event.target as HTMLDetailsElement).open)}
-  >
-    <summary><h2>${title}</h2> ${isOpen ? nothing : html`<small>${names}</small>`}</summary>
+export function exportView(exports: ExportController): View {
+  const { kinds, state } = exports;
+  const { kind } = state;
+  const { name, file, hint } = EXPORTS[kind];
+  const preview = exports.preview?.kind === kind ? exports.preview : undefined;
+  const save = async () => download((await exports.generate(kind)).blob, file);
+  const suggestions = checkbox(
+    "suggestions",
+    "Include suggestions that have evidence",
+    state.withSuggestions,
+    (withSuggestions) => exports.update({ withSuggestions }),
+  );
+  const text = preview
+    ? html`<pre class="preview" tabindex="0" aria-label=${name}>${userText(preview.text)}</pre>
+        ${omitted(preview.more, "character")}`
+    : html`<p class="note">${NOTHING_TO_COPY}</p>`;
+  const content = html`<details class="export" .open=${state.isOpen}
+    @toggle=${(event: Event) => exports.update({ isOpen: isOpen(event) })}>
+    <summary>
+      <h2>Export</h2> ${showIf(!state.isOpen, html`<small>${kinds.map((kind) => EXPORTS[kind].name).join(", ")}</small>`)}
+    </summary>
     <div class="bar">
-      <div class="tabs" role="tablist" aria-label="What to take" @keydown=${(event: KeyboardEvent) => stepped(view, event)}>
-        ${all.map((name) => tab(view, name))}
+      <div class="tabs" role="tablist" aria-label="Format" @keydown=${(event: KeyboardEvent) => onTabKey(exports, event)}>
+        ${kinds.map((each) => tabView(exports, each, each === kind))}
       </div>
       <span class="gap"></span>
-      <button ?disabled=${shown === undefined} @click=${view.copy}>Copy</button>
-      <button ?disabled=${shown === undefined} @click=${() => save(view.takeaways)}>Download</button>
+      <button ?disabled=${!preview} @click=${() => exports.copy(kind)}>Copy</button>
+      <button ?disabled=${!preview} @click=${save}>Download</button>
     </div>
-    <div id="taken" role="tabpanel" aria-labelledby="tab-${what}">
-      <p class="note">${TAKEAWAY[what].means}</p>
-      ${
-        what === "rules" || what === "typescript" || what === "python"
-          ? html`<label class="switch"
-              ><input type="checkbox" .checked=${isSuggested} @change=${() => view.chosen({ isSuggested: !isSuggested })} />
-              Include suggestions that have evidence</label
-            >`
-          : nothing
-      }
-      ${
-        shown === undefined
-          ? html`<p class="note">${LAZY_TEXT.notMade}</p>`
-          : html`<pre class="taken" tabindex="0" aria-label=${TAKEAWAY[what].name}>${marked(shown.text)}</pre>
-              ${shown.more > 0 ? html`<p class="note">${TEXT.moreCharacters(shown.more)}. ${LAZY_TEXT.wholeIsTaken}</p>` : nothing}`
-      }
+    <div id="exported" role="tabpanel" aria-labelledby="tab-${kind}">
+      <p class="note">${hint}</p>
+      ${showIf(kind !== "markdown" && kind !== "report", suggestions)} ${text}
     </div>
-  </details></section>`;
+  </details>`;
+  return region("Export", "", content);
 }
 
-async function save(takeaways: Takeaways) {
-  saved((await takeaways.of()).whole, TAKEAWAY[takeaways.what].file);
+function tabView(exports: ExportController, kind: ExportKind, isSelected: boolean): View {
+  return html`<button role="tab" id="tab-${kind}" aria-selected=${isSelected} aria-controls="exported"
+    tabindex=${isSelected ? 0 : -1} @click=${() => exports.update({ kind })}>${EXPORTS[kind].name}</button>`;
 }
 
-function tab({ takeaways, chosen }: TakeawaysView, what: Taken): TemplateResult {
-  const isChosen = takeaways.what === what;
-  return html`<button
-    role="tab"
-    id="tab-${what}"
-    aria-selected=${isChosen}
-    aria-controls="taken"
-    tabindex=${isChosen ? 0 : -1}
-    @click=${() => chosen({ what })}
-  >
-    ${TAKEAWAY[what].name}
-  </button>`;
-}
-
-/** The arrows go round the tabs, and choose. */
-function stepped({ takeaways, chosen }: TakeawaysView, event: KeyboardEvent) {
-  const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-  if (by === undefined) return;
-  const tabs = [...(event.currentTarget as HTMLElement).children] as HTMLElement[];
-  const { all, what } = takeaways;
-  const index = (all.indexOf(what) + by + tabs.length) % tabs.length;
-  chosen({ what: all[index] ?? "markdown" });
-  tabs[index]?.focus();
+function onTabKey({ kinds, state }: ExportController, event: KeyboardEvent): void {
+  const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+  if (step === undefined) return;
   event.preventDefault();
+  const tabs = [...(event.currentTarget as HTMLElement).querySelectorAll("button")];
+  const next = tabs.at((kinds.indexOf(state.kind) + step) % tabs.length);
+  next?.focus();
+  next?.click();
 }

@@ -1,255 +1,199 @@
-// What comes in: examples, what is typed, pasted, dropped and chosen as files. It is written into the element's properties.
+// Writes typed, pasted and opened input into the element's properties.
 
-import { type ComparisonController, DOCUMENTS, type Field } from "../engine/analysis.js";
-import { type Given, NOTHING } from "../engine/inputs.js";
-import { FIELD_LIMIT, inOrder, isEmpty, sideNamed, sourceOf } from "../engine/source.js";
-import type { Example } from "../examples/first.js";
-import { loadLazy } from "../load-lazy.js";
-import { TEXT } from "../messages.js";
-import { type Problem, SIDES, type Side, type Source } from "../report/types.js";
-import type { RuleChoices } from "../rules/controller.js";
-import type { Announcer } from "../ui/announcer.js";
-import type { Navigation, Page } from "../ui/navigation.js";
-import { becomesPart, isDocument } from "./paste.js";
+import type { Input } from "whyreplace";
+import { DEFAULT_INPUTS, DOCUMENTS, type Inputs, NO_RULES } from "../engine/inputs.js";
+import { editableSource, FIELD_LIMIT, isEmpty, type Source, StackFiles } from "../engine/source.js";
+import type { Example } from "../examples/examples.js";
+import { type Problem, SIDES, type Side } from "../report/types.js";
+import type { RulesController } from "../rules/controller.js";
+import { History } from "../rules/history.js";
+import type { Context } from "../ui/context.js";
+import { INPUT_NAME } from "../ui/diagnostics.js";
+import { oldThenNew, sideNamed } from "./file-names.js";
+import { isDocument, isInsertion } from "./paste.js";
 
-/** How long to wait after a key before comparing, and before saying that what was typed is wrong. */
-const TYPING_MS = { compare: 200, complain: 600 };
+/** The pause in typing after which the input is analyzed, and after which its errors are shown. */
+const TYPING_MS = { analyze: 200, showErrors: 600 };
 
-export class InputPart {
-  isOpen = true;
-  areRulesOpen = false;
-  /** The example that the documents are still those of: then a paste begins anew. */
+export class InputController {
+  /** Which panels are expanded. */
+  readonly panels = { documents: true, rules: false };
+  /** The example, until its documents are edited. */
   example: Example | undefined;
-  /** The field that is being typed in: nothing in it is called wrong yet. */
-  #typing: Field | "options" | undefined;
-  #complaining: ReturnType<typeof setTimeout> | undefined;
-  /** What has the focus may go when something else takes its place. */
-  #isArriving = false;
+
+  #typingIn: Input | undefined;
+  #typingTimer: ReturnType<typeof setTimeout> | undefined;
+  #mayLoseFocus = false;
   #seenProblems: readonly Problem[] = [];
+  #lastPaste: string | undefined;
+  /** The two files that were opened together, until another input replaces them. */
+  #fileNames: string[] = [];
 
   constructor(
-    readonly given: Page & Given,
-    readonly comparison: ComparisonController,
-    readonly choices: RuleChoices,
-    readonly navigation: Navigation,
-    readonly announcer: Announcer,
-    /** Something else is looked at from now on. */
-    private readonly begun: () => void,
+    readonly context: Context,
+    readonly rules: RulesController,
+    private readonly onReset: () => void,
   ) {}
 
   get isPlan(): boolean {
-    return !isEmpty(this.given.plan);
+    return !isEmpty(this.context.host.plan);
   }
 
-  /** The error of a field that nobody is typing in. */
-  complaint(field: Field): Problem | undefined {
-    return this.#typing === field ? undefined : this.comparison.problemOf(field);
+  get debounceMs(): number {
+    return this.#typingIn === undefined ? 0 : TYPING_MS.analyze;
   }
 
-  /** Errors in the documents beside Old and New, unless one of them is being typed. */
-  get optionComplaints(): Problem[] {
-    return this.#typing === "options" ? [] : this.comparison.optionProblems;
+  errorAt(field: Input): Problem | undefined {
+    return this.#typingIn === field ? undefined : this.context.analysis.errorIn(field);
   }
 
-  /** How long a comparison waits for more keys. */
-  get patience(): number {
-    return this.#typing === undefined ? 0 : TYPING_MS.compare;
+  /** Notices documents that a script has set, and expands panels that have new errors. */
+  beforeRender(): void {
+    const { host, analysis } = this.context;
+    const example = { ...DEFAULT_INPUTS, ...this.example?.inputs };
+    if (DOCUMENTS.some((name) => host[name] !== example[name])) this.example = undefined;
+    if (analysis.problems === this.#seenProblems) return;
+    this.#seenProblems = analysis.problems;
+    this.panels.rules ||= analysis.errorIn("rules") !== undefined;
+    this.panels.documents ||= SIDES.some((side) => analysis.errorIn(side));
   }
 
-  /** Its documents may have been exchanged for others. */
-  checkExample() {
-    const { given, example } = this;
-    const isOther = given.report !== undefined || DOCUMENTS.some((name) => given[name] !== example?.[name]);
-    if (isOther) this.example = undefined;
+  /** Focuses the result if the new input has replaced the focused control. */
+  afterResult(): void {
+    if (this.#mayLoseFocus) void this.context.navigation.recover(".plan-summary, .verdict");
+    this.#mayLoseFocus = false;
   }
 
-  /** New errors are not folded away. */
-  unfoldProblems() {
-    const { problems } = this.comparison;
-    if (problems === this.#seenProblems) return;
-    this.#seenProblems = problems;
-    // The notes about them come later than the first verdict, and there may be none.
-    if (problems.length > 0) void loadLazy().then(() => this.given.requestUpdate());
-    if (this.comparison.problemOf("rules") !== undefined) this.areRulesOpen = true;
-    if (SIDES.some((side) => this.comparison.problemOf(side) !== undefined)) this.isOpen = true;
+  setOpen(panel: "documents" | "rules", isOpen: boolean): void {
+    this.panels[panel] = isOpen;
+    this.context.host.requestUpdate();
   }
 
-  load(example: Example) {
-    const { plan, old, new: now, type, oldIs, rules } = example;
-    this.begin({ ...NOTHING, plan, old, new: now, type, oldIs, rules });
+  focusField(side: Side): void {
+    this.setOpen("documents", true);
+    void this.context.navigation.to(`#${side}-field, .pane:has(.chip) #${side}-file`);
+  }
+
+  /** Replaces all inputs. The user's own rules can be restored with undo. */
+  reset(changes: Partial<Inputs> = {}, example?: Example): void {
+    const { host, analysis } = this.context;
+    const inputs = { ...DEFAULT_INPUTS, ...changes };
+    if (this.example !== undefined) this.rules.history = new History();
+    else if (![inputs.rules, NO_RULES].includes(host.rules)) this.rules.history.record(host.rules, "chosen");
+    this.#clearResult();
+    this.set(inputs);
     this.example = example;
+    // The inputs may equal the previous ones, which would not trigger a run.
+    analysis.schedule();
+    this.onReset();
   }
 
-  clear() {
-    this.begin(NOTHING);
-    void this.toField("old");
-  }
-
-  begin(given: Given) {
-    const { rules } = this.given;
-    // Rules of an example are about nothing else.
-    if (this.example !== undefined) this.choices.forget();
-    else if (rules !== given.rules && rules !== NOTHING.rules) this.choices.leave(rules);
-    this.#isArriving = this.navigation.focused !== null;
-    Object.assign(this.given, given);
+  set(inputs: Partial<Inputs>): void {
     this.stopTyping();
+    this.#fileNames = [];
+    Object.assign(this.context.host, inputs);
+  }
+
+  type(field: Input, apply: () => void): void {
+    this.#typingIn = field;
     this.example = undefined;
-    this.comparison.forget();
-    // What is the same as before is shown again, too.
-    this.comparison.schedule(0);
-    this.begun();
+    apply();
+    clearTimeout(this.#typingTimer);
+    this.#typingTimer = setTimeout(() => this.stopTyping(), TYPING_MS.showErrors);
   }
 
-  swap() {
-    const { given } = this;
-    [given.old, given.new] = [given.new, given.old];
-    this.stopTyping();
+  stopTyping(): void {
+    this.#typingIn = undefined;
+    this.context.host.requestUpdate();
   }
 
-  put(side: Side, source: Source) {
-    this.stopTyping();
-    this.example = undefined;
-    this.given[side] = source;
-  }
-
-  typed(field: Field | "options", change: () => void) {
-    this.#typing = field;
-    this.example = undefined;
-    change();
-    clearTimeout(this.#complaining);
-    this.#complaining = setTimeout(() => this.left(), TYPING_MS.complain);
-  }
-
-  /** Nobody types any longer: what is wrong can be said. */
-  left() {
-    clearTimeout(this.#complaining);
-    this.stopTyping();
-    this.given.requestUpdate();
-  }
-
-  stopTyping() {
-    this.#typing = undefined;
-  }
-
-  /** A second document goes to the other field, a plan takes the place of both, and what is too long never gets into a field. */
-  pasted(side: Side, event: ClipboardEvent) {
-    const text = event.clipboardData?.getData("text") ?? "";
-    const field = event.target as HTMLTextAreaElement;
-    if (text === "") return;
-    let before = this.given[side];
+  /** Returns true if the text must stay out of the field, because it is the second document or too long. */
+  interceptPaste(side: Side, field: HTMLTextAreaElement, text: string): boolean {
+    const { host } = this.context;
+    if (text === "") return false;
+    const previous = this.example ? "" : host[side];
     if (this.example !== undefined) {
-      this.#endExample();
-      // Its text stays until the browser pastes over it, so that this can be undone.
-      this.given[side] = before;
+      // The field keeps the example until the browser pastes over it, so the paste can be undone.
+      this.reset({ [side]: host[side] });
       field.select();
-      before = "";
     }
-    const isSecond = isEmpty(this.given[side === "old" ? "new" : "old"]) && isDocument(field.value);
-    const goesToOther = isSecond && field.selectionStart === field.value.length && isDocument(text);
-    if (goesToOther || text.length > FIELD_LIMIT) {
-      event.preventDefault();
-      void this.take(text, goesToOther ? undefined : side);
-    } else if (!becomesPart(field, text)) {
-      // The field takes it as any text, and has its own again should it be a plan.
-      void this.#takePlan(text).then((isTaken) => isTaken && this.put(side, before));
+    const areBothWhole = field.value === this.#lastPaste || (isDocument(field.value) && isDocument(text));
+    const isSecond =
+      areBothWhole &&
+      field.selectionStart === field.value.length &&
+      isEmpty(host[side === "old" ? "new" : "old"]);
+    this.#lastPaste = text.replaceAll("\r\n", "\n");
+    if (isSecond || text.length > FIELD_LIMIT) {
+      void this.open(text, isSecond ? undefined : side);
+      return true;
     }
+    if (!isInsertion(field, text))
+      void this.#openIfPlan(text).then((isPlan) => isPlan && this.set({ [side]: previous }));
+    return false;
   }
 
-  /** Takes a document as a plan, if it is one, else for a side. */
-  async take(source: string | File, side?: Side) {
-    if (await this.#takePlan(source)) return;
-    this.#endExample();
-    const [name, document] =
-      typeof source === "string" ? ["", source] : [source.name, await sourceOf(source)];
-    const to = side ?? this.#freeSide(name);
-    this.#setPlan("");
-    this.put(to, document);
-    if (side === undefined) this.announcer.announce(TEXT.pasted(to));
+  /** Opens a plan, or one of two documents. */
+  async open(source: Source, side?: Side): Promise<void> {
+    if ((await this.#openIfPlan(source)) === false) await this.#openDocument(source, side);
   }
 
-  /** Takes one file for a side, or two for both. */
-  async takeFiles(files: File[], side?: Side) {
-    const [first, second] = inOrder(files);
+  /** Two files are before and after. Three or more are the plans of separate stacks. */
+  async openFiles(files: File[], side?: Side): Promise<void> {
+    const [first, second] = files;
     if (first === undefined) return;
-    if (second === undefined) return this.take(first, side);
-    const [old, now] = await Promise.all([sourceOf(first), sourceOf(second)]);
-    this.#endExample();
+    if (second === undefined) return this.open(first, side);
+    if (files.length > 2) return this.#setPlan(new StackFiles(files));
+    const ordered = oldThenNew(first, second);
+    const [old = "", now = ""] = await Promise.all(ordered.map(editableSource));
     this.#setPlan("");
-    this.put("old", old);
-    this.put("new", now);
+    this.set({ old, new: now });
+    this.#fileNames = ordered.map(({ name }) => name);
   }
 
-  async #takePlan(source: Source): Promise<boolean> {
-    if (!(await this.comparison.isPlan(source))) return false;
-    this.#endExample();
-    this.#setPlan(source);
-    return true;
+  treatSidesAsStacks(): void {
+    const { host } = this.context;
+    const files = SIDES.map((side, index) => new File([host[side]], this.#fileNames[index] ?? side));
+    this.#setPlan(new StackFiles(files));
   }
 
-  /** A plan takes the place of two documents, and these take its place. */
-  #setPlan(source: Source) {
-    if (source === this.given.plan) return;
-    this.stopTyping();
-    this.comparison.forget();
-    this.#isArriving = this.navigation.focused !== null;
-    this.given.plan = source;
+  async treatPlanAsDocument(): Promise<void> {
+    this.focusField(await this.#openDocument(this.context.host.plan));
   }
 
-  /** Goes back to two documents. */
-  leavePlan(side: Side) {
+  closePlan(): void {
     this.#setPlan("");
-    void this.toField(side);
+    this.focusField("old");
   }
 
-  /** The plan is one of two documents after all. */
-  async takePlanAsDocument() {
-    const { plan } = this.given;
-    const document = typeof plan === "string" ? plan : await sourceOf(plan);
+  async #openIfPlan(source: Source): Promise<boolean | undefined> {
+    const isPlan = await this.context.analysis.isPlan(source);
+    if (isPlan) this.#setPlan(source);
+    return isPlan;
+  }
+
+  /** Without a side, uses the one that the file name indicates, else a free one, else starts a new pair. */
+  async #openDocument(source: Source, side?: Side): Promise<Side> {
+    const { host, analysis, announcer } = this.context;
+    const document = await editableSource(source);
+    if (this.isPlan && source !== host.plan) this.set({ old: "", new: "" });
     this.#setPlan("");
-    const side = this.#freeSide();
-    this.put(side, document);
-    void this.toField(side);
+    const named = source instanceof File ? sideNamed(source.name) : undefined;
+    const target = side ?? named ?? SIDES.find((side) => isEmpty(host[side]) || analysis.errorIn(side));
+    this.set(target === undefined ? { old: document, new: "" } : { [target]: document });
+    if (side === undefined) announcer.announce(`Opened as ${INPUT_NAME[target ?? "old"]}`);
+    return target ?? "old";
   }
 
-  /** What had the focus went when something else took its place: the focus goes to what is said of that. */
-  async arrive() {
-    if (!this.#isArriving) return;
-    this.#isArriving = false;
-    this.given.requestUpdate();
-    await this.given.updateComplete;
-    if (this.navigation.focused === null) this.navigation.to(".opening, .verdict");
+  #setPlan(plan: Source): void {
+    // The rules and settings of an example must not apply to the user's input.
+    if (this.example !== undefined || this.context.analysis.isSaved) this.reset();
+    if (plan === this.context.host.plan) return;
+    this.#clearResult();
+    this.set({ plan });
   }
 
-  async toField(side: Side) {
-    this.fold(true);
-    await this.navigation.toField(side);
-  }
-
-  fold(isOpen: boolean) {
-    this.isOpen = isOpen;
-    this.given.requestUpdate();
-  }
-
-  foldRules(areOpen: boolean) {
-    this.areRulesOpen = areOpen;
-    this.given.requestUpdate();
-  }
-
-  /**
-   * Where a document goes that was given to no side: where its name says, else to the side that is free. Where none is, and after a plan,
-   * it begins a new pair.
-   */
-  #freeSide(name = ""): Side {
-    this.#endExample();
-    const { given, comparison } = this;
-    const named = sideNamed(name);
-    const isFree = (side: Side) => isEmpty(given[side]) || comparison.problemOf(side) !== undefined;
-    if (this.isPlan || (named === undefined && !SIDES.some(isFree))) given.old = given.new = "";
-    return named ?? SIDES.find(isFree) ?? "old";
-  }
-
-  /** Its rules, type and settings are about no other documents; nor is a report. */
-  #endExample() {
-    if (this.example !== undefined || this.comparison.isRecorded) this.begin(NOTHING);
+  #clearResult(): void {
+    this.context.analysis.clear();
+    this.#mayLoseFocus = this.context.navigation.focused !== null;
   }
 }

@@ -1,12 +1,23 @@
-// What a paste into a field is meant for: all of its text, or a part.
+// Decides whether a paste edits a field or replaces it. The core detects the format.
 
 import { FIELD_LIMIT } from "../engine/source.js";
 
-/** Whether a text is a whole list or object, as JSON or as Python prints it. */
-export function isDocument(text: string): boolean {
-  if (text.length > FIELD_LIMIT || !/^\s*[[{]/.test(text)) return false;
-  return /^\s*\{\s*'[\s\S]*\}\s*$/.test(text) || isJson(text);
+/** Whether text looks like a whole object, list, fenced code block or YAML document. */
+export const isDocument = (text: string): boolean =>
+  text.length <= FIELD_LIMIT && /^(?:\{.*\}|\[.*\]|```.*```|---\s.*)$/s.test(text.trim());
+
+/** Whether pasted text becomes a value inside the field's document. */
+export function isInsertion(
+  { value, selectionStart, selectionEnd }: HTMLTextAreaElement,
+  text: string,
+): boolean {
+  const [before, after] = [value.slice(0, selectionStart), value.slice(selectionEnd)];
+  if ((before + after).trim() === "") return false;
+  return isJson(before + text + after) || (!isJson(value) && /[:[-]$/.test(before.trimEnd()));
 }
+
+export const replacesField = (field: HTMLTextAreaElement, text: string): boolean =>
+  field.value.trim() === "" || (isDocument(text) && !isInsertion(field, text));
 
 function isJson(text: string): boolean {
   try {
@@ -15,15 +26,4 @@ function isJson(text: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** Whether a pasted text is one more value of the document in a field. */
-export function becomesPart({ value, selectionStart, selectionEnd }: HTMLTextAreaElement, text: string) {
-  const rest = [value.slice(0, selectionStart), value.slice(selectionEnd)];
-  return rest.join("").trim() !== "" && isJson(rest.join(text));
-}
-
-/** Selects what a whole document takes the place of: the browser then pastes over it, and can undo that. */
-export function selectReplaced(field: HTMLTextAreaElement, text: string) {
-  if (field.value.trim() === "" || (isDocument(text) && !becomesPart(field, text))) field.select();
 }

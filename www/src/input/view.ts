@@ -1,113 +1,109 @@
-// The fields for documents and rules, and what stands in their place when there is a plan or a report.
+// The two document fields, or a line that names the plan or saved report.
 
-import { html, nothing, type TemplateResult } from "lit";
-import type { Field } from "../engine/analysis.js";
-import { fieldText } from "../engine/source.js";
-import { inputSummary } from "../examples/view.js";
-import { lazy } from "../load-lazy.js";
-import { oldOrigin } from "../pair/old-origin.js";
-import { type Problem, SIDES, type Side } from "../report/types.js";
-import { pane } from "../ui/fields.js";
-import type { InputPart } from "./controller.js";
+import { html } from "lit";
+import { FORMAT } from "#package/tools/index.js";
+import { isEditable, isEmpty, nameOf, type Source, StackFiles, sizeOf } from "../engine/source.js";
+import { SIDES, type Side } from "../report/types.js";
+import { copyWithToast } from "../ui/clipboard.js";
+import { INPUT_NAME, problemView } from "../ui/diagnostics.js";
+import { filePicker, isOpen, region, select } from "../ui/fields.js";
+import { fileSize, showIf, type View } from "../ui/text.js";
+import type { InputController } from "./controller.js";
+import { textField } from "./field.js";
+import { optionsView } from "./options.js";
 
-/** What the result is of. */
-export function inputView(input: InputPart) {
-  const { isRecorded, answer } = input.comparison;
-  if (isRecorded) return lazy?.recordedInput(answer?.format);
-  return input.isPlan ? nothing : documents(input);
+const HINT = { old: "current state", new: "desired state" };
+
+/** The page never guesses this, because a wrong guess hides a removed key. */
+const OLD_IS = {
+  inputs: "removed: Old is the previous input",
+  state: "computed: Old is state or an API response",
+};
+
+export function inputView(input: InputController): View {
+  const { host, analysis } = input.context;
+  const { result, isSaved } = analysis;
+  const format =
+    result?.plan &&
+    html` · <span class="format" data-format=${result.format}>${FORMAT[result.format]}</span>`;
+  if (isSaved) {
+    const content = html`<p><strong>Saved report</strong>${format}</p>
+      <p class="note">The original input is not included, so you cannot change rules or reveal sensitive values.</p>`;
+    return region("Input", "source saved", content);
+  }
+  if (!input.isPlan) return [region("Input", "", documentsView(input, format)), planError(input)];
+  const asDocument = html`<button class="link" @click=${() => input.treatPlanAsDocument()}>Treat as a document</button>`;
+  const content = html`<p>${sourceLabel(host.plan)}${format}</p>
+    <button class="link" @click=${() => input.closePlan()}>Compare two documents</button>
+    ${showIf(!(host.plan instanceof StackFiles), asDocument)}`;
+  return [region("Input", "source", content), planError(input)];
 }
 
-function documents(input: InputPart): TemplateResult {
-  const { given, isOpen } = input;
-  return html`<section role="group" data-region tabindex="-1" aria-label="Input"><details
-    class="input"
-    .open=${isOpen}
-    @toggle=${(event: Event) => input.fold((event.target as HTMLDetailsElement).open)}
-  >
-    <summary><h2>Input</h2> ${isOpen ? nothing : inputSummary(given.old, given.new, given.type)}</summary>
-    <div class="panes">${SIDES.map((side) => documentPane(input, side))}</div>
-    ${oldOrigin(input.comparison.inputs.settings.oldIs, (oldIs) => (given.oldIs = oldIs))}
-    ${moreInputs(input)}
-  </details></section>`;
+const sourceLabel = (source: Source): View =>
+  html`<strong dir="auto">${nameOf(source)}</strong> ${fileSize(sizeOf(source))}`;
+
+/** Why a plan cannot be read, with a button that copies the commands that the error quotes. */
+function planError({ context }: InputController): View {
+  const error = context.analysis.isCurrent ? undefined : context.analysis.errorIn("plan");
+  const quoted = [error?.message ?? "", ...(error?.notes ?? [])].flatMap(
+    (text) => text.match(/`[^`]+`/g) ?? [],
+  );
+  const commands = quoted.map((text) => text.slice(1, -1)).filter((text) => /^[a-z]+ /.test(text));
+  const buttons = commands.map(
+    (command) =>
+      html`<button class="small" @click=${() => copyWithToast(context, command)}>Copy <code>${command}</code></button>`,
+  );
+  return html`<div id="plan-problem" aria-live="polite">${error && problemView(error, buttons)}</div>`;
 }
 
-function documentPane(input: InputPart, side: Side): TemplateResult {
-  const source = input.given[side];
-  const text = fieldText(source);
-  const problem = input.complaint(side);
-  return pane({
-    side,
-    source,
-    text,
-    problem,
-    problemView: problemView(input, side, text, problem),
-    typed: (text) => input.typed(side, () => (input.given[side] = text)),
-    pasted: (event) => input.pasted(side, event),
-    left: () => input.left(),
-    chosen: (files) => input.takeFiles(files, side),
-    removed: () => {
-      input.put(side, "");
-      void input.toField(side);
-    },
-  });
+function documentsView(input: InputController, format: View): View {
+  const { host, analysis } = input.context;
+  const sizes = SIDES.map(
+    (side) => `${INPUT_NAME[side]} ${isEmpty(host[side]) ? "empty" : fileSize(sizeOf(host[side]))}`,
+  );
+  const oldIs = html`<label for="oldIs">Keys only in Old are</label>
+    ${select("oldIs", OLD_IS, host.olds, (oldIs) => input.set({ oldIs }))}`;
+  const asStacks = html`<button class="small" @click=${() => input.treatSidesAsStacks()}>Review as separate stacks</button>`;
+  return html`<details class="input" .open=${input.panels.documents}
+    @toggle=${(event: Event) => input.setOpen("documents", isOpen(event))}>
+    <summary><h2>Input</h2> <small>${[...sizes, host.type].filter(Boolean).join(" · ")}${format}</small></summary>
+    <div class="panes">${SIDES.map((side) => paneView(input, side))}</div>
+    <p class="origin">
+      <button class="small" @click=${() => input.set({ old: host.new, new: host.old })}>Swap ⇄</button>
+      ${showIf(!analysis.result?.plan, oldIs)} ${analysis.result?.sincePrevious && asStacks}
+    </p>
+    ${showIf(!analysis.result?.plan, optionsView(input))}
+  </details>`;
 }
 
-/** What is wrong in a field, and the way there if there is a text. */
-function problemView(
-  { navigation }: InputPart,
-  field: Field,
-  text: string | null,
-  problem: Problem | undefined,
-) {
-  if (problem === undefined) return undefined;
-  return lazy?.problem(problem, text === null ? undefined : () => navigation.toError(field, text, problem));
+function paneView(input: InputController, side: Side): View {
+  const { host } = input.context;
+  const placeholder = "Paste JSON, YAML or a plan, or drop files";
+  const field = {
+    text: String(host[side]),
+    rows: 6,
+    placeholder,
+    onInput: (text: string) => (host[side] = text),
+  };
+  return html`<section class="pane" data-side=${side}>
+    <div class="pane-head">
+      <h3>${INPUT_NAME[side]} <small id="${side}-hint">${HINT[side]}</small></h3>
+      ${filePicker(`${side}-file`, INPUT_NAME[side], "Choose file…", (files) => input.openFiles(files, side))}
+    </div>
+    ${isEditable(host[side]) ? textField(input, side, field) : fileChip(input, side)}
+  </section>`;
 }
 
-function moreInputs(input: InputPart) {
-  const { given } = input;
-  const { type, dialect, options } = given;
-  return lazy?.moreInputs({
-    type,
-    dialect,
-    options,
-    types: input.comparison.rulesView.types,
-    problems: input.optionComplaints,
-    typeChanged: (type) => (given.type = type),
-    dialectChanged: (dialect) => (given.dialect = dialect),
-    changed: (options) => input.typed("options", () => (given.options = options)),
-    left: () => input.left(),
-  });
-}
-
-/** The plan in one line. */
-export function planInput(input: InputPart) {
-  const { comparison, given, announcer } = input;
-  return lazy?.planInput({
-    source: given.plan,
-    format: comparison.answer?.format,
-    isRead: comparison.isCurrent,
-    problem: input.complaint("plan"),
-    repairs: comparison.repairs,
-    chosen: (files) => input.takeFiles(files),
-    left: () => input.leavePlan("old"),
-    taken: () => input.takePlanAsDocument(),
-    copy: (text) => void lazy?.copyText(text, given.renderRoot, announcer),
-  });
-}
-
-export function rulesInput(input: InputPart) {
-  const { choices, comparison, given, areRulesOpen } = input;
-  const problem = input.complaint("rules");
-  return lazy?.rules({
-    text: given.rules,
-    types: comparison.rulesView.types,
-    isOpen: areRulesOpen,
-    problem,
-    problemView: problemView(input, "rules", given.rules, problem),
-    loaded: lazy?.loadedFiles(choices.loaded),
-    chosen: (files) => choices.load(files),
-    toggled: (areOpen) => input.foldRules(areOpen),
-    typed: (text) => input.typed("rules", () => choices.set(text, "typed")),
-    left: () => input.left(),
-  });
+function fileChip(input: InputController, side: Side): View {
+  const error = input.errorAt(side);
+  const remove = () => {
+    input.set({ [side]: "" });
+    input.focusField(side);
+  };
+  return html`<div class="chip">
+      <p>${sourceLabel(input.context.host[side])}</p>
+      <p class="note">Large and binary inputs are not displayed.</p>
+      <button class="small" @click=${remove}>Remove</button>
+    </div>
+    <div id="${side}-problem" aria-live="polite">${error && problemView(error)}</div>`;
 }

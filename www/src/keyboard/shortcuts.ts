@@ -1,70 +1,50 @@
-// Which key does what. Single letters are for outside of fields only, and can be switched off.
+// Maps key presses to shortcuts, and lists the shortcuts in a dialog.
 
-export type Command =
-  | "next-row"
-  | "previous-row"
-  | "next-resource"
-  | "previous-resource"
-  | "search"
-  | "only-delete"
-  | "only-replace"
-  | "look"
-  | "switch"
-  | "unchanged"
-  | "copy"
-  | "share"
-  | "fold"
-  | "unfold"
-  | "help"
-  | "next-region"
-  | "previous-region"
-  | "to-old"
-  | "to-new"
-  | "compare"
-  | "undo"
-  | "redo"
-  | "close";
+import { html } from "lit";
+import { checkbox } from "../ui/fields.js";
+import type { View } from "../ui/text.js";
 
-export interface Key {
-  key: string;
-  code: string;
-  altKey: boolean;
-  ctrlKey: boolean;
-  metaKey: boolean;
-  shiftKey: boolean;
+/** A description, and the action for each of its keys. */
+export type Shortcut = [description: string, actions: Record<string, () => unknown>];
+export type Key = Pick<KeyboardEvent, "key" | "code" | "altKey" | "ctrlKey" | "metaKey" | "shiftKey">;
+export type Focus = "text" | "select" | "page";
+
+export function focusOf(event: Event): Focus {
+  const [target] = event.composedPath();
+  if (!(target instanceof HTMLElement)) return "page";
+  const isField = target.matches("textarea, input:not([type=checkbox], [type=radio], [type=file])");
+  if (isField || target.isContentEditable) return "text";
+  return target.matches("select") ? "select" : "page";
 }
 
-const LETTERS: Readonly<Record<string, Command>> = {
-  j: "next-row",
-  k: "previous-row",
-  n: "next-resource",
-  p: "previous-resource",
-  "/": "search",
-  d: "only-delete",
-  r: "only-replace",
-  o: "look",
-  x: "switch",
-  u: "unchanged",
-  m: "copy",
-  l: "share",
-  "[": "fold",
-  "]": "unfold",
-  "?": "help",
-};
+/** The name of a key press, such as `j` or `Ctrl+Z`. Undefined if the focused control needs the key. */
+export function keyName(event: Key, focus: Focus, singleKeys: boolean): string | undefined {
+  const { key, code, altKey } = event;
+  const control = event.ctrlKey || event.metaKey;
+  const shift = event.shiftKey ? "Shift+" : "";
+  if (key === "F6") return `${shift}F6`;
+  // Alt changes the character on some keyboards, so this uses the physical key.
+  if (altKey) return control ? undefined : `Alt+${code.replace("Digit", "")}`;
+  if (control && key === "Enter") return "Ctrl+Enter";
+  if (control) return focus === "text" ? undefined : `Ctrl+${shift}${key.toUpperCase()}`;
+  return focus === "page" && singleKeys && key.length === 1 ? key : undefined;
+}
 
-/** Where the focus is: letters belong to text fields and to choices, undoing to text fields only. */
-export type Focus = "text" | "choice" | "page";
-
-/** What a key asks for. */
-export function commandOf(key: Key, focus: Focus, lettersOn: boolean): Command | undefined {
-  const isControl = (key.ctrlKey || key.metaKey) && !key.altKey;
-  if (key.key === "Escape") return "close";
-  if (key.key === "F6") return key.shiftKey ? "previous-region" : "next-region";
-  // By place, since Alt changes what a key types on some keyboards.
-  if (key.altKey && !key.ctrlKey && key.code === "Digit1") return "to-old";
-  if (key.altKey && !key.ctrlKey && key.code === "Digit2") return "to-new";
-  if (isControl && key.key === "Enter") return "compare";
-  if (isControl && focus !== "text" && key.key.toLowerCase() === "z") return key.shiftKey ? "redo" : "undo";
-  if (focus !== "page" || !lettersOn || key.ctrlKey || key.metaKey || key.altKey) return undefined;
-  return Object.hasOwn(LETTERS, key.key) ? LETTERS[key.key] : undefined;
+export function helpDialog(
+  shortcuts: readonly Shortcut[],
+  singleKeys: boolean,
+  onChange: (singleKeys: boolean) => void,
+): View {
+  const entry = (keys: string[], text: string) =>
+    html`<dt><kbd>${keys.join(" / ")}</kbd></dt><dd>${text}</dd>`;
+  return html`<dialog id="help" aria-labelledby="help-name">
+    <h2 id="help-name" tabindex="-1">Keyboard shortcuts</h2>
+    <dl>
+      ${shortcuts.map(([description, actions]) => entry(Object.keys(actions), description))}
+      ${entry(["↑", "↓", "Home", "End"], "Select a resource in the list; Enter goes to its details")}
+      ${entry(["Esc"], "Close a dialog or menu")}
+    </dl>
+    ${checkbox("letters", "Use single-key shortcuts outside text fields", singleKeys, onChange)}
+    <form method="dialog"><button>Close</button></form>
+  </dialog>`;
 }

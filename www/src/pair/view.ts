@@ -1,74 +1,72 @@
-import { html, nothing, type TemplateResult } from "lit";
-import type { NamedOutcome } from "#package/text/pair-summary.js";
-import type { Taken } from "../lazy/messages.js";
-import { counted } from "../messages.js";
-import type { PairAnswer } from "../report/types.js";
-import { sentence } from "../ui/text.js";
-import { TONE, type Tone } from "../ui/tone.js";
+// The result for two documents: the verdict, then a row for each differing key.
 
-export interface VerdictView {
-  pair: PairAnswer;
-  /** Why the result does not match the current input, or null. */
-  staleness: string | null;
-  canChoose: boolean;
-  /** The keys that force a replacement under the current rules. */
-  replaces: readonly string[];
-  showRow(path: string): void;
-  acceptRules(): void;
-  copy(what: Taken): void;
-}
+import { html } from "lit";
+import type { OutcomeView } from "#package/view/types.js";
+import { EXPORTS, type ExportController } from "../export/controller.js";
+import type { PairResult, ResourceDetail } from "../report/types.js";
+import type { RulesController } from "../rules/controller.js";
+import { differencesView } from "../table/table.js";
+import { unlistedKeysView } from "../table/unlisted-keys.js";
+import type { Context } from "../ui/context.js";
+import { region } from "../ui/fields.js";
+import { code, count, paragraph, richText, showIf, userText, type View } from "../ui/text.js";
+import { TONE } from "../ui/tone.js";
 
-const EXPORTS = [
-  ["typescript", "TypeScript"],
-  ["python", "Python"],
-  ["rules", "Rules"],
-] as const;
-
-/** The one verdict area: the headline, the outcomes and the fix. */
-export function pairVerdict(view: VerdictView): TemplateResult {
-  const { pair, staleness } = view;
+export function pairView(
+  rules: RulesController,
+  exports: ExportController,
+  pair: PairResult,
+  detail: ResourceDetail,
+): View {
+  const { replaces, stables } = detail.resource.verdict;
   const [strict] = pair.outcomes;
-  return html`<section
-    role="group"
-    class="verdict pair ${strict && toneOf(strict)} ${staleness === null ? "" : "stale"}"
-    data-region
-    tabindex="-1"
-    aria-label="Verdict"
-    part="verdict"
-  >
-    ${staleness === null ? nothing : html`<p class="staleness">${staleness}</p>`}
-    <h2>${pair.headline}</h2>
-    ${pair.explanation === "" ? nothing : html`<p class="explanation">${sentence(pair.explanation, "")}</p>`}
+  const verdict = html`<h2>${pair.headline}</h2>
+    ${paragraph("explanation", pair.explanation)}
     <dl>
       <dt>Verdict</dt>
-      <dd class="outcomes">${pair.outcomes.map((named) => outcome(view, named))}</dd>
-      ${fix(view)}
-    </dl>
-  </section>`;
+      <dd class="outcomes">${pair.outcomes.map((outcome) => outcomeView(rules.context, outcome, replaces))}</dd>
+      ${showIf(pair.supportedRules > 0, fixView(rules, exports, pair))}
+    </dl>`;
+  return html`<div class="detail">
+    ${region("Verdict", `verdict pair ${strict && toneOf(strict)}`, verdict, "verdict")}
+    ${differencesView(rules, detail, pair.spellings)}
+    ${showIf(stables.length > 0, html`<p class="stables">Known before apply: ${userText(stables.join(", "))}</p>`)}
+    ${unlistedKeysView(rules.context, detail)}
+  </div>`;
 }
 
 /** A spurious replacement still destroys the resource, so only the action decides the color. */
-const toneOf = ({ action, certainty }: NamedOutcome): Tone =>
+const toneOf = ({ action, certainty }: OutcomeView): string =>
   certainty === "possible" ? "open" : TONE[action];
 
-function outcome(view: VerdictView, named: NamedOutcome): TemplateResult {
-  const detail = named.detail === "" ? nothing : html` (${withRowLinks(view, named.detail)})`;
-  return html`<span class="outcome" data-action=${named.action}>${named.name}: <b data-tone=${toneOf(named)}>${named.text}</b>${detail}</span> `;
+/** Each key that forces a replacement links to its row. */
+function outcomeView({ navigation }: Context, outcome: OutcomeView, replaces: readonly string[]): View {
+  const keys = outcome.detail.map((part) =>
+    typeof part === "string" || !replaces.includes(part.code)
+      ? richText([part])
+      : html`<button class="link replaces" @click=${() => navigation.toRow(part.code)}>${code(part.code)}</button>`,
+  );
+  return html`<span class="outcome ${toneOf(outcome)}" data-action=${outcome.action}
+    >${outcome.name}: <b>${outcome.text}</b>${showIf(keys.length > 0, html` (${keys})`)}</span> `;
 }
 
-/** Renders text such as "spurious: `port`", linking each key that forces a replacement to its row. */
-function withRowLinks({ replaces, showRow }: VerdictView, text: string): unknown[] {
-  return text.split(/(`[^`]+`)/).map((part) => {
-    const path = replaces.find((path) => part === `\`${path}\``);
-    if (path === undefined) return sentence(part, "");
-    return html`<button class="link replaces" @click=${() => showRow(path)}>${sentence(part, "")}</button>`;
-  });
-}
-
-function fix({ pair, canChoose, acceptRules, copy }: VerdictView): TemplateResult | typeof nothing {
-  if (pair.supportedRules === 0) return nothing;
-  const buttons = html`${EXPORTS.map(([what, name]) => html`<button class="small" @click=${() => copy(what)}>Copy ${name}</button> `)}
-    <button class="small accept" @click=${acceptRules}>Add ${counted(pair.supportedRules, "rule")}</button>`;
+function fixView(rules: RulesController, exports: ExportController, pair: PairResult): View {
+  const { analysis, navigation } = rules.context;
+  const addRules = async () => {
+    const { version } = analysis;
+    const suggestions = await analysis.query("suggestions").catch(() => []);
+    if (version !== analysis.version) return;
+    await rules.edit({ suggestions });
+    await navigation.to(".verdict");
+  };
+  const copyButtons = (["typescript", "python", "rules"] as const).map(
+    (kind) =>
+      html`<button class="small" @click=${() => exports.copy(kind, true)}>Copy ${EXPORTS[kind].name}</button>`,
+  );
+  const addButton = html`<button class="small accept" @click=${addRules}>Add ${count(pair.supportedRules, "rule")}</button>`;
   return html`<dt>Fix</dt>
-    <dd class="remedy"><span>${sentence(pair.fix || "Normalize both sides", "")}.</span> ${canChoose ? buttons : nothing}</dd>`;
+    <dd class="remedy">
+      <span>${pair.fix.length > 0 ? richText(pair.fix) : "Normalize both sides"}.</span>
+      ${showIf(rules.canEdit, [copyButtons, addButton])}
+    </dd>`;
 }

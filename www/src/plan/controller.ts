@@ -1,171 +1,98 @@
-// A plan as it is shown: its verdict, the list of its resources, and which of them is looked at.
+// The state of the resource list.
 
-import { html, type TemplateResult, unsafeCSS } from "lit";
-import type { ComparisonController } from "../engine/analysis.js";
-import { type Filter, TEXT } from "../messages.js";
-import type { Item, PlanAnswer } from "../report/types.js";
-import type { RowsView } from "../rules/controls.js";
-import type { Announcer } from "../ui/announcer.js";
-import { copyText } from "../ui/clipboard.js";
-import { focus } from "../ui/focus.js";
-import type { Page } from "../ui/navigation.js";
-import type { Decided } from "../ui/tone.js";
-import { planDetail } from "./detail.js";
-import { planDifferences } from "./differences.js";
-import { list } from "./list.js";
-import { changesNothing, Resources } from "./listing.js";
-import styles from "./plan.css?inline";
-import { planOpening } from "./summary.js";
+import type { SharedView } from "whyreplace";
+import { qualifiedName } from "#package/stacks.js";
+import type { ItemCause, ListItem } from "../report/types.js";
+import type { Context } from "../ui/context.js";
+import { number } from "../ui/text.js";
+import { FILTERS, type Filter, Listing, type ListState } from "./listing.js";
 
-/** So narrow, the list stands above what is said. */
-const NARROW = 900;
+/** Causes are loaded in small batches, because other queries wait for each batch. */
+const CAUSE_BATCH_SIZE = 20;
 
-interface PlanPage extends Page {
-  readonly clientWidth: number;
-}
+export class PlanController {
+  listing = new Listing([]);
+  /** The causes loaded so far, by resource ID. */
+  causes = new Map<number, ItemCause>();
 
-export class PlanPart {
-  resources = new Resources();
+  constructor(readonly context: Context) {}
 
-  constructor(
-    private readonly host: PlanPage,
-    private readonly comparison: ComparisonController,
-    private readonly announcer: Announcer,
-  ) {
-    const { styleSheet } = unsafeCSS(styles);
-    if (styleSheet !== undefined) host.renderRoot.adoptedStyleSheets.push(styleSheet);
+  get selectedIndex(): number {
+    return this.listing.indexOf(this.context.analysis.selection.resource);
   }
 
-  get items(): readonly Item[] {
-    return this.comparison.answer?.plan?.items ?? [];
+  /** Lists a new result. `view` is the position stored in a shared link. */
+  show(items: readonly ListItem[], view: SharedView = {}): void {
+    const isNewPlan = this.context.analysis.selection.resource === null;
+    let listing = new Listing(items, isNewPlan ? undefined : this.listing.state);
+    const linkedFilter = Object.hasOwn(FILTERS, view.filter ?? "") ? (view.filter as Filter) : undefined;
+    const filter =
+      linkedFilter ?? (["changes", "outputs", "drift"] as const).find((name) => listing.counts[name]);
+    if ((isNewPlan || linkedFilter) && filter && filter !== listing.state.filter)
+      listing = listing.with({ filter });
+    this.causes = new Map();
+    this.#setListing(listing);
+    if (view.resource === undefined) return;
+    const isLinked = ({ stack, address }: ListItem) =>
+      view.resource === address || view.resource === qualifiedName(stack, address);
+    void this.select(listing.matches.find(isLinked) ?? items.find(isLinked));
   }
 
-  /** Another plan is listed from its beginning. */
-  renew() {
-    this.resources = new Resources();
+  update(change: Partial<ListState>): void {
+    this.#setListing(this.listing.with({ page: 0, ...change }));
+    const { matches, items } = this.listing;
+    this.context.announcer.announce(`Showing ${number(matches.length)} of ${number(items.length)}`);
   }
 
-  /** What the plan does, the list, and beside it what is said of one resource. */
-  view(plan: PlanAnswer, staleness: string | null, detail: unknown): TemplateResult {
-    const { resources } = this;
-    const opening = { plan, resources, staleness, filtered: (filter: Filter) => this.#filter(filter) };
-    if (plan.items.every(({ action }) => changesNothing(action))) return planOpening(opening, false);
-    return html`${planOpening(opening)} <div class="whole"><div class="plan">${this.#list()} ${detail}</div></div>`;
+  toggleFilter(filter: Filter): void {
+    if (this.listing.items.length === 0) return;
+    this.update({ filter: this.listing.state.filter === filter ? "changes" : filter });
   }
 
-  /** What is said of the resource that is shown. */
-  detail(answer: Decided, table: RowsView, below: unknown): TemplateResult {
-    const row = this.resources.rows(this.items).find(({ item }) => item.id === answer.resource.id);
-    return planDetail({
-      answer,
-      alike: row?.alike.map(({ address }) => address) ?? [],
-      differences: planDifferences(table),
-      below,
-      go: (address) => this.goTo(address),
-      copy: (text) => void copyText(text, this.host.renderRoot, this.announcer),
-    });
-  }
-
-  #list() {
-    const { items, resources, comparison } = this;
-    const { chosen, whys } = comparison;
-    return list({
-      items,
-      resources,
-      chosen,
-      whys,
-      choose: (item) => this.choose(item),
-      open: async (item) => {
-        await this.choose(item);
-        if (this.host.clientWidth < NARROW) this.#enter();
-      },
-      enter: () => this.#enter(),
-      toList: () => this.#focus("#list"),
-      searched: (query) => this.#relist({ query, page: 0 }),
-      turned: (page) => this.#relist({ page }),
-    });
-  }
-
-  /** Another decision: what is to be known of it, and to be heard unless what changed was told. */
-  decided(plan: PlanAnswer, isTold: boolean) {
-    this.resources.begin(plan.items);
-    if (!isTold) this.announcer.announce(plainText(plan.opening.slice(0, 2).join(" ")));
-    void this.#listed();
-  }
-
-  /** What is to be known of the resources that are listed; one of them is always shown. */
-  async #listed() {
-    const { resources, items, comparison } = this;
-    const listed = resources.shown(items);
-    // The most dangerous one that has a cause to show.
-    const hasCause = ({ stake, replaces, reasons }: Item) =>
-      stake > 0 || replaces.length + reasons.length > 0;
-    const first = listed.find(({ item }) => hasCause(item)) ?? listed[0];
-    const isListed = resources.rows(items).some(({ item }) => item.id === comparison.chosen);
-    if (first !== undefined && !isListed) void comparison.choose(first.item.id);
-    // What is seen comes first; of the others of a row it is only told how many need not change.
-    await comparison.explain(listed.map(({ item }) => item.id));
-    if (resources.shown(items)[0] !== listed[0]) return;
-    const all = listed.flatMap(({ item, alike }) => (item.isLost ? [item, ...alike] : [item]));
-    await comparison.explain(all.map(({ id }) => id));
-  }
-
-  /** Lists what a filter lets through, or all again. */
-  listOnly(filter: Filter) {
-    if (this.items.length > 0) this.#filter(this.resources.filter === filter ? "changes" : filter);
-  }
-
-  /** Shows a resource, and where it stands in the list. */
-  async choose(item: Item) {
-    const { host, resources, items } = this;
-    const [first] = resources.shown(items);
-    resources.reveal(items, item);
-    if (resources.shown(items)[0] !== first) void this.#listed();
-    const chosen = this.comparison.choose(item.id);
-    host.requestUpdate();
-    await host.updateComplete;
-    host.renderRoot.querySelector(`#item-${item.id}`)?.scrollIntoView({ block: "nearest" });
-    await chosen;
-  }
-
-  goTo(address: string) {
-    const stack = this.items.find(({ id }) => id === this.comparison.chosen)?.stack;
-    const item = this.items.find((item) => item.stack === stack && item.address === address);
+  async select(item: ListItem | undefined): Promise<void> {
     if (item === undefined) return;
-    // The link that had the focus goes.
-    this.#focus("#list");
-    void this.choose(item);
+    const selecting = this.context.analysis.selectResource(item.id);
+    this.#setListing(this.listing.showing(item));
+    (await this.context.navigation.find(`#item-${item.id}`))?.scrollIntoView({ block: "nearest" });
+    await selecting;
   }
 
-  /** Chooses among the resources that are listed. */
-  step(by: 1 | -1) {
-    const rows = this.resources.rows(this.items);
-    const index = rows.findIndex(({ item }) => item.id === this.comparison.chosen);
-    const row = rows[Math.max(0, index + by)];
-    if (row !== undefined) void this.choose(row.item);
-    this.#focus("#list");
+  /** Selects another resource in the stack of the current one. */
+  goTo(address: string): void {
+    const stack = this.context.analysis.result?.detail?.resource.stack;
+    void this.context.navigation.to("#list");
+    void this.select(this.listing.items.find((item) => item.stack === stack && item.address === address));
   }
 
-  #enter() {
-    this.#focus(".detail .verdict");
+  step(distance: number): void {
+    const { rows } = this.listing;
+    void this.context.navigation.to("#list");
+    void this.select(rows[Math.max(0, Math.min(this.selectedIndex + distance, rows.length - 1))]?.item);
   }
 
-  #focus(selector: string) {
-    focus(this.host.renderRoot.querySelector<HTMLElement>(selector));
+  #setListing(listing: Listing): void {
+    if (listing === this.listing) return;
+    this.listing = listing;
+    const [first] = listing.pageRows;
+    if (first && this.selectedIndex < 0) void this.context.analysis.selectResource(first.item.id);
+    this.context.host.requestUpdate();
+    void this.#loadCauses(listing);
   }
 
-  #filter(filter: Filter) {
-    this.#relist({ filter, page: 0 });
-  }
-
-  /** Changes which resources are listed. */
-  #relist(change: Partial<Pick<Resources, "filter" | "query" | "page">>) {
-    Object.assign(this.resources, change);
-    this.host.requestUpdate();
-    this.announcer.announce(TEXT.listed(this.resources.matching(this.items).length, this.items.length));
-    void this.#listed();
+  /** Loads the visible rows first, then the destructive changes grouped under them, to count the avoidable ones. */
+  async #loadCauses(listing: Listing): Promise<void> {
+    const { analysis, host } = this.context;
+    const { version } = analysis;
+    const grouped = listing.pageRows.flatMap(({ item, similar }) => (item.destructive ? similar : []));
+    const items = [...listing.pageRows.map(({ item }) => item), ...grouped];
+    const ids = items.map(({ id }) => id).filter((id) => !this.causes.has(id));
+    for (let from = 0; from < ids.length; from += CAUSE_BATCH_SIZE) {
+      const causes = await analysis
+        .query("causes", ids.slice(from, from + CAUSE_BATCH_SIZE))
+        .catch(() => null);
+      if (causes === null || listing !== this.listing || version !== analysis.version) return;
+      for (const [id, cause] of causes) this.causes.set(id, cause);
+      if (from < listing.pageRows.length || from + CAUSE_BATCH_SIZE >= ids.length) host.requestUpdate();
+    }
   }
 }
-
-/** A sentence without the marks of what it quotes. */
-const plainText = (text: string) => text.replaceAll("`", "");

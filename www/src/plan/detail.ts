@@ -1,182 +1,128 @@
-// One resource of a plan: what happens and why, what differs, what can be done about it, and who else is hit.
+// The selected resource: its action and cause, differences, fixes and affected resources.
 
-import { html, nothing, type TemplateResult } from "lit";
-import type { Fix, Snippet } from "whyreplace";
-import { stakeWeight } from "#package/text/stakes.js";
-import { capitalised } from "#package/text/strings.js";
-import { ACTION } from "#package/text/verdict.js";
-import { addressParts } from "#package/tools/names.js";
-import { ACTION_GLYPH, counted, number, orderOf, UNLISTED } from "../messages.js";
-import { breakable, marked, sentence } from "../ui/text.js";
-import { type Decided, outcomeOf, TONE } from "../ui/tone.js";
-import { BOX, type Graph, type GraphBox, graphOf } from "./graph.js";
-import { conversation } from "./trace.js";
+import { html } from "lit";
+import type { Snippet } from "whyreplace";
+import { ORDER, outcomeText } from "#package/text/verdict.js";
+import { shortAddress } from "#package/tools/names.js";
+import { TRACE_TITLE } from "#package/view/trace.js";
+import type { AdviceView, ChangeView } from "#package/view/types.js";
+import type { ResourceDetail } from "../report/types.js";
+import type { RulesController } from "../rules/controller.js";
+import { differencesView } from "../table/table.js";
+import { unlistedKeysView } from "../table/unlisted-keys.js";
+import { copyWithToast } from "../ui/clipboard.js";
+import { region } from "../ui/fields.js";
+import {
+  breakable,
+  code,
+  count,
+  number,
+  omitted,
+  paragraph,
+  richText,
+  screenReaderText,
+  showIf,
+  userText,
+  type View,
+} from "../ui/text.js";
+import { TONE } from "../ui/tone.js";
+import { type CascadeNode, cascadeOf } from "./cascade.js";
+import type { PlanController } from "./controller.js";
+import { symbolView } from "./list.js";
+import { FILTERS } from "./listing.js";
 
-export interface Detail {
-  answer: Decided;
-  /** Those that change alike, and have no rows of their own in the list. */
-  alike: readonly string[];
-  /** The table of what differs. */
-  differences: unknown;
-  /** What else is known, below all. */
-  below: unknown;
-  go(address: string): void;
-  copy(text: string): void;
-}
-
-export function planDetail(view: Detail): TemplateResult {
-  const { answer, differences, below } = view;
-  return html`<div class="detail">
-    ${opening(view)} ${differences} ${steps(view)} ${hits(view)} ${conversation(answer.resource)} ${facts(answer)} ${below}
-  </div>`;
-}
-
-/** Its address, and what happens to it. */
-function opening({ answer, alike, go }: Detail): TemplateResult {
-  const { resource, told } = answer;
-  const { address, type, happens, plain, deposed } = resource;
-  const { action } = happens ?? plain;
-  const { module, name } = addressParts(address);
-  const isNamed = address.includes(type);
-  const stack = resource.qualifiedAddress ? resource.stack : "";
-  const about = [stack, module, isNamed ? "" : type, deposed === null ? "" : `deposed ${deposed}`];
-  const { change = "", stake = "", really = "" } = told ?? {};
-  // What the headline says is not said again.
-  const isSaid =
-    answer.plan?.opening[0]?.includes(`\`${resource.qualifiedAddress ?? address}\` ${change}`) ?? false;
-  return html`<section role="group" class="verdict ${TONE[action]}" data-region tabindex="-1" aria-label="Verdict">
-    ${about.join("") === "" ? nothing : html`<p class="about" dir="auto">${marked(about.filter((part) => part !== "").join(" · "))}</p>`}
-    <h2 class="address" title=${address}><span class="sign ${action}" aria-hidden="true">${ACTION_GLYPH[action]}</span> <code dir="auto">${breakable(name)}</code></h2>
-    ${
-      isSaid
-        ? nothing
-        : html`<p class="told"><b>${sentence(capitalised(change), "")}</b>
-      <span class="stake">${sentence(stake, "")}</span>
-      <span class="really">${sentence(really, "")}</span></p>`
-    }
-    ${alike.length === 0 ? nothing : html`<details><summary>${counted(alike.length, "other")} of its kind${action === "create" ? "" : ", for the same cause"}</summary>${addresses(alike, go)}</details>`}
-  </section>`;
-}
-
-/** Addresses that are listed; the rest is counted. */
-const LISTED = 100;
-
-const addresses = (all: readonly string[], go: Detail["go"]) =>
-  html`<ul class="addresses">
-    ${all.slice(0, LISTED).map((address) => html`<li>${link(address, go)}</li>`)}
-    ${all.length > LISTED ? html`<li>… and ${number(all.length - LISTED)} more</li>` : nothing}
-  </ul>`;
-
-const link = (address: string, go: Detail["go"]) =>
-  html`<button class="link" @click=${() => go(address)}><code dir="auto">${marked(address)}</code></button>`;
-
-/** What can be done: the first step is open, the others are one press away. */
-function steps({ answer: { resource, section }, copy, go }: Detail) {
-  // What was changed outside is done already.
-  if (section === "drift") return nothing;
-  const { address, atStake, happens } = resource;
-  // To refuse every plan makes sense for what cannot be made again.
-  const shown = resource.fixes.filter(({ kind }) => kind !== "protect" || stakeWeight(resource) > 0);
-  const [first, ...others] = shown;
-  const isReplaced = happens?.action === "replace";
-  const safeOrder = isReplaced && atStake?.holdsData === "surely" ? atStake.safeOrder : [];
-  if (shown.length + safeOrder.length === 0) return nothing;
-  return html`<section role="group" class="panel steps" aria-label="What you can do">
-    <h3>What you can do</h3>
-    ${first === undefined || first.address === address ? nothing : html`<p>It follows ${link(first.address, go)}. There:</p>`}
-    ${first === undefined ? nothing : step(first, copy)}
-    ${safeOrder.length === 0 ? nothing : html`<details><summary>Or replace it without losing data</summary><ol>${safeOrder.map((line) => html`<li>${line}</li>`)}</ol></details>`}
-    ${others.map((fix) => html`<details><summary>${sentence(fix.text, "")}</summary>${step(fix, copy, false)}</details>`)}
-  </section>`;
-}
-
-function step({ text, cost, snippets }: Fix, copy: Detail["copy"], isFirst = true): TemplateResult {
-  return html`<div class="step">
-    ${isFirst ? html`<p><b>${sentence(text, "")}</b></p>` : nothing}
-    ${cost === "" ? nothing : html`<p class="note">${sentence(cost, "")}</p>`}
-    ${snippets.map((snippet) => code(snippet, copy, snippets.length > 1))}
-  </div>`;
-}
-
-const LANGUAGE = {
-  hcl: "Terraform",
-  shell: "shell",
+const MAX_SIMILAR = 100;
+const LANGUAGE: Record<Snippet["language"], string> = {
+  hcl: "HCL",
+  shell: "Shell",
   typescript: "TypeScript",
   python: "Python",
   yaml: "YAML",
   json: "JSON",
-} satisfies Record<Snippet["language"], string>;
+};
 
-function code({ language, code }: Snippet, copy: Detail["copy"], isOneOfSeveral: boolean): TemplateResult {
-  const name = LANGUAGE[language];
-  return html`<div class="snippet">
-    ${isOneOfSeveral ? html`<small>${name}</small>` : nothing}
-    <pre tabindex="0" aria-label="${name}"><code>${marked(code)}</code></pre>
-    <button class="small" @click=${() => copy(code)}>Copy<span class="for-readers"> the ${name} code</span></button>
+export function detailView(plan: PlanController, rules: RulesController, detail: ResourceDetail): View {
+  const { change } = detail;
+  if (change === null) return null;
+  const { advice, otherAdvice, trace } = change;
+  const fixes = html`<section role="group" class="panel advice" aria-label="Next steps">
+    ${advice.map((fix) => adviceView(plan, fix))}
+    ${showIf(otherAdvice.length > 0, html`<details><summary>${advice.length > 0 ? "Other options" : "Options"}</summary>${otherAdvice.map((fix) => adviceView(plan, fix))}</details>`)}
+  </section>`;
+  const calls = html`<details class="trace" open>
+    <summary>${TRACE_TITLE}</summary>
+    <ol>${trace.map((line) => html`<li>${richText(line)}</li>`)}</ol>
+  </details>`;
+  return html`<div class="detail">
+    ${region("Verdict", `verdict panel ${TONE[change.action]}`, headingView(plan, detail, change))}
+    ${differencesView(rules, detail)} ${showIf(advice.length + otherAdvice.length > 0, fixes)}
+    ${showIf(change.action !== "no-op", affectedView(plan, detail))} ${showIf(trace.length > 0, calls)}
+    ${factsView(detail)} ${unlistedKeysView(plan.context, detail)}
   </div>`;
 }
 
-/** Who changes because of it, as a picture whose boxes are a list. */
-function hits({ answer: { resource }, go }: Detail) {
-  const { address, affects, happens, plain } = resource;
-  const { action } = happens ?? plain;
-  if (affects.total === 0 || action === "no-op") return nothing;
-  const graph = graphOf(address, action, affects.listed);
-  const more = affects.total - affects.listed.length;
-  const atLeast = affects.hasMore ? "at least " : "";
-  return html`<section role="group" class="panel" aria-label="Who else is hit">
-    <h3>Who else is hit <small>${atLeast}${number(affects.total)}</small></h3>
-    <div class="graph-frame" tabindex="0" role="group" aria-label="Who else is hit">${picture(graph, go)}</div>
-    ${more > 0 ? html`<p class="note">and ${atLeast}${number(more)} more</p>` : nothing}
+const link = (plan: PlanController, address: string): View =>
+  html`<button class="link" @click=${() => plan.goTo(address)}>${code(shortAddress(address))}</button>`;
+
+function headingView(plan: PlanController, { resource }: ResourceDetail, change: ChangeView): View {
+  const { address, type, causedBy } = resource;
+  const scope = [resource.qualifiedAddress && resource.stack, !address.includes(type) && type].filter(
+    Boolean,
+  );
+  const similar = plan.listing.rows[plan.listing.indexOf(resource.id)]?.similar ?? [];
+  const others = html`<details>
+    <summary>${count(similar.length, "similar resource")}</summary>
+    <ul class="addresses">${similar.slice(0, MAX_SIMILAR).map((item) => html`<li>${link(plan, item.address)}</li>`)}</ul>
+    ${omitted(similar.length - MAX_SIMILAR, "resource")}
+  </details>`;
+  return html`${showIf(scope.length > 0, html`<p class="note" dir="auto">${userText(scope.join(" · "))}</p>`)}
+    <h2 class="address" title=${address}>
+      ${symbolView(change)} <code dir="auto">${breakable(change.name)}</code> <span class="badge action">${change.label}</span>
+    </h2>
+    ${paragraph("cause", change.cause)} ${paragraph(change.dataLoss === "no" ? "impact" : "impact data-loss", change.impact)}
+    ${paragraph("assessment", change.assessment)} ${change.notes.map((note) => paragraph("note", note))}
+    ${causedBy && html`<p class="root-cause">Root cause: ${link(plan, causedBy.address)}</p>`}
+    ${showIf(similar.length > 0, others)}`;
+}
+
+function adviceView({ context }: PlanController, { kind, label, text, snippets }: AdviceView): View {
+  const snippetView = ({ language, code }: Snippet) => html`<div class="snippet">
+    ${showIf(snippets.length > 1, html`<small>${LANGUAGE[language]}</small>`)}
+    <pre tabindex="0" aria-label=${LANGUAGE[language]}><code>${userText(code)}</code></pre>
+    <button class="small" @click=${() => copyWithToast(context, code)}>Copy${screenReaderText(` ${LANGUAGE[language]} code`)}</button>
+  </div>`;
+  return html`<div class="fix" data-kind=${kind}><p><b>${label}:</b> ${richText(text)}</p>${snippets.map(snippetView)}</div>`;
+}
+
+function affectedView(plan: PlanController, { resource: { address, affects } }: ResourceDetail): View {
+  if (affects.total === 0) return null;
+  const tree = (nodes: CascadeNode[]): View => showIf(nodes.length > 0, html`<ul>${nodes.map(node)}</ul>`);
+  const node = ({ item, similar, children }: CascadeNode): View => html`<li>
+    <span class="badge action ${TONE[item.action]}">${FILTERS[item.action].toLowerCase()}</span> ${link(plan, item.address)}
+    ${showIf(similar.length > 0, `and ${number(similar.length)} more`)}
+    <small>through ${userText(item.via.at(-1)?.property ?? "a dependency")}</small> ${tree(children)}
+  </li>`;
+  return html`<section role="group" class="panel" aria-label="Affected resources">
+    <h3>Affected resources <small>${showIf(affects.hasMore, "at least ")}${number(affects.total)}</small></h3>
+    <div class="cascade">${tree(cascadeOf(address, affects.listed))}</div>
+    ${omitted(affects.total - affects.listed.length, "resource")}
   </section>`;
 }
 
-function picture({ boxes, width, height }: Graph, go: Detail["go"]): TemplateResult {
-  return html`<div class="graph" .style=${`width: ${width}px; height: ${height}px`}>
-    <svg width=${width} height=${height} aria-hidden="true"><path d=${boxes.map(line).join("")} /></svg>
-    <ul>${boxes.map((box) => html`<li .style=${`left: ${box.x}px; top: ${box.y}px; width: ${BOX.width}px; height: ${BOX.height}px`}>${node(box, go)}</li>`)}</ul>
-  </div>`;
-}
-
-/** From the box that one hangs on. */
-function line({ from, x, y }: GraphBox): string {
-  if (from === null) return "";
-  const [startX, startY, endY] = [from.x + BOX.width, from.y + BOX.height / 2, y + BOX.height / 2];
-  const middle = (startX + x) / 2;
-  return `M${startX} ${startY}C${middle} ${startY} ${middle} ${endY} ${x} ${endY}`;
-}
-
-function node({ addresses: [first = "", ...others], action, property, from }: GraphBox, go: Detail["go"]) {
-  const { name } = addressParts(first);
-  const why = from === null ? "" : ` through ${property ?? "a dependency"}`;
-  return html`<button class="node ${TONE[action]}" title="${first}${why}" @click=${() => go(first)}>
-    <span class="sign ${action}" aria-hidden="true">${ACTION_GLYPH[action]}</span>
-    <span class="for-readers">${ACTION[action].toLowerCase()}${why}: </span><code dir="auto">${marked(name)}</code>
-    ${others.length === 0 ? nothing : html`<b>×${number(others.length + 1)}</b>`}
-  </button>`;
-}
-
-/** What the plan says beside its values, and what is not listed: for those who want to know. */
-function facts({ resource, section, unlisted }: Decided): TemplateResult {
-  const { happens, previousAddress, deferred, address, type } = resource;
-  // The plan reports what was changed outside, and does nothing about it there.
-  const planned = section === "drift" ? null : happens;
-  const left = Object.entries(unlisted).filter(([, count]) => count > 0);
-  const all: [what: string, content: string | null][] = [
-    ["Address", address],
-    ["Type", type],
-    ["Plan", planned && `${ACTION[planned.action]}${orderOf(planned.action, planned.order)}`],
-    ["Reason in the plan", happens?.reasons.join(", ").replaceAll("_", " ") || null],
-    ["By the rules here", planned && outcomeOf(resource)],
-    ["Was", previousAddress],
-    ["Put off", deferred],
-    [
-      "Properties not listed",
-      left.map(([name, count]) => `${number(count)} ${UNLISTED[name as keyof typeof UNLISTED]}`).join(", ") ||
-        null,
-    ],
-  ];
-  return html`<details class="facts"><summary>As the plan has it</summary>
-    <dl>${all.map(([what, content]) => (content === null ? nothing : html`<div><dt>${what}</dt><dd dir="auto">${marked(content)}</dd></div>`))}</dl>
+function factsView({ resource, section }: ResourceDetail): View {
+  const planned = section === "drift" ? null : resource.happens;
+  const facts = Object.entries({
+    Address: resource.address,
+    Type: resource.type,
+    Action: planned && outcomeText(planned),
+    Order: planned?.order && ORDER[planned.order],
+    Reason: resource.happens?.reasons.join(", "),
+    "Verdict with your rules": planned && outcomeText(resource.verdict),
+    "Previous address": resource.previousAddress,
+    Deferred: resource.deferred,
+  });
+  return html`<details class="facts">
+    <summary>Plan details</summary>
+    <dl class="forms">${facts.map(([name, value]) => value && html`<dt>${name}</dt><dd dir="auto">${userText(value)}</dd>`)}</dl>
   </details>`;
 }

@@ -1,143 +1,115 @@
-// Which resources of a plan the list shows: those that change for one cause stand in one row.
+// Filters, groups and paginates the resources of a plan.
 
-import type { Action } from "whyreplace";
-import type { Filter } from "../messages.js";
-import type { Item } from "../report/types.js";
+import type { ListItem } from "../report/types.js";
 
-/** How many rows are listed at a time: the list stays quick however many there are. */
-export const LIST_PAGE = 100;
+export const LIST_PAGE_SIZE = 100;
+/** The number of similar resources from which they share a row. */
+const MIN_GROUP_SIZE = 4;
 
-/** Resources from which on those that are alike stand in one row. */
-const ALIKE = 4;
-
-const isPlanned = ({ section }: Item) => section === "resources";
-export const changesNothing = (action: Action) => action === "no-op" || action === "read";
-const does = (action: Action) => (item: Item) => isPlanned(item) && item.action === action;
-
-/** What can be listed, in the order in which it can be chosen. */
+/** The label of each filter. Shared links store the keys. */
 export const FILTERS = {
-  changes: (item: Item) => isPlanned(item) && !changesNothing(item.action),
-  delete: does("delete"),
-  replace: does("replace"),
-  update: does("update"),
-  create: does("create"),
-  import: does("import"),
-  forget: does("forget"),
-  read: does("read"),
-  "no-op": does("no-op"),
-  drift: ({ section }: Item) => section === "drift",
-  outputs: ({ section }: Item) => section === "outputs",
-} satisfies Record<Filter, (item: Item) => boolean>;
-export const FILTER_NAMES = Object.keys(FILTERS) as Filter[];
+  changes: "All changes",
+  delete: "Destroy",
+  replace: "Replace",
+  update: "Update",
+  create: "Create",
+  import: "Import",
+  forget: "Remove from state",
+  move: "Move",
+  defer: "Deferred",
+  read: "Read",
+  "no-op": "Unchanged",
+  drift: "Drift",
+  outputs: "Outputs",
+};
+export type Filter = keyof typeof FILTERS;
 
-/** A resource, and those that change alike and have no rows of their own. */
+export interface ListState {
+  filter: Filter;
+  /** Words that must all occur in the stack, address or type. */
+  query: string;
+  page: number;
+  /** The keys of the groups whose resources have their own rows. */
+  expanded: readonly (string | null)[];
+}
+
+export const INITIAL_STATE: ListState = { filter: "changes", query: "", page: 0, expanded: [] };
+
 export interface ListRow {
-  item: Item;
-  alike: readonly Item[];
+  item: ListItem;
+  similar: ListItem[];
 }
 
-export class Resources {
-  filter: Filter = "changes";
-  /** What is looked for in addresses and types: all of the words. */
-  query = "";
-  page = 0;
-  /** What those have in common that were unfolded. */
-  readonly #unfolded = new Set<string>();
-  #found: { items: readonly Item[]; query: string; lists: Map<Filter, Item[]> } | undefined;
-  #rows: { of: readonly Item[]; unfolded: number; rows: ListRow[] } | undefined;
+export const hasChange = ({ totals }: ListItem): boolean => totals.length > 0;
 
-  /** Resources that the search finds and a filter lets through, by default the one in force. */
-  matching(items: readonly Item[], filter = this.filter): Item[] {
-    return this.#lists(items).get(filter) ?? [];
-  }
+/** The filters that include a resource, broadest first. */
+export function filtersOf(item: ListItem): [Filter, ...Filter[]] {
+  if (item.section !== "resources") return [item.section];
+  return hasChange(item) ? ["changes", ...item.totals] : [item.action];
+}
 
-  /** Lists what else changes where no resource does. */
-  begin(items: readonly Item[]) {
-    if (this.filter !== "changes" || items.some(FILTERS.changes)) return;
-    this.filter = (["outputs", "drift"] as const).find((name) => items.some(FILTERS[name])) ?? "changes";
-  }
+export class Listing {
+  /** The number of search matches for each filter. */
+  readonly counts: Partial<Record<Filter, number>> = {};
+  readonly matches: ListItem[];
+  readonly rows: ListRow[];
+  readonly page: number;
+  readonly pageRows: ListRow[];
 
-  /** The same as rows. */
-  rows(items: readonly Item[]): ListRow[] {
-    const of = this.matching(items);
-    const unfolded = this.#unfolded.size;
-    if (this.#rows?.of !== of || this.#rows.unfolded !== unfolded) {
-      this.#rows = { of, unfolded, rows: this.#folded(of) };
-    }
-    return this.#rows.rows;
-  }
-
-  /** The page that is open: the last one, if the list has become shorter. */
-  pageOf(items: readonly Item[]): number {
-    const last = Math.ceil(this.rows(items).length / LIST_PAGE) - 1;
-    return Math.max(0, Math.min(this.page, last));
-  }
-
-  /** Those on the page that is open. */
-  shown(items: readonly Item[]): ListRow[] {
-    const from = this.pageOf(items) * LIST_PAGE;
-    return this.rows(items).slice(from, from + LIST_PAGE);
-  }
-
-  /** Gives those that are alike rows of their own. */
-  unfold(item: Item) {
-    this.#unfolded.add(commonOf(item));
-  }
-
-  /** Lets a resource be seen, whatever is looked for. */
-  reveal(items: readonly Item[], item: Item) {
-    if (!this.matching(items).includes(item)) {
-      this.query = "";
-      this.filter = FILTER_NAMES.find((filter) => FILTERS[filter](item)) ?? "changes";
-    }
-    if (!this.rows(items).some((row) => row.item === item)) this.unfold(item);
-    this.page = Math.floor(this.rows(items).findIndex((row) => row.item === item) / LIST_PAGE);
-  }
-
-  #folded(items: readonly Item[]): ListRow[] {
-    const groups = new Map<string, Item[]>();
-    const grouped = items.map((item) => {
-      const common = commonOf(item);
-      const group = (this.#unfolded.has(common) ? undefined : groups.get(common)) ?? [];
-      group.push(item);
-      groups.set(common, group);
-      return { item, group };
+  constructor(
+    readonly items: readonly ListItem[],
+    readonly state = INITIAL_STATE,
+  ) {
+    const words = state.query.toLowerCase().split(/\s+/);
+    const found = items.filter(({ stack, address, name, type }) => {
+      const text = state.query && `${stack} ${address} ${name} ${type}`.toLowerCase();
+      return words.every((word) => text.includes(word));
     });
-    return grouped.flatMap(({ item, group }): ListRow[] => {
-      if (group.length < ALIKE) return [{ item, alike: [] }];
-      return item === group[0] ? [{ item, alike: group.slice(1) }] : [];
-    });
+    for (const item of found) {
+      for (const filter of filtersOf(item)) this.counts[filter] = (this.counts[filter] ?? 0) + 1;
+    }
+    this.matches = found.filter((item) => filtersOf(item).includes(state.filter));
+    this.rows = groupSimilar(this.matches, ({ groupKey }) =>
+      state.expanded.includes(groupKey) ? null : groupKey,
+    );
+    this.page = Math.max(0, Math.min(state.page, Math.ceil(this.rows.length / LIST_PAGE_SIZE) - 1));
+    this.pageRows = this.rows.slice(this.page * LIST_PAGE_SIZE, (this.page + 1) * LIST_PAGE_SIZE);
   }
 
-  #lists(items: readonly Item[]): Map<Filter, Item[]> {
-    const { query } = this;
-    if (this.#found?.items !== items || this.#found.query !== query) {
-      const words = query.toLowerCase().split(/\s+/);
-      const has = ({ stack = "", address, type }: Item) => {
-        const text = `${stack} ${address} ${type}`.toLowerCase();
-        return words.every((word) => text.includes(word));
-      };
-      const found = items.filter(has);
-      const lists = new Map(FILTER_NAMES.map((name) => [name, found.filter(FILTERS[name])] as const));
-      this.#found = { items, query, lists };
-    }
-    return this.#found.lists;
+  with(change: Partial<ListState>): Listing {
+    return new Listing(this.items, { ...this.state, ...change });
+  }
+
+  indexOf(id: number | null): number {
+    return this.rows.findIndex(({ item }) => item.id === id);
+  }
+
+  /** Returns a listing in which one of `items` has its own row on the current page. */
+  showing(item: ListItem): Listing {
+    let listing: Listing = this.matches.includes(item)
+      ? this
+      : this.with({ query: "", filter: filtersOf(item)[0] });
+    if (listing.indexOf(item.id) < 0)
+      listing = listing.with({ expanded: [...this.state.expanded, item.groupKey] });
+    const page = Math.floor(listing.indexOf(item.id) / LIST_PAGE_SIZE);
+    return page === listing.page ? listing : listing.with({ page });
   }
 }
 
-/** What those have in common that stand in one row: what happens, and the cause as far as it is known at once. */
-function commonOf(item: Item): string {
-  const { section, address, type, action, stake, replaces, reasons, causedBy } = item;
-  // What holds data is told by itself, and so is an update, of which the cause is not known yet.
-  const isAlone = stake > 0 || (action === "update" && causedBy === null);
-  return JSON.stringify([
-    item.stack,
-    section,
-    type,
-    action,
-    replaces,
-    reasons,
-    causedBy,
-    isAlone ? address : "",
-  ]);
+/** Merges items with the same key into the first of them, if there are enough. A null key is never merged. */
+export function groupSimilar<Item>(
+  items: readonly Item[],
+  keyOf: (item: Item) => string | null,
+): { item: Item; similar: Item[] }[] {
+  const groups = new Map<string | null, Item[]>();
+  const members = items.map((item) => {
+    const key = keyOf(item);
+    const group = groups.get(key) ?? [];
+    if (key !== null) groups.set(key, group);
+    group.push(item);
+    return { item, group };
+  });
+  return members
+    .filter(({ item, group }) => group.length < MIN_GROUP_SIZE || item === group[0])
+    .map(({ item, group }) => ({ item, similar: group.length < MIN_GROUP_SIZE ? [] : group.slice(1) }));
 }

@@ -1,18 +1,18 @@
-// The lines around a fault, cut to a window, so that one line of 5 MB is as readable as one of ten characters.
+// The lines around an error, truncated to a window around its column.
 
 import type { Position } from "whyreplace";
 
 export interface Excerpt {
   lines: { number: number; text: string }[];
-  /** Which of the lines the caret stands under, and at which of its characters. */
+  /** The position of the caret within `lines`. */
   caret: { line: number; column: number };
 }
 
-/** Characters before and after the place. */
+/** The number of characters shown on each side of the error. */
 const REACH = 40;
 const CUT = "…";
 
-/** The line of a place with the ones before and after it. Lines end with CR, LF or CRLF. */
+/** Lines may end with CR, LF or CRLF. */
 export function excerpt(text: string, { offset, line }: Position): Excerpt {
   const start = lineStart(text, offset);
   const column = offset - start;
@@ -28,12 +28,12 @@ export function excerpt(text: string, { offset, line }: Position): Excerpt {
   };
 }
 
-/** The same place in a text field, which holds every line end as one character. */
+/** Converts an offset for a text area, which stores CRLF as one character. */
 export function fieldOffset(text: string, offset: number): number {
   return text.slice(0, offset).replaceAll("\r\n", "\n").length;
 }
 
-/** The line that begins at `start`, from its character `from` on. */
+/** Returns the window of the line at offset `start` that begins at column `from`. */
 function cut(text: string, start: number, from: number): string {
   const end = lineEnd(text, start);
   const begin = Math.min(start + from, end);

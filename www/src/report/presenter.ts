@@ -1,338 +1,259 @@
-// What the page shows of a report, made of the report alone: in the worker, and in the page of one that was made before.
+// Builds the data that the page displays from the view model. Runs in the worker, or in the page for a saved report.
 
-import {
-  type Action,
-  type Finding,
-  type PlainPlan,
-  type PlainReport,
-  type Resource,
-  replacementOrder,
-  type ShownValue,
-} from "whyreplace";
-import { isLost } from "#package/impact.js";
-import { isPlan, resourcesOf, spellingsOf } from "#package/resources.js";
-import { becauseOf, happensTo, isAvoidable, isDetailed, reallyText } from "#package/text/answer.js";
-import {
-  type Difference,
-  differencesOf,
-  displayRank,
-  PLAIN,
-  supportedSuggestions,
-} from "#package/text/differences.js";
-import { isCleared } from "#package/text/labels.js";
-import { pairSummary } from "#package/text/pair-summary.js";
-import { planSentences, toldPlan } from "#package/text/plan.js";
-import { predicateOf } from "#package/text/resource.js";
-import { stakeText, stakeWeight } from "#package/text/stakes.js";
-import { firstOf, joined, startOf } from "#package/text/strings.js";
+import type { PlainPlan, PlainReport, Resource, UnlistedKey, UnlistedKind } from "whyreplace";
+import { isAvoidable, modifiesObject } from "#package/actions.js";
+import type { Report } from "#package/report.js";
+import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/resources.js";
+import { type Difference, differencesOf, supportedSuggestions } from "#package/text/differences.js";
 import { isLess } from "#package/text/verdict.js";
-import type {
-  About,
-  Answer,
-  Column,
-  Item,
-  PlanAnswer,
-  PlanSection,
-  Problem,
-  Row,
-  Rows,
-  Shape,
-  ToldChange,
-  Value,
-  Why,
+import { adviceFor } from "#package/view/advice.js";
+import { isShownByDefault } from "#package/view/attributes.js";
+import { causeText } from "#package/view/cause.js";
+import { changeView, driftView } from "#package/view/change.js";
+import { resourceHeading } from "#package/view/heading.js";
+import { dataRisk } from "#package/view/impact.js";
+import { orderedResources } from "#package/view/outline.js";
+import { pairVerdict } from "#package/view/pair-verdict.js";
+import { code, enumerate } from "#package/view/rich-text.js";
+import { planSummary } from "#package/view/summary.js";
+import { actionTotals } from "#package/view/totals.js";
+import { traceLines } from "#package/view/trace.js";
+import { rowDetail } from "./row-detail.js";
+import { differenceRow, findingRow, keepOrder, truncateValue } from "./rows.js";
+import {
+  type ItemCause,
+  type ListItem,
+  PAGE_SIZE,
+  type PairResult,
+  type ResourceDetail,
+  type Result,
+  type Row,
+  type Section,
+  type Selection,
 } from "./types.js";
-import { SECTIONS } from "./types.js";
 
-/** What the table shows of a value at first. */
-const SHOWN_CHARACTERS = 200;
-
-/** A report, the resource of it that is shown, and what was found there in the order in which the table shows it. */
-export interface Held<Kind extends PlainReport = PlainReport> {
-  report: Kind;
-  /** Where in the report the resource stands. */
-  section: PlanSection;
-  resource: Resource | undefined;
-  /** The same one as if there were no rules: none changes what a plan does to whom. */
-  planned: Resource | undefined;
-  differences: Difference[];
+/** Access to the core, which a saved report lacks. */
+interface LiveReport {
+  report: Report;
+  withoutRules(): Report;
 }
 
-/** A report with the resource that is shown; its rows stay where they were before, if it was shown then. */
-export function holding<Kind extends PlainReport>(
-  report: Kind,
-  { resource: chosen }: Shape,
-  before?: Held,
-): Held<Kind> {
-  const all = itemsOf(report);
-  const shown = isPlan(report) ? all.find(({ resource: { id } }) => id === chosen) : all[0];
-  const resource = shown?.resource;
-  const differences = resource === undefined ? [] : differencesOf(resource);
-  const isSame = before?.resource !== undefined && before.resource.id === resource?.id;
-  return {
-    report,
-    section: shown?.section ?? "resources",
-    resource,
-    planned: resource,
-    differences: isSame ? inOrderOf(before.differences, differences) : differences,
-  };
-}
-
-/** A resource, and where in the report it stands. */
-interface Placed {
-  section: PlanSection;
+interface Entry {
+  section: Section;
   resource: Resource;
 }
 
-/** The resources of all sections. */
-function itemsOf(report: PlainReport): Placed[] {
-  return SECTIONS.flatMap((section) => {
-    const resources = isPlan(report) ? report[section] : section === "resources" ? resourcesOf(report) : [];
-    return resources.map((resource) => ({ section, resource }));
-  });
+interface OpenEntry extends Entry {
+  /** The same resource without the user's rules, which never change what a plan does. */
+  planned: Resource;
+  differences: Difference[];
+  change: ResourceDetail["change"];
+  rowDetails: Map<string, Row["detail"]>;
 }
 
-/** Why each of some resources changes. */
-export function whysOf(report: PlainReport, resources: readonly number[]): Map<number, Why> {
-  const asked = itemsOf(report).filter(({ resource }) => resources.includes(resource.id));
-  return new Map(asked.map((item) => [item.resource.id, whyOf(item)]));
-}
+export class Presenter {
+  /** By ID, in display order. */
+  readonly #entries: Map<number, Entry>;
+  #opened: OpenEntry | undefined;
 
-function whyOf({ section, resource }: Placed): Why {
-  // What is done already can only be named.
-  if (section === "drift") return { because: changedIn(resource), isAvoidable: false };
-  return {
-    because: becauseOf(resource.because, PLAIN),
-    isAvoidable: isAvoidable(resource) && happensTo(resource).action !== "no-op",
-  };
-}
-
-const changedIn = ({ because }: Resource) =>
-  joined(
-    firstOf(
-      because.flatMap(({ path }) => (path ? PLAIN.code(path) : [])),
-      3,
-    ),
-  );
-
-/** Changes up to which all are told: of each it must be found out why it changes. */
-const FEW_CHANGES = 100;
-
-/** What a plan comes to. Of a long one only what is lost is told, and the rest counted. */
-function openingOf(report: PlainPlan): string[] {
-  const { resources } = report;
-  const isShort = resources.filter(isDetailed).length <= FEW_CHANGES;
-  const told = isShort ? resources : resources.filter(isLost);
-  return planSentences(report, toldPlan(told, PLAIN), PLAIN);
-}
-
-/** What is told of one resource of a plan. */
-function toldOf({ section, resource }: Placed): ToldChange {
-  const { action } = happensTo(resource);
-  if (section === "outputs") return { change: OUTPUT[action] ?? "", stake: "", really: "" };
-  if (section === "drift") {
-    const did = action === "delete" ? "deleted" : "changed";
-    const change = `was ${did} outside the code, by somebody or by the service.`;
-    return { change, stake: "", really: reallyText(resource) };
+  /** `previous` presents the same input under other rules. Its order of resources and rows is kept. */
+  constructor(
+    private readonly report: PlainReport,
+    private readonly live?: LiveReport,
+    previous?: Presenter,
+  ) {
+    const entries = new Map(
+      entriesOf(report, previous === undefined).map((entry) => [entry.resource.id, entry]),
+    );
+    const order = previous === undefined ? [] : [...previous.#entries].filter(([id]) => entries.has(id));
+    this.#entries = new Map([...order, ...entries]);
+    if (previous !== undefined) this.#opened = previous.#opened;
   }
-  const isDone = !isDetailed(resource);
-  return {
-    change: isDone ? becauseOf(resource.because, PLAIN) : `${predicateOf(resource, PLAIN)}.`,
-    stake: stakeText(resource, true, PLAIN),
-    really: isDone ? "" : reallyText(resource),
-  };
-}
 
-/** What happens to an output. */
-const OUTPUT: Partial<Record<Action, string>> = { create: "is new.", update: "changes.", delete: "goes." };
-
-/** In the order of earlier ones: a choice in a row must not move the row, nor what comes in its place. */
-function inOrderOf(earlier: Difference[], differences: Difference[]): Difference[] {
-  const places = new Map<string, number>();
-  for (const [index, { path }] of earlier.entries()) {
-    for (const part of partsOf(path)) if (!places.has(part)) places.set(part, index);
+  result(selection: Selection): Result {
+    const { report } = this;
+    const detail = this.detail(selection);
+    const result = { format: report.format, plan: null, pair: null, detail, problems: report.diagnostics };
+    if (report.format === "refused") return result;
+    if (!isPlan(report))
+      return { ...result, pair: this.#opened ? this.#pair(this.#opened, report.identical) : null };
+    const items = [...this.#entries.values()].map(listItem);
+    const hasSeveralStacks = report.stacks.length > 1;
+    return {
+      ...result,
+      plan: { summary: planSummary(report), counts: report.summary, items, hasSeveralStacks },
+    };
   }
-  const placed = differences.map((difference) => {
-    const near = partsOf(difference.path).find((part) => places.has(part)) ?? "";
-    // What is new comes behind what was there.
-    return { difference, place: (places.get(near) ?? earlier.length) + (near === difference.path ? 0 : 0.5) };
-  });
-  return placed
-    .sort((a, b) => a.place - b.place || displayRank(a.difference) - displayRank(b.difference))
-    .map(({ difference }) => difference);
-}
 
-/** A path, and those of what it is in, the nearest first; not more than a few. */
-function partsOf(path: string): string[] {
-  const parts = [path];
-  for (let end = path.length; end > 0 && parts.length < 8; ) {
-    end = Math.max(path.lastIndexOf(".", end - 1), path.lastIndexOf("[", end - 1));
-    if (end > 0) parts.push(path.slice(0, end));
+  /** This analyzes the findings of each resource, so request only the visible ones. */
+  causes(ids: readonly number[]): [number, ItemCause][] {
+    return ids
+      .flatMap((id) => this.#entries.get(id) ?? [])
+      .map((entry) => [entry.resource.id, causeOf(entry)]);
   }
-  return parts;
+
+  detail(selection: Selection): ResourceDetail | null {
+    const entry = this.#entries.get(isPlan(this.report) ? (selection.resource ?? -1) : 0);
+    if (entry === undefined) return null;
+    const opened = this.#opened?.resource === entry.resource ? this.#opened : this.#open(entry);
+    this.#opened = opened;
+    const { findings, groups: _groups, ...resource } = entry.resource;
+    return {
+      resource: { ...resource, affects: opened.planned.affects },
+      section: entry.section,
+      change: opened.change,
+      rows: this.#rows(opened, selection),
+      isThreeWay: findings.some(({ action }) => action !== null),
+      unlisted: this.#unlisted(entry.resource, selection),
+    };
+  }
+
+  #open(entry: Entry): OpenEntry {
+    const { report, live } = this;
+    const { resource } = entry;
+    const previous = this.#opened?.resource.id === resource.id ? this.#opened.differences : undefined;
+    const unruled = live && isPlan(report) && resource.happens ? withOthers(live.withoutRules()) : [];
+    return {
+      ...entry,
+      planned: unruled.find(({ id }) => id === resource.id) ?? resource,
+      differences: previous ? keepOrder(previous, differencesOf(resource)) : differencesOf(resource),
+      change: isPlan(report) ? changeOf(entry, report) : null,
+      rowDetails: new Map(),
+    };
+  }
+
+  #pair({ resource, differences }: OpenEntry, identical: boolean): PairResult {
+    const spellings = spellingsOf(this.report).map((row) => ({
+      ...row,
+      old: truncateValue(row.old),
+      new: truncateValue(row.new),
+    }));
+    const supportedRules = supportedSuggestions(differences).length;
+    return { ...pairVerdict(resource, differences, identical), supportedRules, spellings };
+  }
+
+  #rows(opened: OpenEntry, selection: Selection): ResourceDetail["rows"] {
+    const { openGroups, openRows, rowLimit, valueLimits } = selection;
+    const { resource, planned, differences, change } = opened;
+    const inPlan = planned === resource ? [] : [...planned.findings, ...planned.groups];
+    const forces = new Map(inPlan.map(({ path, forcesReplace }) => [path, forcesReplace]));
+    const lines = new Map(change?.attributes.map(({ path, lines }) => [path, lines]));
+    const all = differences.flatMap((difference) => {
+      const members = difference.group && openGroups.includes(difference.path) ? difference.findings : [];
+      return [undefined, ...members].map((member) => ({ difference, member }));
+    });
+    const items = all.slice(0, rowLimit).map(({ difference, member }): Row => {
+      const row = member ? findingRow(member, valueLimits) : differenceRow(difference, selection);
+      return {
+        ...row,
+        forcesReplace: forces.get(row.path) ?? row.forcesReplace,
+        collapsed: change !== null && !isShownByDefault(difference, resource),
+        lines: lines.get(row.path),
+        detail: openRows.includes(row.path) ? this.#rowDetail(opened, row) : undefined,
+      };
+    });
+    return { items, omitted: all.length - items.length };
+  }
+
+  #rowDetail({ rowDetails }: OpenEntry, { id, path, positions }: Row): Row["detail"] {
+    if (!rowDetails.has(path)) {
+      const detail = this.live?.report.detail(id) ?? null;
+      rowDetails.set(path, detail && rowDetail(detail, positions !== undefined));
+    }
+    return rowDetails.get(path);
+  }
+
+  #unlisted({ id, counts, findings }: Resource, { keyLimits }: Selection): ResourceDetail["unlisted"] {
+    const totals: [UnlistedKind, number][] = [
+      ["unchanged", counts.unchanged + counts.spelling],
+      ["ignored", counts.ignored - findings.filter((finding) => finding.class === "ignored").length],
+      ["unmanaged", counts.unmanaged],
+    ];
+    // For two documents, keys that only Old has are listed even if the user treats them as computed.
+    const limits = { unmanaged: isPlan(this.report) ? 0 : PAGE_SIZE, ...keyLimits };
+    return totals
+      .filter(([, total]) => total > 0)
+      .map(([kind, total]) => ({
+        kind,
+        total,
+        keys: this.#keys(id, kind, Math.min(total, limits[kind] ?? 0)),
+      }));
+  }
+
+  #keys(id: number, kind: UnlistedKind, limit: number): UnlistedKey[] {
+    const report = this.live?.report;
+    const keys: UnlistedKey[] = [];
+    for (let from = 0; report !== undefined && from < limit; from += PAGE_SIZE) {
+      keys.push(...(isPlan(report) ? report.keys(id, kind, from) : report.keys(kind, from)).keys);
+    }
+    return keys;
+  }
 }
 
-export function answer(held: Held, shape: Shape, problems: Problem[]): Answer {
-  const { report, resource, differences } = held;
-  const isRead = isPlan(report) && report.format !== "refused";
-  const isPair = !isPlan(report) && resource !== undefined;
-  return {
-    ...about(held, shape),
-    format: report.format,
-    plan: isRead ? planAnswer(report) : null,
-    pair: isPair
-      ? {
-          ...pairSummary(resource, differences, PLAIN, report.identical),
-          supportedRules: supportedSuggestions(differences).length,
-          spellings: spellingsOf(report).map((spelling) => ({
-            ...spelling,
-            old: spelling.old && cutTo(spelling.old, SHOWN_CHARACTERS),
-            new: spelling.new && cutTo(spelling.new, SHOWN_CHARACTERS),
-          })),
-        }
-      : null,
-    problems,
-  };
+function entriesOf(report: PlainReport, isSorted: boolean): Entry[] {
+  const entries = (section: Section, all: readonly Resource[]) =>
+    all.map((resource) => ({ section, resource }));
+  if (!isPlan(report)) return entries("resources", resourcesOf(report));
+  const resources = isSorted ? orderedResources(report) : report.resources;
+  return [
+    ...entries("resources", resources),
+    ...entries("drift", report.drift),
+    ...entries("outputs", report.outputs),
+  ];
 }
 
-function planAnswer(report: PlainPlan): PlanAnswer {
+function listItem({ section, resource }: Entry): ListItem {
+  const { address, type, stack, plain, happens, verdict, causedBy } = resource;
+  const heading = headingOf({ section, resource });
+  // The cause of an ordinary update is unknown until its findings are read.
+  const hasOwnRow = dataRisk(resource) > 0 || (heading.action === "update" && causedBy === null);
+  const key = [
+    section,
+    stack,
+    type,
+    heading.label,
+    heading.dataLoss,
+    plain.replaces,
+    happens?.reasons,
+    causedBy?.address,
+  ];
+  const groupKey = hasOwnRow ? null : JSON.stringify(key);
   return {
-    summary: report.summary,
-    items: itemsOf(report).map(item),
-    opening: openingOf(report),
-    progress: null,
-  };
-}
-
-function item({ section, resource }: Placed): Item {
-  const { id, address, type, happens, plain, verdict, deposed, causedBy } = resource;
-  const { action, certainty } = happens ?? plain;
-  return {
-    id,
+    ...heading,
     section,
     address,
-    ...(resource.qualifiedAddress && { stack: resource.stack }),
     type,
-    action,
-    deposed,
-    isPossible: certainty === "possible",
-    stake: stakeWeight(resource),
-    isLost: section === "resources" && isLost(resource),
-    replaces: plain.replaces,
-    reasons: happens?.reasons ?? [],
-    causedBy: causedBy?.address ?? null,
-    isSettled: isLess(verdict.action, action),
+    groupKey,
+    totals: actionTotals([resource]).map(({ kind }) => kind),
+    equalByRules: isLess(verdict.action, heading.action),
   };
 }
 
-export function about(held: Held, shape: Shape): About {
-  const { section, resource, planned, differences } = held;
-  return {
-    resource: shownOf(resource, planned),
-    unlisted: unlistedOf(resource),
-    isThreeWay: differences.some(({ findings: [finding] }) => finding?.action != null),
-    rulesView: null,
-    section,
-    told: resource !== undefined && isPlan(held.report) ? toldOf({ section, resource }) : null,
-    ...rows(held, 0, shape),
-  };
+/** Drift and outputs destroy nothing. */
+function headingOf({ section, resource }: Entry) {
+  const heading = resourceHeading(resource);
+  if (section === "resources") return heading;
+  const label = section === "outputs" ? "output" : heading.action === "delete" ? "deleted" : "drifted";
+  return { ...heading, label, destructive: false, dataLoss: "no" as const };
 }
 
-/** Of what is ignored, some has a row; what is only spelled differently is unchanged. */
-function unlistedOf(resource: Resource | undefined): About["unlisted"] {
-  const { unchanged = 0, unmanaged = 0, ignored = 0, spelling = 0 } = resource?.counts ?? {};
-  const shown = resource?.findings.filter((finding) => finding.class === "ignored").length ?? 0;
-  return { unchanged: unchanged + spelling, ignored: ignored - shown, unmanaged };
+function causeOf({ section, resource }: Entry): ItemCause {
+  if (section === "resources")
+    return { cause: causeText(resource), avoidable: modifiesObject(resource) && isAvoidable(resource) };
+  const paths = resource.because.flatMap(({ path }) => path || []);
+  return { cause: enumerate(paths, code), avoidable: false };
 }
 
-/** The resource without its findings, of which the page gets some. */
-function shownOf(resource: Resource | undefined, planned = resource): About["resource"] {
-  if (resource === undefined) return null;
-  const { findings: _findings, groups: _groups, ...rest } = resource;
-  return { ...rest, affects: (planned ?? resource).affects, order: replacementOrder(resource) };
-}
-
-/** Rows of the table; those of an open group stand below its own. */
-export function rows({ differences, resource, planned }: Held, from: number, { shown, open }: Shape): Rows {
-  const causes = new Set(resource?.because.map(({ path }) => path));
-  const inPlan =
-    planned === undefined || planned === resource ? [] : [...planned.findings, ...planned.groups];
-  const forces = new Map(inPlan.map(({ path, forcesReplace }) => [path, forcesReplace]));
-
-  const found = differences.flatMap((difference): (Difference | Finding)[] => {
-    const isOpen = difference.group !== undefined && open.includes(difference.path);
-    return isOpen ? [difference, ...difference.findings] : [difference];
-  });
-  const told = (found: Difference | Finding): Row => {
-    const shown = row(found);
-    const asPlanned = { ...shown, forcesReplace: forces.get(shown.path) ?? shown.forcesReplace };
-    return { ...asPlanned, isTold: causes.has(shown.path) || isReal(asPlanned) };
-  };
-  return { rows: found.slice(from, shown).map(told), total: found.length };
-}
-
-/** Whether something changes that is no consequence of another change, nor likely the same. */
-const isReal = (row: Row) =>
-  row.forcesReplace || (row.class === "real" && !row.consequence && !isCleared(row));
-
-export function row(of: Difference | Finding): Row {
-  if (!("findings" in of)) {
-    const from = firstShown(of.old?.text ?? "", of.new?.text ?? "");
-    const value = (shown: ShownValue | null) => shown && cutTo(shown, SHOWN_CHARACTERS, from);
-    const values = { old: value(of.old), new: value(of.new), remote: value(of.remote) };
-    return { ...of, ...values, members: 0, listed: 0, isTold: true };
-  }
-  const [first] = of.findings as [Finding, ...Finding[]];
-  if (of.group === undefined) return row(first);
-  const { path, cause, message, forcesReplace, suggestion } = of.group;
-  const group = { path, cause, message, forcesReplace, suggestion, group: null };
-  const [old = null, now = null] = [of.group.old, of.group.new].map(
-    (shown) =>
-      shown &&
-      cutTo({ ...shown, text: shown.text?.replace(/\s*\n\s*/g, " ") ?? null }, Number.POSITIVE_INFINITY),
+/** The page has room for the code of every fix. It collapses the fixes that the other outputs omit. */
+function changeOf(entry: Entry, { stacks }: PlainPlan): ResourceDetail["change"] {
+  const { section, resource } = entry;
+  if (section !== "resources")
+    return { ...driftView(resource), ...headingOf(entry), otherAdvice: [], trace: [] };
+  const change = changeView(resource, { tool: stacks.find(({ name }) => name === resource.stack)?.tool });
+  const all = adviceFor([{ root: resource, dependents: [] }], { verbose: true });
+  const advice = change.advice.map(
+    (fix) => all.find(({ kind, label }) => kind === fix.kind && label === fix.label) ?? fix,
   );
-  const none = {
-    old,
-    new: now,
-    kind: "update" as const,
-    remote: null,
-    action: null,
-    reason: null,
-    isTold: true,
-  };
-  return { ...first, ...group, ...none, members: of.group.total, listed: of.findings.length };
-}
-
-/** Characters that are shown before the place where two long values differ. */
-const AROUND = 40;
-
-/** Where the part begins that is shown of two values: near the place where they differ. */
-function firstShown(old: string, now: string): number {
-  if (Math.max(old.length, now.length) <= SHOWN_CHARACTERS) return 0;
-  let same = 0;
-  while (same < old.length && old.charCodeAt(same) === now.charCodeAt(same)) same++;
-  if (same < SHOWN_CHARACTERS / 2 || same === now.length) return 0;
-  const from = same - AROUND;
-  // Never half of a character.
-  return /[\uDC00-\uDFFF]/.test(old.charAt(from)) ? from - 1 : from;
-}
-
-function cutTo(shown: ShownValue, most: number, from = 0): Value {
-  if (shown.text === null) return { ...shown, before: 0, more: 0 };
-  return { ...shown, before: from, ...startOf(dedented(shown.text.slice(from)), most) };
-}
-
-/** A document keeps its lines, without the blanks that they had where it stood. */
-function dedented(text: string): string {
-  const [first = "", ...lines] = text.split("\n");
-  const indents = lines.flatMap((line) =>
-    line.trim() === "" ? [] : [line.length - line.trimStart().length],
-  );
-  const least = Math.min(...indents);
-  return [first, ...lines.map((line) => line.slice(least))].join("\n");
-}
-
-/** A value of the resource that is shown, at the length of `most` characters. */
-export function valueAt({ resource }: Held, finding: number, column: Column, most: number): Value | null {
-  const shown = resource?.findings.find(({ id }) => id === finding)?.[column];
-  return shown ? cutTo(shown, most) : null;
+  const otherAdvice = all.filter((fix) => !advice.includes(fix));
+  return { ...change, advice, otherAdvice, trace: traceLines(resource) };
 }

@@ -1,4 +1,4 @@
-// A report that others wrote, read field by field: what is shown of it is what the page knows how to show.
+// Validates an untrusted saved report, keeping only known fields.
 
 import type {
   Affected,
@@ -34,16 +34,16 @@ import type {
 } from "whyreplace";
 import { InvalidReport, migrateReport } from "#package/compat/migrate.js";
 import type { ComparedResource, PlaceInPlan } from "#package/report.js";
-import { EVENTS } from "#package/text/answer.js";
-import { CALL } from "#package/text/conversation.js";
 import { ACTION } from "#package/text/verdict.js";
-import { Unusable } from "../engine/client.js";
-import { FORMAT, GRADE, LAZY_TEXT } from "../lazy/messages.js";
+import { FORMAT } from "#package/tools/index.js";
+import { EVENTS } from "#package/view/cause.js";
+import { PROVIDER_METHODS } from "#package/view/trace.js";
+import { UserError } from "./errors.js";
 
-/** Reads a value that stands somewhere in the report, or says that it is no such. */
+/** Returns the value if it is valid, or throws an error that names its path. */
 type Read<Type> = (value: unknown, path: string) => Type;
 
-/** The report, without what no report has; of anything else an `Unusable` that says where it is none. */
+/** @throws UserError if the value is not a report. */
 export function readReport(value: unknown): PlainReport {
   const report = migrate(typeof value === "string" ? parsed(value) : value);
   return "resources" in report ? PLAN(report, "") : COMPARISON(report, "");
@@ -54,7 +54,7 @@ function migrate(stored: unknown): PlainReport {
     return migrateReport(stored);
   } catch (error) {
     if (error instanceof InvalidReport) return refused(error.path, error.expected);
-    throw error instanceof RangeError ? new Unusable(error.message) : error;
+    throw error instanceof RangeError ? new UserError(error.message) : error;
   }
 }
 
@@ -66,31 +66,35 @@ function parsed(text: string): unknown {
   }
 }
 
-/** The value itself is not told: it may be anything. */
+/** The message omits the value, which may be sensitive. */
 function refused(path: string, expected: string): never {
-  throw new Unusable(LAZY_TEXT.noReport(path, expected));
+  throw new UserError(`Invalid report: ${path || "the input"} must be ${expected}.`);
 }
 
-const text: Read<string> = (value, path) => (typeof value === "string" ? value : refused(path, "a text"));
+const text: Read<string> = (value, path) => (typeof value === "string" ? value : refused(path, "a string"));
 const flag: Read<boolean> = (value, path) =>
   typeof value === "boolean" ? value : refused(path, "true or false");
 const count: Read<number> = (value, path) =>
-  Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : refused(path, "a count");
+  Number.isSafeInteger(value) && (value as number) >= 0
+    ? (value as number)
+    : refused(path, "a non-negative integer");
 
-/** One of some words. */
 function oneOf<Word extends string>(...words: readonly Word[]): Read<Word> {
   return (value, path) => words.find((word) => word === value) ?? refused(path, `one of ${words.join(", ")}`);
 }
 
-/** One of the words for which the page has a name. */
 const named = <Word extends string>(names: Record<Word, unknown>): Read<Word> =>
   oneOf(...(Object.keys(names) as Word[]));
 
-/** What may be missing. */
 const maybe =
   <Type>(read: Read<Type>): Read<Type | null> =>
   (value, path) =>
     value === null || value === undefined ? null : read(value, path);
+
+const optional =
+  <Type>(read: Read<Type>): Read<Type | undefined> =>
+  (value, path) =>
+    value === undefined ? undefined : read(value, path);
 
 const list =
   <Type>(read: Read<Type>): Read<Type[]> =>
@@ -99,7 +103,6 @@ const list =
       ? value.map((each, index) => read(each, `${path}[${index}]`))
       : refused(path, "a list");
 
-/** How each field is read. */
 type Reads<Type> = { [Field in keyof Type]-?: Read<Type[Field]> };
 
 /** An object with these fields; others are left out. */
@@ -149,7 +152,7 @@ const shown = object<ShownValue>({
 const RULE_FIELDS = { path: text, rule: texts, sameIf: maybe(text) };
 
 const suggestion = object<Suggestion>({
-  grade: named(GRADE),
+  grade: oneOf("certain", "likely", "ask"),
   ...RULE_FIELDS,
   inside: list(object<InnerRule>(RULE_FIELDS)),
   left: count,
@@ -157,14 +160,14 @@ const suggestion = object<Suggestion>({
 });
 
 const moved = object<MovedElement>({ from: text, to: text, matchedBy: texts });
-/** A word that the page only repeats; a newer report may have one more. */
+/** Any string is accepted, because a newer release may add causes. */
 const cause = text as Read<Finding["cause"]>;
 
 const step: Read<PathStep> = (value, path) => {
   if (typeof value === "string" || typeof value === "number") return value;
   const isKnown = typeof value === "object" && value !== null && !Array.isArray(value);
   if (!isKnown || Object.values(value).some((member) => typeof member === "object" && member !== null)) {
-    return refused(path, "a step of a path");
+    return refused(path, "a path segment");
   }
   return value as PathStep;
 };
@@ -247,8 +250,8 @@ const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
   id: count,
   stack: text,
   address: text,
-  constructPath: (value, path) => (value === undefined ? undefined : text(value, path)),
-  qualifiedAddress: (value, path) => (value === undefined ? undefined : text(value, path)),
+  constructPath: optional(text),
+  qualifiedAddress: optional(text),
   previousAddress: maybe(text),
   deposed: maybe(text),
   deferred: maybe(text),
@@ -258,7 +261,7 @@ const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
       event: maybe(oneOf(...EVENTS)),
       of: maybe(text),
       by: oneOf("local", "remote", "both"),
-      probable: (value, path) => (value === undefined ? undefined : flag(value, path)),
+      probable: optional(flag),
     }),
   ),
   impact: object<Impact>({
@@ -286,7 +289,7 @@ const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
       address: text,
       text,
       cost: text,
-      grade: named(GRADE),
+      grade: oneOf("certain", "likely", "ask"),
       snippets: list(
         object<Snippet>({
           language: oneOf("hcl", "shell", "typescript", "python", "yaml", "json"),
@@ -297,7 +300,7 @@ const PLACE_FIELDS: Reads<Pick<Resource, PlaceInPlan>> = {
   ),
   conversation: list(
     object<ProviderCall>({
-      method: named(CALL),
+      method: oneOf(...PROVIDER_METHODS),
       end: oneOf("answered", "failed", "open"),
       preview: flag,
       hasOld: flag,
@@ -355,6 +358,7 @@ const schema: Read<number> = (value, path) => (value === 1 ? 1 : refused(path, "
 
 const diagnostics = list(
   object<Diagnostic>({
+    source: optional(text),
     code: text,
     severity: oneOf("error", "warning", "note"),
     message: text,
@@ -368,7 +372,7 @@ const COMPARISON = object<PlainComparison>({
   schema,
   format: oneOf("pair", "refused"),
   identical: flag,
-  spellings: (value, path) => (value === undefined ? undefined : valueChanges(value, path)),
+  spellings: optional(valueChanges),
   ...COMPARED_FIELDS,
   diagnostics,
 });

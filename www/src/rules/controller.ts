@@ -1,150 +1,127 @@
-// What is chosen in rows, written into the text of the rules; and the way back.
+// Writes the choices made in the table into the text of the rules, with undo.
 
-import type { Family, Suggestion } from "whyreplace";
-import { isLess } from "#package/text/verdict.js";
-import type { ComparisonController } from "../engine/analysis.js";
-import { TEXT } from "../messages.js";
-import type { Answer, LoadedRuleFile, Row } from "../report/types.js";
-import type { Announcer } from "../ui/announcer.js";
-import { outcomeOf } from "../ui/tone.js";
-import { EQUALITY } from "./choice.js";
+import type { ReactiveController } from "lit";
+import type { Family } from "whyreplace";
+import { isLess, outcomeText } from "#package/text/verdict.js";
+import { Canceled, WorkerClient } from "../engine/client.js";
+import { settingsOf } from "../engine/inputs.js";
+import type { LoadedRuleFile, RuleEdit } from "../engine/rule-edits.js";
+import { UserError } from "../report/errors.js";
+import type { ResourceDetail, Result, Row } from "../report/types.js";
+import type { Context } from "../ui/context.js";
 import { History, type Origin } from "./history.js";
-import { familyOf } from "./keywords.js";
+import { describeKeyword } from "./keywords.js";
 
-/** Where the rules are. */
-export interface Ruled {
-  rules: string;
-  readonly type: string;
-}
+export class RulesController implements ReactiveController {
+  history = new History();
+  files: readonly LoadedRuleFile[] = [];
 
-/** What a choice changed: the verdict, or nothing where a plan says what will happen. */
-function effectOf(before: Answer, { resource }: Answer): string {
-  if (before.resource === null || resource === null) return TEXT.sameForPlan;
-  const { happens, verdict } = resource;
-  if (happens === null || happens.certainty === "past")
-    return TEXT.rulesChanged(outcomeOf(before.resource), outcomeOf(resource));
-  return isLess(verdict.action, happens.action) ? TEXT.markedSame(happens.action) : TEXT.sameForPlan;
-}
+  /** A separate worker, so that an edit neither waits for an analysis nor is canceled with it. */
+  readonly #worker = new WorkerClient();
+  /** The keywords that `toggle` removed, by section and path. */
+  readonly #disabled = new Map<string, readonly string[]>();
+  #beforeEdit: ResourceDetail["resource"] | undefined;
 
-export class RuleChoices {
-  #history = new History();
-  /** The words that were taken away by a key, by section and path. */
-  readonly #switchedOff = new Map<string, string[]>();
-
-  /** The answer before the last choice, until it is told what that changed. */
-  #before: Answer | undefined;
-  /** What became of the rule files that were chosen last. */
-  loaded: readonly LoadedRuleFile[] = [];
-
-  constructor(
-    private readonly of: Ruled,
-    private readonly comparison: ComparisonController,
-    private readonly announcer: Announcer,
-    /** A choice was made: nobody types any longer. */
-    private readonly chosen: () => void,
-  ) {}
-
-  get canUndo(): boolean {
-    return this.#history.canUndo;
+  constructor(readonly context: Context) {
+    context.host.addController(this);
   }
 
-  /** What the rule at exactly a path says; the rules that stand here are not those of a report that was made before. */
-  readonly wordsAt = (path: string): readonly string[] =>
-    this.comparison.isRecorded ? [] : (this.comparison.rulesView.words.get(path) ?? []);
-
-  /** Changes the text, so that it can be undone. */
-  set(text: string, origin: Origin) {
-    if (text === this.of.rules) return;
-    this.#history.record(this.of.rules, origin);
-    if (origin === "chosen") this.#chosen();
-    this.of.rules = text;
+  hostDisconnected(): void {
+    this.#worker.stop(new Canceled());
   }
 
-  /** Rules that go away with what they were about can be brought back. */
-  leave(rules: string) {
-    this.#history.record(rules, "chosen");
+  get canEdit(): boolean {
+    const { host, analysis } = this.context;
+    return !host.readonly && !analysis.isStale && !analysis.isSaved && !analysis.result?.fallbackRules;
   }
 
-  /** Exchanges the words of some families in the rule at a path. */
-  async choose(path: string, families: readonly Family[], chosen: readonly string[]) {
-    this.#choose(await this.comparison.edited("setWords", path, chosen, families));
+  documentsChanged(): void {
+    this.#disabled.clear();
+    this.#beforeEdit = undefined;
+    this.files = [];
   }
 
-  async accept(...suggestions: Suggestion[]) {
-    this.#choose(await this.comparison.edited("accept", suggestions));
+  /** The keywords of the rule for exactly this path. */
+  keywordsAt(path: string, family?: Family): readonly string[] {
+    const { isSaved, rules } = this.context.analysis;
+    const all = isSaved ? [] : (rules.keywords.get(path) ?? []);
+    return all.filter((keyword) => family === undefined || describeKeyword(keyword)?.family === family);
   }
 
-  #choose(text: string | undefined) {
-    if (text !== undefined) this.set(text, "chosen");
+  setText(text: string, origin: Origin): void {
+    const { host, analysis } = this.context;
+    if (text === host.rules) return;
+    this.history.record(host.rules, origin);
+    if (origin === "chosen") this.#beforeEdit ??= analysis.result?.detail?.resource;
+    host.rules = text;
   }
 
-  /** Takes the words at a row's path away, or brings back what was taken away or is suggested. */
-  async switch({ path, suggestion }: Row) {
-    const words = this.wordsAt(path).filter((word) => familyOf(word) === "equality");
-    const place = JSON.stringify([this.comparison.rulesView.section, path]);
-    const before = this.#switchedOff.get(place);
-    if (words.length > 0) this.#switchedOff.set(place, words);
-    if (words.length > 0) await this.choose(path, EQUALITY, []);
-    else if (before !== undefined) await this.choose(path, EQUALITY, before);
-    else if (suggestion !== null && suggestion.grade !== "ask") await this.accept(suggestion);
-    else this.announcer.announce(TEXT.nothingToSwitch);
+  async edit(edit: RuleEdit): Promise<void> {
+    const { host, analysis } = this.context;
+    const { version, result } = analysis;
+    const { rules } = settingsOf(host);
+    const { type, address } = (result?.plan && result.detail?.resource) ?? { type: host.type, address: null };
+    const edited = await this.#worker
+      .call("editRules", rules, { type, address }, edit)
+      .catch(() => undefined);
+    if (edited === undefined || version !== analysis.version) return;
+    if (rules !== settingsOf(host).rules) return this.edit(edit);
+    analysis.rules = edited;
+    this.setText(edited.text, "chosen");
   }
 
-  /** Brings the rules of files in, as far as they are about what is here. */
-  async load(files: readonly File[]) {
-    const here = this.#here;
-    const read = await this.comparison.ruleFiles(files, here);
-    if (read === undefined) return this.announcer.tell(TEXT.filesNotRead);
-    this.loaded = read;
-    const usable = read.filter(({ taken }) => taken !== null).map(({ rules }) => rules);
-    this.#choose(await this.comparison.edited("mergeRules", usable, here));
+  /** Removes the normalizers of a row. If it has none, restores the removed ones or adds the suggested ones. */
+  async toggle({ path, suggestion }: Row): Promise<void> {
+    const current = this.keywordsAt(path, "equality");
+    const key = JSON.stringify([this.context.analysis.rules.section, path]);
+    const keywords = current.length > 0 ? [] : this.#disabled.get(key);
+    if (current.length > 0) this.#disabled.set(key, current);
+    if (keywords !== undefined) await this.edit({ path, keywords, families: ["equality"] });
+    else if (suggestion !== null && suggestion.grade !== "ask")
+      await this.edit({ suggestions: [suggestion] });
+    else this.context.announcer.announce("This row has no rule or suggestion.");
   }
 
-  /** Each type and address that something here has, and what stands for all; of a pair whose type is not known, it may be any. */
-  get #here(): string[] | undefined {
-    const items = this.comparison.answer?.plan?.items;
-    if (items !== undefined)
-      return [...new Set(["*", ...items.flatMap(({ type, address }) => [type, address])])];
-    return this.of.type === "" ? undefined : ["*", this.of.type];
+  /** Merges the rules that apply to the current input. */
+  async loadFiles(files: readonly File[]): Promise<void> {
+    const { host, analysis, announcer } = this.context;
+    const { version, result } = analysis;
+    const names = result?.plan?.items.flatMap(({ type, address }) => [type, address]);
+    const types = names || host.type ? [...new Set(["*", ...(names ?? [host.type])])] : undefined;
+    try {
+      const loaded = await Promise.all(files.map((file) => this.#worker.call("loadRuleFile", file, types)));
+      if (version !== analysis.version) throw new Canceled();
+      await this.edit({ ruleSets: loaded.flatMap((file) => file.loaded?.text ?? []), types });
+      this.files = loaded;
+      host.requestUpdate();
+    } catch (error) {
+      announcer.toast(
+        error instanceof UserError ? error.message : "The rule files were not loaded. Try again.",
+      );
+    }
   }
 
-  travel(way: "undo" | "redo") {
-    const text = this.comparison.isRecorded ? undefined : this.#history[way](this.of.rules);
+  step(direction: "undo" | "redo"): void {
+    const { host, analysis, announcer } = this.context;
+    const text = analysis.isSaved || host.readonly ? undefined : this.history[direction](host.rules);
     if (text === undefined) return;
-    this.#chosen();
-    this.of.rules = text;
-    this.announcer.announce(way === "undo" ? TEXT.undone : TEXT.redone);
+    this.#beforeEdit ??= analysis.result?.detail?.resource;
+    host.rules = text;
+    announcer.announce(direction === "undo" ? "Rule change undone" : "Rule change redone");
   }
 
-  #chosen() {
-    this.#before ??= this.comparison.answer;
-    this.chosen();
-  }
-
-  /** Tells what the last choices changed, once that is decided; false where there were none. */
-  tellEffect(answer: Answer): boolean {
-    if (this.#before === undefined) return false;
-    this.announcer.tell(effectOf(this.#before, answer));
-    this.#before = undefined;
-    return true;
-  }
-
-  /** What was chosen was about other documents. */
-  renew() {
-    this.#switchedOff.clear();
-    this.#before = undefined;
-    this.loaded = [];
-  }
-
-  /** The rules are another example's: there is no way back to those of the last. */
-  forget() {
-    this.#history = new History();
-    this.renew();
-  }
-
-  /** The type that a choice is about in the whole plan; null where it is about one resource alone. */
-  get sharedType(): string | null {
-    const { answer, rulesView } = this.comparison;
-    return answer?.plan && rulesView.section === answer.resource?.type ? rulesView.section : null;
+  /** Describes the effect of the edits since the previous result, if there were any. */
+  takeEffect({ detail }: Result): string | undefined {
+    const before = this.#beforeEdit;
+    this.#beforeEdit = undefined;
+    if (before === undefined || detail === null) return undefined;
+    const { happens, verdict } = detail.resource;
+    if (happens === null || happens.certainty === "past") {
+      const [from, to] = [before.verdict, verdict].map(outcomeText);
+      return `Rules changed: ${from === to ? "still" : `${from} →`} ${to}`;
+    }
+    return isLess(verdict.action, happens.action)
+      ? `Marked as equivalent. The plan still ${happens.action}s this resource.`
+      : "Rules changed. The planned actions are not affected.";
   }
 }

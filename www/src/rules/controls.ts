@@ -1,72 +1,96 @@
-import { html, nothing, type TemplateResult } from "lit";
-import type { Grade, InnerRule, Suggestion } from "whyreplace";
-import type { ComparisonController } from "../engine/analysis.js";
-import { GRADE } from "../lazy/messages.js";
-import { counted, TEXT } from "../messages.js";
+// The controls in a table row that edit its rule.
+
+import { html } from "lit";
+import { live } from "lit/directives/live.js";
+import type { Family, InnerRule, Suggestion } from "whyreplace";
+import { CATALOGUE } from "whyreplace/catalogue";
 import type { Row } from "../report/types.js";
-import { marked } from "../ui/text.js";
-import type { Decided } from "../ui/tone.js";
-import { type Choosing, COST, choice, EQUALITY } from "./choice.js";
+import { inputValue } from "../ui/fields.js";
+import { code, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
+import type { RulesController } from "./controller.js";
+import { describeKeyword } from "./keywords.js";
 
-/** The rows of a resource, and what can be done with them. */
-export interface RowsView extends Choosing {
-  answer: Decided;
-  comparison: ComparisonController;
-  /** The type that a choice is about in the whole plan; null where it is about one resource alone. */
-  sharedType: string | null;
-  accept(suggestion: Suggestion, row: Row): void;
-  more(): void;
-  toggle(row: Row): void;
-  /** What is shown of what is inside a row that is looked into. */
-  inside(row: Row): unknown;
-  look(row: Row): void;
-  showRow(path: string): void;
-}
+const GRADE = { certain: "Safe", likely: "Conditional", ask: "Needs confirmation" };
 
-/** What settled a row or would settle it, and the words that it is compared by; of a report that was made before there are none. */
-export function judgement(view: RowsView, row: Row) {
-  if (view.comparison.isRecorded) return nothing;
-  const isOther = row.class === "spurious" && row.settledBy?.kind === "rule";
-  const none = isOther ? TEXT.otherRule : TEXT.exactly;
-  return html`${settled(row)} ${row.suggestion === null || row.group !== null ? nothing : suggestion(view, row, row.suggestion)}
+export function ruleControls(rules: RulesController, row: Row): View {
+  const { path, settledBy, suggestion } = row;
+  const isEqualByRule = row.class === "spurious" && settledBy?.kind === "rule";
+  return html`
+    ${settledBy && showIf(settledBy.text !== row.reason, html`<p class="settled">Resolved by ${code(settledBy.text)}</p>`)}
+    ${suggestion && showIf(row.group === null, suggestionView(rules, suggestion))}
     <div class="choices">
-      <label>On change ${choice(view, row, {
-        families: COST,
-        label: "On change",
-        none: row.forcesReplace ? TEXT.otherRule : TEXT.notSet,
-      })}</label>
-      <label>Compares as ${choice(view, row, { families: EQUALITY, label: "Compares as", none })}</label>
+      ${keywordSelect(rules, path, "On change", ["cost", "scope"], row.forcesReplace)}
+      ${keywordSelect(rules, path, "Compare as", ["equality"], isEqualByRule)}
     </div>`;
 }
 
-function suggestion(view: RowsView, row: Row, suggestion: Suggestion): TemplateResult {
+function suggestionView(rules: RulesController, suggestion: Suggestion): View {
   const { grade, path, rule, inside, left } = suggestion;
-  const { name, accept } = GRADE[grade];
+  const { result, rules: parsed } = rules.context.analysis;
+  const isForType = result?.plan != null && parsed.section === result.detail?.resource.type;
+  const nested = inside.length > 0 ? ` and ${count(inside.length, "nested rule")}` : "";
   return html`<div class="suggestion">
     <div>
-      <p><span class="badge grade ${grade}" part="badge">${name}</span> ${line(grade, suggestion)}</p>
-      ${inside.map((inner) => html`<p class="with">with ${line(grade, inner)}</p>`)}
-      ${left > 0 ? html`<p>${TEXT.left(left)}</p>` : nothing}
-      ${view.sharedType === null ? nothing : html`<p class="note">${TEXT.holdsFor(view.sharedType)}</p>`}
+      <p><span class="badge grade ${grade}" part="badge">${GRADE[grade]}</span> ${ruleText(suggestion)}</p>
+      ${inside.map((inner) => html`<p class="with">with ${ruleText(inner)}</p>`)}
+      ${showIf(left > 0, html`<p>Leaves ${count(left, "difference")}.</p>`)}
+      ${showIf(isForType, html`<p class="note">Applies to every ${code(parsed.section)} in the plan.</p>`)}
     </div>
-    <button class="small" ?disabled=${!view.canChoose} @click=${() => view.accept(suggestion, row)}>
-      ${accept}<span class="for-readers">
-        ${rule.join(", ")} for ${path}${inside.length > 0 ? ` and ${counted(inside.length, "rule")} inside` : ""}</span
-      >
+    <button class="small" ?disabled=${!rules.canEdit} @click=${() => rules.edit({ suggestions: [suggestion] })}>
+      ${grade === "ask" ? "Confirm" : "Accept"}${screenReaderText(` ${rule.join(", ")} for ${path}${nested}`)}
     </button>
   </div>`;
 }
 
-/** A rule and the fact that the user must know; a question comes before its rule. */
-function line(grade: Grade, { path, rule, sameIf }: InnerRule): TemplateResult[] {
-  const [before, after] = GRADE[grade].same;
-  const words = html`<code dir="auto">${marked(path)}: ${rule.join(", ")}</code> `;
-  const fact = html`<span>${sameIf === null ? TEXT.sameAnyway : html`${before}${marked(sameIf)}${after}`}</span> `;
-  return grade === "ask" ? [fact, words] : [words, fact];
+const ruleText = ({ path, rule, sameIf }: InnerRule): View => [
+  code(`${path}: ${rule.join(", ")}`),
+  sameIf && userText(` Use only if ${sameIf}.`),
+];
+
+/** `hasEffect` is true if some rule of these families applies to the path, possibly through a parent or pattern. */
+function keywordSelect(
+  rules: RulesController,
+  path: string,
+  label: string,
+  families: Family[],
+  hasEffect: boolean,
+): View {
+  const offered = CATALOGUE.filter(({ family, standsAlone }) => standsAlone && families.includes(family));
+  const own = rules
+    .keywordsAt(path)
+    .filter((keyword) => offered.some((entry) => entry === describeKeyword(keyword)));
+  const current = own.join(" ");
+  const option = (value: string, text: string, title = "") =>
+    html`<option value=${value} title=${title} .selected=${live(value === current)}>${text}</option>`;
+  const change = (value: string) =>
+    rules.edit({ path, families, keywords: value === current ? own : value === "" ? [] : [value] });
+  return html`<label>${label}
+    <select aria-label="${label}: ${path}" ?disabled=${!rules.canEdit}
+      @change=${(event: Event) => change(inputValue(event))}>
+      ${option("", hasEffect && current === "" ? "inherited" : "not set")}
+      ${showIf(current !== "" && offered.every(({ name }) => name !== current), option(current, own.join(" + ")))}
+      ${offered.map(({ name, meaning, safe }) => option(name, name, `${meaning} Safe when: ${safe}`))}
+    </select>
+  </label>`;
 }
 
-/** What settled the difference, unless what it asks for has said that. */
-function settled({ settledBy, reason }: Row) {
-  if (settledBy === null || settledBy.text === reason) return nothing;
-  return html`<p class="settled">Settled by <code dir="auto">${marked(settledBy.text)}</code></p>`;
+/** A key without a cost rule of its own may inherit one from a parent or a pattern. */
+export function isImmutable(rules: RulesController, { path, forcesReplace }: Row): boolean {
+  const [cost] = rules.keywordsAt(path, "cost");
+  if (cost !== undefined) return cost === "immutable";
+  return (
+    forcesReplace || rules.context.analysis.result?.detail?.resource.plain.replaces.includes(path) === true
+  );
+}
+
+export function immutableCheckbox(rules: RulesController, row: Row): View {
+  const { path } = row;
+  const [cost] = rules.keywordsAt(path, "cost");
+  const isChecked = isImmutable(rules, row);
+  const toggle = () =>
+    rules.edit({ path, families: ["cost"], keywords: [isChecked ? "mutable" : "immutable"] });
+  return html`<label class="immutable">
+    <input type="checkbox" aria-label="Immutable: ${path}" .checked=${live(isChecked)}
+      ?disabled=${!rules.canEdit} @change=${toggle}>${showIf(cost !== "immutable" && cost !== "mutable", cost)}
+  </label>`;
 }

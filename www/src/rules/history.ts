@@ -1,7 +1,7 @@
-/** How a change came about: one choice is one step, typing in one go is one step too. */
+/** Each choice is one undo step, and so is an uninterrupted run of typing. */
 export type Origin = "chosen" | "typed";
 
-/** Steps back and forward through the versions of a text. */
+/** Undo and redo for a string. */
 export class History {
   readonly #back: string[] = [];
   readonly #forward: string[] = [];
@@ -11,7 +11,7 @@ export class History {
     return this.#back.length > 0;
   }
 
-  /** Remembers the text as it was before a change. */
+  /** Records the text before a change. */
   record(before: string, origin: Origin) {
     const continues = origin === "typed" && this.#last === "typed";
     if (!continues) this.#back.push(before);
@@ -19,12 +19,10 @@ export class History {
     this.#last = origin;
   }
 
-  /** The version before `now`, or undefined at the start. */
   undo(now: string): string | undefined {
     return this.#step(this.#back, this.#forward, now);
   }
 
-  /** The version that was undone last, or undefined. */
   redo(now: string): string | undefined {
     return this.#step(this.#forward, this.#back, now);
   }

@@ -1,11 +1,8 @@
-import type { Family } from "whyreplace";
+import type { WordDescription } from "whyreplace";
 import { CATALOGUE } from "whyreplace/catalogue";
 
-/** A word's name: what stands before its arguments. */
-export function nameOf(word: string): string {
-  return word.split("(", 1)[0]?.trim() ?? "";
-}
-
-export function familyOf(word: string): Family | undefined {
-  return CATALOGUE.find(({ name }) => name === nameOf(word))?.family;
+/** Looks up a rule keyword such as `keyed(name)`, ignoring its arguments. */
+export function describeKeyword(keyword: string): WordDescription | undefined {
+  const name = keyword.split("(", 1)[0]?.trim();
+  return CATALOGUE.find((entry) => entry.name === name);
 }

@@ -1,4 +1,4 @@
-// Reports as they may leave: without what tells of the documents more than they are meant to.
+// Removes information from a report before it is shared.
 
 import type {
   Diagnostic,
@@ -15,10 +15,9 @@ import type {
 } from "whyreplace";
 import type { ComparedResource, PlaceInPlan } from "#package/report.js";
 import { isPlan } from "#package/resources.js";
-import { LAZY_TEXT } from "../lazy/messages.js";
 
-/** Where values stand says how long they are, and nothing to whom has no documents. */
-export function withoutPlaces(report: PlainReport): PlainReport {
+/** Removes source ranges, which reveal the length of redacted values. */
+export function withoutRanges(report: PlainReport): PlainReport {
   const shown = (value: ShownValue | null) => value && { ...value, range: null };
   const reduced = ofResources(
     report,
@@ -44,8 +43,8 @@ export function withoutPlaces(report: PlainReport): PlainReport {
 }
 
 /**
- * The report with no value of the documents in it: not in a text, in a path, in a rule's arguments, or in a sentence. Keys,
- * types, causes and the names of words stay. What is kept is listed here, so that what a report has one day is left out.
+ * Removes every value, including those in paths, rule arguments and messages. Keys, types, causes and rule keywords stay.
+ * Kept fields are listed explicitly, so a new report field is dropped by default.
  */
 export function typesOnly(report: PlainReport): PlainReport {
   const names = new Names();
@@ -59,7 +58,7 @@ export function typesOnly(report: PlainReport): PlainReport {
   return { ...bare, diagnostics, stacks: bare.stacks.map((stack) => ({ ...stack, version: null })) };
 }
 
-/** The report with its resources reduced: what they have in a plan, and what their values come to. */
+/** Maps the plan fields and the comparison fields of every resource. */
 function ofResources(
   report: PlainReport,
   place: (resource: Resource) => Pick<Resource, PlaceInPlan>,
@@ -84,11 +83,11 @@ function ofResources(
   };
 }
 
-/** Values in names become numbers, the same for the same value, so that what was one name is one still. */
+/** Replaces the values in paths and addresses with numbers. Equal values get the same number. */
 class Names {
   readonly #numbers = new Map<string, number>();
 
-  /** A path with the keys that are in it, and without what elements of lists are known by: `env[name=…1].value`. */
+  /** Redacts list selectors, as in `env[name=…1].value`. */
   path(path: string): string {
     return path.replace(BRACKET, (bracket: string, inner: string) =>
       IS_PLAIN.test(inner)
@@ -97,12 +96,12 @@ class Names {
     );
   }
 
-  /** An address without the keys of its instances, which often are values too. */
+  /** Redacts instance keys, which are often values. */
   address(address: string): string {
     return address.replace(INSTANCE, (_, key: string) => `[${this.#number(key)}]`);
   }
 
-  /** A step of a path; what an element is known by keeps its keys. */
+  /** Redacts the values of a list selector, and keeps its keys. */
   step(step: PathStep): PathStep {
     if (typeof step !== "object") return step;
     const members = Object.entries(step).map(([key, value]) => [key, this.#number(JSON.stringify(value))]);
@@ -118,16 +117,16 @@ class Names {
 
 const QUOTED = /"(?:[^"\\]|\\.)*"/gs;
 const BRACKET = /\[((?:"(?:[^"\\]|\\.)*"|[^"\]])*)\]/gs;
-/** What names one place or any: a position, a star, a quoted key. */
+/** An index, a wildcard or a quoted key. */
 const IS_PLAIN = /^(?:-?\d+|\*|"(?:[^"\\]|\\.)*")$/s;
-/** A member that an element is known by. Its key is quoted where it is no plain name. */
+/** One `key=value` of a list selector. Either part may be quoted. */
 const MEMBER = /((?:"(?:[^"\\]|\\.)*"|[^"=])+)=("(?:[^"\\]|\\.)*"|[^,]*)/gs;
 const INSTANCE = /\[("(?:[^"\\]|\\.)*")\]/gs;
 
-/** The words of a rule, `immutable, default(…)` or `a.b: immutable`, without their arguments. */
+/** The keywords of a rule such as `immutable, default(…)` or `a.b: immutable`, without their arguments. */
 function wordsIn(rule: string): string[] {
   let text = rule.replace(QUOTED, "");
-  // From the inside: one may stand in another.
+  // Parentheses may be nested.
   for (let before = ""; before !== text; ) [before, text] = [text, text.replace(/\([^()]*\)/g, "")];
   const words = text.slice(text.indexOf(": ") + 1).split(",");
   return words.map((word) => word.trim()).filter((word) => /^[a-z][a-z0-9-]*$/.test(word));
@@ -140,10 +139,12 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     deferred,
     address: names.address(address),
     stack: resource.stack,
+    ...(resource.constructPath && { constructPath: resource.constructPath }),
     ...(resource.qualifiedAddress && { qualifiedAddress: names.address(resource.qualifiedAddress) }),
     previousAddress: previousAddress && names.address(previousAddress),
-    deposed: deposed && LAZY_TEXT.leftOut,
-    because: because.map(({ event, by, ...cause }) => ({
+    deposed: deposed && "…",
+    because: because.map(({ event, by, probable, ...cause }) => ({
+      ...(probable && { probable }),
       event,
       by,
       path: cause.path && names.path(cause.path),
@@ -151,9 +152,9 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     })),
     impact: resource.impact,
     atStake: atStake && { ...atStake, snapshot: null },
-    // What they tell to copy is made of values.
+    // Snippets and provider calls contain values.
     fixes: [],
-    // So is what a provider got and gave.
+
     conversation: [],
     causedBy: causedBy && {
       address: names.address(causedBy.address),
@@ -221,10 +222,10 @@ function bareFinding(finding: Finding, names: Names): Finding {
     evidence: null,
     steps: finding.steps.map((step) => names.step(step)),
     ...{ old: old ?? null, new: now ?? null, remote: remote ?? null },
-    // The reason is the rule's, in the user's words.
+    // The reason is free text from the user's rules.
     reason: null,
     settledBy: finding.settledBy && bareSettlement(finding.settledBy),
-    message: LAZY_TEXT.types(path, finding.old?.type, finding.new?.type),
+    message: `\`${path}\`: ${old?.type ?? "missing"} → ${now?.type ?? "missing"} (values omitted).`,
     suggestion: finding.suggestion && bareSuggestion(finding.suggestion, names),
   };
 }
@@ -247,7 +248,7 @@ function bareGroup(group: Group, names: Names): Group {
     evidence: null,
     old: bareValue(group.old),
     new: bareValue(group.new),
-    message: LAZY_TEXT.together(path),
+    message: `\`${path}\`: the list differs (values omitted).`,
     moved: group.moved && bareMoved(group.moved, names),
     suggestion: group.suggestion && bareSuggestion(group.suggestion, names),
   };
@@ -261,7 +262,7 @@ const bareMoved = ({ from, to, matchedBy }: MovedElement, names: Names): MovedEl
 
 const bareSettlement = ({ kind, text }: Settlement): Settlement => ({
   kind,
-  text: wordsIn(text).join(", ") || LAZY_TEXT.settled[kind],
+  text: wordsIn(text).join(", ") || kind,
 });
 
 function bareSuggestion(
@@ -271,12 +272,13 @@ function bareSuggestion(
   const bare = ({ path, rule, sameIf }: InnerRule): InnerRule => ({
     path: names.path(path),
     rule: rule.flatMap(wordsIn),
-    sameIf: sameIf && LAZY_TEXT.sameIf,
+    sameIf: sameIf && "the omitted condition holds",
   });
   return { grade, ...bare({ path, rule, sameIf }), inside: inside.map(bare), left, outcome };
 }
 
-const bareDiagnostic = ({ code, severity, document }: Diagnostic): Diagnostic => ({
+const bareDiagnostic = ({ code, severity, document, source }: Diagnostic): Diagnostic => ({
+  ...(source && { source }),
   code,
   severity,
   document,

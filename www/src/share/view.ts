@@ -1,87 +1,68 @@
-import { html, nothing, type TemplateResult } from "lit";
-import { LAZY_TEXT, MODE, MODES, type Mode } from "../lazy/messages.js";
-import { CHAT_CHARACTERS, type ShareLink, type Sharing } from "./controller.js";
+import { html } from "lit";
+import { toMarkdown } from "whyreplace";
+import { EXPORTS } from "../export/controller.js";
+import { prettyJson, textBlob } from "../report/export.js";
+import { download } from "../ui/clipboard.js";
+import { count, number, showIf, type View } from "../ui/text.js";
+import type { Draft, ShareController } from "./controller.js";
 
-/** What is said of a link that was opened, and the dialog to make one. */
-export const sharingViews = (sharing: Sharing) => [strip(sharing), shareDialog(sharing)];
+const CHAT_LINK_LENGTH = 2000;
 
-/** What a link brought along, or why it could not be opened. */
-function strip({ isOpened, problem }: Sharing) {
-  return [
-    problem === undefined ? nothing : html`<p class="failure" role="alert">${problem}</p>`,
-    isOpened
-      ? html`<p class="strip" role="note"><strong>${LAZY_TEXT.opened}</strong> ${LAZY_TEXT.openedMeans}</p>`
-      : nothing,
-  ];
+const MODES = [
+  ["values", "Full input", "The original input, rules and settings. Recipients can change the rules."],
+  ["masked", "Redacted", "The report, with sensitive values redacted. All other values are included."],
+  ["types", "Types only", "The report with addresses, keys, types and causes, but no values."],
+] as const;
+
+/** The notice about an opened link, and the dialog that creates one. */
+export function shareView(share: ShareController): View {
+  const notice = html`<p class="notice" role="note">
+    <strong>Opened from a link; treat it as untrusted.</strong> The link's author controls everything shown here.
+  </p>`;
+  return html`${share.linkError && html`<p class="failure" role="alert">${share.linkError}</p>`}
+    ${showIf(share.isFromLink, notice)} ${share.draft && dialogView(share, share.draft)}`;
 }
 
-/** What a link is to carry, how long it is, and the link. */
-function shareDialog(sharing: Sharing): TemplateResult {
-  const { mode, made, danger, status } = sharing;
-  return html`<dialog id="share" aria-labelledby="share-name" aria-describedby="share-means">
-    <h2 id="share-name">${LAZY_TEXT.share}</h2>
-    <p id="share-means" class="note">${LAZY_TEXT.shareMeans}</p>
-    <fieldset>
-      <legend class="for-readers">What the link carries</legend>
-      ${MODES.filter((mode) => mode !== "values" || sharing.hasDocuments).map((mode) => choice(sharing, mode))}
-    </fieldset>
+function dialogView(share: ShareController, draft: Draft): View {
+  const modes = MODES.filter(([mode]) => mode !== "values" || share.canShareInput).map(
+    ([mode, name, hint]) => html`<label class="mode">
+        <input type="radio" name="mode" aria-describedby="mode-${mode}" .checked=${draft.mode === mode}
+          @change=${() => share.setMode(mode)}> <b>${name}</b>
+      </label>
+      <p class="note" id="mode-${mode}">${hint}</p>`,
+  );
+  return html`<dialog id="share" aria-labelledby="share-name" aria-describedby="share-hint">
+    <h2 id="share-name">Share a link</h2>
+    <p id="share-hint" class="note">
+      Nothing is uploaded. The data is stored in the URL fragment, so anyone with the link can read it.
+    </p>
+    <fieldset><legend class="visually-hidden">Link content</legend>${modes}</fieldset>
     <div aria-live="polite">
-      ${mode === "values" && danger !== null ? html`<p class="danger">${danger}</p>` : nothing}
-      ${made === undefined ? html`<p class="note">${LAZY_TEXT.making}</p>` : outcome(sharing, made)}
+      ${share.warning && showIf(draft.mode === "values", html`<p class="danger">${share.warning}</p>`)}
+      ${linkView(share, draft)}
     </div>
-    <p class="status" role="status">${status}</p>
+    <p class="status" role="status">${draft.status}</p>
     <form method="dialog"><button>Close</button></form>
   </dialog>`;
 }
 
-function choice(sharing: Sharing, mode: Mode): TemplateResult {
-  const { name, means } = MODE[mode];
-  return html`<label class="mode"
-    ><input
-      type="radio"
-      name="mode"
-      aria-describedby="mode-${mode}"
-      .checked=${sharing.mode === mode}
-      @change=${() => sharing.choose(mode)}
-    />
-    <b>${name}</b></label
-  ><p class="note" id="mode-${mode}">${means}</p>`;
-}
-
-function outcome(sharing: Sharing, made: ShareLink): TemplateResult {
-  switch (made.kind) {
-    case "link":
-      return html`<p>${LAZY_TEXT.linkSize(made.link.length)}</p>
-        <div class="link-line">
-          <input
-            readonly
-            aria-label="Link"
-            spellcheck="false"
-            autocomplete="off"
-            data-gramm="false"
-            .value=${made.link}
-            @focus=${(event: Event) => (event.target as HTMLInputElement).select()}
-          />
-          <button @click=${() => sharing.copyLink()}>Copy link</button>
-        </div>
-        ${made.link.length > CHAT_CHARACTERS ? instead(sharing, LAZY_TEXT.mayBeCut(CHAT_CHARACTERS)) : nothing}`;
-    case "too long":
-      return refused(sharing, LAZY_TEXT.tooLong(made.characters), made.hasReport);
-    case "too much":
-      return refused(sharing, LAZY_TEXT.tooMuch, made.hasReport);
-    case "nothing":
-      return html`<p>${LAZY_TEXT.noResult}</p>`;
-  }
-}
-
-const refused = (sharing: Sharing, why: string, hasReport: boolean) =>
-  hasReport ? instead(sharing, why) : html`<p><strong>${why}</strong> ${LAZY_TEXT.takeAway}</p>`;
-
-/** Other ways, of as much of the result. */
-function instead(sharing: Sharing, why: string): TemplateResult {
-  return html`<p><strong>${why}</strong> ${LAZY_TEXT.instead}</p>
+function linkView(share: ShareController, { link, report }: Draft): View {
+  if (link === undefined)
+    return html`<p class="note"><progress aria-label="Progress"></progress> Creating the link…</p>`;
+  const alternatives = report
+    ? html`<div class="link-line">
+        <button @click=${() => share.copy(toMarkdown(report), "Markdown")}>Copy as Markdown</button>
+        <button @click=${() => download(textBlob(prettyJson(report)), EXPORTS.report.file)}>Download report</button>
+      </div>`
+    : html`<p>Use Export, below the result, instead.</p>`;
+  if (link === null)
+    return html`<p class="too-large"><strong>This is too large for a link.</strong></p>${alternatives}`;
+  const caution = html`<p><strong>Chat apps may truncate links over ${number(CHAT_LINK_LENGTH)} characters.</strong></p>`;
+  return html`<p>The link has ${count(link.length, "character")}.</p>
     <div class="link-line">
-      <button @click=${() => sharing.copyMarkdown()}>Copy as Markdown</button>
-      <button @click=${() => sharing.saveReport()}>Save the report</button>
-    </div>`;
+      <input readonly aria-label="Link" spellcheck="false" autocomplete="off" data-gramm="false" .value=${link}
+        @focus=${(event: Event) => (event.target as HTMLInputElement).select()}>
+      <button @click=${() => share.copy(link, "Link")}>Copy link</button>
+    </div>
+    ${showIf(link.length > CHAT_LINK_LENGTH, [caution, alternatives])}`;
 }

@@ -1,135 +1,92 @@
-import { html, nothing, type TemplateResult } from "lit";
+// Explains how the values of an open row were compared.
+
+import { html } from "lit";
 import type { AlignedElements, WordDescription } from "whyreplace";
-import { CATALOGUE } from "whyreplace/catalogue";
 import { isCleared } from "#package/text/labels.js";
 import type { TextStart } from "#package/text/strings.js";
-import { DETAIL_TEXT } from "../lazy/messages.js";
-import { counted } from "../messages.js";
-import { GLYPH, whatIs } from "../pair/words.js";
-import type { First, Inside, Row, Stretch } from "../report/types.js";
-import { nameOf } from "../rules/keywords.js";
-import { marked, sentence } from "../ui/text.js";
+import type { Row, RowDetail } from "../report/types.js";
+import { describeKeyword } from "../rules/keywords.js";
+import { count, message, omitted, showIf, userText, type View } from "../ui/text.js";
+import { diagnosisText, toneOf } from "./diagnosis.js";
 
-/** A row that is looked into. */
-export interface InsideView {
-  row: Row;
-  found: Inside;
-  /** What the rule at its path says. */
-  rule: readonly string[];
-}
+const WHITESPACE: Readonly<Record<string, string>> = { " ": "␣", "\n": "⏎\n", "\r": "␍", "\t": "⇥\t" };
 
-/** What is found there. */
-export function inside(looked: InsideView): TemplateResult {
-  const { row, found } = looked;
-  const about = namesIn(looked).flatMap((name) => CATALOGUE.filter((word) => word.name === name));
-  const { canonical, text, inner, alignment, staying } = found;
-  return html`<div class="inside" role="group" aria-label="${DETAIL_TEXT.inside} ${row.path}">
-    ${forms(row, canonical)} ${about.map(meaning)} ${list(alignment, staying)}
-    ${differences(inner, row)} ${texts(text, inner.shown.length > 0)}
+export function rowDetailView(row: Row, detail: RowDetail, ownKeywords: readonly string[]): View {
+  const { canonical, text, inner, moved, unmoved } = detail;
+  const moves = html`<p>List items${showIf(unmoved > 0, ` (${count(unmoved, "other")} not moved)`)}:</p>
+    <ul class="moves">${moved.items.map((item) => html`<li>${moveText(item)}</li>`)}</ul>`;
+  const differences = html`<ul class="inner">${inner.items.map((child) => innerRow(child, row))}</ul>`;
+  const diff = html`<details .open=${inner.items.length === 0}>
+    <summary>Text diff</summary>
+    <p class="text-diff" dir="auto">${text.items.map(textPart)}</p>
+    ${omitted(text.omitted, "change")}
+  </details>`;
+  return html`<div class="row-detail" role="group" aria-label="Details for ${row.path}">
+    ${canonicalValues(row, canonical)} ${keywordsOf(row, ownKeywords).map(keywordView)}
+    ${showIf(moved.items.length > 0, moves)} ${omitted(moved.omitted, "item")}
+    ${showIf(inner.items.length > 0, differences)} ${omitted(inner.omitted, "difference")}
+    ${showIf(text.items.length > 0, diff)}
   </div>`;
 }
 
-/** Whether the forms are those that a suggestion would lead to. */
-const isSuggested = ({ settledBy, suggestion }: Row) => settledBy === null && suggestion !== null;
+const pendingSuggestion = ({ settledBy, suggestion }: Row) => (settledBy === null ? suggestion : null);
 
-/** The names of the words that settle it, or that are suggested or, where it is neither, those of the rule at its path. */
-function namesIn({ row, rule }: InsideView): string[] {
-  const { settledBy, suggestion } = row;
-  if (isSuggested(row)) return suggestion?.rule.map(nameOf) ?? [];
-  if (settledBy?.kind !== "rule") return rule.map(nameOf);
-  // Behind the pattern, which may have anything in a quoted key.
-  const parts = settledBy.text.split(/: |, /).map(nameOf);
-  const known = new Set(CATALOGUE.map(({ name }) => name));
-  const first = parts.findIndex((part) => known.has(part));
-  return first === -1 ? [] : parts.slice(first);
+/** The keywords that are suggested, else those that resolved the difference, else the row's own. */
+function keywordsOf(row: Row, own: readonly string[]): WordDescription[] {
+  // A rule is printed as `path: keyword, keyword`.
+  const applied = row.settledBy?.kind === "rule" ? row.settledBy.text.split(/: |, /).slice(1) : own;
+  return (pendingSuggestion(row)?.rule ?? applied).flatMap((keyword) => describeKeyword(keyword) ?? []);
 }
 
-function forms(row: Row, canonical: Inside["canonical"]): TemplateResult {
-  if (canonical === null) return html`<p>${row.members > 0 ? DETAIL_TEXT.asList : DETAIL_TEXT.exactly}</p>`;
-  const { old, new: now, isSame } = canonical;
-  const by = isSuggested(row) ? DETAIL_TEXT.suggested : DETAIL_TEXT.byRule;
-  if (isSame) return html`<p>${by} ${DETAIL_TEXT.same} ${form(old)}</p>`;
-  // Some words relate two values and make no third of them.
-  const isTaken = isSuggested(row) ? row.suggestion?.left === 0 : row.class === "spurious";
-  return html`<p>${by} ${isTaken ? DETAIL_TEXT.taken : DETAIL_TEXT.different}</p>
+const keywordView = ({ name, meaning, safe, unsafeWhen }: WordDescription): View => html`<p class="keyword">
+  <b><code>${name}</code></b> ${message(meaning)} <b>Safe when:</b> ${message(safe)} <b>Unsafe when:</b> ${message(unsafeWhen)}
+</p>`;
+
+function canonicalValues(row: Row, canonical: RowDetail["canonical"]): View {
+  if (canonical === null)
+    return html`<p>Compared ${row.positions ? "by position" : "exactly as written"}.</p>`;
+  const suggestion = pendingSuggestion(row);
+  const rule = suggestion ? "The suggested rule" : "The rule";
+  if (canonical.isSame)
+    return html`<p>${rule} normalizes both values to ${canonicalValue(canonical.old)}</p>`;
+  // Some keywords equate two values without producing a common form.
+  const areEqual = suggestion ? suggestion.left === 0 : row.class === "spurious";
+  return html`<p>${rule} ${areEqual ? "treats these values as equal" : "normalizes the values to"}:</p>
     <dl class="forms">
-      <dt>Old</dt>
-      <dd>${form(old)}</dd>
-      <dt>New</dt>
-      <dd>${form(now)}</dd>
+      <dt>Old</dt><dd>${canonicalValue(canonical.old)}</dd>
+      <dt>New</dt><dd>${canonicalValue(canonical.new)}</dd>
     </dl>`;
 }
 
-const form = (of: TextStart | null) =>
-  of === null
-    ? html`<span class="missing">${DETAIL_TEXT.nothing}</span>`
-    : html`<code class="value" dir="auto">${marked(of.text)}</code>${more(of)}`;
-
-const more = ({ more }: TextStart) =>
-  more === 0 ? nothing : html` <small>${DETAIL_TEXT.more(counted(more, "character"))}</small>`;
-
-const meaning = ({ name, meaning, safe, unsafeWhen }: WordDescription) =>
-  html`<p class="word">
-    <b><code>${name}</code></b> ${meaning} <b>Safe when:</b> ${safe} <b>Not when:</b> ${unsafeWhen}
-  </p>`;
-
-/** Where the elements of a list went. */
-function list({ shown, more }: First<AlignedElements>, staying: number) {
-  if (shown.length === 0) return nothing;
-  return html`<p>${DETAIL_TEXT.belong}</p>
-    <ul class="moves">
-    ${shown.map((pair) => html`<li>${move(pair)}</li>`)}
-    ${more === 0 ? nothing : html`<li>${DETAIL_TEXT.more(counted(more, "item"))}</li>`}
-    ${staying === 0 ? nothing : html`<li>${DETAIL_TEXT.staying(staying)}</li>`}
-  </ul>`;
+function canonicalValue(value: TextStart | null): View {
+  if (value === null) return html`<span class="missing">missing</span>`;
+  return html`<code class="value" dir="auto">${userText(value.text)}</code> ${omitted(value.more, "character")}`;
 }
 
-function move({ old, new: now, matchedBy }: AlignedElements): string {
-  if (old === null) return `[${now}] ${DETAIL_TEXT.comes}`;
-  if (now === null) return `[${old}] ${DETAIL_TEXT.goes}`;
-  return `[${old}] → [${now}]${matchedBy.length === 0 ? "" : `, ${DETAIL_TEXT.matchedBy} ${matchedBy.join(", ")}`}`;
+function moveText({ old, new: now, matchedBy }: AlignedElements): string {
+  if (old === null) return `[${now}] added`;
+  if (now === null) return `[${old}] removed`;
+  return `[${old}] → [${now}]${matchedBy.length === 0 ? "" : `, matched by ${matchedBy.join(", ")}`}`;
 }
 
-/** What differs inside. */
-function differences({ shown, more }: First<Row>, parent: Row) {
-  if (shown.length === 0) return nothing;
-  return html`<ul class="inner">
-    ${shown.map((row) => innerRow(row, parent))}
-    ${more === 0 ? nothing : html`<li>${DETAIL_TEXT.more(counted(more, "difference"))}</li>`}
-  </ul>`;
-}
-
-function innerRow(row: Row, parent: Row): TemplateResult {
+function innerRow(child: Row, parent: Row): View {
   // Evidence for a whole document, such as an IAM policy, covers the differences inside it.
-  const { reallyChanges } = isCleared(parent) && !isCleared(row) ? parent : row;
+  const { reallyChanges } = isCleared(parent) && !isCleared(child) ? parent : child;
   // Groups have no row here, so each member gets its own label.
-  const { look, says } = whatIs({ ...row, reallyChanges, group: null });
-  return html`<li class=${look}>
-    <span class="badge"><span aria-hidden="true">${GLYPH[look]}</span> ${says}</span>
-    <span dir="auto">${sentence(row.message, row.path)}</span>
+  const row = { ...child, reallyChanges, group: null };
+  return html`<li class=${toneOf(row)} data-inner-path=${row.path}>
+    <span class="badge">${diagnosisText(row)}</span> <span dir="auto">${message(row.message, row.path)}</span>
   </li>`;
 }
 
-/** Both texts in one; of a document it is the lesser view. */
-function texts({ shown, more }: First<Stretch>, isDocument: boolean) {
-  if (shown.length === 0) return nothing;
-  return html`<details .open=${!isDocument}>
-    <summary>${DETAIL_TEXT.asText}</summary>
-    <p class="text-diff" dir="auto">${shown.map(stretch)}</p>
-    ${more === 0 ? nothing : html`<p><small>${DETAIL_TEXT.more(counted(more, "change"))}</small></p>`}
-  </details>`;
+function textPart({ op, text, more, end }: RowDetail["text"]["items"][number]): View {
+  const isInvisible = op !== "same" && text.trim() === "";
+  const start = isInvisible ? text.replace(/\s/g, (space) => WHITESPACE[space] ?? space) : text;
+  const content = [
+    userText(start),
+    showIf(more > 0, html`<small> … ${count(more, "character")} … </small>`),
+    userText(end),
+  ];
+  if (op === "same") return content;
+  return op === "insert" ? html`<ins>${content}</ins>` : html`<del>${content}</del>`;
 }
-
-function stretch({ op, text, more, end }: Stretch): TemplateResult {
-  const left = more === 0 ? nothing : html`<small> … ${counted(more, "character")} … </small>`;
-  const shown = op === "same" ? text : blanksSeen(text);
-  const whole = html`${marked(shown)}${left}${marked(end)}`;
-  if (op === "delete") return html`<del>${whole}</del>`;
-  return op === "insert" ? html`<ins>${whole}</ins>` : whole;
-}
-
-/** A change that is nothing but white space would not be seen. */
-const blanksSeen = (text: string) =>
-  /\S/.test(text) ? text : text.replace(/[ \n\r\t]/g, (blank) => BLANKS[blank] ?? blank);
-
-const BLANKS: Readonly<Record<string, string>> = { " ": "␣", "\n": "⏎\n", "\r": "␍", "\t": "⇥\t" };

@@ -1,171 +1,191 @@
-import { html, nothing, type TemplateResult } from "lit";
-import { live } from "lit/directives/live.js";
-import { repeat } from "lit/directives/repeat.js";
-import type { ValueChange } from "whyreplace";
-import { SPELLING_LABEL } from "#package/text/labels.js";
-import { SIDE, TEXT } from "../messages.js";
-import { GLYPH, whatIs } from "../pair/words.js";
-import { type Column, ROWS_STEP, type Row, SIDES } from "../report/types.js";
-import type { RowsView } from "../rules/controls.js";
-import { familyOf } from "../rules/keywords.js";
-import { marked, sentence } from "../ui/text.js";
-import type { Decided } from "../ui/tone.js";
-import { placesButton } from "./places.js";
-import { asked, value } from "./value.js";
+// The table of differences, for two documents and for a resource in a plan.
 
-export interface PairTable extends RowsView {
-  spellings: readonly ValueChange[];
-  /** What is shown below a row that is looked into. */
-  opened(row: Row): unknown;
+import { html } from "lit";
+import { repeat } from "lit/directives/repeat.js";
+import type { FieldAction, ValueChange } from "whyreplace";
+import { SPELLING_LABEL } from "#package/text/labels.js";
+import { type Column, PAGE_SIZE, type ResourceDetail, type Row, SIDES } from "../report/types.js";
+import type { RulesController } from "../rules/controller.js";
+import { immutableCheckbox, isImmutable, ruleControls } from "../rules/controls.js";
+import type { Context } from "../ui/context.js";
+import { region } from "../ui/fields.js";
+import {
+  breakable,
+  count,
+  message,
+  number,
+  screenReaderText,
+  showIf,
+  userText,
+  type View,
+} from "../ui/text.js";
+import { showMoreRows, toggled, toggleRow } from "./actions.js";
+import { diagnosisText, rowLabel, toneOf } from "./diagnosis.js";
+import { rowDetailView } from "./row-detail.js";
+import { lineDiff, REDACTED, valueView } from "./value.js";
+
+/** A longer list is described instead of printed. */
+const MAX_LIST_LENGTH = 60;
+const COLUMN_NAME = { old: "Old", new: "New", remote: "Live" };
+const DRIFT_COLUMN_NAME = { ...COLUMN_NAME, old: "In state", new: "Live" };
+
+const FIELD_ACTION: Record<FieldAction, string> = {
+  skip: "No action",
+  resize: "Resize",
+  update: "Update in place",
+  "update-id": "Update with a new ID",
+  recreate: "Replace",
+};
+
+interface Table {
+  rules: RulesController;
+  detail: ResourceDetail;
+  columns: { id: Column; name: string }[];
+  /** Whether rows have the controls that determine the verdict on two documents. */
+  isInteractive: boolean;
 }
 
-const COLUMN = { ...SIDE, remote: "The service now" };
+export function differencesView(
+  rules: RulesController,
+  detail: ResourceDetail,
+  spellings: readonly ValueChange[] = [],
+): View {
+  const { analysis } = rules.context;
+  const { items, omitted } = detail.rows;
+  const names = detail.section === "drift" ? DRIFT_COLUMN_NAME : COLUMN_NAME;
+  const ids: readonly Column[] = detail.isThreeWay ? [...SIDES, "remote"] : SIDES;
+  const columns = ids.map((id) => ({ id, name: names[id] }));
+  const table = { rules, detail, columns, isInteractive: detail.change === null && !analysis.isSaved };
+  const visible = items.filter((row) => !row.collapsed);
+  const collapsed = items.filter((row) => row.collapsed);
+  const reasons = detail.change?.hidden.flatMap(({ reason, text }) => (reason === "overflow" ? [] : text));
+  const hidden = html`<details .open=${visible.length === 0}>
+    <summary>Other attributes: ${reasons?.join(", ") || number(collapsed.length)}</summary>
+    ${tableView(table, "Other attributes", collapsed, [])}
+  </details>`;
+  const more = html`<button class="more-rows" @click=${() => showMoreRows(rules.context, items.length)}>
+    Show ${number(Math.min(omitted, PAGE_SIZE))} more (${number(omitted)} left)
+  </button>`;
+  const content = [
+    tableView(table, "Differences", visible, spellings),
+    showIf(collapsed.length > 0, hidden),
+    showIf(omitted > 0, more),
+  ];
+  return showIf(items.length + spellings.length > 0, region("Differences", "differences", content));
+}
 
-/** A row for each difference: both values, the diagnosis, and whether the key is immutable. */
-export function pairTable(view: PairTable): TemplateResult {
-  const { answer, comparison } = view;
-  const { rows, total } = answer;
-  const columns = columnsOf(answer);
+function tableView(table: Table, caption: string, rows: Row[], spellings: readonly ValueChange[]): View {
+  if (rows.length + spellings.length === 0) return null;
+  const headings = [
+    table.detail.change ? "Attribute" : "Key",
+    ...table.columns.map(({ name }) => name),
+    "Diagnosis",
+  ];
+  if (table.isInteractive) headings.push("Immutable?");
+  const render = (row: Row) => rowView(table, row, headings.length);
+  return html`<table part="table">
+    <caption class="visually-hidden">${caption}</caption>
+    <thead><tr>${headings.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+    ${repeat(rows, ({ path }) => path, render)}
+    ${spellings.map((spelling) => spellingRow(spelling, headings.length))}
+  </table>`;
+}
 
-  return html`<section
-    role="group"
-    class="differences pair ${comparison.isStale ? "stale" : ""}"
-    data-region
-    tabindex="-1"
-    aria-label="Differences"
-  >
-    <table part="table">
-      <caption class="for-readers">Differences</caption>
-      <thead>
-        <tr>
-          <th scope="col">Key</th>
-          ${columns.map((column) => html`<th scope="col">${COLUMN[column]}</th>`)}
-          <th scope="col">Diagnosis</th>
-          ${comparison.isRecorded ? nothing : html`<th scope="col">Immutable?</th>`}
-        </tr>
-      </thead>
-      ${repeat(
-        rows,
-        ({ path }) => path,
-        (row) => body(view, row, columns),
-      )}
-      ${view.spellings.map((spelling) => spellingRow(spelling, columns.length - (comparison.isRecorded ? 1 : 0)))}
-    </table>
-    ${
-      total > rows.length
-        ? html`<button class="more-rows" @click=${view.more}>${TEXT.moreRows(total - rows.length, ROWS_STEP)}</button>`
-        : nothing
-    }
-  </section>`;
+const cell = (label: string, content: View, span = 1): View =>
+  html`<td data-label=${label} colspan=${span}><div>${content}</div></td>`;
+
+const pathView = (path: string): View =>
+  html`<code class="path" dir="auto">${path === "" ? html`<i>(entire value)</i>` : breakable(path)}</code>`;
+
+function rowView(table: Table, row: Row, width: number): View {
+  const { rules, detail, isInteractive } = table;
+  const { isSaved } = rules.context.analysis;
+  // The rows of a saved report cannot be opened, so two documents always show their messages.
+  const isOpen = row.detail !== undefined || (isSaved && detail.change === null);
+  // Drift has already happened, and a checked box needs no second label.
+  const isFlagged =
+    row.forcesReplace && detail.section !== "drift" && !(isInteractive && isImmutable(rules, row));
+  const classes = [row.forcesReplace ? "forces destroy" : toneOf(row), row.group === null ? "" : "part"];
+  return html`<tbody class="row ${classes.join(" ")}" data-path=${row.path} data-class=${row.class} part="row">
+    <tr tabindex="-1">
+      <th scope="row">${pathView(row.path)} ${showIf(isFlagged, html`<span class="flag">forces replacement</span>`)}</th>
+      ${valueCells(table, row, isOpen)}
+      ${cell("Diagnosis", html`${diagnosis(rules.context, row)} ${evidence(table, row)} ${positionsButton(rules.context, row)}`)}
+      ${isInteractive ? cell("Immutable?", immutableCheckbox(rules, row)) : null}
+    </tr>
+    ${isOpen ? expandedRow(rules, row, width) : null}
+  </tbody>`;
+}
+
+function expandedRow(rules: RulesController, row: Row, width: number): View {
+  return html`<tr class="expanded"><td colspan=${width}>
+    <p class="message" dir="auto">${message(row.message, row.path)}</p>
+    ${rules.context.analysis.isSaved ? null : ruleControls(rules, row)}
+    ${row.detail && rowDetailView(row, row.detail, rules.keywordsAt(row.path))}
+  </td></tr>`;
 }
 
 /** An informational row, which does not affect the verdict. */
-function spellingRow(spelling: ValueChange, remainingColumns: number): TemplateResult {
+function spellingRow(spelling: ValueChange, width: number): View {
+  const value = (text?: string | null) =>
+    html`<code class="value" dir="auto">${userText(text ?? REDACTED)}</code>`;
   return html`<tbody class="row spelling ignored" data-path=${spelling.path} part="row">
     <tr tabindex="-1">
-      <th scope="row">${key(spelling.path)}</th>
-      ${SIDES.map((side) => html`<td data-label=${COLUMN[side]}><div><code class="value" dir="auto">${marked(spelling[side]?.text ?? "••••")}</code></div></td>`)}
-      <td data-label="Diagnosis" colspan=${remainingColumns}><div><span class="badge class" part="badge">${SPELLING_LABEL}</span></div></td>
+      <th scope="row">${pathView(spelling.path)}</th>
+      ${SIDES.map((side) => cell(COLUMN_NAME[side], value(spelling[side]?.text)))}
+      ${cell("Diagnosis", html`<span class="badge class" part="badge">${SPELLING_LABEL}</span>`, width - 3)}
     </tr>
   </tbody>`;
 }
 
-const key = (path: string): TemplateResult =>
-  html`<code class="path" dir="auto">${path === "" ? html`<i>the whole document</i>` : marked(path)}</code>`;
-
-/** Whose values there are. */
-const columnsOf = ({ isThreeWay }: Decided): readonly Column[] => (isThreeWay ? [...SIDES, "remote"] : SIDES);
-
-function body(view: PairTable, row: Row, columns: readonly Column[]): TemplateResult {
-  const { comparison } = view;
-  const { path, forcesReplace, members, group } = row;
-  const { look } = whatIs(row);
-  const below = view.opened(row);
-  return html`<tbody
-    class="row ${look} ${forcesReplace ? "forces" : ""} ${group === null ? "" : "part"}"
-    data-path=${path}
-    data-class=${row.class}
-    part="row"
-  >
-    <tr tabindex="-1">
-      <th scope="row">
-        ${key(path)}
-        ${
-          // Without a checked box, only the color would show this.
-          forcesReplace && (comparison.isRecorded || !isImmutable(view, row))
-            ? html`<span class="flag">⚑ forces replacement</span>`
-            : nothing
-        }
-      </th>
-      ${
-        isSummarized(row) && (members > 0 || below === nothing)
-          ? html`<td data-label="Differences" colspan=${columns.length}><div dir="auto">${sentence(row.message, path)}</div></td>`
-          : columns.map(
-              (column) =>
-                html`<td data-label=${COLUMN[column]}><div>${value(comparison, row, column, TEXT.missing)}</div></td>`,
-            )
-      }
-      <td data-label="Diagnosis"><div>${what(view, row)} ${condition(view, row)} ${members > 0 ? placesButton(view, row) : nothing}</div></td>
-      ${comparison.isRecorded ? nothing : html`<td data-label="Immutable?">${immutable(view, row)}</td>`}
-    </tr>
-    ${below === nothing ? nothing : html`<tr class="say"><td colspan=${columns.length + 3}>${below}</td></tr>`}
-  </tbody>`;
+function valueCells({ rules, columns }: Table, row: Row, isOpen: boolean): View {
+  if (!isOpen || row.positions !== undefined) {
+    if (row.lines) return cell("Differences", lineDiff(row.lines), columns.length);
+    if (isSummarized(row)) return cell("Differences", message(row.message, row.path), columns.length);
+  }
+  return columns.map(({ id, name }) => cell(name, valueView(rules.context.analysis, row, id)));
 }
 
-/** Whether a diff says more than both values side by side: for a long list, or a change inside an embedded document. */
-function isSummarized({ members, old, new: now, cause, suggestion }: Row): boolean {
-  if (members > 0) return [old, now].some((list) => list?.text == null || list.text.length > MAX_LIST_LENGTH);
+/** Whether a description says more than both values: for a long list, or a change inside an embedded document. */
+function isSummarized({ positions, old, new: now, cause, suggestion }: Row): boolean {
+  if (positions) return [old, now].some((list) => list?.text == null || list.text.length > MAX_LIST_LENGTH);
   return (suggestion?.left ?? 0) > 0 || (cause === "layout" && (suggestion?.inside.length ?? 0) > 0);
 }
 
-const MAX_LIST_LENGTH = 60;
-
-/** What the difference is; it opens to what was compared. */
-function what({ comparison, look }: PairTable, row: Row): TemplateResult {
-  const { look: looks, says } = whatIs(row);
-  const text = html`<span aria-hidden="true">${GLYPH[looks]}</span> ${says}`;
-  const asks = asked(row);
-  if (comparison.isRecorded) return html`<span class="badge class" part="badge">${text}</span> ${asks}`;
-  return html`<button
-      class="badge class"
-      part="badge"
-      aria-expanded=${comparison.insides.has(row.path)}
-      aria-label="${says}: ${TEXT.look} ${row.path}"
-      @click=${() => look(row)}
-    >${text}</button> ${asks}`;
+function diagnosis(context: Context, row: Row): View {
+  const { action, reason } = row;
+  const badge = context.analysis.isSaved
+    ? html`<span class="badge class" part="badge">${diagnosisText(row)}</span>`
+    : html`<button class="badge class" part="badge" aria-expanded=${row.detail !== undefined}
+        aria-label="${rowLabel(row)}: details for ${row.path}"
+        @click=${() => toggleRow(context, row)}>${diagnosisText(row)}</button>`;
+  return [
+    badge,
+    action &&
+      html`<small class="field-action">${FIELD_ACTION[action]}${reason && userText(` (${reason})`)}</small>`,
+  ];
 }
 
-/** The evidence or, without any, the question that only the user can answer. */
-function condition(view: PairTable, row: Row): TemplateResult | typeof nothing {
+/** The evidence for the label or, without any, the condition that only the user can confirm. */
+function evidence({ rules, isInteractive }: Table, row: Row): View {
   const { evidence, suggestion } = row;
-  if (row.class !== "real" || row.group !== null) return nothing;
+  if (row.class !== "real" || row.group !== null) return null;
   const note = (text: string) =>
-    isSummarized(row) ? nothing : html`<small class="condition">${marked(text)}</small>`;
+    showIf(Boolean(row.lines) || !isSummarized(row), html`<small class="condition">${message(text)}</small>`);
   if (evidence !== null) return note(evidence.reason);
-  if (row.reallyChanges !== "unknown" || suggestion === null) return nothing;
-  const accept = html`<button class="small" @click=${() => view.accept(suggestion, row)}>Treat as equal<span class="for-readers">: ${row.path}</span></button>`;
-  return html`${view.canChoose ? accept : nothing} ${note(`Harmless only if ${suggestion.sameIf ?? "the type does not matter here"}.`)}`;
+  if (row.reallyChanges !== "unknown" || suggestion === null) return null;
+  const accept = html`<button class="small" @click=${() => rules.edit({ suggestions: [suggestion] })}
+    >Treat as equal${screenReaderText(`: ${row.path}`)}</button>`;
+  const condition = suggestion.sameIf ?? "the type does not matter here";
+  return [showIf(isInteractive && rules.canEdit, accept), note(`Harmless only if ${condition}.`)];
 }
 
-const costRule = (view: PairTable, { path }: Row): string | undefined =>
-  view.wordsAt(path).find((word) => familyOf(word) === "cost");
-
-/** A key without a cost rule of its own may inherit one from a parent or a pattern. */
-function isImmutable(view: PairTable, row: Row): boolean {
-  const cost = costRule(view, row);
-  if (cost !== undefined) return cost === "immutable";
-  return row.forcesReplace || view.answer.resource.plain.replaces.includes(row.path);
-}
-
-/** The open row offers the other cost rules, such as `increase-only`. */
-function immutable(view: PairTable, row: Row): TemplateResult {
-  const cost = costRule(view, row);
-  const isChecked = isImmutable(view, row);
-  return html`<label class="immutable"><input
-      type="checkbox"
-      aria-label="Immutable: ${row.path}"
-      .checked=${live(isChecked)}
-      ?disabled=${!view.canChoose}
-      @change=${() => view.choose(row.path, ["cost"], [isChecked ? "mutable" : "immutable"])}
-    >${cost === "immutable" || cost === "mutable" ? nothing : cost}</label>`;
+function positionsButton({ analysis }: Context, { path, positions }: Row): View {
+  if (positions === undefined) return null;
+  const { listed, total, isOpen } = positions;
+  const toggle = () => analysis.select({ openGroups: toggled(analysis.selection.openGroups, path) });
+  return html`<button class="link" aria-expanded=${isOpen} @click=${toggle}>
+    ${isOpen ? "Hide" : "Show"} ${showIf(listed < total, `${listed} of`)}
+    ${count(total, "position")}${screenReaderText(` in ${path}`)}
+  </button>`;
 }

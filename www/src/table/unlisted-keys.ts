@@ -1,48 +1,36 @@
-import { html, nothing, type TemplateResult } from "lit";
-import type { UnlistedKey, UnlistedKeys, UnlistedKind } from "whyreplace";
-import { DETAIL_TEXT } from "../lazy/messages.js";
-import { counted, number } from "../messages.js";
-import { marked } from "../ui/text.js";
+// Counts the keys that have no table row, and lists them on request.
 
-export interface UnlistedView {
-  /** What each kind is called. */
-  names: Record<UnlistedKind, string>;
-  counts: Record<UnlistedKind, number>;
-  listed: ReadonlyMap<UnlistedKind, UnlistedKeys>;
-  list(which: UnlistedKind): void;
-  more(which: UnlistedKind, from: number): void;
+import { html } from "lit";
+import type { UnlistedKey } from "whyreplace";
+import { PAGE_SIZE, type ResourceDetail } from "../report/types.js";
+import type { Context } from "../ui/context.js";
+import { code, count, number, showIf, type View } from "../ui/text.js";
+import { listKeys, toggleKeys } from "./actions.js";
+
+const LABEL = {
+  unchanged: "unchanged",
+  ignored: "ignored by rules",
+  unmanaged: "only in Old, treated as computed",
+};
+
+export function unlistedKeysView(context: Context, { unlisted, isThreeWay }: ResourceDetail): View {
+  const lists = unlisted.map(({ kind, total, keys }) => {
+    const label = `${count(total, "key")} ${LABEL[kind]}`;
+    if (isThreeWay || context.analysis.isSaved)
+      return html`<p class="note" id="unlisted-${kind}">${label}</p>`;
+    const more = html`<button class="small" @click=${() => listKeys(context, kind, keys.length + PAGE_SIZE)}>
+      Show more (${number(total - keys.length)} left)
+    </button>`;
+    return html`<div>
+      <button class="link" id="unlisted-${kind}" aria-expanded=${keys.length > 0}
+        @click=${() => toggleKeys(context, kind)}>${label}</button>
+      ${showIf(keys.length > 0, html`<ul>${keys.map(keyView)}</ul> ${showIf(total > keys.length, more)}`)}
+    </div>`;
+  });
+  return html`<section role="group" class="unlisted" aria-label="Other keys">${lists}</section>`;
 }
 
-/** A row for each kind of keys that are counted and have none of their own; it opens to list them. */
-export function unlistedKeys(view: UnlistedView): TemplateResult {
-  const kinds = (Object.keys(view.names) as UnlistedKind[]).filter((which) => view.counts[which] > 0);
-  return html`<section role="group" class="unlisted" aria-label=${DETAIL_TEXT.unlisted}>${kinds.map((which) => kind(view, which))}</section>`;
+function keyView(key: UnlistedKey): View {
+  const types = [...new Set([key.old, key.new])].filter((type) => type !== null);
+  return html`<li>${code(key.path)} <span class="badge type">${types.join(" → ")}</span></li>`;
 }
-
-function kind({ names, counts, listed, list, more }: UnlistedView, which: UnlistedKind): TemplateResult {
-  const keys = listed.get(which);
-  return html`<div>
-    <button class="link" id="unlisted-${which}" aria-expanded=${keys !== undefined} @click=${() => list(which)}>
-      ${counted(counts[which], "key")} ${names[which]}
-    </button>
-    ${
-      keys === undefined
-        ? nothing
-        : html`<ul>
-              ${keys.keys.map(key)}
-            </ul>
-            ${
-              keys.total > keys.keys.length
-                ? html`<button class="small" @click=${() => more(which, keys.keys.length)}>
-                    ${DETAIL_TEXT.moreKeys(number(keys.total - keys.keys.length))}
-                  </button>`
-                : nothing
-            }`
-    }
-  </div>`;
-}
-
-const key = ({ path, old, new: now }: UnlistedKey) => html`<li>
-  <code dir="auto">${marked(path)}</code>
-  <span class="badge type">${[...new Set([old, now])].filter((type) => type !== null).join(" → ")}</span>
-</li>`;

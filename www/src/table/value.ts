@@ -1,67 +1,60 @@
-import { html, nothing, type TemplateResult } from "lit";
-import type { ComparisonController } from "../engine/analysis.js";
-import { FIELD_ACTION, TEXT } from "../messages.js";
-import { type Column, type Row, SIDES, type Value } from "../report/types.js";
-import { marked } from "../ui/text.js";
+import { html } from "lit";
+import type { DiffLine, ValueSpan } from "#package/view/types.js";
+import type { Analysis } from "../engine/analysis.js";
+import { splitsCharacter } from "../report/rows.js";
+import { type Column, type Row, valueKey } from "../report/types.js";
+import { count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
+import { toggled } from "./actions.js";
 
-/** A value of a row beside the others, with ways to see more of it. */
-export function value(
-  comparison: ComparisonController,
-  row: Row,
-  column: Column,
-  missing: string,
-): TemplateResult {
-  const shown = comparison.shown(row, column);
-  if (shown === null) return html`<span class="missing">${missing}</span>`;
-  // The text of an unknown is a sentinel of the engine's, the same for all.
-  if (shown.type === "unknown") return html`<span class="missing">${TEXT.unknown}</span>`;
-  const isMasked = shown.text === null;
-  // With broken rules nothing could be hidden again.
-  const canReveal = isMasked && shown.type !== "secret" && !comparison.isRecorded && !comparison.isStale;
-  const others = SIDES.filter((side) => side !== column).map((side) => comparison.shown(row, side));
-  const left = shown.before + shown.more;
-  return html`<code class="value" dir="auto">${isMasked ? "••••" : withDifference(shown, others[0] ?? null)}</code>
-    ${left > 0 ? html`<button class="link" @click=${() => comparison.unfold(row, column)}>${TEXT.moreCharacters(left)}</button>` : nothing}
-    ${hasOtherType(shown, others[0] ?? null) ? html`<span class="badge type" part="badge">${shown.type}</span>` : nothing}
-    ${
-      canReveal || comparison.isRevealed(row.path)
-        ? html`<button class="link" @click=${() => comparison.reveal(row.path)}>
-            ${isMasked ? "Show" : "Hide"}<span class="for-readers"> the values of ${row.path}</span>
-          </button>`
-        : nothing
-    }`;
+export const REDACTED = "••••";
+/** Each click shows this many times more of a long value. */
+const EXPAND_FACTOR = 100;
+const LINE_PREFIX = { same: "  ", skip: "  ", delete: "- ", insert: "+ " };
+
+/** A value, with buttons to expand or reveal it. */
+export function valueView(analysis: Analysis, row: Row, column: Column): View {
+  const [value, other] = [row[column], row[column === "old" ? "new" : "old"]];
+  if (value === null) return html`<span class="missing">missing</span>`;
+  if (value.type === "unknown") return html`<span class="missing">(known after apply)</span>`;
+  const { text, type, before, more } = value;
+  const expand = () => {
+    const limit = { [valueKey(row.path, column)]: (text?.length ?? 0) * EXPAND_FACTOR };
+    return analysis.select({ valueLimits: { ...analysis.selection.valueLimits, ...limit } });
+  };
+  const canReveal = text === null && type !== "secret" && !analysis.isSaved && !analysis.isStale;
+  const reveal = html`<button class="link" @click=${() => analysis.reveal(toggled(analysis.revealed, row.path))}>
+    ${text === null ? "Show" : "Hide"}${screenReaderText(` the values of ${row.path}`)}
+  </button>`;
+  const content = text === null ? REDACTED : spansView(highlight(text, other?.text ?? ""));
+  const typesDiffer = other !== null && other.type !== type && other.type !== "unknown";
+  return html`<code class="value" dir="auto">${showIf(before > 0, "… ")}${content}${showIf(more > 0, " …")}</code>
+    ${showIf(before + more > 0, html`<button class="link" @click=${expand}>… ${count(before + more, "more character")}</button>`)}
+    ${showIf(typesDiffer, html`<span class="badge type" part="badge">${type}</span>`)}
+    ${showIf(canReveal || analysis.revealed.includes(row.path), reveal)}`;
 }
 
-/** What a difference of three sides asks for, and why. */
-export function asked({ action, reason }: Row) {
-  if (action === null) return nothing;
-  return html`<small class="asked">asks for ${FIELD_ACTION[action]}${reason === null ? "" : [" because of ", ...marked(reason)]}</small>`;
-}
+export const lineDiff = (lines: readonly DiffLine[]): View =>
+  lines.map(
+    ({ op, spans }) => html`<code class="value diff-line ${op}">${LINE_PREFIX[op]}${spansView(spans)}</code>`,
+  );
 
-const hasOtherType = (one: Value, other: Value | null) =>
-  other !== null && other.type !== one.type && other.type !== "unknown";
+const spansView = (spans: readonly ValueSpan[]): View =>
+  spans.map(({ text, changed }) => (changed ? html`<mark>${userText(text)}</mark>` : userText(text)));
 
-/** A value in which the part is marked that the other one does not have. */
-function withDifference({ text, before, more }: Value, other: Value | null) {
-  const own = text ?? "";
-  const theirs = other?.text ?? "";
-  const ends = [before > 0 ? "… " : "", more > 0 ? " …" : ""] as const;
-  if (theirs === "" || own === theirs) return [ends[0], ...marked(own), ends[1]];
-  const least = Math.min(own.length, theirs.length);
-  let start = 0;
-  while (start < least && own[start] === theirs[start]) start++;
-  let end = 0;
-  while (end < least - start && own[own.length - 1 - end] === theirs[theirs.length - 1 - end]) end++;
-  // Never half of a character.
-  const isHalf = (index: number) => /[\uDC00-\uDFFF]/.test(own.charAt(index));
-  if (isHalf(start)) start--;
-  if (isHalf(own.length - end)) end--;
-  const isMostlyOther = 2 * (start + end) < Math.max(own.length, theirs.length);
-  if (isMostlyOther) return [ends[0], ...marked(own), ends[1]];
-  const [head, middle, tail] = [
-    own.slice(0, start),
-    own.slice(start, own.length - end),
-    own.slice(own.length - end),
+/** Marks the part between the common prefix and suffix, unless most of the text differs. */
+function highlight(text: string, other: string): ValueSpan[] {
+  const shorter = Math.min(text.length, other.length);
+  let [prefix, suffix] = [0, 0];
+  while (prefix < shorter && text[prefix] === other[prefix]) prefix++;
+  while (suffix < shorter - prefix && text.at(-1 - suffix) === other.at(-1 - suffix)) suffix++;
+  if (splitsCharacter(text, prefix)) prefix--;
+  if (splitsCharacter(text, text.length - suffix)) suffix--;
+  if (text === other || 2 * (prefix + suffix) < Math.max(text.length, other.length))
+    return [{ text, changed: false }];
+  const parts = [
+    text.slice(0, prefix),
+    text.slice(prefix, text.length - suffix),
+    text.slice(text.length - suffix),
   ];
-  return [ends[0], ...marked(head), html`<mark>${marked(middle)}</mark>`, ...marked(tail), ends[1]];
+  return parts.map((text, index) => ({ text, changed: index === 1 }));
 }

@@ -1,44 +1,44 @@
-// What the page says by itself: to be heard, and what was done also to be seen for a moment.
+import { html, type ReactiveControllerHost, type TemplateResult } from "lit";
 
-import type { ReactiveControllerHost } from "lit";
+const TOAST_MS = 4000;
+/** Screen readers skip live region updates that come faster. */
+const ANNOUNCE_INTERVAL_MS = 1000;
 
-/** How long the page shows what was done. */
-const TOLD_MS = 4000;
-/** Live regions that speak too fast are not heard. */
-const ANNOUNCE_MS = 1000;
-
+/** Status messages for screen readers, and toasts. */
 export class Announcer {
-  /** What is heard. */
-  status = "";
-  /** What was done last, for a moment. */
-  done = "";
+  readonly #messages = { status: "", toast: "" };
   #announcedAt = 0;
-  #announcing: ReturnType<typeof setTimeout> | undefined;
-  #telling: ReturnType<typeof setTimeout> | undefined;
+  #statusTimer: ReturnType<typeof setTimeout> | undefined;
+  #toastTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly host: ReactiveControllerHost) {}
 
-  /** Tells something to be heard; the last of what comes at once. */
-  announce(text: string) {
-    clearTimeout(this.#announcing);
-    const wait = Math.max(0, this.#announcedAt + ANNOUNCE_MS - performance.now());
-    this.#announcing = setTimeout(() => {
+  /** Only the last of several quick messages is announced. */
+  announce(status: string): void {
+    clearTimeout(this.#statusTimer);
+    const delay = this.#announcedAt + ANNOUNCE_INTERVAL_MS - performance.now();
+    this.#statusTimer = setTimeout(() => {
       this.#announcedAt = performance.now();
-      this.#say({ status: text });
-    }, wait);
+      this.#set({ status });
+    }, delay);
   }
 
-  /** Tells what was done, to be seen and to be heard. */
-  tell(text: string) {
-    clearTimeout(this.#telling);
-    // What is told again is heard again.
-    this.#say({ done: text, status: "" });
-    this.announce(text);
-    this.#telling = setTimeout(() => this.#say({ done: "" }), TOLD_MS);
+  /** Shows a message briefly, and announces it even if it repeats the last one. */
+  toast(toast: string): void {
+    clearTimeout(this.#toastTimer);
+    this.#set({ toast, status: "" });
+    this.announce(toast);
+    this.#toastTimer = setTimeout(() => this.#set({ toast: "" }), TOAST_MS);
   }
 
-  #say(change: Partial<Pick<Announcer, "status" | "done">>) {
-    Object.assign(this, change);
+  render(): TemplateResult {
+    const { status, toast } = this.#messages;
+    return html`<p class="visually-hidden" role="status" id="status">${status}</p>
+      ${toast && html`<p class="toast" aria-hidden="true">${toast}</p>`}`;
+  }
+
+  #set(messages: { status?: string; toast?: string }): void {
+    Object.assign(this.#messages, messages);
     this.host.requestUpdate();
   }
 }

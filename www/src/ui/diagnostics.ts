@@ -1,56 +1,61 @@
-import { html, nothing, type TemplateResult } from "lit";
+import { html } from "lit";
+import type { Input } from "whyreplace";
+import { bySeverity } from "#package/view/diagnostics.js";
 import type { Excerpt } from "../report/excerpt.js";
 import type { Problem } from "../report/types.js";
-import { sentence } from "./text.js";
+import { region } from "./fields.js";
+import { message, omitted, showIf, userText, type View } from "./text.js";
 
-/** What is wrong in a document: where, in which lines, and how to get there. */
-export function problem(
-  problem: Problem,
-  goTo: (() => void) | undefined,
-  copy?: (text: string) => void,
-): TemplateResult {
-  return html`<div class="problem">
-    <p><strong>${place(problem)}</strong>${sentence(problem.message, "")}</p>
-    ${around(problem)}
-    ${goTo === undefined ? nothing : html`<button class="small" @click=${goTo}>Go to</button>`}
-    ${copy === undefined ? nothing : copyButton(problem, copy)}
+const MAX_NOTES = 100;
+const SEVERITY = { error: "Error", warning: "Warning", note: "Note" };
+
+export const INPUT_NAME: Record<Input, string> = {
+  old: "Old",
+  new: "New",
+  remote: "Live state",
+  plan: "Plan",
+  rules: "Rules",
+  "provider-diff": "Provider Diff response",
+  "update-outputs": "Update outputs",
+};
+
+/** An error with its position and source excerpt. */
+export function problemView(problem: Problem, action?: View): View {
+  const start = problem.range?.start;
+  return html`<div class="problem" data-code=${problem.code}>
+    <p>${problem.source && userText(`${problem.source}: `)}${start && html`<strong>Line ${start.line}, column ${start.column}: </strong>`}${message(problem.message)}</p>
+    ${problem.excerpt && excerptView(problem.excerpt)}
+    ${problem.notes.map((note) => html`<p class="note">${message(note)}</p>`)} ${action}
   </div>`;
 }
 
-/** The commands that the notes say to run, one a line. */
-function copyButton({ notes }: Problem, copy: (text: string) => void) {
-  const commands = notes.flatMap((note) => note.match(/(?<=`)[a-z]+ [^`]+(?=`)/g) ?? []);
-  if (commands.length === 0) return nothing;
-  const what = commands.length === 1 ? "command" : "commands";
-  return html`<button class="small" @click=${() => copy(commands.join("\n"))}>Copy the ${what}</button>`;
+/** The diagnostics that are not shown at an input field. */
+export function notesView(label: string, problems: readonly Problem[]): View {
+  const list = html`<ul>${bySeverity(problems).slice(0, MAX_NOTES).map(noteView)}</ul>`;
+  return showIf(
+    problems.length > 0,
+    region(label, "notes", [list, omitted(problems.length - MAX_NOTES, "message")]),
+  );
 }
 
-/** What is wrong in a part of a document that was read all the same: in a line that opens. */
-export function partlyRead(problem: Problem): TemplateResult {
-  return html`<details class="problem">
-    <summary><strong>${place(problem)}</strong>${sentence(problem.message, "")}</summary>
-    ${around(problem)}
-  </details>`;
+function noteView({ severity, document, range, notes, ...problem }: Problem): View {
+  const position = range && `, line ${range.start.line}, column ${range.start.column}`;
+  return html`<li class=${severity} data-code=${problem.code}>
+    <span class="badge severity">${SEVERITY[severity]}</span>
+    ${userText(problem.source ?? INPUT_NAME[document])}${position}: ${message(problem.message)}
+    ${notes.map((note) => html`<p class="note">${message(note)}</p>`)}
+  </li>`;
 }
 
-/** The lines around it, and what can be done. */
-const around = ({ excerpt, notes }: Problem) =>
-  html`${excerpt === null ? nothing : lines(excerpt)} ${notes.map((note) => html`<p class="note">${sentence(note, "")}</p>`)}`;
-
-/** Where a problem stands, as a beginning of a sentence. */
-export function place({ range }: Problem): string {
-  return range === null ? "" : `Line ${range.start.line}, column ${range.start.column}: `;
-}
-
-function lines({ lines, caret }: Excerpt): TemplateResult {
+function excerptView({ lines, caret }: Excerpt): View {
   const width = String(lines.at(-1)?.number ?? 0).length;
   const rows = lines.map(({ number, text }, index) => {
     const label = String(number).padStart(width);
     if (index !== caret.line) return html`<span class="line"><i>${label}</i>${text}\n</span>`;
-    // Tabs stay tabs, so that the caret stands where the character does.
+    // Keeping tabs aligns the caret with its character.
     const indent = text.slice(0, caret.column).replace(/[^\t]/g, " ");
     return html`<span class="line at"><i>${label}</i>${text}\n</span
       ><span class="line caret" aria-hidden="true"><i>${" ".repeat(width)}</i>${indent}^\n</span>`;
   });
-  return html`<pre class="excerpt" tabindex="0" aria-label="The lines around it">${rows}</pre>`;
+  return html`<pre class="excerpt" tabindex="0" aria-label="Source excerpt">${rows}</pre>`;
 }

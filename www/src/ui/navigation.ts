@@ -1,111 +1,81 @@
-// How the focus gets to what a key, a button or a message is about.
+// Moves the keyboard focus within the element.
 
-import type { ReactiveController, ReactiveControllerHost } from "lit";
-import type { Field } from "../engine/analysis.js";
-import { loadLazy } from "../load-lazy.js";
-import { fieldOffset } from "../report/excerpt.js";
-import type { Problem, Side } from "../report/types.js";
-import { focus, pathOf, step } from "./focus.js";
+import type { LitElement, ReactiveController } from "lit";
 
-/** The element, as far as its parts look for something in it. */
-export interface Page extends ReactiveControllerHost {
-  readonly renderRoot: ShadowRoot;
-}
+const ROWS = "tbody.row > tr[tabindex]";
 
 export class Navigation implements ReactiveController {
-  /** The row that has the focus before an update. */
-  #row: string | undefined;
+  #pathBeforeUpdate: string | undefined;
 
-  constructor(private readonly page: Page) {
-    page.addController(this);
+  constructor(private readonly host: LitElement) {
+    host.addController(this);
   }
 
-  hostUpdate() {
-    this.#row = this.path;
+  hostUpdate(): void {
+    this.#pathBeforeUpdate = this.focusedPath;
   }
 
-  /** A row, or a button in it, that goes leaves the focus to what comes in its place. */
-  hostUpdated() {
-    if (this.#row !== undefined && this.focused === null) void this.toRow(this.#row);
+  /** If an update removes the focused row or button, the row that replaces it gets the focus. */
+  hostUpdated(): void {
+    if (this.#pathBeforeUpdate !== undefined && this.focused === null)
+      void this.toRow(this.#pathBeforeUpdate);
   }
 
-  /** What has the focus in the page. */
   get focused(): Element | null {
-    return this.page.renderRoot.activeElement;
+    return this.host.shadowRoot?.activeElement ?? null;
   }
 
-  /** The path of the row that has the focus. */
-  get path(): string | undefined {
-    return pathOf(this.focused?.closest("tbody"));
+  get focusedPath(): string | undefined {
+    return pathOf(this.focused);
   }
 
-  /** Goes to the first that a selector finds. */
-  to(selector: string) {
-    focus(this.#find(selector));
+  /** Finds an element after rendering any pending changes. */
+  async find<Found extends HTMLElement>(selector: string): Promise<Found | null> {
+    this.host.requestUpdate();
+    await this.host.updateComplete;
+    return this.host.renderRoot.querySelector<Found>(selector);
   }
 
-  stepRow(by: 1 | -1) {
-    step(this.#rows, this.focused, by);
+  async to(selector: string): Promise<void> {
+    focus(await this.find(selector));
   }
 
-  /** A region is a group and no landmark: a page with several of these elements would have each landmark several times. */
-  stepRegion(by: 1 | -1) {
-    step([...this.page.renderRoot.querySelectorAll<HTMLElement>("[data-region]")], this.focused, by, true);
+  /** Moves the focus only if the focused element has been removed. */
+  async recover(selector: string): Promise<void> {
+    const element = await this.find(selector);
+    if (this.focused === null) focus(element);
   }
 
-  /** Goes to a row, or to one inside of it. */
-  async toRow(path: string | undefined) {
-    await this.page.updateComplete;
-    const rows = this.#rows.map((row) => ({ row, at: pathOf(row.parentElement) }));
-    const inside = () => rows.find(({ at }) => path !== undefined && at?.startsWith(path));
-    focus((rows.find(({ at }) => at === path) ?? inside())?.row);
+  /** Focuses the row of a path, or else the first row inside that path. */
+  async toRow(path: string): Promise<void> {
+    await this.host.updateComplete;
+    const rows = this.#all(ROWS);
+    focus(rows.find((row) => pathOf(row) === path) ?? rows.find((row) => pathOf(row)?.startsWith(path)));
   }
 
-  /** Goes to the field of a document, or to the button of the chip that stands in its place. */
-  async toField(side: Side) {
-    await this.page.updateComplete;
-    focus(this.#find(`#${side}-field`) ?? this.#find(`#${side}-file`));
+  stepRow(step: 1 | -1): void {
+    const rows = this.#all(ROWS);
+    focus(rows[this.#nextIndex(rows, step)]);
   }
 
-  /** Marks the place of an error in its field. */
-  toError(field: Field, text: string, { range }: Problem) {
-    const area = this.#find(`#${field}-field`);
-    if (!(area instanceof HTMLTextAreaElement) || range === null) return;
-    const { start, end } = range;
-    const from = fieldOffset(text, start.offset);
-    area.focus();
-    area.setSelectionRange(from, Math.max(from + 1, fieldOffset(text, end.offset)));
-    const lineHeight = Number.parseFloat(getComputedStyle(area).lineHeight);
-    area.scrollTop = Math.max(0, (start.line - 3) * lineHeight);
+  stepRegion(step: 1 | -1): void {
+    const regions = this.#all("[data-region]");
+    focus(regions.at(this.#nextIndex(regions, step) % regions.length));
   }
 
-  /** Shows what was found inside a row. */
-  async showInside(path: string) {
-    await this.page.updateComplete;
-    const row = this.#rows.find(({ parentElement }) => pathOf(parentElement) === path);
-    row?.parentElement?.querySelector(".inside")?.scrollIntoView({ block: "nearest" });
+  #nextIndex(elements: HTMLElement[], step: 1 | -1): number {
+    const index = elements.findIndex((element) => element.contains(this.focused));
+    return (index === -1 && step === -1 ? elements.length : index) + step;
   }
 
-  /** A dialog, which no verdict waits for. */
-  async dialog(id: string): Promise<HTMLDialogElement> {
-    await loadLazy();
-    this.page.requestUpdate();
-    await this.page.updateComplete;
-    return this.#find(`#${id}`) as HTMLDialogElement;
+  #all(selector: string): HTMLElement[] {
+    return [...this.host.renderRoot.querySelectorAll<HTMLElement>(selector)];
   }
+}
 
-  closeMenu() {
-    const menu = this.page.renderRoot.querySelector<HTMLDetailsElement>("details.menu[open]");
-    if (menu === null) return;
-    menu.open = false;
-    focus(menu.querySelector("summary"));
-  }
+const pathOf = (element: Element | null) => element?.closest("tbody")?.getAttribute("data-path") ?? undefined;
 
-  get #rows(): HTMLElement[] {
-    return [...this.page.renderRoot.querySelectorAll<HTMLElement>("tbody.row > tr[tabindex]")];
-  }
-
-  #find(selector: string): HTMLElement | null {
-    return this.page.renderRoot.querySelector<HTMLElement>(selector);
-  }
+function focus(element: HTMLElement | null | undefined): void {
+  element?.focus();
+  element?.scrollIntoView({ block: "nearest" });
 }

@@ -1,26 +1,53 @@
+// Renders text. User input only ever becomes text nodes.
+
 import { html, type TemplateResult } from "lit";
+import { fromMarkup } from "#package/view/rich-text.js";
+import type { RichText } from "#package/view/types.js";
 import { visible } from "./visible.js";
 
-/** Text of the user's, as text nodes only, with its hidden characters marked. */
-export function marked(text: string): (string | TemplateResult)[] {
-  return visible(text).map((part) =>
+/** Anything that Lit can render. */
+export type View = TemplateResult | string | null | undefined | readonly View[];
+
+/** Renders a view only if the condition holds. */
+export const showIf = (condition: boolean, view: View): View => (condition ? view : null);
+
+export const number: (value: number) => string = new Intl.NumberFormat("en").format;
+
+export const count = (value: number, noun: string): string =>
+  `${number(value)} ${noun}${value === 1 ? "" : "s"}`;
+
+export function fileSize(bytes: number): string {
+  if (bytes < 1000) return `${bytes} B`;
+  const [unit, name] = bytes < 1e6 ? [1e3, "KB"] : [1e6, "MB"];
+  return `${number(Math.round((10 * bytes) / unit) / 10)} ${name}`;
+}
+
+/** User input, with invisible characters shown as code points. */
+export const userText = (text: string): View =>
+  visible(text).map((part) =>
     typeof part === "string" ? part : html`<span class="hidden-character">${part.code}</span>`,
   );
+
+export const code = (text: string): View => html`<code dir="auto">${userText(text)}</code>`;
+
+export const richText = (text: RichText): View =>
+  text.map((part) => (typeof part === "string" ? userText(part) : code(part.code)));
+
+/** A message from the core, which quotes code in backticks. `path` may itself contain backticks. */
+export function message(text: string, path = ""): View {
+  const parts = path === "" ? [text] : text.split(`\`${path}\``);
+  return parts.map((part, index) => [showIf(index > 0, code(path)), richText(fromMarkup(part))]);
 }
 
-/** A sentence of the core's; the path that it speaks of, and what else it quotes so, is set as code. */
-export function sentence(message: string, path: string): (string | TemplateResult)[] {
-  const quoted = path === "" ? [message] : message.split(`\`${path}\``);
-  return quoted.flatMap((part, index) => [
-    ...(index > 0 ? [code(path)] : []),
-    ...part.split(/`([^`]+)`/).flatMap((text, index) => (index % 2 > 0 ? [code(text)] : marked(text))),
-  ]);
-}
+export const paragraph = (className: string, text: RichText): View =>
+  showIf(text.length > 0, html`<p class=${className}>${richText(text)}</p>`);
 
-const code = (text: string) => html`<code dir="auto">${marked(text)}</code>`;
+/** An address or path that can wrap after punctuation. */
+export const breakable = (text: string): View =>
+  text.split(/(?<=[._[/-])/).map((part) => html`${userText(part)}<wbr>`);
 
-/** A name that breaks between its words, where it must. */
-export const breakable = (text: string) =>
-  text
-    .split(/(?<=[._[/-])/)
-    .map((part, index) => (index === 0 ? marked(part) : [html`<wbr />`, ...marked(part)]));
+export const screenReaderText = (text: string): View => html`<span class="visually-hidden">${text}</span>`;
+
+/** Counts the items that a list leaves out. */
+export const omitted = (value: number, noun: string): View =>
+  showIf(value > 0, html`<small class="omitted">… ${count(value, `more ${noun}`)}</small>`);

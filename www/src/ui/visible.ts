@@ -1,16 +1,13 @@
-// Characters that cannot be seen, or that move others, made visible.
-
 import { codePoint, HIDDEN } from "#package/text/strings.js";
 
-/** A stretch of text as it is, or one character that needs a mark. */
+/** Plain text, or the code point of an invisible character. */
 export type Part = string | { code: string };
 
-/** Line breaks and tabs are layout. */
+/** Line breaks and tabs are displayed as usual. */
 const MARKED = new RegExp(`((?![\\n\\t])(?:${HIDDEN.source}))`, "u");
 
-/** The text in stretches, its hidden characters apart. */
+/** Splits text at invisible and bidirectional control characters. */
 export function visible(text: string): Part[] {
-  // Between two matches stands what needs no mark.
   const parts = text.split(MARKED).map((part, index) => (index % 2 > 0 ? { code: codePoint(part) } : part));
   return parts.length === 1 ? parts : parts.filter((part) => part !== "");
 }

@@ -1,0 +1,208 @@
+// The formats, encodings and file combinations that the page accepts.
+
+import { readFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+import { beforeEach, describe, expect, test } from "vitest";
+import { readSource } from "../../www/src/engine/source.js";
+import { EXAMPLES } from "../../www/src/examples/examples.js";
+import { Site, violations } from "../browser/page.js";
+import { alikePlan, terraformPlan } from "../browser/plan.js";
+
+const site = await Site.open();
+const shown = await site.page();
+const { page } = shown;
+const button = (name: string) => page.getByRole("button", { name, exact: true });
+beforeEach(() => button("Clear").click());
+
+const example = (name: string) => readFileSync(`www/src/examples/inputs/${name}`, "utf8");
+const PLAN_TEXT = example("terraform-plan.txt");
+
+const format = () => page.locator(".format").getAttribute("data-format");
+const actions = () => shown.attributes("#list li", "data-action");
+const alerts = () => shown.attributes(".alert", "data-kind");
+const notes = () => shown.attributes(".notes li", "data-code");
+const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, "utf16le");
+
+function openFiles(files: Record<string, string | Buffer>, picker = "#open-files") {
+  const payloads = Object.entries(files).map(([name, content]) => ({
+    name,
+    mimeType: "",
+    buffer: Buffer.from(content),
+  }));
+  return page.locator(picker).setInputFiles(payloads);
+}
+
+async function pasteBoth(old: string, now: string) {
+  await shown.paste(old);
+  await page.getByText("Waiting for New.").waitFor();
+  return shown.after(() => shown.paste(now));
+}
+
+describe("pasted text", () => {
+  test("Terraform plan output gives a plan report", async () => {
+    await shown.paste(PLAN_TEXT);
+    expect([await format(), await actions()]).toEqual(["terraform-text", ["replace", "update"]]);
+    expect(await notes()).toEqual(["plan-text"]);
+    await shown.row("storage_encrypted").locator(".flag").waitFor();
+  });
+
+  test("a fragment is explained and marked as incomplete", async () => {
+    await shown.paste('~ port = "5432" -> 5432 # forces replacement');
+    await shown.row("port").waitFor();
+    expect(await alerts()).toContain("incomplete");
+    expect(await violations(shown)).toEqual([]);
+  });
+
+  test.each([
+    ["YAML", 'port: "5432"\n', "port: 5432\n"],
+    ["console.log output", "{ port: '5432' }", "{ port: 5432 }"],
+    ["JSON with comments", '// old\n{"port": "5432",}', '// new\n{"port": 5432,}'],
+    ["fenced code", '```yaml\nport: "5432"\n```', "```yaml\nport: 5432\n```"],
+  ])("%s is compared, with a note on the syntax", async (_name, old, now) => {
+    await pasteBoth(old, now);
+    expect(await shown.rows()).toEqual(['port | "5432" string | 5432 number | ≈ Type mismatch']);
+    expect(await notes()).toContain("input-syntax");
+  });
+
+  test("a value pasted into YAML does not replace the document", async () => {
+    await shown.field("old").fill("ports: ");
+    await shown.paste("[80]");
+    expect(await shown.field("old").inputValue()).toBe("ports: [80]");
+  });
+
+  test("two CloudFormation templates give a plan report without a request", async () => {
+    site.requests.length = 0;
+    await pasteBoth(example("template-old.yaml"), example("template-new.yaml"));
+    expect([await format(), await actions()]).toEqual(["cloudformation-templates", ["replace", "update"]]);
+    expect(await alerts()).toContain("data-loss");
+    expect(site.requests).toEqual([]);
+  });
+});
+
+describe("files", () => {
+  const state = (size: number, note: string) => {
+    const instances = [
+      { attributes: { id: "d", size, note }, sensitive_attributes: [[{ type: "get_attr", value: "note" }]] },
+    ];
+    const resources = [{ mode: "managed", type: "store_disk", name: "main", instances }];
+    return JSON.stringify({ version: 4, terraform_version: "1.11.4", serial: size, lineage: "x", resources });
+  };
+
+  test("two state files are compared by address, with sensitive values redacted", async () => {
+    await openFiles({ "terraform.tfstate.backup": state(1, "correct horse") });
+    await page.getByText("Waiting for New.").waitFor();
+    await openFiles({ "terraform.tfstate": state(2, "battery staple") });
+    expect(await format()).toBe("terraform-state");
+    await expect.poll(() => shown.rows()).toContain("size | 1 | 2 | ≠ Changed");
+    expect(await page.locator(".plan").innerHTML()).not.toMatch(/horse|staple/);
+  });
+
+  test("three plans are one report, which can be shared in redacted form", async () => {
+    await openFiles({
+      "dev.json": alikePlan(0),
+      "prod.txt": PLAN_TEXT,
+      "test.json.gz": gzipSync(alikePlan(0)),
+    });
+    await expect.poll(actions).toHaveLength(4);
+    expect(new Set(await page.locator("#list .module").allInnerTexts())).toEqual(
+      new Set(["dev", "prod", "test"]),
+    );
+    await button("Share…").click();
+    await page.locator("#share input[readonly]").waitFor();
+    expect(await shown.attributes("#share [type=radio]", "aria-describedby")).toEqual([
+      "mode-masked",
+      "mode-types",
+    ]);
+    await page.keyboard.press("Escape");
+  });
+
+  test("an unreadable file among several is named", async () => {
+    await openFiles({ "dev.json": alikePlan(0), "broken.json": "{", "test.json": alikePlan(0) });
+    expect(await page.locator(".notes .error, .problem").first().innerText()).toContain("broken");
+    expect(await alerts()).not.toContain("stateless");
+  });
+
+  test("two plans are before and after, unless the user chooses stacks", async () => {
+    await openFiles({ "app.json": terraformPlan(), "network.json": alikePlan(0) });
+    await expect.poll(alerts).toContain("obstacle");
+    await button("Review as separate stacks").click();
+    await expect.poll(actions).toHaveLength(8);
+  });
+
+  test.each<[name: string, encode: (text: string) => Buffer]>([
+    ["gzip", (text) => gzipSync(text)],
+    ["UTF-8 with a byte order mark", (text) => Buffer.from(`\ufeff${text}`)],
+    ["UTF-16BE", (text) => utf16(text).swap16()],
+    ["gzipped UTF-16LE", (text) => gzipSync(utf16(text))],
+  ])("documents, rules and plans can be %s", async (_name, encode) => {
+    await shown.after(() => openFiles({ old: encode('{"a": "1"}'), new: encode('{"a": 1}') }));
+    const { verdict } = await shown.after(() =>
+      openFiles({ rules: encode('"*":\n  a: integer\n') }, "#rule-files"),
+    );
+    expect(verdict.action).toBe("no-op");
+    await openFiles({ plan: encode(PLAN_TEXT) });
+    expect(await format()).toBe("terraform-text");
+  });
+
+  test("the size limit applies after decompression", async () => {
+    const file = new File([gzipSync(" ".repeat(2 ** 20 + 1))], "big.gz");
+    await expect(readSource(file, 2 ** 20)).rejects.toThrow(/big\.gz.*1 MiB/);
+  });
+
+  test("corrupt gzip is an error that names the file", async () => {
+    await openFiles({ "plan.json.gz": gzipSync(terraformPlan()).subarray(0, 200) });
+    expect(await page.locator(".failure").innerText()).toMatch(/plan\.json\.gz.*gzip/);
+  });
+
+  test("a binary plan shows the command that converts it", async () => {
+    await openFiles({
+      tfplan: Buffer.from(`PK\x03\x04${"\0".repeat(22)}\x06\0\0\0tfplan\xff\x9c`, "latin1"),
+    });
+    await page.getByRole("button", { name: "Copy terraform show -json" }).click();
+    await expect
+      .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+      .toMatch(/^terraform show -json /);
+    expect(await page.locator("#list, .verdict").count()).toBe(0);
+  });
+});
+
+describe("slow work", () => {
+  /** Drops the next call of a worker method, which then appears to run forever. */
+  const stall = (method: string) =>
+    page.evaluate((method) => {
+      const { postMessage } = Worker.prototype;
+      Worker.prototype.postMessage = function (this: Worker, message: { method: string }) {
+        if (message.method === method) Worker.prototype.postMessage = postMessage;
+        else Reflect.apply(postMessage, this, [message]);
+      };
+    }, method);
+
+  test.each(["isPlan", "read", "analyze", "select"])(
+    "in %s shows progress, and can be canceled and retried",
+    async (method) => {
+      await shown.compare("1", "2");
+      await stall(method);
+      await openFiles({ "plan.json": terraformPlan() });
+      await page.waitForFunction(() => String(Worker.prototype.postMessage).includes("[native code]"));
+      await page.getByRole("progressbar").waitFor();
+      await button("Cancel").click();
+      await page.getByRole("progressbar").waitFor({ state: "detached" });
+      await shown.after(() => page.keyboard.press("Enter"));
+      await page.locator(".verdict").waitFor();
+      expect(await page.locator(".failure, .staleness").count()).toBe(0);
+    },
+  );
+});
+
+test("at 390 px, the toolbar takes one line and no plan example overflows", async () => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  for (const { id } of EXAMPLES.filter(({ group }) => group === "Plans")) {
+    await shown.after(() => shown.example(id));
+    await page.locator(".detail .address").waitFor();
+    await page.locator("details").evaluateAll((all: HTMLDetailsElement[]) => {
+      for (const details of all) details.open = true;
+    });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth), id).toBe(390);
+    expect((await page.locator(".toolbar").boundingBox())?.height, id).toBeLessThan(40);
+  }
+});

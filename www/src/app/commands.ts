@@ -1,0 +1,59 @@
+// The keyboard shortcuts, in the order of the help dialog.
+
+import type { Shortcut } from "../keyboard/shortcuts.js";
+import type { Row } from "../report/types.js";
+import { toggleKeys, toggleRow } from "../table/actions.js";
+import type { App } from "./features.js";
+
+export function shortcutsOf(app: App): Shortcut[] {
+  const { analysis, navigation, announcer, input, rules, plan, exports } = app;
+  const unlessSaved = (action: () => unknown) => () =>
+    analysis.isSaved ? announcer.announce("Not available in a saved report.") : action();
+  const toggleRule = () =>
+    rules.canEdit
+      ? withFocusedRow(app, (row) => rules.toggle(row))
+      : announcer.announce("Rules cannot be changed here.");
+  const setInputOpen = (isOpen: boolean) => () => input.setOpen("documents", isOpen);
+  const analyze = () => {
+    input.stopTyping();
+    analysis.schedule();
+  };
+  return [
+    ["Next / previous difference", { j: () => navigation.stepRow(1), k: () => navigation.stepRow(-1) }],
+    ["Next / previous resource", { n: () => plan.step(1), p: () => plan.step(-1) }],
+    ["Search resources", { "/": () => navigation.to("#search") }],
+    ["Toggle the Destroy filter", { d: () => plan.toggleFilter("delete") }],
+    ["Toggle the Replace filter", { r: () => plan.toggleFilter("replace") }],
+    ["Toggle the row's details", { o: unlessSaved(() => withFocusedRow(app, (row) => toggleRow(app, row))) }],
+    ["Toggle the row's rule", { x: toggleRule }],
+    ["List unchanged keys", { u: unlessSaved(() => toggleKeys(app, "unchanged")) }],
+    ["Copy as Markdown", { m: () => exports.copy("markdown") }],
+    ["Share a link", { l: () => showShareDialog(app) }],
+    ["Collapse / expand the input", { "[": setInputOpen(false), "]": setInputOpen(true) }],
+    ["Show shortcuts", { "?": () => showHelp(app) }],
+    [
+      "Next / previous region",
+      { F6: () => navigation.stepRegion(1), "Shift+F6": () => navigation.stepRegion(-1) },
+    ],
+    ["Go to Old / New", { "Alt+1": () => input.focusField("old"), "Alt+2": () => input.focusField("new") }],
+    ["Analyze now", { "Ctrl+Enter": analyze }],
+    ["Undo a rule change", { "Ctrl+Z": () => rules.step("undo") }],
+    ["Redo a rule change", { "Ctrl+Shift+Z": () => rules.step("redo") }],
+  ];
+}
+
+export const showShareDialog = ({ share, plan }: App): Promise<void> =>
+  share.showDialog(plan.listing.state.filter);
+
+export async function showHelp({ navigation }: App): Promise<void> {
+  (await navigation.find<HTMLDialogElement>("#help"))?.showModal();
+  await navigation.to("#help h2");
+}
+
+function withFocusedRow({ analysis, navigation, announcer }: App, action: (row: Row) => unknown): void {
+  const path = navigation.focusedPath;
+  const row = analysis.result?.detail?.rows.items.find((row) => row.path === path);
+  if (row !== undefined) action(row);
+  else if (path === undefined) announcer.announce("No row is focused. Press j to go to the first row.");
+  else announcer.announce("Only the notation differs: this row has no details and needs no rule.");
+}

@@ -1,0 +1,61 @@
+// Creates the controllers of an element, and passes each result to them.
+
+import { aliasSummary } from "#package/compat/aliases.js";
+import { plainText } from "#package/view/rich-text.js";
+import { Analysis } from "../engine/analysis.js";
+import { ExportController } from "../export/controller.js";
+import { InputController } from "../input/controller.js";
+import { PlanController } from "../plan/controller.js";
+import { headline } from "../plan/view.js";
+import type { PlanVerdict, VerdictDetail } from "../public.js";
+import type { Result } from "../report/types.js";
+import { RulesController } from "../rules/controller.js";
+import { ShareController } from "../share/controller.js";
+import { Announcer } from "../ui/announcer.js";
+import type { Context } from "../ui/context.js";
+import { Navigation } from "../ui/navigation.js";
+
+export interface App extends Context {
+  input: InputController;
+  rules: RulesController;
+  plan: PlanController;
+  exports: ExportController;
+  share: ShareController;
+}
+
+export function createApp(host: Context["host"]): App {
+  const analysis = new Analysis(host, (result) => onResult(app, result));
+  const context = { host, analysis, navigation: new Navigation(host), announcer: new Announcer(host) };
+  const rules = new RulesController(context);
+  const share = new ShareController(context);
+  const input = new InputController(context, rules, () => share.reset());
+  const plan = new PlanController(context);
+  const app: App = { ...context, input, rules, plan, share, exports: new ExportController(context) };
+  return app;
+}
+
+function onResult({ host, announcer, input, rules, plan, exports, share }: App, result: Result): void {
+  plan.show(result.plan?.items ?? [], share.takeLinkedView());
+  exports.resultChanged();
+  input.afterResult();
+  const effect = rules.takeEffect(result);
+  if (effect === undefined) announcer.announce(announcement(result));
+  else announcer.toast(effect);
+  const detail = verdictDetail(result);
+  host.dispatchEvent(new CustomEvent("why-replace-verdict", { detail, bubbles: true, composed: true }));
+}
+
+function announcement({ plan, pair }: Result): string {
+  if (plan)
+    return [`${headline(plan.summary)}.`, ...plan.summary.alerts.map(({ text }) => plainText(text))].join(
+      " ",
+    );
+  return [pair?.headline, ...(pair?.outcomes ?? []).map(({ name, text }) => `${name}: ${text}`)].join(". ");
+}
+
+function verdictDetail({ plan, format, detail }: Result): VerdictDetail | null {
+  if (plan) return { format: format as PlanVerdict["format"], summary: aliasSummary({ ...plan.counts }) };
+  if (detail === null) return null;
+  const { plain, verdict, counts } = detail.resource;
+  return { format: "pair", plain, raw: plain, verdict, counts };
+}

@@ -1,0 +1,135 @@
+// Chooses the analysis for the input. Runs in a worker.
+
+import {
+  compare,
+  comparePlans,
+  type Diagnostic,
+  detect,
+  type Input,
+  type Plan,
+  review,
+  reviewExports,
+  reviewStacks,
+  reviewTemplates,
+} from "whyreplace";
+import { areComparable, isOfTool } from "#package/compared-plans.js";
+import { withSecretsOf } from "#package/lazy-report.js";
+import type { Report } from "#package/report.js";
+import { isPlan } from "#package/resources.js";
+import { stackNames } from "#package/stack-names.js";
+import { areTemplates, isTemplate } from "#package/tools/cloudformation/detect.js";
+import { comparedPlansView } from "#package/view/compared-plans.js";
+import { nameList } from "#package/view/heading.js";
+import { rich } from "#package/view/rich-text.js";
+import { excerpt } from "../report/excerpt.js";
+import type { Problem, Result, Side } from "../report/types.js";
+import type { Settings } from "./inputs.js";
+import { type Content, isEmpty, readSource, type Source, textOf } from "./source.js";
+
+export type Sources = Record<Side, Source> & { plan: Source | File[] };
+export type Documents =
+  | Record<Side, Content>
+  | { plan: Content }
+  | { stacks: { name: string; input: Content }[] };
+type Analyzed = { report: Report } & Pick<Result, "sincePrevious">;
+
+/** A larger plan is not compared with the next one that is pasted. */
+const MAX_PREVIOUS_RESOURCES = 2000;
+const MAX_EXCERPTS = 100;
+
+export async function readDocuments({ old, new: now, plan }: Sources): Promise<Documents> {
+  if (Array.isArray(plan)) {
+    const names = stackNames(plan.map(({ name }) => name));
+    // Browsers do not expose folders, so files may share a name.
+    const areUnique = new Set(names).size === names.length;
+    const stacks = [];
+    for (const [index, file] of plan.entries())
+      stacks.push({
+        name: `${names[index]}${areUnique ? "" : ` (${index + 1})`}`,
+        input: await readSource(file),
+      });
+    return { stacks };
+  }
+  if (!isEmpty(plan)) return { plan: await readSource(plan) };
+  // An empty side is read as null, so that errors in the other side are reported.
+  const side = (source: Source) => (isEmpty(source) ? "null" : readSource(source));
+  return { old: await side(old), new: await side(now) };
+}
+
+/** Includes plans that are recognized but not readable, such as binary ones, whose error names the command to run. */
+export function isPlanInput(content: Content): boolean {
+  const { format, confidence, pairable } = detect(content);
+  return !pairable && (format !== "refused" || (confidence !== "none" && !isTemplate(textOf(content))));
+}
+
+export const needsSchemas = (documents: Documents): boolean =>
+  "old" in documents && areTemplates(textOf(documents.old), textOf(documents.new));
+
+/** `schemas` is given if the documents are templates. */
+export function analyze(
+  documents: Documents,
+  settings: Settings,
+  schemas?: string,
+  previous?: Report,
+): Analyzed {
+  const options = { rules: settings.rules, reveal: settings.reveal };
+  if ("stacks" in documents) return { report: reviewStacks(documents.stacks, options) };
+  if ("plan" in documents) {
+    const report = review(documents.plan, options);
+    if (!previous || !isPlan(previous) || previous.resources.length > MAX_PREVIOUS_RESOURCES)
+      return { report };
+    return areComparable(comparePlans(previous, report)) ? compareWithPrevious(report, previous) : { report };
+  }
+  const { old, new: now } = documents;
+  if (schemas !== undefined) return { report: reviewTemplates(old, now, { ...options, schemas }) };
+  const states = reviewExports(old, now, options);
+  if (states.format !== "refused") return { report: states };
+  states.dispose();
+  const arePlans = [old, now].sort((a, b) => a.length - b.length).every(isPlanInput);
+  return (
+    (arePlans && analyzePlans(review(old, options), review(now, options))) || {
+      report: compare(old, now, settings),
+    }
+  );
+}
+
+/** Takes ownership of both plans. Returns nothing if neither comes from a tool. */
+function analyzePlans(old: Plan, now: Plan): Analyzed | undefined {
+  const refused = [old, now].find(({ format }) => format === "refused");
+  const analyzed = refused
+    ? { report: refused }
+    : [old, now].some(isOfTool)
+      ? compareWithPrevious(now, old)
+      : undefined;
+  for (const plan of [old, now]) if (plan !== analyzed?.report) plan.dispose();
+  return analyzed;
+}
+
+/** A value that is sensitive in the previous plan is redacted in the new one too. */
+function compareWithPrevious(plan: Plan, previous: Plan): Analyzed {
+  const report = withSecretsOf(plan, previous);
+  if (report !== plan) plan.dispose();
+  const plans = comparePlans(previous, report);
+  const { summary, resolved } = comparedPlansView(plans);
+  const items = resolved.items.map((line) => rich`No longer planned: ${line}`);
+  const added = plans.losses.flatMap((loss) => (loss.fate === "new" && loss.new) || []);
+  if (added.length > 0 && areComparable(plans)) items.unshift(rich`New: ${nameList(added)}`);
+  return { report, sincePrevious: { summary, lines: { ...resolved, items } } };
+}
+
+const hasByteOrderMark = ([first]: Content): boolean => first === 0xef || first === 0xfe || first === 0xff;
+
+export function withExcerpts(
+  diagnostics: Diagnostic[],
+  contents: Partial<Record<Input, Content>>,
+): Problem[] {
+  const texts: Partial<Record<Input, string>> = {};
+  return diagnostics.map((diagnostic, index) => {
+    const { document, range, severity } = diagnostic;
+    const content = contents[document];
+    if (index >= MAX_EXCERPTS || severity !== "error" || !range || content === undefined) return diagnostic;
+    // The core's offsets count a byte order mark, which decoding removes.
+    texts[document] ??= (hasByteOrderMark(content) ? "\uFEFF" : "") + textOf(content);
+    return { ...diagnostic, excerpt: excerpt(texts[document], range.start) };
+  });
+}

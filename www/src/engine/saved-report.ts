@@ -1,0 +1,25 @@
+// Answers the worker's queries from a saved report, which needs neither a worker nor WebAssembly.
+
+import { toMarkdown } from "whyreplace";
+import { aliasReport } from "#package/compat/aliases.js";
+import { exportedText, prettyJson } from "../report/export.js";
+import { Presenter } from "../report/presenter.js";
+import { readReport } from "../report/read-report.js";
+import type { Methods } from "./worker.js";
+
+export type Queries = Pick<Methods, "decide" | "select" | "causes" | "export">;
+
+/** @throws UserError if the value is not a report. */
+export function openSavedReport(value: unknown): Queries {
+  const report = readReport(value);
+  const presenter = new Presenter(report);
+  return {
+    decide: (_settings, selection) => ({ ...presenter.result(selection), rules: null }),
+    select: (selection) => ({ detail: presenter.detail(selection), rules: null }),
+    causes: (ids) => presenter.causes(ids),
+    export: (kind) =>
+      exportedText(
+        kind === "markdown" ? toMarkdown(report) : prettyJson(aliasReport(structuredClone(report))),
+      ),
+  };
+}

@@ -1,0 +1,95 @@
+// The report that a worker holds, under the latest valid rules.
+
+import type { Diagnostic, Suggestion } from "whyreplace";
+import { mergeRules, toMarkdown, toPython, toRules, toTypeScript } from "whyreplace";
+import type { Report } from "#package/report.js";
+import { isPlan, resourcesOf } from "#package/resources.js";
+import { differencesIn, supportedSuggestions } from "#package/text/differences.js";
+import { prettyJson } from "../report/export.js";
+import { Presenter } from "../report/presenter.js";
+import type { Result } from "../report/types.js";
+import { NO_RULES, type Settings } from "./inputs.js";
+import { editRules } from "./rule-edits.js";
+
+export type ExportKind = "typescript" | "python" | "rules" | "markdown" | "report";
+
+export class Session {
+  readonly report: Report;
+  readonly presenter: Presenter;
+  /** Includes the errors of invalid rules, unlike the report. */
+  readonly diagnostics: Diagnostic[];
+  readonly fallbackRules: Result["fallbackRules"];
+  readonly #validRules: string | undefined;
+  #withoutRules: Report | undefined;
+
+  /** Takes ownership of the report. If its rules are invalid, those of `previous` apply instead. */
+  constructor(
+    report: Report,
+    readonly settings: Settings,
+    previous?: Session,
+  ) {
+    this.report = report;
+    this.diagnostics = report.diagnostics;
+    this.#validRules = settings.rules;
+    this.#withoutRules = previous ? previous.#withoutRules : undefined;
+    if (this.diagnostics.some(({ document, severity }) => document === "rules" && severity === "error")) {
+      this.#validRules = previous ? previous.#validRules : undefined;
+      this.fallbackRules = this.#validRules === undefined ? "none" : "previous";
+      const withoutRules = { ...settings, rules: NO_RULES };
+      this.report = this.#decide(this.fallbackRules === "none" ? withoutRules : this.#redactedSettings);
+      report.dispose();
+    }
+    const withoutRules = () => {
+      if (settings.rules === NO_RULES) return this.report;
+      this.#withoutRules ??= this.report.decide({ rules: NO_RULES });
+      return this.#withoutRules;
+    };
+    this.presenter = new Presenter(this.report, { report: this.report, withoutRules }, previous?.presenter);
+  }
+
+  /** Returns the session that replaces this one, without parsing the documents again. */
+  withSettings(settings: Settings): Session {
+    const next = new Session(this.#decide(settings), settings, this);
+    this.report.dispose();
+    return next;
+  }
+
+  dispose(): void {
+    this.report.dispose();
+    this.#withoutRules?.dispose();
+  }
+
+  /** Values that are revealed on screen stay redacted in exports. */
+  export(kind: ExportKind, withSuggestions: boolean): string {
+    const report = this.settings.reveal.length === 0 ? this.report : this.#decide(this.#redactedSettings);
+    try {
+      if (kind === "markdown") return toMarkdown(report);
+      if (kind === "report") return prettyJson(report);
+      const rules = withSuggestions ? this.#suggestedRules(report) : this.settings.rules;
+      if (kind === "rules" || isPlan(report)) return rules;
+      return (kind === "python" ? toPython : toTypeScript)(rules, report);
+    } finally {
+      if (report !== this.report) report.dispose();
+    }
+  }
+
+  suggestions(report = this.report): Suggestion[] {
+    return resourcesOf(report).flatMap((resource) => supportedSuggestions(differencesIn(resource)));
+  }
+
+  #suggestedRules(report: Report): string {
+    const { rules, type = "" } = this.settings;
+    const suggestions = this.suggestions(report);
+    if (isPlan(report)) return mergeRules(rules, [toRules(report, suggestions)]);
+    return editRules(rules, { type, address: null }, { suggestions });
+  }
+
+  get #redactedSettings(): Settings {
+    return { ...this.settings, rules: this.#validRules ?? NO_RULES, reveal: [] };
+  }
+
+  #decide(settings: Settings): Report {
+    const { rules, reveal } = settings;
+    return this.report.decide(isPlan(this.report) ? { rules, reveal } : settings);
+  }
+}

@@ -1,0 +1,83 @@
+// Converts findings to table rows, truncating long values around their first difference.
+
+import type { Finding, ShownValue } from "whyreplace";
+import { type Difference, displayRank } from "#package/text/differences.js";
+import { startOf } from "#package/text/strings.js";
+import { type Column, type Row, type Selection, type Value, valueKey } from "./types.js";
+
+const VALUE_LENGTH = 200;
+const CONTEXT_LENGTH = 40;
+const MAX_ANCESTORS = 8;
+
+export function findingRow(finding: Finding, limits: Selection["valueLimits"] = {}): Row {
+  const from = windowStart(finding.old?.text ?? "", finding.new?.text ?? "");
+  const value = (column: Column) => {
+    const limit = limits[valueKey(finding.path, column)];
+    return truncateValue(finding[column], limit, limit === undefined ? from : 0);
+  };
+  return { ...finding, old: value("old"), new: value("new"), remote: value("remote") };
+}
+
+export function differenceRow({ finding, findings, group }: Difference, selection: Selection): Row {
+  if (group === undefined) return findingRow(finding, selection.valueLimits);
+  const { path, cause, message, forcesReplace, suggestion, total } = group;
+  const oneLine = (list: ShownValue | null) =>
+    truncateValue(list && { ...list, text: list.text?.replace(/\s*\n\s*/g, " ") ?? null });
+  return {
+    ...(findings[0] as Finding),
+    ...{ path, cause, message, forcesReplace, suggestion, old: oneLine(group.old), new: oneLine(group.new) },
+    ...{ kind: "update", group: null, remote: null, action: null, reason: null },
+    positions: { total, listed: findings.length, isOpen: selection.openGroups.includes(path) },
+  };
+}
+
+export function truncateValue(value: ShownValue | null, limit = VALUE_LENGTH, from = 0): Value | null {
+  if (value?.text == null) return value && { ...value, before: 0, more: 0 };
+  return { ...value, before: from, ...startOf(dedent(value.text.slice(from)), limit) };
+}
+
+export const splitsCharacter = (text: string, index: number): boolean =>
+  /[\uDC00-\uDFFF]/.test(text.charAt(index));
+
+function windowStart(old: string, now: string): number {
+  if (Math.max(old.length, now.length) <= VALUE_LENGTH) return 0;
+  let common = 0;
+  while (common < old.length && old[common] === now[common]) common++;
+  if (common < VALUE_LENGTH / 2 || common === now.length) return 0;
+  const from = common - CONTEXT_LENGTH;
+  return splitsCharacter(old, from) ? from - 1 : from;
+}
+
+/** Removes the indentation that a nested value had in its document. */
+function dedent(text: string): string {
+  const [first = "", ...lines] = text.split("\n");
+  const indents = lines.map((line) => line.search(/\S/)).filter((indent) => indent >= 0);
+  const indent = indents.reduce((a, b) => Math.min(a, b), text.length);
+  return [first, ...lines.map((line) => line.slice(indent))].join("\n");
+}
+
+/** Sorts rows as they were before a rule change, so that none moves. A new row follows its nearest ancestor. */
+export function keepOrder(previous: readonly Difference[], differences: readonly Difference[]): Difference[] {
+  const ranks = new Map<string, number>();
+  for (const [index, { path }] of previous.entries()) {
+    for (const ancestor of withAncestors(path)) if (!ranks.has(ancestor)) ranks.set(ancestor, index);
+  }
+  const rankOf = ({ path }: Difference) => {
+    const nearest = withAncestors(path).find((ancestor) => ranks.has(ancestor)) ?? "";
+    return (ranks.get(nearest) ?? previous.length) + (nearest === path ? 0 : 0.5);
+  };
+  return differences
+    .map((difference) => ({ difference, rank: rankOf(difference) }))
+    .sort((a, b) => a.rank - b.rank || displayRank(a.difference) - displayRank(b.difference))
+    .map(({ difference }) => difference);
+}
+
+/** For `a.b[0]`, returns `a.b[0]`, `a.b` and `a`. */
+function withAncestors(path: string): string[] {
+  const paths = [path];
+  for (let end = path.length; end > 0 && paths.length < MAX_ANCESTORS; ) {
+    end = Math.max(path.lastIndexOf(".", end - 1), path.lastIndexOf("[", end - 1));
+    if (end > 0) paths.push(path.slice(0, end));
+  }
+  return paths;
+}

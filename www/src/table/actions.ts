@@ -1,0 +1,40 @@
+// Opens and closes parts of the table, for both clicks and shortcuts.
+
+import type { UnlistedKind } from "whyreplace";
+import { PAGE_SIZE, type Row } from "../report/types.js";
+import type { Context } from "../ui/context.js";
+import { count } from "../ui/text.js";
+
+/** Adds a path to a list, or removes it. */
+export const toggled = (paths: readonly string[], path: string): string[] =>
+  paths.includes(path) ? paths.filter((other) => other !== path) : [...paths, path];
+
+export async function toggleRow({ analysis, announcer, navigation }: Context, { path }: Row): Promise<void> {
+  await analysis.select({ openRows: toggled(analysis.selection.openRows, path) });
+  if (!analysis.selection.openRows.includes(path)) return;
+  (await navigation.find("tbody:focus-within .row-detail"))?.scrollIntoView({ block: "nearest" });
+  announcer.announce(`Showing details for ${path}`);
+}
+
+export async function showMoreRows({ analysis, navigation }: Context, shown: number): Promise<void> {
+  await analysis.select({ rowLimit: shown + PAGE_SIZE });
+  const next = analysis.result?.detail?.rows.items[shown];
+  if (next !== undefined) await navigation.toRow(next.path);
+}
+
+export async function listKeys(
+  { analysis, navigation }: Context,
+  kind: UnlistedKind,
+  limit: number,
+): Promise<void> {
+  await analysis.select({ keyLimits: { ...analysis.selection.keyLimits, [kind]: limit } });
+  await navigation.recover(`#unlisted-${kind}`);
+}
+
+export async function toggleKeys(context: Context, kind: UnlistedKind): Promise<void> {
+  const list = context.analysis.result?.detail?.unlisted.find((list) => list.kind === kind);
+  if (list === undefined) return;
+  await listKeys(context, kind, list.keys.length > 0 ? 0 : PAGE_SIZE);
+  await context.navigation.to(`#unlisted-${kind}`);
+  if (list.keys.length === 0) context.announcer.announce(`Listing ${count(list.total, "key")}`);
+}

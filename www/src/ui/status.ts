@@ -1,0 +1,43 @@
+// Progress, failures and stale results.
+
+import { html } from "lit";
+import type { Context } from "./context.js";
+import { showIf, type View } from "./text.js";
+
+const FALLBACK = {
+  previous: "The rules have an error. This result uses the last valid rules.",
+  none: "The rules have an error. This result uses no rules.",
+};
+
+export function progressView({ analysis, navigation }: Context): View {
+  const [task] = analysis.slowTasks;
+  const cancel = () => {
+    analysis.cancel();
+    void navigation.to("#retry");
+  };
+  const progress = html`<p class="progress">
+    <progress aria-label="Progress"></progress> ${task?.label} <button class="small" @click=${cancel}>Cancel</button>
+  </p>`;
+  return html`<div aria-live="polite">${task && progress}</div>`;
+}
+
+export function failureView({ analysis, navigation }: Context): View {
+  const retry = () => {
+    analysis.schedule();
+    void navigation.to("[data-region]");
+  };
+  const button = showIf(
+    !analysis.isSaved,
+    html`<button class="small" id="retry" @click=${retry}>Retry</button>`,
+  );
+  return analysis.failure && html`<p class="failure" role="alert">${analysis.failure} ${button}</p>`;
+}
+
+export function stalenessView({ analysis: { result, isStale } }: Context): View {
+  const fallback = result?.fallbackRules;
+  const text = fallback ? FALLBACK[fallback] : "This result is for the previous input.";
+  return showIf(
+    isStale || fallback !== undefined,
+    html`<p class="staleness" data-rules=${fallback ?? "current"}>${text}</p>`,
+  );
+}
