@@ -41,7 +41,7 @@ function bench(files, withMemory) {
   printRow("plan", "MB", ...tasks.map((task) => `${task} [ms]`), ...ratios);
   for (const name of names) {
     const text = textOf(name);
-    const times = timesOf(text, PLANS[name]?.count);
+    const times = timesOf(text, PLANS[name]?.count, PLANS[name]?.json ? textOf(PLANS[name].json) : text);
     const [parse, ...ours] = times;
     printRow(
       name,
@@ -58,7 +58,7 @@ function bench(files, withMemory) {
 }
 
 /** The times of all tasks, after a check that the text is read as a plan: a made one replaces all its resources. */
-function timesOf(text, replaced) {
+function timesOf(text, replaced, json) {
   const report = review(text);
   assert.notEqual(report.format, "refused");
   if (replaced !== undefined) {
@@ -67,7 +67,7 @@ function timesOf(text, replaced) {
   }
   const reportText = JSON.stringify(report);
   const times = medians(
-    Object.values(TASKS).map((task) => () => task(text, report, reportText)),
+    Object.entries(TASKS).map(([name, task]) => () => task(name === "JSON.parse" ? json : text, report, reportText)),
     ROUNDS,
   );
   report.dispose();
@@ -102,7 +102,7 @@ function textOf(name) {
 
 /** The memory that the text alone takes is that of the task `text`. */
 function useMemory(name, task) {
-  const text = textOf(name);
+  const text = textOf((task === "JSON.parse" && PLANS[name]?.json) || name);
   FROM_TEXT[task]?.(text);
   printPeakMemory();
 }

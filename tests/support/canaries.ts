@@ -204,6 +204,23 @@ function terraform(): string {
   return json(plan);
 }
 
+/** Text never shows a sensitive value, but shows the copies that a provider makes of it. */
+function terraformText(): string {
+  const resource = (name: string, lines: string[]) => [`  # t.${name} will be updated in-place`, `  ~ resource "t" "${name}" {`, ...lines, "}"];
+  const map = (name: string, values: object) => [`- ${name} = {`, ...Object.entries(values).map(([key, value]) => `- ${json(key)} = ${json(typeof value === "string" ? value : json(value))}`), "} -> null"];
+  const places = Object.entries({ output: "input", tags_all: "tags", ruled: "other" }).flatMap(([copy, source]) => {
+    const { secrets, copies } = planting();
+    return [
+      ...resource(copy, [`~ ${source} = (sensitive value)`, ...map(copy, secrets)]),
+      ...resource(`${copy}_copy`, Object.entries(copies).flatMap(([name, value], index) => map(`a${index}`, { [name]: value }))),
+      `Error: rejected ${json(secrets["as it is"])}`,
+      "  on main.tf line 1:",
+      `   1: password = "${CANARY}-in-source"`,
+    ];
+  });
+  return places.join("\n");
+}
+
 const urn = (name: string) => `urn:pulumi:dev::p::t:m:T::${name}`;
 const stateOf = (name: string, state: object) => ({ urn: urn(name), type: "t:m:T", inputs: {}, ...state });
 
@@ -260,6 +277,7 @@ function providerLog(): string {
 /** Every format that marks secrets, as the text of a plan. */
 export const PLANS: Record<string, () => string> = {
   terraform,
+  "terraform text": terraformText,
   preview,
   events,
   "provider log": providerLog,
