@@ -24,6 +24,10 @@ pub struct PlanFacts {
     pub changed_paths: Option<PatternSet>,
     /// Paths of secret values.
     pub secrets: PatternSet,
+    /// Paths of values that contain placeholders.
+    pub redacted: PatternSet,
+    /// Whether the values were recovered from text.
+    pub is_printed: bool,
     /// Top-level properties that the program sets to something that may be unknown; nothing where that cannot be told.
     pub configured: Option<Rc<BTreeSet<String>>>,
     pub new_is: NewIs,

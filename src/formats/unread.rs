@@ -27,12 +27,24 @@ const HEADERS: [(&str, Action); 7] = [
     (" will be removed from", Action::Forget),
 ];
 
+/// Signs of a replacement in a fragment without headers.
+const REPLACEMENTS: [&str; 5] = [
+    "-/+ resource \"",
+    "+/- resource \"",
+    " # forces replacement",
+    "(new resource required)",
+    "(forces new resource)",
+];
+
+const FAILURES: [&str; 2] = ["Planning failed. ", "but then encountered a problem:"];
+
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum UnreadKind {
     PlanText,
     PreviewText,
     MessageStream,
     ChangeSet,
+    TemplateDiff,
     Fragment,
 }
 
@@ -43,11 +55,12 @@ impl UnreadKind {
             UnreadKind::PreviewText => "Pulumi preview text",
             UnreadKind::MessageStream => "a `terraform plan -json` message stream",
             UnreadKind::ChangeSet => "a CloudFormation change set",
+            UnreadKind::TemplateDiff => "`cdk diff` output",
             UnreadKind::Fragment => "part of another plan",
         };
         let message = format!("the input also contains {what}, which was not read");
         Problem::new(Code::PlanUnread, message, Span { end: span.start, ..span })
-            .with_note("Its changes may be missing from this report. Pass each plan as a separate JSON file.")
+            .with_note("Its changes may be missing from this report. Pass each plan as a separate file.")
     }
 }
 
@@ -111,11 +124,13 @@ struct ActionIndex<'p> {
     /// Keyed by address, and also by type, since Pulumi's text has no addresses.
     named: BTreeSet<(&'p str, Action)>,
     counts: BTreeMap<Action, usize>,
+    has_drift: bool,
 }
 
 impl<'p> ActionIndex<'p> {
     fn new(changes: &'p [ResourceChange]) -> Self {
-        let mut index = ActionIndex::default();
+        let has_drift = changes.iter().any(|change| change.section == Section::Drift);
+        let mut index = ActionIndex { has_drift, ..ActionIndex::default() };
         // Pulumi prints the results of a refresh like planned changes.
         let is_printed = |change: &&ResourceChange| {
             change.section == Section::Planned
@@ -251,6 +266,8 @@ impl<'p> UnreadScanner<'p> {
             if !json.is_some_and(|json| self.is_echo(json)) {
                 self.report(UnreadKind::Fragment, span);
             }
+        } else if ["[-] AWS::", "[~] AWS::", "[+] AWS::"].iter().any(|row| line.contains(row)) {
+            self.report(UnreadKind::TemplateDiff, span);
         } else {
             self.plan_line(line, span);
             self.preview_line(line, span);
@@ -268,6 +285,16 @@ impl<'p> UnreadScanner<'p> {
             self.summary(line, kind, span);
         } else if line.contains("Changes to Outputs:") {
             self.awaiting_summary.remove(&kind);
+        } else if FAILURES.iter().any(|failure| line.contains(failure)) {
+            self.report(kind, span);
+        } else if REPLACEMENTS.iter().any(|marker| line.contains(marker)) {
+            self.expect_count("1", "replace", kind, span);
+        } else if self.index().has_drift {
+            // The remaining symbols also introduce drift.
+        } else if line.contains("- resource \"") {
+            self.expect_count("1", "delete", kind, span);
+        } else if line.contains("~ resource \"") {
+            self.expect_count("1", "update", kind, span);
         }
     }
 

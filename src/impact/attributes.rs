@@ -46,6 +46,11 @@ impl ResourceSettings<'_> {
         }]
     }
 
+    /// Whether settings and blocks may exist that the input does not show.
+    pub fn are_partial(&self) -> bool {
+        self.change.has_elided_values() && !self.change.lists_all_attributes
+    }
+
     pub fn planned(&self, name: &str) -> Vec<Setting> {
         self.read(name, |reviewed| &reviewed.documents.new)
     }
@@ -60,7 +65,8 @@ impl ResourceSettings<'_> {
     fn read(&self, name: &str, side: fn(&ReviewedResource) -> &Document) -> Vec<Setting> {
         let Some(reviewed) = &self.reviewed else { return vec![Setting::Unknown] };
         let document = side(reviewed);
-        let is_hidden = self.change.hidden_changes.iter().any(|(path, _)| {
+        let hidden = self.change.hidden_changes.iter().map(|(path, _)| path);
+        let is_hidden = hidden.chain(&self.change.redacted_paths).any(|path| {
             let keys =
                 path.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key) } else { None });
             keys.zip(name.split('.')).all(|(key, name)| is_same_name(key, name))

@@ -4,10 +4,12 @@
 use super::attributes::{ResourceSettings, Setting};
 use super::catalog::ResourceType;
 use super::facts::{Category, Disposal, GUARDS, Guard, SettingTest};
-use crate::schema::{Ending, Stake};
+use crate::schema::{Ending, HoldsData, Stake};
 use std::sync::LazyLock;
 
 const SECONDS_PER_DAY: u32 = 86_400;
+
+const WORST_CASE: &str = "This is the worst case: the input does not show all backup and protection settings";
 
 static DELETED: LazyLock<Disposal> = LazyLock::new(Disposal::default);
 
@@ -38,7 +40,7 @@ pub fn deletion_stake(
         .find(|behavior| !resource_type.is_native && resource_type.is_one_of(&behavior.of));
     let default = behavior.map_or(&*DELETED, |behavior| &behavior.default);
     // Most types lack the setting of a general guard. A type's own setting is unknown if it is missing.
-    let if_absent = if settings.change.has_elided_values() { Truth::Maybe } else { Truth::No };
+    let if_absent = if settings.are_partial() { Truth::Maybe } else { Truth::No };
     let general = GUARDS.iter().map(|guard| (guard, if_absent));
     let own = behavior.iter().flat_map(|behavior| &behavior.guards).map(|guard| (guard, Truth::Maybe));
     let (mut matched, mut possible) = (default, Vec::new());
@@ -64,6 +66,9 @@ pub fn deletion_stake(
         && reuses_name(&reuse.property) >= if reuse.ending > Some(ending) { Truth::Maybe } else { Truth::Yes }
     {
         (ending, note) = (reuse.ending.unwrap_or(ending), Some(reuse.note.as_str()));
+    }
+    if settings.are_partial() && ending == Ending::Deleted && severity(worst).1 == HoldsData::Surely {
+        note = Some(WORST_CASE);
     }
     let snapshot = worst.snapshot_from.as_ref().and_then(|name| settings.prior(name).pop());
     Stake {
@@ -92,7 +97,8 @@ fn evaluate(
             (Setting::Visible(text) | Setting::Sensitive(text), None) => is_set(&text).into(),
             _ => Truth::Maybe,
         });
-        results.max().unwrap_or(if_absent)
+        let in_hidden_block = (settings.are_partial() && test.setting.contains('.')).then_some(Truth::Maybe);
+        results.chain(in_hidden_block).max().unwrap_or(if_absent)
     };
     let holds = guard.r#if.iter().map(test).min().unwrap_or(Truth::Yes);
     match guard.except.iter().filter(|_| holds != Truth::No).map(test).max() {

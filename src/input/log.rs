@@ -65,7 +65,9 @@ impl LogStream<'_> {
     pub fn strip_learned_prefix(&mut self, prefix_of: impl Fn(&str) -> Option<&str>) {
         let prefix = self.lines.iter().find_map(|line| prefix_of(&line.text)).unwrap_or_default();
         let prefix = prefix.trim_end().to_owned();
-        if prefix.is_empty() {
+        // A single match is a sentence or a command that quotes the tool.
+        let mut matching = self.lines.iter().filter(|line| strip_shape(&line.text, &prefix).is_some());
+        if prefix.is_empty() || matching.nth(1).is_none() {
             return;
         }
         for line in &mut self.lines {

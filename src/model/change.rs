@@ -71,6 +71,10 @@ pub struct ResourceChange {
     pub hidden_changes: Vec<(Path, Event)>,
     /// Paths whose printed value is partial or re-encoded, so that it cannot be copied into a configuration.
     pub inexact_paths: Vec<Path>,
+    /// Paths whose printed value contains a placeholder such as `xxxx`.
+    pub redacted_paths: Vec<Path>,
+    /// Whether text lists every attribute that is set, as it does for a deletion.
+    pub lists_all_attributes: bool,
     /// Whether changed values contain placeholders or omissions, so that values that look equivalent may differ.
     pub is_redacted: bool,
     /// The `ignoreChanges` paths of a logged provider call.
@@ -285,6 +289,8 @@ impl ResourceChange {
             hidden_changes: Vec::new(),
             inexact_paths: Vec::new(),
             is_redacted: false,
+            redacted_paths: Vec::new(),
+            lists_all_attributes: false,
             ignore_changes: Vec::new(),
             secrets: Vec::new(),
             configured: None,

@@ -147,6 +147,7 @@ impl ReviewedPlan {
             _ => 3,
         });
         leave_out_repeated(&mut differences);
+        drop_text_artifacts(&self.changes()[id as usize], &mut differences);
         // A computed attribute can be listed as forcing the very replacement that made it unknown.
         if let Some(written) = &self.changes()[id as usize].written {
             retain_if_any(&mut differences, |difference| {
@@ -281,6 +282,21 @@ fn other_name(
     });
     let found = others.next().filter(|_| is_telling && was_empty && others.next().is_none());
     found.map(|(other, _)| other.to_owned())
+}
+
+/// Drops differences that a hidden change describes better, and computed attributes that only look like the cause of a replacement.
+fn drop_text_artifacts(change: &ResourceChange, differences: &mut Vec<CountedDifference>) {
+    let hidden: PatternSet = change.hidden_causes().map(|(path, _)| path.clone()).collect();
+    let configured = change.configured.as_ref().filter(|_| change.has_unmarked_cause());
+    differences.retain(|difference| match (difference.class, difference.cause) {
+        (Classification::Unknown, Cause::Contract | Cause::WriteOnly)
+            if is_within(&difference.path, &hidden) =>
+        {
+            false
+        }
+        (Classification::Unknown, _) => configured.is_none_or(|names| names.contains(&difference.property())),
+        _ => true,
+    });
 }
 
 fn was_generated(old: &Document, path: &str) -> bool {

@@ -95,6 +95,8 @@ pub fn decide(
         replace_paths: change.replace_paths.iter().cloned().collect(),
         changed_paths: change.changed_paths.as_ref().map(|names| names.iter().cloned().collect()),
         secrets: change.secrets.iter().cloned().collect(),
+        redacted: change.redacted_paths.iter().cloned().collect(),
+        is_printed: change.has_elided_values(),
         configured: change.configured.clone(),
         new_is: match change.section {
             Section::Output => NewIs::Output,

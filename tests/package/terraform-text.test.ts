@@ -219,6 +219,14 @@ describe("gates", () => {
     expect(byStack(review(text))).toEqual({ default: ["update demo_thing.main"] });
   });
 
+  test.each(['- resource "a_b" "c" {', "-/+ a_b.c (new resource required)", "~ a = 1 -> 2 # forces replacement", "Planning failed. Terraform encountered an error"])("an empty JSON plan does not hide %s", (text) => {
+    expect(errors(review(`${text}\n${JSON.stringify(terraformPlan({}))}`))).toContain("plan-unread");
+  });
+
+  test("a quoted closing sentence is not a plan", () => {
+    expect(review("+ grep No changes. Your infrastructure matches the configuration.").format).toBe("refused");
+  });
+
   test("exit codes", () => {
     const exit = (text: string) => runCli(Buffer.from(text), "--fail-on", "delete", "--fail-on", "data-loss").status;
     expect([UPDATE, DELETE, UPDATE.replace(/Plan:.*/, "")].map(exit)).toEqual([0, 1, 2]);

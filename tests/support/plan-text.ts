@@ -9,7 +9,7 @@ interface Recording {
 }
 
 export const RECORDINGS: Record<string, Recording> = JSON.parse(
-  readPlan("terraform-text/recordings.json.gz").toString(),
+  readPlan("terraform-text/recordings.json").toString(),
 );
 
 export function recorded(name: string): string {

@@ -15,12 +15,12 @@ use crate::explain::{
 use crate::rules::{ResolvedRules, Rule, Scope};
 use crate::schema::{
     Action, Cause, ChangedBy, Classification, Family, Finding, Group, InnerRule, MovedElement, OldIs,
-    Outcome, SettledBy, Settlement, ShownValue, Suggestion, steps,
+    Outcome, ReallyChanges, SettledBy, Settlement, ShownValue, Suggestion, steps,
 };
 use json_diff::diff::{self, DiffSite, DocumentRefs};
 use json_diff::json::{Document, LineIndex};
 use json_diff::kinds::{ChangeKind, Range};
-use json_diff::path::Path;
+use json_diff::path::{Path, PathSyntax};
 use json_diff::path_set::PatternSet;
 use std::cell::OnceCell;
 
@@ -186,6 +186,7 @@ impl<'d> FindingReader<'d> {
             group_reason: group.map(|index| groups[index].0.as_str()),
         };
         let message = explain::message(&facts);
+        let assessment = self.unless_redacted(assessment, &path);
         Finding {
             id,
             path,
@@ -252,7 +253,7 @@ impl<'d> FindingReader<'d> {
             self.explained.decision.context(self.differences.all[group.members[0]].site)
         };
         let [old, new] = self.shown(&sample);
-        let assessment = self.assess_group(group);
+        let assessment = self.unless_redacted(self.assess_group(group), &path);
         let message = explain::group_message(&explain::GroupFacts {
             group,
             path: &path,
@@ -283,6 +284,18 @@ impl<'d> FindingReader<'d> {
         self.explained
             .decision
             .context_in(self.differences, DiffSite { path: group.path, kind: ChangeKind::Update })
+    }
+
+    /// Equal placeholders may stand for different values.
+    fn unless_redacted(&self, assessment: Assessment, path: &str) -> Assessment {
+        let redacted = &self.explained.decision.plan_facts.redacted;
+        let is_redacted = !redacted.is_empty()
+            && Path::parse(path, PathSyntax::Own).ok().is_none_or(|path| redacted.meet(&path));
+        if is_redacted && assessment.really_changes != ReallyChanges::Yes {
+            ReallyChanges::Unknown.into()
+        } else {
+            assessment
+        }
     }
 
     fn assess_group(&self, group: &explain::GroupExplanation) -> Assessment {

@@ -49,6 +49,9 @@ fn finding(decision: &ResourceDecision, documents: &Documents, path: &Path, forc
     let message = match cause {
         Cause::WriteOnly => format!("`{name}` is marked as changed, but the plan omits its value.{price}"),
         Cause::Masked => format!("`{name}` changes (sensitive value).{price}"),
+        _ if decision.plan_facts.is_printed => {
+            format!("`{name}` is marked as changed, but the text does not show the difference.{price}")
+        }
         _ => format!(
             "`{name}` is marked as changed, but both values look identical. The difference may be one that \
              the plan does not record, such as list versus set.{price}"

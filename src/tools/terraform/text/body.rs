@@ -165,6 +165,7 @@ impl<'t> BodyParser<'t> {
         while self.advance() {
             if let Some(closer) = self.closer() {
                 is_closed = (closer == expected || closer == MASK || expected == MASK) && self.eat(closer);
+                self.line().inspect(|line| line.claim());
                 break;
             }
             if is_indented

@@ -66,6 +66,8 @@ pub fn resource(
         values: plan.values(old, new),
         replace_paths: if action == Action::Replace { facts.replace_paths } else { Vec::new() },
         hidden_changes: facts.hidden_changes,
+        redacted_paths: facts.redacted_paths,
+        lists_all_attributes: action == Action::Delete && body.damage.is_none(),
         inexact_paths: facts.inexact_paths,
         is_redacted: facts.is_redacted || body.damage.is_some(),
         secrets: facts.sensitive_paths.iter().flat_map(unmarked_copies).collect(),

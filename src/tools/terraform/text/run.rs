@@ -79,6 +79,7 @@ pub struct PlanRun {
     pub span: Span,
     has_failed: bool,
     listed: PlanTotals,
+    applied: PlanTotals,
     summary: Option<PlanTotals>,
     damage: Option<(&'static str, Span)>,
 }
@@ -180,6 +181,16 @@ impl<'p> RunTracker<'p> {
         }
         self.summarize(PlanTotals::default(), span);
         self.run.has_content = true;
+    }
+
+    /// Checks a step of an apply, which may belong to a saved plan that the log does not show.
+    pub fn expect_planned(&mut self, verb: &str, span: Span) {
+        let Some(index) = VERBS.iter().position(|known| *known == verb) else { return };
+        self.run.applied.0[index] += 1;
+        if self.run.applied.0[index] > self.run.listed.0[index] {
+            self.run.stage = self.run.stage.max(RunStage::Refresh);
+            self.run.mark_damaged("the log applies a change that it does not plan", span);
+        }
     }
 
     pub fn fail(&mut self, problem: Problem) {

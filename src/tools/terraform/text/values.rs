@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 /// Each level of `jsonencode` doubles the backslashes.
 const MAX_JSON_DEPTH: usize = 4;
 
-/// Limits the placeholders that keep list indexes correct, over the whole input.
-const MAX_PLACEHOLDERS: usize = 100_000;
+/// Limits the filler elements that keep list indexes correct, over the whole input.
+const MAX_PADDING: usize = 100_000;
 
 /// Whether to write to the old and to the new side.
 type SideMask = [bool; 2];
@@ -23,6 +23,7 @@ pub struct DiffFacts {
     pub replace_paths: Vec<Path>,
     pub hidden_changes: Vec<(Path, Event)>,
     pub inexact_paths: Vec<Path>,
+    pub redacted_paths: Vec<Path>,
     pub sensitive_paths: Vec<Path>,
     /// Top-level attributes that are or contain unknown values.
     pub unknown: BTreeSet<String>,
@@ -73,7 +74,7 @@ impl<'p> Trail<'p> {
 pub struct SideWriter {
     pub json: [String; 2],
     facts: DiffFacts,
-    placeholders: usize,
+    padding: usize,
     /// Counts the changes that leave both sides equal and are already accounted for.
     explained: usize,
 }
@@ -142,15 +143,19 @@ impl SideWriter {
             PrintedValue::Literal(literal) => self.push(mask, literal),
             PrintedValue::String(text) => {
                 self.sides(mask).for_each(|json| push_quoted(json, text));
-                if mask != BOTH && is_redacted(text) {
-                    trail.add_to(&mut self.facts.inexact_paths);
-                    self.facts.is_redacted |= !matches!(entry.new, Some(PrintedValue::Unknown));
+                if is_redacted(text) {
+                    self.placeholder(
+                        mask != BOTH && !matches!(entry.new, Some(PrintedValue::Unknown)),
+                        trail,
+                    );
                 }
             }
             PrintedValue::Heredoc(texts) => {
                 for side in (0..2).filter(|side| mask[*side]) {
                     push_quoted(&mut self.json[side], &texts[side]);
-                    self.facts.is_redacted |= entry.mark != DiffMark::Same && is_redacted(&texts[side]);
+                    if is_redacted(&texts[side]) {
+                        self.placeholder(entry.mark != DiffMark::Same, trail);
+                    }
                 }
                 trail.add_to(&mut self.facts.inexact_paths);
             }
@@ -168,10 +173,15 @@ impl SideWriter {
             }
             PrintedValue::Omitted | PrintedValue::Hidden(_) | PrintedValue::Json(_) => {
                 self.push(mask, "\"...\"");
-                trail.add_to(&mut self.facts.inexact_paths);
-                self.facts.is_redacted |= mask != BOTH;
+                self.placeholder(mask != BOTH, trail);
             }
         }
+    }
+
+    fn placeholder(&mut self, is_changed: bool, trail: &Trail) {
+        trail.add_to(&mut self.facts.inexact_paths);
+        trail.add_to(&mut self.facts.redacted_paths);
+        self.facts.is_redacted |= is_changed;
     }
 
     fn unknown(&mut self, entry: &DiffEntry, mask: SideMask, trail: &Trail) {
@@ -263,8 +273,8 @@ impl SideWriter {
     }
 
     fn pad(&mut self, count: usize, mask: SideMask) -> usize {
-        let count = count.min(MAX_PLACEHOLDERS - self.placeholders);
-        self.placeholders += count;
+        let count = count.min(MAX_PADDING - self.padding);
+        self.padding += count;
         for _ in 0..count {
             self.separate(mask);
             self.push(mask, "\"(unchanged)\"");

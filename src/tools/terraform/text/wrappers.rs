@@ -27,9 +27,17 @@ pub fn read_line(runs: &mut RunTracker, line: &LogLine) {
         runs.units.insert(unit.to_owned());
     } else if (text.starts_with("ERROR ") || text.contains(" level=error ")) && !is_detailed_exit_code(text) {
         runs.fail(Problem::new(Code::PlanIncomplete, "the log reports an error", line.span()));
+    } else if let Some(verb) = applied_verb(text) {
+        runs.expect_planned(verb, line.span());
     } else if text.len() > 1 {
         runs.is_listing_units = false;
     }
+}
+
+/// The summary's verb for a progress line of `terraform apply`.
+fn applied_verb(line: &str) -> Option<&'static str> {
+    let steps = [(": Creating...", "add"), (": Modifying...", "change"), (": Destroying...", "destroy")];
+    steps.into_iter().find(|(step, _)| line.contains(step)).map(|(_, verb)| verb)
 }
 
 /// With `-detailed-exitcode`, 2 means that the plan succeeded and has changes.
