@@ -12,7 +12,8 @@ function whole(mark, label, value, suffix = "") {
   if (typeof value === "string" && value.startsWith("{")) {
     return [`${mark} ${label}jsonencode(`, ...indented(whole(mark, "", JSON.parse(value))), `  )${suffix}`];
   }
-  if (typeof value !== "object" || value === null) return [`${mark} ${label}${JSON.stringify(value)}${suffix}`];
+  if (typeof value !== "object" || value === null)
+    return [`${mark} ${label}${JSON.stringify(value)}${suffix}`];
   const [open, close] = Array.isArray(value) ? "[]" : "{}";
   const children = Array.isArray(value)
     ? value.flatMap((element) => whole(mark, "", element, ","))
@@ -24,7 +25,8 @@ function whole(mark, label, value, suffix = "") {
 const indented = (lines) => lines.map((line) => `    ${line}`);
 
 /** @type {(key: string, object: object) => string} */
-const labelOf = (key, object) => `${key.padEnd(Math.max(...Object.keys(object).map(({ length }) => length)))} = `;
+const labelOf = (key, object) =>
+  `${key.padEnd(Math.max(...Object.keys(object).map(({ length }) => length)))} = `;
 
 /**
  * Both values have the same shape, except that `undefined` is known after apply.
@@ -40,11 +42,18 @@ function diff(label, old, now, suffix = "") {
     return [`~ ${label}jsonencode(`, ...indented(diff("", JSON.parse(old), JSON.parse(now))), "  )"];
   }
   if (now === undefined || typeof old !== "object" || old === null) {
-    const [first, ...rest] = whole("-", label, old, ` -> ${JSON.stringify(now) ?? "(known after apply)"}${suffix}`);
+    const [first, ...rest] = whole(
+      "-",
+      label,
+      old,
+      ` -> ${JSON.stringify(now) ?? "(known after apply)"}${suffix}`,
+    );
     return [`~${first?.slice(1)}`, ...rest];
   }
   const [open, close] = Array.isArray(old) ? "[]" : "{}";
-  const children = Array.isArray(old) ? old.flatMap((element, index) => diff("", element, now[index], ",")) : members(old, now);
+  const children = Array.isArray(old)
+    ? old.flatMap((element, index) => diff("", element, now[index], ","))
+    : members(old, now);
   return [`~ ${label}${open}`, ...indented(children), `  ${close}${suffix}`];
 }
 

@@ -67,7 +67,11 @@ function timesOf(text, replaced, json) {
   }
   const reportText = JSON.stringify(report);
   const times = medians(
-    Object.entries(TASKS).map(([name, task]) => () => task(name === "JSON.parse" ? json : text, report, reportText)),
+    Object.entries(TASKS).map(
+      ([name, task]) =>
+        () =>
+          task(name === "JSON.parse" ? json : text, report, reportText),
+    ),
     ROUNDS,
   );
   report.dispose();

@@ -10,12 +10,19 @@ const NO_CHANGES = recorded("no-changes--tf1.15.5");
 const UPDATE = planText("update", ["~ size = 1 -> 2"]);
 const DELETE = planText("delete", ['- id = "a" -> null']);
 
-const errors = (plan: Plan): string[] => plan.diagnostics.filter(({ severity }) => severity === "error").map(({ code }) => code);
+const errors = (plan: Plan): string[] =>
+  plan.diagnostics.filter(({ severity }) => severity === "error").map(({ code }) => code);
 const actions = (resources: readonly Resource[]): string[] =>
-  resources.map(({ happens, address }) => `${happens?.action} ${address}`).filter((line) => !/^(no-op|read|import) /.test(line)).sort();
+  resources
+    .map(({ happens, address }) => `${happens?.action} ${address}`)
+    .filter((line) => !/^(no-op|read|import) /.test(line))
+    .sort();
 const byStack = ({ stacks, resources }: Plan) =>
-  Object.fromEntries(stacks.map(({ name }) => [name, actions(resources.filter(({ stack }) => stack === name))]));
-const differences = ({ findings }: Resource) => findings.map(({ path, old, new: now }) => [path, old?.text, now?.text]);
+  Object.fromEntries(
+    stacks.map(({ name }) => [name, actions(resources.filter(({ stack }) => stack === name))]),
+  );
+const differences = ({ findings }: Resource) =>
+  findings.map(({ path, old, new: now }) => [path, old?.text, now?.text]);
 
 function first(text: string): Resource {
   const [resource] = review(text).resources;
@@ -27,13 +34,20 @@ describe("recordings", () => {
   test.each(Object.entries(RECORDINGS))("%s has the actions of its JSON", (name, { text, stacks }) => {
     const plan = review(text);
     // Terraform drops its own color markup from addresses.
-    const printed = Object.entries(stacks).map(([stack, lines]) => [stack, lines.map((line) => line.replace("[red]", "")).sort()]);
+    const printed = Object.entries(stacks).map(([stack, lines]) => [
+      stack,
+      lines.map((line) => line.replace("[red]", "")).sort(),
+    ]);
     expect(byStack(plan)).toEqual(Object.fromEntries(printed));
     expect([...new Set(errors(plan))]).toEqual(name.includes("error-") ? ["plan-incomplete"] : []);
     expect(detect(text).format).toBe(name.startsWith("stream/") ? "terraform-stream" : "terraform-text");
   });
 
-  const destructive = Object.entries(RECORDINGS).filter(([, { stacks }]) => Object.values(stacks).flat().some((line) => /^(replace|delete) /.test(line)));
+  const destructive = Object.entries(RECORDINGS).filter(([, { stacks }]) =>
+    Object.values(stacks)
+      .flat()
+      .some((line) => /^(replace|delete) /.test(line)),
+  );
 
   test.each(destructive)("%s, cut after any line, has an error or all of its actions", (_, { text }) => {
     const [lines, expected] = [text.split("\n"), actions(review(text).resources)];
@@ -44,13 +58,19 @@ describe("recordings", () => {
     }
   });
 
-  test.each(["lookalike-values--tf1.15.5", "count-shift--tofu1.11.5", "stream/deposed--tf1.15.5"])("%s, without its beginning or any one line, has an error or all of its actions", (name) => {
-    const [lines, expected] = [recorded(name).split("\n"), actions(review(recorded(name)).resources)];
-    for (const kept of lines.flatMap((_, cut) => [lines.slice(cut), lines.filter((_, index) => index !== cut)])) {
-      const plan = review(kept.join("\n"));
-      if (errors(plan).length === 0) expect(actions(plan.resources)).toEqual(expected);
-    }
-  });
+  test.each(["lookalike-values--tf1.15.5", "count-shift--tofu1.11.5", "stream/deposed--tf1.15.5"])(
+    "%s, without its beginning or any one line, has an error or all of its actions",
+    (name) => {
+      const [lines, expected] = [recorded(name).split("\n"), actions(review(recorded(name)).resources)];
+      for (const kept of lines.flatMap((_, cut) => [
+        lines.slice(cut),
+        lines.filter((_, index) => index !== cut),
+      ])) {
+        const plan = review(kept.join("\n"));
+        if (errors(plan).length === 0) expect(actions(plan.resources)).toEqual(expected);
+      }
+    },
+  );
 });
 
 describe("wrappers", () => {
@@ -72,15 +92,29 @@ describe("wrappers", () => {
   });
 
   test("a failed Terragrunt unit is an error", () => {
-    expect(errors(review(`${NO_CHANGES}\n12:00:00.000 ERROR  [db] tofu invocation failed`))).toEqual(["plan-incomplete"]);
+    expect(errors(review(`${NO_CHANGES}\n12:00:00.000 ERROR  [db] tofu invocation failed`))).toEqual([
+      "plan-incomplete",
+    ]);
   });
 });
 
 describe("values", () => {
   test.each<[string, string[], unknown[]]>([
-    ["exact numbers", ["~ a = 9007199254740992 -> 9007199254740993"], ["a", "9007199254740992", "9007199254740993"]],
-    ["syntax in a string", ['~ a = "x -> y" -> "# forces replacement"'], ["a", '"x -> y"', '"# forces replacement"']],
-    ["hidden elements", ["~ a = [", "      # (2 unchanged elements hidden)", "    ~ 1 -> 2,", "  ]"], ["a[2]", "1", "2"]],
+    [
+      "exact numbers",
+      ["~ a = 9007199254740992 -> 9007199254740993"],
+      ["a", "9007199254740992", "9007199254740993"],
+    ],
+    [
+      "syntax in a string",
+      ['~ a = "x -> y" -> "# forces replacement"'],
+      ["a", '"x -> y"', '"# forces replacement"'],
+    ],
+    [
+      "hidden elements",
+      ["~ a = [", "      # (2 unchanged elements hidden)", "    ~ 1 -> 2,", "  ]"],
+      ["a[2]", "1", "2"],
+    ],
     ["a nested block", ["~ disk {", "    ~ size = 1 -> 2", "  }"], ["disk[0].size", "1", "2"]],
     ["a YAML dash", ["~ a = <<-EOT", "      - x", "    - EOT", "  EOT"], ["a", '"- x\\nEOT\\n"', '"- x\\n"']],
     ["a carriage return", ["~ a = <<-EOT", "    - x\r", "    + x", "  EOT"], ["a", '"x\\r\\n"', '"x\\n"']],
@@ -115,13 +149,19 @@ Plan: 1 to add, 1 to change, 2 to destroy.`);
 test.each([
   ["one line", '~ zone = "a" -> "b" # forces replacement'],
   ["a bullet for a symbol", '- zone = "a" -> "b" # forces replacement'],
-  ["no indentation", '-/+ resource "a_b" "c" {\n~ tags = {\n+ "x" = "y"\n}\n~ zone = "a" -> "b" # forces replacement'],
+  [
+    "no indentation",
+    '-/+ resource "a_b" "c" {\n~ tags = {\n+ "x" = "y"\n}\n~ zone = "a" -> "b" # forces replacement',
+  ],
   ["an ellipsis", '# a_b.c must be replaced\n...\n~ zone = "a" -> "b" # forces replacement\n(...)'],
   ["a missing brace", '  ~ tags = {\n      + "x" = "y"\n  ~ zone = "a" -> "b" # forces replacement'],
   ["a diff fence", 'Why?\n```diff\n!   zone = "a" -> "b" # forces replacement\n```\nThanks'],
   ["typographic quotes", "~ zone = “a” → “b” # forces replacement"],
   ["visible color codes", '  [33m~[0m[0m zone = "a" [33m->[0m "b" [31m# forces replacement[0m'],
-  ["no line breaks", '# a_b.c must be replaced -/+ resource "a_b" "c" { name = "x" ~ zone = "a" -> "b" # forces replacement }'],
+  [
+    "no line breaks",
+    '# a_b.c must be replaced -/+ resource "a_b" "c" { name = "x" ~ zone = "a" -> "b" # forces replacement }',
+  ],
   ["a row of 0.11", 'zone: "a" => "b" (forces new resource)'],
   ["a wrapped row of 0.11", '-/+ a_b.c\n  zone: "a" =>\n"b" (forces new resource)'],
 ])("a fragment with %s is read, and is incomplete", (_, text) => {
@@ -132,7 +172,12 @@ test.each([
 
 describe("claims", () => {
   const MISMATCH = '~ port = "80" -> 80';
-  const rule = (from: string, to: string) => ["~ rule {", `    ~ key = "${from}" -> "${to}"`, "      # (1 unchanged attribute hidden)", "  }"];
+  const rule = (from: string, to: string) => [
+    "~ rule {",
+    `    ~ key = "${from}" -> "${to}"`,
+    "      # (1 unchanged attribute hidden)",
+    "  }",
+  ];
 
   test("a type mismatch is recognized", () => {
     expect(first(planText("update", [MISMATCH])).reallyChanges).toBe("no");
@@ -148,39 +193,60 @@ describe("claims", () => {
     ["whitespace changes", ["~ policy = jsonencode({}) # whitespace changes"]],
     ["swapped parts of blocks", [...rule("a", "b"), ...rule("b", "a")]],
   ])("no all-clear with %s", (_, body) => {
-    const [resource] = review(planText("update", [MISMATCH, ...body]), { rules: { "*": { port: ["integer"], rule: ["set"] } } }).resources;
+    const [resource] = review(planText("update", [MISMATCH, ...body]), {
+      rules: { "*": { port: ["integer"], rule: ["set"] } },
+    }).resources;
     expect(resource).toMatchObject({ reallyChanges: "unknown", verdict: { action: "update" } });
   });
 
   test("a difference between redacted values is not called equivalent", () => {
-    const verdict = (id: string) => first(planText("update", [`~ a = "[\\"${id}\\"]" -> "[ \\"${id}\\" ]"`])).findings[0]?.reallyChanges;
+    const verdict = (id: string) =>
+      first(planText("update", [`~ a = "[\\"${id}\\"]" -> "[ \\"${id}\\" ]"`])).findings[0]?.reallyChanges;
     expect([verdict("abcd"), verdict("xxxx")]).toEqual(["probably-not", "unknown"]);
   });
 
   test("without a marker, changed attributes are probable causes", () => {
     const id = '~ id = "a" -> (known after apply)';
-    expect(first(planText("replace", [id, "~ size = 1 -> 2"])).because).toMatchObject([{ path: "size", probable: true }]);
+    expect(first(planText("replace", [id, "~ size = 1 -> 2"])).because).toMatchObject([
+      { path: "size", probable: true },
+    ]);
     expect(first(planText("replace", [id]))).toMatchObject({ because: [], reallyChanges: "unknown" });
   });
 
   test("a whitespace change is one cause", () => {
-    expect(first(recorded("json-whitespace--tf1.15.5")).because).toMatchObject([{ path: "content", event: "reformatted" }]);
+    expect(first(recorded("json-whitespace--tf1.15.5")).because).toMatchObject([
+      { path: "content", event: "reformatted" },
+    ]);
   });
 
   test("hidden settings count as the worst case", () => {
     const { impact, atStake } = first(recorded("aws-database-encryption--tf1.15.5"));
     expect(impact.dataLoss).toBe("yes");
-    expect(atStake?.note).toMatchInlineSnapshot();
+    expect(atStake?.note).toMatchInlineSnapshot(
+      `"This is the worst case: the input does not show all backup and protection settings"`,
+    );
   });
 
   test("an intact deletion shows all settings", () => {
-    const loss = (line: string) => first(planText("delete", ['- id = "i-1" -> null', line], "aws_instance")).impact.dataLoss;
-    expect(["", "...", "- disable_api_termination = true -> null"].map(loss)).toEqual(["possible", "yes", "no"]);
+    const loss = (line: string) =>
+      first(planText("delete", ['- id = "i-1" -> null', line], "aws_instance")).impact.dataLoss;
+    expect(["", "...", "- disable_api_termination = true -> null"].map(loss)).toEqual([
+      "possible",
+      "yes",
+      "no",
+    ]);
   });
 
   test("errors are shown without source excerpts", () => {
     const { diagnostics } = review(recorded("error-precondition--tf1.15.5"));
-    expect(diagnostics.flatMap(({ message, notes }) => [message, ...notes])).toMatchInlineSnapshot();
+    expect(diagnostics.flatMap(({ message, notes }) => [message, ...notes])).toMatchInlineSnapshot(`
+      [
+        "planning failed, so this plan cannot be applied",
+        "the run failed: Resource precondition failed",
+        "In main.tf line 6, in resource "terraform_data" "a".",
+        "n must be 1.",
+      ]
+    `);
   });
 });
 
@@ -219,16 +285,24 @@ describe("gates", () => {
     expect(byStack(review(text))).toEqual({ default: ["update demo_thing.main"] });
   });
 
-  test.each(['- resource "a_b" "c" {', "-/+ a_b.c (new resource required)", "~ a = 1 -> 2 # forces replacement", "Planning failed. Terraform encountered an error"])("an empty JSON plan does not hide %s", (text) => {
+  test.each([
+    '- resource "a_b" "c" {',
+    "-/+ a_b.c (new resource required)",
+    "~ a = 1 -> 2 # forces replacement",
+    "Planning failed. Terraform encountered an error",
+  ])("an empty JSON plan does not hide %s", (text) => {
     expect(errors(review(`${text}\n${JSON.stringify(terraformPlan({}))}`))).toContain("plan-unread");
   });
 
   test("a quoted closing sentence is not a plan", () => {
-    expect(review("+ grep No changes. Your infrastructure matches the configuration.").format).toBe("refused");
+    expect(review("+ grep No changes. Your infrastructure matches the configuration.").format).toBe(
+      "refused",
+    );
   });
 
   test("exit codes", () => {
-    const exit = (text: string) => runCli(Buffer.from(text), "--fail-on", "delete", "--fail-on", "data-loss").status;
+    const exit = (text: string) =>
+      runCli(Buffer.from(text), "--fail-on", "delete", "--fail-on", "data-loss").status;
     expect([UPDATE, DELETE, UPDATE.replace(/Plan:.*/, "")].map(exit)).toEqual([0, 1, 2]);
   });
 });

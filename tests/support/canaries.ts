@@ -206,18 +206,34 @@ function terraform(): string {
 
 /** Text never shows a sensitive value, but shows the copies that a provider makes of it. */
 function terraformText(): string {
-  const resource = (name: string, lines: string[]) => [`  # t.${name} will be updated in-place`, `  ~ resource "t" "${name}" {`, ...lines, "}"];
-  const map = (name: string, values: object) => [`- ${name} = {`, ...Object.entries(values).map(([key, value]) => `- ${json(key)} = ${json(typeof value === "string" ? value : json(value))}`), "} -> null"];
-  const places = Object.entries({ output: "input", tags_all: "tags", ruled: "other" }).flatMap(([copy, source]) => {
-    const { secrets, copies } = planting();
-    return [
-      ...resource(copy, [`~ ${source} = (sensitive value)`, ...map(copy, secrets)]),
-      ...resource(`${copy}_copy`, Object.entries(copies).flatMap(([name, value], index) => map(`a${index}`, { [name]: value }))),
-      `Error: rejected ${json(secrets["as it is"])}`,
-      "  on main.tf line 1:",
-      `   1: password = "${CANARY}-in-source"`,
-    ];
-  });
+  const resource = (name: string, lines: string[]) => [
+    `  # t.${name} will be updated in-place`,
+    `  ~ resource "t" "${name}" {`,
+    ...lines,
+    "}",
+  ];
+  const map = (name: string, values: object) => [
+    `- ${name} = {`,
+    ...Object.entries(values).map(
+      ([key, value]) => `- ${json(key)} = ${json(typeof value === "string" ? value : json(value))}`,
+    ),
+    "} -> null",
+  ];
+  const places = Object.entries({ output: "input", tags_all: "tags", ruled: "other" }).flatMap(
+    ([copy, source]) => {
+      const { secrets, copies } = planting();
+      return [
+        ...resource(copy, [`~ ${source} = (sensitive value)`, ...map(copy, secrets)]),
+        ...resource(
+          `${copy}_copy`,
+          Object.entries(copies).flatMap(([name, value], index) => map(`a${index}`, { [name]: value })),
+        ),
+        `Error: rejected ${json(secrets["as it is"])}`,
+        "  on main.tf line 1:",
+        `   1: password = "${CANARY}-in-source"`,
+      ];
+    },
+  );
   return places.join("\n");
 }
 

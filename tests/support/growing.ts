@@ -413,11 +413,33 @@ const PLANS: Record<string, [number, Growing]> = {
       plan: many(n, (index) => `DIFF k${index}: old='${index}' (str) new=${index} (int)`).join("\n"),
     }),
   ],
-  "resources in plan text": [25, (n) => ({ plan: many(n, (index) => `# a_b.c${index} must be replaced\n-/+ resource "a_b" "c" {\n~ a = ${index} -> 0.5\n}\n`).join("") })],
-  "redacted attributes in plan text": [50, (n) => ({ plan: many(n, (index) => `~ a${index} = "xxx" -> "xxx" # forces replacement\n`).join("") })],
-  "unclosed values in plan text": [200, (n) => ({ plan: "~ a = {\n".repeat(n) + "~ b = <<-EOT\n".repeat(n) })],
-  "a configuration diff before plan text": [200, (n) => ({ plan: `${"+ a = 1\n".repeat(n)}Plan: 0 to add, 0 to change, 0 to destroy.` })],
-  "Terragrunt units": [50, (n) => ({ plan: many(n, (index) => `12:00:00.000 STDOUT [u${index}] tofu: # a_b.c will be created\n`).join("") })],
+  "resources in plan text": [
+    25,
+    (n) => ({
+      plan: many(
+        n,
+        (index) => `# a_b.c${index} must be replaced\n-/+ resource "a_b" "c" {\n~ a = ${index} -> 0.5\n}\n`,
+      ).join(""),
+    }),
+  ],
+  "redacted attributes in plan text": [
+    50,
+    (n) => ({ plan: many(n, (index) => `~ a${index} = "xxx" -> "xxx" # forces replacement\n`).join("") }),
+  ],
+  "unclosed values in plan text": [
+    200,
+    (n) => ({ plan: "~ a = {\n".repeat(n) + "~ b = <<-EOT\n".repeat(n) }),
+  ],
+  "a configuration diff before plan text": [
+    200,
+    (n) => ({ plan: `${"+ a = 1\n".repeat(n)}Plan: 0 to add, 0 to change, 0 to destroy.` }),
+  ],
+  "Terragrunt units": [
+    50,
+    (n) => ({
+      plan: many(n, (index) => `12:00:00.000 STDOUT [u${index}] tofu: # a_b.c will be created\n`).join(""),
+    }),
+  ],
   "a text of brackets": [2000, (n) => ({ plan: "{".repeat(n) })],
   "lines that begin as JSON": [500, (n) => ({ plan: '2026-01-31T12:00:00Z [a {"b"\n'.repeat(n) })],
 };

@@ -39,7 +39,10 @@ Plan: ${summary}.
 }
 
 const prefixed = (text: string, prefix: (index: number) => string): string =>
-  text.split("\n").map((line, index) => prefix(index) + line).join("\n");
+  text
+    .split("\n")
+    .map((line, index) => prefix(index) + line)
+    .join("\n");
 const time = (index: number): string => `2026-01-31T12:00:00.${String(index).padStart(7, "0")}Z `;
 const FENCE = "```";
 
@@ -63,7 +66,11 @@ ${plan.match(/^(Plan:|No changes).*/m)?.[0] ?? ""}
 
 ---`,
   );
-  return [`Ran Plan for ${titles.length} projects:\n`, ...titles.map((title) => `1. ${title}`), ...sections].join("\n");
+  return [
+    `Ran Plan for ${titles.length} projects:\n`,
+    ...titles.map((title) => `1. ${title}`),
+    ...sections,
+  ].join("\n");
 }
 
 export const WRAPPERS: Record<string, (plan: string) => string> = {
@@ -81,7 +88,8 @@ ${plan}
   "gh run view --log": (plan) => prefixed(plan, (index) => `plan (prod)\tTerraform Plan\t${time(index)}`),
   GitLab: (plan) =>
     `\x1b[0Ksection_start:1769860800:step_script\r\x1b[0K\x1b[32;1m$ terraform plan\x1b[0;m\n${plan}section_end:1769860801:step_script\r\x1b[0K\nJob succeeded`,
-  "GitLab with timestamps": (plan) => prefixed(plan, (index) => `${time(index)}01O `).replaceAll(" must be", ` mu\n${time(0)}01O+st be`),
+  "GitLab with timestamps": (plan) =>
+    prefixed(plan, (index) => `${time(index)}01O `).replaceAll(" must be", ` mu\n${time(0)}01O+st be`),
   Atlantis: (plan) => atlantis({ default: plan }),
   "Atlantis, split over two comments": (plan) =>
     atlantis({ default: plan }).replace(
@@ -109,7 +117,8 @@ Cost Estimation:
 Resources: 1 of 1 estimated
            $8.35/mo +$0.0`,
   Terratest: (plan) => prefixed(plan, (index) => `TestPlan ${time(index)}logger.go:66: `),
-  "Terragrunt key-value": (plan) => prefixed(plan, () => "time=12:00 level=stdout prefix=default tf-path=tofu msg="),
+  "Terragrunt key-value": (plan) =>
+    prefixed(plan, () => "time=12:00 level=stdout prefix=default tf-path=tofu msg="),
   "a Markdown quote": (plan) => prefixed(plan, () => "> "),
   indentation: (plan) => prefixed(plan, () => " ".repeat(10)),
   CRLF: (plan) => plan.replaceAll("\n", "\r\n"),

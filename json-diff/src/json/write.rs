@@ -20,7 +20,9 @@ pub fn push_quoted(out: &mut String, content: &str) {
     while let Some(index) = first_escaped(rest.as_bytes()) {
         out.push_str(&rest[..index]);
         let byte = rest.as_bytes()[index];
-        if byte < b' ' {
+        if let Some(short) = b"\n\r\t".iter().position(|control| *control == byte) {
+            out.push_str(["\\n", "\\r", "\\t"][short]);
+        } else if byte < b' ' {
             out.push_str("\\u00");
             push_ascii(out, DIGITS[usize::from(byte >> 4)]);
             push_ascii(out, DIGITS[usize::from(byte & 15)]);
