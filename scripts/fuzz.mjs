@@ -5,6 +5,7 @@
 
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { output, root, run, runAsScript, runTool } from "./process.mjs";
 
 const folder = join(root, "target", "fuzz");
@@ -37,6 +38,11 @@ const SEEDS = {
     "{'a': (None, b'\\x00'), 1: Decimal('1'), u'b': <T object>}",
     '{"lineage":"a","resources":[{"type":"t","name":"n","instances":[{"attributes":{"id":"1"}}]}]}',
   ],
+  "terraform-text": () => {
+    const file = join(root, "tests", "corpus", "terraform-text", "recordings.json.gz");
+    const flat = '-/+ a_b.c (new resource required)\n  d.#: "1" => "2"\n  d.0.e: "" => <computed>\n';
+    return [flat, ...Object.values(JSON.parse(gunzipSync(readFileSync(file)))).map(({ text }) => text)];
+  },
   "pulumi-text": () => {
     const corpus = join(root, "tests", "corpus", "pulumi-text");
     return readdirSync(corpus).map((name) => readFileSync(join(corpus, name), "utf8"));

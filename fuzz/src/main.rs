@@ -42,13 +42,14 @@ const LONGEST: usize = 2000;
 
 type Target = fn(&str);
 
-const TARGETS: [(&str, Target); 7] = [
+const TARGETS: [(&str, Target); 8] = [
     ("parser", parsers::agree),
     ("paths", paths),
     ("rules", rules),
     ("compare", compare),
     ("plans", plans),
     ("syntaxes", syntaxes),
+    ("terraform-text", plans),
     ("pulumi-text", plans),
 ];
 

@@ -7,9 +7,12 @@ pub fn go_string(text: &str) -> Option<(Cow<'_, str>, &str)> {
     let mut rest = text.strip_prefix('"')?;
     let mut decoded = String::new();
     loop {
-        let end = rest.bytes().position(|byte| byte == b'"' || byte == b'\\')?;
-        let (plain, after) = (&rest[..end], &rest[end + 1..]);
-        if rest.as_bytes()[end] == b'"' {
+        let (bytes, mut end) = (rest.as_bytes(), 0);
+        while end < bytes.len() && bytes[end] != b'"' && bytes[end] != b'\\' {
+            end += 1;
+        }
+        let (plain, after) = (&rest[..end], rest.get(end + 1..)?);
+        if bytes[end] == b'"' {
             return Some((if decoded.is_empty() { plain.into() } else { (decoded + plain).into() }, after));
         }
         let (character, length) = escape(after).unwrap_or(('\\', 0));
@@ -43,24 +46,25 @@ fn escape(text: &str) -> Option<(char, usize)> {
 
 /// Whether a value contains a placeholder such as `xxxx`, `***`, `...`, `<project>` or `[redacted]`.
 pub fn is_redacted(text: &str) -> bool {
-    let bytes = text.as_bytes();
-    (0..bytes.len()).any(|start| {
+    let (mut rest, mut has_angle) = (text.as_bytes(), false);
+    while let [first, after @ ..] = rest {
         let has = |word: &str| {
-            bytes
-                .get(start..start + word.len())
-                .is_some_and(|part| part.eq_ignore_ascii_case(word.as_bytes()))
+            rest.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word.as_bytes()))
         };
-        match bytes[start..] {
-            [b'x', b'x', b'x', ..]
-            | [b'X', b'X', b'X', ..]
-            | [b'*', b'*', b'*', ..]
-            | [b'.', b'.', b'.', ..] => true,
+        let is_placeholder = match rest {
+            [b'x' | b'X' | b'*' | b'.', second, third, ..] => *second == *first && *third == *first,
             [b'r' | b'R', b'e' | b'E', b'd' | b'D', ..] => has("redacted"),
             [b'[', ..] => ["[hidden]", "[masked]", "[removed]", "[omitted]", "[snip]"].into_iter().any(has),
             [0xe2, ..] => has("…") || has("█"),
             _ => false,
+        };
+        if is_placeholder {
+            return true;
         }
-    }) || has_angle_placeholder(text)
+        has_angle |= *first == b'<';
+        rest = after;
+    }
+    has_angle && has_angle_placeholder(text)
 }
 
 /// Markup has closing tags; a placeholder does not.

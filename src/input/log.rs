@@ -25,6 +25,9 @@ pub struct LogLine<'t> {
 
 impl<'t> LogLine<'t> {
     pub fn new(text: Cow<'t, str>, offset: u32) -> Self {
+        if !matches!(text.as_bytes(), [.., b'\r']) {
+            return LogLine { text, carriage_returns: 0, offset, is_claimed: Cell::new(false) };
+        }
         let length = text.trim_end_matches('\r').len();
         let carriage_returns = u8::try_from(text.len() - length).unwrap_or(u8::MAX);
         let text = match text {
@@ -84,10 +87,15 @@ pub fn split(text: &str) -> Vec<LogStream<'_>> {
     let has_ansi = json::contains(text, "\u{1b}[");
     let has_damaged_ansi = !has_ansi && json::contains(text, "[0m") && text.lines().any(has_color_reset);
     let mut offset = 0;
-    for raw in text.split_terminator('\n') {
+    let has_hard_spaces = json::contains(text, "\u{a0}");
+    let separator = if json::contains(text, "\n") { b"\n" } else { b"\r" };
+    while let Some(rest) = text.get(offset as usize..).filter(|rest| !rest.is_empty()) {
+        let raw = &rest[..json::find(rest.as_bytes(), separator).unwrap_or(rest.len())];
         let plain = match raw {
             _ if has_ansi => strip_ansi(raw),
             _ if has_damaged_ansi => strip_damaged_ansi(raw).into(),
+            // Web pages substitute no-break spaces. After intact indentation, they belong to a value.
+            _ if has_hard_spaces && !raw.starts_with("    ") => raw.replace('\u{a0}', " ").into(),
             _ => raw.into(),
         };
         streams.add(LogLine::new(plain, offset));
@@ -113,7 +121,7 @@ struct StreamTable<'t> {
 
 impl<'t> StreamTable<'t> {
     fn add(&mut self, mut line: LogLine<'t>) {
-        if line.text.starts_with("  ") {
+        if let [b' ', b' ', ..] = line.text.as_bytes() {
             self.last = None;
             return self.unnamed.push(line);
         }

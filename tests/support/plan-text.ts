@@ -121,6 +121,8 @@ Resources: 1 of 1 estimated
     prefixed(plan, () => "time=12:00 level=stdout prefix=default tf-path=tofu msg="),
   "a Markdown quote": (plan) => prefixed(plan, () => "> "),
   indentation: (plan) => prefixed(plan, () => " ".repeat(10)),
+  "no-break spaces": (plan) => plan.replaceAll(" ", "\u00a0"),
+  CR: (plan) => plan.replaceAll("\n", "\r"),
   CRLF: (plan) => plan.replaceAll("\n", "\r\n"),
   "masked braces": (plan) => plan.replace(/\{(?= #|$)|(?<=^ +)\}/gm, "***"),
 };

@@ -74,8 +74,7 @@ mod tests {
             ("x", r#""x""#),
         ];
         for (text, expected) in table {
-            let expected = expected.replace("\\n", "\\u000a");
-            assert_eq!(as_json(text), Ok(Some(expected)), "{text}");
+            assert_eq!(as_json(text), Ok(Some(expected.to_owned())), "{text}");
         }
     }
 

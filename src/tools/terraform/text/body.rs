@@ -5,7 +5,7 @@
 //! value = scalar | heredoc | "[" entry* "]" | "{" entry* "}" | "jsonencode(" entry ")"
 //! ```
 
-use super::landmark::{Landmark, is_diff_line, is_fence, split_name, undecorated};
+use super::landmark::{Landmark, indentation, is_diff_line, is_fence, split_name, undecorated};
 use super::tree::{DiffEntry, DiffMark, MAX_DEPTH, PrintedValue};
 use super::{heredoc, scalar, wrappers};
 use crate::input::literal::go_string;
@@ -39,8 +39,14 @@ pub struct ResourceBody<'t> {
 }
 
 pub fn parse<'t>(lines: &'t [LogLine<'t>], kind: BodyKind) -> ResourceBody<'t> {
-    let mut parser =
-        BodyParser { lines, body: ResourceBody::default(), rest: "", depth: 0, is_next_unchanged: false };
+    let mut parser = BodyParser {
+        lines,
+        body: ResourceBody::default(),
+        rest: "",
+        indent: 0,
+        depth: 0,
+        is_next_unchanged: false,
+    };
     let entries = parser.top_level(kind);
     ResourceBody { entries, ..parser.body }
 }
@@ -50,6 +56,8 @@ struct BodyParser<'t> {
     body: ResourceBody<'t>,
     /// The unparsed part of the current line.
     rest: &'t str,
+    /// The indentation of the current line.
+    indent: usize,
     depth: usize,
     /// A comment announced that only the sensitivity of the next value changes.
     is_next_unchanged: bool,
@@ -99,18 +107,21 @@ impl<'t> BodyParser<'t> {
     fn advance(&mut self) -> bool {
         while self.rest.is_empty() {
             let Some(line) = self.lines.get(self.body.length) else { return false };
-            if is_fence(&line.text) {
+            let indent = indentation(&line.text);
+            let text = &line.text[indent..];
+            if matches!(text.as_bytes(), [b'`', ..]) && is_fence(text) {
                 let Some(length) = wrappers::comment_break(&self.lines[self.body.length..]) else {
                     return false;
                 };
                 self.body.length += length;
                 continue;
             }
-            let text = undecorated(&line.text);
+            let text = undecorated(text);
             if Landmark::parse(text).is_some() {
                 return false;
             }
             self.rest = text;
+            self.indent = indent;
             self.body.length += 1;
         }
         true
@@ -133,7 +144,10 @@ impl<'t> BodyParser<'t> {
     }
 
     fn eat(&mut self, token: &str) -> bool {
-        self.rest.strip_prefix(token).inspect(|rest| self.rest = rest.trim_start()).is_some()
+        if self.rest.is_empty() || self.rest.as_bytes()[0] != token.as_bytes()[0] {
+            return false;
+        }
+        self.rest.strip_prefix(token).inspect(|rest| self.rest = rest.trim_ascii_start()).is_some()
     }
 
     fn skip_line(&mut self, entry: &mut DiffEntry) {
@@ -159,7 +173,7 @@ impl<'t> BodyParser<'t> {
     fn children(&mut self, parent: &mut DiffEntry, expected: &str) -> Vec<DiffEntry<'t>> {
         self.markers(parent);
         let (opening_line, column) = (self.body.length, self.column());
-        let is_indented = self.lines.get(opening_line).is_some_and(|next| column_of(next) == column + 4);
+        let first_child = self.lines.get(opening_line);
         let (mut entries, mut is_closed) = (Vec::new(), false);
         self.depth += 1;
         while self.advance() {
@@ -168,7 +182,8 @@ impl<'t> BodyParser<'t> {
                 self.line().inspect(|line| line.claim());
                 break;
             }
-            if is_indented
+            if self.indent <= column
+                && first_child.is_some_and(|child| column_of(child) == column + 4)
                 && self.body.length > opening_line
                 && self.column() <= column
                 && is_diff_line(self.rest)
@@ -188,14 +203,16 @@ impl<'t> BodyParser<'t> {
     fn entry(&mut self, expects_key: bool) -> Option<DiffEntry<'t>> {
         let (mark, rest) = DiffMark::split(self.rest);
         self.rest = rest;
-        if rest.starts_with('#') || rest.starts_with('(') && rest.ends_with(" hidden)") {
+        if matches!(rest.as_bytes(), [b'#', ..])
+            || matches!(rest.as_bytes(), [b'(', ..]) && rest.ends_with(" hidden)")
+        {
             return self.comment();
         }
         let line = self.line()?;
         let mut entry = DiffEntry { mark, ..DiffEntry::default() };
         let label = self.key(&mut entry);
         let is_element = || {
-            rest.starts_with(['"', '{', '[', '<', '*'])
+            matches!(rest.as_bytes(), [b'"' | b'{' | b'[' | b'<' | b'*', ..])
                 || rest.starts_with("jsonencode(")
                 || scalar::printed(rest).is_some()
                 || mark != DiffMark::Same && !expects_key
@@ -227,15 +244,17 @@ impl<'t> BodyParser<'t> {
     /// Parses `name =`, or the name of a block. Returns the block's label as an attribute.
     fn key(&mut self, entry: &mut DiffEntry<'t>) -> Option<DiffEntry<'t>> {
         let (name, after) = split_name(self.rest);
-        if name.is_empty() || name.ends_with(':') || name == "jsonencode" && after.starts_with('(') {
+        if matches!(name.as_bytes(), [] | [.., b':']) || name == "jsonencode" && after.starts_with('(') {
             return None;
         }
-        if let Some(value) = after.strip_prefix('=') {
-            (entry.key, self.rest) = (Some(name.trim_matches(['\'', '“', '”']).into()), value.trim_start());
+        if let [b'=', ..] = after.as_bytes() {
+            let is_plain = name.as_bytes()[0].is_ascii_alphabetic();
+            let name = if is_plain { name } else { name.trim_matches(['\'', '“', '”']) };
+            (entry.key, self.rest) = (Some(name.into()), after[1..].trim_ascii_start());
             return None;
         }
         let (label, after) =
-            go_string(after).map_or((None, after), |(label, rest)| (Some(label), rest.trim_start()));
+            go_string(after).map_or((None, after), |(label, rest)| (Some(label), rest.trim_ascii_start()));
         if ["{", MASK, "(known after apply)"].iter().any(|opener| after.starts_with(opener)) {
             (entry.key, entry.is_block, self.rest) = (Some(name.into()), true, after);
         }
@@ -250,7 +269,10 @@ impl<'t> BodyParser<'t> {
     fn finish_entry(&mut self, entry: &mut DiffEntry<'t>) {
         self.markers(entry);
         let is_wrapped = |next: &LogLine| next.text.trim_ascii_start().starts_with("-> ");
-        if self.rest.is_empty() && self.lines.get(self.body.length).is_some_and(is_wrapped) {
+        if self.rest.is_empty()
+            && entry.mark == DiffMark::Change
+            && self.lines.get(self.body.length).is_some_and(is_wrapped)
+        {
             self.advance();
         }
         if self.eat("->") || self.eat("→") || self.eat("-&gt;") || self.eat("=>") {
@@ -268,7 +290,7 @@ impl<'t> BodyParser<'t> {
             entry.mark = DiffMark::Same;
         }
         // The poster's own annotation.
-        if self.rest.starts_with(['<', '/', '←']) {
+        if !self.rest.is_empty() && self.rest.starts_with(['<', '/', '←']) {
             self.mark_damaged();
             self.skip_line(entry);
         }
@@ -309,7 +331,7 @@ impl<'t> BodyParser<'t> {
 
     fn value(&mut self, entry: &mut DiffEntry) -> PrintedValue<'t> {
         if let Some((value, rest)) = scalar::printed(self.rest) {
-            self.rest = rest.trim_start();
+            self.rest = rest.trim_ascii_start();
             value
         } else if self.depth >= MAX_DEPTH {
             self.mark_damaged();
@@ -325,14 +347,14 @@ impl<'t> BodyParser<'t> {
                 self.mark_damaged();
             }
             let (value, rest) = scalar::edited(self.rest);
-            self.rest = rest.trim_start();
+            self.rest = rest.trim_ascii_start();
             value
         }
     }
 
     fn collection(&mut self, entry: &mut DiffEntry) -> Option<PrintedValue<'t>> {
         // `[redacted]`, `{ ... }`
-        let inner = self.rest.strip_prefix(['[', '{']).unwrap_or_default().trim_start();
+        let inner = self.rest.strip_prefix(['[', '{']).unwrap_or_default().trim_ascii_start();
         if inner.starts_with(['.', '…'])
             || self.rest.starts_with('[') && inner.starts_with(char::is_alphabetic)
         {
@@ -389,5 +411,5 @@ impl<'t> BodyParser<'t> {
 fn column_of(line: &LogLine) -> usize {
     const MAX_COLUMN: usize = 8 * MAX_DEPTH;
     let start = &line.text[..line.text.floor_char_boundary(MAX_COLUMN)];
-    start.len() - DiffMark::split(start.trim_ascii_start()).1.len()
+    start.len() - DiffMark::split(&start[indentation(start)..]).1.len()
 }

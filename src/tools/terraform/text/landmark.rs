@@ -52,7 +52,7 @@ const SENTENCES: [(&str, Landmark); 23] = [
 impl<'t> Landmark<'t> {
     pub fn parse(line: &'t str) -> Option<Self> {
         let line = undecorated(line);
-        if line.len() < 6 || is_attribute(DiffMark::split(line).1) {
+        if line.len() < 6 || is_body_line(line) {
             return None;
         }
         let sentence = line.trim_start_matches(['│', ' ', '*']);
@@ -96,7 +96,11 @@ fn is_refresh(line: &str) -> bool {
 
 /// Removes indentation and Markdown's backticks or bold markers.
 pub fn undecorated(line: &str) -> &str {
-    let line = line.trim_ascii().trim_matches(['`', ' ', '\u{a0}']);
+    let line = line[indentation(line)..].trim_ascii_end();
+    if !matches!(line.as_bytes(), [b'`' | b'*', ..] | [.., b'`']) {
+        return line;
+    }
+    let line = line.trim_matches(['`', ' ']);
     let bold = line.strip_prefix("**").and_then(|line| line.strip_suffix("**"));
     bold.filter(|inner| !inner.is_empty() && !inner.starts_with('*')).unwrap_or(line)
 }
@@ -108,21 +112,31 @@ pub fn is_fence(line: &str) -> bool {
 }
 
 pub fn indentation(line: &str) -> usize {
-    line.len() - line.trim_ascii_start().len()
+    let mut rest = line.as_bytes();
+    while let [b' ', b' ', b' ', b' ', after @ ..] = rest {
+        rest = after;
+    }
+    line.len() - rest.trim_ascii_start().len()
 }
 
 /// Splits off a leading unquoted name, which may be empty.
 pub fn split_name(text: &str) -> (&str, &str) {
-    let end = text
-        .bytes()
-        .position(|byte| matches!(byte, b' ' | b'\t' | b'=' | b'"' | b'{' | b'[' | b'(' | b',' | 0xc2));
-    let (name, rest) = text.split_at(end.unwrap_or(text.len()));
-    (name, rest.trim_ascii_start().trim_start())
+    let (bytes, mut end) = (text.as_bytes(), 0);
+    while end < bytes.len() && !matches!(bytes[end], b' ' | b'\t' | b'=' | b'"' | b'{' | b'[' | b'(' | b',') {
+        end += 1;
+    }
+    let (name, rest) = text.split_at(end);
+    (name, rest.trim_ascii_start())
 }
 
-fn is_attribute(text: &str) -> bool {
-    let (name, rest) = split_name(text);
-    !name.is_empty() && name != "<" && rest.starts_with('=')
+/// Quickly rules out attributes, elements and notes, which are most lines of a plan.
+fn is_body_line(line: &str) -> bool {
+    let (_, text) = DiffMark::split(line);
+    match text.as_bytes() {
+        [b'"' | b'{' | b'}' | b'[' | b']', ..] | [b'#', b' ', b'(', ..] => true,
+        [b'<', ..] => false,
+        _ => matches!(split_name(text).1.as_bytes(), [b'=', ..]),
+    }
 }
 
 /// Whether a line is a changed attribute or block. It could also come from a diff of the configuration.

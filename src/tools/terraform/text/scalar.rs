@@ -5,21 +5,24 @@ use crate::input::literal::go_string;
 
 /// Parses a value as Terraform prints it, and returns the text after it.
 pub fn printed(text: &str) -> Option<(PrintedValue<'_>, &str)> {
-    if text.starts_with('"') {
-        return go_string(text).map(|(string, rest)| (PrintedValue::String(string), rest));
+    match text.as_bytes().first()? {
+        b'"' => go_string(text).map(|(string, rest)| (PrintedValue::String(string), rest)),
+        b'{' | b'[' => None,
+        b'(' | b'<' => {
+            let (word, rest) = text[1..].split_once([')', '>', '(', '<'])?;
+            let value = match word {
+                "known after apply" | "computed" => PrintedValue::Unknown,
+                "sensitive value" | "sensitive" => PrintedValue::Sensitive,
+                "write-only attribute" | "sensitive, write-only attribute" => PrintedValue::Hidden(0),
+                _ => return None,
+            };
+            Some((value, rest))
+        }
+        _ => {
+            let (word, rest) = text.split_at(text.find([' ', ',', ')', ']', '}']).unwrap_or(text.len()));
+            Some((PrintedValue::literal(word)?, rest))
+        }
     }
-    if text.starts_with(['(', '<']) {
-        let (word, rest) = text[1..].split_once([')', '>', '(', '<'])?;
-        let value = match word {
-            "known after apply" | "computed" => PrintedValue::Unknown,
-            "sensitive value" | "sensitive" => PrintedValue::Sensitive,
-            "write-only attribute" | "sensitive, write-only attribute" => PrintedValue::Hidden(0),
-            _ => return None,
-        };
-        return Some((value, rest));
-    }
-    let (word, rest) = text.split_at(text.find([' ', ',', ')', ']', '}', '\u{a0}']).unwrap_or(text.len()));
-    Some((PrintedValue::literal(word)?, rest))
 }
 
 /// Parses an edited value: one in other quotes, or any text up to an arrow or a marker.

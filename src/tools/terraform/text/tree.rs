@@ -25,8 +25,9 @@ impl DiffMark {
             [b'~' | b'!', ..] => DiffMark::Change,
             _ => return (DiffMark::Same, text),
         };
-        let rest = text[1..].trim_start();
-        (mark, rest.strip_prefix("~ ").unwrap_or(rest))
+        let rest = text[1..].trim_ascii_start();
+        // Some pull request bots add a symbol instead of moving it.
+        (mark, if let [b'~', b' ', ..] = rest.as_bytes() { &rest[2..] } else { rest })
     }
 
     /// Whether the old and the new side have the value.

@@ -86,16 +86,25 @@ impl SideWriter {
         std::mem::take(&mut self.facts)
     }
 
-    fn sides(&mut self, mask: SideMask) -> impl Iterator<Item = &mut String> {
-        self.json.iter_mut().zip(mask).filter_map(|(json, is_set)| is_set.then_some(json))
+    fn for_sides(&mut self, mask: SideMask, write: impl Fn(&mut String)) {
+        if mask[0] {
+            write(&mut self.json[0]);
+        }
+        if mask[1] {
+            write(&mut self.json[1]);
+        }
     }
 
     fn push(&mut self, mask: SideMask, text: &str) {
-        self.sides(mask).for_each(|json| json.push_str(text));
+        self.for_sides(mask, |json| json.push_str(text));
     }
 
     fn separate(&mut self, mask: SideMask) {
-        self.sides(mask).filter(|json| !json.ends_with(['{', '['])).for_each(|json| json.push(','));
+        self.for_sides(mask, |json| {
+            if !matches!(json.as_bytes(), [.., b'{' | b'[']) {
+                json.push(',');
+            }
+        });
     }
 
     fn lengths(&self) -> [usize; 2] {
@@ -127,11 +136,14 @@ impl SideWriter {
         trail: &Trail,
         write: &dyn Fn(&mut Self),
     ) {
+        if !mask[0] || !mask[1] {
+            return write(self);
+        }
         let (starts, explained) = (self.lengths(), self.explained);
         write(self);
         let [old, new] = self.since(starts);
         let is_marked = |entry: &DiffEntry| entry.mark != DiffMark::Same || entry.forces_replacement;
-        if mask == BOTH && explained == self.explained && entries.iter().any(is_marked) && old == new {
+        if explained == self.explained && entries.iter().any(is_marked) && old == new {
             let event = if entries[0].is_reformatted { Event::Reformatted } else { Event::ValueHidden };
             self.facts.hidden_changes.push((trail.path(), event));
             self.explained += 1;
@@ -142,7 +154,7 @@ impl SideWriter {
         match value {
             PrintedValue::Literal(literal) => self.push(mask, literal),
             PrintedValue::String(text) => {
-                self.sides(mask).for_each(|json| push_quoted(json, text));
+                self.for_sides(mask, |json| push_quoted(json, text));
                 if is_redacted(text) {
                     self.placeholder(
                         mask != BOTH && !matches!(entry.new, Some(PrintedValue::Unknown)),
@@ -216,14 +228,19 @@ impl SideWriter {
 
     /// Writes all entries that share a key.
     fn member(&mut self, group: &[DiffEntry], fills_null: bool, mask: SideMask, trail: &Trail) {
-        let counts = [0, 1].map(|side| group.iter().filter(|entry| entry.mark.sides()[side]).count());
-        let is_list = group[0].is_block || counts[0] > 1 || counts[1] > 1;
-        let mask = [0, 1].map(|side| mask[side] && (fills_null || is_list || counts[side] > 0));
+        let (mut old_count, mut new_count) = (0, 0);
+        for entry in group {
+            old_count += usize::from(entry.mark != DiffMark::Add);
+            new_count += usize::from(entry.mark != DiffMark::Remove);
+        }
+        let is_list = group[0].is_block || old_count > 1 || new_count > 1;
+        let mask =
+            if fills_null || is_list { mask } else { [mask[0] && old_count > 0, mask[1] && new_count > 0] };
         self.separate(mask);
-        for json in self.sides(mask) {
+        self.for_sides(mask, |json| {
             push_quoted(json, group[0].key.as_deref().unwrap_or_default());
             json.push(':');
-        }
+        });
         self.expect_difference(group, mask, trail, &|writer| {
             if let Some(unknown) = group.iter().find(|entry| is_unknown_block(entry)) {
                 writer.list(group, [mask[0], false], trail);
@@ -231,7 +248,7 @@ impl SideWriter {
             } else if is_list {
                 writer.list(group, mask, trail);
             } else {
-                writer.push([0, 1].map(|side| mask[side] && counts[side] == 0), "null");
+                writer.push([mask[0] && old_count == 0, mask[1] && new_count == 0], "null");
                 for entry in group {
                     writer.entry(entry, mask, trail);
                 }
@@ -263,9 +280,9 @@ impl SideWriter {
             });
             if entries.len() > 1 && is_partial(entry) {
                 let [old, new] = self.since(starts);
-                edited_partial += usize::from(words(old) != words(new));
+                edited_partial += usize::from(word_hash(old) != word_hash(new));
             }
-            indexes = [0, 1].map(|side| indexes[side] + usize::from(sides[side]));
+            indexes = [indexes[0] + usize::from(sides[0]), indexes[1] + usize::from(sides[1])];
         }
         // Two elements that swap their visible attributes look reordered, although their hidden attributes stay in place.
         self.facts.is_redacted |= mask == BOTH && edited_partial > 1;
@@ -316,7 +333,16 @@ fn is_partial(entry: &DiffEntry) -> bool {
     entry.mark == DiffMark::Change && entries.iter().any(|child| child.is_hidden() || is_partial(child))
 }
 
-/// The keys and scalars of a value, regardless of order and type.
-fn words(json: &str) -> BTreeSet<&str> {
-    json.split(['"', ',', ':', '[', ']', '{', '}']).collect()
+/// Hashes the keys and scalars of a value regardless of their order and type, by summing their FNV-1a hashes.
+fn word_hash(json: &str) -> u64 {
+    let (mut sum, mut word) = (0_u64, 0);
+    for byte in json.as_bytes() {
+        if let b'"' | b',' | b':' | b'[' | b']' | b'{' | b'}' = byte {
+            // Squaring keeps differences in the last byte from canceling out.
+            (sum, word) = (sum.wrapping_add(u64::wrapping_mul(word, word)), 0);
+        } else {
+            word = (word ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
+        }
+    }
+    sum
 }

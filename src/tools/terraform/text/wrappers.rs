@@ -67,7 +67,7 @@ pub fn comment_break(lines: &[LogLine]) -> Option<usize> {
 
 /// Whether a line holds several lines of a plan.
 pub fn is_joined(line: &str) -> bool {
-    if line.starts_with("    ") {
+    if let [b' ', b' ', b' ', ..] = line.as_bytes() {
         return false;
     }
     let line = undecorated(line);
