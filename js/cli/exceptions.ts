@@ -1,11 +1,11 @@
 // A file of approved exceptions to --fail-on.
 
+import { happensTo } from "../actions.js";
 import { buffer, call } from "../core/module.js";
 import type { Action, Diagnostic } from "../generated/types.js";
 import { diagnosticLine } from "../plain/diagnostics.js";
 import type { PlainReport, Resource } from "../report.js";
 import { isPlan, resourcesOf } from "../resources.js";
-import { happensTo } from "../text/answer.js";
 import { ACTION } from "../text/verdict.js";
 import { displayName, readInput } from "./documents.js";
 import { UserError } from "./exit.js";

@@ -1,12 +1,12 @@
 // Evaluates --fail-on. The gate fails closed: if it cannot decide, the exit code is 2.
 
+import { happensTo, isPast } from "../actions.js";
 import type { ComparedPlans } from "../compared-plans.js";
 import type { Action, Tool } from "../generated/types.js";
 import { isUnknownLoss } from "../impact.js";
 import { type DocumentNames, diagnosticText } from "../plain/diagnostics.js";
 import type { Report, Resource } from "../report.js";
 import { isPlan, resourcesOf } from "../resources.js";
-import { happensTo, isPast } from "../text/answer.js";
 import { firstOf, joined } from "../text/strings.js";
 import { actionRank } from "../text/verdict.js";
 import { WITHOUT_DATA_LOSS_FACTS } from "../tools/index.js";

@@ -6,7 +6,7 @@ import { spanText } from "../view/values.js";
 import { indent, type Line, richLine, styled, widthOf, wrap } from "./lines.js";
 
 /** Longer paths do not take part in alignment. */
-const MAX_ALIGNED_PATH = 32;
+const MAX_ALIGNED_PATH = 36;
 
 const SYMBOL_STYLE = { "+": "green", "-": "red", "~": "yellow", "=": "dim" } as const;
 
@@ -41,7 +41,9 @@ function rowLines(row: AttributeView, pathWidth: number, columns: number): Line[
   ];
   const line = [...assignment, ...comment];
   if (widthOf(line) <= columns) return [line];
-  if (widthOf(assignment) <= columns && !row.forcesReplacement) return [assignment, ["  ", ...comment]];
+  const withoutDiagnosis = [...assignment, ...commentOf({ ...row, notable: false })];
+  if (widthOf(withoutDiagnosis) <= columns)
+    return [withoutDiagnosis, ["  ", ...commentOf({ ...row, forcesReplacement: false })]];
   return block([
     ...(old ? [{ op: "delete", spans: old.spans } as const] : []),
     ...(now ? [{ op: "insert", spans: now.spans } as const] : []),

@@ -75,7 +75,7 @@ function createClassifier(resource: Resource): Classifier {
     if (difference.forcesReplace) return null;
     if (difference.class === "ignored") return "ignored";
     if (isMirror(difference)) return "mirrored";
-    if (isReplaced && isUnsetZero(difference)) return "empty";
+    if ((isReplaced || diagnosis.old?.text === '""') && isUnsetZero(difference)) return "empty";
     if (isCleared(diagnosis)) return "equivalent";
     if (diagnosis.old !== null && difference.class === "masked" && diagnosis.reallyChanges !== "yes")
       return "sensitive";

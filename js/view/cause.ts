@@ -37,7 +37,7 @@ const EVENT_TEXT = {
   provider: ({ other }) => (other ? rich`Provider ${other} changed` : ["Provider changed"]),
   dependency: ({ other }) => rich`Depends on ${other ?? ANOTHER}, which is replaced`,
   renamed: ({ other, isCreation }) => rich`Likely renamed ${isCreation ? "from" : "to"} ${other ?? ANOTHER}`,
-  rival: ({ paths, other }) => rich`Conflict: ${other ?? ANOTHER} also manages ${paths}`,
+  rival: ({ paths, other }) => rich`${other ?? ANOTHER} also manages ${paths}`,
   "read-late": ({ paths, other }) =>
     rich`Takes ${paths} from ${other ?? ANOTHER}, which is read during apply`,
   "each-run": ({ paths }) => rich`Every run changes ${paths}`,
@@ -109,6 +109,8 @@ export function assessmentText(resource: Resource): RichText {
   }
   if (!isDestroyed(resource) || isPast(resource)) return [];
   if (hasEvent(resource, "shifted")) return ["Only an element removed from the list needs to be destroyed."];
-  if (isCertain) return ["Avoidable."];
-  return [hasEvent(resource, "renamed") ? "Avoidable if this is a rename." : "Likely avoidable."];
+  if (isCertain) return ["This change is avoidable."];
+  return [
+    hasEvent(resource, "renamed") ? "Avoidable if this is a rename." : "This change is likely avoidable.",
+  ];
 }

@@ -83,7 +83,7 @@ function suggestionText(difference: Difference | undefined): RichText {
   const isConditional = grade === "ask" || left > 0 || difference.finding?.action != null;
   if (!isConditional && diagnosis.reallyChanges === "yes") return [];
   const ruleText = ({ path, rule, sameIf }: InnerRule) =>
-    rich`${code(`${path}: ${rule.join(", ")}`)}${isConditional && sameIf !== null ? fromMarkup(` (only if ${sameIf})`) : ""}`;
+    rich`${code(`${JSON.stringify(path)}: ${JSON.stringify(rule.length === 1 ? rule[0] : rule)}`)}${isConditional && sameIf !== null ? fromMarkup(` (only if ${sameIf})`) : ""}`;
   const rules = joinRich([suggestion, ...inside].map(ruleText), " and ");
   const rest = left === 0 ? "" : `, which leaves ${pluralize(left, "real difference")}`;
   return rich`${isCleared(diagnosis) || left > 0 ? "Suggested rule" : "To treat as equal"}: ${rules}${rest}`;

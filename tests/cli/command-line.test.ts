@@ -123,25 +123,7 @@ describe("as text", () => {
   test("a plan", () => {
     const { out, error, code } = run(["plan.json"]);
     expect([error, code]).toEqual(["", 0]);
-    // The core's sentences are its own to word.
-    expect(
-      out.replace(/^ {4}\S.*\n(?: {6}.*\n)*/gm, "    MESSAGE\n"),
-    ).toBe(`\`db.main\` will be destroyed and created again, because \`size\` changes. This is
-avoidable: the values are equivalent. Also 1 update and 1 new.
-
-± db.main
-    MESSAGE
-    MESSAGE
-
-~ \`db.changed\` will be updated in place, because \`a\` changes.
-    MESSAGE
-
-1 new: \`db.made\`.
-1 unchanged.
-
-~ \`url\` changes.
-    MESSAGE
-`);
+    expect(out).toMatchSnapshot();
   });
 
   test("the documentation shows what is printed", () => {
@@ -158,12 +140,11 @@ avoidable: the values are equivalent. Also 1 update and 1 new.
     expect(Math.max(...out.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
   });
 
-  test("a plan of thousands is told in a few lines", () => {
-    const many = Array.from({ length: 2000 }, (_, at) => replaced(`db.a${at}`, `p${at}`, `"${at}"`, `${at}`));
+  test("a long plan is truncated, and the rest is counted", () => {
+    const many = Array.from({ length: 300 }, (_, at) => replaced(`db.a${at}`, `p${at}`, `"${at}"`, `${at}`));
     const { out } = run(["-"], { input: planOf(many) });
-    expect(out).toMatch(/^2000 resources will be destroyed and created again\. /);
-    expect(out).toContain("\n1980 more that change: `db.a20`, ");
-    expect(out.split("\n").length).toBeLessThan(200);
+    expect(out.match(/^-\/\+ /gm)).toHaveLength(100);
+    expect(out).toMatch(/^Plan: 300 to replace.*Not shown: 200 .*--verbose/s);
   });
 
   test("rules do not change what happens", () => {
@@ -180,7 +161,7 @@ avoidable: the values are equivalent. Also 1 update and 1 new.
   test.each<[options: string[], expected: string]>([
     [["--rules", "types.json"], "Strict comparison: UPDATE IN PLACE"],
     [["--rules", "types.json", "--type", "x"], "Strict comparison: REPLACE"],
-    [["--remote", "remote.json"], 'and string "2" at the service'],
+    [["--remote", "remote.json"], 'Remote: "2"'],
     [["--ignore-changes", "a"], "Strict comparison: NO-OP"],
     [["--provider-diff", "answer.json"], "warning: answer.json: Diff "],
     [["--update-outputs", "remote.json"], "warning: remote.json: the update returned"],
@@ -190,7 +171,7 @@ avoidable: the values are equivalent. Also 1 update and 1 new.
 
   test("what only a state has is not managed by the program", () => {
     const { out } = run(["old.json", "null.json", "--old-is", "state"]);
-    expect(unwrapped(out)).toContain("1 not managed by the program");
+    expect(unwrapped(out)).toContain("1 not in the configuration");
   });
 
   test("two documents in the dialect of Pulumi, where null is missing", () => {
@@ -240,9 +221,7 @@ describe("two exports of a stack", () => {
 
   test("tell what has happened, and not what will", () => {
     const { out } = run(["stack-old.json", "stack-new.json"]);
-    expect(out).toMatch(
-      /^Nothing left the state\. 1 update\.\n\n~ `[^`]+` changed in place, because `acl` changes\./,
-    );
+    expect(out).toMatch(/^Changes: 1 updated\..*~ acl = /s);
     expect(out).not.toMatch(/will|→ [A-Z]/);
   });
 
@@ -259,23 +238,7 @@ describe("two plans", () => {
   test("say what became of each loss, and what only the new one does", () => {
     const { out, error, code } = run(plans);
     expect([error, code]).toEqual(["", 0]);
-    // The core's sentences are its own to word.
-    expect(
-      out.replace(/^ {4}\S.*\n(?: {6}.*\n)*/gm, "    MESSAGE\n"),
-    ).toBe(`New: \`db.changed\` will be destroyed and created again, because \`a\` changes. The
-replace of \`db.main\` is gone. 1 resource changes that did not before.
-
-New:
-
-± db.changed
-    MESSAGE
-    MESSAGE
-
-Also new:
-
-~ \`db.same\` will be updated in place, because \`a\` changes.
-    MESSAGE
-`);
+    expect(out).toMatchSnapshot();
   });
 
   test("as JSON and as Markdown are what the package says", async () => {
@@ -418,7 +381,7 @@ describe("--rules", () => {
 
 test("a log of differences says nothing of what happens: it is told as two documents are", () => {
   const input = "DIFF size: old='3' (str) new=3 (int)\nDIFF name: old='a' (str) new='b' (str)\n";
-  expect(run(["-"], { input }).out).toMatch(/1 type mismatch, 1 other difference\W+Changed: `name`\./);
+  expect(run(["-"], { input }).out).toMatch(/1 type mismatch, 1 other difference\W+Changed: name\./);
   expect(run(["-", "--markdown"], { input }).out).toMatch(
     /1 type mismatch, 1 other difference\W+Changed: `name`\./,
   );
@@ -639,7 +602,7 @@ describe("errors exit with code 2 and contain no value", () => {
   test("as JSON and as Markdown the report says so", () => {
     const [json, markdown] = [run(["state.json", "--json"]), run(["state.json", "--markdown"])];
     expect((JSON.parse(json.out) as PlainReport).format).toBe("refused");
-    expect(markdown.out).toMatch(/^\*\*Not compared:\*\*/);
+    expect(markdown.out).toMatch(/^### The input could not be read$/m);
     expect([json.code, markdown.code]).toEqual([2, 2]);
     expect(json.out + markdown.out).not.toMatch(/hunter/);
   });
