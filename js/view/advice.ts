@@ -84,7 +84,11 @@ function defaultFixes([{ root, dependents }]: CascadeGroup): Fix[] {
   const recommended = first("recommended");
   if (recommended.length > 0) return recommended;
   const isRisky = happensTo(root).action === "replace" || dataRisk(root) > 0 || dependents.some(isLost);
-  return [...first("if-unintended").filter(({ recurring }) => isRisky || recurring), ...first("if-intended")];
+  const chosen = [
+    ...first("if-unintended").filter(({ recurring }) => isRisky || recurring),
+    ...first("if-intended"),
+  ];
+  return root.fixes.filter((fix) => chosen.includes(fix));
 }
 
 function migrationAdvice(resource: Resource): AdviceView[] {

@@ -3,7 +3,7 @@
 import { happensTo } from "../actions.js";
 import type { Resource } from "../report.js";
 import { type Difference, diagnosisOf, differencesOf } from "../text/differences.js";
-import { isCleared } from "../text/labels.js";
+import { isCleared, isTypeMismatch } from "../text/labels.js";
 import { configuredPath } from "../tools/names.js";
 import { type AttributeOptions, attributeView, expandGroup, symbolOf } from "./attribute.js";
 import { groupBy } from "./collections.js";
@@ -23,11 +23,10 @@ const HIDDEN_TEXT = {
 export function attributesOf(
   resource: Resource,
   options: AttributeOptions,
+  collapse = !options.verbose,
 ): Pick<ChangeView, "attributes" | "hidden"> {
   const classify = classifierOf(resource);
-  const byReason = groupBy(differencesOf(resource), (difference) =>
-    options.verbose ? null : classify(difference),
-  );
+  const byReason = groupBy(differencesOf(resource), (difference) => (collapse ? classify(difference) : null));
   const wanted = (byReason.get(null) ?? []).flatMap((difference) => expandGroup(difference, options));
   const shown = withinLimit(wanted, limitOf("attributes", options));
   const hidden = (Object.keys(HIDDEN_TEXT) as HiddenCount["reason"][]).flatMap((reason) => {
@@ -76,7 +75,7 @@ function createClassifier(resource: Resource): Classifier {
     if (difference.class === "ignored") return "ignored";
     if (isMirror(difference)) return "mirrored";
     if ((isReplaced || diagnosis.old?.text === '""') && isUnsetZero(difference)) return "empty";
-    if (isCleared(diagnosis)) return "equivalent";
+    if (isCleared(diagnosis) && !isTypeMismatch(diagnosis)) return "equivalent";
     if (diagnosis.old !== null && difference.class === "masked" && diagnosis.reallyChanges !== "yes")
       return "sensitive";
     return diagnosis.new?.type === "unknown" ? "computed" : null;

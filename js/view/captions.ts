@@ -28,7 +28,7 @@ export const alertedResources = ({ alerts }: PlanSummary): ReadonlySet<number> =
 export function remarksOf(change: ChangeView, alerted: ReadonlySet<number>): RichText[] {
   const { cause, causeIsInDiff, assessment, impact, notes } = change;
   return nonEmpty(
-    causeIsInDiff || cause.length === 0 ? [] : rich`Cause: ${cause}.`,
+    causeIsInDiff || cause.length === 0 ? [] : rich`${change.causeIsProbable ? "" : "Cause: "}${cause}.`,
     assessment,
     ...notes,
     impact.length === 0 || alerted.has(change.id) ? [] : rich`Impact: ${impact}`,
@@ -47,10 +47,9 @@ export const hiddenCaption = ({ hidden }: ChangeView): string =>
 
 export function similarCaption({ similar, sameValues, attributes }: ChangeView): string {
   const count = pluralize(totalOf(similar), "more resource");
+  if (attributes.length === 0) return `Same action for ${count}:`;
   const isKnownEqual = sameValues && !attributes.some((row) => row.old?.placeholder || row.new?.placeholder);
-  return isKnownEqual || attributes.length === 0
-    ? `Same change in ${count}:`
-    : `Similar change in ${count} (values not shown):`;
+  return isKnownEqual ? `Same change in ${count}:` : `Similar change in ${count} (values not shown):`;
 }
 
 export const dependentsCaption = ({ dependents }: ChangeView): string =>

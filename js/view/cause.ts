@@ -68,10 +68,12 @@ export function causeText(resource: Resource): RichText {
   const events = resource.because.filter(({ event }) => event !== null);
   const isExplained = describe(events.filter(({ path }) => path === null)).length > 0;
   const text = describe(isExplained ? events : resource.because);
-  if (!isExplained && resource.because.some(({ probable }) => probable))
-    return rich`Probably because ${text}`;
+  if (hasProbableCause(resource)) return rich`Probable cause: ${text}`;
   return text.length === 0 && isDestroyed(resource) && !isPast(resource) ? ["Not stated in the plan"] : text;
 }
+
+/** Whether the cause is inferred, because the input does not mark the attribute that forces replacement. */
+export const hasProbableCause = ({ because }: Resource): boolean => because.some(({ probable }) => probable);
 
 function clause(causes: [Because, ...Because[]], isCreation: boolean): RichText {
   const [{ event, of, by }] = causes;

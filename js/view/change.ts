@@ -8,7 +8,7 @@ import { shortAddress } from "../tools/names.js";
 import { type AdviceOptions, adviceFor } from "./advice.js";
 import type { AttributeOptions } from "./attribute.js";
 import { attributesOf } from "./attributes.js";
-import { assessmentText, causeText, isOwnAttribute } from "./cause.js";
+import { assessmentText, causeText, hasProbableCause, isOwnAttribute } from "./cause.js";
 import { emptyList, truncate } from "./collections.js";
 import { resourceHeading } from "./heading.js";
 import { impactText } from "./impact.js";
@@ -46,6 +46,7 @@ export function groupView(group: CascadeGroup, sameValues: boolean, options: Cha
       diff.attributes.some(
         ({ forcesReplacement }) => forcesReplacement || happensTo(root).action === "update",
       ),
+    causeIsProbable: hasProbableCause(root),
     impact: impactText(root),
     avoidable: isModified && isAvoidable(root),
     assessment: isModified ? assessmentText(root) : [],
@@ -74,6 +75,7 @@ export function driftView(resource: Resource, options: ChangeOptions = {}): Chan
     dataLoss: "no",
     cause: [],
     causeIsInDiff: true,
+    causeIsProbable: false,
     impact: [],
     avoidable: false,
     assessment: [],

@@ -62,5 +62,6 @@ export function actionLabel(resource: Resource): string {
   if (resource.deferred !== null) return `${verb}, deferred`;
   if (!hasAction(resource)) return verb;
   if (action !== "import" && reasons.includes("importing")) return `import and ${verb}`;
+  if (action === "replace" && reasons.includes("forget")) return "replace without destroying";
   return certainty === "possible" ? `may ${verb}` : verb;
 }

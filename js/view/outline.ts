@@ -1,4 +1,4 @@
-// Groups and orders the resources of a plan without reading their findings.
+// Groups and orders the resources of a plan while analyzing as few of them as possible.
 
 import { happensTo, hasAction, modifiesObject } from "../actions.js";
 import type { Because } from "../generated/types.js";
@@ -105,7 +105,20 @@ function soleCause(because: readonly Because[]): string | null {
     : null;
 }
 
-/** Stateful resources and members of a dependency cycle are never folded into another change. */
+const MAX_INSPECTED_DEPENDENTS = 200;
+
+const hasOwnChanges = (resource: Resource): boolean =>
+  resource.counts.real > 0 &&
+  happensTo(resource).action === "replace" &&
+  resource.findings.some(
+    (finding) =>
+      finding.class === "real" &&
+      finding.reallyChanges === "yes" &&
+      !finding.forcesReplace &&
+      !finding.consequence,
+  );
+
+/** A dependent keeps its own row if it is stateful, is part of a cycle, or has changes of its own. */
 function cascadesOf(changes: readonly Resource[], causesOf: CauseLookup): Cascade[] {
   const all = changes.map((root): Cascade => ({ root, dependents: [] }));
   const roots = new Map(
@@ -113,11 +126,13 @@ function cascadesOf(changes: readonly Resource[], causesOf: CauseLookup): Cascad
       .filter(({ root }) => root.deposed === null && soleCause(causesOf(root)) === null)
       .map((cascade) => [addressKey(cascade.root), cascade]),
   );
+  let budget = MAX_INSPECTED_DEPENDENTS;
   return all.filter(({ root: resource }) => {
     const cause = dataRisk(resource) === 0 ? soleCause(causesOf(resource)) : null;
     const parent = cause === null ? undefined : roots.get(addressKey(resource, cause));
-    parent?.dependents.push(resource);
-    return parent === undefined;
+    if (parent === undefined || (budget-- > 0 && hasOwnChanges(resource))) return true;
+    parent.dependents.push(resource);
+    return false;
   });
 }
 

@@ -121,7 +121,7 @@ const isNotableDrift = ({ reallyChanges, findings }: Resource): boolean =>
 
 function outputViews(output: Resource, options: ChangeOptions): AttributeView[] {
   const name = displayName(output, false);
-  const { attributes, hidden } = attributesOf(output, options);
+  const { attributes, hidden } = attributesOf(output, options, false);
   const rows = attributes.map((row) => ({
     ...row,
     path: name + (/^(?:\[|$)/.test(row.path) ? "" : ".") + row.path,

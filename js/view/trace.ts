@@ -52,7 +52,8 @@ function callText(call: ProviderCall, context: CallContext): RichText {
       ? rich`Ignored paths: ${enumerate(ignoreChanges, code)}.`
       : [],
   ]);
-  return text.length === 0 ? [] : rich`${capitalised(method)}${qualifier}: ${text}`;
+  // A disagreement names its own method.
+  return result.length === 0 ? text : rich`${capitalised(method)}${qualifier}: ${text}`;
 }
 
 function resultText(call: ProviderCall, context: CallContext): RichText {

@@ -89,6 +89,8 @@ export interface ChangeView extends ResourceHeading {
   cause: RichText;
   /** Whether the cause only names attributes that the diff shows anyway. */
   causeIsInDiff: boolean;
+  /** Whether the cause is inferred. If so, `cause` has its own label. */
+  causeIsProbable: boolean;
   /** The effect on data or identity. May be empty. */
   impact: RichText;
   /** Whether there is evidence that the change has no effect on the configured values. */

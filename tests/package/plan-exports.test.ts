@@ -190,6 +190,14 @@ describe("as Markdown", () => {
     ]);
   });
 
+  test("a dependent with changes of its own keeps its diff", () => {
+    const resources = CASCADE.resources.map((each) =>
+      each.address === "net.b" ? { ...each, after: '{"port": 22}' } : each,
+    );
+    const changes = view(planOf(resources, CASCADE)).sections[0]?.destructive.items;
+    expect(changes?.[1]?.attributes).toMatchObject([{ path: "of" }, { path: "port", symbol: "+" }]);
+  });
+
   test("an address that was another one, and outputs", () => {
     const plan = planOf([tainted], {
       outputs: [{ address: "url", actions: ["update"], before: '"x"', after: '"y"' }],
