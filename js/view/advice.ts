@@ -50,7 +50,6 @@ const SUMMARY = {
   "delete-first": "delete before replacing",
   migrate: "migrate the data first",
   protect: "prevent its destruction",
-  "keep-data": "migrate the data first",
 } satisfies Record<AdviceView["kind"], string>;
 
 export function adviceFor(group: CascadeGroup, options: AdviceOptions): AdviceView[] {
@@ -58,7 +57,7 @@ export function adviceFor(group: CascadeGroup, options: AdviceOptions): AdviceVi
   if (isPast(root)) return [];
   const fixes = options.verbose ? root.fixes : defaultFixes(group);
   const advice = fixes.map((fix) => ({ ...fixView(fix, group, options), summary: summaryOf(fix) }));
-  if (!fixes.some(({ when }) => when === "if-intended")) advice.push(...migrationAdvice(root));
+  if (!root.fixes.some(({ when }) => when === "if-intended")) advice.push(...migrationAdvice(root));
   return advice.map((each) => {
     const isRepeated =
       each.label === LABEL["if-intended"] &&
@@ -91,11 +90,12 @@ function defaultFixes([{ root, dependents }]: CascadeGroup): Fix[] {
   return root.fixes.filter((fix) => chosen.includes(fix));
 }
 
+/** Reports stored by earlier releases have these steps only in `atStake`. */
 function migrationAdvice(resource: Resource): AdviceView[] {
   const steps = resource.atStake?.safeOrder ?? [];
   const isNeeded =
     dataRisk(resource) > 0 && happensTo(resource).action === "replace" && !isAvoidable(resource);
-  return isNeeded && steps.length > 0 ? [adviceView("keep-data", "if-intended", steps)] : [];
+  return isNeeded && steps.length > 0 ? [adviceView("migrate", "if-intended", steps)] : [];
 }
 
 function adviceView(

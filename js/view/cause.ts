@@ -50,7 +50,7 @@ const EVENT_TEXT = {
   "provider-value": ({ paths }) => rich`The provider sets a new value for ${paths}`,
   "value-hidden": ({ paths }) => rich`${paths} changed (values not shown in the plan)`,
   reformatted: ({ paths }) => rich`${paths} changed (reported as whitespace changes)`,
-} satisfies Record<Event | (string & {}), string | ((facts: EventFacts) => RichText)>;
+} satisfies Record<Event, string | ((facts: EventFacts) => RichText)>;
 
 export const EVENTS = /* @__PURE__ */ Object.keys(EVENT_TEXT) as Event[];
 

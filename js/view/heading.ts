@@ -22,8 +22,12 @@ export const ACTION_TERMS = {
 } satisfies Record<Action | "move", { symbol: string; verb: string; past: string }>;
 
 /** Returns the address for display. If `qualified`, it includes the stack in reports that have several. */
-export function displayName({ address, qualifiedAddress, deposed }: Resource, qualified = true): string {
+export function displayName(
+  { address, qualifiedAddress, deposed, constructPath }: Resource,
+  qualified = true,
+): string {
   const name = (qualified && qualifiedAddress) || shortAddress(address);
+  if (constructPath) return `${name} [${constructPath}]`;
   return deposed === null ? name : `${name} (deposed ${deposed})`;
 }
 

@@ -1,5 +1,7 @@
 // Formats JSON text for display. It works on tokens, because `JSON.parse` rounds numbers and drops duplicate keys.
 
+import { OMITTED_SENTINEL } from "../text/labels.js";
+
 export const UNKNOWN_VALUE = "(known after apply)";
 
 /** The strings that represent unknown values inside a list or map. */
@@ -19,7 +21,9 @@ const MAX_DEPTH = 32;
 const MAX_INLINE_LIST = 50;
 
 const tokenize = (json: string): string[] =>
-  (json.match(TOKEN) ?? []).map((token) => (UNKNOWN_SENTINELS.includes(token) ? UNKNOWN_VALUE : token));
+  (json.match(TOKEN) ?? []).map((token) =>
+    token === OMITTED_SENTINEL ? "(omitted)" : UNKNOWN_SENTINELS.includes(token) ? UNKNOWN_VALUE : token,
+  );
 
 const isCollection = (json: string): boolean => /^\s*[[{]/.test(json);
 

@@ -4,6 +4,7 @@ import { happensTo, hasAction, hasEvent, hasPlanErrors, isAvoidable, isPast } fr
 import { isDestroyed, isLost } from "../impact.js";
 import type { PlainPlan, Resource } from "../report.js";
 import { pluralize } from "../text/strings.js";
+import { PREDICTION_CAVEAT } from "../tools/predictions.js";
 import { groupBy, sumBy } from "./collections.js";
 import { actionLabel, nameList } from "./heading.js";
 import { impactKey, impactText } from "./impact.js";
@@ -19,13 +20,19 @@ const MAX_ASSESSED = 100;
 export function planSummary(report: PlainPlan): PlanSummary {
   const changes = report.resources.filter(hasAction);
   const isComplete = !hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
+  const caveat = PREDICTION_CAVEAT[report.format];
   const totals = actionTotals(report.resources);
   return {
-    subject: arePast(report.resources) ? "Changes" : "Plan",
+    subject: caveat ? "Prediction" : arePast(report.resources) ? "Changes" : "Plan",
     headline: headlineOf(totals, report, isComplete),
     totals,
     dataLoss: dataLossCounts(changes),
-    alerts: [...(isComplete ? [] : [incompleteAlert(report)]), ...impactAlerts(changes, isComplete)],
+    alerts: [
+      ...(isComplete ? [] : [incompleteAlert(report)]),
+      ...deploymentAlerts(report),
+      ...impactAlerts(changes, isComplete),
+      ...(caveat ? [planAlert("prediction", "note", [caveat])] : []),
+    ],
   };
 }
 
@@ -56,6 +63,11 @@ function incompleteAlert(report: PlainPlan): PlanAlert {
     ? planAlert("incomplete", "danger", rich`${plan} could not be read in full. ${warning}`)
     : planAlert("incomplete", "warning", rich`${plan} is partial. ${warning}`);
 }
+
+const deploymentAlerts = ({ diagnostics }: PlainPlan): PlanAlert[] =>
+  diagnostics.some(({ code }) => code === "deployment-fails")
+    ? [planAlert("failed", "danger", ["The deployment is expected to fail. See the warnings."])]
+    : [];
 
 export function impactAlerts(changes: readonly Resource[], isComplete: boolean): PlanAlert[] {
   const byKind = groupBy(changes, impactKind);

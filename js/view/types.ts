@@ -36,6 +36,7 @@ export interface PlanAlert {
     | "deferred"
     | "avoidable"
     | "stateless"
+    | "prediction"
     | "obstacle";
   level: "danger" | "warning" | "note";
   /** One sentence, for example "Data loss in 2 resources." */
@@ -48,7 +49,7 @@ export interface PlanAlert {
 
 /** Totals and alerts. They always cover the whole plan, however many rows are shown. */
 export interface PlanSummary {
-  /** "Plan", or "Changes" if they have already happened. */
+  /** "Plan", "Prediction", or "Changes" if they have already happened. */
   subject: string;
   /** For example "3 to create, 1 to replace" or "No changes". Never contains user input. */
   headline: string;
@@ -157,7 +158,7 @@ export interface AttributeView {
 }
 
 export interface AdviceView {
-  kind: FixKind | "keep-data";
+  kind: FixKind;
   /** "Fix", "If unintended" or "If intended". */
   label: string;
   recommended: boolean;
