@@ -1,6 +1,6 @@
 // The body of a plan's comment: alerts, and for each stack a table of destructive changes, fixes and diffs.
 
-import { capitalised, pluralize } from "../text/strings.js";
+import { capitalize, pluralize } from "../text/strings.js";
 import { actionCaption, alertedResources, omissionCaption, RESOLVED_TITLE } from "../view/captions.js";
 import { sumBy, totalOf } from "../view/collections.js";
 import { code, joinRich, rich } from "../view/rich-text.js";
@@ -80,7 +80,7 @@ function sectionBlocks(section: SectionView, alerted: ReadonlySet<number>): Mark
 }
 
 function actionCell(heading: ResourceHeading): string {
-  const caption = capitalised(actionCaption(heading));
+  const caption = capitalize(actionCaption(heading));
   return heading.destructive ? `**${caption}**` : caption;
 }
 

@@ -2,7 +2,7 @@
 
 import type { Diagnostic } from "../generated/types.js";
 import type { PlainReport } from "../report.js";
-import { capitalised, pluralize } from "../text/strings.js";
+import { capitalize, pluralize } from "../text/strings.js";
 import { diagnosticMessage, diagnosticPosition } from "../view/diagnostics.js";
 import { reportView } from "../view/report.js";
 import { fromMarkup } from "../view/rich-text.js";
@@ -74,5 +74,5 @@ function diagnosticBlocks({ diagnostics: { items, omitted } }: ReportView): Mark
 function diagnosticItem(diagnostic: Diagnostic): string {
   const { severity, document, source } = diagnostic;
   const message = inline(fromMarkup(diagnosticMessage(diagnostic)));
-  return `- ${capitalised(severity)} (${inline([source ?? document])}${diagnosticPosition(diagnostic)}): ${message}\n`;
+  return `- ${capitalize(severity)} (${inline([source ?? document])}${diagnosticPosition(diagnostic)}): ${message}\n`;
 }

@@ -51,7 +51,7 @@ export function firstOf(texts: readonly string[], limit: number, suffix = ""): s
   return [...texts.slice(0, limit), ...(more > 0 ? [`${more} more${suffix}`] : [])];
 }
 
-export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Formats a number with its noun: "1 key", "2 keys". */
 export const pluralize = (count: number, singular: string, plural = `${singular}s`): string =>

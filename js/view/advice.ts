@@ -4,7 +4,7 @@ import { happensTo, isAvoidable, isPast } from "../actions.js";
 import type { Fix, Snippet } from "../fixes/fix.js";
 import { isLost } from "../impact.js";
 import type { Resource } from "../report.js";
-import { capitalised, pluralize } from "../text/strings.js";
+import { capitalize, pluralize } from "../text/strings.js";
 import { groupBy } from "./collections.js";
 import { dataRisk } from "./impact.js";
 import { limitOf } from "./limits.js";
@@ -64,7 +64,7 @@ export function adviceFor(group: CascadeGroup, options: AdviceOptions): AdviceVi
       each.snippets.length === 0 &&
       !claim(JSON.stringify(each.text), options);
     return isRepeated
-      ? { ...each, text: rich`${capitalised(SUMMARY[each.kind])}, as described above.`, repeated: true }
+      ? { ...each, text: rich`${capitalize(SUMMARY[each.kind])}, as described above.`, repeated: true }
       : each;
   });
 }

@@ -110,7 +110,12 @@ function notesOf(resource: Resource, tool: Tool | undefined): RichText[] {
     resource.findings.some((finding) => finding.class === "real")
   )
     notes.push(["The import will fail until the configuration matches the existing object."]);
-  if (action === "update" && because.every(isOwnAttribute) && because.some(({ by }) => by === "remote"))
+  if (
+    action === "update" &&
+    because.every(isOwnAttribute) &&
+    because.some(({ by }) => by === "remote") &&
+    !resource.fixes.some(({ recurring }) => recurring)
+  )
     notes.push(["Applying reverts this drift."]);
   return notes;
 }

@@ -2,7 +2,7 @@
 
 import type { Ending, Stake } from "../generated/types.js";
 import type { Resource } from "../report.js";
-import { capitalised, pluralize, withPeriod } from "../text/strings.js";
+import { capitalize, pluralize, withPeriod } from "../text/strings.js";
 import { code, fromMarkup, joinRich, rich } from "./rich-text.js";
 import type { RichText } from "./types.js";
 
@@ -38,7 +38,7 @@ export function impactText({ atStake }: Pick<Resource, "atStake">): RichText {
 }
 
 const sentences = (...texts: (string | null)[]): RichText =>
-  joinRich(texts.map((text) => (text === null ? [] : fromMarkup(withPeriod(capitalised(text))))));
+  joinRich(texts.map((text) => (text === null ? [] : fromMarkup(withPeriod(capitalize(text))))));
 
 const ENDING_TEXT = {
   deleted: ({ lost, holdsData, note }) =>

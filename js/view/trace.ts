@@ -2,7 +2,7 @@
 
 import type { ProviderCall, ProviderMethod, ShownValue, ValueChange } from "../generated/types.js";
 import type { Resource } from "../report.js";
-import { capitalised, pluralize, withPeriod } from "../text/strings.js";
+import { capitalize, pluralize, withPeriod } from "../text/strings.js";
 import { addressParts } from "../tools/names.js";
 import { code, enumerate, fromMarkup, joinRich, rich } from "./rich-text.js";
 import { elide } from "./text-diff.js";
@@ -47,13 +47,13 @@ function callText(call: ProviderCall, context: CallContext): RichText {
   const result = resultText(call, context);
   const text = joinRich([
     result.length === 0 ? [] : rich`${result}.`,
-    ...disagreements.map((message) => fromMarkup(withPeriod(capitalised(message)))),
+    ...disagreements.map((message) => fromMarkup(withPeriod(capitalize(message)))),
     method === "diff" && ignoreChanges.length > 0
       ? rich`Ignored paths: ${enumerate(ignoreChanges, code)}.`
       : [],
   ]);
   // A disagreement names its own method.
-  return result.length === 0 ? text : rich`${capitalised(method)}${qualifier}: ${text}`;
+  return result.length === 0 ? text : rich`${capitalize(method)}${qualifier}: ${text}`;
 }
 
 function resultText(call: ProviderCall, context: CallContext): RichText {

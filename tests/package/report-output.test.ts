@@ -1,19 +1,21 @@
 // Snapshots of the terminal report and the pull request comment, and their agreement with the view that the page renders.
 
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { PlainPlan } from "whyreplace";
 import { sumBy, totalOf } from "#package/view/collections.js";
-import { orderedResources } from "#package/view/outline.js";
 import { planView } from "#package/view/report.js";
 import { planSummary } from "#package/view/summary.js";
+import { schemas } from "../../js/generated/cloudformation-schemas.js";
+import { Presenter } from "../../www/src/report/presenter.js";
 import corpus from "../corpus-counts.json";
+import { templatePair } from "../support/cloudformation.js";
 import { isAvailable, readPlan } from "../support/corpus.js";
 import { expectHarmless } from "../support/harmless.js";
 import { loadedPackage } from "../support/packed.js";
 import { planOf, replaced, updated } from "../support/plans.js";
 
-const { review, toMarkdown, toText } = await loadedPackage();
+const { review, reviewTemplates, toMarkdown, toText } = await loadedPackage();
 
 test.each([
   "a-bucket-renamed",
@@ -29,15 +31,39 @@ test.each([
   "e-import-with-difference",
   "e-outputs-only",
   "e-refresh-only",
-])("snapshot of %s", async (name) => {
-  const report = review(readPlan(`terraform-aws/${name}.json`));
+])("snapshot of %s", (name) => expectSnapshots(name, review(readPlan(`terraform-aws/${name}.json`))));
+
+test("snapshot of Terraform text", () =>
+  expectSnapshots("terraform-text", review(readPlan("terraform-generated/features.tf1.11.4.human.txt"))));
+
+test("snapshot of Pulumi text", () =>
+  expectSnapshots("pulumi-text", review(readFileSync("tests/corpus/pulumi-text/diff.txt"))));
+
+test("snapshot of a CloudFormation prediction", () => {
+  const pair = templatePair("move-bucket-auto-delete");
+  return expectSnapshots("cloudformation", reviewTemplates(pair.old, pair.new, { schemas }));
+});
+
+test("snapshot of several stacks", () => {
+  const plans = ["a-table-key", "b-lambda-memory"].map((name) => readPlan(`terraform-aws/${name}.json`));
+  return expectSnapshots("several-stacks", review(plans.join("\n")));
+});
+
+async function expectSnapshots(name: string, report: PlainPlan) {
+  expectAgreement(report);
   await expect(toText(report, 100)).toMatchFileSnapshot(`../snapshots/reports/${name}.txt`);
   await expect(toMarkdown(report)).toMatchFileSnapshot(`../snapshots/reports/${name}.md`);
-});
+}
+
+/** Returns what the page's worker sends to the page. */
+function pageOf(report: PlainPlan) {
+  const { plan } = structuredClone(new Presenter(report).overview());
+  return plan ?? expect.fail("the page shows no plan");
+}
 
 /** Reads the numbers back from rendered output. */
 function printedCounts(output: string) {
-  const headline = /^(?:### )?(?:Plan|Changes): (.*)$/m.exec(output)?.[1] ?? "";
+  const headline = /^(?:### )?(?:Plan|Changes|Prediction): (.*)$/m.exec(output)?.[1] ?? "";
   const number = (pattern: RegExp, text: string) => Number(pattern.exec(text)?.[1] ?? 0);
   return {
     create: number(/(\d+) (?:to )?create/, headline),
@@ -58,7 +84,7 @@ function expectAgreement(report: PlainPlan) {
   const expected = Object.fromEntries(
     Object.keys(printedCounts("")).map((key) => [key, values.filter((value) => value === key).length]),
   );
-  const [summary, markdown] = [structuredClone(planSummary(report)), toMarkdown(report)];
+  const [summary, markdown] = [pageOf(report).summary, toMarkdown(report)];
   expect(printedCounts(toText(report))).toEqual(expected);
   expect(printedCounts(markdown)).toEqual(expected);
   expect({ ...printedCounts(`Plan: ${summary.headline}`), ...summary.dataLoss }).toEqual(expected);
@@ -76,7 +102,9 @@ function expectEveryChangeCounted(report: PlainPlan) {
       deferred || previousAddress || !["no-op", "read"].includes((happens ?? verdict).action),
   );
   expect(shown + sumBy(lists, ({ omitted }) => omitted)).toBe(changes.length);
-  const order = orderedResources(report).map(({ id }) => id);
+  const order = pageOf(report)
+    .items.filter(({ section }) => section === "resources")
+    .map(({ id }) => id);
   const ids = rows.map(({ id }) => id);
   expect(order).toHaveLength(report.resources.length);
   expect(order.filter((id) => ids.includes(id))).toEqual(ids);
