@@ -28,6 +28,8 @@ async function told(
     "decided again": report.decide(options).toJSON(),
     details: findings.map(({ id }) => report.detail(id)),
     Markdown: whyreplace.toMarkdown(report),
+    "verbose Markdown": whyreplace.toMarkdown(report, { verbose: true }),
+    "verbose text": whyreplace.toText(report, { verbose: true }),
     rules: whyreplace.toRules(report, findings),
     link: shared,
   };
@@ -57,11 +59,12 @@ test.each(Object.entries(PLANS))("what is said of a plan shows no secret: %s", a
   const rules = join(folder, "ruled.rules.json");
   writeFileSync(file, text);
   writeFileSync(rules, SECRET_BY_RULE);
-  const entry = join(folder, "node_modules", "whyreplace", "dist", "package", "cli", "main.js");
+  const entry = join(folder, "node_modules", "whyreplace", "dist", "package", "cli.js");
   const outputs = [[], ["--json"], ["--markdown"]].map((flags) => {
     const { stdout, stderr } = spawnSync(process.execPath, [entry, file, "--rules", rules, ...flags], {
       encoding: "utf8",
     });
+    expect(stdout).not.toBe("");
     return [`whyreplace ${flags.join(" ")}`, stdout + stderr];
   });
   expect(outputs.every(([, text = ""]) => text.length > 100)).toBe(true);

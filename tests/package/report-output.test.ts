@@ -8,6 +8,7 @@ import { planView } from "#package/view/report.js";
 import { planSummary } from "#package/view/summary.js";
 import { schemas } from "../../js/generated/cloudformation-schemas.js";
 import { Presenter } from "../../www/src/report/presenter.js";
+import { NO_SELECTION } from "../../www/src/report/types.js";
 import corpus from "../corpus-counts.json";
 import { templatePair } from "../support/cloudformation.js";
 import { isAvailable, readPlan } from "../support/corpus.js";
@@ -57,7 +58,7 @@ async function expectSnapshots(name: string, report: PlainPlan) {
 
 /** Returns what the page's worker sends to the page. */
 function pageOf(report: PlainPlan) {
-  const { plan } = structuredClone(new Presenter(report).overview());
+  const { plan } = structuredClone(new Presenter(report).result(NO_SELECTION));
   return plan ?? expect.fail("the page shows no plan");
 }
 
