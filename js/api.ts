@@ -1,4 +1,4 @@
-// What users of the package import, wherever it runs.
+// The package's platform-independent public API.
 
 import type { AliasedComparison, AliasedPlan } from "./compat/types.js";
 import { encoded, encodedSide, type JsonInput, rereadableLength } from "./core/documents.js";

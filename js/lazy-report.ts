@@ -1,4 +1,4 @@
-// Makes the answers of js/report.ts from a comparison in the module. What is large is asked for when it is first read.
+// Builds report objects from a WebAssembly comparison. Expensive fields are computed on first access.
 
 import {
   aliasAffects,
@@ -37,7 +37,7 @@ import { countsOf, fieldsOf, isUnchanged, type ResourceRow } from "./rows.js";
 import { qualify } from "./stacks.js";
 import { addEmptyParts, unchangedResource } from "./unchanged.js";
 
-/** What happens where nothing can be read: anything may. */
+/** The outcome for unreadable input: any action is possible. */
 const OPEN: Outcome = { action: "replace", atLeast: "no-op", certainty: "possible", replaces: [] };
 
 const UNREAD: ComparedResource = {
@@ -62,7 +62,7 @@ const UNREAD: ComparedResource = {
 };
 
 /**
- * The answer about two documents in the module, which it owns from now on.
+ * Builds the report for a pair of documents, taking ownership of the handle.
  *
  * @internal
  */
@@ -87,7 +87,7 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
 }
 
 /**
- * The answer about a plan in the module, which it owns from now on.
+ * Builds the report for a plan, taking ownership of the handle.
  *
  * @internal
  */
@@ -125,26 +125,26 @@ const sectionsOf = <Of>(plan: Sections<Of>, made: (resource: Of) => Resource): S
   outputs: plan.outputs.map(made),
 });
 
-/** With everything read that is made when it is read. */
+/** Evaluates all lazy fields. */
 const read = <Kind extends Pick<Resource, "verdict">>(resource: Kind): Kind => ({
   ...resource,
   verdict: { ...resource.verdict },
 });
 
-/** Where the parts of an object come from that are made when they are first read. */
+/** The source of an object's lazy fields. */
 interface PartSource {
   handle: Handle;
-  /** The resource's number. */
+  /** The resource ID. */
   id: number;
   /** The cached result of {@link assessment}. */
   assessed?: readonly [Impact, Stake | null];
   format: Format;
   stack?: Stack | undefined;
-  /** Of two documents: what they were compared with. */
+  /** The options, for a pair of documents. */
   options?: Options;
 }
 
-/** What is made of a resource, or of all, when it is first read. */
+/** The loader for each lazy field. */
 const LAZY = {
   detailedDiff: ({ handle, id }) => handle.use((held) => held.detailedDiff(id)),
   because: ({ handle, id }) => handle.use((held) => held.because(id)),
@@ -198,10 +198,10 @@ function changedProperty({
 
 type LazyName = keyof typeof LAZY;
 
-/** Properties by name. All objects share their functions, so that they have one shape. */
+/** Property descriptors, shared so that all objects have the same shape. */
 type SharedProperties = readonly (readonly [name: string | symbol, PropertyDescriptor])[];
 
-/** Properties that are made when they are first read. */
+/** Creates descriptors that compute their value on first access. */
 function lazy(names: readonly LazyName[], enumerable = true): SharedProperties {
   const getter = (name: LazyName) =>
     function (this: object): unknown {
@@ -212,7 +212,7 @@ function lazy(names: readonly LazyName[], enumerable = true): SharedProperties {
   return names.map((name) => [name, { enumerable, get: getter(name) }]);
 }
 
-/** What all reports of a kind share. It is no part of the data, so that this can be listed, and `structuredClone` takes it. */
+/** Keeps methods on a prototype, so that reports can be enumerated and passed to `structuredClone`. */
 const prototype = (
   methods: object,
   others: SharedProperties = [],
@@ -222,7 +222,7 @@ const prototype = (
   return Object.create(parent, Object.fromEntries([...all, ...others, ...DISPOSAL]));
 };
 
-/** The same as `dispose`, for `using`; older browsers have no name for it. */
+/** Supports `using` where `Symbol.dispose` exists. */
 const DISPOSAL: SharedProperties =
   Symbol.dispose === undefined ? [] : [[Symbol.dispose, { value: disposed }]];
 
@@ -297,7 +297,7 @@ interface Behind {
   made: Partial<Record<LazyName, unknown>>;
 }
 
-/** Where an object has that. It goes along when its properties are copied as they are. */
+/** The key of an object's {@link PartSource}. It survives copying of property descriptors. */
 const BEHIND = Symbol("behind");
 
 const behind = (target: object) => (target as { [BEHIND]: Behind })[BEHIND];
@@ -312,7 +312,7 @@ export const isLive = (target: object): boolean => BEHIND in target;
 const handleOf = (target: object) => behind(target).source.handle;
 
 /**
- * What two documents were compared with.
+ * Returns the options of a comparison.
  *
  * @internal
  */
@@ -344,7 +344,7 @@ export function withSecretsOf<Kind extends PlainPlan>(plan: Kind, other: PlainPl
 export const priorAttributes = (plan: PlainPlan, { id }: Resource, names: string[]): (string | null)[] =>
   liveSource(plan)?.handle.use((held) => held.settings(id, names) as (string | null)[]) ?? [];
 
-/** Faster than to give each object methods of its own, or another prototype later. */
+/** Faster than adding methods to each object or changing its prototype later. */
 const withMethods = (prototype: object, fields: object): object =>
   Object.assign(Object.create(prototype) as object, fields);
 

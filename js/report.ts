@@ -1,4 +1,4 @@
-// What `compare` and `review` answer.
+// The result types of `compare` and `review`.
 
 import type { Fix } from "./fixes/fix.js";
 import type {

@@ -1,4 +1,4 @@
-// Resources as they cross from the module (src/wasm/rows.rs) → their fields.
+// Decodes the resource rows written by src/wasm/rows.rs.
 
 import type {
   Counts,

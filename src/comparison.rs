@@ -1,4 +1,5 @@
-//! The whole comparison, kept so that its report can be read piece by piece and decided again.
+//! The public entry points. A comparison retains its input to compute details lazily and to reevaluate with
+//! other rules.
 
 use crate::decide::{Documents, limits};
 use crate::explain::SecretTexts;
@@ -20,7 +21,7 @@ use json_diff::json::{self, Document, LineIndex, ParseFailure, Source};
 use json_diff::pulumi_value;
 use std::rc::Rc;
 
-/// What was compared, the rules in force, and everything that was decided about it.
+/// The analysis of a plan or a pair of documents. Details are computed on request.
 pub struct Comparison {
     report: Report,
     content: Redacted<ReviewedContent>,
@@ -30,7 +31,7 @@ pub struct Comparison {
 enum ReviewedContent {
     Pair(Box<ReviewedPair>),
     Plan(PlanSet),
-    /// The documents are there where only something beside them cannot be read: without that they can be decided about.
+    /// Keeps the documents if only an auxiliary input is invalid, so that they can be reevaluated.
     Refused(Vec<Diagnostic>, Option<Documents>),
 }
 
@@ -69,8 +70,8 @@ impl Comparison {
         }
     }
 
-    /// Reads a whole plan, of any tool that is known, as it comes: UTF-8 or UTF-16 bytes of JSON, of lines of it, or of a log
-    /// that has it somewhere. A text that is no plan makes a refused report whose diagnostics say what to run.
+    /// Analyzes a plan in any supported format, encoded as UTF-8 or UTF-16 and possibly embedded in a log.
+    /// Unsupported input produces a refused report whose diagnostics suggest a command to run.
     pub fn review(plan: Vec<u8>, rules: Option<Vec<u8>>, options: Options) -> Comparison {
         match formats::read(plan, limits(options.limits)) {
             Ok(plan) => Comparison::of_plan(ReviewedPlan::new(Rc::new(plan), rules, options)),
@@ -140,7 +141,7 @@ impl Comparison {
         Comparison::of_stacks(stacks.map(read).collect(), rules, options)
     }
 
-    /// Decides about the same documents again, with other rules and options, without reading them again.
+    /// Reevaluates the parsed input with different rules and options.
     #[must_use]
     pub fn decide(&self, extra: ExtraInputs, options: Options) -> Comparison {
         self.content.read(|content| match content {
@@ -157,7 +158,7 @@ impl Comparison {
         })
     }
 
-    /// Returns this plan with the secrets of `other` masked too, or `None` if that would change nothing.
+    /// Returns this plan with the secrets of `other` also redacted, or `None` if that would change nothing.
     pub fn with_secrets_of(&self, other: &Comparison) -> Option<Comparison> {
         let secrets = other.content.secrets();
         self.content.read(|content| match content {
@@ -173,12 +174,12 @@ impl Comparison {
         self.read(resource, ReviewedResource::spellings)
     }
 
-    /// Summary, verdicts and counts.
+    /// Returns the summary, verdicts and counts.
     pub fn report(&self) -> &Report {
         &self.report
     }
 
-    /// Whether nothing differs in a resource and nothing happens to it, so that it has no findings, causes or fixes.
+    /// Whether a resource has no differences or planned action, and so no findings, causes or fixes.
     pub fn is_unchanged(&self, resource: u32) -> bool {
         self.content.read(|content| match content {
             ReviewedContent::Plan(plans) => {
@@ -194,7 +195,7 @@ impl Comparison {
         })
     }
 
-    /// What is to be said of the documents, the rules and the options, found now: this walks where patterns lead.
+    /// Computes the diagnostics for the documents, rules and options.
     pub fn diagnostics(&self) -> Vec<Diagnostic> {
         self.content.read(|content| match content {
             ReviewedContent::Pair(pair) => pair.diagnostics(self.report.resources.first()),
@@ -203,7 +204,7 @@ impl Comparison {
         })
     }
 
-    /// What a resource comes to with suggestions accepted, looked for now. A resource that the report does not have has none.
+    /// Computes a resource's outcomes with suggested rules applied; `None` for an unknown ID.
     pub fn suggested(&self, resource: u32) -> Option<SuggestedOutcomes> {
         self.content.read(|content| match content {
             ReviewedContent::Plan(plans) => plans.locate(resource).and_then(|(plan, id)| plan.suggested(id)),
@@ -211,28 +212,28 @@ impl Comparison {
         })
     }
 
-    /// The findings of a resource, decoded now. A resource that the report does not have has none.
+    /// Computes a resource's findings; empty for an unknown ID.
     pub fn findings(&self, resource: u32) -> Vec<Finding> {
         self.read(resource, ReviewedResource::findings)
     }
 
-    /// The top-level properties of a resource that need something done.
+    /// Returns the top-level properties that require an update or replacement.
     pub fn changed_properties(&self, resource: u32) -> Vec<ChangedProperty> {
         self.read(resource, ReviewedResource::changed_properties)
     }
 
-    /// The lists and maps in which many findings of a resource are one difference.
+    /// Returns the lists and maps whose findings share one cause, such as reordering.
     pub fn groups(&self, resource: u32) -> Vec<Group> {
         self.read(resource, ReviewedResource::groups)
     }
 
-    /// Keys of a resource that are counted and are no findings, from a number on: at most 500 at a time. Of three sides there are
-    /// none but findings.
+    /// Returns up to 500 keys that are counted but not reported as findings, starting at an offset. Empty for
+    /// a three-way comparison.
     pub fn keys(&self, resource: u32, which: UnlistedKind, from: u32) -> UnlistedKeys {
         self.read(resource, |item| item.keys(which, from))
     }
 
-    /// The expensive views of a finding, made now. A finding that the report does not have has none.
+    /// Computes a finding's details; `None` for an unknown ID.
     pub fn detail(&self, finding: u32) -> Option<FindingDetail> {
         self.content.read(|content| {
             let resource = match content {
@@ -243,17 +244,17 @@ impl Comparison {
         })
     }
 
-    /// The detailed diff of a resource's verdict: an entry for every changed place, at engine paths.
+    /// Returns one entry per changed property, in Pulumi's detailed diff format.
     pub fn detailed_diff(&self, resource: u32) -> Vec<PropertyDiff> {
         self.read(resource, ReviewedResource::detailed_diff)
     }
 
-    /// Why something happens to a resource; what weighs most comes first.
+    /// Returns the causes of a resource's action, most significant first.
     pub fn because(&self, resource: u32) -> Vec<Because> {
         self.read_plan(resource, ReviewedPlan::because)
     }
 
-    /// Whether anything of a resource changes that somebody cares about.
+    /// Returns whether a resource has an effective change.
     pub fn really_changes(&self, resource: u32) -> ReallyChanges {
         self.content.read(|content| match content {
             ReviewedContent::Plan(plans) => {
@@ -265,12 +266,12 @@ impl Comparison {
         })
     }
 
-    /// What can be done about what happens to a resource, the smallest step first.
+    /// Returns the fixes for a resource, best first.
     pub fn fixes(&self, resource: u32) -> Vec<Fix> {
         self.read_plan(resource, fixes)
     }
 
-    /// What the engine and a resource's provider said to each other, compared now; only a log of provider calls has that.
+    /// Returns a resource's provider RPC trace; empty unless the input is a provider log.
     pub fn conversation(&self, resource: u32) -> Vec<ProviderCall> {
         self.read_plan(resource, ReviewedPlan::conversation)
     }
@@ -280,12 +281,12 @@ impl Comparison {
         self.read_plan(resource, assess)
     }
 
-    /// What is recorded of a resource under these names, each as JSON.
+    /// Returns the named attributes from a resource's state, as JSON.
     pub fn settings(&self, resource: u32, names: &[String]) -> Vec<Option<String>> {
         self.read_plan(resource, |plan, id| plan.settings(id, names))
     }
 
-    /// Who else is hit because of a resource, looked for now.
+    /// Returns the resources affected by a change to this one.
     pub fn affects(&self, resource: u32) -> Affects {
         self.read_plan(resource, ReviewedPlan::affects)
     }
@@ -396,22 +397,22 @@ fn read_errors(ParseFailure { source, problem, earlier: mut problems }: ParseFai
     diagnostics::diagnostics(problems, Input::Plan, &source)
 }
 
-/// Another comparison takes out its own secrets.
+/// A derived comparison redacts its own secrets.
 impl Redact for Comparison {
     fn redact(&mut self, _: &SecretTexts) {}
 }
 
-/// Compares the old and the new JSON of one resource. See [`Comparison::new`].
+/// Compares the old and new documents of one resource. See [`Comparison::new`].
 pub fn compare(old: Vec<u8>, new: Vec<u8>, rules: Option<Vec<u8>>, options: Options) -> Comparison {
     Comparison::new(old, new, ExtraInputs { rules, ..ExtraInputs::default() }, options)
 }
 
-/// Decides about every resource of a plan. See [`Comparison::review`].
+/// Analyzes every resource in a plan. See [`Comparison::review`].
 pub fn review(plan: Vec<u8>, rules: Option<Vec<u8>>, options: Options) -> Comparison {
     Comparison::review(plan, rules, options)
 }
 
-/// What a text is: a plan, two sides in one document, or something of which one is to be made.
+/// Detects the input format.
 pub fn detect(text: Vec<u8>) -> DetectedFormat {
     formats::detect(text)
 }
@@ -425,14 +426,14 @@ fn many_resources(documents: [&Document; 2]) -> Option<Problem> {
     } else if are(formats::is_export) {
         problem(
             Code::StackExports,
-            "these are two exports of a Pulumi stack, which has many resources, and not one resource",
-            "reviewExports() compares them resource by resource",
+            "expected a single resource, but found two Pulumi stack exports",
+            "Use reviewExports() to compare them resource by resource.",
         )
     } else if are(formats::is_plan) {
         problem(
             Code::TwoPlans,
-            "these are two whole plans, and not one resource",
-            "review() reads each of them, and comparePlans() says what the second does otherwise",
+            "expected a single resource, but found two plans",
+            "Read each plan with review(), then pass both reports to comparePlans().",
         )
     } else {
         None

@@ -1,4 +1,4 @@
-//! Problems as the diagnostics of a report: bytes become the UTF-16 positions that editors and JavaScript use.
+//! Converts problems to report diagnostics, with UTF-16 positions for editors and JavaScript.
 
 use crate::schema::{Diagnostic, Input};
 use json_diff::diagnostic::{Problem, Span};

@@ -1,8 +1,8 @@
-//! Why does my preview want to replace this?
+//! Explains why an infrastructure plan replaces a resource, and how to avoid it.
 //!
-//! [`compare`] takes the old and the new JSON of a resource, [`review`] a whole plan. Both give a [`Comparison`]: its
-//! [`report`](Comparison::report) says what happens, its [`findings`](Comparison::findings) why, and
-//! [`decide`](Comparison::decide) asks again with other rules.
+//! [`compare`] takes the old and new documents of one resource, and [`review`] takes a plan. Both return a
+//! [`Comparison`]. Use [`report`](Comparison::report) for the actions, [`findings`](Comparison::findings) for
+//! the differences, and [`decide`](Comparison::decide) to reevaluate with other rules.
 //!
 //! ```
 //! use whyreplace::schema::{Action, Options};
@@ -20,7 +20,7 @@
 //! assert_eq!(finding.settled_by.as_ref().unwrap().text, "partitions: integer");
 //! ```
 //!
-//! ARCHITECTURE.md follows these two documents through every stage.
+//! ARCHITECTURE.md describes the processing stages.
 
 mod compare;
 mod comparison;

@@ -1,26 +1,26 @@
-//! What is wrong with an input, as data: a code of a closed list, a sentence, and where it stands.
+//! Input problems, each with a code, a message and a location.
 //!
-//! Every stage reports in this shape. Messages name kinds and positions and never a value of a document, which may be secret.
+//! Every stage reports problems in this form. Messages never quote document values, which may be sensitive.
 
 use crate::kinds::Severity;
 
-/// A stretch of a source's UTF-8 text, in bytes; the end is exclusive.
+/// A byte range in UTF-8 source text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Span {
     pub start: u32,
-    /// First byte after the stretch.
+    /// The exclusive end.
     pub end: u32,
 }
 
-/// One thing to say about an input. Messages name places and kinds, never a value: values may be secret.
+/// A problem with an input. Messages never quote values, which may be sensitive.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     pub code: Code,
-    /// One sentence: what was found, what was expected, or what to do next.
+    /// A one-sentence description.
     pub message: String,
-    /// Where, in bytes of the decoded text.
+    /// The byte range in the decoded input.
     pub span: Option<Span>,
-    /// Further sentences.
+    /// Additional details and hints.
     pub notes: Vec<String>,
 }
 
@@ -38,7 +38,7 @@ impl Problem {
         (self.code.as_str(), self.span.map(|span| span.start))
     }
 
-    /// The same problem with one more note.
+    /// Appends a note.
     #[must_use]
     pub fn with_note(mut self, note: impl Into<String>) -> Self {
         self.notes.push(note.into());
@@ -53,15 +53,15 @@ macro_rules! codes {
         pub enum Code { $( $(#[$doc])+ $variant, )+ }
 
         impl Code {
-            /// All codes, in the order of this file.
+            /// All codes, in declaration order.
             pub const ALL: &[Code] = &[$( Code::$variant, )+];
 
-            /// The code as it stands in a report.
+            /// Returns the name used in reports.
             pub fn as_str(self) -> &'static str {
                 match self { $( Code::$variant => $text, )+ }
             }
 
-            /// How much the problem matters.
+            /// Returns the severity.
             pub fn severity(self) -> Severity {
                 match self { $( Code::$variant => Severity::$severity, )+ }
             }
@@ -70,33 +70,33 @@ macro_rules! codes {
 }
 
 codes! {
-    /// The text holds no value at all.
+    /// The input is empty.
     Empty "empty" Error;
-    /// The text is longer than the limit.
+    /// The input exceeds the size limit.
     TooLarge "too-large" Error;
-    /// Containers inside one another beyond the limit.
+    /// The input exceeds the nesting limit.
     TooDeep "too-deep" Error;
-    /// More values than memory can hold.
+    /// The document does not fit in memory.
     OutOfMemory "out-of-memory" Error;
     /// The bytes are neither UTF-8 nor UTF-16.
     Encoding "encoding" Error;
-    /// Something else was expected here.
+    /// An unexpected token.
     Unexpected "unexpected" Error;
-    /// The text ends inside a value.
+    /// The input ends inside a value.
     UnexpectedEnd "unexpected-end" Error;
-    /// A comma with nothing after it.
+    /// A trailing comma.
     TrailingComma "trailing-comma" Error;
     /// Text after the value.
     TrailingText "trailing-text" Error;
-    /// A comment, which JSON does not have.
+    /// A comment in strict JSON.
     Comment "comment" Error;
-    /// A key or a text without double quotes.
+    /// A key or string without double quotes.
     Quotes "quotes" Error;
-    /// A number that JSON's grammar does not allow.
+    /// An invalid number.
     NumberSyntax "number-syntax" Error;
-    /// An escape that JSON does not have.
+    /// An invalid escape sequence.
     Escape "escape" Error;
-    /// A control character that must be written as an escape.
+    /// An unescaped control character.
     ControlCharacter "control-character" Error;
     /// Invalid YAML, or YAML without a JSON equivalent.
     YamlSyntax "yaml-syntax" Error;
@@ -108,53 +108,53 @@ codes! {
     ValueOmitted "value-omitted" Warning;
     /// Server-set fields of a Kubernetes manifest are ignored.
     ServerFields "server-fields" Note;
-    /// An escape for half a character.
+    /// An unpaired surrogate escape.
     LoneSurrogate "lone-surrogate" Warning;
-    /// A key that stands more than once in one object; the last one counts.
+    /// A duplicate key. The last value is used.
     DuplicateKey "duplicate-key" Warning;
-    /// A property path that does not follow the grammar.
+    /// An invalid property path.
     PathSyntax "path-syntax" Error;
-    /// A rule set, or a part of one, of another shape than rules have.
+    /// A malformed rule set.
     RuleShape "rule-shape" Error;
-    /// A word that the catalogue does not have.
+    /// An unknown rule keyword.
     UnknownWord "unknown-word" Error;
-    /// A word with arguments that it does not take.
+    /// Invalid arguments to a rule keyword.
     WordArgument "word-argument" Error;
     /// Two patterns of equal rank that disagree in one family.
     RuleConflict "rule-conflict" Error;
-    /// A pattern that can match nothing at all.
+    /// A pattern that can never match.
     RuleNeverMatches "rule-never-matches" Error;
-    /// A pattern for a list inside of what other words make a map, or the other way round.
+    /// A pattern that treats a map as a list, or a list as a map.
     RuleOtherKind "rule-other-kind" Warning;
-    /// `stable` on a property that the program sets.
+    /// `stable` on an input property.
     StableIsInput "stable-is-input" Warning;
-    /// A word for a single value beside one for a list or map.
+    /// A scalar keyword combined with a list or map keyword.
     WordForElements "word-for-elements" Warning;
     /// `unique` on a property that never replaces the resource.
     UniqueInVain "unique-in-vain" Warning;
-    /// A cost of a property that is ignored.
+    /// A cost keyword on an ignored property.
     IgnoredCost "ignored-cost" Warning;
-    /// `hashed` on a property that is compared with what the service returns.
+    /// `hashed` on a property that is compared with its remote value.
     HashedIsCompared "hashed-is-compared" Warning;
     /// A rule that ignores configuration changes without giving a reason.
     RuleReason "rule-reason" Warning;
     /// A pattern that matches nothing in the input.
     RuleUnused "rule-unused" Note;
-    /// The rule set speaks of one type only and no type was given.
+    /// No type was given, so the rule set's only type is used.
     TypeAssumed "type-assumed" Note;
     /// The rule set has no rules for the type.
     TypeWithoutRules "type-without-rules" Warning;
     /// Rules for types and addresses that no resource has.
     TypeUnused "type-unused" Warning;
-    /// `increase-only` or `decrease-only` on something that is no number.
+    /// `increase-only` or `decrease-only` on a non-numeric value.
     NotANumber "not-a-number" Warning;
-    /// The program sets a property that the service computes.
+    /// The configuration sets a computed property.
     ComputedIsSet "computed-is-set" Note;
-    /// Two elements of a list that has `keyed` have one key.
+    /// Two elements of a `keyed` list have the same key.
     KeyNotUnique "key-not-unique" Warning;
-    /// An embedded document in which a key stands more than once.
+    /// An embedded document has a duplicate key.
     EmbeddedDuplicateKey "embedded-duplicate-key" Warning;
-    /// An embedded document whose aliases repeat it beyond measure.
+    /// An embedded document exceeds the alias expansion limit.
     EmbeddedTooLarge "embedded-too-large" Warning;
     /// An embedded XML document that declares entities.
     EmbeddedEntities "embedded-entities" Warning;
@@ -162,29 +162,29 @@ codes! {
     TooManyToMatch "too-many-to-match" Warning;
     /// A property that is declared stable, and changed.
     StableChanged "stable-changed" Warning;
-    /// A provider's answer, or a part of it, of another shape than answers have.
+    /// A malformed `Diff` response.
     AnswerShape "answer-shape" Error;
-    /// A provider's answer about a resource that is made or destroyed as a whole: nobody asks for one.
+    /// A `Diff` response for a created or deleted resource, which the engine never requests.
     AnswerUnused "answer-unused" Note;
-    /// The answer says that nothing changes, and something does: the update is skipped.
+    /// `Diff` reports no changes although values differ, so the update is skipped.
     UpdateSkipped "update-skipped" Warning;
     /// `replaces` without `changes`.
     ReplacesInVain "replaces-in-vain" Warning;
-    /// The engine does more than the values ask for.
+    /// The planned action is stronger than the values require.
     StatedIsMore "stated-is-more" Warning;
-    /// The engine does less than the values ask for.
+    /// The planned action is weaker than the values require.
     StatedIsLess "stated-is-less" Warning;
-    /// `replaces` names what the program does not set.
+    /// `replaces` lists a property that is not an input.
     ReplacesNoInput "replaces-no-input" Warning;
-    /// `replaces` names what is the same on both sides.
+    /// `replaces` lists an unchanged property.
     ReplacesUnchanged "replaces-unchanged" Warning;
     /// `deleteBeforeReplace` without a replacement.
     DeleteBeforeReplaceInVain "delete-before-replace-in-vain" Warning;
     /// A replacement creates the new resource while the old one still has a unique value.
     UniqueStays "unique-stays" Warning;
-    /// A property of the state that may have another name now.
+    /// A property in state may have been renamed.
     StateRenamed "state-renamed" Note;
-    /// A property that the state may not have known.
+    /// The state may predate a property.
     StateMissing "state-missing" Note;
     /// A property that had another type when the state was written.
     StateRetyped "state-retyped" Note;
@@ -192,21 +192,21 @@ codes! {
     StateHistory "state-history" Warning;
     /// Actions were inferred from two Terraform states.
     StateInferred "state-inferred" Note;
-    /// Two exports of a Pulumi stack where one resource is expected.
+    /// Two stack exports where a single resource is expected.
     StackExports "stack-exports" Error;
-    /// Two whole plans where the documents of one resource belong.
+    /// Two plans where a single resource is expected.
     TwoPlans "two-plans" Error;
     /// A state, template or manifest list that is compared as if it were one resource.
     ManyResources "many-resources" Warning;
-    /// A text that is no plan.
+    /// An unrecognized plan format.
     PlanUnknown "plan-unknown" Error;
-    /// A document that is known and holds too little.
+    /// A recognized format that is not a usable plan.
     PlanOther "plan-other" Error;
     /// A part of a plan that cannot be read.
     PlanEntry "plan-entry" Error;
     /// Another plan in the same input that was recognized but not read.
     PlanUnread "plan-unread" Error;
-    /// A plan of a run that failed or was broken off: more may happen than it says.
+    /// The run failed or was interrupted, so changes may be missing.
     PlanIncomplete "plan-incomplete" Error;
     /// Plan text that is partial, damaged or inconsistent with its own summary.
     PlanFragment "plan-fragment" Error;
@@ -214,21 +214,21 @@ codes! {
     PlanText "plan-text" Note;
     /// A warning that the tool printed with its plan.
     PlanWarning "plan-warning" Warning;
-    /// A plan after which another run is needed.
+    /// A partial plan that requires another run.
     PlanContinued "plan-continued" Warning;
-    /// A version of a plan that is not known.
+    /// An unsupported plan version.
     PlanVersion "plan-version" Warning;
-    /// Actions that an apply runs beside what it changes.
+    /// The apply also invokes Terraform actions.
     PlanActions "plan-actions" Warning;
-    /// What stands around a plan.
+    /// Text around the plan was ignored.
     PlanAround "plan-around" Note;
-    /// What was taken out of a text so that it could be read.
+    /// ANSI escape codes or log timestamps were removed.
     PlanRepaired "plan-repaired" Note;
     /// A change in which no value differs.
     PlanNoDifference "plan-no-difference" Note;
-    /// More than one plan in a text.
+    /// The input contains several plans.
     PlanSeveral "plan-several" Note;
-    /// Nothing of what changes would be sent.
+    /// The update request would be empty.
     UpdateSendsNothing "update-sends-nothing" Warning;
     /// The tool or the service is expected to reject the change.
     DeploymentFails "deployment-fails" Warning;
@@ -236,35 +236,35 @@ codes! {
     DeploymentRisk "deployment-risk" Warning;
     /// A prediction depends on something that the input lacks.
     PredictionLimit "prediction-limit" Note;
-    /// A text that is no rule file of any tool that can be read.
+    /// An unrecognized rule file format.
     RuleFileUnknown "rule-file-unknown" Error;
-    /// A key of a rule file that is not known.
+    /// An unknown key in a rule file.
     RuleFileKey "rule-file-key" Warning;
-    /// A part of a rule file that no rule of ours says, or not wholly.
+    /// Part of a rule file cannot be converted.
     RuleFilePart "rule-file-part" Warning;
-    /// Overrides without a remote side, which alone they are for.
+    /// Overrides outside a three-way comparison.
     OverrideUnused "override-unused" Note;
     /// An override without a reason.
     OverrideReason "override-reason" Error;
-    /// What an update returned is no object.
+    /// The update outputs are not an object.
     OutsShape "outs-shape" Error;
-    /// An update did not return a property: it is gone from the state.
+    /// An update did not return a property, which removes it from state.
     OutputLost "output-lost" Warning;
-    /// An update returned another value than it was given: the next preview shows a difference.
+    /// An update's output differs from its input, so the next preview shows a change.
     OutputDiffers "output-differs" Warning;
-    /// A special value of Pulumi that is not what its signature says.
+    /// A Pulumi special value does not match its signature.
     MalformedValue "malformed-value" Warning;
-    /// A path of `ignoreChanges` at which not everything can be reset.
+    /// An `ignoreChanges` path cannot be fully ignored.
     ResetInPart "reset-in-part" Warning;
     /// A dynamic provider compares with outputs, and the old inputs were given.
     OldsAreOutputs "olds-are-outputs" Note;
-    /// Python has every number as a float.
+    /// Python providers receive every number as a float.
     PythonFloat "python-float" Note;
-    /// Python sees no null members.
+    /// Python providers do not receive null properties.
     PythonNullDropped "python-null-dropped" Note;
-    /// A part of a dynamic provider's answer that does not reach the engine.
+    /// Part of a dynamic provider's response does not reach the engine.
     AnswerDropped "answer-dropped" Warning;
-    /// A dynamic provider's code changed, and its answer keeps it out of the state.
+    /// A dynamic provider's code changed, but its response leaves the old code in state.
     ProviderCodeStale "provider-code-stale" Warning;
     /// A dynamic provider's code is compared with the inputs.
     ProviderCodeCompared "provider-code-compared" Note;

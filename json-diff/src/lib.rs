@@ -1,8 +1,7 @@
-//! Two JSON texts → the sites at which they differ as they are written: parser, property paths, Pulumi's special values, and the
-//! walk over both documents. Nothing here knows a rule.
+//! A lossless JSON parser and structural diff, with property paths and Pulumi's special values.
 //!
-//! These stages touch every byte, so they are a crate of their own, in which small functions become parts of others; everything
-//! above them, which looks at a few sites only, is compiled for size alone. One crate for both would be larger or slower.
+//! This code touches every input byte. It is a separate crate so that it can be compiled with inlining while
+//! the rest of whyreplace is optimized purely for size.
 
 #![expect(clippy::inline_always, reason = "the crate is compiled for size, and its inner loops are measured")]
 

@@ -19,14 +19,11 @@ pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
 /// Returns a warning if the document is a whole state, template or plan.
 pub fn many_resources_warning(document: &Document) -> Option<Problem> {
     let root = Cursor::root(document);
-    let kind = if is_plan(document) {
-        "a whole plan"
-    } else {
-        collection_kind(root).or_else(|| wrapped_kind(root))?
-    };
-    let message = format!("this is {kind}, but it is compared as one resource");
-    let note =
-        "The verdict does not say which resources are replaced or deleted. Use a plan or a preview for that.";
+    let kind =
+        if is_plan(document) { "a plan" } else { collection_kind(root).or_else(|| wrapped_kind(root))? };
+    let message = format!("the input is {kind}, but it is compared as a single resource");
+    let note = "The verdict does not show which resources are replaced or deleted. Use a plan or a preview for \
+         that.";
     let problem = Problem::new(Code::ManyResources, message, None).with_note(note);
     Some(if is_state(root) {
         problem.with_note("reviewExports() compares two states by resource address.")
@@ -39,7 +36,7 @@ pub fn many_resources_warning(document: &Document) -> Option<Problem> {
 fn wrapped_kind(root: Cursor) -> Option<&'static str> {
     root.members().map(|(_, value)| value).chain(root.elements()).find_map(|child| {
         if is_terraform_state(child) {
-            return Some("a Terraform state");
+            return Some("a Terraform state file");
         }
         child.text_of("Type").filter(|name| name.contains("::")).map(|_| "a CloudFormation template")
     })
@@ -72,7 +69,7 @@ fn collection_kind(root: Cursor) -> Option<&'static str> {
     let listed = root.elements_of("resources").chain(root.elements_of("items")).chain(root.elements());
     let mut entries = listed.chain(root.members_of("resources").map(|(_, entry)| entry));
     if is_terraform_state(root) {
-        Some("a Terraform state")
+        Some("a Terraform state file")
     } else if root.has("AWSTemplateFormatVersion")
         || root.members_of("Resources").any(|(_, resource)| resource.has("Type"))
         || root.has("TemplateBody")
@@ -88,7 +85,7 @@ fn collection_kind(root: Cursor) -> Option<&'static str> {
     } else if root.has("bundle") && root.has("resources") {
         Some("a Databricks bundle")
     } else if deployment(root).is_some() || root.has("state_version") && root.has("state") {
-        Some("the state of a stack")
+        Some("a stack's state")
     } else {
         entries.any(is_resource).then_some("a collection of resources")
     }

@@ -26,7 +26,8 @@ pub fn supported_formats() -> String {
     let mut formats: Vec<&str> = TOOLS.iter().filter_map(|tool| tool.description).collect();
     let last = formats.pop().unwrap_or_default();
     format!(
-        "Plans that are read: {}, and {last}. Two documents of one resource are compared as old and new; in one text, write `old` before the first and `new` before the second.",
+        "Supported formats: {}, and {last}. To compare two versions of a resource, pass them separately, or \
+         label them `old` and `new` in one input.",
         formats.join(", ")
     )
 }
@@ -49,8 +50,8 @@ pub fn is_plan(document: &Document) -> bool {
 pub fn refusal(text: &str) -> Problem {
     let (code, message) = match text_hint(text) {
         Some(hint) => return hint.problem(None),
-        None if text.trim().is_empty() => (Code::Empty, "there is no plan here: the text is empty"),
-        None => (Code::PlanUnknown, "this is no plan that can be read"),
+        None if text.trim().is_empty() => (Code::Empty, "expected a plan, but the input is empty"),
+        None => (Code::PlanUnknown, "unrecognized plan format"),
     };
     Problem::new(code, message, None).with_note(supported_formats())
 }

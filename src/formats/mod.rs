@@ -71,7 +71,7 @@ pub fn read_stack(bytes: Vec<u8>, limits: Limits) -> Result<Plan, ParseFailure> 
     if plan.sides != crate::model::ComparedSides::Printed {
         return Ok(plan);
     }
-    let problem = Problem::new(Code::PlanOther, "a log of differences cannot be combined with plans", None);
+    let problem = Problem::new(Code::PlanOther, "a provider diff log cannot be combined with plans", None);
     Err(ParseFailure::new(plan.source, problem))
 }
 
@@ -160,7 +160,7 @@ fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<String, ParseFailure> {
         return Err(ParseFailure::new(Source::default(), hint.problem(None)));
     }
     if bytes.len() > limits.bytes as usize {
-        let message = format!("the text has {} bytes; the limit is {}", bytes.len(), limits.bytes);
+        let message = format!("the input is {} bytes; the limit is {}", bytes.len(), limits.bytes);
         return Err(ParseFailure::new(Source::default(), Problem::new(Code::TooLarge, message, None)));
     }
     Source::read(bytes)
@@ -203,7 +203,8 @@ fn report_others(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
     for (format, span, is_log_line) in &chosen.others {
         let code = if *is_log_line { Code::PlanAround } else { Code::PlanEntry };
         let format = format.as_str();
-        let message = format!("a document of another kind ({format}) stands beside the plan; it is not read");
+        let message =
+            format!("the input also contains a document in another format ({format}), which was not read");
         builder.report(code, message, *span);
     }
 }
@@ -211,7 +212,7 @@ fn report_others(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
 fn report_echoes(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
     if chosen.repeated > 0 {
         let times = chosen.repeated + 1;
-        let message = format!("the same plan stands in the text {times} times; it is read once");
+        let message = format!("the input contains the same plan {times} times; duplicates are ignored");
         builder.report(Code::PlanSeveral, message, None);
     }
 }
@@ -221,6 +222,6 @@ fn report_non_pairs(builder: &mut PlanBuilder, roots: &[Document]) {
     let roots: Vec<Cursor> = roots.iter().map(Cursor::root).collect();
     let is_read = |element: &Cursor| detect::reader(*element).is_some();
     for element in documents(&roots).into_iter().filter(|element| !is_read(element)) {
-        builder.report(Code::PlanEntry, "an element has no `old` and `new`; it is left out", element.span());
+        builder.report(Code::PlanEntry, "skipping an element without `old` and `new`", element.span());
     }
 }

@@ -1,7 +1,7 @@
-//! Rule files of other tools → the text of a rule set, and what in them no rule says.
+//! Converts other tools' rule files to a rule set, and reports entries that cannot be converted.
 //!
-//! What JSON cannot know is a rule with a default: fields of structs and keys of maps are one here, a list is compared by position
-//! unless it is `keyed`, and the service returns a property unless it is `write-only`.
+//! JSON has no type information, so struct fields and map keys are treated alike. Lists are positional unless
+//! `keyed`, and properties are readable unless `write-only`.
 
 use crate::input::rule_builder::{RuleFileReader, RuleSetBuilder};
 use crate::syntax;
@@ -63,7 +63,9 @@ pub fn read_rules(texts: Vec<Vec<u8>>, file: Option<RuleFileFormat>) -> (String,
                     Some(RuleFileFormat::TerraformSchema) => terraform::rule_file::read(&mut reader),
                     None => reader.report(
                         Code::RuleFileUnknown,
-                        "this is no rule file that can be read; there are: resources.yml of Databricks, a Pulumi package schema, and the output of terraform providers schema -json".to_owned(),
+                        "unrecognized rule file; expected a Databricks resources.yml, a Pulumi package \
+                         schema, or the output of `terraform providers schema -json`"
+                            .to_owned(),
                     ),
                 }
                 read.push(ReadFile { source, problems });

@@ -42,7 +42,7 @@ pub fn find(text: String, limits: Limits, first_keys: &[&str]) -> ExtractedDocum
         problems: Vec::new(),
     };
     if let Some((_, what)) = repaired {
-        let message = format!("the text had {what}; they were taken out, and places in it are not shown");
+        let message = format!("removed {what} from the input; source positions are unavailable");
         found.problems.push(Problem::new(Code::PlanRepaired, message, None));
     }
     found.documents(searched, limits, first_keys);
@@ -102,10 +102,10 @@ impl ExtractedDocuments {
             at = end;
             if let Some(problem) = skimmed.problem {
                 let is_line = !text.get(start..end).unwrap_or_default().contains('\n');
-                self.problems
-                    .push(problem.with_note(
-                        "What stands before this place was read; what comes after it is missing.",
-                    ));
+                self.problems.push(problem.with_note(
+                    "The input was read up to this position. Anything after it is missing from the \
+                         report.",
+                ));
                 // The next line of a stream is another document.
                 at = if is_line { line_end(text, end) } else { text.len() };
             }
@@ -116,8 +116,8 @@ impl ExtractedDocuments {
         }
         pass_over(text, at..text.len(), &mut around);
         if let Some((start, lines)) = around.filter(|_| !self.documents.is_empty()) {
-            let lines = if lines == 1 { "one line is".to_owned() } else { format!("{lines} lines are") };
-            let message = format!("{lines} around the JSON, and left out");
+            let lines = if lines == 1 { "1 line".to_owned() } else { format!("{lines} lines") };
+            let message = format!("ignoring {lines} outside the JSON");
             let start = within.start + start as u32;
             self.problems.push(Problem::new(Code::PlanAround, message, Span { start, end: start }));
         }
@@ -200,9 +200,9 @@ fn repaired(text: &str) -> Option<(String, &'static str)> {
     let text = if has_colour { &plain } else { text };
     let stamped = without_stamps(text);
     match (has_colour, stamped) {
-        (true, Some(text)) => Some((text, "marks of a terminal and times before each line")),
-        (true, None) => Some((plain, "marks of a terminal")),
-        (false, Some(text)) => Some((text, "times before each line")),
+        (true, Some(text)) => Some((text, "ANSI escape codes and log timestamps")),
+        (true, None) => Some((plain, "ANSI escape codes")),
+        (false, Some(text)) => Some((text, "log timestamps")),
         (false, None) => None,
     }
 }

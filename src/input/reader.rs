@@ -89,11 +89,12 @@ pub struct Hint {
 
 impl Hint {
     pub fn problem(self, span: Option<Span>) -> Problem {
-        Problem::new(Code::PlanOther, format!("this is {}", self.what), span).with_note(self.todo)
+        Problem::new(Code::PlanOther, format!("expected a plan, but found {}", self.what), span)
+            .with_note(self.todo)
     }
 
     pub fn detected(self, confidence: Confidence) -> DetectedFormat {
-        let hint = format!("This is {}. {}", self.what, self.todo);
+        let hint = format!("The input is {}. {}", self.what, self.todo);
         DetectedFormat { format: Format::Refused, confidence, hint, pairable: None }
     }
 }

@@ -1,4 +1,4 @@
-//! Why something happens to a resource of a plan, and whether anything really changes. Both are found when they are asked for.
+//! Computes, on demand, the causes of a resource's action and whether it has an effective change.
 
 use super::ReviewedPlan;
 use super::change_causes::ChangeCause;

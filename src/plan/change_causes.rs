@@ -1,5 +1,5 @@
-//! The differences behind what happens to a resource of a plan, and what the rest of the plan says of them: that somebody else made them,
-//! that another resource sets the same thing, that a value is new at each run.
+//! Attributes a resource's differences to causes such as drift, a conflicting resource or a value that
+//! changes on every run.
 
 use super::ReviewedPlan;
 use super::diagnosis::Diagnoser;

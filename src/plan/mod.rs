@@ -1,10 +1,10 @@
-//! A whole plan: the outcome of each of its resources, and the report of all.
+//! Analyzes a plan and builds its report.
 //!
-//! In: a plan as `formats` reads it, with rules and options. Out: of each resource the outcome alone, for a plan may have thousands;
-//! its findings are made from the text of the plan again when they are read.
+//! A plan can have thousands of resources, so only their outcomes are retained. Findings are recomputed from
+//! the input on demand.
 //!
-//! One resource on its way: a `ResourceChange` is what the plan says of it, a `ResourceDecision` what its values come to, a `ReviewedResource`
-//! that with its explanation, and a `ResourceOutcome` what is kept of it; `schema::Resource` is what the report says.
+//! A resource passes through `ResourceChange` (as read), `ResourceDecision` (compared), `ReviewedResource`
+//! (explained), `ResourceOutcome` (retained) and `schema::Resource` (reported).
 
 mod affects;
 mod because;

@@ -1,4 +1,4 @@
-//! One resource of a plan: its values, the rules for it, and what the plan says beside them.
+//! Evaluates one resource from its values, rules and plan metadata.
 
 use super::state_values::with_state_values;
 use crate::decide::{Documents, NewIs, PlanFacts, ResourceDecision, StatedChanges, Upstream, limits};
@@ -158,10 +158,10 @@ fn side_labels(plan: &Plan, change: &ResourceChange) -> SideLabels {
     let whole = if change.section == Section::Output { "The value" } else { SideLabels::default().whole };
     let (old, new) = match (plan.sides, change.section) {
         (ComparedSides::Planned, Section::Planned) if change.tool.plans_state => {
-            ("in state", "in your program")
+            ("in state", "in the configuration")
         }
         (ComparedSides::States, _) => ("in the old state", "in the new state"),
-        (_, Section::Drift) => ("in state", "at the service"),
+        (_, Section::Drift) => ("in state", "in the remote state"),
         (_, Section::Output) => ("before", "after"),
         _ => (SideLabels::default().old, SideLabels::default().new),
     };

@@ -1,5 +1,5 @@
-//! Secrets in what a report says: names, paths and sentences are shown without them. Whether a value is shown is decided where it
-//! is read, as a user may reveal it.
+//! Redacts secrets in names, paths and messages. Values are redacted separately when they are read, because
+//! users can reveal them.
 
 use crate::explain::SecretTexts;
 use crate::schema::{

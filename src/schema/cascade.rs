@@ -76,7 +76,7 @@ words! { (test)
         Rival = "rival",
         /// A function such as `timestamp()` returns a different value on each run.
         EachRun = "each-run",
-        /// The service reports the configured value under another property name.
+        /// The cloud API reports the configured value under another property name.
         OtherName = "other-name",
         /// The property was configured before, but the provider did not return it.
         Unreturned = "unreturned",

@@ -26,7 +26,7 @@ words! { (test)
         InPlace = "in-place",
         /// Allows a data source to be read at plan time.
         ReadEarly = "read-early",
-        /// Uses the service's name for a property.
+        /// Uses the cloud API's name for a property.
         Rename = "rename",
         /// Makes the provider return its inputs.
         Return = "return",
@@ -90,7 +90,7 @@ words! { (test)
         Changed = "changed",
         /// An empty attribute gets a value: it was just added, or the provider did not read it back.
         Added = "added",
-        /// A value is absent from the plan: it was just removed, or the service added it.
+        /// A value is absent from the plan: it was just removed, or the cloud API added it.
         Removed = "removed",
         /// The values are equivalent.
         Equivalent = "equivalent",
@@ -98,7 +98,7 @@ words! { (test)
         Similar = "similar",
         /// The tool reports only whitespace changes.
         Reformatted = "reformatted",
-        /// The service is known to add the value.
+        /// The cloud API is known to add the value.
         ServiceAdded = "service-added",
         /// The provider is known not to read the value back.
         NotReadBack = "not-read-back",

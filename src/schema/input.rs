@@ -7,7 +7,7 @@ use serde::Serialize;
 use ts_rs::TS;
 
 words! { (test)
-    /// What the input was read as.
+    /// The input format.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Format {
         /// An old and a new document.
@@ -40,21 +40,21 @@ words! { (test)
         CloudFormationChangeSet = "cloudformation-change-set",
         /// A prediction from an old and a new `CloudFormation` template.
         CloudFormationTemplates = "cloudformation-templates",
-        /// Lines that a provider printed while comparing.
+        /// Differences logged by a provider.
         DiffLog = "diff-log",
-        /// Not read; the diagnostics say why.
+        /// The input could not be read. See the diagnostics.
         Refused = "refused",
     }
 }
 
-/// What a text is, found out without reading all of it.
+/// The result of format detection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct DetectedFormat {
-    /// The format; `refused` if it is none that can be read.
+    /// The detected format, or `refused` if it is unsupported.
     pub format: Format,
     pub confidence: Confidence,
-    /// If it cannot be read: what it is, and what to run instead. Empty otherwise.
+    /// For unsupported input, a description and the command to run instead. Otherwise empty.
     pub hint: String,
     /// Set for a state or stack export, which `reviewExports` can compare with a second one.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -63,56 +63,56 @@ pub struct DetectedFormat {
 }
 
 words! { (test)
-    /// How sure it is what a text is.
+    /// The confidence of format detection.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Confidence {
-        /// It has the members that only this format has.
+        /// The input has features unique to this format.
         Certain = "certain",
-        /// It looks like it.
+        /// The input resembles this format.
         Likely = "likely",
-        /// It is nothing that is known.
+        /// The format is not recognized.
         None = "none",
     }
 }
 
-/// A problem or remark about an input.
+/// An error, warning or note about an input.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct Diagnostic {
-    /// A stable name for this kind of problem.
+    /// A stable identifier for the kind of problem.
     pub code: &'static str,
     pub severity: Severity,
-    /// One sentence; it never quotes a value.
+    /// A one-sentence description. It never quotes a value.
     pub message: String,
-    /// The input that it is about.
+    /// The input that caused the diagnostic.
     pub document: Input,
     /// The name of that input, in a report on several named inputs.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub source: Option<String>,
-    /// Where in that input, if it is about a place.
+    /// The location in that input, if known.
     pub range: Option<Range>,
-    /// Further sentences.
+    /// Additional details and hints.
     pub notes: Vec<String>,
 }
 
 words! { (test)
-    /// An input of a call.
+    /// Identifies one input of a comparison.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Input {
         /// The old document.
         Old = "old",
         /// The new document.
         New = "new",
-        /// What the service reports.
+        /// The live state from the cloud API.
         Remote = "remote",
         /// A plan.
         Plan = "plan",
         /// The rule set.
         Rules = "rules",
-        /// What a provider answered to `Diff`.
+        /// The provider's `Diff` response.
         ProviderDiff = "provider-diff",
-        /// What an update returned.
+        /// The outputs of an update.
         UpdateOutputs = "update-outputs",
     }
 }

@@ -1,5 +1,5 @@
-//! A report on its way out. A resource crosses as a row without names, which `js/rows.ts` reads: setting named fields
-//! would be a large part of a small call.
+//! Serializes resources as positional rows for `js/rows.ts`. Setting named fields would dominate the cost of
+//! a small call.
 
 use crate::comparison::Comparison;
 use crate::schema::{Counts, Outcome, Report, Resource, Verdict};

@@ -1,7 +1,8 @@
-//! Objects that are destroyed although they did not go away: renamed or moved without saying so, or one place further in a list.
+//! Detects undeclared renames and shifted `count` indexes.
 //!
-//! Nothing in a plan links the two halves of a rename, so they are found by what is known of them: lists first, then whole modules, then
-//! single objects, the best evidence first. Equal values cannot prove that two objects are one; only what the service calls them can.
+//! A plan does not link the deletion and creation of a renamed resource, so they are matched by value: lists
+//! first, then modules, then single resources, strongest evidence first. Only a cloud identifier proves a
+//! match; equal values alone do not.
 
 mod candidate;
 mod evidence;

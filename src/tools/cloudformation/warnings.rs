@@ -55,10 +55,8 @@ fn rejected_update(resource: &Transition) -> Option<Problem> {
     let mut rejected = resource.latest().behavior().rejected_updates();
     let name =
         rejected.find(|name| resource.action == Action::Update && resource.changed.contains_key(*name))?;
-    let message = format!(
-        "the update is expected to fail: the service rejects changes to `{name}` of `{}`",
-        resource.id
-    );
+    let message =
+        format!("the update is expected to fail: AWS rejects changes to `{name}` of `{}`", resource.id);
     let note = "Revert the change, or create a resource with another logical ID and migrate to it.";
     Some(Problem::new(Code::DeploymentFails, message, None).with_note(note))
 }

@@ -53,10 +53,10 @@ pub static FORMATS: ToolFormats = ToolFormats {
 const PREVIEW: &str = "Run `pulumi preview --json > plan.json` and use plan.json.";
 const TEXT_PREVIEW: Hint = Hint { what: "Pulumi output without a readable step", todo: PREVIEW };
 const EXPORT: Hint = Hint {
-    what: "a state of Pulumi, which says nothing of a plan",
-    todo: "Run `pulumi preview --json > plan.json` and use plan.json; or export the state a second time, later, and compare the two as old and new.",
+    what: "a Pulumi state file",
+    todo: "Run `pulumi preview --json > plan.json` and use plan.json, or compare two stack exports.",
 };
-const SUMMARY: Hint = Hint { what: "the summary of a run of Pulumi, which has no values", todo: PREVIEW };
+const SUMMARY: Hint = Hint { what: "a Pulumi run summary, which omits values", todo: PREVIEW };
 
 fn is_preview(document: Cursor) -> bool {
     let has_messages = || document.elements_of("diagnostics").any(|each| each.has("message"));

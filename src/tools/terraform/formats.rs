@@ -43,19 +43,20 @@ pub static FORMATS: ToolFormats = ToolFormats {
     ..ToolFormats::NONE
 };
 
-const SHOW: &str = "Run `terraform plan -out=plan.bin`, then `terraform show -json plan.bin > plan.json` (or `tofu` in place of `terraform`), and use plan.json.";
+const SHOW: &str = "Run `terraform plan -out=plan.bin`, then `terraform show -json plan.bin > plan.json`, \
+    and use plan.json. For OpenTofu, replace `terraform` with `tofu`.";
 const STREAM: Hint =
     Hint { what: "a Terraform message stream that is reformatted or contains no plan", todo: SHOW };
-const STATE: Hint = Hint { what: "a state of Terraform, which says nothing of a plan", todo: SHOW };
+const STATE: Hint = Hint { what: "a Terraform state file", todo: SHOW };
 const BINARY: Hint = Hint {
-    what: "a plan file of Terraform as it is saved, which is not JSON",
+    what: "a binary Terraform plan file",
     todo: "Run `terraform show -json FILE > plan.json` (or `tofu show -json`) and use plan.json.",
 };
 const SCHEMA: Hint = Hint {
-    what: "schemas of providers, which make rules and no plan",
-    todo: "Load it as a rule file; for a plan, run `terraform show -json plan.bin`.",
+    what: "Terraform provider schemas",
+    todo: "Load it as a rule file. To get a plan, run `terraform show -json plan.bin`.",
 };
-const HCL: Hint = Hint { what: "a configuration of Terraform", todo: SHOW };
+const HCL: Hint = Hint { what: "a Terraform configuration", todo: SHOW };
 const TEXT_PLAN: Hint = Hint { what: "Terraform plan text in an unsupported wrapper", todo: SHOW };
 
 /// Lines that introduce plan text.
