@@ -104,8 +104,8 @@ describe("of Terraform", () => {
   });
 
   test.each<[type: string, property: string, old: number, now: number, lost: string | undefined]>([
-    ["aws_cloudwatch_log_group", "retention_in_days", 3653, 1, "what is older than the new time"],
-    ["aws_cloudwatch_log_group", "retention_in_days", 0, 7, "what is older than the new time"],
+    ["aws_cloudwatch_log_group", "retention_in_days", 3653, 1, "data older than the new retention period"],
+    ["aws_cloudwatch_log_group", "retention_in_days", 0, 7, "data older than the new retention period"],
     ["aws_cloudwatch_log_group", "retention_in_days", 7, 0, undefined],
     ["aws_cloudwatch_log_group", "retention_in_days", 1, 7, undefined],
     ["aws_db_instance", "backup_retention_period", 35, 0, "the automated backups"],
