@@ -16,7 +16,7 @@ export type FieldAction = "skip" | "resize" | "update" | "update-id" | "recreate
 export type Certainty = "past" | "definite" | "possible";
 
 /**
- * What the input was read as.
+ * The input format.
  */
 export type Format = "pair" | "pairs" | "mixed" | "pulumi-preview" | "pulumi-events" | "pulumi-export" | "terraform-state" | "pulumi-grpc-log" | "terraform-plan" | "terraform-text" | "terraform-stream" | "pulumi-text" | "databricks-plan" | "cloudformation-change-set" | "cloudformation-templates" | "diff-log" | "refused";
 
@@ -1041,19 +1041,19 @@ export type ValueType = "null" | "boolean" | "number" | "string" | "list" | "map
 export type MaskReason = "declared" | "guessed";
 
 /**
- * A problem or remark about an input.
+ * An error, warning or note about an input.
  */
 export type Diagnostic = { 
 /**
- * A stable name for this kind of problem.
+ * A stable identifier for the kind of problem.
  */
 code: string, severity: Severity, 
 /**
- * One sentence; it never quotes a value.
+ * A one-sentence description. It never quotes a value.
  */
 message: string, 
 /**
- * The input that it is about.
+ * The input that caused the diagnostic.
  */
 document: Input, 
 /**
@@ -1061,11 +1061,11 @@ document: Input,
  */
 source?: string, 
 /**
- * Where in that input, if it is about a place.
+ * The location in that input, if known.
  */
 range: Range | null, 
 /**
- * Further sentences.
+ * Additional details and hints.
  */
 notes: Array<string>, };
 
@@ -1075,7 +1075,7 @@ notes: Array<string>, };
 export type Severity = "error" | "warning" | "note";
 
 /**
- * An input of a call.
+ * Identifies one input of a comparison.
  */
 export type Input = "old" | "new" | "remote" | "plan" | "rules" | "provider-diff" | "update-outputs";
 
@@ -1178,15 +1178,15 @@ line: number,
 column: number, };
 
 /**
- * What a text is, found out without reading all of it.
+ * The result of format detection.
  */
 export type DetectedFormat = { 
 /**
- * The format; `refused` if it is none that can be read.
+ * The detected format, or `refused` if it is unsupported.
  */
 format: Format, confidence: Confidence, 
 /**
- * If it cannot be read: what it is, and what to run instead. Empty otherwise.
+ * For unsupported input, a description and the command to run instead. Otherwise empty.
  */
 hint: string, 
 /**
@@ -1195,7 +1195,7 @@ hint: string,
 pairable?: boolean, };
 
 /**
- * How sure it is what a text is.
+ * The confidence of format detection.
  */
 export type Confidence = "certain" | "likely" | "none";
 

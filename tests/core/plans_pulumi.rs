@@ -1158,7 +1158,9 @@ fn one_state_is_no_plan() {
         assert_eq!(comparison.report().format, Format::Refused);
         let said = &comparison.diagnostics()[0];
         assert_eq!(said.code, "plan-other");
-        assert!(said.notes[0].contains("pulumi preview --json") && said.notes[0].contains("two stack exports"));
+        assert!(
+            said.notes[0].contains("pulumi preview --json") && said.notes[0].contains("two stack exports")
+        );
         let detected = whyreplace::detect(state.to_string().into_bytes());
         assert_eq!(detected.format, Format::Refused);
         assert!(detected.hint.contains("a Pulumi state file"));
