@@ -22,7 +22,7 @@ fn counts(counts: &ActionCounts) -> Value {
 
 /// `path, event of ADDRESS, outside`: what there is of it.
 fn because(because: &Because) -> String {
-    let Because { path, event, of, by } = because;
+    let Because { path, event, of, by, .. } = because;
     let event = event.map(|event| event.as_str().to_owned());
     let parts = [path.clone(), event, (*by != ChangedBy::Local).then(|| "outside".to_owned())];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
