@@ -17,7 +17,6 @@ use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect, Embedded, ValueType};
 use json_diff::pulumi_value::{self, Equality, Opened, Scalar};
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -46,8 +45,8 @@ pub struct Differences {
     pub problems: Vec<(Code, PathId)>,
     /// Repeated keys of objects that were looked into, in the documents that were read.
     pub repeated_keys: Vec<SideNode>,
-    /// Lists that were not compared by position, each with how many of its elements only shift.
-    pub shifts: BTreeMap<PathId, u32>,
+    /// Lists that were not compared by position, sorted.
+    pub shifts: Vec<PathId>,
     /// Whether a top-level key that only the old side has counts as removed even if that side is a state.
     pub counts_removed_keys: bool,
     path_rules: PathRules,
@@ -95,7 +94,7 @@ impl Differences {
             exchanged: Vec::new(),
             problems: Vec::new(),
             repeated_keys: Vec::new(),
-            shifts: BTreeMap::default(),
+            shifts: Vec::new(),
             path_rules,
             option_paths,
             counts_removed_keys: false,
@@ -155,6 +154,18 @@ impl Differences {
         exchanged.truncate(mark.exchanged);
         problems.truncate(mark.problems);
         repeated_keys.truncate(mark.repeated_keys);
+    }
+
+    /// Returns the outermost list at or above a path whose elements were not compared by position.
+    pub fn shifted_list(&self, path: PathId) -> Option<PathId> {
+        let mut list = None;
+        self.paths.up(path, |path| {
+            if self.shifts.binary_search(&path).is_ok() {
+                list = Some(path);
+            }
+            !self.shifts.is_empty()
+        });
+        list
     }
 
     pub fn rules(&self) -> &Rc<Rules> {

@@ -89,9 +89,10 @@ impl<'a> SiteContext<'a> {
         SiteContext::new(self.differences, self.old_is, DiffSite { path, ..self.site })
     }
 
-    /// Of an element that was put into a list which is not compared by position: how many others shift.
-    pub fn shifted(&self) -> Option<u32> {
-        self.differences.shifts.get(&self.differences.paths.parent(self.site.path)).copied()
+    /// Whether this is an added or removed element of a list whose other elements shift.
+    pub fn shifts_others(&self) -> bool {
+        let list = self.differences.paths.parent(self.site.path);
+        self.site.kind != ChangeKind::Update && self.differences.shifts.binary_search(&list).is_ok()
     }
 
     /// The rules in force at the path.

@@ -45,6 +45,8 @@ pub struct PlanFacts {
     pub has_unknown_reason: bool,
     /// The input lists only keys that differ, so a key missing from the new side is not assumed to be an output.
     pub counts_removed_keys: bool,
+    /// The input omits unchanged attributes, so a missing attribute may be set.
+    pub has_elided_values: bool,
 }
 
 /// What the new side of a resource is.

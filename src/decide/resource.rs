@@ -14,7 +14,7 @@ use crate::schema::{
 };
 use crate::tools::pulumi::engine::diff_kind;
 use json_diff::diagnostic::Problem;
-use json_diff::diff::{self, DiffSite, DocumentPairs, ListMode, PairId};
+use json_diff::diff::{self, DiffSite, DocumentPairs, ListMode, PairId, PathId};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::path::{Path, PathSyntax};
@@ -57,7 +57,7 @@ impl ResourceDecision {
         ResourceDecision::with_lists(documents, rules, options, plan_facts, ListMode::Positions)
     }
 
-    /// The same outcome. Where `lists` allows it, and positions do not matter, what only shifts in a long list is no difference.
+    /// Decides with list elements matched by identity or similarity, where `lists` and the rules allow it. The outcome is unaffected.
     pub fn with_lists(
         documents: &Documents,
         rules: Rc<Rules>,
@@ -78,11 +78,12 @@ impl ResourceDecision {
             replace_on_changes: parsed(&options.replace_on_changes, "replaceOnChanges"),
         };
         let mut differences = Differences::new(pairs, paths, rules, Rc::new(option_paths));
-        if found.shifts.iter().any(|(list, _)| differences.do_positions_matter(*list)) {
+        if found.shifts.iter().any(|list| needs_positions(&differences, &plan_facts, *list)) {
             return ResourceDecision::new(documents, Rc::clone(differences.rules()), options, plan_facts);
         }
         differences.counts_removed_keys = plan_facts.counts_removed_keys;
-        differences.shifts = found.shifts.into_iter().collect();
+        differences.shifts = found.shifts;
+        differences.shifts.sort_unstable();
         differences.repeated_keys = found.repeated_keys;
         let mut decision = ResourceDecision {
             options,
@@ -114,7 +115,25 @@ impl ResourceDecision {
                 plan_mismatch(&decision.plan_facts, &decision.differences, &decision.decisions, documents);
             decision.minimum = decision.plan_facts.minimum_action(&decision.mismatch);
         }
+        if !decision.differences.shifts.iter().all(|list| decision.has_positional_outcome(*list)) {
+            let ResourceDecision { plain, combined, mismatch, minimum, .. } = decision.by_position(documents);
+            return ResourceDecision { mismatch, minimum, plain, combined, ..decision };
+        }
         decision
+    }
+
+    /// Whether a shifted list is sure to have the same outcome by position: its length changes, and all of it is known.
+    fn has_positional_outcome(&self, list: PathId) -> bool {
+        let context = self.context(DiffSite { path: list, kind: ChangeKind::Update });
+        let SiteContext { documents, old, new, site, .. } = context;
+        self.plan_facts.stated.is_none()
+            && self.differences.is_plain(site)
+            && old.map(|old| documents.old.len(old)) != new.map(|new| documents.new.len(new))
+    }
+
+    fn by_position(&self, documents: &Documents) -> ResourceDecision {
+        let (rules, plan_facts) = (Rc::clone(self.differences.rules()), Rc::clone(&self.plan_facts));
+        ResourceDecision::new(documents, rules, self.options.clone(), plan_facts)
     }
 
     /// How its lists were compared.
@@ -288,9 +307,7 @@ impl ResourceDecision {
     /// and another that comes at its position.
     pub fn detailed_diff(&self, documents: &Documents) -> Vec<PropertyDiff> {
         if self.list_mode() == ListMode::Shifts {
-            let (rules, plan_facts) = (Rc::clone(self.differences.rules()), Rc::clone(&self.plan_facts));
-            return ResourceDecision::new(documents, rules, self.options.clone(), plan_facts)
-                .detailed_diff(documents);
+            return self.by_position(documents).detailed_diff(documents);
         }
         let mut paths: Vec<Cow<[u8]>> = Vec::new();
         let mut entries = Vec::new();
@@ -444,4 +461,16 @@ impl ResourceDecision {
         }
         outcome
     }
+}
+
+/// Whether rules, options or the plan refer to a list's elements by position.
+fn needs_positions(differences: &Differences, plan_facts: &PlanFacts, list: PathId) -> bool {
+    let path = differences.paths.path(&differences.pairs, list);
+    // Only the plan's positional paths tell whether a redacted value changes.
+    let may_be_redacted = plan_facts.changed_paths.is_some()
+        && !differences.is_plain(DiffSite { path: list, kind: ChangeKind::Update });
+    differences.do_positions_matter(list)
+        || may_be_redacted
+        || plan_facts.replace_paths.lead_inside(&path)
+        || plan_facts.secrets.lead_inside(&path)
 }

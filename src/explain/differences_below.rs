@@ -54,4 +54,9 @@ impl DifferencesBelow {
     pub fn is_exchanged(&self, path: PathId) -> bool {
         self.lacks[path.index()] == [true; 2]
     }
+
+    /// Whether the new side has a member directly below a path that the old one lacks.
+    pub fn has_addition(&self, path: PathId) -> bool {
+        self.lacks[path.index()][1]
+    }
 }

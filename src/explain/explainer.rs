@@ -93,7 +93,7 @@ impl<'m> Explainer<'m> {
             let context = self.context(differences, index);
             let found = match context.classify(differences.all[index].classification) {
                 // With a rule for the element, its list would be compared by position.
-                _ if context.shifted().is_some() => continue,
+                _ if context.shifts_others() => continue,
                 Classification::Different => self.suggest_for_different(&context),
                 Classification::Unknown => self.suggest_for_unknown(&context),
                 _ => continue,

@@ -1,6 +1,6 @@
 //! Groups the differences in a list or map that share one cause, such as reordering.
 //!
-//! The findings themselves stay positional, because engines and rule paths use positions.
+//! The findings of a reordered list stay positional, because engines and rule paths use positions.
 
 use super::differences_below::DifferencesBelow;
 use super::explainer::Explainer;
@@ -38,7 +38,9 @@ impl Explainer<'_> {
                 let in_force = differences.rule_state(with_words).resolved.equalities();
                 in_force.iter().chain(used).any(Term::is_of_containers)
             };
-            let is_one = members.len() < 2 || differences.shifts.contains_key(&path);
+            let is_shifted = differences.shifts.binary_search(&path).is_ok();
+            // Shifted elements are matched already. A group only adds the suggestion to ignore those that are removed.
+            let is_one = if is_shifted { below.has_addition(path) } else { members.len() < 2 };
             if is_one || is_grouped[path.index()] || !differences.are_containers(path) {
                 continue;
             }
@@ -103,6 +105,10 @@ impl Explainer<'_> {
             let helps = |suggestion: &RuleSuggestion| suggestion.settles_all || left < members.len();
             found.suggestion.as_ref().is_some_and(helps).then_some(found)
         });
+        let settles_all = found.iter().flat_map(|found| &found.suggestion).any(|rule| rule.settles_all);
+        if !settles_all && differences.shifts.binary_search(&path).is_ok() {
+            return None;
+        }
         let (suggestion, nested) = match found {
             Some(found) => (found.suggestion, found.nested),
             // Keys that leave as much to be explained as positions do say nothing.

@@ -72,7 +72,7 @@ impl Masking {
     /// The same, whatever is revealed.
     pub fn reason(&self, context: &SiteContext) -> Option<MaskReason> {
         // What is around a secret holds it.
-        if !self.declared.is_empty() && self.declared.meet(&context.path()) {
+        if !self.declared.is_empty() && self.declared.meet(&stable_path(context)) {
             return Some(MaskReason::Declared);
         }
         let sides = [(context.documents.old, context.old), (context.documents.new, context.new)];
@@ -118,6 +118,12 @@ fn is_secret_variable(context: &SiteContext) -> bool {
 
 /// Documents inside texts inside documents that are looked into for secrets; deeper ones are masked.
 const EMBEDDED: u32 = 8;
+
+/// The part of a path that means the same on both sides. In a shifted list, indexes do not.
+fn stable_path(context: &SiteContext) -> Path {
+    let SiteContext { differences, site, .. } = context;
+    differences.paths.path(&differences.pairs, differences.shifted_list(site.path).unwrap_or(site.path))
+}
 
 fn hides(word: Word) -> bool {
     matches!(word, Word::Scope(Scope::Secret | Scope::Hashed))

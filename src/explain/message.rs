@@ -137,13 +137,13 @@ impl<'a> MessageFacts<'a> {
         if let Some(reason) = self.group_reason {
             return self.values(&format!(", {reason}."));
         }
-        if let Some(shifted) = self.context.shifted() {
-            return self.values(&format!("; the next {shifted} items only change position."));
-        }
         let is_settled = self.class.is_same();
         let is_refuted = self.assessment.really_changes == ReallyChanges::Yes
             && self.suggestion.is_some_and(|suggestion| suggestion.grade != Grade::Ask);
         match self.cause {
+            Cause::Whitespace | Cause::LineEnd if self.assessment.evidence.is_some() => {
+                self.blanks_and_marks()
+            }
             _ if is_refuted => self.real_change(),
             Cause::Type if self.is_cleared() => self.values(", a type mismatch."),
             Cause::Type => self.values(", a type mismatch that may change the value."),

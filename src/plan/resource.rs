@@ -8,6 +8,7 @@ use crate::report::{DisplayContext, ExplainedDecision, ReviewedResource};
 use crate::rules::Rules;
 use crate::schema::{Action, Certainty, Counts, Options, Outcome, ReplaceOrder, Resource, Verdict};
 use json_diff::diagnostic::{Problem, Span};
+use json_diff::diff::ListMode;
 use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
@@ -114,6 +115,7 @@ pub fn decide(
         upstream: effects.upstream,
         unknowns_may_change: effects.unknowns_may_change,
         has_unknown_reason: change.has_unknown_reason || change.has_unseen_changes(),
+        has_elided_values: change.has_elided_values(),
         counts_removed_keys: plan.sides == ComparedSides::Printed,
     };
     let plan_facts = Rc::new(plan_facts);
@@ -131,7 +133,8 @@ pub fn decide(
         }
         _ => None,
     };
-    let decision = Rc::new(ResourceDecision::new(&documents, rules, options, plan_facts));
+    let decision =
+        Rc::new(ResourceDecision::with_lists(&documents, rules, options, plan_facts, ListMode::Shifts));
     let display = DisplayContext {
         labels: side_labels(plan, change),
         secret_texts: Rc::clone(secret_texts),

@@ -1,6 +1,7 @@
 //! Counts logical differences. A reordered list counts once, however many positions differ.
 
 use super::resource::ReviewedResource;
+use crate::compare::Differences;
 use crate::schema::{Cause, ChangeKind, Classification, Finding, Grade, Group, ReallyChanges, Suggestion};
 use json_diff::path::{Path, PathSyntax};
 
@@ -61,7 +62,47 @@ impl ReviewedResource {
             really_changes: finding.really_changes,
         };
         let alone = findings.iter().filter(|finding| finding.group.is_none() && !finding.consequence);
-        self.groups().into_iter().filter_map(of_group).chain(alone.map(of_finding)).collect()
+        self.merge_shifted(
+            self.groups().into_iter().filter_map(of_group).chain(alone.map(of_finding)).collect(),
+        )
+    }
+
+    /// Merges the differences in each shifted list, where an index names different elements on the two sides.
+    fn merge_shifted(&self, counted: Vec<CountedDifference>) -> Vec<CountedDifference> {
+        let Differences { shifts, paths, pairs, .. } = &self.decision().differences;
+        if shifts.is_empty() {
+            return counted;
+        }
+        let mut lists: Vec<String> = shifts.iter().map(|list| paths.path(pairs, *list).to_string()).collect();
+        lists.sort();
+        let mut slots = vec![None; lists.len()];
+        let mut merged = Vec::new();
+        for difference in counted {
+            let mut ancestors = difference.path.match_indices('[').map(|(end, _)| &difference.path[..end]);
+            let Some(list) =
+                ancestors.find_map(|path| lists.binary_search_by_key(&path, String::as_str).ok())
+            else {
+                merged.push(difference);
+                continue;
+            };
+            let slot = *slots[list].get_or_insert_with(|| {
+                let (path, kind) = (lists[list].clone(), ChangeKind::Update);
+                merged.push(CountedDifference {
+                    path,
+                    kind,
+                    cause: Cause::Real,
+                    suggested: None,
+                    ..difference
+                });
+                merged.len() - 1
+            });
+            let whole = &mut merged[slot];
+            whole.forces_replace |= difference.forces_replace;
+            if difference.really_changes as u8 > whole.really_changes as u8 {
+                (whole.class, whole.really_changes) = (difference.class, difference.really_changes);
+            }
+        }
+        merged
     }
 
     /// Whether anything changes that somebody cares about, by the values alone.

@@ -100,15 +100,20 @@ fn options() -> impl Strategy<Value = Options> {
     })
 }
 
-/// Two resources with a long list, of which one has items more.
+/// Two resources with a list in which items are inserted, and one may be edited or removed.
 fn shifted() -> impl Strategy<Value = (Value, Value)> {
     let item = || {
         prop_oneof![(0..4_i32).prop_map(Value::from), (0..99_i32).prop_map(|a| serde_json::json!({ "a": a }))]
     };
-    let lists = (prop::collection::vec(item(), 36..40), prop::collection::vec(nested(), 1..3), 0..4_usize);
-    (lists, [resource(), resource()], 0..3, prop::bool::weighted(0.9)).prop_map(
-        |((short, extra, start), [mut old, mut new], place, grows)| {
-            let long = [&short[..start], &extra, &short[start..]].concat();
+    let lists = (prop::collection::vec(item(), 4..12), prop::collection::vec(nested(), 1..3), 0..4_usize);
+    (lists, [resource(), resource()], 0..3, prop::bool::weighted(0.7), 0..3).prop_map(
+        |((short, extra, start), [mut old, mut new], place, grows, edit)| {
+            let mut long = [&short[..start], &extra, &short[start..]].concat();
+            match edit {
+                0 => long[4] = serde_json::json!({ "a": 100 }),
+                1 => long.truncate(short.len()),
+                _ => {}
+            }
             [old["a"], new["a"]] = [short, long].map(|list| match place {
                 0 => serde_json::json!(list),
                 1 => serde_json::json!({ "b": list }),

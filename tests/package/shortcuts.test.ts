@@ -51,11 +51,10 @@ describe("an item in a long list", () => {
 
   test("that is put in is one difference, and an engine sees each position", () => {
     const report = compare(short, long);
-    const message = '`list[2]` is added: {"name":"new"}; the next 498 items only change position.';
     expect(report).toMatchObject({
       counts: { real: 1, unchanged: 500 },
       reallyChanges: "yes",
-      findings: [{ message, cause: "real", suggestion: null }],
+      findings: [{ path: "list[2]", kind: "add", cause: "real", suggestion: null }],
       groups: [],
     });
     expect(report.keys("unchanged").total).toBe(500);

@@ -4,13 +4,14 @@
 //! encoding.
 
 mod document_pairs;
+mod fingerprint;
+mod list_matching;
 mod members;
 mod path_tree;
-mod shift;
 mod walk;
 
 pub use document_pairs::{DocumentPair, DocumentPairs, DocumentRefs, PairId, PathId, Side, SideNode};
+pub use list_matching::ListMode;
 pub use members::repeated_keys;
 pub use path_tree::{NodePair, PathPart, PathTree, PathTreeMark, new_key, old_key};
-pub use shift::ListMode;
 pub use walk::{DiffSite, find, find_below, find_inside, find_same};

@@ -1,13 +1,16 @@
 //! Traverses both documents together, skipping equal subtrees.
 
 use super::document_pairs::PathId;
+use super::list_matching::{ListMode, match_elements};
 use super::members::{MatchState, PairedMembers};
 use super::path_tree::{NodePair, PathPart, PathTree, new_key, old_key};
-use super::shift::{ListMode, inserted};
 use super::{DocumentRefs, Side, SideNode};
 use crate::json::{Document, Member, Node, NodeId, NodeKind};
 use crate::kinds::{ChangeKind, Dialect};
 use crate::pulumi_value;
+
+/// Nested lists are matched once per level. This limit on passes over the documents keeps the walk linear.
+const MAX_MATCHING_PASSES: u64 = 8;
 
 /// A site at which two documents differ, or at which equal texts do not mean equal values.
 #[derive(Clone, Copy, Debug)]
@@ -28,8 +31,8 @@ pub struct FoundSites {
     pub spelling: u32,
     /// Repeated keys of objects that were looked into.
     pub repeated_keys: Vec<SideNode>,
-    /// Lists that were not compared by position, each with how many of its elements only shift.
-    pub shifts: Vec<(PathId, u32)>,
+    /// Lists that were not compared by position.
+    pub shifts: Vec<PathId>,
 }
 
 /// Finds every site at which `new` differs from `old`, and the paths that lead there. Linear in the two texts.
@@ -129,6 +132,8 @@ struct Walk<'d, 'p> {
     dialect: Dialect,
     paths: &'p mut PathTree,
     lists: ListMode,
+    /// How many bytes of lists were matched so far.
+    matched_bytes: u64,
     found: FoundSites,
     /// Where values are the same, if that is wanted.
     same: Option<Vec<PathId>>,
@@ -144,6 +149,7 @@ impl<'d, 'p> Walk<'d, 'p> {
             paths,
             found: FoundSites::default(),
             lists: ListMode::Positions,
+            matched_bytes: 0,
             same: None,
             open: Vec::with_capacity(32),
             members: PairedMembers::default(),
@@ -280,28 +286,54 @@ impl<'d, 'p> Walk<'d, 'p> {
     }
 
     fn list(&mut self, open: OpenPair) {
-        let DocumentRefs { old, new } = self.documents;
-        let first = self.open.len();
-        let mut olds = old.elements(open.old);
-        let mut news = new.elements(open.new);
-        let inserted =
-            if self.lists == ListMode::Shifts { inserted(self.documents, open.old, open.new) } else { None };
-        if let Some(inserted) = &inserted {
-            self.found.shifts.push((open.path, old.len(open.old) - inserted.start));
-        }
-        for index in 0.. {
-            let is_inserted = inserted.as_ref().is_some_and(|inserted| inserted.contains(&index));
-            match (if is_inserted { None } else { olds.next() }, news.next()) {
-                (Some(old), Some(new)) if inserted.is_some() => {
-                    self.found.unchanged += 1;
-                    self.record(open, Some(PathPart::Index(index)), NodePair::both(old, new));
-                }
-                (Some(old), Some(new)) => self.both(open, old, new, PathPart::Index(index)),
-                (None, None) => break,
-                (old, new) => self.one(open, PathPart::Index(index), new.is_some(), NodePair { old, new }),
+        let (first, paths, unchanged) = (self.open.len(), self.paths.mark(), self.found.unchanged);
+        let same = self.same.as_ref().map_or(0, Vec::len);
+        let may_shift = self.elements_by_position(open) && self.lists == ListMode::Shifts;
+        if let Some(elements) = may_shift.then(|| self.matched_elements(open)).flatten() {
+            self.open.truncate(first);
+            self.paths.rewind(paths);
+            self.same.iter_mut().for_each(|paths| paths.truncate(same));
+            self.found.unchanged = unchanged;
+            self.found.shifts.push(open.path);
+            for (index, values) in elements {
+                self.element(open, index, values);
             }
         }
         self.turn_from(first);
+    }
+
+    /// Returns whether elements may have shifted: two neighbors differ, or the lengths and a shared position do.
+    fn elements_by_position(&mut self, open: OpenPair) -> bool {
+        let DocumentRefs { old, new } = self.documents;
+        let (mut olds, mut news) = (old.elements(open.old), new.elements(open.new));
+        let (mut last_edit, mut may_shift) = (None, false);
+        for index in 0..old.len(open.old).max(new.len(open.new)) {
+            let (values, pending) = (NodePair { old: olds.next(), new: news.next() }, self.open.len());
+            self.element(open, index, values);
+            if values.old.is_none() || values.new.is_none() {
+                may_shift = last_edit.is_some();
+            } else if self.open.len() > pending {
+                may_shift |= last_edit.replace(index).is_some_and(|last| last + 1 == index);
+            }
+        }
+        may_shift
+    }
+
+    fn matched_elements(&mut self, open: OpenPair) -> Option<Vec<(u32, NodePair)>> {
+        let DocumentRefs { old, new } = self.documents;
+        let size = |a, b| u64::from(old.node(a).text_length()) + u64::from(new.node(b).text_length());
+        self.matched_bytes += size(open.old, open.new);
+        if self.matched_bytes > MAX_MATCHING_PASSES * size(old.root(), new.root()) {
+            return None;
+        }
+        match_elements(self.documents, open.old, open.new)
+    }
+
+    fn element(&mut self, list: OpenPair, index: u32, values: NodePair) {
+        match (values.old, values.new) {
+            (Some(old), Some(new)) => self.both(list, old, new, PathPart::Index(index)),
+            (_, new) => self.one(list, PathPart::Index(index), new.is_some(), values),
+        }
     }
 
     /// A child that both sides have: known to be equal, or to be looked into.

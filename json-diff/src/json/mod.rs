@@ -27,6 +27,7 @@ mod write;
 pub use check::plain_members;
 pub use document::{Document, Member};
 pub use encoding::{MappedOffset, ParseFailure, Source};
+pub(crate) use equal_groups::hash_bytes;
 pub use equal_groups::{equal_groups, has_repeated};
 pub use float::Float;
 pub(crate) use node::Node;
