@@ -473,4 +473,5 @@ fn needs_positions(differences: &Differences, plan_facts: &PlanFacts, list: Path
         || may_be_redacted
         || plan_facts.replace_paths.lead_inside(&path)
         || plan_facts.secrets.lead_inside(&path)
+        || plan_facts.redacted.lead_inside(&path)
 }

@@ -77,6 +77,16 @@ const VERBATIM_CONTAINERS: &[&str] = &[
     "data",
     "args",
     "command",
+    "commands",
+    "arguments",
+    "entrypoint",
+    "headers",
+    "dimensions",
+    "substitutions",
+    "selector",
+    "nodeselector",
+    "userlabels",
+    "resourcelabels",
 ];
 
 /// Endings of attribute names whose values are matched byte for byte. An object key may look like a UUID without being parsed as one.
@@ -100,6 +110,17 @@ const VERBATIM_ENDINGS: &[&str] = &[
     "subject",
     "externalid",
     "tag",
+    "record",
+    "records",
+    "rrdatas",
+    "rdata",
+    "txt",
+    "text",
+    "body",
+    "message",
+    "description",
+    "comment",
+    "token",
 ];
 
 /// Whether an attribute's name suggests that nothing parses its value. This only ever withholds evidence.
@@ -111,8 +132,19 @@ pub fn is_verbatim(names: &[String]) -> bool {
 
 /// Whether an attribute is an identifier, password or search term even when its value happens to be JSON.
 pub fn is_never_json(names: &[String]) -> bool {
-    let endings =
-        ["name", "key", "prefix", "suffix", "path", "password", "searchstring", "regexstring", "regex"];
+    let endings = [
+        "name",
+        "key",
+        "prefix",
+        "suffix",
+        "path",
+        "password",
+        "searchstring",
+        "regexstring",
+        "regex",
+        "records",
+        "rrdatas",
+    ];
     names.last().is_some_and(|last| endings.iter().any(|ending| last.ends_with(ending)))
 }
 
@@ -129,6 +161,9 @@ pub fn string_format(old: &Scalar, new: &Scalar) -> Option<&'static str> {
     let texts = [old.as_text()?, new.as_text()?];
     if is_host_block(texts[0], texts[1]) || is_host_block(texts[1], texts[0]) {
         return Some("A /32 block is that one IPv4 address.");
+    }
+    if azure_role(texts[0]).is_some_and(|role| Some(role) == azure_role(texts[1])) {
+        return Some("Both name the same Azure role definition, which has one GUID in every scope.");
     }
     let [old, new] = [old, new].map(|value| NormalValue::Scalar(value.clone()));
     let mut formats = STRING_FORMATS.iter().filter(|format| texts.into_iter().all(format.recognizes));
@@ -189,7 +224,7 @@ fn has_hex_groups(text: &str, separator: char, lengths: &[usize]) -> bool {
         && text.split(separator).map(str::len).eq(lengths.iter().copied())
 }
 
-fn is_timestamp(text: &str) -> bool {
+pub fn is_timestamp(text: &str) -> bool {
     const START: &[u8] = b"0000-00-00T00:00:00";
     let mut shape = text.bytes().map(|byte| if byte.is_ascii_digit() { b'0' } else { byte });
     shape.by_ref().take(START.len()).eq(START.iter().copied()) && shape.all(|byte| b"0.:+-Z".contains(&byte))
@@ -203,6 +238,19 @@ fn is_azure_id(text: &str) -> bool {
     }
     let rest = text.strip_prefix("/subscriptions/").and_then(|rest| rest.split_once('/'));
     rest.is_some_and(|(_, rest)| rest.starts_with("resourcegroups/") || rest.starts_with("providers/"))
+}
+
+/// Returns the GUID in the ID of a role definition.
+fn azure_role(text: &str) -> Option<String> {
+    let (scope, role) = text.strip_prefix('/')?.rsplit_once('/')?;
+    (is_uuid(role)
+        && scope.to_ascii_lowercase().ends_with("providers/microsoft.authorization/roledefinitions"))
+    .then(|| role.to_ascii_lowercase())
+}
+
+/// Returns the project in a Google Cloud link.
+pub fn google_project(link: &str) -> Option<&str> {
+    link.split('/').skip_while(|segment| *segment != "projects").nth(1)
 }
 
 fn is_google_link(text: &str) -> bool {

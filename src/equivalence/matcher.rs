@@ -1,9 +1,11 @@
 //! Compares two values recursively. They are equivalent only if there is evidence for every difference between them.
 
+use super::hints::removed_strings;
 use super::inference;
-use crate::knowledge::{AttributeFact, ResourceKnowledge, fold_name};
+use super::values::{is_absent, parsed_json, text_of};
+use crate::knowledge::{AttributeFact, ResourceKnowledge, fold_name, matches_glob};
 use crate::normalize::{self, NormalPair, NormalValue};
-use crate::rules::{EqualityWord, Term, Word, has_equality};
+use crate::rules::{EqualityWord, has_equality};
 use crate::schema::{Cause, Evidence};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::pulumi_value::{self, Scalar};
@@ -50,13 +52,16 @@ pub enum ValueOrigin {
 }
 
 /// Returns the evidence that the values of the attribute `names` are equivalent.
+///
+/// Inside an embedded document, `host` is the number of names that lead to the string that holds it.
 pub fn equivalence(
     knowledge: &ResourceKnowledge,
     names: Vec<String>,
+    host: Option<usize>,
     [old, new]: &[NormalValue; 2],
     origin: ValueOrigin,
 ) -> Option<Equivalence> {
-    Matcher { knowledge, names, depth: 0, steps: 0 }.values(old, new, origin)
+    Matcher { knowledge, names, host, depth: 0, steps: 0 }.values(old, new, origin)
 }
 
 type DocumentNode<'d> = (&'d Rc<Document>, NodeId);
@@ -64,6 +69,7 @@ type DocumentNode<'d> = (&'d Rc<Document>, NodeId);
 struct Matcher<'k> {
     knowledge: &'k ResourceKnowledge,
     names: Vec<String>,
+    host: Option<usize>,
     depth: u32,
     steps: u32,
 }
@@ -83,6 +89,7 @@ impl Matcher<'_> {
         }
         self.depth += 1;
         let found = self.by_shape(old, new, origin).or_else(|| {
+            let facts = self.host.map_or(facts, |host| self.knowledge.at_embedded(&self.names, host));
             let fact = facts.iter().find(|fact| self.is_explained_by(fact, old, new, origin))?;
             Some(Equivalence::Likely(fact.evidence()))
         });
@@ -100,6 +107,12 @@ impl Matcher<'_> {
         if fact.added_by_service {
             return is_absent(new);
         }
+        if !fact.added_elements.is_empty() {
+            let is_added =
+                |text: &String| fact.added_elements.iter().any(|pattern| matches_glob(pattern, text));
+            return !normalize::is_empty_value(new)
+                && removed_strings(old, new).is_some_and(|removed| removed.iter().all(is_added));
+        }
         let texts = text_of(old).zip(text_of(new));
         let is_yaml = has_equality(&fact.normalizers, EqualityWord::Yaml);
         if is_yaml && texts.is_some_and(|(old, new)| inference::is_ambiguous_yaml(old, new)) {
@@ -108,6 +121,11 @@ impl Matcher<'_> {
         // Unlike a key ID, an alias exists once per account.
         let is_alias = texts.is_some_and(|(old, new)| old.contains(":alias/") || new.contains(":alias/"));
         if is_alias && has_equality(&fact.normalizers, EqualityWord::ArnId) {
+            return false;
+        }
+        if has_equality(&fact.normalizers, EqualityWord::GcpLink)
+            && texts.is_some_and(|(old, new)| self.changes_project(old, new))
+        {
             return false;
         }
         let is_set = has_equality(&fact.normalizers, EqualityWord::Set);
@@ -121,6 +139,12 @@ impl Matcher<'_> {
             Ok(NormalPair::Values(old, new)) => are_identical(&old, &new),
             Err(_) => false,
         }
+    }
+
+    /// A short name resolves in the resource's own project, while a link can name another, as in a Shared VPC.
+    fn changes_project(&self, old: &str, new: &str) -> bool {
+        let [old, new] = [old, new].map(|link| inference::google_project(link).or(self.knowledge.project()));
+        old.zip(new).is_some_and(|(old, new)| old != new)
     }
 
     fn by_shape(&mut self, old: &NormalValue, new: &NormalValue, origin: ValueOrigin) -> Option<Equivalence> {
@@ -155,8 +179,10 @@ impl Matcher<'_> {
             return None;
         }
         let (NormalValue::Container(..), NormalValue::Container(..)) = (&old, &new) else { return None };
-        let content = self.by_shape(&old, &new, ValueOrigin::Embedded)?;
-        Some(content.and(Equivalence::by_format("Both are the same JSON document.")))
+        let outer = self.host.replace(self.names.len());
+        let content = self.by_shape(&old, &new, ValueOrigin::Embedded);
+        self.host = outer;
+        Some(content?.and(Equivalence::by_format("Both are the same JSON document.")))
     }
 
     /// A removed map is noise if the service added all of its keys.
@@ -289,21 +315,6 @@ fn are_identical(old: &NormalValue, new: &NormalValue) -> bool {
         }
         _ => false,
     }
-}
-
-fn is_absent(value: &NormalValue) -> bool {
-    matches!(value, NormalValue::Missing | NormalValue::Scalar(Scalar::Null))
-}
-
-fn text_of<'v>(value: &'v NormalValue) -> Option<&'v str> {
-    if let NormalValue::Scalar(scalar) = value { scalar.as_text() } else { None }
-}
-
-fn parsed_json<'v>(value: &NormalValue<'v>) -> Option<NormalValue<'v>> {
-    if text_of(value).is_some_and(|text| !text.trim_start().starts_with(['{', '['])) {
-        return None;
-    }
-    normalize::as_written(&[Term::new(Word::Equality(EqualityWord::Json), "")], value.clone()).ok()
 }
 
 fn iam_policy(old: &NormalValue, new: &NormalValue) -> Option<Equivalence> {

@@ -4,8 +4,11 @@
 //! suggested rules and compares the values again, using only the normalizers that are known to apply: from the values' own format
 //! (`inference`) or from the provider knowledge base (`knowledge`).
 
+mod hints;
 mod inference;
 mod matcher;
+mod values;
 
+pub use hints::{is_removal, possible_noise, significant_whitespace};
 pub use inference::{is_generated_value, is_lossless_number};
 pub use matcher::{Equivalence, ValueOrigin, equivalence};

@@ -4,8 +4,11 @@
 
 use super::cause;
 use super::explanation::RuleSuggestion;
+use crate::compare::Differences;
 use crate::decide::{ResourceDecision, SiteContext};
-use crate::equivalence::{Equivalence, ValueOrigin, equivalence};
+use crate::equivalence::{
+    Equivalence, ValueOrigin, equivalence, is_removal, possible_noise, significant_whitespace,
+};
 use crate::knowledge::{ResourceKnowledge, attribute_names};
 use crate::normalize::NormalValue;
 use crate::rules::{EqualityWord, Term};
@@ -56,7 +59,11 @@ impl Assessor {
         let resource_type = decision.options.r#type.as_deref().unwrap_or_default();
         let documents = decision.differences.pairs.documents(PairId::MAIN);
         Assessor {
-            knowledge: ResourceKnowledge::for_equivalence(resource_type, documents),
+            knowledge: ResourceKnowledge::for_equivalence(
+                resource_type,
+                documents,
+                decision.plan_facts.has_elided_values,
+            ),
             ancestors: RefCell::default(),
         }
     }
@@ -83,10 +90,39 @@ impl Assessor {
             }
             Some(Equivalence::TypeMismatch) => ReallyChanges::No.into(),
             _ if is_ignored && cause != Cause::Real => ReallyChanges::Unknown.into(),
-            _ => suggestion
-                .map_or(ReallyChanges::Yes, |suggestion| self.without_evidence(context, suggestion))
-                .into(),
+            _ => {
+                let answer =
+                    suggestion.map_or(ReallyChanges::Yes, |rule| self.without_evidence(context, rule));
+                // A hint describes the values, which must not happen for a secret.
+                self.by_hint(context, answer).filter(|_| !is_masked()).unwrap_or(answer.into())
+            }
         }
+    }
+
+    /// Revises an answer that has no evidence. The result is never an all-clear.
+    fn by_hint(&self, context: &SiteContext, answer: ReallyChanges) -> Option<Assessment> {
+        let facts = || self.knowledge.at(&attribute_names(&context.path()));
+        let (really_changes, reason) = match answer {
+            ReallyChanges::Unknown => (ReallyChanges::Yes, significant_whitespace(&values(context)?)?),
+            ReallyChanges::Yes => (
+                ReallyChanges::Unknown,
+                self.possibly_added(context).or_else(|| possible_noise(&values(context)?, &facts))?,
+            ),
+            _ => return None,
+        };
+        Some(Assessment { really_changes, evidence: Some(Evidence { reason: reason.to_owned() }) })
+    }
+
+    /// Returns why the service may have added a removed key or element.
+    fn possibly_added(&self, context: &SiteContext) -> Option<&'static str> {
+        if self.knowledge.is_empty() {
+            return None;
+        }
+        let facts = self.knowledge.at(&attribute_names(&context.path()));
+        let fact = facts.into_iter().find(|fact| fact.may_be_added)?;
+        let is_removed = context.site.kind == ChangeKind::Delete
+            || values(context).is_some_and(|[old, new]| is_removal(&old, &new));
+        is_removed.then_some(&fact.reason)
     }
 
     /// Assesses a difference that a suggested rule would settle.
@@ -132,31 +168,17 @@ impl Assessor {
     }
 
     fn equivalence(&self, context: &SiteContext, is_masked: &dyn Fn() -> bool) -> Option<Equivalence> {
-        let value = |side, node: Option<NodeId>| {
-            let known_output = || {
-                pulumi_value::opened(context.documents.side(side), node?, |document, node| {
-                    Scalar::at(document, node)
-                        .filter(|_| !pulumi_value::is_unknown(document, node))
-                        .map(Scalar::into_owned)
-                })?
-            };
-            let value = context.differences.normal_value(context.site, side).map(|(value, _)| value);
-            value.or_else(|| known_output().map(NormalValue::Scalar))
-        };
         let is_embedded = context.differences.is_in_text(context.site.path);
         let origin = if is_embedded { ValueOrigin::Embedded } else { ValueOrigin::Attribute };
-        // An absent list element is not an absent attribute, although both have the same name.
-        if context.site.kind != ChangeKind::Update
-            && !context.differences.paths.ends_with_key(context.site.path)
-        {
-            return None;
-        }
-        let values = [value(Side::Old, context.old)?, value(Side::New, context.new)?];
+        let values = values(context)?;
         // Without knowledge, names can only withhold evidence, so most real changes are rejected before the path is built.
         if self.knowledge.is_empty() && matches!(values, [NormalValue::Scalar(_), NormalValue::Scalar(_)]) {
-            equivalence(&self.knowledge, Vec::new(), &values, origin)?;
+            equivalence(&self.knowledge, Vec::new(), None, &values, origin)?;
         }
-        let check = |origin| equivalence(&self.knowledge, attribute_names(&context.path()), &values, origin);
+        let Differences { paths, pairs, .. } = context.differences;
+        let host = is_embedded.then(|| attribute_names(&paths.positional(pairs, context.site.path)).len());
+        let check =
+            |origin| equivalence(&self.knowledge, attribute_names(&context.path()), host, &values, origin);
         let found = check(origin)?;
         // Masking, too, can only withhold evidence.
         if !is_embedded && is_masked() { check(ValueOrigin::Sensitive) } else { Some(found) }
@@ -192,4 +214,25 @@ fn changes_embedded_content(suggestion: &RuleSuggestion) -> bool {
     words
         .skip_while(|word| !opens(word))
         .any(|word| !opens(&word) && !matches!(word, EqualityWord::Set | EqualityWord::Keyed))
+}
+
+/// Returns both values of an attribute, if they are known.
+fn values(context: &SiteContext) -> Option<[NormalValue<'static>; 2]> {
+    let value = |side, node: Option<NodeId>| {
+        let known_output = || {
+            pulumi_value::opened(context.documents.side(side), node?, |document, node| {
+                Scalar::at(document, node)
+                    .filter(|_| !pulumi_value::is_unknown(document, node))
+                    .map(Scalar::into_owned)
+            })?
+        };
+        let value = context.differences.normal_value(context.site, side).map(|(value, _)| value);
+        value.or_else(|| known_output().map(NormalValue::Scalar))
+    };
+    // An absent list element is not an absent attribute, although both have the same name.
+    if context.site.kind != ChangeKind::Update && !context.differences.paths.ends_with_key(context.site.path)
+    {
+        return None;
+    }
+    Some([value(Side::Old, context.old)?, value(Side::New, context.new)?])
 }

@@ -11,6 +11,10 @@ use std::collections::BTreeMap;
 pub struct AttributeConditions(BTreeMap<String, Vec<String>>);
 
 impl AttributeConditions {
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     pub fn all_hold(&self, document: &Document) -> bool {
         self.0.iter().all(|(path, patterns)| holds(document, path, patterns))
     }
@@ -29,12 +33,12 @@ fn holds(document: &Document, path: &str, patterns: &[String]) -> bool {
 }
 
 /// Returns the non-null values at a dotted path. Lists are flattened.
-pub fn values_at(document: &Document, path: &str) -> Vec<NodeId> {
+fn values_at(document: &Document, path: &str) -> Vec<NodeId> {
     path.split('.').map(fold_name).fold(vec![document.root()], |nodes, name| {
         let maps = nodes.into_iter().filter(|node| document.kind(*node) == NodeKind::Map);
         let members = maps.flat_map(|map| document.members(map));
         let mut values = Vec::new();
-        for member in members.filter(|member| fold_name(&document.str(member.key)) == name) {
+        for member in members.filter(|member| matches_glob(&name, &fold_name(&document.str(member.key)))) {
             match document.kind(member.value) {
                 NodeKind::Null => {}
                 NodeKind::List => values.extend(document.elements(member.value)),

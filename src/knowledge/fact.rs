@@ -12,18 +12,23 @@ use serde::{Deserialize, Deserializer};
 /// A fact about some attributes. Each entry makes exactly one claim.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[expect(clippy::struct_excessive_bools, reason = "mirrors the data format")]
 pub struct AttributeFact {
     pub(super) paths: Vec<PathGlob>,
     when: AttributeConditions,
     when_old: AttributeConditions,
     when_new: AttributeConditions,
-    unless: AttributeConditions,
+    pub(super) unless: AttributeConditions,
     /// One sentence for the report.
     pub reason: String,
     #[serde(rename = "equal", deserialize_with = "parse_terms")]
     pub normalizers: Vec<Term>,
     matters: Vec<String>,
     pub added_by_service: bool,
+    /// Patterns of the elements that the service adds to this list.
+    pub added_elements: Vec<String>,
+    /// The service or the user may have added this key, or elements of this list.
+    pub may_be_added: bool,
     /// What may change the value outside the configuration, such as "an autoscaler".
     pub managed_by: Option<String>,
     pub not_read_back: bool,
@@ -77,7 +82,11 @@ impl AttributeFact {
 
     /// Whether the entry bears on equivalence rather than on advice.
     pub(super) fn is_about_equivalence(&self) -> bool {
-        !self.normalizers.is_empty() || !self.matters.is_empty() || self.added_by_service
+        !self.normalizers.is_empty()
+            || !self.matters.is_empty()
+            || self.added_by_service
+            || !self.added_elements.is_empty()
+            || self.may_be_added
     }
 
     pub(super) fn applies_to(&self, DocumentRefs { old, new }: DocumentRefs) -> bool {

@@ -19,6 +19,16 @@ impl PathGlob {
         matches_path(&self.0, names)
     }
 
+    /// Whether the pattern matches and explicitly names the attribute that holds the embedded document.
+    pub fn matches_embedded(&self, names: &[String], host: usize) -> bool {
+        let (outer, inner) = names.split_at(host.min(names.len()));
+        (1..=self.0.len()).any(|end| {
+            self.0[end - 1] != "**"
+                && matches_path(&self.0[..end], outer)
+                && matches_path(&self.0[end..], inner)
+        })
+    }
+
     /// Whether the pattern matches this attribute or one of its ancestors.
     pub fn covers(&self, names: &[String]) -> bool {
         (0..=names.len()).any(|length| self.matches(&names[..length]))

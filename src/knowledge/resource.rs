@@ -5,34 +5,62 @@ use super::index::facts_for;
 use super::names::attribute_names;
 use json_diff::diff::DocumentRefs;
 use json_diff::path::Path;
+use json_diff::pulumi_value::Scalar;
 
 /// The entries that apply to one resource.
 #[derive(Default)]
-pub struct ResourceKnowledge(Vec<&'static AttributeFact>);
+pub struct ResourceKnowledge {
+    facts: Vec<&'static AttributeFact>,
+    project: Option<String>,
+}
 
 impl ResourceKnowledge {
     pub fn new(resource_type: &str, documents: DocumentRefs) -> ResourceKnowledge {
-        Self::select(resource_type, &|fact| fact.applies_to(documents))
+        Self::select(resource_type, documents, &|fact| fact.applies_to(documents))
     }
 
-    /// Selects only the entries that decide whether values are equivalent.
-    pub fn for_equivalence(resource_type: &str, documents: DocumentRefs) -> ResourceKnowledge {
-        Self::select(resource_type, &|fact| fact.is_about_equivalence() && fact.applies_to(documents))
+    /// Selects only the entries that decide whether values are equivalent. Partial documents cannot rule out an exception.
+    pub fn for_equivalence(
+        resource_type: &str,
+        documents: DocumentRefs,
+        are_partial: bool,
+    ) -> ResourceKnowledge {
+        Self::select(resource_type, documents, &|fact| {
+            fact.is_about_equivalence()
+                && (!are_partial || fact.unless.is_empty())
+                && fact.applies_to(documents)
+        })
     }
 
-    fn select(resource_type: &str, keep: &dyn Fn(&AttributeFact) -> bool) -> ResourceKnowledge {
+    fn select(
+        resource_type: &str,
+        DocumentRefs { old, .. }: DocumentRefs,
+        keep: &dyn Fn(&AttributeFact) -> bool,
+    ) -> ResourceKnowledge {
         let mut facts = if resource_type.is_empty() { Vec::new() } else { facts_for(resource_type) };
         facts.retain(|fact| keep(fact));
-        ResourceKnowledge(facts)
+        let project = facts.first().and_then(|_| Scalar::text_at(old, old.member(old.root(), "project")?));
+        ResourceKnowledge { facts, project: project.map(String::from) }
+    }
+
+    /// The project in which the resource resolves short names.
+    pub fn project(&self) -> Option<&str> {
+        self.project.as_deref()
     }
 
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.facts.is_empty()
     }
 
     /// Returns the entries for exactly this attribute, given its [`attribute_names`].
     pub fn at(&self, names: &[String]) -> Vec<&'static AttributeFact> {
-        self.0.iter().copied().filter(|fact| fact.paths.iter().any(|glob| glob.matches(names))).collect()
+        self.facts.iter().copied().filter(|fact| fact.paths.iter().any(|glob| glob.matches(names))).collect()
+    }
+
+    /// Like [`at`](Self::at), but `**` does not lead into the document that is embedded after the first `host` names.
+    pub fn at_embedded(&self, names: &[String], host: usize) -> Vec<&'static AttributeFact> {
+        let facts = self.facts.iter().copied();
+        facts.filter(|fact| fact.paths.iter().any(|glob| glob.matches_embedded(names, host))).collect()
     }
 
     /// Returns the entry saying that something other than the configuration may change this value.
@@ -47,7 +75,7 @@ impl ResourceKnowledge {
 
     /// Returns the entry saying that the service adds this value.
     pub fn added_by_service(&self, path: &Path) -> Option<&'static AttributeFact> {
-        self.covering(path, |fact| fact.added_by_service).next()
+        self.covering(path, |fact| fact.added_by_service || !fact.added_elements.is_empty()).next()
     }
 
     /// Returns the entry that describes a well-known mistake with this attribute.
@@ -65,7 +93,7 @@ impl ResourceKnowledge {
     pub fn security_sensitive(&self, path: &Path) -> Option<&'static AttributeFact> {
         self.covering(path, |fact| fact.security_sensitive).next().or_else(|| {
             let names = attribute_names(path);
-            let mut facts = self.0.iter().copied().filter(|fact| fact.security_sensitive);
+            let mut facts = self.facts.iter().copied().filter(|fact| fact.security_sensitive);
             facts.find(|fact| fact.paths.iter().any(|glob| glob.is_inside(&names)))
         })
     }
@@ -77,7 +105,7 @@ impl ResourceKnowledge {
         has_claim: fn(&AttributeFact) -> bool,
     ) -> impl Iterator<Item = &'static AttributeFact> {
         let names = attribute_names(path);
-        let facts = self.0.iter().copied();
+        let facts = self.facts.iter().copied();
         facts.filter(move |fact| has_claim(fact) && fact.paths.iter().any(|glob| glob.covers(&names)))
     }
 }

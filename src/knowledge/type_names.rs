@@ -14,6 +14,8 @@ pub static TOOLS: LazyLock<BTreeMap<String, ToolFacts>> = LazyLock::new(|| {
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct ToolFacts {
     pub records_provider_settings: bool,
+    /// Whether its providers wrap Terraform providers, and so share their attributes.
+    bridges_providers: bool,
     pub tokens: Option<TokenNaming>,
     pub aliases: BTreeMap<String, String>,
 }
@@ -44,7 +46,7 @@ impl TypeNames {
     /// Resolves a type that may come without a tool, as in a comparison of two documents.
     pub fn of_any_tool(name: &str) -> TypeNames {
         let is_token = name.split(':').count() == 3;
-        TypeNames::new(is_token.then(|| TOOLS.values().find(|tool| tool.tokens.is_some())).flatten(), name)
+        TypeNames::new(is_token.then(|| TOOLS.values().find(|tool| tool.bridges_providers)).flatten(), name)
     }
 
     pub fn matches(&self, folded_pattern: &str) -> bool {

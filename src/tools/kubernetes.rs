@@ -8,7 +8,7 @@ use json_diff::path::{Path, Step};
 use std::sync::LazyLock;
 
 static SERVER_FIELDS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
-    serde_json::from_str(include_str!("../../data/kubernetes/server-fields.json"))
+    serde_json::from_str(include_str!(concat!(env!("OUT_DIR"), "/kubernetes/server-fields.json")))
         .expect("embedded data is valid")
 });
 

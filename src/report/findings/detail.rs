@@ -3,7 +3,7 @@
 use super::FindingReader;
 use crate::compare::ListAlignment;
 use crate::decide::{Documents, SiteContext};
-use crate::explain::{self, Alignment, SiteExplanation};
+use crate::explain::{self, Alignment, Assessment, SiteExplanation};
 use crate::report::explained_decision::ExplainedDecision;
 use crate::rules::{Term, equalities};
 use crate::schema::{AlignedElements, CanonicalValues, Finding, FindingDetail};
@@ -35,23 +35,32 @@ impl ExplainedDecision {
             Some(Alignment::Keys) => None,
             None => self.decision.differences.list_alignment(site.path).map(|alignment| aligned(&alignment)),
         };
+        let inner = |words: &Vec<Term>| {
+            let parent = self.reader(documents).assess_site(index);
+            self.inner(documents, &self.decision.context(list), words, parent)
+        };
         Some(FindingDetail {
             canonical: canonical.map(|[old, new]| CanonicalValues { old, new }),
             text: if is_masked { None } else { explain::text(&context) },
-            inner: led
-                .map_or_else(Vec::new, |words| self.inner(documents, &self.decision.context(list), words)),
+            inner: led.map_or_else(Vec::new, inner),
             alignment,
         })
     }
 
     /// What differs inside a value once words open it.
-    fn inner(&self, documents: &Documents, context: &SiteContext, words: &[Term]) -> Vec<Finding> {
+    fn inner(
+        &self,
+        documents: &Documents,
+        context: &SiteContext,
+        words: &[Term],
+        parent: Assessment,
+    ) -> Vec<Finding> {
         let Some(opened) = context.differences.retry(context.site, &equalities(words)).nested else {
             return Vec::new();
         };
         let explanation = self.explainer().explain_inside(&opened, words);
         let host = self.ranges(documents, context);
-        let mut findings = FindingReader::inside(self, &opened, &explanation, host)
+        let mut findings = FindingReader::inside(self, &opened, &explanation, host, parent)
             .findings(&self.decision.decide_sites(&opened), 0);
         // That the value itself is settled is no difference inside it.
         let own = context.path().to_string();

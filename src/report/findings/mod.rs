@@ -43,6 +43,8 @@ pub struct FindingReader<'d> {
     /// What forces the replacement, as the plan has it, and really differs; found when it is first asked for.
     explained_replace_paths: OnceCell<PatternSet>,
     assessor: Assessor,
+    /// The assessment of the enclosing value, if it is likely equivalent as a whole.
+    inherited: Option<Assessment>,
 }
 
 /// Where values are in the texts of the input.
@@ -98,6 +100,7 @@ impl ExplainedDecision {
             ranges: ValueRanges::Own(documents.pair(), Default::default()),
             outcomes: self.suggested_outcomes(documents),
             assessor: Assessor::new(&self.decision),
+            inherited: None,
             explained_replace_paths: OnceCell::new(),
         }
     }
@@ -110,6 +113,7 @@ impl<'d> FindingReader<'d> {
         differences: &'d Differences,
         explanation: &'d Explanation,
         host: [Option<Range>; 2],
+        parent: Assessment,
     ) -> FindingReader<'d> {
         let ranges = ValueRanges::Host(host);
         FindingReader {
@@ -120,6 +124,7 @@ impl<'d> FindingReader<'d> {
             ranges,
             outcomes: &[],
             assessor: Assessor::new(&explained.decision),
+            inherited: (parent.really_changes == ReallyChanges::ProbablyNot).then_some(parent),
             explained_replace_paths: OnceCell::new(),
         }
     }
@@ -161,9 +166,7 @@ impl<'d> FindingReader<'d> {
         let is_masked = &|| [&old, &new].into_iter().flatten().any(|value| value.masked.is_some());
         let assessment = match group {
             Some(group) => groups[*group].1.clone(),
-            None => {
-                self.assessor.assess(&Observation { context, class, cause, suggestion: suggested, is_masked })
-            }
+            None => self.assess(&Observation { context, class, cause, suggestion: suggested, is_masked }),
         };
         let consequence = explained.consequence(context, decision);
         let path_steps = context.path();
@@ -298,9 +301,23 @@ impl<'d> FindingReader<'d> {
         }
     }
 
+    fn assess(&self, observation: &Observation) -> Assessment {
+        let inherited = self.inherited.clone().filter(|_| observation.class == Classification::Different);
+        inherited.unwrap_or_else(|| self.assessor.assess(observation))
+    }
+
+    /// Assesses one of the resource's differences, or its group.
+    fn assess_site(&self, index: usize) -> Assessment {
+        if let Some(group) = self.explanation.sites[index].group {
+            return self.assess_group(&self.explanation.groups[group]);
+        }
+        let finding = self.finding(0, index, self.explained.decision.decisions()[index], &[]);
+        Assessment { really_changes: finding.really_changes, evidence: finding.evidence }
+    }
+
     fn assess_group(&self, group: &explain::GroupExplanation) -> Assessment {
         let context = &self.group_context(group);
-        self.assessor.assess(&Observation {
+        self.assess(&Observation {
             context,
             class: Classification::Different,
             cause: group.cause,

@@ -6,7 +6,7 @@ use json_diff::json::{self, Limits};
 use std::sync::LazyLock;
 
 static BEHAVIOR: LazyLock<Expr> = LazyLock::new(|| {
-    let text = include_str!("../../../data/cloudformation/behavior.json");
+    let text = include_str!(concat!(env!("OUT_DIR"), "/cloudformation/behavior.json"));
     let document = json::read(text.into(), Limits::default()).ok().expect("tests validate the embedded data");
     Expr::from_json(Cursor::root(&document), 0)
 });

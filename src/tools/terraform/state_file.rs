@@ -10,7 +10,7 @@ use std::sync::LazyLock;
 
 /// By type, secrets that older Terraform versions do not mark in the state, and unsalted hashes of secrets.
 static UNMARKED_SECRETS: LazyLock<BTreeMap<String, Vec<String>>> = LazyLock::new(|| {
-    serde_json::from_str(include_str!("../../../data/sensitive/terraform.json"))
+    serde_json::from_str(include_str!(concat!(env!("OUT_DIR"), "/sensitive/terraform.json")))
         .expect("embedded data is valid")
 });
 
