@@ -221,7 +221,7 @@ impl ReviewedPlan {
                 _ if cause.is_made_anew(change) => (Diagnosis::EachRun, None),
                 _ => diagnoser.diagnose(&cause.difference, &cause.path, cause.is_taken_back),
             };
-            cause.is_security_setting = diagnoser.is_security_setting(&cause.path);
+            cause.is_security_setting = diagnoser.is_security_setting(&cause.path, cause.diagnosis);
             let property = cause.difference.property();
             if let Some((_, rival)) = rivals.iter().find(|(name, _)| *name == property) {
                 cause.rival = *rival;

@@ -26,6 +26,7 @@ impl Diagnoser<'_> {
         let is_cleared = difference.really_changes.is_spurious();
         let is_known = difference.class != Classification::Unknown;
         let is_removed = difference.kind == ChangeKind::Delete
+            || self.loses_elements(path)
             || is_unset(&documents.new, path) && !is_empty(&documents.old, path);
         let was_empty = is_known && self.was_empty(path);
         if let Some(fact) = self.knowledge.added_by_service(path).filter(|_| is_removed && is_cleared) {
@@ -62,12 +63,28 @@ impl Diagnoser<'_> {
     }
 
     /// Whether hiding or reverting a change of this attribute could weaken security.
-    pub fn is_security_setting(&self, path: &Path) -> bool {
+    pub fn is_security_setting(&self, path: &Path, diagnosis: Diagnosis) -> bool {
         let name = path.first_name();
         let is_label = ATTRIBUTES.names.contains(&name)
             || ATTRIBUTES.descriptive.contains(&name)
             || ATTRIBUTES.derived.contains_key(&name);
-        !is_label && self.knowledge.security_sensitive(path).is_some()
+        // For any provider, an address range that was added by hand is likely to be a firewall rule.
+        let old = &self.reviewed.documents.old;
+        let has_range = |node| KnownValue::at(old, node).texts.iter().any(|text| is_address_range(text));
+        !is_label
+            && (self.knowledge.security_sensitive(path).is_some()
+                || diagnosis == Diagnosis::AddedOutside && path.find(old).is_some_and(has_range))
+    }
+
+    /// Whether a list gets shorter without gaining a value.
+    fn loses_elements(&self, path: &Path) -> bool {
+        let documents = &self.reviewed.documents;
+        let lists = [&documents.old, &documents.new].map(|side| {
+            let list = path.find(side).filter(|node| side.kind(*node) == NodeKind::List)?;
+            Some((side.len(list), KnownValue::at(side, list).texts))
+        });
+        let [Some((old_length, old)), Some((new_length, new))] = lists else { return false };
+        new_length < old_length && new.iter().all(|text| old.binary_search(text).is_ok())
     }
 
     /// Whether a whole attribute goes from its zero value to another value. Adding to a non-empty list or map does not count.
@@ -100,6 +117,14 @@ impl Diagnoser<'_> {
             && (parent.is_empty() || written.has_block(parent))
             && !written.has_attribute(&path.0)
     }
+}
+
+fn is_address_range(text: &str) -> bool {
+    text.split_once('/').is_some_and(|(address, length)| {
+        address.contains(['.', ':'])
+            && address.bytes().all(|byte| byte.is_ascii_hexdigit() || b".:".contains(&byte))
+            && length.parse::<u32>().is_ok()
+    })
 }
 
 fn is_unset(document: &Document, path: &Path) -> bool {

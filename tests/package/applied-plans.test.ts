@@ -22,7 +22,9 @@ interface Truth {
 /** Steps that are the same idea as an advice, by how that is worded. */
 const IDEAS: readonly (readonly [advice: RegExp, kinds: readonly FixKind[]])[] = [
   [/^moved /, ["move"]],
-  [/^for_each/, ["renumber"]],
+  [/^for_each/, ["for-each"]],
+  [/ in place of security_groups/, ["rename"]],
+  [/encrypted copy/, ["migrate"]],
   [/^removed block/, ["adopt"]],
   [/^removed /, ["forget"]],
   [/^plan without/, ["plan-again"]],

@@ -129,10 +129,10 @@ test("an address is one word for a shell", () => {
 });
 
 test.each([
-  ["", '"x"', "leave out `zone`"],
-  ["null", '"x"', "leave out `zone`"],
-  ['"x"', "null", "write `zone` as before"],
-])("what was %j and becomes %j", (before, after, step) => {
+  ["", '"x"', "zone = null"],
+  ["null", '"x"', "zone = null"],
+  ['"x"', "null", 'zone = "x"'],
+])("restores %j after a change to %j", (before, after, line) => {
   const side = (value: string) => (value === "" ? "{}" : `{"zone": ${value}}`);
   const change = { replace_paths: '[["zone"]]' };
   const resource = {
@@ -143,7 +143,7 @@ test.each([
     change,
   };
   const [fix] = whyreplace.review(planOf([resource])).resources[0]?.fixes ?? [];
-  expect(fix?.text).toBe(`To avoid this, ${step}.`);
+  expect(fix?.snippets[0]?.code).toContain(line);
 });
 
 test("what the program never set is nothing for it to change", () => {
@@ -175,7 +175,7 @@ test("no step holds on to an object that goes", () => {
   const told = whyreplace
     .review(planOf(resources, { configuration }))
     .resources.map(({ fixes }) => fixes[0]?.kind);
-  expect(told).toEqual(["keep", "protect"]);
+  expect(told).toEqual(["keep", "review"]);
 });
 
 test("of resources that are alike, blocks and commands are copied apart", () => {
@@ -191,7 +191,7 @@ test("of resources that are alike, blocks and commands are copied apart", () => 
     resource: { ...gone("").resource, type: '"db"', module_address: quoted(module) },
   };
   const text = whyreplace.toMarkdown(whyreplace.review(planOf([gone("db.a"), inModule])), { verbose: true });
-  const [block, command] = text.split("```").filter((part) => /^(?:hcl\nremoved|shell)/.test(part));
+  const [block, , command] = text.split("```").filter((part) => /^(?:hcl\nremoved|shell)/.test(part));
   expect(block).toMatch(/^hcl\n[^$]*removed \{[^$]*\}\n *$/);
   expect(command).toMatch(/^shell\n *terraform state rm 'module\.m\["x"\]\.db\.a'\n *$/);
 });

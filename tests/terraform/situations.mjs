@@ -147,6 +147,8 @@ export const SITUATIONS = [
   },
   {
     name: "a module that got a count",
+    // OpenTofu 1.11 destroys nothing here.
+    requires: ({ cli, minor }) => cli === "terraform" || minor < 11,
     before: { "main.tf": call("storage"), "store/main.tf": STORE },
     after: { "main.tf": call("storage", "  count = 1\n"), "store/main.tf": STORE },
   },
