@@ -53,14 +53,14 @@ export function keepText(fix: FixFields, tool: SnippetTable, hasCode: boolean): 
       return sentences(
         "Applying reverts this drift.",
         `To keep the live value, ${clause}`,
-        ignore && `If it drifts again, the service or another system sets the value: ${ignore}.`,
+        ignore && `If it drifts again, the cloud API or another system sets the value: ${ignore}.`,
       );
     case "added-outside":
       return sentences(
         "Applying removes a value that was added outside the configuration.",
         `To keep it, ${clause}`,
         conflictText(fix) ||
-          (ignore && `If it returns after an apply, the service or another system adds it: ${ignore}.`),
+          (ignore && `If it returns after an apply, the cloud API or another system adds it: ${ignore}.`),
       );
     case "provider-value":
       return sentences(providerValueText(fix), edit);
@@ -72,7 +72,7 @@ export function keepText(fix: FixFields, tool: SnippetTable, hasCode: boolean): 
     case "removed":
       return sentences(
         edit,
-        conflictText(fix) || `If you did not remove it, the service added it: declare it${orIgnore}.`,
+        conflictText(fix) || `If you did not remove it, the cloud API added it: declare it${orIgnore}.`,
       );
     case "each-run":
       return `A function such as \`timestamp()\` or \`uuid()\` changes ${names} on every run. Use a stable value, such as the current one or a content hash${orIgnore && `,${orIgnore}`}.`;
@@ -89,7 +89,7 @@ export function keepText(fix: FixFields, tool: SnippetTable, hasCode: boolean): 
         edit,
         hasProvider &&
           fix.action === "update" &&
-          "If the diff returns after an apply, the service rewrites the value: use its form, or upgrade the provider.",
+          "If the diff returns after an apply, the cloud API rewrites the value: use its form, or upgrade the provider.",
       );
   }
 }
@@ -171,7 +171,7 @@ export function providerText(fix: FixFields, tool: SnippetTable): string {
     case "reads-empty": {
       const ignore = fix.kind === "provider" && tool.ignoreOption?.(fix.properties);
       return sentences(
-        `The provider now reads ${names} as empty. If the service still has the value, check the read permissions and upgrade or pin the provider version${ignore ? `; until then, try ${code(ignore)}` : ""}.`,
+        `The provider now reads ${names} as empty. If the object still has the value, check the read permissions and upgrade or pin the provider version${ignore ? `; until then, try ${code(ignore)}` : ""}.`,
         "Otherwise, applying reverts this drift.",
       );
     }
@@ -195,7 +195,7 @@ export function reviewText(fix: FixFields, tool: SnippetTable): string {
     case "added-outside":
       return sentences(
         fix.action === "replace"
-          ? "Applying reverts this drift by replacing the resource; revert it in the service to avoid that."
+          ? "Applying reverts this drift by replacing the resource; revert it by hand to avoid that."
           : "Applying reverts this drift.",
         `Because ${names} affects security, check the audit log for who changed it.`,
         conflictText(fix),

@@ -117,7 +117,7 @@ const TEXTS: Record<FixKind, (fix: FixFields, tool: SnippetTable, hasCode: boole
   workaround: ({ advice }) => advice ?? "",
   "in-place": (fix) => `Revert the edit, or turn off ${namesIn(fix)} to apply it in place.`,
   rename: (fix) =>
-    `Use ${code(fix.other)} instead of ${namesIn(fix)}: the service reports the value under that name.`,
+    `Use ${code(fix.other)} instead of ${namesIn(fix)}: the cloud API reports the value under that name.`,
   return: (fix) => `Return ${namesIn(fix)} from the provider's \`create\` and \`update\` methods.`,
   "read-early": ({ other }) =>
     `Remove \`depends_on\` from ${code(other)} or its enclosing module, so that it is read during planning. If it looks up a resource in this configuration, refer to that resource directly.`,

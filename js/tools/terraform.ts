@@ -50,7 +50,9 @@ function supports(feature: keyof typeof FIRST_MINOR, { cli, version }: Executabl
   return Number(minor) >= FIRST_MINOR[feature][cli === "tofu" ? "tofu" : "terraform"];
 }
 
-function caveat({ kind, properties, target }: FixFields): string {
+function caveat({ kind, properties, target, type }: FixFields): string {
+  if (type === "" && properties.length > 0)
+    return "Paths are relative to the fragment: add any enclosing blocks.";
   if (
     kind === "ignore" &&
     properties.some(({ steps }) => steps.some((step) => typeof step === "number" && step > 0))

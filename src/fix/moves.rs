@@ -17,7 +17,7 @@ const MAX_INSTANCES: usize = 100;
 pub fn fixes(plan: &ReviewedPlan, index: usize) -> Vec<Fix> {
     let twins = plan.twins();
     let Some(twin) = twins.later[index].or(twins.former[index]) else { return Vec::new() };
-    let when = recommended_if(twin.grade != Grade::Ask);
+    let when = recommended_if(twin.grade != Grade::Ask && !plan.changes()[index].is_redacted);
     if plan.happens(index) == Action::Delete && plan.happens(twin.change) == Action::Create {
         return vec![Fix { when, ..moved(plan, index, twin) }];
     }

@@ -4,7 +4,7 @@ use super::ignore_paths::ignored_property;
 use super::restore::restore;
 use super::step::{recommended_if, step};
 use crate::knowledge::ResourceKnowledge;
-use crate::model::{ATTRIBUTES, ResourceChange};
+use crate::model::{ATTRIBUTES, ResourceChange, WrittenResource};
 use crate::plan::{ChangeCause, ReviewedPlan, is_empty};
 use crate::report::ReviewedResource;
 use crate::schema::{
@@ -53,6 +53,21 @@ fn own_causes<'p>(plan: &'p ReviewedPlan, index: usize, reviewed: &ReviewedResou
     if causes.len() <= MAX_CAUSES && !causes.iter().all(is_incidental) {
         causes.retain(|cause| !is_incidental(cause));
     }
+    // Beside a known change, unknown values that are not visibly configured are usually computed.
+    let change = &plan.changes()[index];
+    let is_computed = |cause: &&ChangeCause| {
+        let is_configured = |written: &WrittenResource| {
+            (1..=cause.path.0.len()).any(|length| written.has_attribute(&cause.path.0[..length]))
+        };
+        cause.is_unknown()
+            && !cause.difference.forces_replace
+            && change.tool.plans_state
+            && !change.written.as_deref().is_some_and(is_configured)
+    };
+    if !causes.iter().all(is_computed) {
+        causes.retain(|cause| !is_computed(cause));
+    }
+    causes.retain(|cause| !cause.is_unknown() || !ATTRIBUTES.identities.contains(&cause.difference.path));
     let is_input = |cause: &ChangeCause| {
         let property = Path(vec![Step::Key(cause.difference.property())]);
         reviewed.has_three_sides() || sides.iter().any(|side| property.find(side).is_some())

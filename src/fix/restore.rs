@@ -62,6 +62,7 @@ fn other_changes(reviewed: &ReviewedResource, causes: &[&ChangeCause]) -> (Vec<P
         difference.class == Classification::Different
             && !difference.forces_replace
             && !is_derived(&difference.property())
+            && !ATTRIBUTES.identities.contains(&difference.path)
             && causes.iter().all(|cause| cause.difference.path != difference.path)
     });
     for difference in others.take(MAX_OTHER_CHANGES) {

@@ -108,7 +108,9 @@ impl ReviewedResource {
     /// Returns the knowledge base entries for the resource.
     pub fn knowledge(&self) -> ResourceKnowledge {
         let documents = DocumentRefs { old: &self.documents.old, new: &self.documents.new };
-        ResourceKnowledge::new(self.decision().options.r#type.as_deref().unwrap_or_default(), documents)
+        // A fragment without a type still gets the entries that apply to every type.
+        let resource_type = self.decision().options.r#type.as_deref().filter(|name| !name.is_empty());
+        ResourceKnowledge::new(resource_type.unwrap_or("unknown_resource"), documents)
     }
 
     pub fn decision(&self) -> &Rc<ResourceDecision> {

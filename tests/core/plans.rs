@@ -33,7 +33,13 @@ fn because(because: &Because) -> String {
 fn fix(fix: &Fix) -> String {
     let properties = fix.properties.iter().map(|FixedProperty { blocks, name, recorded, .. }| {
         let path = [blocks.as_slice(), std::slice::from_ref(name)].concat().join(".");
-        format!(" {path}{}", recorded.as_ref().map(|json| format!("={json}")).unwrap_or_default())
+        format!(
+            " {path}{}",
+            recorded
+                .as_ref()
+                .map(|json| format!("={}", json.split_whitespace().collect::<String>()))
+                .unwrap_or_default()
+        )
     });
     let moves = fix.moves.iter().map(|AddressMove { from, to }| format!(" {from} -> {to}"));
     let grade = if fix.grade == Grade::Certain { "" } else { fix.grade.as_str() };

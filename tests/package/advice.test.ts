@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import type { Fix, Resource } from "whyreplace";
 import { loadedPackage } from "../support/packed.js";
+import { planOf, replaced } from "../support/plans.js";
 
 const { review } = await loadedPackage();
 
@@ -212,6 +213,11 @@ describe("Terraform", () => {
     expect(firstCode(terraform(scenario)).split("\n")[0]).toBe(firstLine);
   });
 
+  test("one instance's value is not written into a shared definition", () => {
+    const instances = [1, 2].map((port) => replaced(`acme_app.main[${port}]`, "port", `${port}`, `${port}0`));
+    expect(review(planOf(instances)).resources[0]?.fixes[0]).toMatchObject({ kind: "keep", snippets: [] });
+  });
+
   test("merges common parent blocks and keeps repeated blocks apart", () => {
     const side = (n: number): Values => ({
       spec: [{ a: n, disk: ["x", "y"].map((name) => ({ name, size: n })) }],
@@ -342,4 +348,9 @@ test("plan text gets no snippet that would drop hidden map entries", () => {
 `).resources;
   expect(resource?.fixes[0]?.snippets).toEqual([]);
   expect(resource?.fixes[0]?.text).toContain('`tags["team"] = "red"`');
+});
+
+test("a fragment without a resource type is still checked for security settings", () => {
+  const [resource] = review("  ~ storage_encrypted = false -> true # forces replacement\n").resources;
+  expect(resource?.fixes.map(({ kind }) => kind)).toEqual(["review", "protect"]);
 });
