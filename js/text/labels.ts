@@ -29,7 +29,7 @@ const OBSERVATION: Partial<Record<Cause, string>> = {
   "null-missing": "Null or missing",
   empty: "Empty values differ",
   default: "Possibly a default",
-  "backend-filled": "Possibly added by the service",
+  "backend-filled": "Possibly added by the cloud API",
   "write-only": "Possibly write-only",
   order: "Order differs",
   "keyed-order": "Order differs",

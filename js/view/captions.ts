@@ -39,7 +39,7 @@ export function remarksOf(change: ChangeView, alerted: ReadonlySet<number>): Ric
 export function diagnosisCaption({ notable, label, old, new: now }: AttributeView): string {
   if (!notable) return "";
   const hasTypes = old && now && old.type !== now.type && ![old.type, now.type].includes("null");
-  return label.toLowerCase() + (hasTypes ? `: ${old.type} -> ${now.type}` : "");
+  return label.charAt(0).toLowerCase() + label.slice(1) + (hasTypes ? `: ${old.type} -> ${now.type}` : "");
 }
 
 export const hiddenCaption = ({ hidden }: ChangeView): string =>

@@ -164,7 +164,7 @@ describe("as text", () => {
     [["--remote", "remote.json"], 'Remote: "2"'],
     [["--ignore-changes", "a"], "Strict comparison: NO-OP"],
     [["--provider-diff", "answer.json"], "warning: answer.json: Diff "],
-    [["--update-outputs", "remote.json"], "warning: remote.json: the update returned"],
+    [["--update-outputs", "remote.json"], "warning: remote.json: Update returned"],
   ])("two documents with %j", (options, expected) => {
     expect(unwrapped(run(["old.json", "new.json", ...options]).out)).toContain(expected);
   });

@@ -314,9 +314,9 @@ describe("inputs", () => {
       { rules: { t: { a: "immutable" } } },
     );
     expect(resources.map((resource) => whyreplace.toText(resource).split("\n")[0])).toEqual([
-      "-/+ t.changed  (replace)",
+      "-/+ t.changed  (replace, possible data loss)",
       "  + t.new  (create)",
-      "  - t.gone  (destroy)",
+      "  - t.gone  (destroy, possible data loss)",
       "    t.same  (no changes)",
     ]);
   });
@@ -339,7 +339,7 @@ describe("inputs", () => {
     });
     expect(drift.map(({ atStake, fixes }) => [atStake, fixes])).toEqual([[null, []]]);
     expect([...drift, ...resources].map((resource) => whyreplace.toText(resource).split("\n")[0])).toEqual([
-      "  - aws_s3_bucket.a  (removed from state)",
+      "  - aws_s3_bucket.a  (removed from state, possible data loss)",
       "  ~ aws_s3_bucket.a  (update, deferred)",
     ]);
   });
