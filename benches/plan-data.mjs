@@ -6,7 +6,7 @@ import { asPlanText } from "./plan-text.mjs";
 /** How many resources make a text of 10 to 15 MB, and the plan that says of each that it is replaced. */
 export const PLANS = {
   Terraform: { count: 1_500, make: terraformPlan },
-  "Terraform text": { count: 1_500, make: (count) => asPlanText(terraformPlan(count)), json: "Terraform" },
+  "Terraform text": { count: 2_000, make: (count) => asPlanText(terraformPlan(count)), json: "Terraform" },
   Pulumi: { count: 2_000, make: pulumiPreview },
   Databricks: { count: 1_800, make: databricksPlan },
 };

@@ -52,7 +52,9 @@ pub fn is_redacted(text: &str) -> bool {
             rest.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word.as_bytes()))
         };
         let is_placeholder = match rest {
-            [b'x' | b'X' | b'*' | b'.', second, third, ..] => *second == *first && *third == *first,
+            [b'x'..=b'z' | b'X'..=b'Z' | b'*' | b'.' | b'#' | b'?', second, third, ..] => {
+                *second == *first && *third == *first
+            }
             [b'r' | b'R', b'e' | b'E', b'd' | b'D', ..] => has("redacted"),
             [b'[', ..] => ["[hidden]", "[masked]", "[removed]", "[omitted]", "[snip]"].into_iter().any(has),
             [0xe2, ..] => has("…") || has("█"),

@@ -68,9 +68,10 @@ impl LogStream<'_> {
     pub fn strip_learned_prefix(&mut self, prefix_of: impl Fn(&str) -> Option<&str>) {
         let prefix = self.lines.iter().find_map(|line| prefix_of(&line.text)).unwrap_or_default();
         let prefix = prefix.trim_end().to_owned();
-        // A single match is a sentence or a command that quotes the tool.
-        let mut matching = self.lines.iter().filter(|line| strip_shape(&line.text, &prefix).is_some());
-        if prefix.is_empty() || matching.nth(1).is_none() {
+        // A sentence that alone has the prefix is only quoted, as in a `grep` command.
+        let mut matching = self.lines.iter().filter_map(|line| strip_shape(&line.text, &prefix));
+        let is_sentence = |rest: &str| rest.trim_start().starts_with(char::is_uppercase);
+        if prefix.is_empty() || matching.next().is_some_and(is_sentence) && matching.next().is_none() {
             return;
         }
         for line in &mut self.lines {

@@ -34,6 +34,7 @@ pub enum OldObject {
 
 /// One resource of a plan.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct ResourceChange {
     /// Which part of the report it belongs to.
     pub section: Section,

@@ -182,3 +182,20 @@ test.each([
   expect(actions(plan)).toEqual(["replace main"]);
   expect(JSON.stringify([plan, toText(plan), toMarkdown(plan)])).not.toContain("canary");
 });
+
+test("reads the table of early versions", () => {
+  const plan = review(`Previewing update of stack 'dev'
+     Type               Name  Plan    Info
+ ~   └─ db:index:Table  main  update  changes: ~ size, + zone
+
+info: 1 change previewed:
+    ~ 1 resource to update
+      2 resources unchanged`);
+  expect([errors(plan), actions(plan)]).toEqual([[], ["update main"]]);
+  expect(plan.resources[0]?.because.map(({ path }) => path)).toEqual(["size", "zone"]);
+});
+
+test("keeps list items that lost a level of indentation", () => {
+  const resource = replaced("  ~ ports: [\n  # omitted\n  ~ [0]: 1 => 2\n    ]");
+  expect(resource?.because.map(({ path }) => path)).toEqual(["ports[0]"]);
+});

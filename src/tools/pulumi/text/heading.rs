@@ -92,6 +92,10 @@ impl<'t> TextStep<'t> {
         let mut step = TextStep { op, r#type, name, is_table_row, ..TextStep::default() };
         step.is_retained = status.contains("[retain]");
         step.changed_keys = changed_keys(diff.split(']').next().unwrap_or_default());
+        // Early versions print `changes: +-a, ~ b`.
+        let legacy = status.split_once("changes: ").into_iter().flat_map(|(_, keys)| keys.split([',', ' ']));
+        step.changed_keys
+            .extend(legacy.map(|key| key.trim_start_matches(['+', '-', '~'])).filter(|key| !key.is_empty()));
         step.changes_provider = step.changed_keys.contains(&"provider");
         Some(step)
     }

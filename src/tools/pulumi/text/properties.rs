@@ -41,7 +41,7 @@ type ValuePair<'t> = (PropertyValue<'t>, Option<PropertyValue<'t>>);
 /// Returns the properties and the position of the first damage.
 pub fn parse<'t>(lines: &[&'t LogLine<'t>]) -> (Vec<PrintedProperty<'t>>, Option<Span>) {
     let mut parser = PropertyParser { lines, current: None, depth: 0, first_damage: None };
-    (parser.children(None), parser.first_damage)
+    (parser.children(None, false), parser.first_damage)
 }
 
 /// Recognizes a changed property without its header.
@@ -82,13 +82,17 @@ impl<'t> PropertyParser<'_, 't> {
         self.first_damage = self.first_damage.or(self.current.map(LogLine::span));
     }
 
-    fn children(&mut self, parent_column: Option<usize>) -> Vec<PrintedProperty<'t>> {
+    fn children(&mut self, parent_column: Option<usize>, is_list: bool) -> Vec<PrintedProperty<'t>> {
         // Columns up to 2 are log noise or lost indentation.
         let is_inside = |line: MarkedLine| {
-            is_closing(line.content) || line.column <= 2 || Some(line.column) > parent_column
+            is_closing(line.content)
+                || line.column <= 2
+                || Some(line.column) > parent_column
+                || is_list && line.content.starts_with('[') && Some(line.column) == parent_column
         };
         let mut children = Vec::new();
-        while let Some((line, marked)) = self.next_if(is_inside) {
+        while let Some((line, marked)) = self.next_if(|line| is_inside(line) || line.content.starts_with('#'))
+        {
             if is_closing(marked.content) && parent_column.is_some() {
                 line.claim();
                 return children;
@@ -163,7 +167,7 @@ impl<'t> PropertyParser<'_, 't> {
         let value = match word {
             "{" | "[" if is_comment(rest) && self.depth < MAX_DEPTH => {
                 self.depth += 1;
-                let children = self.children(Some(column));
+                let children = self.children(Some(column), word == "[");
                 self.depth -= 1;
                 container(children)
             }

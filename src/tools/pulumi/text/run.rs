@@ -57,8 +57,11 @@ impl TextRun<'_> {
 /// Parses `Previewing update (org/dev):` into the command and the stack.
 pub fn banner(content: &str) -> Option<(&str, &str)> {
     COMMANDS.into_iter().find_map(|command| {
-        let stack =
-            content.strip_prefix(command)?.strip_prefix(" (")?.trim_end_matches(':').strip_suffix(')')?;
+        let rest = content.strip_prefix(command)?;
+        if let Some(stack) = rest.strip_prefix(" of stack '") {
+            return Some((command, stack.strip_suffix('\'')?));
+        }
+        let stack = rest.strip_prefix(" (")?.trim_end_matches(':').strip_suffix(')')?;
         Some((command, stack))
     })
 }
@@ -122,6 +125,7 @@ impl<'t> RunScanner<'t> {
             "outputs:--" => self.outputs_section(line),
             _ if self.is_nested(line) || !line.marker.is_empty() => return false,
             "Resources:" => RunSection::Totals,
+            legacy if legacy.starts_with("info: ") && legacy.ends_with(" previewed:") => RunSection::Totals,
             "Outputs:" => RunSection::StackOutputs,
             "Diagnostics:" | "Configuration:" | "Policies:" | "Policy Violations:" => RunSection::Diagnostics,
             "Changes:" => RunSection::Other,

@@ -42,6 +42,7 @@ impl Totals {
 /// Parses `+-2 to replace`, `3 changes. 5 unchanged` or `1 errored`.
 pub fn count(line: MarkedLine<'_>) -> Option<(usize, &str)> {
     let (number, label) = line.content.split_once(' ')?;
+    let label = label.trim_start_matches("resources ").trim_start_matches("resource ");
     let is_label = !line.marker.is_empty()
         || ["to ", "change", "unchanged", "errored"].iter().any(|start| label.starts_with(start));
     is_label.then_some((number.parse().ok()?, label))

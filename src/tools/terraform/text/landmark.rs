@@ -172,6 +172,9 @@ pub fn line_prefix(line: &str) -> Option<&str> {
     if line.trim_ascii_start().starts_with(['{', '"', ':']) {
         return None;
     }
+    if line.strip_prefix('>').is_some_and(is_diff_line) {
+        return Some(">");
+    }
     if Landmark::parse(line).is_some_and(|landmark| landmark.is_conclusive())
         || is_plan_diff_line(line) && !line.ends_with([')', '>'])
     {
@@ -183,7 +186,7 @@ pub fn line_prefix(line: &str) -> Option<&str> {
     let found = starts.find(|(prefix, rest)| {
         prefix.ends_with([' ', '>', '.', '\t'])
             && (Landmark::parse(rest).is_some_and(|landmark| landmark.is_conclusive())
-                || rest.starts_with("~ ") && is_plan_diff_line(rest))
+                || rest.starts_with(['~', '+', '-']) && !prefix.contains('=') && is_plan_diff_line(rest))
     });
     // A lone symbol is part of a diff, and differs from line to line.
     found.map(|(prefix, _)| prefix).filter(|prefix| !matches!(prefix.trim(), "+" | "-" | "!" | "#"))

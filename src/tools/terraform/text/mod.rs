@@ -35,7 +35,7 @@ pub fn detect(streams: &[LogStream]) -> Confidence {
             Some(landmark) if landmark.is_conclusive() => return Confidence::Certain,
             Some(Landmark::FlatHeader(_) | Landmark::Failed) => confidence = Confidence::Likely,
             None if is_change(line) || diagnostics::location(line).is_some() || wrappers::is_joined(line) => {
-                confidence = Confidence::Likely
+                confidence = Confidence::Likely;
             }
             _ => {}
         }

@@ -211,7 +211,7 @@ impl<'p> RunTracker<'p> {
         match run.stage {
             RunStage::Idle | RunStage::Init if run.has_failed && run.name.is_some() => self.add_stack(run),
             RunStage::Init if run.name.is_some() && self.plan.stacks.len() == self.first_stack => {
-                self.unplanned.push(run)
+                self.unplanned.push(run);
             }
             RunStage::Idle | RunStage::Init => {}
             _ => self.add_stack(run),
@@ -238,7 +238,9 @@ impl<'p> RunTracker<'p> {
         self.announced = self.announced.max(self.units.len());
         // Terragrunt also initializes dependencies that are not part of the run.
         if self.announced == 0 || self.plan.stacks.len() < self.announced {
-            std::mem::take(&mut self.unplanned).into_iter().for_each(|run| self.add_stack(run));
+            for run in std::mem::take(&mut self.unplanned) {
+                self.add_stack(run);
+            }
         }
         let (found, announced) = (self.plan.stacks.len(), self.announced);
         if found < announced {

@@ -27,6 +27,9 @@ pub fn printed(text: &str) -> Option<(PrintedValue<'_>, &str)> {
 
 /// Parses an edited value: one in other quotes, or any text up to an arrow or a marker.
 pub fn edited(text: &str) -> (PrintedValue<'_>, &str) {
+    if text.len() > 1 && ["(known after apply)", "<computed>"].iter().any(|whole| whole.starts_with(text)) {
+        return (PrintedValue::Unknown, "");
+    }
     for (opener, closer) in [('\'', '\''), ('“', '”')] {
         if let Some((string, rest)) = text.strip_prefix(opener).and_then(|rest| rest.split_once(closer)) {
             return (PrintedValue::String(string.into()), rest);

@@ -69,7 +69,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             }
             Landmark::Header(header) => self.headed_resource(header, span),
             Landmark::FlatHeader(header) if self.is_flat_resource(&header) => {
-                self.resource(header, None, span)
+                self.resource(header, None, span);
             }
             Landmark::Resource(opening) if opening.action.is_some() || self.has_fragment_ahead() => {
                 self.resource(ResourceHeader::default(), Some(opening), span);
@@ -98,7 +98,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                 report_error(self.runs, summary, details(self.lines), span);
             }
             Landmark::Warning(summary) if self.runs.run.stage > RunStage::Init => {
-                report_warning(self.runs, summary, span)
+                report_warning(self.runs, summary, span);
             }
             _ => {}
         }
@@ -182,7 +182,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                     return self.resource(header, Some(opening), span);
                 }
                 None if is_fence(&line.text) => {
-                    self.lines = &self.lines[wrappers::comment_break(self.lines).unwrap_or(1)..]
+                    self.lines = &self.lines[wrappers::comment_break(self.lines).unwrap_or(1)..];
                 }
                 None if text.is_empty() || text.starts_with(['#', '(', '.']) && !text.starts_with("##") => {
                     header.add_note(text);

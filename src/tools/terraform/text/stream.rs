@@ -67,7 +67,7 @@ fn message(runs: &mut RunTracker, message: Cursor, span: Span) -> Option<()> {
         "init_output" if runs.run.stage == RunStage::Legend => runs.run.stage = RunStage::Init,
         "refresh_start" => runs.enter(RunStage::Refresh, span),
         kind @ ("planned_change" | "resource_drift") => {
-            change(runs, message.get("change")?, kind == "resource_drift", span)?
+            change(runs, message.get("change")?, kind == "resource_drift", span)?;
         }
         "change_summary" => {
             let text = message.text_of("@message")?;

@@ -174,7 +174,7 @@ impl SideWriter {
             PrintedValue::Object(entries) => self.object(entries, entry.is_block, mask, trail),
             PrintedValue::List(entries) => self.list(entries, mask, trail),
             PrintedValue::Json(entries) if trail.json_depth < MAX_JSON_DEPTH => {
-                self.embedded(entries, mask, trail)
+                self.embedded(entries, mask, trail);
             }
             PrintedValue::Unknown => self.unknown(entry, mask, trail),
             PrintedValue::Sensitive => {
@@ -276,7 +276,7 @@ impl SideWriter {
             self.separate(sides);
             let starts = self.lengths();
             self.expect_difference(std::slice::from_ref(entry), sides, &child, &|writer| {
-                writer.entry(entry, sides, &child)
+                writer.entry(entry, sides, &child);
             });
             if entries.len() > 1 && is_partial(entry) {
                 let [old, new] = self.since(starts);
