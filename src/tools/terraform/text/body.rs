@@ -6,7 +6,7 @@
 //! ```
 
 use super::landmark::{Landmark, indentation, is_diff_line, is_fence, split_name, undecorated};
-use super::tree::{DiffEntry, DiffMark, MAX_DEPTH, PrintedValue};
+use super::tree::{DiffEntry, DiffMark, DiffValue, MAX_DEPTH};
 use super::{heredoc, scalar, wrappers};
 use crate::input::literal::go_string;
 use crate::input::log::LogLine;
@@ -225,8 +225,8 @@ impl<'t> BodyParser<'t> {
         entry.value = self.value(&mut entry);
         if entry.key.is_none() && !self.rest.starts_with("=>") && self.eat("=") {
             entry.key = match std::mem::take(&mut entry.value) {
-                PrintedValue::String(key) => Some(key),
-                PrintedValue::Heredoc(sides) => Some(sides[0].trim_end().to_owned().into()),
+                DiffValue::String(key) => Some(key),
+                DiffValue::Heredoc(sides) => Some(sides[0].trim_end().to_owned().into()),
                 _ => None,
             };
             entry.value = self.value(&mut entry);
@@ -235,7 +235,7 @@ impl<'t> BodyParser<'t> {
         if entry.key.is_some() || !expects_key {
             line.claim();
         }
-        if let (Some(label), PrintedValue::Object(entries)) = (label, &mut entry.value) {
+        if let (Some(label), DiffValue::Object(entries)) = (label, &mut entry.value) {
             entries.push(label);
         }
         Some(entry)
@@ -260,7 +260,7 @@ impl<'t> BodyParser<'t> {
         }
         Some(DiffEntry {
             key: Some("(label)".into()),
-            value: PrintedValue::String(label?),
+            value: DiffValue::String(label?),
             ..DiffEntry::default()
         })
     }
@@ -279,7 +279,7 @@ impl<'t> BodyParser<'t> {
             self.advance();
             let new = self.value(entry);
             // Markdown turns symbols into bullets, so the arrow is more reliable.
-            if entry.mark == DiffMark::Change || !matches!(new, PrintedValue::Literal("null")) {
+            if entry.mark == DiffMark::Change || !matches!(new, DiffValue::Literal("null")) {
                 (entry.mark, entry.new) = (DiffMark::Change, Some(new));
             } else {
                 entry.mark = DiffMark::Remove;
@@ -316,7 +316,7 @@ impl<'t> BodyParser<'t> {
         if let Some(hidden) = comment.strip_prefix('(').filter(|_| comment.ends_with(" hidden)")) {
             entry = Some(DiffEntry::hidden(split_name(hidden).0.parse().unwrap_or(0)));
         } else if starts("At least one attribute in this block") {
-            entry = Some(DiffEntry { value: PrintedValue::Sensitive, ..DiffEntry::default() });
+            entry = Some(DiffEntry { value: DiffValue::Sensitive, ..DiffEntry::default() });
         } else if starts("Warning: this ") {
             self.body.changes_sensitivity = true;
         } else if comment.contains("applying this change") || starts("so its contents") {
@@ -329,14 +329,14 @@ impl<'t> BodyParser<'t> {
         entry
     }
 
-    fn value(&mut self, entry: &mut DiffEntry) -> PrintedValue<'t> {
+    fn value(&mut self, entry: &mut DiffEntry) -> DiffValue<'t> {
         if let Some((value, rest)) = scalar::printed(self.rest) {
             self.rest = rest.trim_ascii_start();
             value
         } else if self.depth >= MAX_DEPTH {
             self.mark_damaged();
             self.skip_line(entry);
-            PrintedValue::Omitted
+            DiffValue::Omitted
         } else if self.eat("<<-EOT") || self.eat("<<~EOT") || self.eat("<<EOT") {
             self.heredoc(entry)
         } else if let Some(collection) = self.collection(entry) {
@@ -352,7 +352,7 @@ impl<'t> BodyParser<'t> {
         }
     }
 
-    fn collection(&mut self, entry: &mut DiffEntry) -> Option<PrintedValue<'t>> {
+    fn collection(&mut self, entry: &mut DiffEntry) -> Option<DiffValue<'t>> {
         // `[redacted]`, `{ ... }`
         let inner = self.rest.strip_prefix(['[', '{']).unwrap_or_default().trim_ascii_start();
         if inner.starts_with(['.', '…'])
@@ -361,7 +361,7 @@ impl<'t> BodyParser<'t> {
             return None;
         }
         if self.eat("jsonencode(") {
-            return Some(PrintedValue::Json(self.children(entry, ")")));
+            return Some(DiffValue::Json(self.children(entry, ")")));
         }
         let closer = if self.eat("[") {
             "]"
@@ -371,16 +371,15 @@ impl<'t> BodyParser<'t> {
             (self.is_next_line_deeper() && self.eat(MASK)).then_some(MASK)?
         };
         let mut entries = self.children(entry, closer);
-        if entry.is_block
-            && matches!(entries[..], [DiffEntry { key: None, value: PrintedValue::Sensitive, .. }])
+        if entry.is_block && matches!(entries[..], [DiffEntry { key: None, value: DiffValue::Sensitive, .. }])
         {
-            return Some(PrintedValue::Sensitive);
+            return Some(DiffValue::Sensitive);
         }
         if closer != "}" && !entry.is_block && entries.iter().all(|child| child.key.is_none()) {
-            return Some(PrintedValue::List(entries));
+            return Some(DiffValue::List(entries));
         }
         self.name_elements(&mut entries);
-        Some(PrintedValue::object(entries))
+        Some(DiffValue::object(entries))
     }
 
     /// Keeps list elements whose opening line is missing.
@@ -391,9 +390,9 @@ impl<'t> BodyParser<'t> {
         }
     }
 
-    fn heredoc(&mut self, entry: &mut DiffEntry) -> PrintedValue<'t> {
+    fn heredoc(&mut self, entry: &mut DiffEntry) -> DiffValue<'t> {
         self.skip_line(entry);
-        let Some(opener) = self.line() else { return PrintedValue::Omitted };
+        let Some(opener) = self.line() else { return DiffValue::Omitted };
         let following = &self.lines[self.body.length..];
         let heredoc = heredoc::read(opener, self.column(), following);
         if heredoc.is_intact {
@@ -403,7 +402,7 @@ impl<'t> BodyParser<'t> {
         }
         self.body.length += heredoc.length;
         self.rest = heredoc.rest.trim();
-        PrintedValue::Heredoc(Box::new(heredoc.sides))
+        DiffValue::Heredoc(Box::new(heredoc.sides))
     }
 }
 

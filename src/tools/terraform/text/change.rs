@@ -2,7 +2,7 @@
 
 use super::body::ResourceBody;
 use super::header::{ResourceHeader, type_in};
-use super::tree::{DiffEntry, DiffMark, PrintedValue};
+use super::tree::{DiffEntry, DiffMark, DiffValue};
 use super::values::SideWriter;
 use crate::input::text_plan::TextPlan;
 use crate::model::address::without_instances;
@@ -54,7 +54,7 @@ pub fn resource(
     let facts = writer.write(&DiffEntry {
         mark,
         is_block: true,
-        value: PrintedValue::object(body.entries),
+        value: DiffValue::object(body.entries),
         ..DiffEntry::default()
     });
     let is_forced = !facts.replace_paths.is_empty();

@@ -8,7 +8,7 @@
 use super::body::ResourceBody;
 use super::landmark::{Landmark, is_fence, undecorated};
 use super::scalar;
-use super::tree::{DiffEntry, DiffMark, MAX_DEPTH, PrintedValue};
+use super::tree::{DiffEntry, DiffMark, DiffValue, MAX_DEPTH};
 use crate::input::literal::is_redacted;
 use crate::input::log::LogLine;
 use std::borrow::Cow;
@@ -73,7 +73,7 @@ fn row(text: &str) -> (DiffEntry<'_>, bool) {
         .map(|new| parse(new.trim_start()))
         .map_or((None, rest), |(new, rest)| (Some(new), rest));
     let is_unknown = |text: &str| text == "<computed>" || text.starts_with("${") && text.ends_with('}');
-    let planned = |value| if text_of(&value).is_some_and(is_unknown) { PrintedValue::Unknown } else { value };
+    let planned = |value| if text_of(&value).is_some_and(is_unknown) { DiffValue::Unknown } else { value };
     let (mark, value, new) = match new {
         None => (DiffMark::Add, planned(old), None),
         Some(new) => match (text_of(&old), text_of(&new)) {
@@ -97,8 +97,8 @@ fn row(text: &str) -> (DiffEntry<'_>, bool) {
     )
 }
 
-fn text_of<'v>(value: &'v PrintedValue) -> Option<&'v str> {
-    if let PrintedValue::String(text) = value { Some(text) } else { None }
+fn text_of<'v>(value: &'v DiffValue) -> Option<&'v str> {
+    if let DiffValue::String(text) = value { Some(text) } else { None }
 }
 
 /// Joins a row with the lines onto which it was wrapped, and counts them.
@@ -116,10 +116,10 @@ fn unwrapped(values: &str, following: &[LogLine]) -> Option<(DiffEntry<'static>,
     let joined = values.to_owned() + &parts[..length].concat();
     let (DiffEntry { mark, value, new, forces_replacement, .. }, _) = row(&joined);
     let owned = |value| match value {
-        PrintedValue::String(text) => PrintedValue::String(Cow::Owned(text.into_owned())),
-        PrintedValue::Unknown => PrintedValue::Unknown,
-        PrintedValue::Sensitive => PrintedValue::Sensitive,
-        _ => PrintedValue::Omitted,
+        DiffValue::String(text) => DiffValue::String(Cow::Owned(text.into_owned())),
+        DiffValue::Unknown => DiffValue::Unknown,
+        DiffValue::Sensitive => DiffValue::Sensitive,
+        _ => DiffValue::Omitted,
     };
     Some((
         DiffEntry {
@@ -185,7 +185,7 @@ fn element<'t>(index: &str, entries: Vec<DiffEntry<'t>>) -> DiffEntry<'t> {
         }
         _ => DiffMark::Same,
     };
-    DiffEntry { mark, is_block: true, value: PrintedValue::object(entries), ..DiffEntry::default() }
+    DiffEntry { mark, is_block: true, value: DiffValue::object(entries), ..DiffEntry::default() }
 }
 
 /// A list or set, which starts with its size as `#`, or a map, which starts with `%`.
@@ -195,7 +195,7 @@ fn collection<'t>(rows: &mut [FlatRow<'t>], depth: usize) -> DiffEntry<'t> {
         [("#" | "%", size), rest @ ..] => (std::mem::take(size), rest),
         _ => (DiffEntry::default(), rows),
     };
-    let is_unknown = matches!(size.new.as_ref().unwrap_or(&size.value), PrintedValue::Unknown);
+    let is_unknown = matches!(size.new.as_ref().unwrap_or(&size.value), DiffValue::Unknown);
     let is_resized =
         size.mark == DiffMark::Change || size.mark != DiffMark::Same && text_of(&size.value) != Some("0");
     let mut entries = if is_list {
@@ -210,8 +210,8 @@ fn collection<'t>(rows: &mut [FlatRow<'t>], depth: usize) -> DiffEntry<'t> {
     entries.insert(0, DiffEntry::hidden(first_index.map_or(0, usize::from)));
     DiffEntry {
         mark: if is_resized { DiffMark::Change } else { DiffMark::Same },
-        value: if is_list { PrintedValue::List(entries) } else { PrintedValue::object(entries) },
-        new: is_unknown.then_some(PrintedValue::Unknown),
+        value: if is_list { DiffValue::List(entries) } else { DiffValue::object(entries) },
+        new: is_unknown.then_some(DiffValue::Unknown),
         ..size
     }
 }

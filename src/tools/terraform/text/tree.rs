@@ -42,9 +42,9 @@ pub struct DiffEntry<'t> {
     pub mark: DiffMark,
     pub key: Option<Cow<'t, str>>,
     pub is_block: bool,
-    pub value: PrintedValue<'t>,
+    pub value: DiffValue<'t>,
     /// The value after the arrow.
-    pub new: Option<PrintedValue<'t>>,
+    pub new: Option<DiffValue<'t>>,
     pub forces_replacement: bool,
     /// `# whitespace changes`
     pub is_reformatted: bool,
@@ -53,16 +53,16 @@ pub struct DiffEntry<'t> {
 impl DiffEntry<'_> {
     /// `# (3 unchanged elements hidden)`
     pub fn hidden(count: usize) -> Self {
-        DiffEntry { value: PrintedValue::Hidden(count), ..DiffEntry::default() }
+        DiffEntry { value: DiffValue::Hidden(count), ..DiffEntry::default() }
     }
 
     pub fn is_hidden(&self) -> bool {
-        matches!(self.value, PrintedValue::Hidden(_))
+        matches!(self.value, DiffValue::Hidden(_))
     }
 }
 
 #[derive(Debug, Default)]
-pub enum PrintedValue<'t> {
+pub enum DiffValue<'t> {
     /// A number, a Boolean or null.
     Literal(&'t str),
     String(Cow<'t, str>),
@@ -82,14 +82,14 @@ pub enum PrintedValue<'t> {
     Omitted,
 }
 
-impl<'t> PrintedValue<'t> {
+impl<'t> DiffValue<'t> {
     pub fn object(mut entries: Vec<DiffEntry<'t>>) -> Self {
         entries.sort_by(|left, right| left.key.cmp(&right.key));
-        PrintedValue::Object(entries)
+        DiffValue::Object(entries)
     }
 
     pub fn literal(word: &'t str) -> Option<Self> {
         (matches!(word, "null" | "true" | "false") || json::is_number(word))
-            .then_some(PrintedValue::Literal(word))
+            .then_some(DiffValue::Literal(word))
     }
 }

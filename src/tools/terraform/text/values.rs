@@ -1,6 +1,6 @@
 //! Converts a printed diff to old and new JSON, and records what the JSON cannot express.
 
-use super::tree::{DiffEntry, DiffMark, PrintedValue};
+use super::tree::{DiffEntry, DiffMark, DiffValue};
 use crate::input::literal::is_redacted;
 use crate::input::text_plan::{SENSITIVE, UNKNOWN};
 use crate::schema::Event;
@@ -150,19 +150,16 @@ impl SideWriter {
         }
     }
 
-    fn value(&mut self, entry: &DiffEntry, value: &PrintedValue, mask: SideMask, trail: &Trail) {
+    fn value(&mut self, entry: &DiffEntry, value: &DiffValue, mask: SideMask, trail: &Trail) {
         match value {
-            PrintedValue::Literal(literal) => self.push(mask, literal),
-            PrintedValue::String(text) => {
+            DiffValue::Literal(literal) => self.push(mask, literal),
+            DiffValue::String(text) => {
                 self.for_sides(mask, |json| push_quoted(json, text));
                 if is_redacted(text) {
-                    self.placeholder(
-                        mask != BOTH && !matches!(entry.new, Some(PrintedValue::Unknown)),
-                        trail,
-                    );
+                    self.placeholder(mask != BOTH && !matches!(entry.new, Some(DiffValue::Unknown)), trail);
                 }
             }
-            PrintedValue::Heredoc(texts) => {
+            DiffValue::Heredoc(texts) => {
                 for side in (0..2).filter(|side| mask[*side]) {
                     push_quoted(&mut self.json[side], &texts[side]);
                     if is_redacted(&texts[side]) {
@@ -171,19 +168,19 @@ impl SideWriter {
                 }
                 trail.add_to(&mut self.facts.inexact_paths);
             }
-            PrintedValue::Object(entries) => self.object(entries, entry.is_block, mask, trail),
-            PrintedValue::List(entries) => self.list(entries, mask, trail),
-            PrintedValue::Json(entries) if trail.json_depth < MAX_JSON_DEPTH => {
+            DiffValue::Object(entries) => self.object(entries, entry.is_block, mask, trail),
+            DiffValue::List(entries) => self.list(entries, mask, trail),
+            DiffValue::Json(entries) if trail.json_depth < MAX_JSON_DEPTH => {
                 self.embedded(entries, mask, trail);
             }
-            PrintedValue::Unknown => self.unknown(entry, mask, trail),
-            PrintedValue::Sensitive => {
+            DiffValue::Unknown => self.unknown(entry, mask, trail),
+            DiffValue::Sensitive => {
                 let is_unchanged = mask == BOTH && entry.mark == DiffMark::Same && !entry.forces_replacement;
                 self.push(mask, if is_unchanged { "\"(sensitive value)\"" } else { SENSITIVE });
                 trail.add_to(&mut self.facts.sensitive_paths);
                 self.explained += usize::from(trail.json_depth == 0);
             }
-            PrintedValue::Omitted | PrintedValue::Hidden(_) | PrintedValue::Json(_) => {
+            DiffValue::Omitted | DiffValue::Hidden(_) | DiffValue::Json(_) => {
                 self.push(mask, "\"...\"");
                 self.placeholder(mask != BOTH, trail);
             }
@@ -213,7 +210,7 @@ impl SideWriter {
             let first = &group[0];
             let child = trail.child(first.key.as_deref(), 0);
             let is_unchanged_secret =
-                matches!(group, [DiffEntry { mark: DiffMark::Same, value: PrintedValue::Sensitive, .. }]);
+                matches!(group, [DiffEntry { mark: DiffMark::Same, value: DiffValue::Sensitive, .. }]);
             if (first.is_hidden() || is_unchanged_secret) && !first.forces_replacement {
                 trail.add_to(&mut self.facts.inexact_paths);
                 if is_unchanged_secret {
@@ -260,7 +257,7 @@ impl SideWriter {
         self.push(mask, "[");
         let (mut indexes, mut edited_partial) = ([0, 0], 0);
         for (position, entry) in entries.iter().enumerate().filter(|(_, entry)| !is_unknown_block(entry)) {
-            if let PrintedValue::Hidden(count) = entry.value {
+            if let DiffValue::Hidden(count) = entry.value {
                 trail.add_to(&mut self.facts.inexact_paths);
                 let count = if position + 1 < entries.len() { self.pad(count, mask) } else { 0 };
                 indexes = indexes.map(|index| index + count);
@@ -320,13 +317,12 @@ fn sides_of(entry: &DiffEntry, mask: SideMask) -> SideMask {
 
 /// `~ disk (known after apply)` stands for all blocks of its type.
 fn is_unknown_block(entry: &DiffEntry) -> bool {
-    entry.is_block && entry.mark != DiffMark::Remove && matches!(entry.value, PrintedValue::Unknown)
+    entry.is_block && entry.mark != DiffMark::Remove && matches!(entry.value, DiffValue::Unknown)
 }
 
 /// Whether an updated value has hidden parts.
 fn is_partial(entry: &DiffEntry) -> bool {
-    let (PrintedValue::Object(entries) | PrintedValue::List(entries) | PrintedValue::Json(entries)) =
-        &entry.value
+    let (DiffValue::Object(entries) | DiffValue::List(entries) | DiffValue::Json(entries)) = &entry.value
     else {
         return false;
     };
