@@ -3,18 +3,19 @@
 use crate::json::{Document, NodeId, NodeKind};
 use crate::path::{Literal, Path, Step, is_like};
 use crate::pulumi_value::Scalar;
-use indexmap::IndexMap;
+use smallvec::{SmallVec, smallvec};
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Patterns of paths as a trie, each with a number.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Patterns {
     nodes: Vec<PatternNode>,
 }
 
 /// Nodes of patterns that a path matches so far, most specific first.
-pub type Level = Vec<u32>;
+pub type Level = SmallVec<[u32; 4]>;
 
 /// One step of a path, as patterns see it.
 pub enum ReachedStep<'a> {
@@ -24,9 +25,9 @@ pub enum ReachedStep<'a> {
     Element(Option<i64>, &'a dyn Fn(&str, &Literal) -> bool),
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct PatternNode {
-    keys: IndexMap<String, u32>,
+    keys: BTreeMap<String, u32>,
     /// Parts of keys between wildcards, sorted.
     likes: Vec<(Vec<String>, u32)>,
     /// Positions, sorted.
@@ -68,17 +69,17 @@ impl Patterns {
 
     /// Where every path begins.
     pub fn root(&self) -> Level {
-        vec![ROOT]
+        smallvec![ROOT]
     }
 
     /// One step further: of equally long patterns the one that is first more specific comes first, step by step: a
     /// name before a pattern of names before `[*]` before `*`.
     pub fn next(&self, level: &[u32], step: &ReachedStep) -> Level {
-        let mut next = Vec::new();
+        let mut next = Level::new();
         for node in level.iter().map(|node| self.node(*node)) {
             match step {
                 ReachedStep::Key(key) => {
-                    next.extend(node.keys.get(*key));
+                    next.extend(node.keys.get(*key).copied());
                     next.extend(
                         node.likes.iter().filter(|(parts, _)| is_like(parts, key)).map(|entry| entry.1),
                     );
@@ -141,7 +142,7 @@ impl Patterns {
 
     /// Numbers of the patterns that end here or inside, in no order.
     pub fn inside(&self, level: &[u32]) -> impl Iterator<Item = usize> {
-        let mut open = level.to_vec();
+        let mut open = Level::from_slice(level);
         let mut ends = Vec::new();
         while let Some(node) = open.pop().map(|node| self.node(node)) {
             ends.extend(node.ends.iter().map(|number| *number as usize));
@@ -180,7 +181,7 @@ impl PatternNode {
 
     /// The patterns for elements that have these members; those of each first member stand together.
     fn matching(&self, members: &[(String, Literal)]) -> Level {
-        let mut found = Vec::new();
+        let mut found = Level::new();
         for first in members {
             let start = self.matches.partition_point(|(wanted, _)| wanted.first() < Some(first));
             let with_first =
@@ -284,6 +285,9 @@ impl PatternSet {
 
     /// The numbers of those that lead to something around a path, and where the others stand at it.
     fn along(&self, path: &Path) -> (Vec<usize>, Level) {
+        if self.is_empty() {
+            return Default::default();
+        }
         let trie = self.trie();
         let (mut around, mut level) = (Vec::new(), trie.root());
         for step in &path.0 {

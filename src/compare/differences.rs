@@ -225,7 +225,7 @@ impl Differences {
             }
             if let Some(old) = self.paths.values(path).old.filter(|_| !self.are_containers(path)) {
                 let document = &self.pair_at(path).old;
-                reach(self.rules(), document, old, level.to_vec(), &mut |_, _, level| visit(level));
+                reach(self.rules(), document, old, level.into(), &mut |_, _, level| visit(level));
             }
         }
     }

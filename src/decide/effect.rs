@@ -231,7 +231,7 @@ impl<'a> SiteContext<'a> {
         for (document, node) in [(&pair.old, self.old), (&pair.new, self.new)] {
             let Some(node) = node else { continue };
             let rules = self.differences.rules();
-            reach(rules, document, node, state.level().to_vec(), &mut |document, inner, level| {
+            reach(rules, document, node, state.level().into(), &mut |document, inner, level| {
                 let Some(cost) = rules.cost_at(level) else { return };
                 let is_known = |document: &Document, inner| !pulumi_value::is_unknown(document, inner);
                 if replaces(cost) {

@@ -136,6 +136,15 @@ impl ResourceDecision {
         ResourceDecision::new(documents, rules, self.options.clone(), plan_facts)
     }
 
+    /// Whether a known value changes, which explains the resource's computed values regardless of other resources.
+    pub fn has_known_change(&self) -> bool {
+        self.decisions.iter().any(|decision| {
+            decision.has_effect()
+                && decision.is_finding()
+                && decision.classification != Classification::Unknown
+        })
+    }
+
     /// How its lists were compared.
     pub fn list_mode(&self) -> ListMode {
         if self.differences.shifts.is_empty() { ListMode::Positions } else { ListMode::Shifts }

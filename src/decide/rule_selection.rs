@@ -14,26 +14,41 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The rules for a pair of documents, and what is wrong with them.
+#[derive(Default)]
 pub struct PairRules {
-    pub rules: Rules,
+    pub rules: Rc<Rules>,
     problems: Vec<Problem>,
     source: Source,
 }
 
 impl PairRules {
-    pub fn new(text: Option<Vec<u8>>, type_name: Option<&str>) -> PairRules {
-        let Some(text) = text else {
-            return PairRules { rules: Rules::default(), problems: Vec::new(), source: Source::default() };
-        };
-        let read = last_read(text);
-        let ReadRules { set, source, problems } = &*read;
+    /// Returns the rules for a type. A provider passes the same text with every call, so they are compiled once.
+    pub fn new(text: Option<Vec<u8>>, type_name: Option<&str>) -> Rc<PairRules> {
+        let Some(text) = text else { return Rc::default() };
+        CACHE.with_borrow_mut(|cache| {
+            cache.take_if(|cached| cached.text != text || cached.compiled.len() > MAX_CACHED_TYPES);
+            let RuleCache { read, compiled, .. } = cache.get_or_insert_with(|| RuleCache {
+                read: ReadRules::new(text.clone()),
+                text,
+                compiled: Vec::new(),
+            });
+            if let Some((_, rules)) = compiled.iter().find(|(name, _)| name.as_deref() == type_name) {
+                return Rc::clone(rules);
+            }
+            let rules = Rc::new(PairRules::compile(read, type_name));
+            compiled.push((type_name.map(str::to_owned), Rc::clone(&rules)));
+            rules
+        })
+    }
+
+    fn compile(ReadRules { set, source, problems }: &ReadRules, type_name: Option<&str>) -> PairRules {
         let (type_name, about_type) = chosen_type(set, type_name);
         let mut problems: Vec<Problem> = problems.iter().cloned().chain(about_type).collect();
         let of_any_type = set.named(ANY_TYPE).filter(|_| type_name != ANY_TYPE);
         let (mut rules, conflicts) = Rules::new(set.named(type_name).chain(of_any_type));
         problems.extend(conflicts);
         rules.record_errors(problems.iter().chain(&check(&rules)));
-        PairRules { rules, problems, source: source.clone() }
+        PairRules { rules: Rc::new(rules), problems, source: source.clone() }
     }
 
     /// What is wrong with the rules; `unused` are those that match nothing.
@@ -180,15 +195,15 @@ impl ReadRules {
     }
 }
 
-thread_local! {
-    /// The rules of the last call, with their text.
-    static LAST: RefCell<Option<(Vec<u8>, Rc<ReadRules>)>> = const { RefCell::new(None) };
+const MAX_CACHED_TYPES: usize = 64;
+
+/// The most recent rule set, compiled for each type that it was used with.
+struct RuleCache {
+    text: Vec<u8>,
+    read: ReadRules,
+    compiled: Vec<(Option<String>, Rc<PairRules>)>,
 }
 
-/// Reads rules, unless they are those of the call before: a tool asks about its resources one by one, and always by the same rules.
-fn last_read(text: Vec<u8>) -> Rc<ReadRules> {
-    LAST.with_borrow_mut(|last| match last {
-        Some((same, read)) if *same == text => Rc::clone(read),
-        _ => Rc::clone(&last.insert((text.clone(), Rc::new(ReadRules::new(text)))).1),
-    })
+thread_local! {
+    static CACHE: RefCell<Option<RuleCache>> = const { RefCell::new(None) };
 }

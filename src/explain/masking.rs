@@ -165,7 +165,7 @@ fn rules_reason(context: &SiteContext) -> Option<MaskReason> {
         };
         meet(document, node, state.level(), state.resolved.equalities());
         let mut is_hidden = false;
-        reach(rules, document, node, state.level().to_vec(), &mut |document, node, level| {
+        reach(rules, document, node, state.level().into(), &mut |document, node, level| {
             is_hidden |= rules.hide_at(level);
             meet(document, node, level, rules.equalities_at(level));
         });

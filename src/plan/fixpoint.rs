@@ -121,7 +121,9 @@ impl PlanInputs {
             changing[outcomes.change(index).stack] > usize::from(outcomes.may_still_change(index))
         };
         let changes = self.plan.changes.iter().enumerate();
-        let open = changes.filter(|(index, change)| has_open_unknowns(change) && others_change(*index));
+        let open = changes.filter(|(index, change)| {
+            has_open_unknowns(change) && !resources[*index].has_known_change && others_change(*index)
+        });
         open.map(|(index, _)| index).collect()
     }
 }

@@ -36,6 +36,7 @@ pub struct ResourceOutcome {
     /// The id of its first finding.
     pub first_finding: u32,
     pub is_readable: bool,
+    pub has_known_change: bool,
 }
 
 impl ResourceOutcome {
@@ -52,6 +53,7 @@ impl ResourceOutcome {
             effects,
             finding_count: reviewed.map_or(0, ReviewedResource::finding_count),
             is_readable: reviewed.is_some(),
+            has_known_change: reviewed.is_some_and(|reviewed| reviewed.decision().has_known_change()),
             ..ResourceOutcome::without_findings(plan, index, resource)
         }
     }
@@ -63,6 +65,7 @@ impl ResourceOutcome {
             finding_count: 0,
             first_finding: 0,
             is_readable: true,
+            has_known_change: false,
         }
     }
 }

@@ -35,7 +35,7 @@ pub struct ExtraInputs {
 /// A compared pair of documents and its optional inputs.
 pub struct ReviewedPair {
     resource: Rc<ReviewedResource>,
-    rules: PairRules,
+    rules: Rc<PairRules>,
     provider_answers: ProviderAnswers,
     manifest_note: Option<Problem>,
 }
@@ -52,13 +52,12 @@ impl ReviewedPair {
         let (provider_answers, update_outputs) =
             ProviderAnswers::read(extra.provider_diff, extra.update_outputs, limits(options.limits));
         let documents = Documents { update_outputs, ..documents };
-        let mut rules = PairRules::new(extra.rules, options.r#type.as_deref());
+        let rules = PairRules::new(extra.rules, options.r#type.as_deref());
         let (in_force, manifest_note) = ignore_server_fields(
-            std::mem::take(&mut rules.rules),
+            Rc::clone(&rules.rules),
             [&documents.old, &documents.new],
             remote.as_deref(),
         );
-        let in_force = Rc::new(in_force);
         let decision =
             Rc::new(ResourceDecision::with_lists(&documents, in_force, options, Rc::default(), lists));
         let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));

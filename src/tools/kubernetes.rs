@@ -5,6 +5,7 @@ use crate::rules::{Rules, Scope, Term, Word};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
+use std::rc::Rc;
 use std::sync::LazyLock;
 
 static SERVER_FIELDS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
@@ -14,10 +15,10 @@ static SERVER_FIELDS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
 
 /// If both documents are manifests, adds a rule for each server-set field that they have and that `rules` does not mention.
 pub fn ignore_server_fields(
-    rules: Rules,
+    rules: Rc<Rules>,
     [old, new]: [&Document; 2],
     remote: Option<&Document>,
-) -> (Rules, Option<Problem>) {
+) -> (Rc<Rules>, Option<Problem>) {
     let Some(((prefix, mut all), (_, in_new))) = manifests(old).zip(manifests(new)) else {
         return (rules, None);
     };
@@ -30,7 +31,12 @@ pub fn ignore_server_fields(
     paths.dedup();
     let note = (!paths.is_empty()).then(|| note([old, new]));
     let ignore = Term::new(Word::Scope(Scope::Ignore), "\"set by Kubernetes\"");
-    (rules.before(paths.into_iter().map(|path| (path, vec![ignore.clone()]))), note)
+    (
+        Rc::new(
+            Rc::unwrap_or_clone(rules).before(paths.into_iter().map(|path| (path, vec![ignore.clone()]))),
+        ),
+        note,
+    )
 }
 
 fn note(documents: [&Document; 2]) -> Problem {
