@@ -24,6 +24,7 @@ const HEADERS = {
   "Cache-Control": "no-cache",
   "Referrer-Policy": "no-referrer",
   "X-Content-Type-Options": "nosniff",
+  Vary: "Accept-Encoding",
 };
 
 const PORTS_TO_TRY = 20;
@@ -66,9 +67,12 @@ async function respond(folder, request, response) {
   const size = path && (await fileSize(path));
   if (size === undefined) return refuse(response, 404);
   const type = CONTENT_TYPES[extname(path)] ?? "application/octet-stream";
-  response.writeHead(200, { ...HEADERS, "Content-Type": type, "Content-Length": size });
+  const brotliSize =
+    /\bbr\b/.test(request.headers["accept-encoding"] ?? "") && (await fileSize(`${path}.br`));
+  if (brotliSize) response.setHeader("Content-Encoding", "br");
+  response.writeHead(200, { ...HEADERS, "Content-Type": type, "Content-Length": brotliSize || size });
   if (request.method === "HEAD") return response.end();
-  createReadStream(path)
+  createReadStream(brotliSize ? `${path}.br` : path)
     .on("error", () => response.destroy())
     .pipe(response);
 }

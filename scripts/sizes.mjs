@@ -1,4 +1,4 @@
-// Checks the gzipped bytes transferred before the page's first verdict against the ceiling in sizes.json.
+// Checks the bytes transferred before the page's first verdict against the ceiling in sizes.json.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,8 +11,13 @@ await runAsScript(import.meta.url, checkSizes);
 /** Prints the size, and throws if it exceeds the ceiling. */
 export function checkSizes() {
   const { firstVerdict } = JSON.parse(readFileSync(join(root, "sizes.json"), "utf8"));
-  const size = sizeOf(pageFiles());
-  console.log(`before the first verdict: ${kilobytes(size)} gzipped, at most ${kilobytes(firstVerdict)}`);
+  const files = pageFiles().filter((file) => !file.endsWith(".br"));
+  const size = files.reduce(
+    (total, file) => total + readFileSync(existsSync(`${file}.br`) ? `${file}.br` : file).length,
+    0,
+  );
+  console.log(`before the first verdict: ${kilobytes(size)} as served, at most ${kilobytes(firstVerdict)}`);
+  console.log(`from a server with gzip but no Brotli: ${kilobytes(sizeOf(files))}`);
   if (size > firstVerdict) throw new Error("the page exceeds the ceiling in sizes.json");
 }
 

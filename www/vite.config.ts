@@ -1,6 +1,7 @@
 // Builds the hosted page. Its policy blocks all requests, so the WebAssembly module and the worker are embedded in scripts.
 
 import { defineConfig } from "vite";
+import { withCompression } from "./build/compression.js";
 import { withHashes } from "./build/hashes.js";
 import { withNotices } from "./build/notices.js";
 import { path } from "./build/paths.js";
@@ -13,13 +14,16 @@ export default defineConfig({
   root: path("."),
   base: "./",
   publicDir: false,
-  plugins: [withWorker(), withoutSinks(), withNotices(), withPolicy(), withHashes()],
+  plugins: [withWorker(), withoutSinks(), withCompression(), withNotices(), withPolicy(), withHashes()],
   build: {
     ...TARGETS,
     outDir: path("../dist/www"),
     emptyOutDir: true,
     modulePreload: false,
     assetsInlineLimit: 0,
+    // scripts/sizes.mjs checks the size.
+    reportCompressedSize: false,
+    chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     rolldownOptions: {
       output: {
         chunkFileNames: ({ name }) => `assets/${name === "module-text" ? "wasm" : name}-[hash].js`,

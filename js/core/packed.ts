@@ -5,11 +5,17 @@
 export class NoModule extends Error {}
 
 export async function packedModule(): Promise<WebAssembly.Module> {
-  const binary = atob(await text());
-  const gzipped = new Uint8Array(binary.length);
-  for (let index = 0; index < binary.length; index++) gzipped[index] = binary.charCodeAt(index);
-  const stream = new Response(gzipped).body?.pipeThrough(new DecompressionStream("gzip"));
+  const embedded = await text();
+  // The hosted page embeds the bytes as they are, and relies on HTTP compression.
+  if (embedded.startsWith("\0asm")) return WebAssembly.compile(toBytes(embedded));
+  const stream = new Response(toBytes(atob(embedded))).body?.pipeThrough(new DecompressionStream("gzip"));
   return WebAssembly.compile(await new Response(stream).arrayBuffer());
+}
+
+function toBytes(binary: string): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(binary.length);
+  for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
+  return bytes;
 }
 
 async function text(): Promise<string> {

@@ -1,0 +1,36 @@
+// Prepares the hosted page for HTTP compression. Brotli is much smaller than the gzip that the package embeds, but a script cannot
+// decompress it in every browser.
+
+import { readFileSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { brotliCompress, constants } from "node:zlib";
+import type { Plugin } from "vite";
+import { packaged } from "./paths.js";
+
+const ESCAPES: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r" };
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } };
+
+/** Embeds the module with one character per byte, and writes a `.br` file beside each asset. */
+export function withCompression(): Plugin {
+  return {
+    name: "with-compression",
+    // Runs after the minifier, which would escape every control character.
+    generateBundle(_options, bundle) {
+      const chunk = Object.values(bundle).find(({ name }) => name === "module-text");
+      if (chunk?.type !== "chunk") return this.error("the bundle has no WebAssembly module");
+      const binary = readFileSync(packaged("whyreplace.wasm"), "latin1");
+      chunk.code = `export default '${binary.replace(/['\\\n\r]/g, (byte) => ESCAPES[byte] ?? `\\${byte}`)}';\n`;
+    },
+    async writeBundle({ dir = "" }, bundle) {
+      const files = Object.keys(bundle)
+        .filter((name) => name.startsWith("assets/"))
+        .map((name) => join(dir, name));
+      const compress = promisify(brotliCompress);
+      await Promise.all(
+        files.map(async (file) => writeFile(`${file}.br`, await compress(readFileSync(file), BROTLI))),
+      );
+    },
+  };
+}
