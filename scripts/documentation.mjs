@@ -17,6 +17,7 @@ export const PAGES = {
   "command-line.md": "Command line",
   "cloudformation.md": "CloudFormation and the CDK",
   "input-formats.md": "Input formats",
+  "plan-text.md": "Plan text",
   "pipeline.md": "In a pipeline",
   "javascript.md": "JavaScript",
   "element.md": "In your own page",
