@@ -65,6 +65,7 @@ const SCENARIOS = {
     const database = new rds.DatabaseInstance(scope, id, {
       vpc,
       engine: rds.DatabaseInstanceEngine.POSTGRES,
+      storageEncrypted: true,
     });
     database.connections.allowDefaultPortFrom(
       new ec2.SecurityGroup(stack, "Client", { vpc, allowAllOutbound: false }),

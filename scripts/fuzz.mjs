@@ -20,6 +20,14 @@ const COVERAGE = [
 
 /** What each target begins with; several texts have a NUL between them. */
 const SEEDS = {
+  cloudformation: () => {
+    const folder = join(root, "tests", "corpus", "cloudformation");
+    const pairs = JSON.parse(gunzipSync(readFileSync(join(folder, "pairs.json.gz"))));
+    return [
+      ...pairs.map((pair) => `${pair.old}\0${pair.new}`),
+      readFileSync(join(folder, "change-set.json")),
+    ];
+  },
   parser: () => cases("cases").flatMap((each) => [textOf(each, "old"), textOf(each, "new")]),
   paths: () => cases("cases").flatMap((each) => Object.keys(patterns(each))),
   rules: () => {

@@ -48,6 +48,7 @@ const TARGETS: [(&str, Target); 8] = [
     ("rules", rules),
     ("compare", compare),
     ("plans", plans),
+    ("cloudformation", cloudformation),
     ("syntaxes", syntaxes),
     ("terraform-text", plans),
     ("pulumi-text", plans),
@@ -164,4 +165,16 @@ fn syntaxes(text: &str) {
     let problems = same.diagnostics().into_iter().filter_map(|diagnostic| diagnostic.range);
     assert!(values.chain(problems).all(|range| range.end.offset <= length));
     whyreplace::Comparison::review_exports(text.into(), text.into(), None, Options::default()).diagnostics();
+}
+
+/// An old and a new template, or one change set.
+fn cloudformation(text: &str) {
+    const SCHEMAS: &str = "AWS::DynamoDB::Table|KeySchema/*/AttributeName TableName|BillingMode|TableName|";
+    let Some((old, new)) = text.split_once('\0') else { return plans(text) };
+    let (templates, context) = ([old, new].map(Vec::from), whyreplace::TemplateContext::default());
+    let comparison =
+        whyreplace::Comparison::review_templates(templates, context, SCHEMAS, None, Options::default());
+    if comparison.report().format != whyreplace::schema::Format::Refused {
+        assert_eq!(whole_report::fault(&comparison, ""), None);
+    }
 }

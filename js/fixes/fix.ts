@@ -35,6 +35,8 @@ export interface Executable {
 
 /** A tool's snippets by kind of fix, and its wording. */
 export type SnippetTable = Partial<Record<FixKind, (fix: FixFields, executable: Executable) => Snippet[]>> & {
+  /** Replaces the default text and cost of a fix. */
+  wording?: Partial<Record<FixKind, (fix: FixFields) => [text: string, cost?: string]>>;
   /** The options that force a replacement, as Markdown. */
   replaceOptions?: string;
   /** How to stop a trigger from replacing the resource. */

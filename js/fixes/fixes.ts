@@ -31,12 +31,13 @@ export function fixOf(fields: FixFields, stack: Stack | undefined): Fix {
   const { kind, when, recurring, address, grade } = fix;
   const executable = { cli: stack?.tool.cli ?? "", version: stack?.version ?? null };
   const snippets = hasSnippet(fix) ? (table[kind]?.(fix, executable) ?? []) : [];
+  const [ownText, ownCost] = table.wording?.[kind]?.(fix) ?? [];
   const text = sentences(
-    TEXTS[kind](fix, table, snippets.length > 0),
+    ownText ?? TEXTS[kind](fix, table, snippets.length > 0),
     externalModuleText(fix),
     remainingText(fix),
   );
-  const cost = sentences(costOf(fix, snippets), table.caveat?.(fix));
+  const cost = sentences(ownCost ?? costOf(fix, snippets), table.caveat?.(fix));
   return { kind, when, recurring, address, text, cost, grade, snippets };
 }
 
@@ -63,7 +64,7 @@ function externalModuleText({ kind, target, module }: FixFields): string {
 
 function remainingText({ kind, remaining }: FixFields): string {
   if (remaining.length === 0 || kind === "review") return "";
-  const mayReplace = ["move", "untaint", "plan-again", "trigger"].includes(kind);
+  const mayReplace = ["move", "pin", "untaint", "plan-again", "trigger"].includes(kind);
   return `The change to ${codeList(remaining)} ${mayReplace ? "may still force a replacement" : "remains"}.`;
 }
 
@@ -128,6 +129,7 @@ const TEXTS: Record<FixKind, (fix: FixFields, tool: SnippetTable, hasCode: boole
       hasCode && "To keep both resources, ignore the setting here.",
     ),
   move: moveText,
+  pin: moveText,
   "for-each": ({ other }) =>
     `Replace \`count\` with \`for_each\`, keyed by the value of ${code(other)}, and add \`moved\` blocks to keep the existing objects.`,
   renumber: renumberText,

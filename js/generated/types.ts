@@ -441,7 +441,7 @@ moves: Array<AddressMove>, };
 /**
  * The kind of a fix.
  */
-export type FixKind = "move" | "renumber" | "adopt" | "keep" | "in-place" | "read-early" | "rename" | "return" | "yield" | "ignore" | "untaint" | "plan-again" | "trigger" | "forget" | "forget-instance" | "finish" | "protect" | "for-each" | "restore" | "enable" | "review" | "provider" | "workaround" | "stage" | "delete-first" | "migrate";
+export type FixKind = "move" | "pin" | "renumber" | "adopt" | "keep" | "in-place" | "read-early" | "rename" | "return" | "yield" | "ignore" | "untaint" | "plan-again" | "trigger" | "forget" | "forget-instance" | "finish" | "protect" | "for-each" | "restore" | "enable" | "review" | "provider" | "workaround" | "stage" | "delete-first" | "migrate";
 
 /**
  * The situation in which a fix applies.

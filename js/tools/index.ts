@@ -2,6 +2,7 @@
 
 import type { SnippetTable } from "../fixes/fix.js";
 import type { Format } from "../generated/types.js";
+import { CLOUDFORMATION } from "./cloudformation/fixes.js";
 import { DATABRICKS } from "./databricks.js";
 import { PULUMI } from "./pulumi.js";
 import { TERRAFORM } from "./terraform.js";
@@ -11,6 +12,7 @@ export const SNIPPETS: Readonly<Record<string, SnippetTable>> = {
   terraform: TERRAFORM,
   pulumi: PULUMI,
   databricks: DATABRICKS,
+  cloudformation: CLOUDFORMATION,
 };
 
 /** Display names. */

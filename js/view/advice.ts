@@ -25,6 +25,7 @@ const LABEL = {
 
 const SUMMARY = {
   move: "declare the rename",
+  pin: "keep the logical IDs",
   renumber: "move the shifted instances",
   adopt: "import it as the new type",
   keep: "restore the previous value",

@@ -6,6 +6,7 @@ mod events;
 mod ignore_paths;
 mod intended;
 mod moves;
+mod pins;
 mod properties;
 mod rekey;
 mod restore;
@@ -17,6 +18,12 @@ use step::step;
 
 /// Returns the fixes for a resource that is about to be updated, replaced or deleted.
 pub fn fixes(plan: &ReviewedPlan, id: u32) -> Vec<Fix> {
+    let fixes = general_fixes(plan, id);
+    let is_pinned = plan.changes().get(id as usize).is_some_and(|change| change.tool.pins_addresses);
+    if is_pinned { pins::adapt(plan, id as usize, fixes) } else { fixes }
+}
+
+fn general_fixes(plan: &ReviewedPlan, id: u32) -> Vec<Fix> {
     let index = id as usize;
     let Some(change) = plan.changes().get(index) else { return Vec::new() };
     if plan.has_happened(change) || !is_change(plan.happens(index)) {

@@ -59,12 +59,11 @@ impl ReviewedPlan {
                 because.of.is_some() || is_explained && (!has_plain || is_plain(cause))
             };
             all.extend(properties.into_iter().filter(is_told).map(|(_, because)| because).take(TOLD));
-            all.extend(
-                change.hidden_causes().take(TOLD).map(|(path, event)| Because {
-                    path: Some(path.to_string()),
-                    ..self.event(index, *event)
-                }),
-            );
+            for (path, event) in change.hidden_causes().take(TOLD) {
+                let hidden = self.hidden_cause(index, path, *event);
+                all.retain(|because| because.path != hidden.path);
+                all.push(hidden);
+            }
             for because in &mut all {
                 because.probable = because.path.is_some() && change.has_unmarked_cause();
             }
@@ -272,7 +271,8 @@ impl ReviewedPlan {
         let root = self.root_of(index, cause)?;
         let is_new = self.happens(root) == Action::Create;
         let root = if is_new { self.twins().former[root]?.change } else { root };
-        matches!(self.happens(root), Action::Update | Action::Replace | Action::Delete).then_some(root)
+        matches!(self.happens(root), Action::Update | Action::Replace | Action::Delete | Action::Forget)
+            .then_some(root)
     }
 
     /// What the plan does to a resource; where it does not say, what its values come to.
@@ -298,6 +298,19 @@ impl ReviewedPlan {
         };
         let of = of.map(|other| self.inputs.plan.changes[other].address.clone());
         Because { path: None, event: Some(event), of, by: ChangedBy::Local, probable: false }
+    }
+
+    /// Explains a change whose values are hidden by the root of its cascade, or else by `event`.
+    fn hidden_cause(&self, index: usize, path: &Path, event: Event) -> Because {
+        let source =
+            self.inputs.graph.source_of(index, &path.first_name(), &self.inputs.outcomes(&self.resources));
+        let of = source.map(|source| self.changes()[self.roots[source]].address.clone());
+        Because {
+            path: Some(path.to_string()),
+            event: of.is_none().then_some(event),
+            of,
+            ..self.event(index, event)
+        }
     }
 
     fn property(&self, index: usize, cause: &ChangeCause) -> Because {

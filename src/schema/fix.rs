@@ -16,6 +16,8 @@ words! { (test)
     pub enum FixKind {
         /// Declares that a deleted object and a created one are the same.
         Move = "move",
+        /// Keeps the old addresses of renamed resources.
+        Pin = "pin",
         /// Moves list instances to their new indexes in state.
         Renumber = "renumber",
         /// Removes an object from state under its old type and imports it under the new one.

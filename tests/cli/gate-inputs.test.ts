@@ -41,7 +41,7 @@ test.each([
 });
 
 test.each([
-  ["a CloudFormation template", { Resources: { Db: { Type: "AWS::RDS::DBInstance" } } }, 2],
+  ["a CloudFormation template", { Resources: { Db: { Type: "AWS::RDS::DBInstance" } } }, 1],
   ["a Terraform state", { lineage: "a", resources: [{ type: "aws_db_instance", instances: [] }] }, 2],
   ["a Resources section", { Db: { Type: "AWS::RDS::DBInstance" } }, 2],
   ["a wrapped state", { state: { lineage: "a", resources: [] } }, 2],

@@ -81,7 +81,6 @@ fn around_safe_plans(text: &str) -> [String; 3] {
 
 #[test]
 fn unread_plans_are_errors_in_any_position() {
-    let change_set = json!({"ChangeSetName": "c", "Changes": [{"ResourceChange": {"Action": "Remove"}}]});
     for unread in [
         PLAN_TEXT,
         STREAM,
@@ -89,14 +88,24 @@ fn unread_plans_are_errors_in_any_position() {
         "OpenTofu will perform the following actions:",
         "[db] terraform:   # db.main[\"a b\"] must be replaced",
         "delete jobs.a\nPlan: 0 to add, 0 to change, 1 to delete, 0 unchanged",
-        &change_set.to_string(),
-        &json!({"stacks": [change_set]}).to_string(),
         &json!({"level": "stdout", "msg": PLAN_TEXT}).to_string(),
         &json!({"result": "succeeded", "resources": [{"urn": URN, "op": "delete"}]}).to_string(),
         &format!("[INFO] {}", terraform("db.main", "delete")),
     ] {
         for text in around_safe_plans(unread) {
             assert_eq!(errors(&text), ["plan-unread"], "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_change_set_beside_another_plan_is_an_error() {
+    let change =
+        json!({"Action": "Remove", "LogicalResourceId": "Db", "ResourceType": "AWS::RDS::DBInstance"});
+    let change_set = json!({"ChangeSetName": "c", "Changes": [{"ResourceChange": change}]});
+    for document in [json!({"stacks": [change_set]}), change_set] {
+        for text in around_safe_plans(&document.to_string()) {
+            assert!(errors(&text).contains(&"plan-entry"), "{text}");
         }
     }
 }

@@ -130,6 +130,11 @@ describe("synthesized templates", () => {
     expect(actions(recorded(name, options))).toEqual(expected);
   });
 
+  test("advice for enabling encryption leads with the migration", () => {
+    const database = recorded("rds-encrypt").resources.find((each) => action(each) === "replace");
+    expect(database?.fixes[0]?.kind).toBe("migrate");
+  });
+
   test("a cascade names its root, and resources have their construct path", () => {
     const target = recorded("cascade-vpc-cidr").resources.find(
       ({ type }) => type === "AWS::EFS::MountTarget",
@@ -469,6 +474,13 @@ describe("change sets", () => {
     const plan = review(input);
     expect(plan.diagnostics.map(({ severity }) => severity)).toContain("error");
     expect(JSON.stringify(plan)).not.toContain("CANARY");
+  });
+
+  test("a cascade names its root", () => {
+    expect(review(readFileSync("tests/corpus/cloudformation/change-set.json")).resources).toMatchObject([
+      { constructPath: "Shop/Jobs/Resource", because: [{ path: "QueueName" }] },
+      { causedBy: { address: "Jobs" }, because: [{ path: "EventSourceArn", of: "Jobs" }] },
+    ]);
   });
 
   test("a nested change set completes its parent", () => {

@@ -31,6 +31,10 @@ impl Differ<'_> {
             (Unknown, _) | (_, Unknown) => Chance::Maybe,
             (Absent, Absent) => Chance::No,
             (Text(old) | Literal(old), Text(new) | Literal(new)) => scalars_differ(old, new),
+            // Most resources share one definition between both sides.
+            (Map(fields), _) if std::ptr::eq(old, new) => {
+                fields.values().map(|value| self.differs(value, value)).max().unwrap_or_default()
+            }
             (Map(_), Map(_)) => old
                 .keys_with(new)
                 .map(|key| self.differs(old.get(key), new.get(key)))

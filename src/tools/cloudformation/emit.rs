@@ -7,7 +7,7 @@ use super::value::{Expr, split_reference};
 use super::{renames, warnings};
 use crate::input::builder::PlanBuilder;
 use crate::model::{ChangeValues, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans};
-use crate::schema::{Action, Certainty, LinkKind, ReplaceOrder, Stated};
+use crate::schema::{Action, Certainty, Event, LinkKind, ReplaceOrder, Stated};
 use json_diff::path::{Path, Step};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -113,8 +113,9 @@ impl StackEmitter<'_> {
         if !resource.has_values {
             let hidden =
                 resource.changed.keys().filter(|name| old.get(name).is_absent() && new.get(name).is_absent());
-            let mask = Expr::map(&mut hidden.map(|name| (name.clone(), true.into())));
-            sides.elided = Some(builder.append(&mask.to_json()));
+            change.hidden_changes =
+                hidden.map(|name| (Path(vec![Step::Key(name.clone())]), Event::ValueHidden)).collect();
+            sides.elided = Some(builder.empty);
         }
         change.values = ChangeValues::Pair(sides);
     }

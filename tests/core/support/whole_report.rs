@@ -34,7 +34,7 @@ fn rules(dice: &mut Dice) -> String {
 }
 
 /// Reads all that a report has. What is wrong with it, if something is.
-fn fault(comparison: &Comparison, text: &str) -> Option<String> {
+pub fn fault(comparison: &Comparison, text: &str) -> Option<String> {
     let report = comparison.report();
     let diagnostics = comparison.diagnostics();
     let mut all: Vec<u32> = Vec::new();
