@@ -46,6 +46,12 @@ export function bytesOf(file) {
 }
 
 function countsOf(file) {
+  // Text and streams have the actions of the JSON next to them, without its unchanged resources.
+  const json = file.replace(/\.(human\.txt|stream\.jsonl)$/, ".plan.json");
+  if (json !== file) {
+    const { "no-op": _, ...stated } = countsOf(json).stated;
+    return { format: file.endsWith(".txt") ? "terraform-text" : "terraform-stream", stated };
+  }
   const bytes = bytesOf(file);
   const text = bytes[0] === 0xff && bytes[1] === 0xfe ? bytes.toString("utf16le") : bytes.toString("utf8");
   const documents = documentsIn(text);

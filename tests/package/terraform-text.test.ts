@@ -308,3 +308,20 @@ describe("gates", () => {
     expect([UPDATE, DELETE, UPDATE.replace(/Plan:.*/, "")].map(exit)).toEqual([0, 1, 2]);
   });
 });
+
+test.each(["jsonencode--tf1.15.5", "sensitive--tf1.15.5", "map-keys--tf1.3.9", "outputs-only--tofu1.11.5"])(
+  "damage to %s never produces malformed values",
+  (name) => {
+    const text = recorded(name);
+    const insertions = ["", "\n", "é", '"', "{", "]", " -> ", " = ", "***", "<<-EOT\n", "\n- ", "\\"];
+    for (let step = 0; step < 120; step++) {
+      const start = (step * 7919) % text.length;
+      const damaged =
+        text.slice(0, start) + insertions[step % insertions.length] + text.slice(start + (step % 50));
+      expect(
+        errors(review(damaged)).filter((code) => !code.startsWith("plan-")),
+        damaged,
+      ).toEqual([]);
+    }
+  },
+);
