@@ -12,7 +12,7 @@ export interface StackInput {
 }
 
 /**
- * Reads the plans of several stacks as one report. They may come from different tools. A value that is sensitive in one is masked in all.
+ * Reads the plans of several stacks as one report. They may come from different tools. A value that is sensitive in one is redacted in all.
  * An unreadable input becomes an incomplete stack, with an error diagnostic whose `source` is its name.
  *
  * @throws TypeError if the list is empty, or a name is missing or repeated.

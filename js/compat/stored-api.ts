@@ -6,7 +6,7 @@ import { aliasReport } from "./aliases.js";
 import { checkSchema, migrateReport, migrateResource } from "./migrate.js";
 
 /**
- * Renders a report as Markdown for a pull request or ticket. Keys and values are escaped, and masked values stay masked.
+ * Renders a report as Markdown for a pull request or ticket. Keys and values are escaped, and sensitive values stay redacted.
  *
  * @param options The options, or only the length limit.
  */

@@ -47,14 +47,14 @@ pub fn possible_noise(
     let (a, b) = (text_of(old)?, text_of(new)?);
     let is_domain = || facts().iter().any(|fact| has_equality(&fact.normalizers, EqualityWord::DnsName));
     if differ_in_sql_terminator(a, b) {
-        Some("Harmless only if the service ignores the final semicolon.")
+        Some("Harmless only if the cloud API ignores the final semicolon.")
     } else if ["now", "immediately"].iter().any(|keyword| b.eq_ignore_ascii_case(keyword)) && is_timestamp(a)
     {
         Some("Harmless only if the timestamp is what the keyword resolved to at creation.")
     } else if (is_relative_name(a, b) || is_relative_name(b, a)) && is_domain() {
         Some("Harmless only if the shorter name is relative to the zone and both resolve to the same name.")
     } else if looks_normalized(values) == Some(true) {
-        Some("Harmless only if the service adds the removed fields and trims whitespace.")
+        Some("Harmless only if the cloud API adds the removed fields and trims whitespace.")
     } else {
         None
     }
