@@ -102,9 +102,9 @@ export const SCENARIOS = {
   "all changed": (list) => [JSON.stringify({ services: changed(list, 1) }), 4 * list.length],
   "one added": (list) => [JSON.stringify({ services: [...list, service(list.length)] }), 1],
   "one inserted": (list) => [JSON.stringify({ services: [service(list.length), ...list] }), 1],
-  // No shortcut helps here: by position all services differ.
   "one inserted, 1 % changed": (list) => [
     JSON.stringify({ services: [service(list.length), ...changed(list, 100)] }),
+    1 + 4 * Math.ceil(list.length / 100),
   ],
   "keys in another order": (list) => [JSON.stringify(reordered({ services: list })), 0],
   "pretty against compact": (list) => [JSON.stringify({ services: list }, null, 2), 0],

@@ -130,7 +130,8 @@ impl Matcher<'_> {
         }
         let is_set = has_equality(&fact.normalizers, EqualityWord::Set);
         let is_decoded = text_of(old).or(text_of(new)).is_some();
-        match normalize::apply(&fact.normalizers, old.clone(), new.clone()) {
+        let (Some(old), Some(new)) = (decoded(fact, old), decoded(fact, new)) else { return false };
+        match normalize::apply(&fact.normalizers, old, new) {
             Ok(NormalPair::Same) => true,
             Ok(NormalPair::Values(NormalValue::Container(old, a), NormalValue::Container(new, b))) => {
                 let origin = if is_decoded { ValueOrigin::Embedded } else { origin };
@@ -305,6 +306,11 @@ fn value_at(document: &Rc<Document>, node: NodeId) -> Option<NormalValue<'_>> {
         Scalar::at(document, node)
             .map_or_else(|| NormalValue::Container(Rc::clone(document), node), NormalValue::Scalar),
     )
+}
+
+fn decoded<'v>(fact: &AttributeFact, value: &NormalValue<'v>) -> Option<NormalValue<'v>> {
+    let Some(notation) = fact.decode else { return Some(value.clone()) };
+    Some(NormalValue::Scalar(Scalar::Text(notation.decode(text_of(value)?)?.into_bytes().into())))
 }
 
 fn are_identical(old: &NormalValue, new: &NormalValue) -> bool {

@@ -2,6 +2,7 @@
 
 use super::condition::AttributeConditions;
 use super::names::PathGlob;
+use super::notation::ValueNotation;
 use super::type_names::{TypeNames, fold_type};
 use crate::rules::Term;
 use crate::schema::{Cause, Evidence};
@@ -23,6 +24,7 @@ pub struct AttributeFact {
     pub reason: String,
     #[serde(rename = "equal", deserialize_with = "parse_terms")]
     pub normalizers: Vec<Term>,
+    pub decode: Option<ValueNotation>,
     matters: Vec<String>,
     pub added_by_service: bool,
     /// Patterns of the elements that the service adds to this list.

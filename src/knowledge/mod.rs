@@ -6,6 +6,7 @@ mod condition;
 mod fact;
 mod index;
 mod names;
+mod notation;
 mod resource;
 mod type_names;
 

@@ -34,6 +34,7 @@ test.each<Case>([
   ],
   ["aws_route53_record", "records", [UUID], [UUID.toUpperCase()], { type: "TXT" }],
   ["aws_route53_record", "records", [UUID], [UUID.toUpperCase()]],
+  ["aws_route53_record", "name", "a\\056b.example.com", "a.b.example.com"],
   ["google_dns_record_set", "rrdatas", ["60s"], ["1m"], { type: "TXT" }],
   ["kubernetes_config_map", "data", { app: json(limits("1")) }, { app: json(limits("1000m")) }],
   ["kubernetes_manifest", "manifest", { spec: json(limits("1")) }, { spec: json(limits("1000m")) }],

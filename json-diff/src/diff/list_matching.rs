@@ -129,7 +129,7 @@ impl<'d> ListMatcher<'d> {
         });
         let mut votes = vec![Vec::new(); prints[0].len()];
         visit_unique(&prints.each_ref().map(|side| feature_keys(side)), &mut |[old, new]| {
-            votes[old].push(new)
+            votes[old].push(new);
         });
         // For each new element, the old one with the most votes.
         let mut winners = vec![None; prints[1].len()];
