@@ -228,6 +228,19 @@ describe("a good guest", () => {
       },
     ));
 
+  test("requests the CloudFormation schemas only for templates", () =>
+    within({ body: SPURIOUS, policy: STRICT }, async (host) => {
+      const requested = () =>
+        hosts.site.requests.filter((request) => request.includes("cloudformation-schemas"));
+      const template = (BucketName: string) =>
+        JSON.stringify({ Resources: { Logs: { Type: "AWS::S3::Bucket", Properties: { BucketName } } } });
+      await host.title().waitFor();
+      expect(requested()).toHaveLength(0);
+      await host.set({ old: template("a"), new: template("b") });
+      await host.element().locator("#list [data-action=replace]").waitFor();
+      expect(requested()).toHaveLength(1);
+    }));
+
   test("looks the same whatever the text around it looks like, and can be hidden", () =>
     within(
       {
