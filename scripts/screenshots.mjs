@@ -22,8 +22,7 @@ const STATES = {
   "7-plan": (page) => example(page, "terraform"),
   "8-three-sides": (page) => example(page, "databricks"),
   "9-invalid": (page) => example(page, "invalid"),
-  "10-refused": (page) =>
-    give(page, { plan: '{"@level":"info","@message":"Terraform 1.11.4","type":"version"}\n' }),
+  "10-refused": (page) => give(page, { plan: "not a plan" }),
   "11-replaces": (page) => give(page, { plan: generated() }),
   "12-empty": (page) => page.getByRole("button", { name: "Clear" }).click(),
 };

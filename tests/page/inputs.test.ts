@@ -74,7 +74,7 @@ describe("pasted text", () => {
     site.requests.length = 0;
     await pasteBoth(example("template-old.yaml"), example("template-new.yaml"));
     expect([await format(), await actions()]).toEqual(["cloudformation-templates", ["replace", "update"]]);
-    expect(await alerts()).toContain("data-loss");
+    expect(await alerts()).toEqual(expect.arrayContaining(["data-loss", "prediction"]));
     expect(site.requests).toEqual([]);
   });
 });
@@ -118,7 +118,7 @@ describe("files", () => {
 
   test("an unreadable file among several is named", async () => {
     await openFiles({ "dev.json": alikePlan(0), "broken.json": "{", "test.json": alikePlan(0) });
-    expect(await page.locator(".notes .error, .problem").first().innerText()).toContain("broken");
+    expect(await page.locator("[data-severity=error], .problem").first().innerText()).toContain("broken");
     expect(await alerts()).not.toContain("stateless");
   });
 

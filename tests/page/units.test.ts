@@ -1,9 +1,11 @@
 // The page's plain modules, as tables.
 
+import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect, test } from "vitest";
-import { type Action, type Affected, init, review } from "whyreplace";
+import { type Action, type Affected, init, review, reviewStacks, reviewTemplates } from "whyreplace";
+import { schemas } from "whyreplace/cloudformation-schemas";
 import { startOf } from "#package/text/strings.js";
-
+import { planView } from "#package/view/report.js";
 import { editRules, parseRules } from "../../www/src/engine/rule-edits.js";
 import { oldThenNew, sideNamed } from "../../www/src/input/file-names.js";
 import { type Focus, type Key, keyName } from "../../www/src/keyboard/shortcuts.js";
@@ -11,6 +13,7 @@ import { type CascadeNode, cascadeOf } from "../../www/src/plan/cascade.js";
 import { type Filter, filtersOf, LIST_PAGE_SIZE, Listing } from "../../www/src/plan/listing.js";
 import { excerpt, fieldOffset } from "../../www/src/report/excerpt.js";
 import { Presenter } from "../../www/src/report/presenter.js";
+import { readReport } from "../../www/src/report/read-report.js";
 import { type ListItem, NO_SELECTION } from "../../www/src/report/types.js";
 import { History } from "../../www/src/rules/history.js";
 import { visible } from "../../www/src/ui/visible.js";
@@ -163,6 +166,27 @@ test("a history goes back and forward, and takes typing as one step", () => {
   expect(history.redo("a")).toBe("b");
   history.record("b", "chosen");
   expect(history.redo("c")).toBe(undefined);
+});
+
+const example = (name: string) => readFileSync(`www/src/examples/inputs/${name}`, "utf8");
+const stack = (name: string) => ({ name, input: example(name) });
+
+test.each([
+  [
+    "plan text without markers",
+    () => review(example("terraform-plan.txt").replace("# forces replacement", "")),
+  ],
+  [
+    "mixed and unreadable stacks",
+    () => reviewStacks(["terraform-plan.json", "pulumi-preview.json", "topic-state.json"].map(stack)),
+  ],
+  [
+    "templates",
+    () => reviewTemplates(example("template-old.yaml"), example("template-new.yaml"), { schemas }),
+  ],
+])("a saved report of %s has the same view as the original", (_name, create) => {
+  const plan = create();
+  expect(planView(readReport(JSON.stringify(plan)) as typeof plan)).toEqual(planView(plan));
 });
 
 function item(id: number, action: Action, more: Partial<ListItem> = {}): ListItem {

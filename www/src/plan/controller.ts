@@ -73,7 +73,8 @@ export class PlanController {
   #setListing(listing: Listing): void {
     if (listing === this.listing) return;
     this.listing = listing;
-    const [first] = listing.pageRows;
+    // Stacks are listed in input order, so the first row may not be the most dangerous.
+    const first = listing.pageRows.find(({ item }) => item.dataLoss === "yes") ?? listing.pageRows[0];
     if (first && this.selectedIndex < 0) void this.context.analysis.selectResource(first.item.id);
     this.context.host.requestUpdate();
     void this.#loadCauses(listing);

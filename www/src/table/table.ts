@@ -138,8 +138,10 @@ function spellingRow(spelling: ValueChange, width: number): View {
   </tbody>`;
 }
 
-function valueCells({ rules, columns }: Table, row: Row, isOpen: boolean): View {
-  if (!isOpen || row.positions !== undefined) {
+function valueCells({ rules, columns, detail }: Table, row: Row, isOpen: boolean): View {
+  // Only value cells have the live value and the Hide button.
+  const needsValues = isOpen || detail.isThreeWay || rules.context.analysis.revealed.includes(row.path);
+  if (!needsValues || row.positions !== undefined) {
     if (row.lines) return cell("Differences", lineDiff(row.lines), columns.length);
     if (isSummarized(row)) return cell("Differences", message(row.message, row.path), columns.length);
   }

@@ -40,7 +40,7 @@ export function notesView(label: string, problems: readonly Problem[]): View {
 
 function noteView({ severity, document, range, notes, ...problem }: Problem): View {
   const position = range && `, line ${range.start.line}, column ${range.start.column}`;
-  return html`<li class=${severity} data-code=${problem.code}>
+  return html`<li data-severity=${severity} data-code=${problem.code}>
     <span class="badge severity">${SEVERITY[severity]}</span>
     ${userText(problem.source ?? INPUT_NAME[document])}${position}: ${message(problem.message)}
     ${notes.map((note) => html`<p class="note">${message(note)}</p>`)}
