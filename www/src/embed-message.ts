@@ -9,7 +9,7 @@ export const VERSION = 1;
 type FrameInputs = Omit<Inputs, "options"> & { readonly: boolean; theme: Theme };
 type RequestId = string | number | null;
 type Refusal = { kind: "refused"; id: RequestId; reason: string };
-type Check = [expected: string, isValid: (value: unknown) => boolean];
+type InputCheck = [expected: string, isValid: (value: unknown) => boolean];
 
 export type FrameRequest = { id: RequestId; inputs: FrameInputs };
 export type FrameMessage =
@@ -19,14 +19,17 @@ export type FrameMessage =
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null;
-const oneOf = (...values: unknown[]): Check => [
+const oneOf = (...values: unknown[]): InputCheck => [
   values.map((value) => JSON.stringify(value)).join(" or "),
   (value) => values.includes(value),
 ];
-const STRING: Check = ["a string", (value) => typeof value === "string"];
-const SOURCE: Check = ["a string or a Blob", (value) => typeof value === "string" || value instanceof Blob];
+const STRING: InputCheck = ["a string", (value) => typeof value === "string"];
+const SOURCE: InputCheck = [
+  "a string or a Blob",
+  (value) => typeof value === "string" || value instanceof Blob,
+];
 
-const CHECKS: Record<keyof FrameInputs, Check> = {
+const CHECKS: Record<keyof FrameInputs, InputCheck> = {
   old: SOURCE,
   new: SOURCE,
   plan: SOURCE,

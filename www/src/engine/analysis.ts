@@ -2,14 +2,14 @@
 
 import type { ReactiveController, ReactiveControllerHost } from "lit";
 import type { Input } from "whyreplace";
-import { UserError } from "../report/errors.js";
+import { DisplayError } from "../report/errors.js";
 import { NO_SELECTION, type Problem, type Result, type Selection, SIDES } from "../report/types.js";
 import { type Args, Canceled, type Method, type Returned, Superseded, WorkerClient } from "./client.js";
 import { hasInput, type Inputs, NO_RULES, settingsOf } from "./inputs.js";
 import type { ParsedRules } from "./rule-edits.js";
 import { openSavedReport, type Queries } from "./saved-report.js";
 import { isEmpty, type Source, StackFiles } from "./source.js";
-import type { Outcome } from "./worker.js";
+import type { AnalysisReply } from "./worker.js";
 
 const PROGRESS_DELAY_MS = 500;
 
@@ -183,7 +183,7 @@ export class Analysis implements ReactiveController {
     this.host.requestUpdate();
   }
 
-  async #analyze(isLatest: () => boolean): Promise<Outcome> {
+  async #analyze(isLatest: () => boolean): Promise<AnalysisReply> {
     const { host, version, selection } = this;
     const settings = { ...settingsOf(host), reveal: this.revealed };
     this.#saved = this.isSaved ? openSavedReport(host.report) : undefined;
@@ -213,7 +213,7 @@ export class Analysis implements ReactiveController {
     return outcome;
   }
 
-  #accept({ rules, ...result }: Outcome): void {
+  #accept({ rules, ...result }: AnalysisReply): void {
     const { host } = this;
     const isComplete = this.isSaved || !isEmpty(host.plan) || !SIDES.some((side) => isEmpty(host[side]));
     const isUsable = isComplete && (result.plan ?? result.pair) !== null;
@@ -233,12 +233,12 @@ async function loadSchemas(): Promise<string> {
   try {
     return (await import("#package/generated/cloudformation-schemas.js")).schemas;
   } catch {
-    throw new UserError("Cannot load cloudformation-schemas.js. Deploy it next to element.js.");
+    throw new DisplayError("Cannot load cloudformation-schemas.js. Deploy it next to element.js.");
   }
 }
 
 function failureMessage(error: unknown): string {
-  if (error instanceof UserError) return error.message;
+  if (error instanceof DisplayError) return error.message;
   return String(error).includes("RangeError")
     ? "The input is too large for this tab. Use the whyreplace command instead."
     : "The analysis failed unexpectedly.";

@@ -2,7 +2,7 @@
 
 import workerText from "virtual:worker";
 import { NoModule, packedModule } from "#package/core/packed.js";
-import { UserError } from "../report/errors.js";
+import { DisplayError } from "../report/errors.js";
 import type { Methods, Reply } from "./worker.js";
 
 export type Method = keyof Methods;
@@ -33,7 +33,7 @@ export class WorkerClient {
     this.#started ??= compiledModule
       .then((module) => this.#send("start", [module]))
       .catch((error: unknown) => {
-        throw error instanceof Canceled ? error : new UserError(startupMessage(error));
+        throw error instanceof Canceled ? error : new DisplayError(startupMessage(error));
       });
     return this.#started;
   }
@@ -77,7 +77,8 @@ export class WorkerClient {
     worker.addEventListener("message", ({ data }: MessageEvent<Reply>) => {
       const call = this.#pending.get(data.id);
       this.#pending.delete(data.id);
-      if ("error" in data) call?.reject(data.isForUser ? new UserError(data.error) : new Error(data.error));
+      if ("error" in data)
+        call?.reject(data.isForUser ? new DisplayError(data.error) : new Error(data.error));
       else call?.resolve(data.result as never);
     });
     // A worker usually crashes because it is out of memory.

@@ -27,7 +27,7 @@ import type { Settings } from "./inputs.js";
 import { type Content, isEmpty, readSource, type Source, textOf } from "./source.js";
 
 export type Sources = Record<Side, Source> & { plan: Source | File[] };
-export type Documents =
+export type InputContents =
   | Record<Side, Content>
   | { plan: Content }
   | { stacks: { name: string; input: Content }[] };
@@ -37,7 +37,7 @@ type Analyzed = { report: Report } & Pick<Result, "sincePrevious">;
 const MAX_PREVIOUS_RESOURCES = 2000;
 const MAX_EXCERPTS = 100;
 
-export async function readDocuments({ old, new: now, plan }: Sources): Promise<Documents> {
+export async function readDocuments({ old, new: now, plan }: Sources): Promise<InputContents> {
   if (Array.isArray(plan)) {
     const names = stackNames(plan.map(({ name }) => name));
     // Browsers do not expose folders, so files may share a name.
@@ -62,12 +62,12 @@ export function isPlanInput(content: Content): boolean {
   return !pairable && (format !== "refused" || (confidence !== "none" && !isTemplate(textOf(content))));
 }
 
-export const needsSchemas = (documents: Documents): boolean =>
+export const needsSchemas = (documents: InputContents): boolean =>
   "old" in documents && areTemplates(textOf(documents.old), textOf(documents.new));
 
 /** `schemas` is given if the documents are templates. */
 export function analyze(
-  documents: Documents,
+  documents: InputContents,
   settings: Settings,
   schemas?: string,
   previous?: Report,

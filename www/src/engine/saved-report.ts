@@ -9,7 +9,7 @@ import type { Methods } from "./worker.js";
 
 export type Queries = Pick<Methods, "decide" | "select" | "causes" | "export">;
 
-/** @throws UserError if the value is not a report. */
+/** @throws DisplayError if the value is not a report. */
 export function openSavedReport(value: unknown): Queries {
   const report = readReport(value);
   const presenter = new Presenter(report);

@@ -1,5 +1,5 @@
 import { decodeText, decompress } from "#package/decode.js";
-import { UserError } from "../report/errors.js";
+import { DisplayError } from "../report/errors.js";
 
 /** Typed or pasted text, or a file that the worker reads. */
 export type Source = string | Blob;
@@ -40,7 +40,7 @@ export async function readSource(source: Source, limit = MAX_BYTES): Promise<Con
     const reason = isGone
       ? "it is a folder, or it has changed since it was opened"
       : (error as Error).message;
-    throw new UserError(`Cannot read ${nameOf(source)}: ${reason}`);
+    throw new DisplayError(`Cannot read ${nameOf(source)}: ${reason}`);
   }
 }
 

@@ -1,12 +1,12 @@
 // The worker holds the documents and the report. The page requests only the parts that it displays.
 
 import { instantiateFrom, start } from "#package/core/module.js";
-import { UserError } from "../report/errors.js";
+import { DisplayError } from "../report/errors.js";
 import { exportedText } from "../report/export.js";
 import type { ResourceDetail, Result, Selection } from "../report/types.js";
 import {
   analyze,
-  type Documents,
+  type InputContents,
   isPlanInput,
   needsSchemas,
   readDocuments,
@@ -28,9 +28,9 @@ import { readSource, type Source } from "./source.js";
 export type Methods = typeof METHODS;
 export type Reply = { id: number } & ({ result: unknown } | { error: string; isForUser: boolean });
 /** A saved report has no `rules`. */
-export type Outcome = Result & { rules: ParsedRules | null };
+export type AnalysisReply = Result & { rules: ParsedRules | null };
 
-let documents: Documents = { plan: "" };
+let documents: InputContents = { plan: "" };
 let session: Session | undefined;
 let sincePrevious: Result["sincePrevious"];
 
@@ -44,7 +44,7 @@ const METHODS = {
     return { needsSchemas: needsSchemas(documents) };
   },
   /** Analyzes the documents that were read last. */
-  analyze(settings: Settings, selection: Selection, schemas?: string): Outcome {
+  analyze(settings: Settings, selection: Selection, schemas?: string): AnalysisReply {
     // Only a plan is compared with the previous report, so other input can reuse its memory.
     if (!("plan" in documents)) closeSession();
     const analyzed = analyze(documents, settings, schemas, session?.report);
@@ -53,11 +53,11 @@ const METHODS = {
     sincePrevious = analyzed.sincePrevious;
     return outcome(selection);
   },
-  decide(settings: Settings, selection: Selection): Outcome {
+  decide(settings: Settings, selection: Selection): AnalysisReply {
     session = current().withSettings(settings);
     return outcome(selection);
   },
-  select(selection: Selection): Pick<Outcome, "detail" | "rules"> {
+  select(selection: Selection): Pick<AnalysisReply, "detail" | "rules"> {
     const detail = current().presenter.detail(selection);
     return { detail, rules: rulesFor(detail) };
   },
@@ -80,7 +80,7 @@ function closeSession(): void {
   session = undefined;
 }
 
-function outcome(selection: Selection): Outcome {
+function outcome(selection: Selection): AnalysisReply {
   const { presenter, diagnostics, settings, fallbackRules } = current();
   const result = presenter.result(selection);
   const problems = withExcerpts(diagnostics, { ...documents, rules: settings.rules });
@@ -97,7 +97,7 @@ addEventListener("message", async (event: MessageEvent<{ id: number; method: key
   try {
     postMessage({ id, result: await Reflect.apply(METHODS[method], undefined, args) } satisfies Reply);
   } catch (error) {
-    const isForUser = error instanceof UserError;
+    const isForUser = error instanceof DisplayError;
     postMessage({ id, error: isForUser ? error.message : String(error), isForUser } satisfies Reply);
   }
 });

@@ -1,2 +1,2 @@
 /** An error whose message is written for the user. */
-export class UserError extends Error {}
+export class DisplayError extends Error {}

@@ -38,12 +38,12 @@ import { ACTION } from "#package/text/verdict.js";
 import { FORMAT } from "#package/tools/index.js";
 import { EVENTS } from "#package/view/cause.js";
 import { PROVIDER_METHODS } from "#package/view/trace.js";
-import { UserError } from "./errors.js";
+import { DisplayError } from "./errors.js";
 
 /** Returns the value if it is valid, or throws an error that names its path. */
 type Read<Type> = (value: unknown, path: string) => Type;
 
-/** @throws UserError if the value is not a report. */
+/** @throws DisplayError if the value is not a report. */
 export function readReport(value: unknown): PlainReport {
   const report = migrate(typeof value === "string" ? parsed(value) : value);
   return "resources" in report ? PLAN(report, "") : COMPARISON(report, "");
@@ -54,7 +54,7 @@ function migrate(stored: unknown): PlainReport {
     return migrateReport(stored);
   } catch (error) {
     if (error instanceof InvalidReport) return refused(error.path, error.expected);
-    throw error instanceof RangeError ? new UserError(error.message) : error;
+    throw error instanceof RangeError ? new DisplayError(error.message) : error;
   }
 }
 
@@ -68,7 +68,7 @@ function parsed(text: string): unknown {
 
 /** The message omits the value, which may be sensitive. */
 function refused(path: string, expected: string): never {
-  throw new UserError(`Invalid report: ${path || "the input"} must be ${expected}.`);
+  throw new DisplayError(`Invalid report: ${path || "the input"} must be ${expected}.`);
 }
 
 const text: Read<string> = (value, path) => (typeof value === "string" ? value : refused(path, "a string"));

@@ -6,7 +6,7 @@ import { isLess, outcomeText } from "#package/text/verdict.js";
 import { Canceled, WorkerClient } from "../engine/client.js";
 import { settingsOf } from "../engine/inputs.js";
 import type { LoadedRuleFile, RuleEdit } from "../engine/rule-edits.js";
-import { UserError } from "../report/errors.js";
+import { DisplayError } from "../report/errors.js";
 import type { ResourceDetail, Result, Row } from "../report/types.js";
 import type { Context } from "../ui/context.js";
 import { History, type Origin } from "./history.js";
@@ -96,7 +96,7 @@ export class RulesController implements ReactiveController {
       host.requestUpdate();
     } catch (error) {
       announcer.toast(
-        error instanceof UserError ? error.message : "The rule files were not loaded. Try again.",
+        error instanceof DisplayError ? error.message : "The rule files were not loaded. Try again.",
       );
     }
   }
