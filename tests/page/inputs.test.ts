@@ -64,6 +64,14 @@ describe("pasted text", () => {
     expect(await notes()).toContain("input-syntax");
   });
 
+  test("the server-set fields of a Kubernetes manifest are collapsed", async () => {
+    const header = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: api\n";
+    await pasteBoth(`${header}  uid: abc\nspec:\n  replicas: 1\n`, `${header}spec:\n  replicas: 2\n`);
+    expect(await shown.attributes(".row:visible", "data-path")).toEqual(["spec.replicas"]);
+    await page.locator(".differences summary").click();
+    await shown.row("metadata.uid").waitFor();
+  });
+
   test("a value pasted into YAML does not replace the document", async () => {
     await shown.field("old").fill("ports: ");
     await shown.paste("[80]");

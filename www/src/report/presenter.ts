@@ -13,6 +13,7 @@ import { changeView, driftView } from "#package/view/change.js";
 import { resourceHeading } from "#package/view/heading.js";
 import { dataRisk } from "#package/view/impact.js";
 import { orderedResources } from "#package/view/outline.js";
+import { isServerSet } from "#package/view/pair.js";
 import { pairVerdict } from "#package/view/pair-verdict.js";
 import { code, enumerate } from "#package/view/rich-text.js";
 import { planSummary } from "#package/view/summary.js";
@@ -147,7 +148,7 @@ export class Presenter {
       return {
         ...row,
         forcesReplace: forces.get(row.path) ?? row.forcesReplace,
-        collapsed: change !== null && !isShownByDefault(difference, resource),
+        collapsed: change === null ? isServerSet(difference) : !isShownByDefault(difference, resource),
         lines: lines.get(row.path),
         detail: openRows.includes(row.path) ? this.#rowDetail(opened, row) : undefined,
       };

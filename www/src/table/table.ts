@@ -59,8 +59,8 @@ export function differencesView(
   const visible = items.filter((row) => !row.collapsed);
   const collapsed = items.filter((row) => row.collapsed);
   const reasons = detail.change?.hidden.flatMap(({ reason, text }) => (reason === "overflow" ? [] : text));
-  const hidden = html`<details .open=${visible.length === 0}>
-    <summary>Other attributes: ${reasons?.join(", ") || number(collapsed.length)}</summary>
+  const hidden = html`<details .open=${visible.length === 0 && detail.change !== null}>
+    <summary>${detail.change ? "Other attributes" : "Fields set by Kubernetes"}: ${reasons?.join(", ") || number(collapsed.length)}</summary>
     ${tableView(table, "Other attributes", collapsed, [])}
   </details>`;
   const more = html`<button class="more-rows" @click=${() => showMoreRows(rules.context, items.length)}>
