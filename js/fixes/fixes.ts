@@ -126,7 +126,7 @@ const TEXTS: Record<FixKind, (fix: FixFields, tool: SnippetTable, hasCode: boole
     sentences(
       `${code(fix.other)} also manages ${namesIn(fix)}, so each apply undoes the other.`,
       fix.advice ?? "Manage the setting in only one of the two resources.",
-      hasCode && "To keep both resources, ignore the setting here.",
+      hasCode && !fix.advice?.includes("ignore") && "To keep both resources, ignore the setting here.",
     ),
   move: moveText,
   pin: moveText,

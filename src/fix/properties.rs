@@ -8,7 +8,7 @@ use crate::model::{ATTRIBUTES, ResourceChange, WrittenResource};
 use crate::plan::{ChangeCause, ReviewedPlan, is_empty};
 use crate::report::ReviewedResource;
 use crate::schema::{
-    Action, ChangedBy, Diagnosis, Event, Fix, FixKind, FixWhen, FixedProperty, PropertyForm,
+    Action, ChangedBy, Diagnosis, Event, Fix, FixKind, FixWhen, FixedProperty, PropertyForm, ReallyChanges,
 };
 use crate::tools::pulumi::engine::language;
 use json_diff::json::NodeKind;
@@ -134,11 +134,19 @@ impl<'p> Advisor<'p> {
     /// Creates a fix for some of the causes, which must not be empty.
     fn fix(&self, kind: FixKind, causes: &[&ChangeCause]) -> Fix {
         let lead = causes.iter().find(|cause| !self.is_spurious(cause)).unwrap_or(&causes[0]);
+        let mut reasons = Vec::new();
+        for fact in causes.iter().filter_map(|cause| cause.fact) {
+            push_new(&mut reasons, fact.reason.clone());
+        }
+        let may_be_added = lead.diagnosis == Diagnosis::Removed
+            && lead.really_changes(self.change) == ReallyChanges::Unknown;
         let mut fix = Fix {
             diagnosis: lead.diagnosis,
             cause: Some(lead.difference.cause),
-            advice: lead.fact.map(|fact| fact.reason.clone()),
-            recurring: causes.iter().any(|cause| cause.is_taken_back) || lead.diagnosis.is_recurring(),
+            advice: (!reasons.is_empty()).then(|| reasons.join(" ")),
+            recurring: causes.iter().any(|cause| cause.is_taken_back)
+                || lead.diagnosis.is_recurring()
+                || may_be_added,
             ..step(self.plan, kind, self.index)
         };
         for cause in &self.causes {

@@ -56,6 +56,8 @@ fn other_changes(reviewed: &ReviewedResource, causes: &[&ChangeCause]) -> (Vec<P
             text.zip(values.get(property)).is_some_and(|(text, value)| value.has(&text))
         })
     };
+    // An alias can stand for several attributes, as `kv-v2` does for a type and a version.
+    let is_alias = causes.iter().all(|cause| cause.difference.really_changes == ReallyChanges::ProbablyNot);
     let (mut related, mut unrelated) = (Vec::new(), Vec::new());
     let differences = reviewed.counted_differences();
     let others = differences.iter().filter(|difference| {
@@ -78,10 +80,9 @@ fn other_changes(reviewed: &ReviewedResource, causes: &[&ChangeCause]) -> (Vec<P
             && causes.iter().any(|cause| cause.path.first_name() != property && mentions(&property, cause))
         {
             related.push(Path(path.0[..1].to_vec()));
-        } else if difference.really_changes == ReallyChanges::Yes
-            && !is_noise
-            && !unrelated.contains(&property)
-        {
+        } else if is_alias && !is_noise && difference.really_changes != ReallyChanges::Yes {
+            related.push(path);
+        } else if !difference.really_changes.is_spurious() && !is_noise && !unrelated.contains(&property) {
             unrelated.push(property);
         }
     }
