@@ -15,7 +15,7 @@ const HINTS: Partial<Record<Cause, string>> = {
   "keyed-order": ORDER,
   case: "The letter case differs.",
   whitespace: "The whitespace differs.",
-  "line-end": "The line endings differ. Linux scripts need LF, which `.gitattributes` can enforce.",
+  "line-end": "The line endings differ: look for a trailing newline, or CRLF instead of LF.",
 };
 
 export function keepText(fix: FixFields, tool: SnippetTable, hasCode: boolean): string {
@@ -63,12 +63,17 @@ export function keepText(fix: FixFields, tool: SnippetTable, hasCode: boolean): 
           (ignore && `If it returns after an apply, the cloud API or another system adds it: ${ignore}.`),
       );
     case "provider-value":
-      return sentences(providerValueText(fix), edit);
+      return sentences(
+        providerValueText(fix),
+        edit,
+        `If that value is rejected, pin the previous provider version${orIgnore}.`,
+      );
     case "added":
       return sentences(
         `If you did not just add ${names}, the provider has a new default or did not read the value back (common after an import): upgrade the provider${orIgnore}.`,
         `Otherwise, ${clause}`,
       );
+    case "maybe-service-added":
     case "removed":
       return sentences(
         edit,

@@ -456,7 +456,7 @@ export type FixTarget = "resource" | "instance" | "module-argument" | "module-in
 /**
  * The explanation of a change on which a fix is based.
  */
-export type Diagnosis = "changed" | "added" | "removed" | "equivalent" | "similar" | "reformatted" | "service-added" | "not-read-back" | "managed" | "maybe-managed" | "drift" | "added-outside" | "reads-empty" | "provider-value" | "provider-setting" | "no-visible-change" | "unknown" | "each-run" | "lost-reference" | "secret" | "encryption" | "known-issue";
+export type Diagnosis = "changed" | "added" | "removed" | "equivalent" | "similar" | "reformatted" | "service-added" | "maybe-service-added" | "not-read-back" | "managed" | "maybe-managed" | "drift" | "added-outside" | "reads-empty" | "provider-value" | "provider-setting" | "no-visible-change" | "unknown" | "each-run" | "lost-reference" | "secret" | "encryption" | "known-issue";
 
 /**
  * How a property is written in the configuration.

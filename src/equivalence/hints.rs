@@ -53,6 +53,8 @@ pub fn possible_noise(
         Some("Harmless only if the timestamp is what the keyword resolved to at creation.")
     } else if (is_relative_name(a, b) || is_relative_name(b, a)) && is_domain() {
         Some("Harmless only if the shorter name is relative to the zone and both resolve to the same name.")
+    } else if ssh_key(a).is_some() && ssh_key(a) == ssh_key(b) {
+        Some("The SSH key is the same. Harmless only if nothing uses its comment.")
     } else if looks_normalized(values) == Some(true) {
         Some("Harmless only if the cloud API adds the removed fields and trims whitespace.")
     } else {
@@ -83,6 +85,14 @@ fn differ_in_sql_terminator(old: &str, new: &str) -> bool {
     let [old, new] = [old, new].map(|text| text.trim().trim_end_matches(';').trim_end());
     let verb = old.split_whitespace().next().unwrap_or_default();
     old == new && SQL_VERBS.iter().any(|known| verb.eq_ignore_ascii_case(known))
+}
+
+/// Returns the algorithm and data of a single SSH public key, without its comment.
+fn ssh_key(text: &str) -> Option<(&str, &str)> {
+    let mut fields = text.split_whitespace();
+    let (algorithm, data) = (fields.next()?, fields.next()?);
+    let is_key = ["ssh-", "ecdsa-", "sk-"].iter().any(|prefix| algorithm.starts_with(prefix));
+    (is_key && data.starts_with("AAAA") && !text.trim().contains('\n')).then_some((algorithm, data))
 }
 
 fn is_relative_name(short: &str, long: &str) -> bool {

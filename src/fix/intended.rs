@@ -30,7 +30,8 @@ pub fn add_fixes(plan: &ReviewedPlan, index: usize, fixes: &mut Vec<Fix>) {
             advice: Some(advice),
             ..step(plan, FixKind::Migrate, index)
         };
-        fixes.insert(if is_encryption && is_security_change { 0 } else { fixes.len() }, fix);
+        let is_edit = is_encryption || first.is_some_and(|fix| fix.diagnosis == Diagnosis::Changed);
+        fixes.insert(if is_edit && is_security_change { 0 } else { fixes.len() }, fix);
     }
 }
 

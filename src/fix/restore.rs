@@ -107,6 +107,18 @@ fn assignment(
         _ => (1, PropertyForm::Attribute),
     };
     let whole = Path(path.0.iter().take(length.max(1)).cloned().collect());
+    let is_new_key =
+        matches!(path.0.last(), Some(Step::Key(_))) && path.find(&reviewed.documents.old).is_none();
+    let is_map_entry = change.tool.syntax == ConfigSyntax::Blocks
+        && form == PropertyForm::Attribute
+        && path.0.len() == length + 1;
+    if is_new_key
+        && is_map_entry
+        && plan.happens(index) == Action::Update
+        && path.find(&reviewed.documents.new).is_some()
+    {
+        return (path.clone(), PropertyForm::Member);
+    }
     // Copying the whole value would hard-code the parts that come from another resource.
     let has_reference = plan
         .causes(index as u32)

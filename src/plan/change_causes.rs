@@ -76,7 +76,9 @@ impl ChangeCause {
             _ if self.rival.is_some() => ReallyChanges::Yes,
             _ if self.diagnosis == Diagnosis::NotReadBack => ReallyChanges::Unknown,
             // One plan cannot show whether the service or a person added the value.
-            _ if self.diagnosis == Diagnosis::AddedOutside && !self.is_security_setting => {
+            _ if matches!(self.diagnosis, Diagnosis::AddedOutside | Diagnosis::MaybeServiceAdded)
+                && !self.is_security_setting =>
+            {
                 ReallyChanges::Unknown
             }
             Classification::Masked if change.has_elided_values() => ReallyChanges::Unknown,

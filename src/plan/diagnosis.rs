@@ -7,6 +7,7 @@ use crate::report::{CountedDifference, ReviewedResource};
 use crate::schema::{Cause, ChangeKind, Classification, Diagnosis, ReallyChanges};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
+use std::collections::BTreeSet;
 
 pub struct Diagnoser<'p> {
     pub change: &'p ResourceChange,
@@ -56,6 +57,7 @@ impl Diagnoser<'_> {
             _ if ATTRIBUTES.derived.contains_key(&path.first_name()) => Diagnosis::ProviderSetting,
             _ if self.is_provider_value(path) => Diagnosis::ProviderValue,
             _ if was_empty => Diagnosis::Added,
+            _ if is_removed && self.loses_vendor_entries(path) => Diagnosis::MaybeServiceAdded,
             _ if is_removed => Diagnosis::Removed,
             _ => Diagnosis::Changed,
         };
@@ -74,6 +76,26 @@ impl Diagnoser<'_> {
         !is_label
             && (self.knowledge.security_sensitive(path).is_some()
                 || diagnosis == Diagnosis::AddedOutside && path.find(old).is_some_and(has_range))
+    }
+
+    /// Whether all entries that a list loses have a key in a vendor's namespace, such as `nvidia.com/gpu`.
+    fn loses_vendor_entries(&self, path: &Path) -> bool {
+        let documents = &self.reviewed.documents;
+        let is_element = matches!(path.0.last(), Some(Step::Index(_)));
+        let list = Path(path.0[..path.0.len() - usize::from(is_element)].to_vec());
+        let [old, new] = [&documents.old, &documents.new].map(|side| {
+            let list = list.find(side).filter(|node| side.kind(*node) == NodeKind::List);
+            let entries = list
+                .into_iter()
+                .flat_map(|list| side.elements(list))
+                .filter(|entry| side.kind(*entry) == NodeKind::Map);
+            entries
+                .filter_map(|entry| Some(side.raw(side.member(entry, "key")?).to_owned()))
+                .collect::<BTreeSet<String>>()
+        });
+        let mut lost = old.iter().filter(|key| !new.contains(*key)).peekable();
+        lost.peek().is_some()
+            && lost.all(|key| key.split_once('/').is_some_and(|(domain, _)| domain.contains('.')))
     }
 
     /// Whether a list gets shorter without gaining a value.

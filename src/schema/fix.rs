@@ -102,6 +102,8 @@ words! { (test)
         Reformatted = "reformatted",
         /// The cloud API is known to add the value.
         ServiceAdded = "service-added",
+        /// A removed entry looks like one that a controller adds.
+        MaybeServiceAdded = "maybe-service-added",
         /// The provider is known not to read the value back.
         NotReadBack = "not-read-back",
         /// The value drifted, and something else is known to manage it.
@@ -140,7 +142,12 @@ impl Diagnosis {
     pub fn is_recurring(self) -> bool {
         matches!(
             self,
-            Self::Similar | Self::NotReadBack | Self::ProviderValue | Self::NoVisibleChange | Self::EachRun
+            Self::Similar
+                | Self::MaybeServiceAdded
+                | Self::NotReadBack
+                | Self::ProviderValue
+                | Self::NoVisibleChange
+                | Self::EachRun
         )
     }
 }

@@ -149,6 +149,26 @@ describe("Terraform", () => {
     ],
     ["port opened by hand", { ...OPEN_PORT, others: ruleResource(443) }, "review if-unintended recurring"],
     ["encryption", ENCRYPTION, "migrate if-intended"],
+    [
+      "added map key",
+      { before: { env: { a: "1" } }, after: { env: { a: "1", b: "2" } } },
+      "keep if-unintended",
+    ],
+    [
+      "security change that replaces data",
+      { type: "aws_s3_bucket", before: { acl: "public-read" }, after: { acl: "private" }, forces: ["acl"] },
+      "migrate if-intended",
+    ],
+    [
+      "alias for two attributes",
+      {
+        type: "vault_mount",
+        before: { type: "kv", options: { version: "2" } },
+        after: { type: "kv-v2", options: null },
+        forces: ["type"],
+      },
+      "keep recommended recurring",
+    ],
     ["rotated secret", SECRET, "review if-unintended"],
     ["revoked grant", GRANT, "restore if-unintended"],
     ["disabled resource", deleted("enabled_false"), "enable if-unintended"],
@@ -216,6 +236,15 @@ describe("Terraform", () => {
   test("one instance's value is not written into a shared definition", () => {
     const instances = [1, 2].map((port) => replaced(`acme_app.main[${port}]`, "port", `${port}`, `${port}0`));
     expect(review(planOf(instances)).resources[0]?.fixes[0]).toMatchObject({ kind: "keep", snippets: [] });
+  });
+
+  test.each<[unknown, unknown, string]>([
+    [[{ key: "a" }, { key: "vendor.example/gpu" }], [{ key: "a" }], "unknown"],
+    [[{ key: "a" }, { key: "b" }], [{ key: "a" }], "yes"],
+    ["ssh-ed25519 AAAAC3one", "ssh-ed25519 AAAAC3one deploy@host", "unknown"],
+    ["ssh-ed25519 AAAAC3one", "ssh-ed25519 AAAAC3two", "yes"],
+  ])("%j to %j really changes: %s", (old, planned, expected) => {
+    expect(terraform({ before: { v: old }, after: { v: planned } }).reallyChanges).toBe(expected);
   });
 
   test("merges common parent blocks and keeps repeated blocks apart", () => {
