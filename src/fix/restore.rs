@@ -104,7 +104,7 @@ fn assignment(
             (key_count.saturating_sub(1), PropertyForm::Attribute)
         }
         ConfigSyntax::Yaml | ConfigSyntax::Program => (key_count, PropertyForm::Attribute),
-        _ => (1, PropertyForm::Attribute),
+        ConfigSyntax::Unknown => (1, PropertyForm::Attribute),
     };
     let whole = Path(path.0.iter().take(length.max(1)).cloned().collect());
     let is_new_key =

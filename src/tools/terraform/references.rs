@@ -130,7 +130,7 @@ impl<'m> Module<'m> {
                 name: name.to_owned(),
                 constant: argument
                     .and_then(|argument| argument.get("constant_value"))
-                    .map(|value| value.json())
+                    .map(Cursor::json)
                     .filter(|json| json.len() <= MAX_CONSTANT_LENGTH)
                     .map(str::to_owned),
             })
