@@ -39,16 +39,16 @@ export const PULUMI: SnippetTable = {
   // A replacement is refused only if the resource is protected in both the state and the program.
   protect: ({ address }) => [
     ...shell(
-      `# Requires Pulumi 3.168. Also set protect: true in the program.\npulumi state protect ${shellWord(address)}`,
+      `# Requires Pulumi 3.168. Also set protect: true in the program.\npulumi state protect ${urnArgument(address)}`,
     ),
     ...flag("protect"),
   ],
   forget: removeFromState,
   "forget-instance": removeFromState,
   untaint: ({ address, other }) =>
-    shell(`# Requires Pulumi 3.192.\npulumi state untaint ${shellWord(other ?? address)}`),
+    shell(`# Requires Pulumi 3.192.\npulumi state untaint ${urnArgument(other ?? address)}`),
   "plan-again": () => shell("pulumi preview"),
-  stage: ({ other }) => shell(`pulumi up --target ${shellWord(other ?? "")}`),
+  stage: ({ other }) => shell(`pulumi up --target ${urnArgument(other ?? "")}`),
   "delete-first": () => flag("deleteBeforeReplace"),
 };
 
@@ -63,7 +63,7 @@ function translate(advice: string): string {
 
 function removeFromState({ address }: FixFields): Snippet[] {
   return shell(
-    `# Remove its dependents first. Add --force if it is protected.\npulumi state delete ${shellWord(address)}`,
+    `# Remove its dependents first. Add --force if it is protected.\npulumi state delete ${urnArgument(address)}`,
   );
 }
 
@@ -110,4 +110,9 @@ function alias({ moves }: FixFields): Snippet[] {
     `[{ name: ${TYPESCRIPT.text(name)} }]`,
     `[pulumi.Alias(name=${PYTHON.text(name)})]`,
   );
+}
+
+/** The tree of a text preview has no URNs. */
+function urnArgument(address: string): string {
+  return shellWord(address.startsWith("urn:") ? address : `<URN of ${address}>`);
 }

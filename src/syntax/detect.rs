@@ -35,7 +35,8 @@ pub fn is_yaml(text: &str) -> bool {
 }
 
 fn split_key(line: &str) -> Option<(&str, &str)> {
-    line.split_once(": ").or_else(|| line.split_once(":\t")).or_else(|| Some((line.strip_suffix(':')?, "")))
+    let with_value = [": ", ":\t", ":\u{a0}"].into_iter().find_map(|separator| line.split_once(separator));
+    with_value.or_else(|| Some((line.strip_suffix(':')?, "")))
 }
 
 fn is_bare_key(key: &str) -> bool {

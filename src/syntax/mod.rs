@@ -72,7 +72,7 @@ fn convert(text: &str, language: &str) -> Option<Result<(JsonWriter, Syntax), Pr
     if language.starts_with("json") || !detect::is_yaml(text) {
         return literal::parse_document(text).map(|result| result.map(|value| (value.writer, value.syntax)));
     }
-    Some(yaml::to_mapped_json(text, yaml::intrinsic_key).map(|writer| (writer, Syntax::Yaml)))
+    Some(yaml::to_json(text).map(|writer| (writer, Syntax::Yaml)))
 }
 
 /// `start` is the offset in `original` of the text that was converted.

@@ -73,6 +73,7 @@ test.each([
   "```json\na: 1\n```",
   "```\na: 1",
   "plain words",
+  "data:\n\u00a0\u00a0a: b",
   "{a: ".repeat(300),
 ])("broken input stays an error: %#", (text) => {
   expect(compare(text, "{}")).toMatchObject({ format: "refused", diagnostics: [{ severity: "error" }] });

@@ -61,7 +61,11 @@ impl<'t> LiteralParser<'t> {
         if self.syntax == Syntax::JavaScript {
             self.eat(";");
         }
-        if self.peek().is_empty() { Ok(()) } else { Err(self.expected("the end of the input")) }
+        if self.peek().is_empty() {
+            Ok(())
+        } else {
+            Err(Problem { code: Code::TrailingText, ..self.expected("the end of the input") })
+        }
     }
 
     fn value(&mut self) -> Result<(), Problem> {

@@ -8,12 +8,9 @@ use saphyr_parser::{Event, Parser, ScalarStyle, Tag};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-/// Given the name of a local tag, returns the key for writing `!Name value` as `{key: value}`, or `None` to reject the tag.
-pub type TagKey = fn(&str) -> Option<String>;
-
 #[derive(Clone, Copy)]
 pub enum YamlMode {
-    File(TagKey),
+    File,
     Lossless,
 }
 
@@ -21,7 +18,7 @@ impl YamlMode {
     /// The number of bytes that aliases may copy.
     fn alias_budget(self, input_length: usize) -> usize {
         let minimum = match self {
-            YamlMode::File(_) => 1_000_000,
+            YamlMode::File => 1_000_000,
             YamlMode::Lossless => 10_000,
         };
         input_length.saturating_mul(10).saturating_add(minimum)
@@ -69,8 +66,7 @@ impl YamlConverter<'_> {
         if let Some(offset) = text.find('\0') {
             return Err(Problem::new(Code::YamlSyntax, "invalid YAML: NUL character", point(offset)));
         }
-        let content =
-            if matches!(mode, YamlMode::File(_)) { text.trim_start_matches('\u{feff}') } else { text };
+        let content = if matches!(mode, YamlMode::File) { text.trim_start_matches('\u{feff}') } else { text };
         let mut converter = YamlConverter {
             text,
             mode,
@@ -130,6 +126,10 @@ impl YamlConverter<'_> {
     ) -> Result<(), Problem> {
         let is_bare = is_plain && tag.is_none();
         let is_file = self.is_file();
+        // Text copied from a web page would silently lose its structure.
+        if is_file && is_plain && (content.starts_with('\u{a0}') || content.contains(":\u{a0}")) {
+            return Err(self.unsupported("a non-breaking space (U+00A0) in place of a space"));
+        }
         let is_file_key = is_file && self.open.last().is_some_and(|parent| parent.expects_key);
         match self.open.last_mut() {
             // An empty document, as after a trailing `---`.
@@ -232,12 +232,10 @@ impl YamlConverter<'_> {
         self.out.mark(self.event.start);
         let offset = self.out.json.len();
         if let Some(tag) = custom_tag {
-            let key = match self.mode {
-                YamlMode::File(tag_key) if tag.handle == "!" => tag_key(&tag.suffix),
-                _ => None,
-            };
-            let key = key.ok_or_else(|| self.unsupported("an unknown tag"))?;
-            self.out.json.extend(["{", &quoted(&key), ":"]);
+            if !self.is_file() || tag.handle != "!" {
+                return Err(self.unsupported("an unknown tag"));
+            }
+            self.out.json.extend(["{", &quoted(&tag_key(&tag.suffix)), ":"]);
         }
         Ok(NodeStart { offset, anchor, is_wrapped: custom_tag.is_some() })
     }
@@ -285,7 +283,7 @@ impl YamlConverter<'_> {
     }
 
     fn is_file(&self) -> bool {
-        matches!(self.mode, YamlMode::File(_))
+        matches!(self.mode, YamlMode::File)
     }
 
     /// Events are nearly in order, so moving a cursor takes linear time overall.
@@ -324,4 +322,14 @@ fn core_name(tag: &Tag) -> Option<&str> {
         ("", verbatim) => verbatim.strip_prefix(PREFIX),
         (handle, name) => (handle == PREFIX).then_some(name),
     }
+}
+
+/// The key for writing `!Name value` as `{key: value}`: CloudFormation's long form, or the tag itself, such as `!vault`.
+fn tag_key(tag: &str) -> String {
+    let prefix = match tag {
+        "Ref" | "Condition" => "",
+        _ if tag.starts_with(|first: char| first.is_ascii_uppercase()) => "Fn::",
+        _ => "!",
+    };
+    [prefix, tag].concat()
 }
