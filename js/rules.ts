@@ -48,7 +48,7 @@ export function rulesIn(rules: RuleSet | string | Uint8Array): TypeRules[] | nul
 /**
  * Sets the keywords for one path in a rule set's text, preserving the formatting elsewhere. Replaces the
  * existing keywords in the given families, or all of them if no family is given. A rule with no keywords left
- * is removed.
+ * is removed. Rules in YAML or another syntax are returned as JSON, without comments.
  *
  * ```js
  * setWords('{"topic": {"name": ["trim", "immutable"]}}', "topic", "name", ["mutable"], ["cost"]);

@@ -175,11 +175,24 @@ impl RuleSetText {
 
     /// Only JSON is edited in place. Rules in another syntax are rewritten as indented JSON.
     fn editable(self) -> Option<RuleSetText> {
-        let source = self.document.source();
-        if source.original().is_none() {
+        if self.document.source().original().is_none() {
             return Some(self);
         }
-        RuleSetText::read(merged(Vec::new(), vec![source.text().into()], None).unwrap_or_default().into())
+        RuleSetText::read(self.indented(self.document.root(), 0).into())
+    }
+
+    /// Writes each type and each rule on its own line.
+    fn indented(&self, node: NodeId, depth: usize) -> String {
+        let document = &self.document;
+        if depth == 2 || document.kind(node) != NodeKind::Map || document.len(node) == 0 {
+            return document.raw(node).to_owned();
+        }
+        let margin = "  ".repeat(depth);
+        let line = |Member { key, value }| {
+            format!("{margin}  {}: {}", document.raw(key), self.indented(value, depth + 1))
+        };
+        let lines: Vec<String> = document.members(node).map(line).collect();
+        format!("{{\n{}\n{margin}}}", lines.join(",\n"))
     }
 
     /// For each type its name and rules; a name may stand there twice.
@@ -395,7 +408,7 @@ mod tests {
             ("{'*': {'a': 'x'}}", "{'t': {'a': 'y'}}", "{'*': {'a': 'x'}, 't': {'a': 'y'}}"),
             // No rule set, and no JSON
             ("{'t': 1}", "{'t': {'a': 'y'}}", "{'t': 1}"),
-            ("{'t': {'a': 'x',}}", "{'t': {'a': 'y'}}", "{'t': {'a': 'x',}}"),
+            ("{'t': {'a': 'x',,}}", "{'t': {'a': 'y'}}", "{'t': {'a': 'x',,}}"),
         ];
         for (text, rule, expected) in table {
             assert_eq!(with(text, rule, &[]), expected, "{text} with {rule}");

@@ -135,7 +135,7 @@ impl YamlConverter<'_> {
             // An empty document, as after a trailing `---`.
             None if is_file && is_bare && matches!(content, "" | "~") => return Ok(()),
             Some(map) if is_file_key && is_bare && content == "<<" => {
-                map.merge_start = Some(self.out.json.len())
+                map.merge_start = Some(self.out.json.len());
             }
             _ => {}
         }
@@ -324,7 +324,7 @@ fn core_name(tag: &Tag) -> Option<&str> {
     }
 }
 
-/// The key for writing `!Name value` as `{key: value}`: CloudFormation's long form, or the tag itself, such as `!vault`.
+/// The key for writing `!Name value` as `{key: value}`: the long form of an intrinsic function, or the tag itself, such as `!vault`.
 fn tag_key(tag: &str) -> String {
     let prefix = match tag {
         "Ref" | "Condition" => "",
