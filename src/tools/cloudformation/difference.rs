@@ -149,7 +149,7 @@ fn scalars_differ(old: &str, new: &str) -> Chance {
     }
     // `{{resolve:ssm:name}}` reads the latest value on each update, unlike `{{resolve:ssm:name:3}}`.
     let is_latest =
-        |rest: &str| !rest.rsplit_once(':').is_some_and(|(_, version)| version.parse::<u64>().is_ok());
+        |rest: &str| rest.rsplit_once(':').is_none_or(|(_, version)| version.parse::<u64>().is_err());
     let mut names = new.split("{{resolve:ssm:").skip(1).filter_map(|rest| rest.split("}}").next());
     Chance::from(old != new || names.any(is_latest)).min(Chance::Maybe)
 }

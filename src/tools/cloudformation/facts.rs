@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 static BEHAVIOR: LazyLock<Expr> = LazyLock::new(|| {
     let text = include_str!(concat!(env!("OUT_DIR"), "/cloudformation/behavior.json"));
-    let document = json::read(text.into(), Limits::default()).ok().expect("tests validate the embedded data");
+    let document = json::read(text.into(), Limits::default()).expect("tests validate the embedded data");
     Expr::from_json(Cursor::root(&document), 0)
 });
 

@@ -21,11 +21,13 @@ const MAX_ROUNDS: usize = 8;
 
 type Clue = fn(&RenameSearch, &Transition) -> Option<String>;
 
+const SAME_CONTENT: Clue = |search, resource| search.content(resource);
+
 /// The strongest evidence comes first.
 const CLUES: [(Clue, Grade); 7] = [
     (|_, resource| resource.custom_name(), Grade::Certain),
     (|search, resource| Some(search.content(resource)? + construct_id(resource)?), Grade::Likely),
-    (|search, resource| search.content(resource), Grade::Likely),
+    (SAME_CONTENT, Grade::Likely),
     (|search, resource| search.moved_path(resource), Grade::Likely),
     (|search, resource| Some(search.content(resource)? + search.users.get(&resource.id)?), Grade::Likely),
     (|search, resource| search.renamed_references(resource), Grade::Likely),
@@ -62,9 +64,7 @@ pub fn find(resources: &Transitions, problems: &mut Vec<Problem>) -> Vec<Option<
             break;
         }
     }
-    problems.extend(
-        search.groups(|search, resource| search.content(resource)).map(|group| search.ambiguity(&group)),
-    );
+    problems.extend(search.groups(SAME_CONTENT).map(|group| search.ambiguity(&group)));
     search
         .pairs
         .iter()
@@ -226,10 +226,13 @@ impl<'t> RenameSearch<'t> {
 
 /// Excludes resources whose logical ID changes on purpose: versions, and constructs that keep their path.
 fn candidates(all: &[Transition]) -> Vec<usize> {
-    let paths = |test: fn(&Transition) -> bool| -> BTreeSet<&str> {
-        all.iter().filter(|each| test(each)).filter_map(|each| each.latest().construct_path()).collect()
+    let paths = |actions: &[Action]| -> BTreeSet<&str> {
+        all.iter()
+            .filter(|each| actions.contains(&each.action))
+            .filter_map(|each| each.latest().construct_path())
+            .collect()
     };
-    let (removed, created) = (paths(|each| each.is_removal()), paths(|each| each.action == Action::Create));
+    let (removed, created) = (paths(&[Action::Delete, Action::Forget]), paths(&[Action::Create]));
     let is_candidate = |resource: &Transition| {
         (resource.is_removal() || resource.action == Action::Create)
             && resource.reason != Some(CONDITION)

@@ -36,7 +36,7 @@ impl Definition {
                 "Properties" if matches!(value, Expr::Map(_)) => properties = value,
                 // A function computes all properties, so any of them may change.
                 "Properties" => {
-                    properties = Expr::map(&mut std::iter::once(("Fn::Properties".to_owned(), value)))
+                    properties = Expr::map(&mut std::iter::once(("Fn::Properties".to_owned(), value)));
                 }
                 _ => drop(attributes.insert(key, value)),
             }
