@@ -309,6 +309,15 @@ const behind = (target: object) => (target as { [BEHIND]: Behind })[BEHIND];
  */
 export const isLive = (target: object): boolean => BEHIND in target;
 
+/**
+ * Drops a resource's cached parts, so that streaming a large report does not retain all of it.
+ *
+ * @internal
+ */
+export function releaseParts(resource: Resource): void {
+  for (const target of [resource, resource.verdict]) if (isLive(target)) behind(target).made = {};
+}
+
 const handleOf = (target: object) => behind(target).source.handle;
 
 /**

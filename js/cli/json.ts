@@ -1,6 +1,7 @@
 import type { ComparedPlans } from "../compared-plans.js";
 import { planView } from "../compat/aliases.js";
-import type { Report } from "../report.js";
+import { isLive, releaseParts } from "../lazy-report.js";
+import type { Report, Resource } from "../report.js";
 
 /** Streams the output of `JSON.stringify`, which for a large plan exceeds the maximum string length. */
 export function* asJson(report: Report | ComparedPlans): Generator<string> {
@@ -18,6 +19,7 @@ function* listOf(elements: readonly unknown[]): Generator<string> {
   let open = "[";
   for (const element of elements) {
     yield `${open}\n    ${text(element, "    ")}`;
+    if (isLive(Object(element))) releaseParts(element as Resource);
     open = ",";
   }
   yield elements.length === 0 ? "[]" : "\n  ]";

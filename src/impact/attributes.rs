@@ -7,6 +7,7 @@ use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// A scalar as unquoted text, so that `"7"` equals `7`.
@@ -29,9 +30,15 @@ pub struct ResourceSettings<'p> {
     pub change: &'p ResourceChange,
     /// `None` if the values cannot be read.
     pub reviewed: Option<Rc<ReviewedResource>>,
+    /// The initials of the prior attributes. Most guards name an attribute that the resource lacks, and this rules them out cheaply.
+    prior_initials: OnceCell<Vec<u32>>,
 }
 
-impl ResourceSettings<'_> {
+impl<'p> ResourceSettings<'p> {
+    pub fn new(change: &'p ResourceChange, reviewed: Option<Rc<ReviewedResource>>) -> Self {
+        ResourceSettings { change, reviewed, prior_initials: OnceCell::new() }
+    }
+
     pub fn prior(&self, name: &str) -> Vec<Setting> {
         let has_defaults =
             || TOOLS.get(self.change.tool.info.id).is_some_and(|tool| tool.records_provider_settings);
@@ -73,6 +80,15 @@ impl ResourceSettings<'_> {
         });
         if is_hidden || document.kind(document.root()) != NodeKind::Map {
             return vec![Setting::Unknown];
+        }
+        if std::ptr::eq(document, Rc::as_ptr(&reviewed.documents.old))
+            && pulumi_value::type_of(document, document.root()) == ValueType::Map
+        {
+            let keys = document.members(document.root()).map(|member| initials(&document.str(member.key)));
+            let first = name.split('.').next().unwrap_or(name);
+            if !self.prior_initials.get_or_init(|| keys.collect()).contains(&initials(first)) {
+                return Vec::new();
+            }
         }
         collect(reviewed, document, document.root(), &Path::default(), name)
     }
@@ -123,10 +139,16 @@ fn collect(
 
 /// Whether a key spells a Terraform attribute name. Bridged providers write `column_family` as `columnFamilies`.
 fn is_same_name(key: &str, name: &str) -> bool {
-    fn letters(text: &str) -> impl Iterator<Item = u8> {
-        let stem = ["ies", "s", "y"].iter().find_map(|suffix| text.strip_suffix(suffix)).unwrap_or(text);
-        stem.bytes().filter(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase())
-    }
     key.bytes().next().map(|byte| byte.to_ascii_lowercase()) == name.bytes().next()
         && letters(key).eq(letters(name))
+}
+
+/// The first four letters, which all spellings of a name share.
+fn initials(name: &str) -> u32 {
+    letters(name).take(4).fold(0, |packed, letter| packed << 8 | u32::from(letter))
+}
+
+fn letters(text: &str) -> impl Iterator<Item = u8> {
+    let stem = ["ies", "s", "y"].iter().find_map(|suffix| text.strip_suffix(suffix)).unwrap_or(text);
+    stem.bytes().filter(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase())
 }

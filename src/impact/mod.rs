@@ -24,7 +24,7 @@ pub fn assess(plan: &ReviewedPlan, id: u32) -> Option<(Impact, Option<Stake>)> {
         return None;
     }
     let resource_type = ResourceType::get(change.tool, &change.r#type);
-    let settings = || ResourceSettings { change, reviewed: plan.resource(id) };
+    let settings = || ResourceSettings::new(change, plan.resource(id));
     // Provider behavior is predicted only for an action that a tool has yet to apply.
     let is_planned = change.stated.is_some() && !plan.has_happened(change);
     if action == Action::Update {
