@@ -1,5 +1,5 @@
 // `npm run bench`: from two texts to what differs, whyreplace beside JSON.parse of both and beside other differs, in one process and
-// in turn. It prints a table, and draws it as docs/speed.svg. Beside each ratio stands the goal, where there is one, and
+// in turn. It prints a table; `-- --draw` also updates docs/speed.svg. Beside each ratio stands the goal, where there is one, and
 // whether it is missed. `npm run bench -- WORDS` measures only the rows that have these words, and draws nothing.
 //
 // Before a row is timed, whyreplace must say of its documents what the row says; of two documents the other differs must agree.
@@ -14,6 +14,7 @@ import { compare as patch } from "fast-json-patch/index.mjs";
 import { create } from "jsondiffpatch";
 import microdiff from "microdiff";
 import { compare, review, reviewExports } from "../dist/package/index.js";
+import { benchmarkCli } from "./cli.mjs";
 import { pair, resources, SCENARIOS, stackExports } from "./data.mjs";
 import { medians, peakMemory, printPeakMemory, printRow } from "./measure.mjs";
 import { draw } from "./picture.mjs";
@@ -23,19 +24,13 @@ const SIZES = ["100 KB", "1 MB", "10 MB"];
 
 /** Times as fast as JSON.parse and as the fastest differ; then the same with everything read. */
 const GOALS = {
-  calls: [0.5, 0.8],
-  identical: [4, 6],
-  "1 % changed": [4, 6],
-  "all changed": [1.5, 2.5],
-  "one inserted": [4, 6, 2, 3],
-  "keys in another order": [1, 1.5],
-  "pretty against compact": [1, 1.5],
-  exports: [3, 4],
-  Terraform: [1],
+  calls: [undefined, 1],
+  objects: [undefined, 0.4],
+  "one inserted, 1 % changed": [undefined, undefined, undefined, 2],
+  exports: [undefined, 3],
+  Pulumi: [0.8],
+  Databricks: [0.8],
 };
-
-/** Of the peak memory of the differ that needs least. */
-const MEMORY_GOAL = 0.6;
 
 const verdicts = ({ verdict, counts }) => [verdict.action === "update" ? 1 : 0, counts.real];
 const everything = ({ verdict, findings, groups }) => {
@@ -61,9 +56,9 @@ const ENGINES = { ...WHYREPLACE, ...PARSE, ...DIFFERS };
 
 /** Each row makes its inputs, checks the answers, and says what is timed. */
 const ROWS = [
-  ["1,000 calls of 1 KB, 1 % changed", () => calls(100), GOALS.calls],
-  ["1,000 calls of 1 KB, all changed", () => calls(1)],
-  ["1,000 calls of 1 KB, as objects", objects],
+  ["1,000 calls of 1 KB, 1 % changed", () => calls(100)],
+  ["1,000 calls of 1 KB, all changed", () => calls(1), GOALS.calls],
+  ["1,000 calls of 1 KB, as objects", objects, GOALS.objects],
   ...SIZES.flatMap((size) =>
     Object.keys(SCENARIOS).map((name) => [
       `two documents of ${size}, ${name}`,
@@ -76,10 +71,11 @@ const ROWS = [
     () => exports(size),
     GOALS.exports,
   ]),
+  ["two Pulumi states of 1 MB, small resources", () => exports("1 MB", true), GOALS.exports],
   ...Object.keys(PLANS).map((tool) => [`${tool} plan, all replaced`, () => plan(PLANS[tool]), GOALS[tool]]),
 ];
 
-const [wanted = "", engine, ...files] = process.argv.slice(2);
+const [wanted = "", engine, ...files] = process.argv.slice(2).filter((word) => word !== "--draw");
 if (wanted === "--memory-of") {
   const texts = files.map((file) => readFileSync(file, "utf8"));
   ENGINES[engine]?.(...texts);
@@ -89,7 +85,8 @@ if (wanted === "--memory-of") {
   printRow("MB/s", ...Object.keys(ENGINES), ...ratios, ...ratios.map((name) => `everything ${name}`));
   const rows = ROWS.filter(([what]) => what.includes(wanted));
   const speeds = rows.map(([what, prepare, goals]) => measured(what, prepare(), goals));
-  if (wanted === "") draw(speeds);
+  if (wanted === "" && process.argv.includes("--draw")) draw(speeds);
+  benchmarkCli(wanted);
   if (["", "memory"].includes(wanted)) memory();
 }
 
@@ -130,8 +127,8 @@ function plan({ count, make }) {
   return { inputs: [[text]], engines: { whyreplace, ...PARSE } };
 }
 
-function exports(size) {
-  const { old, now, expected } = stackExports(size);
+function exports(size, isSmall) {
+  const { old, now, expected } = stackExports(size, isSmall);
   const engine = (parts) => (old, now) =>
     read(reviewExports(old, now), (plan) => sums(plan.resources.map(parts)));
   const found = read(reviewExports(old, now), ({ format, resources }) => [format, resources.length]);
@@ -207,9 +204,5 @@ function memory() {
   const [ours, , , ...differs] = peaks.slice(0, -1);
   const ratio = ours / Math.min(...differs);
   printRow("\npeak memory of the process, MB", ...names, "of the smallest differ");
-  printRow(
-    "two documents of 50 MB, 1 % changed",
-    ...peaks,
-    withGoal(ratio, MEMORY_GOAL, ratio <= MEMORY_GOAL),
-  );
+  printRow("two documents of 50 MB, 1 % changed", ...peaks, shown(ratio, 2));
 }

@@ -63,11 +63,16 @@ function service(index) {
   return { urn: `urn:pulumi:prod::shop::${type}::${name}`, type, id: arn, inputs, outputs };
 }
 
+function smallService(index) {
+  const { urn, type } = service(index);
+  return { urn, type, inputs: { desiredCount: 1, tags: {} }, outputs: { desiredCount: 1, tags: {} } };
+}
+
 /** Services whose compact JSON is about as long as the size says. */
-function services(size) {
+function services(size, make = service) {
   const list = [];
   for (let bytes = 0; bytes < SIZES[size]; bytes += JSON.stringify(list.at(-1)).length + 1)
-    list.push(service(list.length));
+    list.push(make(list.length));
   return list;
 }
 
@@ -131,8 +136,8 @@ export function resources(step = 100) {
 }
 
 /** Two exports of a stack in which one resource in a hundred changes; its outputs are not compared. */
-export function stackExports(size) {
-  const list = services(size);
+export function stackExports(size, isSmall = false) {
+  const list = services(size, isSmall ? smallService : service);
   const text = (resources) => JSON.stringify({ version: 3, deployment: { manifest: {}, resources } });
   const updates = Math.ceil(list.length / 100);
   const expected = {

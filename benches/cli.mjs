@@ -1,0 +1,115 @@
+// @ts-check
+// Times the whole CLI process against a Node process that only reads and parses the same plan.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { closeSync, mkdtempSync, openSync, readSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { median, printRow } from "./measure.mjs";
+
+const CLI = fileURLToPath(new URL("../dist/package/cli.js", import.meta.url));
+const PARSE = "JSON.parse(fs.readFileSync(process.argv[1], 'utf8'))";
+const PRINT_PEAK =
+  "data:text/javascript,process.on('exit',()=>console.error(String(process.resourceUsage().maxRSS)))";
+const FORMATS = { text: [], Markdown: ["--markdown"], JSON: ["--json"] };
+const PLANS = [
+  { megabytes: 15, step: 100, rounds: 5 },
+  { megabytes: 15, step: 1, rounds: 3 },
+  { megabytes: 150, step: 1, rounds: 1 },
+];
+
+/**
+ * @param {string} filter Only rows whose name contains it are measured.
+ * @returns {void}
+ */
+export function benchmarkCli(filter) {
+  const folder = mkdtempSync(join(tmpdir(), "whyreplace-"));
+  const [plan, output] = [join(folder, "plan.json"), join(folder, "output")];
+  for (const { megabytes, step, rounds } of PLANS) {
+    for (const [format, flags] of Object.entries(FORMATS)) {
+      const name = `CLI, ${format}, ${megabytes} MB, ${100 / step} % replaced`;
+      if (!name.includes(filter)) continue;
+      const replaced = writePlan(plan, megabytes, step);
+      const runs = Array.from({ length: rounds }, () => {
+        const ours = measure([CLI, plan, ...flags], output);
+        assert.match(
+          ours.start.replaceAll(",", ""),
+          new RegExp(` ${replaced} to replace|"replace": ${replaced}\\b`),
+        );
+        return { ...ours, ratio: ours.seconds / measure(["-e", PARSE, plan], output).seconds };
+      });
+      /** @type {(field: "seconds" | "ratio" | "peak", digits: number) => string} */
+      const figure = (field, digits) => median(runs.map((run) => run[field])).toFixed(digits);
+      printRow(
+        name,
+        `${figure("seconds", 2)} s`,
+        `${figure("ratio", 1)} x parsing`,
+        `${figure("peak", 0)} MB peak`,
+      );
+    }
+  }
+  rmSync(folder, { recursive: true });
+}
+
+/**
+ * @param {string[]} args
+ * @param {string} output
+ * @returns {{ seconds: number, peak: number, start: string }} The peak memory is in MB; `start` is the beginning of the output.
+ */
+function measure(args, output) {
+  const file = openSync(output, "w+");
+  const began = performance.now();
+  const { status, stderr } = spawnSync(process.execPath, ["--import", PRINT_PEAK, ...args], {
+    stdio: ["ignore", file, "pipe"],
+  });
+  const seconds = (performance.now() - began) / 1000;
+  assert.equal(status, 0, String(stderr));
+  const start = Buffer.alloc(1000);
+  readSync(file, start, { position: 0 });
+  closeSync(file);
+  return { seconds, peak: Number(stderr) / 1024, start: String(start) };
+}
+
+/**
+ * Writes a Terraform plan that replaces every `step`th database.
+ * @param {string} file
+ * @param {number} megabytes
+ * @param {number} step
+ * @returns {number} The number of replacements.
+ */
+function writePlan(file, megabytes, step) {
+  const settings = Object.fromEntries(Array.from({ length: 20 }, (_, n) => [`setting_${n}`, `value-${n}`]));
+  const entries = [];
+  for (let index = 0, size = 0; size < megabytes * 1e6; index++) {
+    const before = {
+      id: `db-${index}`,
+      identifier: `orders-${index}`,
+      skip_final_snapshot: true,
+      tags: { team: "shop" },
+      ...settings,
+    };
+    const after = { ...before, id: undefined, identifier: `sales-${index}` };
+    const change =
+      index % step === 0
+        ? {
+            actions: ["delete", "create"],
+            before,
+            after,
+            after_unknown: { id: true },
+            replace_paths: [["identifier"]],
+          }
+        : { actions: ["no-op"], before, after: before, after_unknown: {} };
+    const entry = JSON.stringify({
+      address: `aws_db_instance.r${index}`,
+      mode: "managed",
+      type: "aws_db_instance",
+      change,
+    });
+    entries.push(entry);
+    size += entry.length;
+  }
+  writeFileSync(file, `{"format_version":"1.2","resource_changes":[${entries.join()}]}`);
+  return Math.ceil(entries.length / step);
+}
