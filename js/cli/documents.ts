@@ -5,6 +5,7 @@ import { readFile, stat } from "node:fs/promises";
 import { checkSize, decompress, readAll } from "../decode.js";
 import { UserError } from "./exit.js";
 import { MAX_BYTES } from "./limits.js";
+import { startProgress, stopProgress } from "./progress.js";
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: "no such file",
@@ -16,7 +17,11 @@ const REASONS: Readonly<Record<string, string>> = {
 /** Reads and decompresses a file, or standard input for `-`. */
 export async function readInput(file: string): Promise<Uint8Array> {
   try {
-    return await decompress(await readRaw(file), MAX_BYTES);
+    // A program that feeds the pipe may be prompting on the same terminal.
+    if (file === "-") stopProgress();
+    const bytes = await readRaw(file);
+    startProgress();
+    return await decompress(bytes, MAX_BYTES);
   } catch (error) {
     throw readError(file, error as Error);
   }

@@ -2,7 +2,7 @@
 // The CLI entry point.
 
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { fstatSync, readFileSync } from "node:fs";
 import { plansToMarkdown } from "../markdown/compared-plans.js";
 import { toMarkdown } from "../markdown/report.js";
 import { bySeverity, type DocumentNames, diagnosticText } from "../plain/diagnostics.js";
@@ -15,6 +15,7 @@ import { EXIT, type Exit, UserError } from "./exit.js";
 import { passGate } from "./gate.js";
 import { asJson } from "./json.js";
 import { help } from "./options.js";
+import { startProgress, stopProgress } from "./progress.js";
 import { type Reports, reportsOf } from "./reports.js";
 import { parseRequest, type Request } from "./request.js";
 import { type CombinedRules, combinedRules } from "./rule-files.js";
@@ -46,6 +47,7 @@ async function run(args: readonly string[]): Promise<Exit> {
     "losses" in shown ? shown : undefined,
   );
   printMessages(messages);
+  startProgress();
   return print(printed(shown, request, names), exit);
 }
 
@@ -89,9 +91,12 @@ function namesOf({ documents, extra }: Request, { file }: CombinedRules): Docume
 /** Sets the exit code first, so that it survives EPIPE. */
 async function print(parts: Iterable<string>, exit: Exit): Promise<Exit> {
   process.exitCode = exit;
+  // Output to a pipe may reach the same terminal.
+  if (!fstatSync(1).isFile()) stopProgress();
   for (const part of parts) {
     if (!process.stdout.write(part)) await once(process.stdout, "drain");
   }
+  stopProgress();
   return exit;
 }
 
