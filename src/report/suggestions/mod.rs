@@ -215,7 +215,7 @@ mod tests {
         });
         let documents = Documents::new(old, new);
         let rules = br#"{"*":{"list":"keyed(name)","b":"immutable","c":"immutable"}}"#;
-        let rules = Rc::new(PairRules::new(Some(rules.to_vec()), None).rules);
+        let rules = Rc::clone(&PairRules::new(Some(rules.to_vec()), None).rules);
         let decision = ResourceDecision::new(&documents, rules, Options::default(), Rc::default());
         (documents, ExplainedDecision::new(Rc::new(decision), DisplayContext::default()))
     }
