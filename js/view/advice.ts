@@ -119,8 +119,10 @@ function adviceView(
 
 function fixView(fix: Fix, group: CascadeGroup, options: AdviceOptions): AdviceView {
   const { kind, when, text, cost } = fix;
+  // The caveat of a command makes no sense where the command is not shown.
+  const isCommand = fix.snippets[0]?.language === "shell";
   if (fix.snippets.length === 0 || (when === "if-unintended" && !fix.recurring && !options.verbose))
-    return adviceView(kind, when, [text, cost]);
+    return adviceView(kind, when, [text, isCommand ? "" : cost]);
   const similar = group.slice(1, 1 + limitOf("related", options));
   const fixes = [
     fix,
