@@ -10,17 +10,25 @@ import { root } from "./process.mjs";
 
 /** The pages in the order of the menu: the file, and what the menu calls it. */
 export const PAGES = {
-  "index.md": "How to read it",
-  "causes.md": "Why two sides differ",
-  "rules.md": "Rules",
+  "index.md": "Reading a report",
   "installation.md": "Installation",
-  "command-line.md": "Command line",
+  "type-mismatches.md": "Type mismatches",
+  "renames.md": "Renames",
+  "count-to-for-each.md": "count to for_each",
+  "perpetual-diffs.md": "Perpetual diffs",
+  "pipeline.md": "CI and monorepos",
   "cloudformation.md": "CloudFormation and the CDK",
+  "javascript.md": "Using JavaScript",
+  "providers.md": "Writing a provider",
+  "element.md": "Embedding",
+  "command-line.md": "CLI reference",
+  "api.md": "API reference",
+  "rules.md": "Rule reference",
+  "causes.md": "Causes of differences",
   "input-formats.md": "Input formats",
   "plan-text.md": "Plan text",
-  "pipeline.md": "In a pipeline",
-  "javascript.md": "JavaScript",
-  "element.md": "In your own page",
+  "data-loss.md": "Data loss",
+  "benchmarks.md": "Benchmarks",
   "upgrading.md": "Upgrading",
 };
 
@@ -28,10 +36,10 @@ export const PAGES = {
 const FIELDS = {
   plan: ["plan", "Plan"],
   old: ["old", "Old"],
-  state: ["old", "Old: what the service returned"],
+  state: ["old", "Old (state)"],
   new: ["new", "New"],
   rules: ["rules", "Rules"],
-  returned: ["updateOutputs", "What the update returned"],
+  returned: ["updateOutputs", "Update outputs"],
 };
 
 /** These stand side by side. */

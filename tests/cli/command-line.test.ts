@@ -85,15 +85,16 @@ const FILES = {
 };
 
 interface Run {
+  cwd?: string;
   input?: string;
   environment?: NodeJS.ProcessEnv;
   /** Arguments of Node. */
   node?: readonly string[];
 }
 
-function run(args: readonly string[], { input = "", environment = {}, node = [] }: Run = {}) {
+function run(args: readonly string[], { input = "", environment = {}, node = [], cwd = folder }: Run = {}) {
   const result: SpawnSyncReturns<string> = spawnSync(process.execPath, [...node, program, ...args], {
-    cwd: folder,
+    cwd,
     input,
     encoding: "utf8",
     env: { ...process.env, NO_COLOR: undefined, FORCE_COLOR: undefined, ...environment },
@@ -132,7 +133,7 @@ describe("as text", () => {
     ]);
     expect(shown).toHaveLength(3);
     for (const [, files = "", printed] of shown)
-      expect(run(files.split(" ").map((file) => join(home, file))).out).toBe(printed);
+      expect(run(files.split(" "), { cwd: home }).out).toBe(printed);
   });
 
   test("no line is longer than 80 columns, but for a word that is", () => {
