@@ -13,6 +13,9 @@ import { typesOnly, withoutRanges } from "./reduced.js";
 /** Few applications pass on a longer link intact. */
 const MAX_LINK_LENGTH = 64_000;
 
+/** A resource takes about 1 KB or more, so a larger report is not worth generating. */
+const MAX_RESOURCES = MAX_SHARED_BYTES / 1000;
+
 export type Mode = "values" | "masked" | "types";
 
 export interface Draft {
@@ -115,7 +118,9 @@ export class ShareController {
   }
 
   async #redactedReport(): Promise<PlainReport | undefined> {
-    const text = await this.context.analysis.query("export", "report").catch(() => undefined);
+    const { analysis } = this.context;
+    if ((analysis.result?.plan?.items.length ?? 0) > MAX_RESOURCES) return undefined;
+    const text = await analysis.query("export", "report").catch(() => undefined);
     if (text === undefined || text.blob.size > MAX_SHARED_BYTES) return undefined;
     return withoutRanges(JSON.parse(await text.blob.text()));
   }

@@ -55,7 +55,7 @@ export function secretWarning(
     .filter((value) => value?.masked);
   if (sensitive.length > 0)
     return `Anyone with this link can read ${count(sensitive.length, "sensitive value")}.`;
-  if (inputs !== undefined && !mentionsSecret(inputs)) return undefined;
+  if (inputs !== undefined && report !== undefined && !mentionsSecret(inputs)) return undefined;
   return "The input may contain a password, token or key. Anyone with this link can read it.";
 }
 
