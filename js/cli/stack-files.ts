@@ -11,6 +11,7 @@ import { printMessages } from "./terminal.js";
 /** Files are skipped by name only. Skipping by content would also skip the empty output of a failed plan. */
 const SKIPPED_FILE =
   /^(?:\.(?!.*(?:plan|\.json|\.txt)).*|readme(?:\.\w+)?|license|makefile|thumbs\.db|package(?:-lock)?\.json|tsconfig\.json)$|\.(?:(?:tf|tofu|tfvars)(?:\.json)?|tfstate(?:\.backup)?|tftpl|hcl|ya?ml|[cm]?[jt]s|py|go|sh)$/i;
+const PLAN_JSON = /plan.*\.json$/i;
 const SKIPPED_DIRECTORIES = [".git", ".github", ".terraform", "node_modules"];
 const MAX_LISTED = 5;
 
@@ -42,7 +43,7 @@ function plansIn(root: string): string[] {
     visited.add(realpathSync(directory));
     for (const name of list(directory)) {
       const path = join(directory, name);
-      if (!isDirectory(path)) (SKIPPED_FILE.test(name) ? skipped : plans).push(path);
+      if (!isDirectory(path)) (SKIPPED_FILE.test(name) && !PLAN_JSON.test(name) ? skipped : plans).push(path);
       else if (SKIPPED_DIRECTORIES.includes(name)) skipped.push(path);
       else visit(path);
     }

@@ -93,9 +93,7 @@ impl PlanSet {
             return Report { format: Format::Refused, ..Report::default() };
         };
         for report in reports {
-            if report.format != all.format {
-                all.format = Format::Mixed;
-            }
+            all.format = all.format.combined_with(report.format);
             all.stacks.extend(report.stacks);
             all.resources.extend(report.resources);
             all.drift.extend(report.drift);

@@ -47,6 +47,13 @@ words! { (test)
     }
 }
 
+impl Format {
+    /// The format of a report that has inputs in both formats.
+    pub(crate) fn combined_with(self, other: Format) -> Format {
+        if self == other { self } else { Format::Mixed }
+    }
+}
+
 /// The result of format detection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]

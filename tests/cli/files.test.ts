@@ -62,6 +62,10 @@ describe("several stacks", () => {
     expect(run({ "p/a.json": SAFE, "p/b.json": content }, ["p", "--fail-on", "replace"]).status).toBe(2);
   });
 
+  test("a plan with the extension of a source file is read", () => {
+    expect(run({ "p/a.json": SAFE, "p/plan.tf.json": LOSS }, ["p", ...GATE]).status).toBe(1);
+  });
+
   test("a directory without plans is an error", () => {
     expect(run({ "p/main.tf": "" }, ["p", ...GATE]).status).toBe(2);
   });

@@ -232,8 +232,8 @@ fn words_of_the_boundary_stay_in_their_files() {
     // `schema::value` builds the only object whose keys come from the input.
     let table: [(&str, &[&str]); 3] = [
         ("JsValue", &["wasm"]),
-        ("wasm_bindgen", &["schema::value", "wasm", "wasm::buffers"]),
-        ("js_sys", &["schema::value", "wasm"]),
+        ("wasm_bindgen", &["schema::value", "wasm", "wasm::buffers", "wasm::templates"]),
+        ("js_sys", &["normalize::text", "schema::value", "wasm", "wasm::templates"]),
     ];
     for (word, homes) in table {
         let mut users: Vec<String> = sources()
