@@ -11,6 +11,7 @@ use json_diff::kinds::ValueType;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value::{self, Scalar};
+use std::ops::Range;
 use std::rc::Rc;
 
 /// Which secret values may be shown after all.
@@ -26,7 +27,7 @@ pub struct Masking {
 }
 
 /// Where a resource that is a secret has its value. Names such as `secret_string` tell by themselves.
-const VALUES: [&str; 7] =
+pub(super) const VALUES: [&str; 7] =
     ["value", "data", "stringData", "string_data", "content", "plaintext_value", "plaintextValue"];
 
 impl Masking {
@@ -117,7 +118,7 @@ fn is_secret_variable(context: &SiteContext) -> bool {
 }
 
 /// Documents inside texts inside documents that are looked into for secrets; deeper ones are masked.
-const EMBEDDED: u32 = 8;
+pub(super) const EMBEDDED: u32 = 8;
 
 /// The part of a path that means the same on both sides. In a shifted list, indexes do not.
 fn stable_path(context: &SiteContext) -> Path {
@@ -200,12 +201,24 @@ pub fn shown_value(
     ShownValue { r#type, text: masked.is_none().then(text).flatten(), masked, range: None }
 }
 
+/// Locates the password in the text that follows a URL's `://`. It may contain unescaped delimiters.
+pub(super) fn url_password(text: &str) -> Option<Range<usize>> {
+    let url = text.split([' ', '\t', '\n', '"']).next()?;
+    let (user, password) = url.rsplit_once('@')?.0.split_once(':')?;
+    let has_port =
+        password.split_once(['/', '?', ',', ';']).is_some_and(|(port, _)| port.parse::<u16>().is_ok());
+    let start = user.len() + 1;
+    (!user.contains(['/', '?', '[']) && !has_port && !password.is_empty())
+        .then_some(start..start + password.len())
+}
+
 /// Whether a value is a secret, or has one inside.
 pub fn holds_secret(document: &Document, node: NodeId) -> bool {
     document.descendants(node).any(|node| pulumi_value::is_declared_secret(document, node))
 }
 
-/// Whether a member inside a value, or inside a JSON document that it holds as text, has a secret's name.
+/// Whether a member inside a value, or inside a JSON document that it holds as text, has a secret's name or is a URL with a
+/// password.
 fn holds_secret_name(document: &Document, node: NodeId, embedded: u32) -> bool {
     document.descendants(node).any(|node| match document.kind(node) {
         NodeKind::Map => {
@@ -221,6 +234,7 @@ fn holds_secret_name(document: &Document, node: NodeId, embedded: u32) -> bool {
                 embedded == 0 || holds_secret(&inner, root) || holds_secret_name(&inner, root, embedded - 1)
             };
             may_be_json && pulumi_value::read(content.into_owned(), Limits::default()).is_ok_and(tells)
+                || document.str(node).split("://").skip(1).any(|rest| url_password(rest).is_some())
         }
         _ => false,
     })

@@ -17,6 +17,7 @@ mod secret_texts;
 mod state_secrets;
 mod suggest;
 mod text_diff;
+mod tool_messages;
 
 pub use assessment::{Assessment, Assessor, Observation};
 pub use cause::cause;
@@ -31,6 +32,7 @@ pub use message::{
 pub use quoted::value_names;
 pub use secret_texts::SecretTexts;
 pub use state_secrets::{may_have_state_secrets, state_secrets};
+pub use tool_messages::redacted_problems;
 
 use crate::decide::SiteContext;
 use crate::schema::TextPart;

@@ -19,7 +19,7 @@ const WHOLE: usize = 4;
 const PART: usize = 8;
 
 /// What stands in names in place of a secret.
-const HIDDEN: &str = "(secret)";
+pub(super) const HIDDEN: &str = "(secret)";
 
 /// Documents inside one another, in a text, that are looked into: the text itself is the first.
 const LEVELS: usize = 4;
@@ -96,7 +96,7 @@ impl SecretTexts {
     }
 
     /// Remembers everything in a value, and what has a secret's name in the JSON texts in it: the user beside a password is none.
-    fn add_all(&mut self, document: &Document, node: NodeId) {
+    pub(super) fn add_all(&mut self, document: &Document, node: NodeId) {
         for node in document.descendants(node) {
             self.add_content(document, node);
             if document.kind(node) != NodeKind::String {
@@ -114,6 +114,20 @@ impl SecretTexts {
                 }
             }
         }
+    }
+
+    pub(super) fn add_text(&mut self, text: &str) {
+        self.add_spellings(text.as_bytes());
+        self.0.insert(text.into());
+    }
+
+    /// The length of the secret that is the first word of `text`, if it is too short for `hidden`.
+    pub(super) fn short_word(&self, text: &str) -> Option<usize> {
+        (WHOLE..PART).rev().find(|length| {
+            text.split_at_checked(*length).is_some_and(|(word, rest)| {
+                !rest.starts_with(char::is_alphanumeric) && self.0.contains(word.as_bytes())
+            })
+        })
     }
 
     fn add_content(&mut self, document: &Document, node: NodeId) {

@@ -2,14 +2,16 @@
 //!
 //! CI logs often show one plan twice: `terraform plan` as text, then `terraform show -json`. Plan text, message streams and
 //! fragments are therefore checked against the plan that was read. They are an error only if they mention a change that the plan
-//! lacks, or if they end before their summary.
+//! lacks, or if they end before their summary. A failed or unfinished run beside a JSON plan is also an error.
 
 use super::choose::ChosenPlan;
 use crate::input::cursor::Cursor;
 use crate::input::extract::ExtractedDocuments;
+use crate::input::terminal::strip_ansi;
 use crate::model::{ResourceChange, Section, Segment, SegmentStatus};
 use crate::schema::Action;
 use crate::tools::terraform::formats::BANNERS;
+use crate::tools::terraform::progress;
 use crate::tools::{TOOLS, pulumi};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::Source;
@@ -38,6 +40,13 @@ const REPLACEMENTS: [&str; 5] = [
 
 const FAILURES: [&str; 2] = ["Planning failed. ", "but then encountered a problem:"];
 
+/// Signs that another run has started, and that it ended without resource changes.
+const RUN_STARTS: [&str; 2] = ["Initializing the backend...", "Acquiring state lock."];
+const RUN_ENDS: [&str; 3] = ["No changes. ", "Changes to Outputs:", "This is a refresh-only plan"];
+
+/// The members in which structured logs store a command's output.
+const OUTPUT_KEYS: [&str; 4] = ["msg", "log", "stdout", "stderr"];
+
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum UnreadKind {
     PlanText,
@@ -46,6 +55,9 @@ enum UnreadKind {
     ChangeSet,
     TemplateDiff,
     Fragment,
+    FailedRun,
+    UnfinishedRun,
+    Apply,
 }
 
 impl UnreadKind {
@@ -57,6 +69,9 @@ impl UnreadKind {
             UnreadKind::ChangeSet => "a CloudFormation change set",
             UnreadKind::TemplateDiff => "`cdk diff` output",
             UnreadKind::Fragment => "part of another plan",
+            UnreadKind::FailedRun => "the output of a failed run",
+            UnreadKind::UnfinishedRun => "the start of an unfinished run",
+            UnreadKind::Apply => "the apply log of another plan",
         };
         let message = format!("the input also contains {what}, which was not read");
         Problem::new(Code::PlanUnread, message, Span { end: span.start, ..span })
@@ -123,6 +138,7 @@ pub fn scan(
 struct ActionIndex<'p> {
     /// Keyed by address, and also by type, since Pulumi's text has no addresses.
     named: BTreeSet<(&'p str, Action)>,
+    addresses: BTreeSet<&'p str>,
     counts: BTreeMap<Action, usize>,
     has_drift: bool,
 }
@@ -130,7 +146,8 @@ struct ActionIndex<'p> {
 impl<'p> ActionIndex<'p> {
     fn new(changes: &'p [ResourceChange]) -> Self {
         let has_drift = changes.iter().any(|change| change.section == Section::Drift);
-        let mut index = ActionIndex { has_drift, ..ActionIndex::default() };
+        let addresses = changes.iter().map(|change| change.address.as_str()).collect();
+        let mut index = ActionIndex { addresses, has_drift, ..ActionIndex::default() };
         // Pulumi prints the results of a refresh like planned changes.
         let is_printed = |change: &&ResourceChange| {
             change.section == Section::Planned
@@ -208,6 +225,9 @@ impl<'p> UnreadScanner<'p> {
             } else if value.has("@level") && value.has("type") {
                 self.stream_message(value);
             } else {
+                for output in OUTPUT_KEYS.iter().filter_map(|key| value.text_of(key)) {
+                    output.lines().for_each(|line| self.run_line(line, value.span()));
+                }
                 self.fragment(value);
                 pending.extend(value.elements().chain(value.members().map(|(_, member)| member)).rev());
             }
@@ -242,6 +262,11 @@ impl<'p> UnreadScanner<'p> {
                 let action = change.text_of("action").and_then(|action| action_named(&action));
                 self.expect_change(&address.unwrap_or_default(), action, kind, span);
             }
+            Some("diagnostic")
+                if !self.handled.is_empty() && message.text_of("@level").as_deref() == Some("error") =>
+            {
+                self.report(UnreadKind::FailedRun, span);
+            }
             Some("change_summary") => {
                 self.awaiting_summary.remove(&kind);
                 self.summary(&message.text_of("@message").unwrap_or_default(), kind, span);
@@ -255,6 +280,7 @@ impl<'p> UnreadScanner<'p> {
         for line in extracted.source.slice(gap).split_inclusive('\n') {
             let end = start + line.len() as u32;
             self.line(line, Span { start, end });
+            self.run_line(line, Span { start, end });
             start = end;
         }
     }
@@ -274,6 +300,40 @@ impl<'p> UnreadScanner<'p> {
         }
     }
 
+    /// Checks the log around JSON plans. Text readers track their own runs.
+    fn run_line(&mut self, line: &str, span: Span) {
+        let Some(last_plan) = self.handled.last() else { return };
+        let line = strip_ansi(line);
+        if progress::is_failure(&line) {
+            self.report(UnreadKind::FailedRun, span);
+        } else if line.split_whitespace().any(|word| word == "ResourceChange:") {
+            self.report(UnreadKind::ChangeSet, span);
+        } else if span.start >= last_plan.end && !progress::is_workflow_echo(&line) {
+            self.trailing_line(&line, span);
+        }
+    }
+
+    /// Progress after the last plan must belong to a plan that was read.
+    fn trailing_line(&mut self, line: &str, span: Span) {
+        let is_start = match progress::step(line) {
+            Some((address, Action::Read)) => !self.index().addresses.contains(address),
+            Some((address, action)) => {
+                if !ActionIndex::including(action)
+                    .any(|action| self.index().named.contains(&(address, action)))
+                {
+                    self.report(UnreadKind::Apply, span);
+                }
+                false
+            }
+            None => RUN_STARTS.iter().any(|start| line.contains(start)),
+        };
+        if is_start {
+            self.awaiting_summary.entry(UnreadKind::UnfinishedRun).or_insert(span);
+        } else if progress::is_completion(line) || RUN_ENDS.iter().any(|end| line.contains(end)) {
+            self.awaiting_summary.remove(&UnreadKind::UnfinishedRun);
+        }
+    }
+
     fn plan_line(&mut self, line: &str, span: Span) {
         let kind = UnreadKind::PlanText;
         if BANNERS.iter().any(|banner| line.contains(banner)) {
@@ -282,6 +342,7 @@ impl<'p> UnreadScanner<'p> {
             self.expect_change(address, Some(action), kind, span);
         } else if line.contains("Plan: ") && (line.contains(" to destroy") || line.contains(" to delete")) {
             self.awaiting_summary.remove(&kind);
+            self.awaiting_summary.remove(&UnreadKind::UnfinishedRun);
             self.summary(line, kind, span);
         } else if line.contains("Changes to Outputs:") {
             self.awaiting_summary.remove(&kind);

@@ -34,7 +34,7 @@ pub use twins::{Twin, Values};
 
 use crate::decide::{PlanRules, limits};
 use crate::diagnostics::diagnostics;
-use crate::explain::SecretTexts;
+use crate::explain::{SecretTexts, redacted_problems};
 use crate::formats::many_resources_warning;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SegmentStatus};
 use crate::report::ReviewedResource;
@@ -320,7 +320,7 @@ impl ReviewedPlan {
     /// Problems with the plan and its values.
     fn diagnostics(&self) -> Vec<Diagnostic> {
         let plan = &self.inputs.plan;
-        let mut problems = plan.problems.clone();
+        let mut problems = redacted_problems(plan, self.secret_texts());
         // Deduplicate syntax errors, keeping the one that names the resource.
         let named: BTreeSet<_> = self.problems.iter().map(Problem::identity).collect();
         problems.retain(|problem| problem.span.is_none() || !named.contains(&problem.identity()));

@@ -17,3 +17,5 @@ pub mod state_file;
 mod text;
 mod triggers;
 pub mod written;
+
+pub use text::progress;

@@ -10,6 +10,7 @@ mod flat;
 mod header;
 mod heredoc;
 mod landmark;
+pub mod progress;
 mod run;
 mod scalar;
 mod sections;

@@ -112,6 +112,8 @@ pub struct RunTracker<'p> {
     /// The units that Terragrunt announced.
     pub units: BTreeSet<String>,
     pub is_listing_units: bool,
+    /// The last line of a command that has neither reached a plan nor completed.
+    pub unfinished: Option<Span>,
     /// Units that were initialized and never planned.
     unplanned: Vec<PlanRun>,
     /// The number of stacks before the current stream or project.
@@ -126,6 +128,7 @@ impl<'p> RunTracker<'p> {
             announced: 0,
             units: BTreeSet::new(),
             is_listing_units: false,
+            unfinished: None,
             unplanned: Vec::new(),
             first_stack: 0,
         }
@@ -133,7 +136,7 @@ impl<'p> RunTracker<'p> {
 
     /// Starts the output of another unit or project.
     pub fn begin(&mut self, name: Option<String>) {
-        self.end_run();
+        self.end_stream();
         self.run.name = name;
         self.first_stack = self.plan.stacks.len();
     }
@@ -147,6 +150,8 @@ impl<'p> RunTracker<'p> {
             self.end_run();
         }
         self.run.stage = self.run.stage.max(stage);
+        let follows_plan = self.plan.stacks.len() > self.first_stack;
+        self.unfinished = (self.run.stage == RunStage::Init && follows_plan).then_some(span);
         self.run.has_content |= stage >= RunStage::Drift;
         self.run.span = span;
     }
@@ -171,6 +176,7 @@ impl<'p> RunTracker<'p> {
         if self.run.summary.is_some_and(|earlier| earlier != totals) {
             self.end_run();
         }
+        self.unfinished = None;
         (self.run.summary, self.run.stage, self.run.span) = (Some(totals), RunStage::Done, span);
     }
 
@@ -205,6 +211,19 @@ impl<'p> RunTracker<'p> {
         self.plan.problems.push(problem);
     }
 
+    fn end_stream(&mut self) {
+        // In other stages, the missing summary is reported.
+        let is_between_plans = matches!(self.run.stage, RunStage::Idle | RunStage::Init | RunStage::Done);
+        if let Some(span) = self.unfinished.take().filter(|_| is_between_plans && !self.run.has_failed) {
+            self.report(Problem::new(
+                Code::PlanFragment,
+                "incomplete log: a run starts but does not finish",
+                span,
+            ));
+        }
+        self.end_run();
+    }
+
     pub fn end_run(&mut self) {
         let next = PlanRun { name: self.run.name.clone(), ..PlanRun::default() };
         let run = std::mem::replace(&mut self.run, next);
@@ -234,7 +253,7 @@ impl<'p> RunTracker<'p> {
 
     /// `missing` names the information that a JSON plan would add.
     pub fn finish(mut self, missing: &str) {
-        self.end_run();
+        self.end_stream();
         self.announced = self.announced.max(self.units.len());
         // Terragrunt also initializes dependencies that are not part of the run.
         if self.announced == 0 || self.plan.stacks.len() < self.announced {

@@ -6,7 +6,7 @@ use super::header::{ResourceHeader, ResourceLine};
 use super::landmark::{Landmark, indentation, is_diff_line, is_fence, is_plan_diff_line, undecorated};
 use super::run::{RunStage, RunTracker};
 use super::values::SideWriter;
-use super::{change, flat, wrappers};
+use super::{change, flat, progress, wrappers};
 use crate::input::log::LogLine;
 use crate::model::OldObject;
 use crate::schema::Action;
@@ -94,7 +94,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                     span,
                 ));
             }
-            Landmark::Error(summary) if !wrappers::is_detailed_exit_code(summary) => {
+            Landmark::Error(summary) if !progress::is_detailed_exit_code(summary) => {
                 report_error(self.runs, summary, details(self.lines), span);
             }
             Landmark::Warning(summary) if self.runs.run.stage > RunStage::Init => {

@@ -2,6 +2,7 @@
 
 use super::header::split_symbol;
 use super::landmark::{is_fence, undecorated};
+use super::progress::{self, is_detailed_exit_code};
 use super::run::{RunStage, RunTracker};
 use crate::input::log::LogLine;
 use json_diff::diagnostic::{Code, Problem};
@@ -25,10 +26,20 @@ pub fn read_line(runs: &mut RunTracker, line: &LogLine) {
         .or(tree_item.filter(|_| runs.is_listing_units))
     {
         runs.units.insert(unit.to_owned());
-    } else if (text.starts_with("ERROR ") || text.contains(" level=error ")) && !is_detailed_exit_code(text) {
+    } else if (text.starts_with("ERROR ") || text.contains(" level=error ")) && !is_detailed_exit_code(text)
+        || progress::is_abort(&line.text)
+    {
         runs.fail(Problem::new(Code::PlanIncomplete, "the log reports an error", line.span()));
     } else if let Some(verb) = applied_verb(text) {
         runs.expect_planned(verb, line.span());
+    } else if progress::step(text).is_some() && !progress::is_workflow_echo(text) {
+        // An apply also reads data sources, so this line does not always start another plan.
+        runs.unfinished = Some(line.span());
+    } else if progress::is_completion(text)
+        // Terragrunt initializes a unit again to read its outputs.
+        || runs.run.name.is_some() && text.ends_with("has been successfully initialized!")
+    {
+        runs.unfinished = None;
     } else if text.len() > 1 {
         runs.is_listing_units = false;
     }
@@ -38,11 +49,6 @@ pub fn read_line(runs: &mut RunTracker, line: &LogLine) {
 fn applied_verb(line: &str) -> Option<&'static str> {
     let steps = [(": Creating...", "add"), (": Modifying...", "change"), (": Destroying...", "destroy")];
     steps.into_iter().find(|(step, _)| line.contains(step)).map(|(_, verb)| verb)
-}
-
-/// With `-detailed-exitcode`, 2 means that the plan succeeded and has changes.
-pub fn is_detailed_exit_code(message: &str) -> bool {
-    ["code 2", "exit status 2"].iter().any(|ending| message.trim_end_matches('.').ends_with(ending))
 }
 
 /// ``### 1. project: `db` dir: `live/db` workspace: `default` `` or ``Ran Plan for dir: `db` workspace: `staging` ``
