@@ -10,7 +10,7 @@ import { npm, root } from "./process.mjs";
 
 /**
  * @typedef {"createOnlyProperties" | "conditionalCreateOnlyProperties" | "primaryIdentifier"} PointerList
- * @typedef {Partial<Record<PointerList, string[]>> & { replacementStrategy?: string }} RegistrySchema
+ * @typedef {Partial<Record<PointerList, string[]>> & { replacementStrategy?: string } & Shape} RegistrySchema
  * @typedef {Record<string, { causesReplacement?: "yes" | "no" | "maybe" }>} SpecifiedProperties
  * @typedef {"createOnly" | "conditional" | "mutable"} Mutability
  */
@@ -121,12 +121,55 @@ function row(type, schema = {}, specified = {}) {
 const isOwnName = (type, property) =>
   property.endsWith("Name") && type.endsWith(property.slice(0, -"Name".length));
 
+/** @typedef {{ type?: string | string[], $ref?: string, items?: Shape, properties?: Shapes, definitions?: Shapes, patternProperties?: Shapes, additionalProperties?: boolean | Shape, oneOf?: Shape[], anyOf?: Shape[] }} Shape */
+/** @typedef {{ [name: string]: Shape }} Shapes */
+
+/**
+ * @param {Shape} shape
+ * @param {Shapes} definitions
+ * @returns {boolean}
+ */
+function isFreeForm(shape, definitions, depth = 0) {
+  // Only a recursive definition of arbitrary values is this deep.
+  if (depth > 10) return true;
+  if (shape.properties || !/object|array/.test(String(shape.type ?? "object"))) return false;
+  const inner = [
+    definitions[shape.$ref?.split("/").pop() ?? ""],
+    shape.items,
+    shape.additionalProperties,
+    shape.oneOf,
+    shape.anyOf,
+    Object.values(shape.patternProperties ?? {}),
+  ]
+    .flat()
+    .filter((each) => typeof each === "object");
+  if (inner.length > 0) return inner.some((each) => isFreeForm(each, definitions, depth + 1));
+  return !shape.$ref && shape.additionalProperties !== false && (shape.type ?? "object").includes("object");
+}
+
+/** @param {Iterable<Shape>} schemas */
+function writeJsonProperties(schemas) {
+  // Transforms read these.
+  const names = new Set(["DefinitionBody", "Fn::ToJsonString", "Pattern"]);
+  for (const { definitions = {}, ...root } of schemas) {
+    for (const { properties = {} } of [root, ...Object.values(definitions)]) {
+      for (const [name, shape] of Object.entries(properties))
+        if (isFreeForm(shape, definitions)) names.add(name);
+    }
+  }
+  // Tag values and environment variables are always strings.
+  names.delete("Tags");
+  names.delete("Environment");
+  writeFileSync(join(data, "json-properties.json"), `${JSON.stringify([...names].sort(), null, 2)}\n`);
+}
+
 try {
   const schemas = downloadRegistry();
   const specified = downloadSpecification();
   // A handler or a transform decides what these do, so their schemas say nothing about replacement.
   const opaque = /^AWS::CloudFormation::CustomResource$|^AWS::Serverless::|^Module$/;
   for (const type of schemas.keys()) if (opaque.test(type)) schemas.delete(type);
+  writeJsonProperties(schemas.values());
   const types = [...new Set([...schemas.keys(), ...Object.keys(corrections)])].sort();
   const table = types
     .map((type) => row(type, schemas.get(type), schemas.has(type) ? specified.get(type) : {}))

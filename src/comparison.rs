@@ -60,6 +60,8 @@ impl Comparison {
                     return Comparison::refused_for(problem);
                 }
                 let identical = identical && !syntax::has_omissions(&old);
+                let [annotated_old, annotated_new] = syntax::annotate_conflicts([&old, &new], limits);
+                let (old, new) = (annotated_old.map_or(old, Rc::new), annotated_new.map_or(new, Rc::new));
                 let documents = Documents { identical, ..Documents::new(old, new) };
                 Comparison::of_pair(documents, extra, options)
             }

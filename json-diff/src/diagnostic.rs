@@ -190,6 +190,8 @@ codes! {
     StateRetyped "state-retyped" Note;
     /// Two Terraform states are unrelated or in reverse order.
     StateHistory "state-history" Warning;
+    /// An object became tainted or deposed between two Terraform states, or no longer is.
+    StateStatus "state-status" Warning;
     /// Actions were inferred from two Terraform states.
     StateInferred "state-inferred" Note;
     /// Two stack exports where a single resource is expected.

@@ -9,6 +9,7 @@ use crate::decide::{ResourceDecision, SiteContext};
 use crate::equivalence::{
     Equivalence, ValueOrigin, equivalence, is_removal, possible_noise, significant_whitespace,
 };
+use crate::formats::manifest_type;
 use crate::knowledge::{ResourceKnowledge, attribute_names};
 use crate::normalize::NormalValue;
 use crate::rules::{EqualityWord, Term};
@@ -56,11 +57,12 @@ pub struct Assessor {
 
 impl Assessor {
     pub fn new(decision: &ResourceDecision) -> Assessor {
-        let resource_type = decision.options.r#type.as_deref().unwrap_or_default();
         let documents = decision.differences.pairs.documents(PairId::MAIN);
+        let stated_type = decision.options.r#type.clone().filter(|name| !name.is_empty());
+        let resource_type = stated_type.or_else(|| manifest_type([documents.old, documents.new]));
         Assessor {
             knowledge: ResourceKnowledge::for_equivalence(
-                resource_type,
+                &resource_type.unwrap_or_default(),
                 documents,
                 decision.plan_facts.has_elided_values,
             ),

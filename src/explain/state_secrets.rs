@@ -3,6 +3,7 @@
 //! Covers `.tfstate` files, `terraform show -json`, `terraform output -json`, and resources or changes cut out of these or of a plan.
 //! Also finds the data of Kubernetes Secrets.
 
+use crate::knowledge::UNMARKED_SECRETS;
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 
@@ -32,9 +33,9 @@ pub struct StateSecret {
 }
 
 pub fn may_have_state_secrets(document: &Document) -> bool {
-    [MARK, SECRET_KIND, b"NoEcho"]
-        .iter()
-        .any(|mark| json::find(document.bytes(document.root()), mark).is_some())
+    let has = |mark: &[u8]| json::find(document.bytes(document.root()), mark).is_some();
+    [MARK, SECRET_KIND, b"NoEcho"].into_iter().any(has)
+        || has(b"\"type") && UNMARKED_SECRETS.keys().any(|name| has(name.as_bytes()))
 }
 
 pub fn state_secrets(document: &Document) -> Vec<StateSecret> {
@@ -66,6 +67,7 @@ impl SecretSearch<'_> {
                 }
             }
             self.add_sensitive_attributes(node);
+            self.add_unmarked_attributes(node);
             self.add_kubernetes_secrets(node);
             self.add_no_echo_default(node);
             for member in document.members(node) {
@@ -122,6 +124,28 @@ impl SecretSearch<'_> {
         }
     }
 
+    /// Adds the attributes that are known to be secret for the resource's type.
+    fn add_unmarked_attributes(&mut self, resource: NodeId) {
+        let document = self.document;
+        let r#type =
+            document.member(resource, "type").filter(|name| document.kind(*name) == NodeKind::String);
+        let Some(names) = r#type.and_then(|name| UNMARKED_SECRETS.get(&*document.str(name))) else { return };
+        for name in names {
+            self.add_if_present(resource, &["values", name]);
+            for [outer, inner] in [["primary", "attributes"], ["change", "before"], ["change", "after"]] {
+                self.add_if_present(resource, &[outer, inner, name]);
+            }
+            let Some(instances) = document.member(resource, "instances") else { continue };
+            self.within(Step::Key("instances".to_owned()), |search| {
+                for instance in elements(document, instances) {
+                    search.within(Step::AnyElement, |search| {
+                        search.add_if_present(instance, &["attributes", name])
+                    });
+                }
+            });
+        }
+    }
+
     /// Reads a `CloudFormation` parameter: `{"NoEcho": true, "Default": "..."}`.
     fn add_no_echo_default(&mut self, parameter: NodeId) {
         let document = self.document;
@@ -154,9 +178,13 @@ impl SecretSearch<'_> {
         const LAST_APPLIED: &[&str] =
             &["metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"];
         for keys in [LAST_APPLIED, &["data"], &["stringData"]] {
-            if let Some(value) = keys.iter().try_fold(secret, |map, key| self.document.member(map, key)) {
-                self.add(keys, value);
-            }
+            self.add_if_present(secret, keys);
+        }
+    }
+
+    fn add_if_present(&mut self, parent: NodeId, keys: &[&str]) {
+        if let Some(value) = keys.iter().try_fold(parent, |map, key| self.document.member(map, key)) {
+            self.add(keys, value);
         }
     }
 

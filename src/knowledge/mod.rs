@@ -8,9 +8,11 @@ mod index;
 mod names;
 mod notation;
 mod resource;
+mod sensitive;
 mod type_names;
 
 pub use fact::{AttributeFact, Conflict, Trap};
 pub use names::{attribute_names, fold_name, matches_glob};
 pub use resource::ResourceKnowledge;
+pub use sensitive::UNMARKED_SECRETS;
 pub use type_names::{TOOLS, TypeNames, fold_type};

@@ -2,15 +2,19 @@
 //!
 //! JSON is always tried first, so valid JSON costs nothing extra.
 
+mod annotation;
+mod command_error;
 mod detect;
 pub mod literal;
 mod name;
 mod writer;
 pub mod yaml;
 
+pub use annotation::UNQUOTED;
 pub use name::Syntax;
 
 use crate::diagnostics::first_of;
+use annotation::{Annotations, CLASS_KEY, have_conflict};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
 use json_diff::pulumi_value;
@@ -35,12 +39,7 @@ pub fn recover(failure: ParseFailure, limits: Limits) -> Result<Document, ParseF
     ) {
         return Err(failure);
     }
-    let whole = failure.source.whole();
-    let text = failure.source.slice(whole);
-    let fence = detect::fence(text);
-    let (text, language, offset) =
-        fence.as_ref().map_or((text, "", 0), |fence| (fence.content, fence.language, fence.offset));
-    let start = whole.start + offset as u32;
+    let (text, fence, start) = content(&failure.source);
     let mut json_problem = failure.problem;
     if fence.is_some() {
         match pulumi_value::read_part(&failure.source, Span { start, end: start + text.len() as u32 }, limits)
@@ -49,7 +48,7 @@ pub fn recover(failure: ParseFailure, limits: Limits) -> Result<Document, ParseF
             Err(inner) => json_problem = inner.problem,
         }
     }
-    let problem = match convert(text, language) {
+    let problem = match convert(text, fence, Annotations::Drop) {
         Some(Ok((writer, syntax))) => {
             return parse_converted(writer, syntax.note(fence.is_some()), &failure.source, start, limits);
         }
@@ -62,17 +61,52 @@ pub fn recover(failure: ParseFailure, limits: Limits) -> Result<Document, ParseF
     Err(ParseFailure::new(failure.source, problem))
 }
 
+/// Returns replacements for two documents if conversion hid a difference: `no` and `"no"`, or `Allow {}` and `Deny {}`.
+pub fn annotate_conflicts(documents: [&Document; 2], limits: Limits) -> [Option<Document>; 2] {
+    let annotated = documents.map(|document| annotate(document, limits));
+    let sides = [0, 1].map(|side| annotated[side].as_ref().unwrap_or(documents[side]));
+    if annotated.iter().any(Option::is_some) && have_conflict(sides) { annotated } else { [None, None] }
+}
+
+/// Converts a document again with its annotations, if it has any.
+fn annotate(document: &Document, limits: Limits) -> Option<Document> {
+    let original = document.source().converted_from()?;
+    let (text, fence, start) = content(original);
+    let (writer, syntax) = convert(text, fence, Annotations::Keep)?.ok()?;
+    (writer.json.contains(UNQUOTED) || writer.json.contains(CLASS_KEY)).then_some(())?;
+    // The document has passed the size limit already.
+    let limits = Limits { bytes: u32::MAX, ..limits };
+    parse_converted(writer, syntax.note(fence.is_some()), original, start, limits).ok()
+}
+
+/// Returns the text without its code fence, the fence's language, and the offset of the text.
+fn content(source: &Source) -> (&str, Option<&str>, u32) {
+    let whole = source.whole();
+    let text = source.slice(whole);
+    detect::fence(text).map_or((text, None, whole.start), |fence| {
+        (fence.content, Some(fence.language), whole.start + fence.offset as u32)
+    })
+}
+
 /// Whether a document has placeholders such as `[Object]`.
 pub fn has_omissions(document: &Document) -> bool {
     document.problems().iter().any(|problem| problem.code == Code::ValueOmitted)
 }
 
 /// Returns `None` if nothing indicates a syntax other than JSON.
-fn convert(text: &str, language: &str) -> Option<Result<(JsonWriter, Syntax), Problem>> {
-    if language.starts_with("json") || !detect::is_yaml(text) {
-        return literal::parse_document(text).map(|result| result.map(|value| (value.writer, value.syntax)));
+fn convert(
+    text: &str,
+    language: Option<&str>,
+    annotations: Annotations,
+) -> Option<Result<(JsonWriter, Syntax), Problem>> {
+    if language.is_some_and(|name| name.starts_with("json")) || !detect::is_yaml(text) {
+        return literal::parse_document(text, annotations)
+            .map(|result| result.map(|value| (value.writer, value.syntax)));
     }
-    Some(yaml::to_json(text).map(|writer| (writer, Syntax::Yaml)))
+    if let Some(problem) = command_error::find(text) {
+        return Some(Err(problem));
+    }
+    Some(yaml::to_json(text, annotations).map(|writer| (writer, Syntax::Yaml)))
 }
 
 /// `start` is the offset in `original` of the text that was converted.

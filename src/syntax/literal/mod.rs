@@ -4,6 +4,7 @@
 
 pub mod tokens;
 
+use super::annotation::{Annotations, CLASS_KEY};
 use super::name::Syntax;
 use super::writer::{JsonWriter, point};
 use json_diff::diagnostic::{Code, Problem};
@@ -36,8 +37,8 @@ pub fn parse_prefix(text: &str) -> Result<PrintedValue, Problem> {
 }
 
 /// Parses a text that is one object or list. Returns `None` if it has only JSON tokens before its first error.
-pub fn parse_document(text: &str) -> Option<Result<PrintedValue, Problem>> {
-    let mut parser = LiteralParser { text, ..LiteralParser::default() };
+pub fn parse_document(text: &str, annotations: Annotations) -> Option<Result<PrintedValue, Problem>> {
+    let mut parser = LiteralParser { text, annotations, ..LiteralParser::default() };
     let result = parser.value().and_then(|()| parser.end());
     let is_container = parser.out.json.starts_with(['{', '[']);
     (is_container && parser.syntax != Syntax::Json).then(|| result.map(|()| parser.finish()))
@@ -48,6 +49,7 @@ struct LiteralParser<'t> {
     text: &'t str,
     offset: usize,
     depth: u32,
+    annotations: Annotations,
     syntax: Syntax,
     out: JsonWriter,
 }
@@ -71,7 +73,9 @@ impl<'t> LiteralParser<'t> {
     fn value(&mut self) -> Result<(), Problem> {
         let is_set = self.peek().starts_with("Set(");
         self.out.mark(self.offset);
+        let mut class = None;
         if let Some(length) = tokens::label_length(self.rest()) {
+            class = self.rest()[..length].split([' ', '(']).find(|word| word.starts_with(char::is_uppercase));
             self.advance(length, Syntax::JavaScript);
         }
         let rest = self.rest();
@@ -89,8 +93,23 @@ impl<'t> LiteralParser<'t> {
                 _ => self.word()?,
             }
         }
+        if let Some(class) = class {
+            self.annotate_class(class);
+        }
         self.out.mark(self.offset);
         Ok(())
+    }
+
+    /// Adds a member to the object that was just written.
+    fn annotate_class(&mut self, class: &str) {
+        if self.annotations == Annotations::Keep && self.out.json.ends_with('}') {
+            self.out.json.pop();
+            self.out.separate();
+            push_quoted(&mut self.out.json, CLASS_KEY);
+            self.out.json.push(':');
+            push_quoted(&mut self.out.json, class);
+            self.out.json.push('}');
+        }
     }
 
     fn container(&mut self, is_map: bool, close: &str) -> Result<(), Problem> {

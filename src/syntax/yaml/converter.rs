@@ -1,6 +1,7 @@
 //! Writes parser events as JSON, without recursion. An alias repeats the JSON of its anchor.
 
-use super::scalar::{PlainScalar, resolve};
+use super::scalar::{PlainScalar, is_ambiguous, resolve};
+use crate::syntax::annotation::{Annotations, UNQUOTED};
 use crate::syntax::writer::{JsonWriter, point};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Limits, NodeKind, quoted};
@@ -10,7 +11,7 @@ use std::ops::Range;
 
 #[derive(Clone, Copy)]
 pub enum YamlMode {
-    File,
+    File(Annotations),
     Lossless,
 }
 
@@ -18,7 +19,7 @@ impl YamlMode {
     /// The number of bytes that aliases may copy.
     fn alias_budget(self, input_length: usize) -> usize {
         let minimum = match self {
-            YamlMode::File => 1_000_000,
+            YamlMode::File(_) => 1_000_000,
             YamlMode::Lossless => 10_000,
         };
         input_length.saturating_mul(10).saturating_add(minimum)
@@ -66,7 +67,8 @@ impl YamlConverter<'_> {
         if let Some(offset) = text.find('\0') {
             return Err(Problem::new(Code::YamlSyntax, "invalid YAML: NUL character", point(offset)));
         }
-        let content = if matches!(mode, YamlMode::File) { text.trim_start_matches('\u{feff}') } else { text };
+        let content =
+            if matches!(mode, YamlMode::File(_)) { text.trim_start_matches('\u{feff}') } else { text };
         let mut converter = YamlConverter {
             text,
             mode,
@@ -146,26 +148,34 @@ impl YamlConverter<'_> {
             _ => (is_bare, tag),
         };
         let start = self.begin_node(anchor, custom_tag)?;
-        self.write_scalar(
-            content,
-            if is_resolved && !is_file_key { resolve(content) } else { PlainScalar::String },
-        );
+        if !is_resolved || is_file_key {
+            self.write_scalar(content, PlainScalar::String);
+        } else if matches!(self.mode, YamlMode::File(Annotations::Keep)) && is_ambiguous(content) {
+            self.write_ambiguous(&[content, UNQUOTED].concat());
+        } else {
+            self.write_scalar(content, resolve(content));
+        }
         self.end_node(start, self.event.end)
     }
 
     fn write_scalar(&mut self, content: &str, resolved: PlainScalar) {
-        let start = self.out.json.len();
         match resolved {
             PlainScalar::Json(json) => self.out.json.push_str(&json),
             PlainScalar::AmbiguousBoolean | PlainScalar::AmbiguousNumber if self.is_file() => {
-                json::push_quoted(&mut self.out.json, content);
-                let message = "this unquoted value is read as a string, but some YAML parsers read it as a boolean or a number";
-                self.out.warnings.push(Problem::new(Code::YamlAmbiguous, message, self.out.span_from(start)));
+                self.write_ambiguous(content);
             }
             // YAML cannot express a lone surrogate, so no string equals this one.
             PlainScalar::AmbiguousNumber => self.out.json.extend(["\"\\udfff", content, "\""]),
             _ => json::push_quoted(&mut self.out.json, content),
         }
+    }
+
+    fn write_ambiguous(&mut self, content: &str) {
+        let start = self.out.json.len();
+        json::push_quoted(&mut self.out.json, content);
+        let message =
+            "this unquoted value is read as a string, but some YAML parsers read it as a boolean or a number";
+        self.out.warnings.push(Problem::new(Code::YamlAmbiguous, message, self.out.span_from(start)));
     }
 
     fn alias(&mut self, anchor: usize) -> Result<(), Problem> {
@@ -283,7 +293,7 @@ impl YamlConverter<'_> {
     }
 
     fn is_file(&self) -> bool {
-        matches!(self.mode, YamlMode::File)
+        matches!(self.mode, YamlMode::File(_))
     }
 
     /// Events are nearly in order, so moving a cursor takes linear time overall.

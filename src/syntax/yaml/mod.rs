@@ -3,6 +3,7 @@
 mod converter;
 mod scalar;
 
+use super::annotation::Annotations;
 use super::writer::JsonWriter;
 use converter::{YamlConverter, YamlMode};
 use json_diff::diagnostic::Problem;
@@ -11,8 +12,8 @@ use json_diff::diagnostic::Problem;
 ///
 /// # Errors
 /// A syntax error, or a construct without a JSON equivalent. The span is in `text`.
-pub fn to_json(text: &str) -> Result<JsonWriter, Problem> {
-    YamlConverter::convert(text, YamlMode::File)
+pub fn to_json(text: &str, annotations: Annotations) -> Result<JsonWriter, Problem> {
+    YamlConverter::convert(text, YamlMode::File(annotations))
 }
 
 /// Converts one document for an equality test: different YAML values never produce the same JSON.

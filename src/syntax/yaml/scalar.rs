@@ -24,6 +24,25 @@ pub fn resolve(content: &str) -> PlainScalar {
     }
 }
 
+/// Whether quotes change the value for some parsers. Includes the rarer YAML 1.1 forms: `y`, `1_000`, `0b11` and `22:22`.
+pub fn is_ambiguous(content: &str) -> bool {
+    let is_integer = |text: &str| {
+        text.starts_with(|first: char| first.is_ascii_digit())
+            && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_')
+    };
+    let unsigned = content.strip_prefix(['-', '+']).unwrap_or(content);
+    let mut places = unsigned.strip_prefix("0b").unwrap_or(unsigned).split(':');
+    match resolve(content) {
+        PlainScalar::Json(_) => false,
+        PlainScalar::String => {
+            matches!(content, "y" | "Y" | "n" | "N")
+                || places.next().is_some_and(is_integer)
+                    && places.all(|place| place.parse::<u8>().is_ok_and(|value| value < 60))
+        }
+        PlainScalar::AmbiguousBoolean | PlainScalar::AmbiguousNumber => true,
+    }
+}
+
 fn number(content: &str) -> Option<PlainScalar> {
     let unsigned = content.strip_prefix(['-', '+']).unwrap_or(content);
     if matches!(unsigned, ".inf" | ".Inf" | ".INF") {

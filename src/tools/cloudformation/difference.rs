@@ -26,11 +26,14 @@ impl Differ<'_> {
     pub const STATIC: Differ<'static> = Differ(&|_| Chance::No);
 
     pub fn differs(self, old: &Expr, new: &Expr) -> Chance {
-        use Expr::{Absent, Call, List, Literal, Map, Parameter, Reference, Text, Unknown};
+        use Expr::{Absent, Call, List, Literal, Map, Parameter, Reference, Text, Typed, Unknown};
         match (old, new) {
             (Unknown, _) | (_, Unknown) => Chance::Maybe,
             (Absent, Absent) => Chance::No,
-            (Text(old) | Literal(old), Text(new) | Literal(new)) => scalars_differ(old, new),
+            (Text(old), Typed(new)) | (Typed(old), Text(new)) if old == new => Chance::Maybe,
+            (Text(old) | Literal(old) | Typed(old), Text(new) | Literal(new) | Typed(new)) => {
+                scalars_differ(old, new)
+            }
             // Most resources share one definition between both sides.
             (Map(fields), _) if std::ptr::eq(old, new) => {
                 fields.values().map(|value| self.differs(value, value)).max().unwrap_or_default()
@@ -85,7 +88,7 @@ impl Differ<'_> {
                 Expr::List(old.iter().zip(new).map(|(old, new)| self.planned(old, new)).collect())
             }
             _ if self.differs(old, new) == Chance::No => old.clone(),
-            _ if old.to_json() == new.to_json() => Expr::Unknown,
+            _ if !old.is_absent() && old.to_json() == new.to_json() => Expr::Unknown,
             _ => new.clone(),
         }
     }
@@ -163,6 +166,7 @@ fn may_be_default(value: &Expr) -> bool {
     match value {
         Expr::List(items) => items.is_empty(),
         Expr::Map(fields) => fields.is_empty(),
+        Expr::Typed(json) if json == "null" => true,
         Expr::Parameter(_) => true,
         _ => matches!(value.scalar(), Some("false" | "")),
     }

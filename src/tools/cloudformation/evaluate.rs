@@ -1,9 +1,11 @@
 //! Evaluates the expressions of one template.
 
+use super::facts::may_hold_json;
 use super::functions;
 use super::parameters::Bindings;
 use super::value::{Expr, MAX_DEPTH, NODE_SIZE};
 use crate::input::cursor::Cursor;
+use crate::syntax::UNQUOTED;
 use indexmap::IndexMap;
 use json_diff::json::NodeKind;
 use std::cell::Cell;
@@ -20,6 +22,7 @@ pub struct Evaluator<'t> {
     /// `None` once a limit is exceeded.
     budget: Cell<Option<usize>>,
     has_transform: Cell<bool>,
+    is_in_json: Cell<bool>,
 }
 
 impl<'t> Evaluator<'t> {
@@ -40,6 +43,7 @@ impl<'t> Evaluator<'t> {
             depth: Cell::new(0),
             budget: Cell::new(Some(budget)),
             has_transform: Cell::new(has_transform),
+            is_in_json: Cell::new(false),
         }
     }
 
@@ -64,10 +68,30 @@ impl<'t> Evaluator<'t> {
             NodeKind::List => Expr::List(
                 node.elements().map(|item| self.evaluate(item)).filter(|item| !item.is_absent()).collect(),
             ),
+            NodeKind::Null if self.is_in_json.get() => Expr::Typed("null".to_owned()),
             _ => self.spend(node.json().len()).map_or(Expr::Unknown, |()| Expr::from_json(node, 0)),
         };
         self.depth.update(|depth| depth - 1);
-        value
+        // The value of an ambiguous scalar depends on the YAML parser, so it stays symbolic.
+        match value.scalar().and_then(|text| text.strip_suffix(UNQUOTED)) {
+            Some(text) => Expr::Call("Unquoted".to_owned(), Box::new(Expr::Text(text.to_owned()))),
+            None => value,
+        }
+    }
+
+    /// Evaluates the value of a key. Free-form JSON keeps its types and nulls.
+    fn member(&self, key: &str, node: Cursor) -> Expr {
+        let is_container = matches!(node.kind(), NodeKind::Map | NodeKind::List);
+        // The keys at depth 1 are resource attributes, such as `Properties` itself.
+        if !is_container || self.is_in_json.get() || self.depth.get() == 1 || !may_hold_json(key) {
+            return self.evaluate(node);
+        }
+        self.is_in_json.set(true);
+        let value = self.evaluate(node);
+        self.is_in_json.set(false);
+        value.rewrite(&|inner| {
+            if let Expr::Literal(json) = inner { Some(Expr::Typed(json.clone())) } else { None }
+        })
     }
 
     /// Returns a Boolean, or the expression that the named condition depends on.
@@ -99,7 +123,10 @@ impl<'t> Evaluator<'t> {
                 return self.condition(&condition);
             }
         }
-        Expr::map(&mut members.map(|(key, value)| (key, self.evaluate(value))))
+        Expr::map(&mut members.map(|(key, value)| {
+            let value = self.member(&key, value);
+            (key, value)
+        }))
     }
 
     fn function(&self, name: &str, argument: Cursor) -> Expr {
@@ -108,7 +135,7 @@ impl<'t> Evaluator<'t> {
         {
             return self.choose(self.condition(&condition.text().unwrap_or_default()), *then, *otherwise);
         }
-        let argument = self.evaluate(argument);
+        let argument = self.member(name, argument);
         self.apply(name, &argument).unwrap_or_else(|| Expr::Call(name.to_owned(), Box::new(argument)))
     }
 

@@ -91,7 +91,8 @@ impl StackPredictor<'_> {
     ) -> OutputChanges {
         let name = if self.path.is_empty() { DEFAULT_STACK.to_owned() } else { self.path.join("/") };
         let stack = self.builder.stack(name, &PROFILE);
-        let roots = templates.each_ref().map(Template::root);
+        let annotated = Template::annotate_conflicts(templates, self.builder.limits);
+        let roots = [0, 1].map(|side| annotated[side].as_ref().unwrap_or(&templates[side]).root());
         let mut update =
             StackUpdate::new(roots, StackParameters::new(roots, arguments), &mut self.builder.problems);
         let (ordered, cyclic) = dependency_order(&update.resources);

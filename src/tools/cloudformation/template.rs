@@ -36,6 +36,11 @@ impl Template {
         }
     }
 
+    /// See [`syntax::annotate_conflicts`].
+    pub fn annotate_conflicts(templates: &[Template; 2], limits: Limits) -> [Option<Template>; 2] {
+        syntax::annotate_conflicts([&templates[0].0, &templates[1].0], limits).map(|side| side.map(Template))
+    }
+
     pub fn root(&self) -> Cursor<'_> {
         let root = Cursor::root(&self.0);
         root.get("TemplateBody").unwrap_or(root)

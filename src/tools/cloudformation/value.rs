@@ -23,6 +23,8 @@ pub enum Expr {
     Text(String),
     /// A number or a Boolean, as written. `CloudFormation` treats it as text.
     Literal(String),
+    /// A number, a Boolean or null in free-form JSON, where the service may see its type.
+    Typed(String),
     List(Vec<Expr>),
     Map(Fields),
     /// A parameter or pseudo parameter whose value is unknown or `NoEcho`.
@@ -96,7 +98,7 @@ impl Expr {
     }
 
     pub fn scalar(&self) -> Option<&str> {
-        if let Expr::Text(text) | Expr::Literal(text) = self { Some(text) } else { None }
+        if let Expr::Text(text) | Expr::Literal(text) | Expr::Typed(text) = self { Some(text) } else { None }
     }
 
     pub fn truth(&self) -> Option<bool> {
@@ -183,7 +185,7 @@ impl Expr {
             Expr::Absent => out.push_str("null"),
             Expr::Unknown => push_quoted(out, signature::UNKNOWNS[2]),
             Expr::Text(text) => push_quoted(out, text),
-            Expr::Literal(text) => out.push_str(text),
+            Expr::Literal(text) | Expr::Typed(text) => out.push_str(text),
             Expr::List(items) => {
                 out.push('[');
                 for (index, item) in items.iter().enumerate() {

@@ -43,7 +43,9 @@ pub fn compare_states(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan
     for object in old.values().chain(new.values()) {
         builder.secrets.extend(object.sensitive.iter().filter_map(|name| object.attributes.span_of(name)));
     }
-    builder.changes.extend(match_objects(&old, &new).into_iter().filter_map(resource_change));
+    let pairs = match_objects(&old, &new);
+    builder.problems.extend(pairs.iter().copied().filter_map(status_change));
+    builder.changes.extend(pairs.into_iter().filter_map(resource_change));
     push_outputs(&mut builder, states);
     builder.problems.iter_mut().for_each(|problem| attribute_to_side(problem, old_span));
     Some(Plan { sides: ComparedSides::States, ..builder.finish(Format::TerraformState, &PROFILE) })
@@ -105,6 +107,21 @@ fn match_objects<'s, 'd>(old: &'s StateObjects<'d>, new: &'s StateObjects<'d>) -
 
 fn id(object: &StateObject) -> Option<String> {
     object.attributes.get("id")?.written()
+}
+
+fn status_change([old, new]: ObjectPair) -> Option<Problem> {
+    let new = new?;
+    let old = old.filter(|old| id(old) == id(new));
+    let deposed = [old.is_some_and(|old| old.deposed.is_some()), new.deposed.is_some()];
+    let tainted = [old.is_some_and(|old| old.is_tainted), new.is_tainted];
+    let change = match (deposed, tainted) {
+        ([false, true], _) => "has a newly deposed object, which the next apply destroys",
+        (_, [false, true]) => "is now tainted, so the next apply replaces it",
+        ([true, false], _) => "is no longer deposed",
+        (_, [true, false]) => "is no longer tainted",
+        _ => return None,
+    };
+    Some(Problem::new(Code::StateStatus, format!("`{}` {change}", new.address), None))
 }
 
 fn resource_change(pair: ObjectPair) -> Option<ResourceChange> {

@@ -2,23 +2,17 @@
 
 use crate::input::builder::PlanBuilder;
 use crate::input::cursor::Cursor;
+use crate::knowledge::UNMARKED_SECRETS;
 use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 use json_diff::json::{NodeKind, quoted};
-use std::collections::BTreeMap;
-use std::sync::LazyLock;
-
-/// By type, secrets that older Terraform versions do not mark in the state, and unsalted hashes of secrets.
-static UNMARKED_SECRETS: LazyLock<BTreeMap<String, Vec<String>>> = LazyLock::new(|| {
-    serde_json::from_str(include_str!(concat!(env!("OUT_DIR"), "/sensitive/terraform.json")))
-        .expect("embedded data is valid")
-});
 
 pub struct StateObject<'d> {
     pub address: String,
     pub deposed: Option<String>,
     pub r#type: String,
     pub is_data_source: bool,
+    pub is_tainted: bool,
     pub attributes: Cursor<'d>,
     /// Top-level attributes that contain a sensitive value.
     pub sensitive: Vec<String>,
@@ -88,6 +82,7 @@ fn object<'d>(resource: Cursor, instance: Cursor<'d>) -> Option<StateObject<'d>>
         deposed: instance.text_of("deposed").or_else(|| instance.text_of("deposed_key")),
         r#type,
         is_data_source,
+        is_tainted: instance.flag("tainted") || instance.text_of("status").as_deref() == Some("tainted"),
         attributes,
         sensitive,
     })
