@@ -14,10 +14,10 @@ import { applyExceptions, exceptionsIn } from "./exceptions.js";
 import { EXIT, type Exit, UserError } from "./exit.js";
 
 export const FAIL_ON = {
-  replace: "A resource is destroyed and recreated",
+  replace: "A resource is replaced",
   delete: "A resource is destroyed",
   update: "A resource is updated in place",
-  "data-loss": "Data is deleted without a recoverable copy",
+  "data-loss": "Data is deleted without a usable backup",
   any: "Any change to a resource",
 } as const;
 

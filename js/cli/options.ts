@@ -40,7 +40,7 @@ export const PAIR_OPTIONS = {
   dialect: single(DIALECTS.join("|"), "Equality semantics where no rule applies"),
   remote: single("FILE", "Live state, for a three-way comparison"),
   "provider-diff": single("FILE", "A Pulumi provider's Diff response"),
-  "update-outputs": single("FILE", "The outputs that its Update returned"),
+  "update-outputs": single("FILE", "A Pulumi provider's Update outputs"),
   "ignore-changes": repeated("PATH", "A path in Pulumi's ignoreChanges"),
   "aws-rules": flag("Use AWS's create-only properties for --type"),
   olds: single(OLD_IS.join("|"), "Deprecated alias of --old-is"),
@@ -109,7 +109,7 @@ ${row("FORCE_COLOR", "Use color even if output is not a terminal")}
 
 Exit codes:
   0  Success
-  1  A change that --fail-on names will or may happen
+  1  A change that matches --fail-on will or may happen
   2  Invalid arguments or input, or the gate cannot decide
 
 Limits:

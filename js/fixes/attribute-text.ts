@@ -214,7 +214,7 @@ export function reviewText(fix: FixFields, tool: SnippetTable): string {
     case "added":
     case "not-read-back": {
       const ignore = fix.action === "replace" && tool.ignoreOption?.(fix.properties);
-      return `If you did not just add ${names}, check whether the object already has this security setting. Only if it does, the provider failed to read it back: upgrade the provider${ignore ? ` or add ${code(ignore)}` : ""}.`;
+      return `If you did not just add ${names}, check whether the object already has this security setting. If it does, the provider failed to read it back. Only in that case, upgrade the provider${ignore ? ` or add ${code(ignore)}` : ""}.`;
     }
     default:
       return sentences(

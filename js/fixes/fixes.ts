@@ -124,7 +124,7 @@ const TEXTS: Record<FixKind, (fix: FixFields, tool: SnippetTable, hasCode: boole
     `Remove \`depends_on\` from ${code(other)} or its enclosing module, so that it is read during planning. If it looks up a resource in this configuration, refer to that resource directly.`,
   yield: (fix, _, hasCode) =>
     sentences(
-      `${code(fix.other)} also manages ${namesIn(fix)}, so each apply undoes the other.`,
+      `${code(fix.other)} also manages ${namesIn(fix)}, so the two overwrite each other.`,
       fix.advice ?? "Manage the setting in only one of the two resources.",
       hasCode && !fix.advice?.includes("ignore") && "To keep both resources, ignore the setting here.",
     ),
