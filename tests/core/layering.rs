@@ -233,7 +233,7 @@ fn words_of_the_boundary_stay_in_their_files() {
     let table: [(&str, &[&str]); 3] = [
         ("JsValue", &["wasm"]),
         ("wasm_bindgen", &["schema::value", "wasm", "wasm::buffers", "wasm::templates"]),
-        ("js_sys", &["normalize::text", "schema::value", "wasm", "wasm::templates"]),
+        ("js_sys", &["normalize::text", "schema::value", "wasm"]),
     ];
     for (word, homes) in table {
         let mut users: Vec<String> = sources()

@@ -25,8 +25,11 @@ type MatchKeys<'t> = (Vec<Cow<'t, [u8]>>, Vec<usize>);
 ///
 /// Returns `None` if nothing shifts, or if the order changes: a move is not a removal and an insertion.
 pub fn match_elements(documents: DocumentRefs, old: NodeId, new: NodeId) -> Option<Vec<(u32, NodePair)>> {
-    let mut lists = ListMatcher([MatchedList::new(documents.old, old), MatchedList::new(documents.new, new)]);
     let has_same_length = documents.old.len(old) == documents.new.len(new);
+    if has_same_length && is_reformatted(documents, old, new) {
+        return None;
+    }
+    let mut lists = ListMatcher([MatchedList::new(documents.old, old), MatchedList::new(documents.new, new)]);
     lists.pair_neighbors();
     lists.pair_unique(&|list, node| Some(list.bytes(node).into()));
     lists.pair_neighbors();
@@ -37,6 +40,15 @@ pub fn match_elements(documents: DocumentRefs, old: NodeId, new: NodeId) -> Opti
     lists.pair_similar();
     lists.pair_neighbors();
     (lists.shifted() > 0 && lists.pairs().is_sorted_by_key(|[_, new]| new)).then(|| lists.steps())
+}
+
+/// Whether each position seems to differ only in whitespace and key order. A collision merely keeps the comparison by position.
+fn is_reformatted(documents: DocumentRefs, old: NodeId, new: NodeId) -> bool {
+    let checksum = |text: &[u8]| {
+        text.iter().fold(0_u32, |sum, byte| sum.wrapping_add(u32::from(byte.saturating_sub(b' '))))
+    };
+    let mut pairs = documents.old.elements(old).zip(documents.new.elements(new));
+    pairs.all(|(old, new)| checksum(documents.old.bytes(old)) == checksum(documents.new.bytes(new)))
 }
 
 struct MatchedList<'d> {
