@@ -112,7 +112,7 @@ test("differences inside a likely equivalent document share its evidence", () =>
   const pattern = (...source: string[]) => ({ event_pattern: json({ source }) });
   const report = compare(pattern("a", "b"), pattern("b", "a"), { type: "aws_cloudwatch_event_rule" });
   const expected = { reallyChanges: "probably-not", evidence: report.findings[0]?.evidence };
-  expect(report.findings.flatMap((finding) => report.detail(finding)?.inner)).toMatchObject([
+  expect(report.findings.flatMap((finding) => report.detail(finding.id)?.inner)).toMatchObject([
     expected,
     expected,
   ]);

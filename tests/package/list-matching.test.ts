@@ -80,7 +80,7 @@ describe("list elements", () => {
       },
       before_sensitive: { env: [{ value: true }, {}] },
     });
-    const details = report.resources[0]?.findings.map((finding) => report.detail(finding));
+    const details = report.resources[0]?.findings.map((finding) => report.detail(finding.id));
     expect(details?.length).toBeGreaterThan(0);
     expect(JSON.stringify([report, details])).not.toContain("q7z");
   });
