@@ -42,7 +42,7 @@ const LONGEST: usize = 2000;
 
 type Target = fn(&str);
 
-const TARGETS: [(&str, Target); 8] = [
+const TARGETS: [(&str, Target); 9] = [
     ("parser", parsers::agree),
     ("paths", paths),
     ("rules", rules),

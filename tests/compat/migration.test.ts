@@ -25,7 +25,13 @@ describe.each(RELEASES)("release %s", (release) => {
     expect(resources[0]).toMatchObject({
       happens: { action: "replace", order: "delete-first", certainty: "definite" },
       because: [{ path: "port" }],
-      impact: { destruction: "now", dataLoss: "possible", unknownType: true },
+      // The first release stored no assessment.
+      ...(release === "514ee37"
+        ? { impact: { destruction: "now", dataLoss: "possible", unknownType: true } }
+        : {
+            impact: { destruction: "now", dataLoss: "yes" },
+            atStake: { kind: "database", ending: "deleted" },
+          }),
       affects: { total: 1, listed: [{ address: "aws_instance.web" }] },
     });
     expect(resources[1]?.because[0]?.of).toBe("aws_db_instance.main");

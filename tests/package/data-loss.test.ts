@@ -366,7 +366,16 @@ test.skipIf(!isThere)("plans of others", () => {
   const all = stakes.flat();
   const sure = all.filter(({ holdsData }) => holdsData === "surely");
   const count = (ending: Ending) => sure.filter((stake) => stake.ending === ending).length;
-  expect([all.length, stakes.filter((found) => found.length > 0).length, sure.length]).toEqual([39, 34, 19]);
+  expect([all.length, stakes.filter((found) => found.length > 0).length, sure.length]).toEqual([42, 36, 21]);
   // In four of them the setting that decides is left out: two databases, a bucket and a secret may be deleted with all that they hold.
-  expect([count("deleted"), count("refused-not-empty"), count("recoverable")]).toEqual([14, 5, 0]);
+  expect([count("deleted"), count("refused-not-empty"), count("recoverable")]).toEqual([16, 5, 0]);
+});
+
+test("plan text does not assume another provider's deletion policy", () => {
+  const text = `  # aws_secretsmanager_secret_version.a must be replaced
+-/+ resource "aws_secretsmanager_secret_version" "a" {
+      ~ secret_string = (sensitive value) # forces replacement
+        # (2 unchanged attributes hidden)
+    }`;
+  expect(whyreplace.review(text).resources[0]?.atStake?.ending).toBe("kept");
 });

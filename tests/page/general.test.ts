@@ -173,10 +173,10 @@ describe("a list in another order", () => {
     expect(await focused()).toBe("env");
   });
 
-  test("says of its places that they differ by position, where one was put in", async () => {
+  test("labels its elements as positional after an insertion and a move", async () => {
     const items = [{ name: "a" }, { name: "b" }, { name: "c" }];
     const side = (items: object[]) => JSON.stringify({ env: items });
-    await shown.compare(side(items), side([{ name: "new" }, ...items]));
+    await shown.compare(side(items), side([{ name: "new" }, ...items.slice(2), ...items.slice(0, 2)]));
     await shown
       .row("env")
       .getByRole("button", { name: /^Show 4 positions/ })

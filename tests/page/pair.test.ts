@@ -202,7 +202,7 @@ describe("a list row", () => {
   });
 
   test("is summarized if only the new list is long", async () => {
-    await shown.compare('{"a": ["x", "y", "z"]}', JSON.stringify({ a: ["w".repeat(100), "x", "y", "z"] }));
+    await shown.compare('{"a": ["x", "y", "z"]}', JSON.stringify({ a: ["w".repeat(100), "z", "x", "y"] }));
     expect(await shown.row("a").locator("td[data-label=Differences]").count()).toBe(1);
   });
 });
