@@ -139,7 +139,7 @@ impl SecretSearch<'_> {
             self.within(Step::Key("instances".to_owned()), |search| {
                 for instance in elements(document, instances) {
                     search.within(Step::AnyElement, |search| {
-                        search.add_if_present(instance, &["attributes", name])
+                        search.add_if_present(instance, &["attributes", name]);
                     });
                 }
             });

@@ -16,7 +16,7 @@ impl From<String> for PathGlob {
 
 impl PathGlob {
     pub fn matches(&self, names: &[String]) -> bool {
-        matches_path(&self.0, names)
+        matches_path(&self.0, names, false)
     }
 
     /// Whether the pattern matches and explicitly names the attribute that holds the embedded document.
@@ -24,14 +24,14 @@ impl PathGlob {
         let (outer, inner) = names.split_at(host.min(names.len()));
         (1..=self.0.len()).any(|end| {
             self.0[end - 1] != "**"
-                && matches_path(&self.0[..end], outer)
-                && matches_path(&self.0[end..], inner)
+                && matches_path(&self.0[..end], outer, false)
+                && matches_path(&self.0[end..], inner, false)
         })
     }
 
     /// Whether the pattern matches this attribute or one of its ancestors.
     pub fn covers(&self, names: &[String]) -> bool {
-        (0..=names.len()).any(|length| self.matches(&names[..length]))
+        matches_path(&self.0, names, true)
     }
 
     /// Whether the pattern explicitly names something inside this block.
@@ -67,15 +67,15 @@ pub fn attribute_names(path: &Path) -> Vec<String> {
         .collect()
 }
 
-fn matches_path(pattern: &[String], names: &[String]) -> bool {
+fn matches_path(pattern: &[String], names: &[String], allow_prefix: bool) -> bool {
     match pattern.split_first() {
-        None => names.is_empty(),
+        None => allow_prefix || names.is_empty(),
         Some((first, rest)) if first == "**" => {
-            (0..=names.len()).any(|skip| matches_path(rest, &names[skip..]))
+            (0..=names.len()).any(|skip| matches_path(rest, &names[skip..], allow_prefix))
         }
         Some((first, rest)) => names
             .split_first()
-            .is_some_and(|(name, tail)| matches_name(first, name) && matches_path(rest, tail)),
+            .is_some_and(|(name, tail)| matches_name(first, name) && matches_path(rest, tail, allow_prefix)),
     }
 }
 

@@ -272,6 +272,9 @@ fn other_name(
     let value = asked.get(&name).filter(|value| !value.is_open)?;
     let is_telling = value.texts.iter().any(|text| text.len() >= ENOUGH);
     let was_empty = recorded.get(&name).is_none_or(|value| value.texts.is_empty());
+    if !is_telling || !was_empty {
+        return None;
+    }
     let is_configured = |other: &str| match &change.written {
         Some(written) => written.properties.contains(other),
         None => asked.get(other).is_some_and(|value| !value.is_open),
@@ -279,10 +282,13 @@ fn other_name(
     // Equal values alone are no evidence: a bucket's `Name` tag is often its ID.
     let is_part = |other: &str| fold_name(other).contains(fold_name(&name).trim_end_matches('s'));
     let mut others = recorded.iter().filter(|(other, same)| {
-        let is_free = *other != name && !is_configured(other) && !is_derived(other);
-        was_empty && same.texts == value.texts && is_free && is_part(other)
+        same.texts == value.texts
+            && *other != name
+            && is_part(other)
+            && !is_configured(other)
+            && !is_derived(other)
     });
-    let found = others.next().filter(|_| is_telling && was_empty && others.next().is_none());
+    let found = others.next().filter(|_| others.next().is_none());
     found.map(|(other, _)| other.to_owned())
 }
 

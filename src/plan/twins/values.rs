@@ -1,5 +1,6 @@
 //! Extracts the known values used to match rename candidates.
 
+use indexmap::IndexMap;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;
 
@@ -8,7 +9,7 @@ const EMBEDDED: u32 = 3;
 
 /// The values of an object by property.
 #[derive(Default)]
-pub struct Values(Vec<(String, KnownValue)>);
+pub struct Values(IndexMap<String, KnownValue>);
 
 impl Values {
     /// The known values of a document, without what Pulumi's providers filled in.
@@ -31,11 +32,11 @@ impl Values {
     }
 
     pub fn get(&self, name: &str) -> Option<&KnownValue> {
-        self.0.iter().find(|(other, _)| other == name).map(|(_, value)| value)
+        self.0.get(name)
     }
 
     pub fn retain(&mut self, keep: impl Fn(&str) -> bool) {
-        self.0.retain(|(name, _)| keep(name));
+        self.0.retain(|name, _| keep(name));
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (&str, &KnownValue)> {
