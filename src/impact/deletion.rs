@@ -40,15 +40,18 @@ pub fn deletion_stake(
         .find(|behavior| !resource_type.is_native && resource_type.is_one_of(&behavior.of));
     let default = behavior.map_or(&*DELETED, |behavior| &behavior.default);
     // Most types lack the setting of a general guard. A type's own setting is unknown if it is missing.
-    let general = GUARDS.iter().map(|guard| {
-        let may_hide_loss = settings.are_partial() && guard.then.ending == Ending::Deleted;
-        (guard, if may_hide_loss { Truth::Maybe } else { Truth::No })
-    });
+    let if_absent = if settings.are_partial() { Truth::Maybe } else { Truth::No };
+    let general = GUARDS.iter().map(|guard| (guard, if_absent));
     let own = behavior.iter().flat_map(|behavior| &behavior.guards).map(|guard| (guard, Truth::Maybe));
     let (mut matched, mut possible) = (default, Vec::new());
     for (guard, if_absent) in general.chain(own) {
         match evaluate(guard, resource_type, settings, if_absent) {
             Truth::No => {}
+            // A hidden safeguard may belong to another provider, and cannot cause a loss.
+            Truth::Maybe
+                if settings.are_partial()
+                    && guard.then.ending != Ending::Deleted
+                    && default.ending == Ending::Kept => {}
             Truth::Maybe => possible.push(&guard.then),
             Truth::Yes => {
                 matched = &guard.then;
