@@ -52,7 +52,9 @@ export class CommentApi {
   async findPrevious(path, body, isOwn) {
     const marker = body.slice(0, body.indexOf("\n"));
     for (let page = 1; ; page++) {
-      const comments = /** @type {Comment[]} */ (await this.request("GET", `${path}?per_page=${PAGE_SIZE}&page=${page}`));
+      const comments = /** @type {Comment[]} */ (
+        await this.request("GET", `${path}?per_page=${PAGE_SIZE}&page=${page}`)
+      );
       const found = comments.find((comment) => comment.body?.startsWith(marker) && isOwn(comment));
       // GitLab filters notes after paging, so a short page is not necessarily the last.
       if (found || comments.length === 0) return found;

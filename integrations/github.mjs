@@ -19,7 +19,9 @@ if (messages.length > 0) annotate(exitCode === 0 ? "notice" : "error", messages.
 appendFileSync(variable("GITHUB_STEP_SUMMARY"), body);
 appendFileSync(variable("GITHUB_OUTPUT"), `exit-code=${exitCode}\n`);
 if (input("comment").toLowerCase() !== "false") {
-  await comment().catch((error) => annotate("warning", `Could not comment: ${error.message}. The report is in the job summary.`));
+  await comment().catch((error) =>
+    annotate("warning", `Could not comment: ${error.message}. The report is in the job summary.`),
+  );
 }
 
 /** @returns {string[]} */
@@ -49,7 +51,9 @@ async function comment() {
   const issues = `/repos/${variable("GITHUB_REPOSITORY")}/issues`;
   // Workflow and app tokens cannot look up their own account. They comment as a bot.
   const account = await api.account().catch(() => undefined);
-  const previous = await api.findPrevious(`${issues}/${number}/comments`, body, ({ user }) => account ? user?.id === account.id : user?.type === "Bot");
+  const previous = await api.findPrevious(`${issues}/${number}/comments`, body, ({ user }) =>
+    account ? user?.id === account.id : user?.type === "Bot",
+  );
   if (previous) await api.request("PATCH", `${issues}/comments/${previous.id}`, body);
   else await api.request("POST", `${issues}/${number}/comments`, body);
 }

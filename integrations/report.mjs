@@ -14,7 +14,10 @@ const CLI = fileURLToPath(new URL("../dist/package/cli.js", import.meta.url));
  * @returns {{ body: string, messages: string[], exitCode: number }}
  */
 export function createReport(args, title) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, "--markdown", ...args], { encoding: "utf8", stdio: ["inherit", "pipe", "pipe"] });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, "--markdown", ...args], {
+    encoding: "utf8",
+    stdio: ["inherit", "pipe", "pipe"],
+  });
   return {
     body: stdout || `${commentMarker(title)}\n**whyreplace could not check this plan.** See the job log.\n`,
     messages: (stderr ?? "").split("\n").filter(Boolean),
