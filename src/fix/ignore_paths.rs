@@ -17,9 +17,12 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
     let is_addressable = |length: &usize| match &path.0[*length] {
         Step::Key(_) => !has_blocks || !ATTRIBUTES.is_untyped(&change.r#type, &path.first_name()),
         // A replace path stops at a set, whose elements have no index.
-        Step::Index(_) => !has_blocks || !change.replace_paths.iter().any(|forcing| forcing.0 == path.0[..*length]),
+        Step::Index(_) => {
+            !has_blocks || !change.replace_paths.iter().any(|forcing| forcing.0 == path.0[..*length])
+        }
         _ => false,
-    } && !is_string(&reviewed.documents.old, &path.0[..*length]);
+    };
+    steps.truncate(length_outside_strings(&reviewed.documents.old, path));
     steps.truncate(1 + (1..steps.len()).take_while(is_addressable).count());
     // Ignoring one position would not hide an insertion or a removal.
     while matches!(steps.as_slice(), [_, .., Step::Index(_)]) {
@@ -30,9 +33,19 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
     FixedProperty::new(&steps, if is_key { PropertyForm::Member } else { PropertyForm::Attribute }, None)
 }
 
-/// A path into a string addresses an embedded document.
-fn is_string(document: &Document, steps: &[Step]) -> bool {
-    Path(steps.to_vec()).find(document).is_some_and(|node| document.kind(node) == NodeKind::String)
+/// Counts the steps up to the first string. Any further steps address an embedded document.
+fn length_outside_strings(document: &Document, path: &Path) -> usize {
+    let mut nodes = path.0.iter().scan(document.root(), |node, step| {
+        *node = match (step, document.kind(*node)) {
+            (Step::Key(key), NodeKind::Map) => document.member(*node, key)?,
+            (Step::Index(index), NodeKind::List) => {
+                document.elements(*node).nth(usize::try_from(*index).ok()?)?
+            }
+            _ => return None,
+        };
+        Some(*node)
+    });
+    nodes.position(|node| document.kind(node) == NodeKind::String).map_or(path.0.len(), |index| index + 1)
 }
 
 /// JSON does not distinguish maps from objects, but nearly all maps hold only strings.
