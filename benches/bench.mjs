@@ -1,6 +1,6 @@
 // `npm run bench`: from two texts to what differs, whyreplace beside JSON.parse of both and beside other differs, in one process and
-// in turn. It prints a table; `-- --draw` also updates docs/speed.svg. Beside each ratio stands the goal, where there is one, and
-// whether it is missed. `npm run bench -- WORDS` measures only the rows that have these words, and draws nothing.
+// in turn. It prints a table. Beside each ratio stands the goal, where there is one, and
+// whether it is missed. `npm run bench -- WORDS` measures only the rows that have these words.
 //
 // Before a row is timed, whyreplace must say of its documents what the row says; of two documents the other differs must agree.
 // MB/s count the bytes of both texts. "Everything" is what the page shows: all findings and groups, too, and no detailed diff.
@@ -17,7 +17,6 @@ import { compare, review, reviewExports } from "../dist/package/index.js";
 import { benchmarkCli } from "./cli.mjs";
 import { pair, resources, SCENARIOS, stackExports } from "./data.mjs";
 import { medians, peakMemory, printPeakMemory, printRow } from "./measure.mjs";
-import { draw } from "./picture.mjs";
 import { PLANS } from "./plan-data.mjs";
 
 const SIZES = ["100 KB", "1 MB", "10 MB"];
@@ -72,10 +71,12 @@ const ROWS = [
     GOALS.exports,
   ]),
   ["two Pulumi states of 1 MB, small resources", () => exports("1 MB", true), GOALS.exports],
-  ...Object.keys(PLANS).map((tool) => [`${tool} plan, all replaced`, () => plan(PLANS[tool]), GOALS[tool]]),
+  ...Object.keys(PLANS)
+    .filter((tool) => PLANS[tool].json === undefined)
+    .map((tool) => [`${tool} plan, all replaced`, () => plan(PLANS[tool]), GOALS[tool]]),
 ];
 
-const [wanted = "", engine, ...files] = process.argv.slice(2).filter((word) => word !== "--draw");
+const [wanted = "", engine, ...files] = process.argv.slice(2);
 if (wanted === "--memory-of") {
   const texts = files.map((file) => readFileSync(file, "utf8"));
   ENGINES[engine]?.(...texts);
@@ -84,8 +85,7 @@ if (wanted === "--memory-of") {
   const ratios = ["x JSON.parse", "x fastest differ"];
   printRow("MB/s", ...Object.keys(ENGINES), ...ratios, ...ratios.map((name) => `everything ${name}`));
   const rows = ROWS.filter(([what]) => what.includes(wanted));
-  const speeds = rows.map(([what, prepare, goals]) => measured(what, prepare(), goals));
-  if (wanted === "" && process.argv.includes("--draw")) draw(speeds);
+  for (const [what, prepare, goals] of rows) measured(what, prepare(), goals);
   benchmarkCli(wanted);
   if (["", "memory"].includes(wanted)) memory();
 }
@@ -178,7 +178,6 @@ function measured(what, { inputs, engines }, goals = []) {
     ...speeds.map((speed) => shown(speed, 0)),
     ...ratios.map((ratio, index) => withGoal(ratio, goals[index], ratio >= goals[index])),
   );
-  return { what, whyreplace: verdicts, "JSON.parse": parse, "fastest differ": fastest };
 }
 
 function shown(number, digits) {
