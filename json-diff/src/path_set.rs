@@ -293,6 +293,9 @@ impl PatternSet {
         for step in &path.0 {
             around.extend(trie.ending_at(&level));
             level = trie.next_step(&level, step);
+            if level.is_empty() {
+                break;
+            }
         }
         (around, level)
     }

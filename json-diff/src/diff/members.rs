@@ -76,10 +76,12 @@ impl PairedMembers {
     }
 }
 
-/// Returns all keys that recur later in the same object, in order.
+/// Returns all keys that recur later in the same object, in order. The document must have no folds.
 pub fn repeated_keys(document: &Document) -> Vec<NodeId> {
     let (mut members, mut repeated) = (Vec::new(), Vec::new());
-    for map in document.descendants(document.root()).filter(|node| document.kind(*node) == NodeKind::Map) {
+    debug_assert!(document.subtree(document.root()).all(|node| !node.is_folded));
+    let nodes = (0..document.node(document.root()).next).map(NodeId);
+    for map in nodes.filter(|node| document.node(*node).kind == NodeKind::Map) {
         fill(&mut members, document, map);
         if members.len() > FEW {
             json::equal_groups(&document.keys(map), &[], &mut |group, _| _ = last_of(&mut members, group));

@@ -207,8 +207,10 @@ impl PathTree {
     }
 
     /// Appends `steps`, given in reverse, to the base.
-    fn with_base(&self, spelling: usize, steps: Vec<Step>) -> Path {
-        Path(self.base[spelling].0.iter().cloned().chain(steps.into_iter().rev()).collect())
+    fn with_base(&self, spelling: usize, mut steps: Vec<Step>) -> Path {
+        steps.extend(self.base[spelling].0.iter().rev().cloned());
+        steps.reverse();
+        Path(steps)
     }
 
     /// The number of steps.

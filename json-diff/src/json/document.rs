@@ -8,6 +8,7 @@ use crate::diagnostic::{Problem, Span};
 use std::borrow::Cow;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 /// A member of an object: two nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,17 +94,18 @@ impl Document {
 
     /// A string's or key's content with its escapes resolved, as WTF-8: a lone surrogate keeps its own three bytes.
     pub fn content(&self, id: NodeId) -> Cow<'_, [u8]> {
-        let quoted = self.bytes(id);
-        let inner = quoted.get(1..quoted.len().saturating_sub(1)).unwrap_or_default();
-        if self.is_escaped(id) { string::unescape(inner) } else { Cow::Borrowed(inner) }
+        let Node { span: Span { start, end }, escaped, .. } = self.node(id);
+        let inner =
+            self.source.bytes().get(start as usize + 1..(end as usize).saturating_sub(1)).unwrap_or_default();
+        if escaped { string::unescape(inner) } else { Cow::Borrowed(inner) }
     }
 
     /// A string's or key's content, borrowed if it has no escapes.
     pub fn str(&self, id: NodeId) -> Cow<'_, str> {
-        if self.is_escaped(id) {
+        let Node { span: Span { start, end }, escaped, .. } = self.node(id);
+        if escaped {
             return Cow::Owned(self.text(id));
         }
-        let Span { start, end } = self.span(id);
         Cow::Borrowed(self.source.slice(Span { start: start + 1, end: end - 1 }))
     }
 
@@ -213,12 +215,16 @@ impl Document {
         if !self.node(id).has_mark {
             return &[];
         }
-        let from = self.marks.partition_point(|mark| *mark < id);
-        let to = self.marks.partition_point(|mark| mark.0 < self.node(id).next);
+        self.marks_between(id.0..self.node(id).next)
+    }
+
+    pub(super) fn marks_between(&self, ids: Range<u32>) -> &[NodeId] {
+        let from = self.marks.partition_point(|mark| mark.0 < ids.start);
+        let to = self.marks.partition_point(|mark| mark.0 < ids.end);
         &self.marks[from..to]
     }
 
-    /// Positions in UTF-16 code units. The first call scans the whole input.
+    /// Positions in UTF-16 code units.
     pub fn line_index(&self) -> LineIndex<'_> {
         LineIndex::new(&self.source)
     }
@@ -239,7 +245,7 @@ impl Document {
 
     /// The node that holds a container's children. Parses a folded container on demand.
     #[inline(always)]
-    fn unfolded(&self, id: NodeId) -> NodeId {
+    pub(super) fn unfolded(&self, id: NodeId) -> NodeId {
         if self.node(id).is_folded { self.unfold(id) } else { id }
     }
 

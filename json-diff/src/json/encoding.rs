@@ -1,7 +1,7 @@
 //! Decodes input to UTF-8, handling byte order marks and the UTF-16 that Windows shells write.
 
 use crate::diagnostic::{Code, Problem, Span};
-use std::cell::OnceCell;
+use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
 /// Decoded text, shared by all documents parsed from it. A byte order mark is kept so that offsets match
@@ -34,7 +34,7 @@ struct Text {
     /// The input length, in bytes.
     length: usize,
     /// The lazily built line index.
-    checkpoints: OnceCell<Vec<LineCursor>>,
+    checkpoints: RefCell<Vec<LineCursor>>,
     /// For JSON generated from another syntax: the input and the source map.
     origin: Option<(Source, Vec<MappedOffset>)>,
 }
@@ -114,8 +114,8 @@ impl Source {
         span.end as usize <= self.0.length
     }
 
-    pub fn checkpoints(&self, count: impl FnOnce(&Self) -> Vec<LineCursor>) -> &[LineCursor] {
-        self.0.checkpoints.get_or_init(|| count(self))
+    pub(super) fn checkpoints(&self) -> RefMut<'_, Vec<LineCursor>> {
+        self.0.checkpoints.borrow_mut()
     }
 
     /// Decodes bytes to an owned string.

@@ -50,7 +50,11 @@ pub fn resize(text: &mut Vec<u8>, length: usize) -> bool {
     let more = length.saturating_add(SPARE).saturating_sub(text.len());
     let is_possible = text.try_reserve_exact(more).is_ok();
     if is_possible {
-        text.resize(length, 0);
+        text.truncate(length);
+        // `Vec::resize` compiles to a loop over single bytes when optimizing for size.
+        while text.len() < length {
+            text.extend_from_slice(&[0; 1024][..(length - text.len()).min(1024)]);
+        }
     }
     is_possible
 }

@@ -4,38 +4,39 @@ use super::encoding::{LineCursor, Source};
 use crate::kinds::Position;
 
 /// Bytes between checkpoints, give or take three. This bounds the cost of a lookup.
-const STRIDE: usize = 64;
+const STRIDE: usize = 128;
 
-/// Checkpoints over a text, so that a lookup does not read from the start.
+/// Looks up positions. The source keeps checkpoints up to the furthest offset so far, so a lookup does not read from the start.
 pub struct LineIndex<'s> {
     source: &'s Source,
-    text: &'s str,
-    checkpoints: &'s [LineCursor],
+    input: &'s Source,
 }
 
 impl<'s> LineIndex<'s> {
-    /// Scans the whole input on first use.
     pub fn new(source: &'s Source) -> Self {
-        let input = source.original().unwrap_or(source);
-        LineIndex { source, text: input.text(), checkpoints: input.checkpoints(Self::count) }
+        LineIndex { source, input: source.original().unwrap_or(source) }
     }
 
-    fn count(source: &Source) -> Vec<LineCursor> {
-        let text = source.text();
-        let mut cursor =
-            LineCursor { byte: 0, units: 0, line: 1, line_start: u32::from(source.whole().start > 0) };
-        let mut checkpoints = vec![cursor];
-        for next in (STRIDE..=text.len()).step_by(STRIDE) {
-            cursor = advance(text, cursor, text.floor_char_boundary(next));
+    /// Returns a checkpoint, and first adds any that are missing before it.
+    fn checkpoint(&self, index: usize) -> LineCursor {
+        let (text, mut checkpoints) = (self.input.text(), self.input.checkpoints());
+        if checkpoints.is_empty() {
+            checkpoints.reserve_exact(text.len() / STRIDE + 1);
+            let line_start = u32::from(self.input.whole().start > 0);
+            checkpoints.push(LineCursor { byte: 0, units: 0, line: 1, line_start });
+        }
+        for next in checkpoints.len()..=index {
+            let cursor = advance(text, checkpoints[next - 1], text.floor_char_boundary(next * STRIDE));
             checkpoints.push(cursor);
         }
-        checkpoints
+        checkpoints[index]
     }
 
     /// The position of a byte offset, clamped to the end.
     pub fn position(&self, byte: u32) -> Position {
-        let byte = self.text.floor_char_boundary(self.source.original_offset(byte) as usize);
-        let at = advance(self.text, self.checkpoints[byte / STRIDE], byte);
+        let text = self.input.text();
+        let byte = text.floor_char_boundary(self.source.original_offset(byte) as usize);
+        let at = advance(text, self.checkpoint(byte / STRIDE), byte);
         Position {
             offset: at.units,
             line: at.line,

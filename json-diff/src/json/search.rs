@@ -65,21 +65,30 @@ pub fn are_same(a: &[u8], b: &[u8]) -> bool {
 pub fn find(text: &[u8], part: &[u8]) -> Option<usize> {
     let (Some(first), Some(last)) = (part.first(), part.last()) else { return Some(0) };
     let (first, last) = (Lanes::of(*first), Lanes::of(*last));
-    let is_there = |offset: &usize| text[*offset] == part[0] && text[*offset..].starts_with(part);
+    // The number of offsets at which the needle fits.
+    let count = text.len().checked_sub(part.len())? + 1;
+    let is_there = |offset: usize| {
+        let (found, middle) = (&text[offset..offset + part.len()], part.len() / 2);
+        found[middle] == part[middle] && found == part
+    };
+    let (last_block, in_text) = (count.saturating_sub(64), u64::MAX >> 64_usize.saturating_sub(count));
     let mut offset = 0;
-    for (starts, ends) in text.as_chunks::<64>().0.iter().zip(text.get(part.len() - 1..)?.as_chunks::<64>().0)
-    {
-        let mut candidates = Block::new(starts).both_are(first, Block::new(ends), last);
+    loop {
+        let (starts, ends) = (Block::new(&text[offset..]), Block::new(&text[offset + part.len() - 1..]));
+        let mut candidates = starts.both_are(first, ends, last) & in_text;
         while candidates != 0 {
             let candidate = offset + candidates.trailing_zeros() as usize;
-            if is_there(&candidate) {
+            if is_there(candidate) {
                 return Some(candidate);
             }
             candidates &= candidates - 1;
         }
-        offset += 64;
+        if offset == last_block {
+            return None;
+        }
+        // The last block overlaps the previous one.
+        offset = (offset + 64).min(last_block);
     }
-    (offset..=text.len().checked_sub(part.len())?).find(is_there)
 }
 
 /// Searches for a short substring.

@@ -8,6 +8,7 @@ use crate::diagnostic::Span;
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// The merge depth limit. A deeper unknown value makes its ancestor at this depth unknown.
 const DEPTH: u32 = 200;
@@ -77,12 +78,18 @@ impl<'d> UnknownsOverlay<'d> {
         let base = self.begin(known, about, NodeKind::Map);
         let mut len = 0;
         if let Some((document, map)) = known {
+            let map = document.unfolded(map);
+            // Members that the mask does not mention are copied in runs.
+            let mut copied = map.0 + 1;
             for member in document.members(map) {
-                let at_key = left.get_mut(&document.content(member.key)).and_then(Option::take);
-                self.copy(document, member.key);
-                self.value(Some(member.value), at_key.map(|about| about.value), depth);
+                if let Some(about) = left.get_mut(&document.content(member.key)).and_then(Option::take) {
+                    self.copy_range(document, copied..member.value.0);
+                    self.value(Some(member.value), Some(about.value), depth);
+                    copied = document.node(member.value).next;
+                }
                 len += 1;
             }
+            self.copy_range(document, copied..document.node(map).next);
         }
         for Member { key, value } in left.into_values().flatten() {
             if holds_true(unknown, value) {
@@ -124,15 +131,18 @@ impl<'d> UnknownsOverlay<'d> {
 
     /// Copies a value and its marks.
     fn copy(&mut self, document: &Document, node: NodeId) {
-        let further = (self.nodes.len() as u32).wrapping_sub(node.0);
-        let moved = |node: Node| Node {
-            next: node.next.wrapping_add(further),
-            len: if node.is_folded { 0 } else { node.len },
-            ..node
-        };
-        self.nodes.extend(document.subtree(node).map(|node| Cell::new(moved(node))));
-        let marks = document.marks_within(node).iter();
-        self.marks.extend(marks.map(|mark| NodeId(mark.0.wrapping_add(further))));
+        self.copy_range(document, node.0..document.node(node).next);
+    }
+
+    fn copy_range(&mut self, document: &Document, ids: Range<u32>) {
+        let further = (self.nodes.len() as u32).wrapping_sub(ids.start);
+        let marks = document.marks_between(ids.clone());
+        self.marks.extend(marks.iter().map(|mark| NodeId(mark.0.wrapping_add(further))));
+        for id in ids {
+            let node = document.node(NodeId(id));
+            let len = if node.is_folded { 0 } else { node.len };
+            self.nodes.push(Cell::new(Node { next: node.next.wrapping_add(further), len, ..node }));
+        }
     }
 }
 
