@@ -1,6 +1,8 @@
 //! Reads settings from a resource's unmasked values, by their Terraform paths.
 
 use super::catalog::ResourceType;
+use super::facts::{GUARDS, Guard};
+use super::spelling::{is_same_name, name_hash};
 use crate::knowledge::TOOLS;
 use crate::model::ResourceChange;
 use crate::plan::ResourceValues;
@@ -33,7 +35,7 @@ pub struct ResourceSettings<'p> {
     resource_type: &'p ResourceType,
     /// `None` if the values cannot be read.
     values: Option<ResourceValues>,
-    /// The prior attributes with their initials, which rule out most of them cheaply. `None` unless the prior value is an object.
+    /// The prior attributes with the hashes of their names, which rule out most of them cheaply. `None` unless the prior value is an object.
     prior_index: Option<Vec<(u32, Member)>>,
 }
 
@@ -46,7 +48,7 @@ impl<'p> ResourceSettings<'p> {
         let prior = values.as_ref().map(|values| &*values.documents.old);
         let prior_index =
             prior.filter(|old| pulumi_value::type_of(old, old.root()) == ValueType::Map).map(|old| {
-                old.members(old.root()).map(|member| (initials(&old.str(member.key)), member)).collect()
+                old.members(old.root()).map(|member| (name_hash(&old.str(member.key)), member)).collect()
             });
         ResourceSettings { change, resource_type, values, prior_index }
     }
@@ -88,16 +90,10 @@ impl<'p> ResourceSettings<'p> {
 
     fn read(&self, name: &str, side: Side) -> Vec<Setting> {
         let Some(values) = &self.values else { return vec![Setting::Unknown] };
+        let name = self.resource_type.path_of(name);
         let document: &Document =
             if side == Side::Old { &values.documents.old } else { &values.documents.new };
-        let name = self.resource_type.path_of(name);
-        let hidden = self.change.hidden_changes.iter().map(|(path, _)| path);
-        let is_hidden = hidden.chain(&self.change.redacted_paths).any(|path| {
-            let keys =
-                path.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key) } else { None });
-            keys.zip(name.split('.')).all(|(key, name)| is_same_name(key, name))
-        });
-        if is_hidden || document.kind(document.root()) != NodeKind::Map {
+        if self.is_hidden(name) || document.kind(document.root()) != NodeKind::Map {
             return vec![Setting::Unknown];
         }
         let lookup = || {
@@ -108,13 +104,38 @@ impl<'p> ResourceSettings<'p> {
             return lookup().collect(document, document.root(), &Path::default(), name);
         };
         let (first, rest) = name.split_once('.').unwrap_or((name, ""));
-        let wanted = initials(first);
-        let found = index.iter().rfind(|(initials, member)| {
-            *initials == wanted && is_same_name(&document.str(member.key), first)
-        });
+        let wanted = name_hash(first);
+        let found = index
+            .iter()
+            .rfind(|(hash, member)| *hash == wanted && is_same_name(&document.str(member.key), first));
         found.map_or_else(Vec::new, |(_, member)| {
             lookup().collect(document, member.value, &Path(vec![Step::Key(document.text(member.key))]), rest)
         })
+    }
+
+    /// Whether plan text hides or redacts the value at a dotted path.
+    fn is_hidden(&self, name: &str) -> bool {
+        let hidden = self.change.hidden_changes.iter().map(|(path, _)| path);
+        hidden.chain(&self.change.redacted_paths).any(|path| {
+            let keys =
+                path.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key) } else { None });
+            keys.zip(name.split('.')).all(|(key, name)| is_same_name(key, name))
+        })
+    }
+
+    /// Returns the general guards that may apply. Most need a setting that the resource certainly lacks.
+    pub fn general_guards(&self) -> impl Iterator<Item = &'static Guard> {
+        let ResourceChange { hidden_changes, redacted_paths, settings, .. } = self.change;
+        let is_whole = !self.are_partial() && hidden_changes.is_empty() && redacted_paths.is_empty();
+        let index = self.prior_index.as_ref().filter(|_| is_whole);
+        let is_ruled_out = move |(name, wanted): &(&str, u32)| {
+            index.is_some_and(|index| index.iter().all(|(hash, _)| hash != wanted))
+                && !settings.contains_key(*name)
+        };
+        let guards = GUARDS.iter().zip(&self.resource_type.guarded_attributes);
+        guards
+            .filter(move |(_, attribute)| !attribute.as_ref().is_some_and(is_ruled_out))
+            .map(|(guard, _)| guard)
     }
 }
 
@@ -180,21 +201,4 @@ fn is_expression(document: &Document, node: NodeId) -> bool {
             .is_some_and(|member| document.str(member.key).starts_with("Fn::"));
     }
     ["${", "{{resolve:"].iter().any(|opener| document.raw(node).contains(opener))
-}
-
-/// Whether a key spells a Terraform attribute name. Bridged providers write `column_family` as `columnFamilies`, and Kafka writes
-/// `retention_ms` as `retention.ms`.
-fn is_same_name(key: &str, name: &str) -> bool {
-    let initial = |text: &str| text.bytes().next().map(|byte| byte.to_ascii_lowercase());
-    initial(key) == initial(name) && letters(key).eq(letters(name))
-}
-
-/// The first four letters, which all spellings of a name share.
-fn initials(name: &str) -> u32 {
-    letters(name).take(4).fold(0, |packed, letter| packed << 8 | u32::from(letter))
-}
-
-fn letters(text: &str) -> impl Iterator<Item = u8> {
-    let ([stem @ .., b'i', b'e', b's'] | [stem @ .., b's' | b'y'] | stem) = text.as_bytes();
-    stem.iter().copied().filter(|byte| !matches!(byte, b'_' | b'.')).map(|byte| byte.to_ascii_lowercase())
 }

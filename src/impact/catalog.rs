@@ -1,6 +1,7 @@
 //! Looks up a resource type in the provider facts, which use Terraform's names.
 
-use super::facts::{CATEGORIES, Category, LossyUpdate, TYPES, TypeList};
+use super::facts::{CATEGORIES, Category, GUARDS, Guard, LossyUpdate, TYPES, TypeList};
+use super::spelling::name_hash;
 use crate::knowledge::{TOOLS, TypeNames, fold_type, matches_glob};
 use crate::model::ToolProfile;
 use std::cell::{OnceCell, RefCell};
@@ -23,6 +24,8 @@ pub struct ResourceType {
     pub updates: Vec<(&'static Category, &'static LossyUpdate)>,
     /// The tool's paths for Terraform attributes, where they differ by more than spelling.
     paths: Option<&'static BTreeMap<String, String>>,
+    /// For each general guard, the first setting that it requires and the hash of that setting's top-level attribute.
+    pub guarded_attributes: Vec<Option<(&'static str, u32)>>,
     is_known: OnceCell<bool>,
 }
 
@@ -49,6 +52,7 @@ impl ResourceType {
             category: None,
             updates: Vec::new(),
             paths,
+            guarded_attributes: Vec::new(),
             is_known: OnceCell::new(),
         };
         found.category = CATEGORIES.iter().find(|category| found.is_in(&category.types));
@@ -56,7 +60,17 @@ impl ResourceType {
             .iter()
             .flat_map(|category| category.updates.iter().map(move |update| (category, update)));
         found.updates = updates.filter(|(_, update)| found.is_one_of(&update.of)).collect();
+        found.guarded_attributes = GUARDS.iter().map(|guard| found.guarded_attribute(guard)).collect();
         found
+    }
+
+    fn guarded_attribute(&self, guard: &'static Guard) -> Option<(&'static str, u32)> {
+        let setting = guard
+            .r#if
+            .first()
+            .map(|test| test.setting.as_str())
+            .filter(|name| !name.starts_with("provider."))?;
+        Some((setting, name_hash(self.path_of(setting).split('.').next()?)))
     }
 
     /// Translates the path of a Terraform attribute.
@@ -117,7 +131,6 @@ fn expand(list: &TypeList) -> impl Iterator<Item = String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::impact::facts::GUARDS;
     use std::collections::BTreeSet;
 
     #[test]

@@ -3,7 +3,7 @@
 
 use super::attributes::{ResourceSettings, Setting};
 use super::catalog::ResourceType;
-use super::facts::{Category, Disposal, GUARDS, Guard, SettingTest};
+use super::facts::{Category, Disposal, Guard, SettingTest};
 use crate::knowledge::TOOLS;
 use crate::model::ResourceChange;
 use crate::schema::{Action, Ending, HoldsData, ReplaceOrder, Stake};
@@ -43,7 +43,7 @@ pub fn deletion_stake(
     let default = behavior.map_or(&*DELETED, |behavior| &behavior.default);
     // Most types lack the setting of a general guard. A type's own setting is unknown if it is missing.
     let if_absent = if settings.are_partial() { Truth::Maybe } else { Truth::No };
-    let general = GUARDS.iter().map(|guard| (guard, if_absent));
+    let general = settings.general_guards().map(|guard| (guard, if_absent));
     let own = behavior.iter().flat_map(|behavior| &behavior.guards).map(|guard| (guard, Truth::Maybe));
     let (mut matched, mut possible) = (default, Vec::new());
     for (guard, if_absent) in general.chain(own) {

@@ -6,6 +6,7 @@ mod attributes;
 mod catalog;
 mod deletion;
 mod facts;
+mod spelling;
 mod update;
 
 use crate::model::{OldObject, Section};
