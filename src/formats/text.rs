@@ -2,6 +2,7 @@
 
 use super::choose::choose;
 use super::unread;
+use crate::input::cloud_build::unfinished_parallel_step;
 use crate::input::cursor::Cursor;
 use crate::input::extract::{self, ExtractedDocuments};
 use crate::input::log::{self, LogLine, LogStream};
@@ -25,6 +26,9 @@ pub fn read(text: &str, accepted: &[Confidence], limits: Limits) -> Option<TextP
         .find_map(|wanted| readers().find(|(_, reader)| (reader.detect)(&streams) == *wanted))?;
     let mut plan = TextPlan::new(reader.format, text);
     (reader.read)(&mut plan, &streams);
+    if let Some(step) = streams.iter().find_map(|stream| unfinished_parallel_step(&stream.lines)) {
+        plan.incomplete("incomplete log: a parallel build step starts but does not finish", step);
+    }
     for stream in &mut streams {
         stream.lines.retain(|line| !line.is_claimed() && !line.text.is_empty());
     }

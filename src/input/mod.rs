@@ -1,6 +1,7 @@
 //! Building blocks shared by all readers.
 
 pub mod builder;
+pub mod cloud_build;
 pub mod cursor;
 pub mod extract;
 pub mod literal;

@@ -92,3 +92,45 @@ describe("secrets", () => {
     expect(JSON.stringify(plan)).not.toContain("canary");
   });
 });
+
+describe("Cloud Build", () => {
+  const step = (label: string, text: string): string => text.replace(/^/gm, `${label}: `);
+  const [APP, DB] = ['Step #1 - "app"', "Step #2"];
+  const CUT = [
+    `Starting ${APP}`,
+    `Starting ${DB}`,
+    step(DB, "db.d: Refreshing state... [id=d]"),
+    step(APP, TEXT),
+    `Finished ${APP}`,
+  ].join("\n");
+
+  test.each(["", "2025-01-01T00:00:00.0000000Z ", "\u001b[0m"])(
+    "a log with the prefix %j that is cut during a parallel step is incomplete",
+    (prefix) => expect(codes(CUT.replace(/^/gm, prefix))).toEqual(["plan-fragment"]),
+  );
+
+  test("finished parallel steps and an unfinished last step are one run", () => {
+    const setup = [
+      `Starting ${APP}`,
+      "Starting Step #0",
+      step(APP, INIT),
+      "Finished Step #0",
+      `Finished ${APP}`,
+    ];
+    const { stacks } = review([...setup, `Starting ${DB}`, step(DB, TEXT)].join("\n"));
+    expect(stacks).toMatchObject([{ name: "default", complete: true }]);
+  });
+});
+
+describe("a Pulumi command that fails before its banner", () => {
+  const PREVIEW = "Previewing update (dev):\n +  aws:s3:Bucket logs create\nResources:\n    + 1 to create";
+  const ERROR = "error: no stack named 'prod' found";
+
+  test.each([
+    ["before another preview", `${ERROR}\n${PREVIEW}`],
+    ["in another stream", `${PREVIEW.replace(/^/gm, "[app] ")}\n[db] ${ERROR}`],
+  ])("is reported %s", (_, log) => {
+    expect([codes(PREVIEW), codes(log)]).toEqual([[], ["plan-incomplete"]]);
+    expect(review(log).stacks).toMatchObject([{ name: "dev", complete: false }]);
+  });
+});

@@ -61,6 +61,11 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
         let mut all = runs(&stream.lines);
         all.dedup_by(|run, previous| repeats_preview(run, previous));
         for run in &all {
+            // A command that fails before its banner prints only the error.
+            if run.is_empty() {
+                report_failure(plan, run);
+                continue;
+            }
             has_preview |= run.is_preview();
             has_values |= !run.blocks.is_empty();
             read_run(plan, run, stream.name.as_deref());
@@ -88,12 +93,7 @@ fn read_run(plan: &mut TextPlan, run: &TextRun, stream_name: Option<&str>) {
     let groups = group_steps(run);
     let damage = run.first_damage.or(changes::push_changes(plan, run, &groups, stack));
     if has_failed(run) {
-        // Error messages can contain secrets, so only the position is reported.
-        plan.report(
-            Code::PlanIncomplete,
-            "Pulumi reported an error, so changes may be missing",
-            run.first_error,
-        );
+        report_failure(plan, run);
     } else if let Some(reason) = incompleteness(run, &groups) {
         plan.incomplete(format!("{reason}, so changes may be missing"), None);
     } else if damage.is_some() {
@@ -102,6 +102,11 @@ fn read_run(plan: &mut TextPlan, run: &TextRun, stream_name: Option<&str>) {
         return;
     }
     plan.stacks[stack].complete = false;
+}
+
+/// Error messages can contain secrets, so only the position is reported.
+fn report_failure(plan: &mut TextPlan, run: &TextRun) {
+    plan.report(Code::PlanIncomplete, "Pulumi reported an error, so changes may be missing", run.first_error);
 }
 
 fn has_failed(run: &TextRun) -> bool {

@@ -49,7 +49,8 @@ impl TextRun<'_> {
         !self.blocks.is_empty() || !self.rows.is_empty()
     }
 
-    fn is_empty(&self) -> bool {
+    /// Whether it has no output other than, possibly, an error.
+    pub fn is_empty(&self) -> bool {
         self.command.is_empty() && !self.has_steps() && self.totals.is_none()
     }
 }
@@ -110,7 +111,7 @@ pub fn runs<'t>(lines: &'t [LogLine<'t>]) -> Vec<TextRun<'t>> {
 impl<'t> RunScanner<'t> {
     fn finish_run(&mut self) {
         let run = std::mem::take(&mut self.run);
-        self.finished.extend((!run.is_empty()).then_some(run));
+        self.finished.extend((!run.is_empty() || run.first_error.is_some()).then_some(run));
         self.shows_details = false;
     }
 
