@@ -48,14 +48,22 @@ fn unseen<'p>(
     let mut is_seen = vec![false; named.list().len()];
     // A property's differences are adjacent. Track it, and how many overlapping paths are still unseen.
     let (mut property, mut left) = (None, 0);
-    for site in sites.take_while(|_| !named.is_empty()) {
+    let mut unseen_count = is_seen.len();
+    for site in sites {
+        if unseen_count == 0 {
+            break;
+        }
         let outermost = paths.outermost(site.path);
+        let mut of_site = None;
         if property.replace(outermost) != Some(outermost) {
-            left = meeting(outermost).into_iter().filter(|index| !is_seen[*index]).count();
+            let of_property = meeting(outermost);
+            left = of_property.iter().filter(|index| !is_seen[**index]).count();
+            of_site = (site.path == outermost).then_some(of_property);
         }
         if left > 0 {
-            for index in meeting(site.path) {
-                left -= usize::from(!std::mem::replace(&mut is_seen[index], true));
+            for index in of_site.unwrap_or_else(|| meeting(site.path)) {
+                let is_new = usize::from(!std::mem::replace(&mut is_seen[index], true));
+                (left, unseen_count) = (left - is_new, unseen_count - is_new);
             }
         }
     }

@@ -14,6 +14,8 @@ use json_diff::diff;
 use json_diff::json::{self, Document, Limits, NO_MARKS, NodeId, Source};
 use json_diff::pulumi_value::signature;
 use std::collections::BTreeSet;
+use std::fmt::Arguments;
+use std::rc::Rc;
 
 /// The name of a single stack that the input does not name.
 pub const DEFAULT_STACK: &str = "default";
@@ -150,7 +152,7 @@ impl<'s> PlanBuilder<'s> {
     }
 
     /// Reports a truncated value. Callers must skip it, because its sensitivity markers may be missing.
-    pub fn is_whole(&mut self, value: Cursor, what: &str) -> bool {
+    pub fn is_whole(&mut self, value: Cursor, what: Arguments) -> bool {
         let ends_there = self.cuts.contains(&value.span().end);
         let is_cut =
             ends_there && json::skim(self.source, value.span(), self.limits, is_skipped).problem.is_some();
@@ -228,6 +230,12 @@ impl<'s> PlanBuilder<'s> {
         let message = "duplicate key; the last value is used";
         let problem = |key: NodeId| Problem::new(Code::DuplicateKey, message, document.span(key));
         self.problems.extend(first_of(repeated.into_iter().map(problem), "duplicate keys are not listed."));
+    }
+
+    /// Shares the previous change's set of unknown properties if it is equal, as it is for most resources of one type.
+    pub fn shared_unknown(&self, names: BTreeSet<String>) -> Rc<BTreeSet<String>> {
+        let previous = self.changes.last().map(|change| &change.unknown);
+        previous.filter(|previous| ***previous == names).map_or_else(|| Rc::new(names), Rc::clone)
     }
 
     pub fn is_null(&self, span: Span) -> bool {

@@ -2,6 +2,7 @@
 
 use json_diff::diagnostic::Span;
 use json_diff::json::{self, Document, NodeId, NodeKind};
+use std::borrow::Cow;
 use std::vec::IntoIter;
 
 /// A value in a document parsed in outline.
@@ -56,7 +57,12 @@ impl<'d> Cursor<'d> {
 
     /// The value of a string.
     pub fn text(self) -> Option<String> {
-        (self.kind() == NodeKind::String).then(|| self.document.text(self.node))
+        self.str().map(Cow::into_owned)
+    }
+
+    /// The value of a string, borrowed if it has no escapes.
+    pub fn str(self) -> Option<Cow<'d, str>> {
+        (self.kind() == NodeKind::String).then(|| self.document.str(self.node))
     }
 
     pub fn text_of(self, name: &str) -> Option<String> {
@@ -84,6 +90,11 @@ impl<'d> Cursor<'d> {
     /// Whether a member is true.
     pub fn flag(self, name: &str) -> bool {
         self.get(name).is_some_and(Cursor::is_true)
+    }
+
+    /// Whether it is a nonempty list.
+    pub fn has_elements(self) -> bool {
+        self.kind() == NodeKind::List && self.document.elements(self.node).next().is_some()
     }
 
     pub fn elements(self) -> IntoIter<Cursor<'d>> {

@@ -32,10 +32,11 @@ fn holds(document: &Document, path: &str, patterns: &[String]) -> bool {
     })
 }
 
-/// Matches a key against a folded pattern. Most keys already differ in their first letter.
+/// Matches a key against a folded pattern. Most keys differ before the first wildcard, and need not be folded.
 fn matches_key(pattern: &str, key: &str) -> bool {
-    let initial = key.bytes().find(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase());
-    (pattern.starts_with('*') || pattern.bytes().next() == initial) && matches_glob(pattern, &fold_name(key))
+    let letters = key.bytes().filter(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase());
+    let literal = pattern.bytes().take_while(|byte| *byte != b'*');
+    literal.zip(letters).all(|(wanted, letter)| wanted == letter) && matches_glob(pattern, &fold_name(key))
 }
 
 /// Returns the non-null values at a dotted path. Lists are flattened.

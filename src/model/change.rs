@@ -261,6 +261,11 @@ impl Dependency {
     }
 }
 
+thread_local! {
+    /// Empty collections that all changes share, because each `Rc::default()` allocates.
+    static EMPTY: (Rc<Settings>, Rc<BTreeSet<String>>) = Default::default();
+}
+
 impl ResourceChange {
     /// Creates a change that only identifies the resource.
     pub fn new(
@@ -269,6 +274,7 @@ impl ResourceChange {
         address: String,
         r#type: String,
     ) -> ResourceChange {
+        let (settings, no_names) = EMPTY.with(Clone::clone);
         ResourceChange {
             section,
             name: address.clone(),
@@ -299,12 +305,12 @@ impl ResourceChange {
             secrets: Vec::new(),
             configured: None,
             written: None,
-            settings: Rc::default(),
+            settings,
             unknown_is_computed: false,
-            unknown: Rc::default(),
+            unknown: Rc::clone(&no_names),
             changes_secrecy: false,
             dependencies: Vec::new(),
-            open_references: Rc::default(),
+            open_references: no_names,
             exported_values: Vec::new(),
             has_unknown_reason: false,
             calls: Vec::new(),

@@ -22,7 +22,7 @@ pub struct DependencyGraph {
     /// Indexes of drift entries, by stack and address.
     drift: IndexMap<(usize, String), Vec<usize>>,
     uses: Vec<Vec<DependencyEdge>>,
-    /// Per change, its `count` and `for_each` keys.
+    /// Per change, its `count` and `for_each` keys. Empty if no change has a dependency.
     instances: Vec<Vec<String>>,
     /// Caches `keeps_value` by change and property.
     kept_values: RefCell<Vec<Vec<(String, bool)>>>,
@@ -115,7 +115,7 @@ impl PlanOutcomes<'_> {
 impl DependencyGraph {
     pub fn new(entries: &[ResourceChange]) -> DependencyGraph {
         let planned = || entries.iter().enumerate().filter(|(_, change)| change.section == Section::Planned);
-        let (mut by_name, mut resources) = (IndexMap::new(), Vec::new());
+        let (mut by_name, mut resources) = (IndexMap::with_capacity(entries.len()), Vec::new());
         let mut resource_of = vec![0; entries.len()];
         for (index, change) in entries.iter().enumerate() {
             resource_of[index] =
@@ -133,16 +133,17 @@ impl DependencyGraph {
         {
             drift.entry((change.stack, change.address.clone())).or_default().push(index);
         }
+        let linkable =
+            if entries.iter().all(|change| change.dependencies.is_empty()) { &[] } else { entries };
         let mut graph = DependencyGraph {
             resources,
             resource_of,
             drift,
             uses: vec![Vec::new(); entries.len()],
-            instances: entries.iter().map(|change| instances(&change.address)).collect(),
+            instances: linkable.iter().map(|change| instances(&change.address)).collect(),
             kept_values: RefCell::new(vec![Vec::new(); entries.len()]),
         };
-        let strongest_first: Vec<Vec<usize>> =
-            graph.resources.iter().map(|resource| strongest_first(resource, entries)).collect();
+        let mut ranked: Vec<Option<Vec<usize>>> = vec![None; graph.resources.len()];
         for (index, change) in planned() {
             for (dependency, Dependency { address, instances, .. }) in change.dependencies.iter().enumerate()
             {
@@ -150,7 +151,9 @@ impl DependencyGraph {
                 let is_meant = |to: &usize| {
                     *to != index && are_meant(instances, &graph.instances[index], &graph.instances[*to])
                 };
-                let mut meant = strongest_first[used].iter().copied().filter(is_meant);
+                let ranked =
+                    ranked[used].get_or_insert_with(|| strongest_first(&graph.resources[used], entries));
+                let mut meant = ranked.iter().copied().filter(is_meant);
                 let linked: Vec<usize> = meant.by_ref().take(LINKED).collect();
                 let has_more = meant.next().is_some_and(|next| may_change(&entries[next]));
                 graph.uses[index].extend(linked.into_iter().map(|to| DependencyEdge {

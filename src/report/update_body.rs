@@ -63,8 +63,8 @@ impl UpdateMask {
 
     /// Whether an option names a path inside this property.
     pub fn looks_into(&self, path: &Path) -> bool {
-        let property = Path(path.0.iter().take(1).cloned().collect());
-        self.mask.iter().chain([&self.never]).any(|named| named.lead_inside(&property))
+        let property = LazyCell::new(|| Path(path.0.iter().take(1).cloned().collect()));
+        self.mask.iter().chain([&self.never]).any(|named| !named.is_empty() && named.lead_inside(&property))
     }
 
     fn lets_through(&self, path: &Path) -> bool {

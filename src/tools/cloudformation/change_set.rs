@@ -76,7 +76,7 @@ fn read_stack(builder: &mut PlanBuilder, name: Option<String>, entries: &[Cursor
     builder.stacks[stack].omits_unchanged = true;
     let mut all = Vec::new();
     for entry in entries {
-        if !builder.is_whole(*entry, "a change") {
+        if !builder.is_whole(*entry, format_args!("a change")) {
             continue;
         }
         let change = entry.get("ResourceChange").unwrap_or(*entry);

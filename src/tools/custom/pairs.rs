@@ -27,7 +27,7 @@ pub fn read(builder: &mut PlanBuilder, pairs: &[Cursor]) {
 }
 
 fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
-    if !builder.is_whole(pair, "an element") {
+    if !builder.is_whole(pair, format_args!("an element")) {
         return;
     }
     let number = builder.changes.len() + 1;

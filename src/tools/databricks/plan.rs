@@ -59,7 +59,7 @@ fn read_document(builder: &mut PlanBuilder, top: Cursor) {
             builder.report(Code::PlanEntry, message, entry.span());
             continue;
         }
-        if !builder.is_whole(entry, &format!("`{key}`")) {
+        if !builder.is_whole(entry, format_args!("`{key}`")) {
             continue;
         }
         let change = resource_change(builder, &key, entry);

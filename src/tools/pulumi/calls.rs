@@ -94,7 +94,7 @@ impl<'d> Call<'d> {
             builder.report(Code::PlanEntry, format!("skipping a call to {name} without a URN"), line.span());
             return None;
         };
-        builder.is_whole(line, &format!("a call for `{urn}`")).then_some((urn, call))
+        builder.is_whole(line, format_args!("a call for `{urn}`")).then_some((urn, call))
     }
 
     /// A request field.

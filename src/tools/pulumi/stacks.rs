@@ -19,9 +19,18 @@ pub fn stack_of(builder: &mut PlanBuilder, urn: &str) -> usize {
 /// they are read.
 pub fn assign_stacks(builder: &mut PlanBuilder) {
     let mut changes = std::mem::take(&mut builder.changes);
+    let mut previous: Option<(String, usize)> = None;
     let mut destroyed = BTreeSet::new();
     for change in changes.iter_mut().filter(|change| change.section != Section::Output) {
-        change.stack = stack_of(builder, &change.address);
+        // Adjacent resources almost always belong to one stack.
+        change.stack = match &previous {
+            Some((prefix, stack)) if urn::has_prefix(&change.address, prefix) => *stack,
+            _ => {
+                let stack = stack_of(builder, &change.address);
+                previous = urn::stack_prefix(&change.address).map(|prefix| (prefix.to_owned(), stack));
+                stack
+            }
+        };
         if change.r#type == STACK && change.stated_action() == Some(Action::Delete) {
             destroyed.insert(change.stack);
         }

@@ -197,7 +197,8 @@ pub fn secrets(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Vec<
 
 /// The members that contain unknown values.
 pub fn unknown(builder: &PlanBuilder, members: &MemberSpans) -> BTreeSet<String> {
-    // All sentinels have the same length.
+    // All sentinels are version 4 UUIDs.
+    const UUID_VERSION: &str = "-4";
     const QUOTED_LENGTH: usize = signature::UNKNOWNS[0].len() + 2;
     let is_sentinel = |window: &[u8]| match window {
         [b'"', content @ .., b'"'] => signature::UNKNOWNS.iter().any(|unknown| unknown.as_bytes() == content),
@@ -205,7 +206,7 @@ pub fn unknown(builder: &PlanBuilder, members: &MemberSpans) -> BTreeSet<String>
     };
     let is_unknown = |span: Span| {
         let text = builder.source.slice(span);
-        text.as_bytes().windows(QUOTED_LENGTH).any(is_sentinel)
+        json::contains(text, UUID_VERSION) && text.as_bytes().windows(QUOTED_LENGTH).any(is_sentinel)
             || json::contains(text, signature::REFERENCE)
                 && pulumi_value::read_part(builder.source, span, builder.limits).is_ok_and(|value| {
                     value.descendants(value.root()).any(|node| pulumi_value::has_unknown_id(&value, node))

@@ -110,7 +110,7 @@ impl PreviewStep {
             builder.report(Code::PlanEntry, "skipping a step without a URN", step.span());
             return None;
         };
-        if !builder.is_whole(step, &format!("a step for `{urn}`")) {
+        if !builder.is_whole(step, format_args!("a step for `{urn}`")) {
             return None;
         }
         let [old, new] = ["oldState", "newState"].map(|name| {
@@ -380,7 +380,7 @@ fn resource_change(
         // In a `same` step, masked values are unchanged too.
         changed_paths: if is_same { Some(Vec::new()) } else { step.reasons.changed_paths(&inputs) },
         secrets,
-        unknown: Rc::new(unknown(builder, &inputs.new)),
+        unknown: builder.shared_unknown(unknown(builder, &inputs.new)),
         dependencies: new.or(old).map(|state| state.dependencies.clone()).unwrap_or_default(),
         old_object: old_object(old),
         exported_values: exported_values(old),

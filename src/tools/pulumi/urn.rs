@@ -1,11 +1,23 @@
 //! Parses URNs: `urn:pulumi:STACK::PROJECT::PARENT$TYPE::NAME`.
 
 use crate::model::Place;
+use json_diff::json;
 
 /// Splits a URN into stack, project, qualified type and name.
 pub fn fields(urn: &str) -> Option<[&str; 4]> {
     let mut fields = urn.strip_prefix("urn:pulumi:")?.splitn(4, "::");
     Some([fields.next()?, fields.next()?, fields.next()?, fields.next()?])
+}
+
+/// The part of a URN that names the stack and the project, up to the type.
+pub fn stack_prefix(urn: &str) -> Option<&str> {
+    let [_, _, types, name] = fields(urn)?;
+    Some(&urn[..urn.len() - types.len() - "::".len() - name.len()])
+}
+
+/// Whether a URN is well formed and has this [`stack_prefix`].
+pub fn has_prefix(urn: &str, prefix: &str) -> bool {
+    urn.strip_prefix(prefix).is_some_and(|rest| json::contains(rest, "::"))
 }
 
 pub fn place(urn: &str) -> Place {

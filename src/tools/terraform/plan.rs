@@ -11,6 +11,7 @@ use crate::schema::{Action, Event, ReplaceOrder, Stated};
 use json_diff::diagnostic::{Code, Span};
 use json_diff::json::{self, NodeKind};
 use json_diff::path::{Path, Step};
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -63,7 +64,9 @@ fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
     for name in ["resource_changes", "deferred_changes", "resource_drift"] {
         builder.expect_list(top, name);
     }
-    for change in top.elements_of("resource_changes") {
+    let planned = top.elements_of("resource_changes");
+    builder.changes.reserve(planned.len());
+    for change in planned {
         let change = resource(builder, change, Section::Planned);
         builder.changes.extend(change.map(|change| configuration.applied_to(change)));
     }
@@ -164,11 +167,11 @@ fn resource(builder: &mut PlanBuilder, resource: Cursor, section: Section) -> Op
         builder.report(Code::PlanEntry, "skipping a resource without an address", resource.span());
         return None;
     };
-    if !builder.is_whole(resource, &format!("`{address}`")) {
+    if !builder.is_whole(resource, format_args!("`{address}`")) {
         return None;
     }
     let r#type = resource.text_of("type").unwrap_or_else(|| type_in(&address).to_owned());
-    let has_actions = |change: &Cursor| change.elements_of("actions").next().is_some();
+    let has_actions = |change: &Cursor| change.get("actions").is_some_and(Cursor::has_elements);
     let Some(change) = resource.get("change").filter(has_actions) else {
         let message = format!("skipping `{address}`: it has no planned action");
         builder.report(Code::PlanEntry, message, resource.span());
@@ -185,7 +188,8 @@ fn resource(builder: &mut PlanBuilder, resource: Cursor, section: Section) -> Op
     if !change.has("before_sensitive") && !change.has("after_sensitive") {
         // A resource with a secret path cannot take the shortcut for unchanged values. An escape could hide a key.
         let text = change.json();
-        let may_occur = |path: &Path| json::contains(text, &path.first_name()) || json::contains(text, "\\u");
+        let has_escape = LazyCell::new(|| json::contains(text, "\\u"));
+        let may_occur = |path: &Path| *has_escape || json::contains(text, &path.first_name());
         entry.secrets.extend(secrets::of_type(&entry.r#type).filter(may_occur));
     }
     let reason = resource.text_of("action_reason");
@@ -217,9 +221,9 @@ pub fn type_in(address: &str) -> &str {
 
 /// Reads a `change` object.
 fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> ResourceChange {
-    let actions = change.texts("actions");
+    let actions: Vec<_> =
+        change.elements_of("actions").map(|action| action.str().unwrap_or_default()).collect();
     let known = ACTIONS.iter().find(|(names, ..)| *names == actions);
-    let known = known.filter(|_| change.elements_of("actions").count() == actions.len());
     let mut reasons = Vec::new();
     if known.is_none() {
         let message =
@@ -251,13 +255,14 @@ fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> R
         // Ephemeral values are often credentials, and there is nothing to compare them with.
         return ResourceChange { stated, ..entry };
     }
+    let unknown = unknown(builder, change.span_of("after_unknown"));
     ResourceChange {
         stated,
         old_object: if is_forgotten { OldObject::Survives } else { OldObject::Managed },
         changes_secrecy: is_update && secrets[0] != secrets[1],
         secrets: secrets.into_iter().flatten().collect(),
         unknown_is_computed: true,
-        unknown: Rc::new(unknown(builder, change.span_of("after_unknown"))),
+        unknown: builder.shared_unknown(unknown),
         replace_paths: paths.into_iter().flatten().collect(),
         has_unknown_reason: has_unreadable_reason,
         values: ChangeValues::Pair(SideSpans {
