@@ -1,5 +1,6 @@
 // Builds report objects from a WebAssembly comparison. Expensive fields are computed on first access.
 
+import { type Assessment, assessmentOf } from "./assessments.js";
 import {
   aliasAffects,
   aliasComparison,
@@ -14,14 +15,12 @@ import type {
   ChangedPropertyFields,
   FixFields,
   Format,
-  Impact,
   Outcome,
+  ResourceFields,
   Stack,
-  Stake,
   UnlistedKind,
 } from "./generated/types.js";
 import type { Handle } from "./handle.js";
-import { NO_IMPACT } from "./impact.js";
 import { checkedOptions, type Options, type PlanOptions, withCurrentNames } from "./options.js";
 import type {
   ChangedProperty,
@@ -33,7 +32,7 @@ import type {
   Plan,
   Resource,
 } from "./report.js";
-import { countsOf, fieldsOf, isUnchanged, type ResourceRow } from "./rows.js";
+import { countsOf, fieldsOf, type InstanceRow, isUnchanged, NO_COUNTS, type SectionRows } from "./rows.js";
 import { qualify } from "./stacks.js";
 import { addEmptyParts, unchangedResource } from "./unchanged.js";
 
@@ -53,7 +52,7 @@ const UNREAD: ComparedResource = {
     reasons: [],
     detailedDiff: [],
   },
-  counts: countsOf([0, 0, 0, 0, 0, 0, 0, 0]),
+  counts: countsOf(NO_COUNTS, 0),
   updateBody: null,
   reallyChanges: "unknown",
   suggested: { certain: OPEN, likely: OPEN },
@@ -92,16 +91,18 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
  * @internal
  */
 export function planOf(handle: Handle): Plan {
-  const [schema, format, summary, resources, drift, outputs, stacks] = handle.report();
+  const [schema, format, summary, stacks, templates, rows] = handle.report();
   const stacksByName = new Map(stacks.map((stack) => [stack.name, stack]));
-  const sections = sectionsOf({ resources, drift, outputs }, (row: ResourceRow) => {
-    const fields = qualify(fieldsOf(row), stacks);
-    if (isUnchanged(row)) return unchangedResource(fields);
-    const source: PartSource = { handle, id: fields.id, format, stack: stacksByName.get(fields.stack) };
-    aliasResource(fields);
-    withParts(fields.verdict, VERDICT_PARTS, source);
-    return withParts(fields, RESOURCE_PARTS, source);
+  const builders = templates.map(([name, row]) => {
+    if (isUnchanged(row)) return (instance: InstanceRow) => unchangedResource(row, name, instance);
+    const stack = stacksByName.get(name);
+    return (instance: InstanceRow) =>
+      changedResource(fieldsOf(row, name, instance), { handle, id: instance[0], format, stack });
   });
+  const [resources, drift, outputs] = JSON.parse(rows) as SectionRows;
+  const sections = sectionsOf({ resources, drift, outputs }, (row: InstanceRow) =>
+    qualify((builders[row[3]] as (typeof builders)[number])(row), stacks),
+  );
   const source: PartSource = { handle, id: 0, format };
   return withParts(
     withMethods(PLAN_PROTOTYPE, {
@@ -115,6 +116,12 @@ export function planOf(handle: Handle): Plan {
     REPORT_PARTS,
     source,
   );
+}
+
+function changedResource(fields: ResourceFields, source: PartSource): Resource {
+  aliasResource(fields);
+  withParts(fields.verdict, VERDICT_PARTS, source);
+  return withParts(fields, RESOURCE_PARTS, source);
 }
 
 type Sections<Of> = Record<"resources" | "drift" | "outputs", Of[]>;
@@ -136,12 +143,14 @@ interface PartSource {
   handle: Handle;
   /** The resource ID. */
   id: number;
-  /** The cached result of {@link assessment}. */
+  /** Stored outside `cache`, because views read it many times for every resource. */
   assessed?: Assessment;
   format: Format;
   stack?: Stack | undefined;
   /** The options, for a pair of documents. */
   options?: Options;
+  /** The lazy fields that have been read, including those of the verdict. */
+  cache?: Partial<Record<LazyName, unknown>> | undefined;
 }
 
 /** The loader for each lazy field. */
@@ -156,8 +165,6 @@ const LAZY = {
   spellings: ({ handle, id }) => handle.use((held) => held.spellings(id)),
   groups: ({ handle, id }) => aliasFindings(handle.use((held) => held.groups(id))),
   affects: ({ handle, id }) => aliasAffects(handle.use((held) => held.affects(id))),
-  impact: (source) => assessment(source)[0],
-  atStake: (source) => assessment(source)[1],
   fixes: ({ handle, id, stack }) =>
     (handle.use((held) => held.fixes(id)) as FixFields[]).map((fix) => fixOf(fix, stack)),
   diagnostics: ({ handle, options }) =>
@@ -172,21 +179,6 @@ const LAZY = {
     return (handle.use((held) => held.changedProperties(0)) as ChangedPropertyFields[]).map(changedProperty);
   },
 } satisfies Record<string, (source: PartSource, target: object) => unknown>;
-
-type Assessment = readonly [Impact, Stake | null];
-
-/** Each report's assessments by their JSON text. Similar resources share one, which takes about 1 KB. */
-const assessments = new WeakMap<Handle, Map<string, Assessment>>();
-
-function assessment(source: PartSource): Assessment {
-  if (source.assessed !== undefined) return source.assessed;
-  const { handle, id } = source;
-  const json = handle.use((held) => held.impact(id)) as string;
-  const known = assessments.get(handle) ?? new Map<string, Assessment>();
-  source.assessed = known.get(json) ?? (JSON.parse(json) as Assessment | null) ?? [NO_IMPACT, null];
-  assessments.set(handle, known.set(json, source.assessed));
-  return source.assessed;
-}
 
 function changedProperty({
   property,
@@ -213,9 +205,11 @@ type SharedProperties = readonly (readonly [name: string | symbol, PropertyDescr
 function lazy(names: readonly LazyName[], enumerable = true): SharedProperties {
   const getter = (name: LazyName) =>
     function (this: object): unknown {
-      const { made, source } = behind(this);
-      if (!(name in made)) made[name] = LAZY[name](source, this);
-      return made[name];
+      const source = behind(this);
+      source.cache ??= {};
+      const { cache } = source;
+      if (!(name in cache)) cache[name] = LAZY[name](source, this);
+      return cache[name];
     };
   return names.map((name) => [name, { enumerable, get: getter(name) }]);
 }
@@ -279,12 +273,29 @@ const PLAN_METHODS = {
   },
 } satisfies Omit<Plan, keyof PlainPlan | keyof Disposed>;
 
+function assessed(resource: object): Assessment {
+  const source = behind(resource);
+  source.assessed ??= assessmentOf(source.handle, source.id);
+  return source.assessed;
+}
+
+const ASSESSED_PARTS: SharedProperties = ["impact", "atStake"].map((name, index) => [
+  name,
+  {
+    enumerable: true,
+    get(this: object): unknown {
+      return assessed(this)[index];
+    },
+  },
+]);
 const VERDICT_PARTS = lazy(["detailedDiff"]);
 const COMPARED_PARTS = lazy(["reallyChanges", "suggested", "findings", "groups"]);
 const RESOURCE_PARTS = [
   ...lazy(["because", "conversation"]),
   ...COMPARED_PARTS,
-  ...lazy(["affects", "impact", "atStake", "fixes", "proposed"]),
+  ...lazy(["affects"]),
+  ...ASSESSED_PARTS,
+  ...lazy(["fixes", "proposed"]),
 ];
 const SPELLINGS = Object.fromEntries(lazy(["spellings"]));
 const REPORT_PARTS = lazy(["diagnostics"]);
@@ -300,15 +311,10 @@ const COMPARISON_PROTOTYPE = prototype(
   prototype({}, COMPARISON_SLOTS, PLAN_VIEW_PROTOTYPE),
 );
 
-interface Behind {
-  source: PartSource;
-  made: Partial<Record<LazyName, unknown>>;
-}
-
 /** The key of an object's {@link PartSource}. It survives copying of property descriptors. */
 const BEHIND = Symbol("behind");
 
-const behind = (target: object) => (target as { [BEHIND]: Behind })[BEHIND];
+const behind = (target: object) => (target as { [BEHIND]: PartSource })[BEHIND];
 
 /**
  * Whether a report or resource is backed by the module rather than stored.
@@ -323,10 +329,12 @@ export const isLive = (target: object): boolean => BEHIND in target;
  * @internal
  */
 export function releaseParts(resource: Resource): void {
-  for (const target of [resource, resource.verdict]) if (isLive(target)) behind(target).made = {};
+  const source = behind(resource);
+  source.cache = undefined;
+  source.handle.use((held) => held.release(source.id));
 }
 
-const handleOf = (target: object) => behind(target).source.handle;
+const handleOf = (target: object) => behind(target).handle;
 
 /**
  * Returns the options of a comparison.
@@ -334,11 +342,11 @@ const handleOf = (target: object) => behind(target).source.handle;
  * @internal
  */
 export const optionsOf = (comparison: Comparison): Options =>
-  withCurrentNames(behind(comparison).source.options ?? {});
+  withCurrentNames(behind(comparison).options ?? {});
 
 /** Returns the source of a plan whose input is still in the module. A saved or disposed report has none. */
 function liveSource(plan: PlainPlan): PartSource | undefined {
-  const source = BEHIND in plan ? behind(plan).source : undefined;
+  const source = BEHIND in plan ? behind(plan) : undefined;
   return source?.handle.isUsable ? source : undefined;
 }
 
@@ -366,7 +374,7 @@ const withMethods = (prototype: object, fields: object): object =>
   Object.assign(Object.create(prototype) as object, fields);
 
 function withParts<Kind>(target: object, parts: SharedProperties, source: PartSource): Kind {
-  Object.defineProperty(target, BEHIND, { value: { source, made: {} } satisfies Behind });
+  Object.defineProperty(target, BEHIND, { value: source });
   for (const [name, part] of parts) Object.defineProperty(target, name, part);
   return target as Kind;
 }

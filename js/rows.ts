@@ -8,31 +8,34 @@ import type {
   ResourceFields,
   Stack,
   Summary,
+  UpdateBody,
   VerdictFields,
 } from "./generated/types.js";
 
 /** There is no resource if a document cannot be read. */
 export type PairRow = [schema: number, identical: boolean, resource: ResourceRow | null];
 
+/** `sections` is the JSON text of {@link SectionRows}. */
 export type PlanRow = [
   schema: number,
   format: Format,
   summary: Summary,
-  resources: ResourceRow[],
-  drift: ResourceRow[],
-  outputs: ResourceRow[],
   stacks: Stack[],
+  templates: [stack: string, resource: ResourceRow][],
+  sections: string,
 ];
+
+export type SectionRows = [resources: InstanceRow[], drift: InstanceRow[], outputs: InstanceRow[]];
+
+/** The fields in which a resource differs from its template. */
+export type InstanceRow = [id: number, address: string, unchanged: number, template: number];
 
 /** An unchanged resource has no `change`. */
 export type ResourceRow = [
-  id: number,
-  address: string,
-  type: string,
+  type: string | null,
   happens: HappensRow | null,
   unchanged: number,
   change: ChangeRow | null,
-  stack: string,
 ];
 
 /** The values of these fields, in this order. */
@@ -42,7 +45,8 @@ type ChangeRow = [
   OutcomeRow,
   VerdictRow,
   CountsRow,
-  ...ValuesOf<ResourceFields, ["updateBody", "causedBy", "previousAddress", "deposed", "deferred"]>,
+  ValuesOf<UpdateBody, ["set", "unset", "withheld"]> | null,
+  ...ValuesOf<ResourceFields, ["causedBy", "previousAddress", "deposed", "deferred"]>,
   string | null,
 ];
 type HappensRow = ValuesOf<Happens, ["action", "order", "certainty", "reasons"]>;
@@ -53,42 +57,45 @@ type VerdictRow = [
 ];
 type CountsRow = [number, number, number, number, number, number, number, number];
 
-export const isUnchanged = ([, , , , , change]: ResourceRow) => change === null;
+export const isUnchanged = ([, , , change]: ResourceRow) => change === null;
 
-export function fieldsOf([
-  id,
-  address,
-  type,
-  happens,
-  unchanged,
-  change,
-  stack,
-]: ResourceRow): ResourceFields {
-  const [plain, verdict, counts, updateBody, causedBy, previousAddress, deposed, deferred, constructPath] =
-    change ?? noChange(unchanged);
+/**
+ * Decodes a row. Lists are copied, because resources share their template. The decoders index rows and avoid object
+ * spread: destructuring is slow until it is optimized, and in Node 20 each spread copy gets its own hidden class.
+ */
+export function fieldsOf(row: ResourceRow, stack = "", instance?: InstanceRow): ResourceFields {
+  const change = row[3] ?? NO_CHANGE;
+  const updateBody = change[3];
+  const causedBy = change[4];
   const fields: ResourceFields = {
-    id,
+    id: instance?.[0] ?? 0,
     stack,
-    address,
-    type,
-    previousAddress,
-    deposed,
-    deferred,
-    happens: happens && happensOf(happens),
-    plain: outcomeOf(plain),
-    verdict: verdictOf(verdict),
-    counts: countsOf(counts),
-    causedBy,
-    updateBody,
+    address: instance?.[1] ?? "",
+    type: row[0] ?? "",
+    previousAddress: change[5],
+    deposed: change[6],
+    deferred: change[7],
+    happens: row[1] && happensOf(row[1]),
+    plain: outcomeOf(change[0]),
+    verdict: verdictOf(change[1]),
+    counts: countsOf(change[2], instance?.[2] ?? row[2]),
+    causedBy: causedBy && { address: causedBy.address, property: causedBy.property },
+    updateBody: updateBody && {
+      set: updateBody[0].slice(),
+      unset: updateBody[1].slice(),
+      withheld: updateBody[2].slice(),
+    },
   };
-  if (constructPath !== null) fields.constructPath = constructPath;
+  if (change[8] !== null) fields.constructPath = change[8];
   return fields;
 }
 
-const noChange = (unchanged: number): ChangeRow => [
+export const NO_COUNTS: CountsRow = [0, 0, 0, 0, 0, 0, 0, 0];
+
+const NO_CHANGE: ChangeRow = [
   ["no-op", "no-op", "definite", []],
   ["no-op", "no-op", "definite", [], false, false, [], [], false],
-  [0, 0, 0, 0, 0, 0, unchanged, 0],
+  NO_COUNTS,
   null,
   null,
   null,
@@ -97,21 +104,39 @@ const noChange = (unchanged: number): ChangeRow => [
   null,
 ];
 
-function happensOf([action, order, certainty, reasons]: HappensRow): Happens {
-  return { action, order, certainty, reasons };
-}
+export const happensOf = (row: HappensRow): Happens => ({
+  action: row[0],
+  order: row[1],
+  certainty: row[2],
+  reasons: row[3].slice(),
+});
 
-function outcomeOf([action, atLeast, certainty, replaces]: OutcomeRow): Outcome {
-  return { action, atLeast, certainty, replaces };
-}
+const outcomeOf = (row: OutcomeRow): Outcome => ({
+  action: row[0],
+  atLeast: row[1],
+  certainty: row[2],
+  replaces: row[3].slice(),
+});
 
-function verdictOf(row: VerdictRow): VerdictFields {
-  const [action, atLeast, certainty, replaces, changes, deleteBeforeReplace, stables, reasons, changesId] =
-    row;
-  return { action, atLeast, certainty, replaces, changes, deleteBeforeReplace, stables, reasons, changesId };
-}
+const verdictOf = (row: VerdictRow): VerdictFields => ({
+  action: row[0],
+  atLeast: row[1],
+  certainty: row[2],
+  replaces: row[3].slice(),
+  changes: row[4],
+  deleteBeforeReplace: row[5],
+  stables: row[6].slice(),
+  reasons: row[7].slice(),
+  changesId: row[8],
+});
 
-export function countsOf(row: CountsRow): Counts {
-  const [real, spurious, unknown, masked, ignored, unmanaged, unchanged, spelling] = row;
-  return { real, spurious, unknown, masked, ignored, unmanaged, unchanged, spelling };
-}
+export const countsOf = (row: CountsRow, unchanged: number): Counts => ({
+  real: row[0],
+  spurious: row[1],
+  unknown: row[2],
+  masked: row[3],
+  ignored: row[4],
+  unmanaged: row[5],
+  unchanged,
+  spelling: row[7],
+});

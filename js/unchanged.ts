@@ -1,11 +1,12 @@
 // A fast path for unchanged resources. It skips the core and assigns plain fields, which is much faster than
 // defining getters.
 
-import { aliasAffects, aliasResource } from "./compat/aliases.js";
+import { aliasAffects } from "./compat/aliases.js";
 import type { ResourceAliases } from "./compat/types.js";
-import type { Affects, Outcome, ResourceFields } from "./generated/types.js";
+import type { Affects, Outcome } from "./generated/types.js";
 import { NO_IMPACT } from "./impact.js";
 import type { ComparedResource, Resource, Verdict } from "./report.js";
+import { countsOf, happensOf, type InstanceRow, NO_COUNTS, type ResourceRow } from "./rows.js";
 
 type Unfinished<Kind> = { -readonly [Name in keyof Kind]: Kind[Name] };
 
@@ -24,19 +25,56 @@ export function addEmptyParts(fields: object) {
   resource.groups = [];
 }
 
-/** Adds the empty comparison and plan fields. */
-export function unchangedResource(fields: ResourceFields): Resource {
-  const resource = fields as Unfinished<Resource>;
-  aliasResource(resource);
-  resource.because = [];
-  resource.conversation = [];
-  addEmptyParts(resource);
-  resource.affects = NO_AFFECTS;
-  resource.impact = NO_IMPACT;
-  resource.atStake = null;
-  resource.fixes = [];
-  (resource as Partial<ResourceAliases>).proposed = resource.suggested;
-  return resource;
+/** Builds the resource in one literal: adding fields one by one costs several times as much. */
+export function unchangedResource(
+  row: ResourceRow,
+  stack: string,
+  instance: InstanceRow,
+): Resource & ResourceAliases {
+  const happens = row[1] && happensOf(row[1]);
+  const plain = noOp();
+  const suggested = { certain: noOp(), likely: noOp() };
+  return {
+    id: instance[0],
+    stack,
+    address: instance[1],
+    type: row[0] ?? "",
+    previousAddress: null,
+    deposed: null,
+    deferred: null,
+    happens,
+    plain,
+    verdict: unchangedVerdict(),
+    counts: countsOf(NO_COUNTS, instance[2]),
+    causedBy: null,
+    updateBody: null,
+    raw: plain,
+    stated: happens,
+    because: [],
+    conversation: [],
+    reallyChanges: "no",
+    suggested,
+    findings: [],
+    groups: [],
+    affects: NO_AFFECTS,
+    impact: NO_IMPACT,
+    atStake: null,
+    fixes: [],
+    proposed: suggested,
+  };
 }
+
+const unchangedVerdict = (): Verdict => ({
+  action: "no-op",
+  atLeast: "no-op",
+  certainty: "definite",
+  replaces: [],
+  changes: false,
+  deleteBeforeReplace: false,
+  stables: [],
+  reasons: [],
+  changesId: false,
+  detailedDiff: [],
+});
 
 const noOp = (): Outcome => ({ action: "no-op", atLeast: "no-op", certainty: "definite", replaces: [] });

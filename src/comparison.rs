@@ -5,7 +5,7 @@ use crate::decide::{Documents, limits};
 use crate::explain::SecretTexts;
 use crate::fix::fixes;
 use crate::impact::assess;
-use crate::model::Plan;
+use crate::model::{Plan, Section};
 use crate::plan::{PlanSet, ReviewedPlan, summary};
 use crate::report::{ExtraInputs, Redact, Redacted, ReviewedPair, ReviewedResource};
 use crate::rule_sets::check_rules;
@@ -19,11 +19,14 @@ use crate::{diagnostics, formats, syntax};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, LineIndex, ParseFailure, Source};
 use json_diff::pulumi_value;
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// The analysis of a plan or a pair of documents. Details are computed on request.
 pub struct Comparison {
-    report: Report,
+    overview: Report,
+    /// A plan's whole report. JavaScript reads the resources one by one instead, which avoids this second copy.
+    plan_report: OnceCell<Report>,
     content: Redacted<ReviewedContent>,
 }
 
@@ -178,7 +181,43 @@ impl Comparison {
 
     /// Returns the summary, verdicts and counts.
     pub fn report(&self) -> &Report {
-        &self.report
+        if !self.content.read(|content| matches!(content, ReviewedContent::Plan(_))) {
+            return &self.overview;
+        }
+        self.plan_report.get_or_init(|| {
+            let mut report = self.overview.clone();
+            self.visit_resources(&mut |section, resource| match section {
+                Section::Planned => report.resources.push(resource),
+                Section::Drift => report.drift.push(resource),
+                Section::Output => report.outputs.push(resource),
+            });
+            report
+        })
+    }
+
+    /// Returns the report without a plan's resources. The report for two documents is complete.
+    pub fn overview(&self) -> &Report {
+        &self.overview
+    }
+
+    /// Visits the resources of a plan in order.
+    pub(crate) fn visit_resources(&self, visit: &mut dyn FnMut(Section, Resource)) {
+        self.content.read(|content| {
+            if let ReviewedContent::Plan(plans) = content {
+                for (section, resource) in plans.resources() {
+                    visit(section, self.content.read(|_| resource));
+                }
+            }
+        });
+    }
+
+    /// Frees the cached causes and fixes of a resource, so that reading a large plan once does not retain all of them.
+    pub fn release(&mut self, resource: u32) {
+        self.content.update(|content| {
+            if let ReviewedContent::Plan(plans) = content {
+                plans.release(resource);
+            }
+        });
     }
 
     /// Whether a resource has no differences or planned action, and so no findings, causes or fixes.
@@ -191,7 +230,7 @@ impl Comparison {
                 let is_unchanged =
                     |resource: &Resource| resource.happens.is_none() && resource.is_unchanged();
                 !pair.resource().has_three_sides()
-                    && self.report.resources.get(resource as usize).is_some_and(is_unchanged)
+                    && self.overview.resources.get(resource as usize).is_some_and(is_unchanged)
             }
             ReviewedContent::Refused(..) => false,
         })
@@ -200,7 +239,7 @@ impl Comparison {
     /// Computes the diagnostics for the documents, rules and options.
     pub fn diagnostics(&self) -> Vec<Diagnostic> {
         self.content.read(|content| match content {
-            ReviewedContent::Pair(pair) => pair.diagnostics(self.report.resources.first()),
+            ReviewedContent::Pair(pair) => pair.diagnostics(self.overview.resources.first()),
             ReviewedContent::Plan(plan) => plan.diagnostics(),
             ReviewedContent::Refused(diagnostics, _) => diagnostics.clone(),
         })
@@ -216,7 +255,7 @@ impl Comparison {
 
     /// Computes a resource's findings; empty for an unknown ID.
     pub fn findings(&self, resource: u32) -> Vec<Finding> {
-        self.read(resource, ReviewedResource::findings)
+        self.read(resource, ReviewedResource::owned_findings)
     }
 
     /// Returns the top-level properties that require an update or replacement.
@@ -355,7 +394,7 @@ impl Comparison {
         let (pair, resource) = ReviewedPair::new(documents, extra, remote, options);
         let report = Report {
             identical: pair.documents().identical,
-            summary: summary(std::slice::from_ref(&resource)),
+            summary: summary(&[&resource]),
             resources: vec![resource],
             ..Report::default()
         };
@@ -384,13 +423,13 @@ impl Comparison {
     }
 
     fn of_set(plans: PlanSet) -> Comparison {
-        let (report, secrets) = (plans.report(), Rc::clone(plans.secret_texts()));
+        let (report, secrets) = (plans.overview(), Rc::clone(plans.secret_texts()));
         Comparison::with(report, ReviewedContent::Plan(plans), secrets)
     }
 
     fn with(report: Report, content: ReviewedContent, secrets: Rc<SecretTexts>) -> Comparison {
         let content = Redacted::new(content, secrets);
-        Comparison { report: content.read(|_| report), content }
+        Comparison { overview: content.read(|_| report), plan_report: OnceCell::new(), content }
     }
 }
 

@@ -13,14 +13,15 @@ pub fn add_fixes(plan: &ReviewedPlan, index: usize, fixes: &mut Vec<Fix>) {
         return;
     }
     let is_security_change = first.is_some_and(|fix| fix.kind == FixKind::Review && !fix.recurring);
+    let safe_order = safe_order(plan, index);
     if reuses_name(plan, index) {
         let fix = Fix { when: FixWhen::IfIntended, ..step(plan, FixKind::DeleteFirst, index) };
         let is_rotation = first.is_some_and(|fix| fix.diagnosis == Diagnosis::Secret);
-        if is_rotation || safe_order(plan, index).is_none() {
+        if is_rotation || safe_order.is_none() {
             return fixes.insert(if is_rotation { 0 } else { fixes.len() }, fix);
         }
     }
-    if let Some(advice) = safe_order(plan, index) {
+    if let Some(advice) = safe_order {
         let is_encryption =
             plan.causes(index as u32).iter().any(|cause| ATTRIBUTES.is_encryption(&cause.difference.path));
         let diagnosis = if is_encryption { Diagnosis::Encryption } else { Diagnosis::Changed };

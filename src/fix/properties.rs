@@ -23,7 +23,7 @@ struct Advisor<'p> {
     index: usize,
     change: &'p ResourceChange,
     reviewed: &'p ReviewedResource,
-    knowledge: ResourceKnowledge,
+    knowledge: &'p ResourceKnowledge,
     causes: Vec<&'p ChangeCause>,
 }
 
@@ -153,7 +153,7 @@ impl<'p> Advisor<'p> {
             if causes.iter().any(|selected| selected.path == cause.path) {
                 push_new(
                     &mut fix.properties,
-                    ignored_property(self.change, self.reviewed, &self.knowledge, &cause.path),
+                    ignored_property(self.change, self.reviewed, self.knowledge, &cause.path),
                 );
             } else {
                 push_new(&mut fix.remaining, cause.difference.path.clone());

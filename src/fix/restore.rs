@@ -45,7 +45,7 @@ pub fn restore(
 /// Splits the changes that force nothing into those that belong to a cause, such as the definition of a renamed key, and the rest.
 fn other_changes(reviewed: &ReviewedResource, causes: &[&ChangeCause]) -> (Vec<Path>, Vec<String>) {
     let sides = [&reviewed.documents.old, &reviewed.documents.new];
-    let values = sides.map(|side| Values::of(side));
+    let values = sides.map(|side| Values::lazy(side));
     let mentions = |property: &str, cause: &ChangeCause| {
         sides.iter().zip(&values).all(|(side, values)| {
             let text = cause

@@ -26,6 +26,9 @@ const READ: usize = 100;
 const MAX_DIAGNOSED: usize = 200;
 const MAX_RIVAL_SEARCHES: usize = 10;
 
+/// Up to this many lookups of one property are cheaper than extracting all values.
+const MAX_LOOKUPS: usize = 4;
+
 /// A difference that causes the action, with evidence from the plan.
 #[expect(clippy::struct_excessive_bools, reason = "independent pieces of evidence")]
 pub struct ChangeCause {
@@ -166,7 +169,7 @@ impl ReviewedPlan {
         let (index, documents) = (id as usize, &reviewed.documents);
         let change = &self.changes()[index];
         let drift = self.drift(change);
-        let [recorded, asked] = [&documents.old, &documents.new].map(|side| Values::of(side));
+        let [recorded, asked] = [&documents.old, &documents.new].map(|side| Values::lazy(side));
         let prior_inputs = self.prior_inputs(index);
         let cause = |(number, mut difference): (usize, CountedDifference)| {
             let path = Path::parse(&difference.path, PathSyntax::Own).unwrap_or_default();
@@ -185,12 +188,14 @@ impl ReviewedPlan {
             let is_unreturned = is_same_input && difference.kind == ChangeKind::Add;
             let differs_from_state =
                 is_same_input && !is_unreturned && difference.really_changes == ReallyChanges::Yes;
+            let property = difference.property();
+            let is_set = number < MAX_LOOKUPS && has_value(&documents.old, &property);
             ChangeCause {
                 is_taken_back: differs_from_state
                     || drift
                         .as_ref()
                         .is_some_and(|drift| drift.is_taken_back(&difference, &documents.new, &asked)),
-                other_name: other_name(change, &difference, &recorded, &asked),
+                other_name: if is_set { None } else { other_name(change, &property, &recorded, &asked) },
                 was_generated: difference.class == Classification::Unknown
                     && was_generated(&documents.old, &difference.path),
                 is_unreturned,
@@ -260,18 +265,17 @@ impl ReviewedPlan {
     }
 }
 
+/// Whether a property has a value that is neither empty nor a provider default.
+fn has_value(document: &Document, property: &str) -> bool {
+    Values::of_property(document, property).is_some_and(|value| !value.texts.is_empty())
+}
+
 /// The property under which the cloud API returns a value that shows as added in every plan. For example, a VPC
 /// instance's `security_groups` come back as `vpc_security_group_ids`.
-fn other_name(
-    change: &ResourceChange,
-    difference: &CountedDifference,
-    recorded: &Values,
-    asked: &Values,
-) -> Option<String> {
-    let name = difference.property();
-    let value = asked.get(&name).filter(|value| !value.is_open)?;
+fn other_name(change: &ResourceChange, name: &str, recorded: &Values, asked: &Values) -> Option<String> {
+    let value = asked.get(name).filter(|value| !value.is_open)?;
     let is_telling = value.texts.iter().any(|text| text.len() >= ENOUGH);
-    let was_empty = recorded.get(&name).is_none_or(|value| value.texts.is_empty());
+    let was_empty = recorded.get(name).is_none_or(|value| value.texts.is_empty());
     if !is_telling || !was_empty {
         return None;
     }
@@ -280,7 +284,7 @@ fn other_name(
         None => asked.get(other).is_some_and(|value| !value.is_open),
     };
     // Equal values alone are no evidence: a bucket's `Name` tag is often its ID.
-    let is_part = |other: &str| fold_name(other).contains(fold_name(&name).trim_end_matches('s'));
+    let is_part = |other: &str| fold_name(other).contains(fold_name(name).trim_end_matches('s'));
     let mut others = recorded.iter().filter(|(other, same)| {
         same.texts == value.texts
             && *other != name

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 pub struct Diagnoser<'p> {
     pub change: &'p ResourceChange,
     pub reviewed: &'p ReviewedResource,
-    pub knowledge: ResourceKnowledge,
+    pub knowledge: &'p ResourceKnowledge,
 }
 
 impl Diagnoser<'_> {

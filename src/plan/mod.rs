@@ -42,7 +42,7 @@ use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, S
 use crate::report::ReviewedResource;
 use crate::schema::{
     Action, AddressMove, Affects, Certainty, Diagnostic, Fix, Input, LinkKind, Options, Outcome,
-    ReallyChanges, Report, Resource, Severity, Stack, SuggestedOutcomes,
+    ReallyChanges, Resource, Severity, Stack, SuggestedOutcomes,
 };
 use cascade::{DependencyGraph, caused_by};
 use fixpoint::PlanInputs;
@@ -211,16 +211,27 @@ impl ReviewedPlan {
 
     /// Recomputes a resource's decision and explanation.
     pub fn resource(&self, id: u32) -> Option<Rc<ReviewedResource>> {
-        if let Some((last, reviewed)) = &*self.last_read.borrow()
-            && *last == id
-        {
-            return Some(Rc::clone(reviewed));
+        if let Some(reviewed) = self.cached_resource(id) {
+            return Some(reviewed);
         }
         let ResourceOutcome { effects, first_finding, .. } = self.resources.get(id as usize)?;
         let reviewed = self.inputs.review(id as usize, effects).ok()?;
         let reviewed = Rc::new(ReviewedResource { first_finding: *first_finding, ..reviewed });
         self.last_read.replace(Some((id, Rc::clone(&reviewed))));
         Some(reviewed)
+    }
+
+    fn cached_resource(&self, id: u32) -> Option<Rc<ReviewedResource>> {
+        let last_read = self.last_read.borrow();
+        last_read.as_ref().filter(|(last, _)| *last == id).map(|(_, reviewed)| Rc::clone(reviewed))
+    }
+
+    /// Frees a resource's cached causes and fixes. They are recomputed if they are read again.
+    fn release(&mut self, id: u32) {
+        if let Some(cache) = self.caches.get_mut(id as usize) {
+            cache.causes.take();
+            cache.fixes.take();
+        }
     }
 
     /// A resource's outcomes with suggestions accepted. Unreadable values get no suggestions.
@@ -285,21 +296,12 @@ impl ReviewedPlan {
         stacks.iter().map(|stack| Stack { complete: stack.complete && is_read, ..stack.clone() }).collect()
     }
 
-    pub fn report(&self) -> Report {
-        let Plan { changes, format, .. } = &*self.inputs.plan;
-        let in_section = |section| -> Vec<Resource> {
-            let decided = changes.iter().zip(&self.resources).filter(|(change, _)| change.section == section);
-            decided.map(|(_, decided)| decided.resource.clone()).collect()
-        };
-        let resources = in_section(Section::Planned);
-        Report {
-            format: *format,
-            stacks: self.stacks(),
-            resources,
-            drift: in_section(Section::Drift),
-            outputs: in_section(Section::Output),
-            ..Report::default()
-        }
+    /// Each resource with its section, in plan order.
+    fn sections(&self) -> impl Iterator<Item = (Section, &Resource)> {
+        self.changes()
+            .iter()
+            .zip(&self.resources)
+            .map(|(change, outcome)| (change.section, &outcome.resource))
     }
 
     /// Checks the rules, which all `plans` share, against their resources.
@@ -457,7 +459,7 @@ mod tests {
         let ChangeValues::Pair(sides) = &mut plan.changes[0].values else { panic!("no values") };
         sides.elided = sides.unknown.take();
         let plan = ReviewedPlan::new(Rc::new(plan), None, Options::default());
-        let Resource { counts, verdict, .. } = &plan.report().resources[0];
+        let Resource { counts, verdict, .. } = &plan.resources[0].resource;
         assert_eq!((counts.unknown, counts.real, counts.unchanged), (2, 0, 1));
         assert_eq!(verdict.action, Action::Update);
         assert!(matches!(plan.really_changes(0), ReallyChanges::Unknown | ReallyChanges::Yes));

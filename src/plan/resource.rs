@@ -4,7 +4,7 @@ use super::state_values::with_state_values;
 use crate::decide::{Documents, NewIs, PlanFacts, ResourceDecision, StatedChanges, Upstream, limits};
 use crate::explain::{SecretTexts, SideLabels};
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
-use crate::report::{DisplayContext, ExplainedDecision, ReviewedResource};
+use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedResource};
 use crate::rules::Rules;
 use crate::schema::{Action, Certainty, Counts, Options, Outcome, ReplaceOrder, Resource, Verdict};
 use json_diff::diagnostic::{Problem, Span};
@@ -13,7 +13,6 @@ use json_diff::json::{self, Document, Limits, NodeId, ParseFailure, Source};
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
-use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// The effects of other resources' outcomes on this one.
@@ -148,7 +147,7 @@ pub fn decide(
         three_way: None,
         changes,
         first_finding: 0,
-        three_way_suggestions: OnceCell::new(),
+        cache: ReviewCache::default(),
     })
 }
 

@@ -3,8 +3,8 @@
 use super::{ReviewedPlan, summary};
 use crate::explain::SecretTexts;
 use crate::input::builder::DEFAULT_STACK;
-use crate::model::ToolProfile;
-use crate::schema::{Diagnostic, Format, Options, Report, Stack};
+use crate::model::{Section, ToolProfile};
+use crate::schema::{Diagnostic, Format, Options, Report, Resource, Stack};
 use std::rc::Rc;
 
 /// A plan and the name of its input. The only input of a report has no name.
@@ -87,26 +87,52 @@ impl PlanSet {
         self.members[..end].last().map(|member| member.first_resource + member.plan.resource_of(finding))
     }
 
-    pub fn report(&self) -> Report {
-        let mut reports = self.members.iter().map(SetMember::report);
-        let Some(mut all) = reports.next() else {
+    /// The report without its lists of resources.
+    pub fn overview(&self) -> Report {
+        let formats = self.members.iter().map(|member| member.plan.inputs.plan.format);
+        let Some(format) = formats.reduce(Format::combined_with) else {
             return Report { format: Format::Refused, ..Report::default() };
         };
-        for report in reports {
-            all.format = all.format.combined_with(report.format);
-            all.stacks.extend(report.stacks);
-            all.resources.extend(report.resources);
-            all.drift.extend(report.drift);
-            all.outputs.extend(report.outputs);
-        }
-        all.stacks.extend(self.unread.iter().map(|(name, _)| Stack {
+        let read = self.members.iter().flat_map(|member| {
+            let stacks = member.plan.stacks().into_iter();
+            stacks.map(|stack| Stack { name: member.qualified(stack.name), ..stack })
+        });
+        let unread = self.unread.iter().map(|(name, _)| Stack {
             name: name.clone(),
             tool: ToolProfile::DEFAULT.info,
             version: None,
             complete: false,
             omits_unchanged: false,
-        }));
-        Report { summary: summary(&all.resources), ..all }
+        });
+        let sections = self.members.iter().flat_map(|member| member.plan.sections());
+        let planned: Vec<&Resource> = sections
+            .filter_map(|(section, resource)| (section == Section::Planned).then_some(resource))
+            .collect();
+        Report {
+            format,
+            summary: summary(&planned),
+            stacks: read.chain(unread).collect(),
+            ..Report::default()
+        }
+    }
+
+    /// Each resource as it is reported, with its section.
+    pub fn resources(&self) -> impl Iterator<Item = (Section, Resource)> {
+        self.members.iter().flat_map(|member| {
+            member.plan.sections().map(|(section, resource)| {
+                let resource = resource.clone();
+                let (id, stack) = (member.first_resource + resource.id, member.qualified(resource.stack));
+                (section, Resource { id, stack, ..resource })
+            })
+        })
+    }
+
+    /// Frees what is cached for a resource.
+    pub fn release(&mut self, resource: u32) {
+        let end = self.members.partition_point(|member| member.first_resource <= resource);
+        if let Some(member) = self.members[..end].last_mut() {
+            member.plan.release(resource - member.first_resource);
+        }
     }
 
     pub fn diagnostics(&self) -> Vec<Diagnostic> {
@@ -123,20 +149,11 @@ impl PlanSet {
 
 impl SetMember {
     /// Names a single stack after the input, and several as `input/stack`.
-    fn report(&self) -> Report {
-        let mut report = self.plan.report();
-        let Some(name) = &self.name else { return report };
-        let is_single = report.stacks.len() == 1;
-        let qualify = |stack: &str| {
-            if is_single || stack == DEFAULT_STACK { name.clone() } else { format!("{name}/{stack}") }
-        };
-        for stack in &mut report.stacks {
-            stack.name = qualify(&stack.name);
+    fn qualified(&self, stack: String) -> String {
+        match &self.name {
+            None => stack,
+            Some(name) if self.plan.inputs.plan.stacks.len() == 1 || stack == DEFAULT_STACK => name.clone(),
+            Some(name) => format!("{name}/{stack}"),
         }
-        for resource in report.resources.iter_mut().chain(&mut report.drift).chain(&mut report.outputs) {
-            resource.id += self.first_resource;
-            resource.stack = qualify(&resource.stack);
-        }
-        report
     }
 }

@@ -46,6 +46,9 @@ impl ReviewedPlan {
 
     /// Parses the values of a resource without comparing them.
     pub fn documents(&self, index: usize) -> Option<Documents> {
+        if let Some(reviewed) = self.cached_resource(index as u32) {
+            return Some(reviewed.documents.clone());
+        }
         let PlanInputs { plan, options, .. } = &self.inputs;
         resource::documents(plan, &plan.changes[index], limits(options.limits)).ok()
     }

@@ -24,4 +24,4 @@ pub use diagnostics::provider_answers::ProviderAnswers;
 pub use explained_decision::{DisplayContext, ExplainedDecision, secret_paths};
 pub use pair::{ExtraInputs, ReviewedPair};
 pub use redact::{Redact, Redacted};
-pub use resource::ReviewedResource;
+pub use resource::{ReviewCache, ReviewedResource};

@@ -1,7 +1,7 @@
 //! Evaluates a pair of documents with its rules and optional inputs.
 
 use super::explained_decision::{DisplayContext, ExplainedDecision};
-use super::resource::ReviewedResource;
+use super::resource::{ReviewCache, ReviewedResource};
 use super::update_body::{self, UpdateMask, update_body};
 use crate::decide::{Documents, PairRules, ResourceDecision, ThreeWay, limits};
 use crate::diagnostics::diagnostics;
@@ -15,7 +15,6 @@ use crate::schema::{Action, Certainty, Diagnostic, Input, Options, Resource};
 use json_diff::diagnostic::Problem;
 use json_diff::diff::ListMode;
 use json_diff::json::Document;
-use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// Optional inputs of a comparison, as JSON.
@@ -82,7 +81,7 @@ impl ReviewedPair {
             three_way,
             changes: None,
             first_finding: 0,
-            three_way_suggestions: OnceCell::new(),
+            cache: ReviewCache::default(),
         };
         (ReviewedPair { resource: Rc::new(reviewed), rules, provider_answers, manifest_note }, resource)
     }

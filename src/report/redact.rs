@@ -16,7 +16,7 @@ use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// Redacts everything read through it. The content is private, so no accessor can skip redaction.
+/// Redacts everything read through it. The content is private, so every value that an accessor returns is redacted.
 pub struct Redacted<Content> {
     content: Content,
     secrets: Rc<SecretTexts>,
@@ -37,6 +37,11 @@ impl<Content> Redacted<Content> {
             shown.redact(&self.secrets);
         }
         shown
+    }
+
+    /// Changes the content. The closure must not pass any of it on.
+    pub fn update(&mut self, update: impl FnOnce(&mut Content)) {
+        update(&mut self.content);
     }
 }
 
@@ -80,7 +85,7 @@ macro_rules! without_names {
 }
 
 without_names! {
-    bool u32 &'static str
+    () bool u32 &'static str
     Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind FixWhen FixTarget Diagnosis Format Grade Input LinkKind ProviderMethod Range
     ReallyChanges ReplaceOrder SettledBy Severity Summary Tool ValueType
     CanonicalValues Evidence ShownValue TextPart

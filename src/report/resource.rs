@@ -25,8 +25,15 @@ pub struct ReviewedResource {
     pub changes: Option<StatedChanges>,
     /// The ID of its first finding.
     pub first_finding: u32,
-    /// Computed on first use.
-    pub three_way_suggestions: OnceCell<Vec<ThreeWaySuggestion>>,
+    pub cache: ReviewCache,
+}
+
+/// Results that causes, fixes and the report all read. Each is computed on first use.
+#[derive(Default)]
+pub struct ReviewCache {
+    findings: OnceCell<Vec<Finding>>,
+    knowledge: OnceCell<ResourceKnowledge>,
+    three_way_suggestions: OnceCell<Vec<ThreeWaySuggestion>>,
 }
 
 impl ReviewedResource {
@@ -72,7 +79,16 @@ impl ReviewedResource {
         }
     }
 
-    pub fn findings(&self) -> Vec<Finding> {
+    pub fn findings(&self) -> &[Finding] {
+        self.cache.findings.get_or_init(|| self.compute_findings())
+    }
+
+    /// Returns an owned list without filling the cache, which would double the memory for a large comparison.
+    pub fn owned_findings(&self) -> Vec<Finding> {
+        self.cache.findings.get().cloned().unwrap_or_else(|| self.compute_findings())
+    }
+
+    fn compute_findings(&self) -> Vec<Finding> {
         if self.has_three_sides() {
             let of_sides = |sides| three_way::findings(sides, &self.explained.display);
             let mut findings: Vec<Finding> = self.sides().into_iter().flat_map(of_sides).collect();
@@ -89,8 +105,7 @@ impl ReviewedResource {
     pub fn recorded(&self, path: &Path) -> Option<String> {
         let spelled = path.spelled(PathSyntax::Own);
         if self.has_three_sides() {
-            let findings = self.findings();
-            let found = findings.iter().find(|finding| finding.path == spelled)?;
+            let found = self.findings().iter().find(|finding| finding.path == spelled)?;
             // To keep drift, the configuration must adopt the remote value; it already sets the old one.
             let kept = if found.side == ChangedBy::Remote { &found.remote } else { &found.old };
             return kept.as_ref().map_or_else(|| Some("null".to_owned()), |kept| kept.text.clone());
@@ -106,11 +121,13 @@ impl ReviewedResource {
     }
 
     /// Returns the knowledge base entries for the resource.
-    pub fn knowledge(&self) -> ResourceKnowledge {
+    pub fn knowledge(&self) -> &ResourceKnowledge {
         let documents = DocumentRefs { old: &self.documents.old, new: &self.documents.new };
         // A fragment without a type still gets the entries that apply to every type.
         let resource_type = self.decision().options.r#type.as_deref().filter(|name| !name.is_empty());
-        ResourceKnowledge::new(resource_type.unwrap_or("unknown_resource"), documents)
+        self.cache
+            .knowledge
+            .get_or_init(|| ResourceKnowledge::new(resource_type.unwrap_or("unknown_resource"), documents))
     }
 
     pub fn decision(&self) -> &Rc<ResourceDecision> {
@@ -126,7 +143,7 @@ impl ReviewedResource {
     }
 
     fn three_way_suggestions(&self) -> &[ThreeWaySuggestion] {
-        self.three_way_suggestions.get_or_init(|| {
+        self.cache.three_way_suggestions.get_or_init(|| {
             suggestions(&self.sides(), &self.explained.display, &|outcome| {
                 self.decision().at_least_minimum(outcome)
             })

@@ -165,6 +165,11 @@ impl ComparisonHandle {
         to_js(&rows::pair_row(&self.0))
     }
 
+    /// See [`comparison::Comparison::release`].
+    pub fn release(&mut self, resource: u32) {
+        self.0.release(resource);
+    }
+
     /// The input diagnostics.
     pub fn diagnostics(&self) -> Answer {
         to_js(&self.0.diagnostics())
@@ -224,9 +229,9 @@ impl ComparisonHandle {
         to_js(&self.0.affects(resource))
     }
 
-    /// Returns [`comparison::Comparison::impact`] as JSON text, so that equal results can share one object.
-    pub fn impact(&self, resource: u32) -> Answer {
-        to_js(&serde_json::to_string(&self.0.impact(resource)).expect_throw("an impact serializes"))
+    /// The impacts of the resources with IDs in `start..end`.
+    pub fn impacts(&self, start: u32, end: u32) -> Answer {
+        to_js(&rows::impact_rows(&self.0, start..end))
     }
 
     /// See [`comparison::Comparison::dependents`].

@@ -1,9 +1,11 @@
 // Values that need care when they cross between JavaScript and the module.
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import type { Resource } from "whyreplace";
 import { loadedPackage } from "../support/packed.js";
+import { type Planned, planOf, replaced } from "../support/plans.js";
 
-const { compare } = await loadedPackage();
+const { compare, review } = await loadedPackage();
 
 test.each([
   ["__proto__", "a"],
@@ -34,4 +36,40 @@ test("an evicted comparison is rebuilt with its original options", () => {
   const large = JSON.stringify({ text: "x".repeat(9_000_000) });
   compare(large, large).dispose();
   expect(comparison.findings[0]?.new).toMatchObject({ text: null, masked: "guessed" });
+});
+
+describe("a large plan", () => {
+  /** More types than the core remembers as templates, and more resources than one batch of impacts. */
+  const planned = Array.from({ length: 300 }, (_, index): Planned => {
+    const type = index < 150 ? "aws_db_instance" : `demo_thing${index % 20}`;
+    const address = `${type}.r["é\\"${index}"]`;
+    const same = JSON.stringify(Object.fromEntries(Array.from({ length: index % 5 }, (_, n) => [n, n])));
+    const side = (name: string) => JSON.stringify({ name, skip_final_snapshot: index % 4 === 0 });
+    return index % 3 === 0
+      ? { address, actions: ["no-op"], before: same, after: same }
+      : { ...replaced(address, "name", "1", "2"), before: side("a"), after: side("b") };
+  });
+
+  test("reports each resource as it does alone", () => {
+    const fields = ({ address, type, happens, plain, counts, impact, atStake }: Resource) => [
+      [address, type, happens, plain, counts],
+      [impact, atStake],
+    ];
+    const alone = planned.flatMap((each) => review(planOf([each])).resources.map(fields));
+    const { resources } = review(planOf(planned));
+    expect(resources.map(({ id }) => id)).toEqual([...planned.keys()]);
+    expect(resources.map(fields)).toEqual(alone);
+  });
+
+  test("gives each resource its own lists", () => {
+    const { resources } = review(planOf(planned));
+    const lists = resources.flatMap(({ happens, plain, verdict, findings }) => [
+      happens?.reasons,
+      plain.replaces,
+      verdict.replaces,
+      verdict.stables,
+      findings,
+    ]);
+    expect(new Set(lists).size).toBe(lists.length);
+  });
 });

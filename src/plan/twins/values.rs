@@ -3,6 +3,7 @@
 use indexmap::IndexMap;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;
+use std::cell::LazyCell;
 
 /// The nesting limit for embedded documents.
 const EMBEDDED: u32 = 3;
@@ -17,14 +18,23 @@ impl Values {
         Values::at(document, document.root())
     }
 
-    /// The same for a nested object.
+    /// Defers [`Values::of`] until the first use.
+    pub fn lazy(document: &Document) -> LazyCell<Values, impl FnOnce() -> Values> {
+        LazyCell::new(|| Values::of(document))
+    }
+
+    /// One property of [`Values::of`], without extracting the others.
+    pub fn of_property(document: &Document, name: &str) -> Option<KnownValue> {
+        let node = document.member(document.root(), name)?;
+        (!default_test(document, document.root())(name)).then(|| KnownValue::at(document, node))
+    }
+
+    /// The known values of a nested object.
     pub fn at(document: &Document, root: NodeId) -> Values {
         if document.kind(root) != NodeKind::Map {
             return Values::default();
         }
-        let defaults = document.member(root, "__defaults").map(|names| KnownValue::at(document, names));
-        let is_default =
-            |name: &String| name == "__defaults" || defaults.as_ref().is_some_and(|names| names.has(name));
+        let is_default = default_test(document, root);
         let members = document.members(root);
         let members = members.map(|member| (document.text(member.key), member.value));
         let written = members.filter(|(name, _)| !is_default(name));
@@ -52,6 +62,12 @@ impl Values {
     pub fn first(&self, name: &str) -> Option<&str> {
         self.get(name)?.texts.first().map(String::as_str)
     }
+}
+
+/// Returns a test for the properties of an object that a Pulumi provider filled in.
+fn default_test(document: &Document, object: NodeId) -> impl Fn(&str) -> bool {
+    let defaults = document.member(object, "__defaults").map(|names| KnownValue::at(document, names));
+    move |name| name == "__defaults" || defaults.as_ref().is_some_and(|names| names.has(name))
 }
 
 /// A value's known parts.

@@ -6,9 +6,10 @@ use whyreplace::schema::UnlistedKind;
 /// What an accessor says, of one resource where it is asked for one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 21] = [
+pub const ACCESSORS: [(&str, Accessor); 22] = [
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),
     ("report", |comparison, _| format!("{:?}", comparison.report())),
+    ("overview", |comparison, _| format!("{:?}", comparison.overview())),
     ("diagnostics", |comparison, _| format!("{:?}", comparison.diagnostics())),
     ("suggested", |comparison, id| format!("{:?}", comparison.suggested(id))),
     ("findings", |comparison, id| format!("{:?}", comparison.findings(id))),
