@@ -12,12 +12,16 @@ export function happensTo({ happens, verdict }: Pick<Resource, "happens" | "verd
 export const isPast = (resource: Pick<Resource, "happens" | "verdict">): boolean =>
   happensTo(resource).certainty === "past";
 
-export const hasAction = (resource: Resource): boolean =>
-  !["no-op", "read"].includes(happensTo(resource).action);
+export function hasAction(resource: Resource): boolean {
+  const { action } = happensTo(resource);
+  return action !== "no-op" && action !== "read";
+}
 
 /** Whether an existing object is updated, replaced or deleted. */
-export const modifiesObject = (resource: Resource): boolean =>
-  ["update", "replace", "delete"].includes(happensTo(resource).action);
+export function modifiesObject(resource: Resource): boolean {
+  const { action } = happensTo(resource);
+  return action === "update" || action === "replace" || action === "delete";
+}
 
 /** Whether there is evidence that no value really changes. This analyzes every finding of the resource. */
 export const isAvoidable = ({ reallyChanges }: Pick<Resource, "reallyChanges">): boolean =>

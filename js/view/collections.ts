@@ -15,6 +15,19 @@ export function groupBy<Element, Key>(
   return groups;
 }
 
+/** Like {@link groupBy}, but calls `keyOf` once per run of similar items. Similar items must have equal keys. */
+export function groupRunsBy<Element, Key>(
+  items: Iterable<Element>,
+  keyOf: (item: Element) => Key,
+  isSimilar: (item: Element, first: Element) => boolean,
+): Map<Key, [Element, ...Element[]]> {
+  let run: { first: Element; key: Key } | undefined;
+  return groupBy(items, (item) => {
+    if (run === undefined || !isSimilar(item, run.first)) run = { first: item, key: keyOf(item) };
+    return run.key;
+  });
+}
+
 /** Builds views for the first `limit` items only, and counts the rest. */
 export function truncate<Element, Result>(
   all: readonly Element[],
@@ -24,6 +37,9 @@ export function truncate<Element, Result>(
   const items = all.slice(0, limit).map((item) => build(item));
   return { items, omitted: all.length - items.length };
 }
+
+export const areEqual = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+  a.length === b.length && a.every((item, index) => item === b[index]);
 
 export const emptyList = (): Truncated<never> => ({ items: [], omitted: 0 });
 

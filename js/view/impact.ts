@@ -33,6 +33,10 @@ export const impactKey = ({ impact, atStake }: Resource): string =>
     atStake?.snapshot,
   ].join("\n");
 
+/** A fast test that implies equal impact keys. Resources of a live report share equal assessments. */
+export const sharesImpact = (a: Resource, b: Resource): boolean =>
+  a.impact === b.impact && a.atStake === b.atStake;
+
 export function impactText({ atStake, happens }: Pick<Resource, "atStake" | "happens">): RichText {
   if (atStake === null) return [];
   const text = ENDING_TEXT[atStake.ending](atStake);

@@ -6,8 +6,8 @@ import { isLost } from "../impact.js";
 import type { PlainPlan, Resource } from "../report.js";
 import { addressKey } from "../stacks.js";
 import { actionRank } from "../text/verdict.js";
-import { groupBy, sumBy } from "./collections.js";
-import { dataRisk, impactKey } from "./impact.js";
+import { areEqual, groupBy, groupRunsBy, sumBy } from "./collections.js";
+import { dataRisk, impactKey, sharesImpact } from "./impact.js";
 
 /** A change and the resources that change only because of it. */
 export interface Cascade {
@@ -38,7 +38,7 @@ export function outlineOf(resources: readonly Resource[]): Outline {
     changes.filter((resource) => !ungrouped.has(resource)),
     causesOf,
   );
-  const groups = [...groupBy(cascades, (cascade) => similarityKey(cascade, causesOf(cascade.root))).values()];
+  const groups = similarCascades(cascades, causesOf);
   return {
     destructive: sortByDanger(groups.filter(([first]) => isDestructive(first))),
     updates: [
@@ -87,8 +87,16 @@ const SAMPLE_SIZE = 100;
  */
 function sampledCauses(resources: readonly Resource[]): CauseLookup {
   const assumed = new Map<Resource, readonly Because[]>();
-  const buckets = groupBy(resources, ({ stack, type, happens, plain, causedBy, counts }) =>
-    JSON.stringify([stack, type, happens, plain.replaces, causedBy, counts.real, counts.unknown]),
+  const buckets = groupRunsBy(
+    resources,
+    ({ stack, type, happens, plain, causedBy, counts }) =>
+      JSON.stringify([stack, type, happens, plain.replaces, causedBy, counts.real, counts.unknown]),
+    (a, b) =>
+      haveSameAction(a, b) &&
+      areEqual(a.plain.replaces, b.plain.replaces) &&
+      a.causedBy === b.causedBy &&
+      a.counts.real === b.counts.real &&
+      a.counts.unknown === b.counts.unknown,
   );
   for (const bucket of buckets.values()) {
     const sample = new Set(bucket.slice(0, SAMPLE_SIZE).map(({ because }) => JSON.stringify(because)));
@@ -121,8 +129,10 @@ const hasOwnChanges = (resource: Resource): boolean =>
 /** A dependent keeps its own row if it is stateful, is part of a cycle, or has changes of its own. */
 function cascadesOf(changes: readonly Resource[], causesOf: CauseLookup): Cascade[] {
   const all = changes.map((root): Cascade => ({ root, dependents: [] }));
+  const sources = new Set(changes.map((resource) => soleCause(causesOf(resource))));
   const roots = new Map(
     all
+      .filter(({ root }) => sources.has(root.address))
       .filter(({ root }) => root.deposed === null && soleCause(causesOf(root)) === null)
       .map((cascade) => [addressKey(cascade.root), cascade]),
   );
@@ -137,6 +147,30 @@ function cascadesOf(changes: readonly Resource[], causesOf: CauseLookup): Cascad
 }
 
 const isDestructive = ({ root, dependents }: Cascade): boolean => isLost(root) || dependents.some(isLost);
+
+/** Whether the plan states the same action for two resources of one type and stack. */
+const haveSameAction = (a: Resource, b: Resource): boolean =>
+  a.stack === b.stack &&
+  a.type === b.type &&
+  a.happens !== null &&
+  a.happens.action === b.happens?.action &&
+  a.happens.order === b.happens.order &&
+  a.happens.certainty === b.happens.certainty &&
+  areEqual(a.happens.reasons, b.happens.reasons);
+
+function similarCascades(cascades: readonly Cascade[], causesOf: CauseLookup): CascadeGroup[] {
+  const groups = groupRunsBy(
+    cascades,
+    (cascade) => similarityKey(cascade, causesOf(cascade.root)),
+    (a, b) =>
+      causesOf(a.root) === causesOf(b.root) &&
+      haveSameAction(a.root, b.root) &&
+      a.root.previousAddress === b.root.previousAddress &&
+      isDestructive(a) === isDestructive(b) &&
+      sharesImpact(a.root, b.root),
+  );
+  return [...groups.values()];
+}
 
 function similarityKey(cascade: Cascade, because: readonly Because[]): string {
   const { root } = cascade;

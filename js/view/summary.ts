@@ -5,9 +5,9 @@ import { isDestroyed, isLost } from "../impact.js";
 import type { PlainPlan, Resource } from "../report.js";
 import { pluralize } from "../text/strings.js";
 import { PREDICTION_CAVEAT } from "../tools/predictions.js";
-import { groupBy, sumBy } from "./collections.js";
+import { groupBy, groupRunsBy, sumBy } from "./collections.js";
 import { actionLabel, nameList } from "./heading.js";
-import { impactKey, impactText } from "./impact.js";
+import { impactKey, impactText, sharesImpact } from "./impact.js";
 import { code, enumerate, MAX_NAMED, rich } from "./rich-text.js";
 import { actionTotals, arePast, headlineOf } from "./totals.js";
 import type { PlanAlert, PlanSummary, RichText } from "./types.js";
@@ -100,10 +100,15 @@ function impactKind(resource: Resource): PlanAlert["kind"] | null {
 }
 
 function impactDetails(resources: readonly Resource[]): Pick<PlanAlert, "details" | "resources"> {
-  const groups = groupBy(resources, (resource) => {
+  const actionKey = (resource: Resource) => {
     const { action, certainty } = happensTo(resource);
-    return `${action} ${certainty} ${impactKey(resource)}`;
-  });
+    return `${action} ${certainty}`;
+  };
+  const groups = groupRunsBy(
+    resources,
+    (resource) => `${actionKey(resource)} ${impactKey(resource)}`,
+    (a, b) => sharesImpact(a, b) && actionKey(a) === actionKey(b),
+  );
   const shown = [...groups.values()].slice(0, MAX_DETAILS);
   const omitted = resources.length - sumBy(shown, ({ length }) => length);
   const details = shown.map(

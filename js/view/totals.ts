@@ -9,13 +9,20 @@ import type { ActionTotal } from "./types.js";
 const KINDS = ["import", "create", "update", "replace", "delete", "forget", "move", "defer"] as const;
 
 /** As in Terraform, a resource that is imported and updated counts toward both totals. So does one that is moved. */
-function kindsOf(resource: Resource): string[] {
-  if (resource.deferred !== null) return ["defer"];
-  const { action, reasons } = happensTo(resource);
-  const kinds: string[] = [action];
-  if (action !== "import" && reasons.includes("importing")) kinds.push("import");
-  if (resource.previousAddress !== null) kinds.push("move");
-  return kinds;
+function countKinds(resources: readonly Resource[]): Map<string, number> {
+  const counts = new Map<string, number>();
+  const add = (kind: string) => counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  for (const resource of resources) {
+    if (resource.deferred !== null) {
+      add("defer");
+      continue;
+    }
+    const { action, reasons } = happensTo(resource);
+    if (action !== "no-op") add(action);
+    if (action !== "import" && reasons.includes("importing")) add("import");
+    if (resource.previousAddress !== null) add("move");
+  }
+  return counts;
 }
 
 /** Whether every change has already happened. */
@@ -23,9 +30,7 @@ export const arePast = (resources: readonly Resource[]): boolean =>
   resources.some(isPast) && resources.filter(hasAction).every(isPast);
 
 export function actionTotals(resources: readonly Resource[]): ActionTotal[] {
-  const counts = new Map<string, number>();
-  for (const resource of resources)
-    for (const kind of kindsOf(resource)) counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  const counts = countKinds(resources);
   const past = arePast(resources);
   return KINDS.flatMap((kind) => {
     const count = counts.get(kind);

@@ -3,6 +3,7 @@
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
 import type { Resource } from "whyreplace";
+import { outlineOf } from "#package/view/outline.js";
 import { pairView } from "#package/view/pair.js";
 import { planView } from "#package/view/report.js";
 import { plainText } from "#package/view/rich-text.js";
@@ -209,4 +210,20 @@ describe("options", () => {
     expect(new Set(markers).size).toBe(titles.length);
     for (const comment of comments) expectHarmless(comment);
   });
+});
+
+test("a different change inside a long run of similar ones keeps its own row", () => {
+  const database = (index: number): Planned => {
+    const side = (engine: string) => JSON.stringify({ engine, skip_final_snapshot: index !== 120 });
+    return {
+      ...replaced(`aws_db_instance.r${index}`, "engine", "1", "2"),
+      before: side("a"),
+      after: side("b"),
+    };
+  };
+  const { destructive } = outlineOf(review(planOf(range(150, database))).resources);
+  expect(destructive.map((group) => [group[0].root.address, group.length])).toEqual([
+    ["aws_db_instance.r0", 149],
+    ["aws_db_instance.r120", 1],
+  ]);
 });
