@@ -11,6 +11,7 @@ import { renderText } from "../plain/report.js";
 import { comparedPlansView } from "../view/compared-plans.js";
 import { reportView } from "../view/report.js";
 import { displayName } from "./documents.js";
+import { delayOptimization } from "./engine.js";
 import { EXIT, type Exit, UserError } from "./exit.js";
 import { passGate } from "./gate.js";
 import { asJson } from "./json.js";
@@ -35,6 +36,7 @@ async function run(args: readonly string[]): Promise<Exit> {
   const request = parseRequest(args, process.stdin.isTTY !== true);
   if (request === "help") return print([help()], EXIT.fine);
   if (request === "version") return print([`${version()}\n`], EXIT.fine);
+  delayOptimization();
   const rules = await combinedRules(request.rules);
   printMessages(rules.messages);
   const { shown, gated } = await reportsOf(request, rules);

@@ -1,0 +1,12 @@
+// Tunes V8 for a short-lived process. Only the CLI does this: a library must not change its host's flags.
+
+/**
+ * Node 20 optimizes WebAssembly functions so early that the background compiler slows a run on two cores. This sets the
+ * budget that is the default from Node 22 on. Call it before the module starts.
+ */
+export function delayOptimization(): void {
+  const { versions } = process;
+  // Bun reports a V8 version, but has no V8 flags.
+  if (!versions.v8.startsWith("11.") || "bun" in versions) return;
+  process.getBuiltinModule?.("node:v8").setFlagsFromString("--wasm-tiering-budget=13000000");
+}
