@@ -26,6 +26,8 @@ export async function readAll(chunks: AsyncIterable<Uint8Array>, limit: number):
   return buffer.subarray(0, size);
 }
 
+export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
+
 /** Streams inflate a whole input chunk before applying backpressure, and gzip can expand 1,000-fold. */
 const GZIP_CHUNK_SIZE = 16_384;
 
@@ -35,7 +37,7 @@ const GZIP_CHUNK_SIZE = 16_384;
  * @throws DecodeError if the data is corrupt or exceeds `limit` bytes after decompression.
  */
 export async function decompress(bytes: Uint8Array, limit: number): Promise<Uint8Array> {
-  return bytes[0] === 0x1f && bytes[1] === 0x8b ? readAll(inflate(bytes), limit) : bytes;
+  return isGzip(bytes) ? readAll(inflate(bytes), limit) : bytes;
 }
 
 async function* inflate(bytes: Uint8Array): AsyncGenerator<Uint8Array> {

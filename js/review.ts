@@ -1,6 +1,13 @@
 // Reads plans.
 
-import { type EncodedDocument, encoded, type JsonInput, rereadableLength, SHORT } from "./core/documents.js";
+import {
+  type EncodedDocument,
+  encoded,
+  type JsonInput,
+  type OptionDocuments,
+  rereadableLength,
+  SHORT,
+} from "./core/documents.js";
 import type { Step } from "./core/encode.js";
 import { buffer, call, optionBuffers, type Pointer } from "./core/module.js";
 import { Handle } from "./handle.js";
@@ -60,12 +67,24 @@ function withBothSides(resource: unknown): unknown {
 /** @internal */
 export function planFrom(texts: EncodedDocument[], read: PlanSource, options?: PlanOptions): Plan {
   const given = checkedOptions(options, true);
-  const reviewed = () =>
-    call((module) => {
-      const [rules, , , , others] = optionBuffers(given);
-      return read(module, rules, others);
-    });
-  // Two long plans that are read in turn would push each other out at every step.
+  // Two long plans that are read in turn would evict each other at every step.
   const length = rereadableLength([...texts, ...given]);
-  return planOf(new Handle(reviewed, length <= SHORT ? length : 0));
+  return planOf(new Handle(() => reviewed(read, given), length <= SHORT ? length : 0));
+}
+
+/**
+ * Reviews a plan that can be loaded only once, and so is never evicted.
+ *
+ * @internal
+ */
+export function reviewOnce(load: () => Pointer, options: PlanOptions): Plan {
+  const read: PlanSource = ({ ComparisonHandle }, ...rest) => ComparisonHandle.review(load(), ...rest);
+  return planOf(new Handle(() => reviewed(read, checkedOptions(options, true))));
+}
+
+function reviewed(read: PlanSource, options: OptionDocuments): ComparisonHandle {
+  return call((module) => {
+    const [rules, , , , others] = optionBuffers(options);
+    return read(module, rules, others);
+  });
 }

@@ -9,12 +9,14 @@ import { UserError } from "./exit.js";
 import { MAX_BYTES } from "./limits.js";
 import { printMessages } from "./terminal.js";
 
+export const isZip = (bytes: Uint8Array): boolean =>
+  String.fromCharCode(...bytes.subarray(0, 4)) === "PK\x03\x04";
+
 /** Reads a file, converting it to JSON if it is a saved plan. Without `executable`, tries `terraform` and then `tofu`. */
 export async function readPlan(file: string, executable: string | undefined): Promise<Uint8Array> {
   const bytes = await readInput(file);
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-  if (buffer.toString("latin1", 0, 4) !== "PK\x03\x04") return bytes;
-  if (!buffer.includes("tfconfig/"))
+  if (!isZip(bytes)) return bytes;
+  if (!Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes("tfconfig/"))
     throw new UserError(`${displayName(file)}: this ZIP archive is not a saved plan. Unzip it first.`);
   // The input may be a pipe or compressed, so the command gets a private copy.
   const directory = mkdtempSync(join(tmpdir(), "whyreplace-"));

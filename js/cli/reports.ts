@@ -10,6 +10,7 @@ import { readPlan } from "./binary-plan.js";
 import { assemblyReport, templateReport, withAwsRules } from "./cloudformation.js";
 import { readInput } from "./documents.js";
 import { UserError } from "./exit.js";
+import { reviewFile } from "./plan-file.js";
 import type { Request } from "./request.js";
 import type { CombinedRules } from "./rule-files.js";
 import { isDirectory, stackFiles } from "./stack-files.js";
@@ -35,7 +36,7 @@ export async function reportsOf(
     for (const { name, file } of stackFiles(documents.stacks)) inputs.push({ name, input: await load(file) });
     return alone(reviewStacks(inputs, rules));
   }
-  if ("plan" in documents) return alone(review(await load(documents.plan), rules));
+  if ("plan" in documents) return alone(await reviewFile(documents.plan, terraformBin, rules));
   const ofMany = (what: string, reports: Reports): Reports => {
     const foreign = Object.keys({ ...pair, ...extra }).map(optionName);
     if (foreign.length === 0) return reports;

@@ -125,6 +125,12 @@ function ofBytes(bytes: Uint8Array): Pointer {
   return pointer;
 }
 
+/** Lets `fill` write a document of at most `capacity` bytes in place. It returns the length, and must not call the module. */
+export function filledBuffer(capacity: number, fill: (target: Uint8Array) => number): Pointer {
+  const pointer = resized(0, capacity);
+  return resized(pointer, fill(view(pointer, capacity)));
+}
+
 /** Copies the optional documents into the module's memory. */
 export function optionBuffers([rules, providerDiff, updateOutputs, remote, others]: OptionDocuments) {
   const optional = (input: EncodedDocument | undefined) => (input === undefined ? 0 : buffer(input));

@@ -8,6 +8,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, inject, onTestFinished, test } from "vitest";
 import { DecodeError, decompress } from "#package/decode.js";
 import { stackNames } from "#package/stack-names.js";
+import { loadedPackage } from "../support/packed.js";
 import { planOf, replaced, updated } from "../support/plans.js";
 
 const LOSS = planOf([replaced("aws_db_instance.main", "engine", '"mysql"', '"postgres"')]);
@@ -144,4 +145,30 @@ test.each([
   [["--no-color"], "1", false],
 ])("color with %j and FORCE_COLOR=%s", (args, FORCE_COLOR, hasColor) => {
   expect(run({ plan: LOSS }, ["plan", ...args], { FORCE_COLOR }).stdout.includes("\x1b[")).toBe(hasColor);
+});
+
+describe("a file over 1 MB", () => {
+  const padded = (text: string): string => text + " ".repeat(1_100_000);
+  const LARGE = padded(LOSS);
+
+  test.each([
+    ["UTF-8", LARGE],
+    ["UTF-16", Buffer.from(`\ufeff${LARGE}`, "utf16le")],
+    ["gzip", gzipSync(LARGE, { level: 0 })],
+  ])("is read as %s", (_, content) => {
+    const { status, stdout } = run({ plan: content }, ["plan", "--markdown", ...GATE]);
+    expect([status, stdout]).toEqual([1, run({ plan: LOSS }, ["plan", "--markdown"]).stdout]);
+  });
+
+  test("does not pass a gate if it is truncated", () => {
+    expect(run({ plan: padded(SAFE.slice(0, -1)) }, ["plan", ...GATE]).status).toBe(2);
+  });
+});
+
+test("streamed JSON equals the serialized report", async () => {
+  const plan = planOf(
+    Array.from({ length: 33 }, (_, n) => replaced(`aws_db_instance.r${n}`, "engine", "1", "2")),
+  );
+  const { review } = await loadedPackage();
+  expect(run({ plan }, ["plan", "--json"]).stdout).toBe(`${JSON.stringify(review(plan), null, 2)}\n`);
 });

@@ -1,0 +1,65 @@
+// Reviews a plan file. A large one is read straight into WebAssembly memory, so that the process holds it only once.
+
+import { closeSync, openSync, readSync, statSync } from "node:fs";
+import { review } from "../api.js";
+import { SHORT } from "../core/documents.js";
+import { filledBuffer, type Pointer } from "../core/module.js";
+import { isGzip } from "../decode.js";
+import type { PlanOptions } from "../options.js";
+import type { Plan } from "../report.js";
+import { reviewOnce } from "../review.js";
+import { isZip, readPlan } from "./binary-plan.js";
+import { readError } from "./documents.js";
+import { MAX_BYTES } from "./limits.js";
+import { startProgress } from "./progress.js";
+
+export async function reviewFile(
+  file: string,
+  executable: string | undefined,
+  options: PlanOptions,
+): Promise<Plan> {
+  const size = file === "-" ? 0 : plainFileSize(file);
+  if (size <= SHORT || size > MAX_BYTES) return review(await readPlan(file, executable), options);
+  startProgress();
+  const load = (): Pointer =>
+    // The spare byte detects a file that is still being written.
+    filledBuffer(size + 1, (target) => {
+      try {
+        const length = readInto(file, target);
+        if (length !== size) throw new Error("the file changed while it was being read");
+        return length;
+      } catch (error) {
+        throw readError(file, error as Error);
+      }
+    });
+  return reviewOnce(load, options);
+}
+
+/** Returns 0 unless the file is regular, readable and not an archive. `readPlan` handles or reports the rest. */
+function plainFileSize(file: string): number {
+  try {
+    const stats = statSync(file);
+    if (!stats.isFile()) return 0;
+    const signature = new Uint8Array(4);
+    readInto(file, signature);
+    return isGzip(signature) || isZip(signature) ? 0 : stats.size;
+  } catch {
+    return 0;
+  }
+}
+
+/** Reads until the target is full or the file ends, and returns the number of bytes. */
+function readInto(file: string, target: Uint8Array): number {
+  const descriptor = openSync(file, "r");
+  try {
+    let length = 0;
+    while (length < target.length) {
+      const count = readSync(descriptor, target, length, target.length - length, null);
+      if (count === 0) break;
+      length += count;
+    }
+    return length;
+  } finally {
+    closeSync(descriptor);
+  }
+}
