@@ -3,8 +3,6 @@ import { planView } from "../compat/aliases.js";
 import { isLive, releaseParts } from "../lazy-report.js";
 import type { Report, Resource } from "../report.js";
 
-/** List elements per write. */
-const BATCH_SIZE = 16;
 const LIST_END = "\n  ]";
 
 /** Streams the output of `JSON.stringify`, which for a large plan exceeds the maximum string length. */
@@ -20,10 +18,11 @@ export function* asJson(report: Report | ComparedPlans): Generator<string> {
 }
 
 function* listOf(elements: readonly unknown[]): Generator<string> {
-  for (let start = 0; start < elements.length; start += BATCH_SIZE) {
-    const batch = elements.slice(start, start + BATCH_SIZE);
-    yield (start === 0 ? "[" : ",") + member(batch).slice("[".length, -LIST_END.length);
-    for (const element of batch) if (isLive(Object(element))) releaseParts(element as Resource);
+  let open = "[";
+  for (const element of elements) {
+    yield open + member([element]).slice("[".length, -LIST_END.length);
+    if (isLive(Object(element))) releaseParts(element as Resource);
+    open = ",";
   }
   yield elements.length === 0 ? "[]" : LIST_END;
 }
