@@ -69,7 +69,7 @@ function measure(args, output) {
   const start = Buffer.alloc(1000);
   readSync(file, start, { position: 0 });
   closeSync(file);
-  return { seconds, peak: Number(stderr) / 1024, start: String(start) };
+  return { seconds, peak: (Number(stderr) * 1024) / 1e6, start: String(start) };
 }
 
 /**
@@ -105,6 +105,7 @@ function writePlan(file, megabytes, step) {
       address: `aws_db_instance.r${index}`,
       mode: "managed",
       type: "aws_db_instance",
+      name: `r${index}`,
       change,
     });
     entries.push(entry);
