@@ -89,10 +89,13 @@ impl PlanSet {
 
     /// The report without its lists of resources.
     pub fn overview(&self) -> Report {
-        let formats = self.members.iter().map(|member| member.plan.inputs.plan.format);
-        let Some(format) = formats.reduce(Format::combined_with) else {
+        let mut formats = self.members.iter().map(|member| member.plan.inputs.plan.format);
+        let Some(mut format) = formats.next() else {
             return Report { format: Format::Refused, ..Report::default() };
         };
+        for other in formats {
+            format = format.combined_with(other);
+        }
         let read = self.members.iter().flat_map(|member| {
             let stacks = member.plan.stacks().into_iter();
             stacks.map(|stack| Stack { name: member.qualified(stack.name), ..stack })

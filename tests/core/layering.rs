@@ -289,7 +289,6 @@ fn generic_stages_do_not_identify_the_tool() {
     let mut violations = Vec::new();
     for source in sources().iter().filter(|source| GENERIC.contains(&source.stage())) {
         for line in source.text.lines().filter(|line| !line.trim_start().starts_with("//")) {
-            let line = line.replace("Format::combined_with", "");
             // The engine implements `detailedDiff` and `providerDiff`, which are public for every input.
             let line = line.replace("Format::Refused", "").replace("tools::pulumi::engine", "");
             if line.contains("crate::tools") || FORBIDDEN.iter().any(|text| line.contains(text)) {
