@@ -7,7 +7,7 @@ import { NO_IMPACT } from "./impact.js";
 export type Assessment = readonly [Impact, Stake | null];
 
 /** Similar resources share one assessment, which takes about 1 KB. Null means no impact. */
-type Batch = [distinct: (Assessment | null)[], indexes: number[]];
+type Batch = [assessments: (Assessment | null)[], indexes: number[]];
 
 const BATCH_SIZE = 128;
 const NONE: Assessment = [NO_IMPACT, null];
@@ -23,7 +23,7 @@ export function assessmentOf(handle: Handle, id: number): Assessment {
     batch = handle.use((held) => held.impacts(start, start + BATCH_SIZE)) as Batch;
     batchesByHandle.set(handle, batches.set(start, batch));
   }
-  const [distinct, indexes] = batch;
-  const assessment = distinct[indexes[id - start] as number];
+  const [assessments, indexes] = batch;
+  const assessment = assessments[indexes[id - start] as number];
   return assessment === null ? NONE : (assessment as Assessment);
 }

@@ -25,7 +25,7 @@ export function addEmptyParts(fields: object) {
   resource.groups = [];
 }
 
-/** Builds the resource in one literal: adding fields one by one costs several times as much. */
+/** Builds the resource in one literal, so that all fields are allocated at once. */
 export function unchangedResource(
   row: ResourceRow,
   stack: string,

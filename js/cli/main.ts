@@ -11,7 +11,6 @@ import { renderText } from "../plain/report.js";
 import { comparedPlansView } from "../view/compared-plans.js";
 import { reportView } from "../view/report.js";
 import { displayName } from "./documents.js";
-import { delayOptimization } from "./engine.js";
 import { EXIT, type Exit, UserError } from "./exit.js";
 import { passGate } from "./gate.js";
 import { asJson } from "./json.js";
@@ -21,6 +20,7 @@ import { type Reports, reportsOf } from "./reports.js";
 import { parseRequest, type Request } from "./request.js";
 import { type CombinedRules, combinedRules } from "./rule-files.js";
 import { printMessages, supportsColor } from "./terminal.js";
+import { delayOptimization } from "./v8.js";
 
 process.stdout.on("error", ({ code, message }: NodeJS.ErrnoException) => {
   // Ignore EPIPE, as in `whyreplace plan.json | head`.

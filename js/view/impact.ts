@@ -33,7 +33,7 @@ export const impactKey = ({ impact, atStake }: Resource): string =>
     atStake?.snapshot,
   ].join("\n");
 
-/** A fast test that implies equal impact keys. Resources of a live report share equal assessments. */
+/** A fast test that implies equal impact keys. Adjacent resources of a live report usually share an equal assessment. */
 export const sharesImpact = (a: Resource, b: Resource): boolean =>
   a.impact === b.impact && a.atStake === b.atStake;
 

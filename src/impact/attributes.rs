@@ -126,8 +126,8 @@ impl<'p> ResourceSettings<'p> {
     /// Returns the general guards that may apply. Most need a setting that the resource certainly lacks.
     pub fn general_guards(&self) -> impl Iterator<Item = &'static Guard> {
         let ResourceChange { hidden_changes, redacted_paths, settings, .. } = self.change;
-        let is_whole = !self.are_partial() && hidden_changes.is_empty() && redacted_paths.is_empty();
-        let index = self.prior_index.as_ref().filter(|_| is_whole);
+        let is_complete = !self.are_partial() && hidden_changes.is_empty() && redacted_paths.is_empty();
+        let index = self.prior_index.as_ref().filter(|_| is_complete);
         let is_ruled_out = move |(name, wanted): &(&str, u32)| {
             index.is_some_and(|index| index.iter().all(|(hash, _)| hash != wanted))
                 && !settings.contains_key(*name)

@@ -26,7 +26,7 @@ const READ: usize = 100;
 const MAX_DIAGNOSED: usize = 200;
 const MAX_RIVAL_SEARCHES: usize = 10;
 
-/// Up to this many lookups of one property are cheaper than extracting all values.
+/// The first causes look up only their own property. The limit keeps the work linear, because each lookup reads the whole property.
 const MAX_LOOKUPS: usize = 4;
 
 /// A difference that causes the action, with evidence from the plan.

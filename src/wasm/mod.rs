@@ -2,6 +2,7 @@
 //!
 //! Documents and rule sets arrive as pointers to [`buffers`] that JavaScript has filled with UTF-8 or UTF-16. Options and results
 //! cross as JavaScript values through `serde-wasm-bindgen`, which measures faster than `serde_json` followed by `JSON.parse`.
+//! A plan's resource list is the exception: see [`rows::plan_row`].
 
 mod buffers;
 mod rows;

@@ -40,9 +40,9 @@ pub fn plan_row(comparison: &Comparison) -> impl Serialize {
 
 /// The interned impacts of some resources, and each resource's index among them.
 pub fn impact_rows(comparison: &Comparison, ids: Range<u32>) -> impl Serialize {
-    let mut distinct = Vec::new();
-    let indexes: Vec<u32> = ids.map(|id| intern(&mut distinct, comparison.impact(id))).collect();
-    (distinct, indexes)
+    let mut impacts = Vec::new();
+    let indexes: Vec<u32> = ids.map(|id| intern(&mut impacts, comparison.impact(id))).collect();
+    (impacts, indexes)
 }
 
 /// Returns the index of an equal recent value, or else appends the value.

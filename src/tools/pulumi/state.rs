@@ -13,6 +13,9 @@ use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::{self, signature};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Part of every unknown sentinel, because all are version 4 UUIDs.
+const UUID_VERSION: &str = "-4";
+
 /// A resource on one side.
 #[derive(Clone, Debug)]
 pub struct ResourceState {
@@ -197,8 +200,7 @@ pub fn secrets(old: Option<&ResourceState>, new: Option<&ResourceState>) -> Vec<
 
 /// The members that contain unknown values.
 pub fn unknown(builder: &PlanBuilder, members: &MemberSpans) -> BTreeSet<String> {
-    // All sentinels are version 4 UUIDs.
-    const UUID_VERSION: &str = "-4";
+    // All sentinels have the same length.
     const QUOTED_LENGTH: usize = signature::UNKNOWNS[0].len() + 2;
     let is_sentinel = |window: &[u8]| match window {
         [b'"', content @ .., b'"'] => signature::UNKNOWNS.iter().any(|unknown| unknown.as_bytes() == content),
@@ -244,5 +246,18 @@ pub fn old_object(old: Option<&ResourceState>) -> OldObject {
         Some(old) if old.has(StateMark::Component) => OldObject::Absent,
         Some(old) if old.has(StateMark::External) || old.has(StateMark::Retained) => OldObject::Survives,
         _ => OldObject::Managed,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_sentinel_passes_the_prefilter() {
+        for sentinel in signature::UNKNOWNS {
+            assert!(sentinel.contains(UUID_VERSION), "{sentinel}");
+            assert_eq!(sentinel.len(), signature::UNKNOWNS[0].len(), "{sentinel}");
+        }
     }
 }
