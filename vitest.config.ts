@@ -1,4 +1,4 @@
-// Configures `npm test` and `npx vitest run tests/package/NAME.test.ts`.
+// Configures `npm test` and `npm run test:quick`.
 
 import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";

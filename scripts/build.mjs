@@ -13,7 +13,15 @@ import {
 } from "node:fs";
 import { basename, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { bindingsFolder, noticesFile, packageFolder, pageFolder, scriptsFolder, wasmFile } from "./built.mjs";
+import {
+  bindingsFolder,
+  developmentStamp,
+  noticesFile,
+  packageFolder,
+  pageFolder,
+  scriptsFolder,
+  wasmFile,
+} from "./built.mjs";
 import { buildDocumentation } from "./documentation.mjs";
 import { npm, output, root, run, runAsScript, runTool, toolPath } from "./process.mjs";
 import { billOfMaterials, notices, shippedComponents } from "./shipped.mjs";
@@ -52,36 +60,32 @@ export function buildPackage() {
   optimise();
   refuseMachinePaths(optimisedModule);
   for (const folder of [scriptsFolder, packageFolder]) rmSync(folder, { recursive: true, force: true });
-  placeModule();
-  placeSchema();
-  placeNotices();
+  rmSync(developmentStamp, { force: true });
+  placeModule(optimisedModule, 9);
   buildTypeScript();
+  placeElement();
 }
 
-/** What is made of js/ and www/ in the package. */
+/** Builds the package's scripts, types and notices. */
 export function buildTypeScript() {
+  placeSchema();
+  placeNotices();
   runTool("typescript", "tsc", ["--project", join(root, "js", "tsconfig.json")]);
   placeTypes();
   for (const script of ["import", "require", "node-bundle", "command"])
     vite("package.config.ts", "--mode", script);
   for (const name of ["catalogue.js", "cloudformation-schemas.js"])
     copyFileSync(join(scriptsFolder, "generated", name), join(packageFolder, name));
-  placeElement();
 }
 
 /** Builds dist/www from www/ and the package. */
 export function buildPage() {
   rmSync(pageFolder, { recursive: true, force: true });
-  buildPageAlone();
-  for (const page of ONE_FILE_PAGES) vite("one-file.config.ts", "--mode", page);
-  copyFileSync(noticesFile, join(pageFolder, basename(noticesFile)));
-}
-
-/** The page and the documentation, without the pages that are one file each. */
-export function buildPageAlone() {
   vite("vite.config.ts");
   buildDocumentation();
   vite("documentation.config.ts");
+  for (const page of ONE_FILE_PAGES) vite("one-file.config.ts", "--mode", page);
+  copyFileSync(noticesFile, join(pageFolder, basename(noticesFile)));
 }
 
 /** Packs the package into a folder as npm would publish it, and returns the archive's path. */
@@ -92,7 +96,7 @@ export function packPackage(folder) {
   return join(folder, `${name}-${version}.tgz`);
 }
 
-function writeBindings(module) {
+export function writeBindings(module) {
   run("cargo", ["xtask", "bindings", module, bindingsFolder]);
 }
 
@@ -121,20 +125,20 @@ function refuseMachinePaths(file) {
 }
 
 /** The module, and where js/ imports them from its bindings and its text. */
-function placeModule() {
+export function placeModule(module, gzipLevel) {
   const folder = join(scriptsFolder, "wasm");
   for (const needed of [packageFolder, folder]) mkdirSync(needed, { recursive: true });
-  copyFileSync(optimisedModule, wasmFile);
+  copyFileSync(module, wasmFile);
   for (const name of ["whyreplace.js", "whyreplace.d.ts"])
     copyFileSync(join(bindingsFolder, name), join(folder, name));
-  writeFileSync(join(folder, "module-text.js"), `export default "${packedModule()}";\n`);
+  writeFileSync(join(folder, "module-text.js"), `export default "${packedModule(module, gzipLevel)}";\n`);
   writeFileSync(join(folder, "module-text.d.ts"), "declare const text: string;\nexport default text;\n");
   copyFileSync(join(folder, "module-text.js"), join(packageFolder, "module-text.js"));
 }
 
 /** Returns the module gzipped and Base64-encoded, as js/core/packed.ts expects it. */
-function packedModule() {
-  return gzipSync(readFileSync(optimisedModule), { level: 9 }).toString("base64");
+function packedModule(module, level) {
+  return gzipSync(readFileSync(module), { level }).toString("base64");
 }
 
 /** The types of what users import, and no others. */
@@ -174,7 +178,7 @@ function placeNotices() {
 }
 
 /** The custom element, which is made of the files before, and what is known of it. */
-function placeElement() {
+export function placeElement() {
   vite("element.config.ts");
   const nothing = "// A server has no page: importing the element does nothing there.\n\nexport {};\n";
   writeFileSync(join(packageFolder, "no-element.js"), nothing);

@@ -13,6 +13,9 @@ export const scriptsFolder = join(root, "dist", "js");
 export const packageFolder = join(root, "dist", "package");
 export const pageFolder = join(root, "dist", "www");
 
+/** Exists while dist/ holds a development build, and records the inputs of its steps. */
+export const developmentStamp = join(root, "dist", "development.json");
+
 /** The package's WebAssembly module, its custom element, and what it says of the work of others. */
 export const wasmFile = join(packageFolder, "whyreplace.wasm");
 export const elementFile = join(packageFolder, "element.js");

@@ -4,19 +4,12 @@
 
 import { watch } from "node:fs";
 import { join } from "node:path";
-import { buildPackage, buildPageAlone, buildTypeScript } from "./build.mjs";
 import { pageFolder } from "./built.mjs";
+import { buildIncrementally } from "./incremental.mjs";
 import { portOf, root, runAsScript } from "./process.mjs";
 import { serve } from "./serve.mjs";
 
-/** What a change in a folder makes necessary before the page is built. */
-const FOLDERS = [
-  ["json-diff/src", buildPackage],
-  ["src", buildPackage],
-  ["js", buildTypeScript],
-  ["www", () => {}],
-  ["docs", () => {}],
-];
+const FOLDERS = ["json-diff/src", "src", "data", "js", "www", "docs"];
 
 /** An editor writes several files in a moment. */
 const PAUSE = 100;
@@ -34,8 +27,7 @@ const AROUND = `<!doctype html>
 
 await runAsScript(import.meta.url, async () => {
   const waiting = new Set();
-  buildPackage();
-  buildPageAlone();
+  buildIncrementally({ page: true });
   const { url } = await serve(pageFolder, portOf(process.env), {
     "/dev": (response) => response.writeHead(200, { "Content-Type": "text/html; charset=utf-8" }).end(AROUND),
     "/builds": (response) => {
@@ -45,9 +37,9 @@ await runAsScript(import.meta.url, async () => {
       response.on("close", () => waiting.delete(response));
     },
   });
-  onChange((prepare) => {
+  onChange(() => {
     try {
-      for (const step of [...prepare, buildPageAlone]) step();
+      buildIncrementally({ page: true });
       for (const response of waiting) response.write("data: built\n\n");
     } catch (error) {
       console.error(error.message);
@@ -57,17 +49,11 @@ await runAsScript(import.meta.url, async () => {
 });
 
 function onChange(build) {
-  const prepare = new Set();
   let timer;
-  for (const [folder, step] of FOLDERS) {
+  for (const folder of FOLDERS) {
     watch(join(root, folder), { recursive: true }, () => {
-      prepare.add(step);
       clearTimeout(timer);
-      timer = setTimeout(() => {
-        const steps = [...prepare];
-        prepare.clear();
-        build(steps);
-      }, PAUSE);
+      timer = setTimeout(build, PAUSE);
     });
   }
 }

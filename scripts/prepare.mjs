@@ -4,7 +4,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { elementFile } from "./built.mjs";
+import { developmentStamp, elementFile } from "./built.mjs";
 import { root, runAsScript } from "./process.mjs";
 
 const SOURCE_DIRECTORIES = [".cargo", "data", "js", "json-diff", "scripts", "src", "www", "xtask"];
@@ -35,9 +35,9 @@ function isInstallingDevDependencies() {
   return isLocalInstall && project !== undefined && realpathSync(project) === root;
 }
 
-/** @returns {boolean} Whether the last bundle of the build is newer than every source. */
+/** @returns {boolean} Whether the last bundle of a release build is newer than every source. */
 function isUpToDate() {
-  if (!existsSync(elementFile)) return false;
+  if (!existsSync(elementFile) || existsSync(developmentStamp)) return false;
   const builtAt = statSync(elementFile).mtimeMs;
   const nested = SOURCE_DIRECTORIES.flatMap((directory) =>
     readdirSync(join(root, directory), { recursive: true, encoding: "utf8" }).map((name) =>

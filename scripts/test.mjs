@@ -1,4 +1,4 @@
-// Every check of the project. `npm test -- NAME` runs those whose name contains NAME.
+// Every check of the project. `npm test -- NAME` runs those whose name contains NAME, and the builds that they need.
 
 import { spawn } from "node:child_process";
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from "node:fs";
@@ -25,7 +25,7 @@ const QUEUES = [
     { name: "build package", run: buildPackage },
     { name: "build page", run: buildPage, needs: "build package" },
     { name: "sizes", run: checkSizes, needs: "build page" },
-    { name: "vitest", run: vitest, needs: "build package" },
+    { name: "vitest", run: vitest, needs: "build page" },
     { name: "types of js", run: () => checkTypes("js"), needs: "build package" },
     { name: "types of www", run: () => checkTypes("www"), needs: "build package" },
     { name: "types of tests", run: () => checkTypes("tests"), needs: "build package" },
@@ -43,7 +43,10 @@ const vitestReport = join(root, "dist", "vitest.json");
 await runAsScript(import.meta.url, async ([wanted = "", name]) => {
   const steps = QUEUES.flat();
   if (wanted === STEP) return steps.find((step) => step.name === name).run();
-  const queues = QUEUES.map((queue) => queue.filter(({ name }) => name.includes(wanted)));
+  const withNeeds = (step) =>
+    step ? [step, ...withNeeds(steps.find(({ name }) => name === step.needs))] : [];
+  const chosen = steps.filter(({ name }) => name.includes(wanted)).flatMap(withNeeds);
+  const queues = QUEUES.map((queue) => queue.filter((step) => chosen.includes(step)));
   const count = queues.flat().length;
   if (count === 0)
     throw new Error(`no step named ${wanted}; there are: ${steps.map(({ name }) => name).join(", ")}`);
@@ -59,7 +62,6 @@ await runAsScript(import.meta.url, async ([wanted = "", name]) => {
 async function runQueue(steps, isAlone) {
   const results = [];
   for (const { name, needs } of steps) {
-    // A needed step that was not asked for is taken as done: its output is in dist/ from before.
     const isBlocked = results.some((result) => result.name === needs && result.outcome !== PASSED);
     const start = performance.now();
     const outcome = isBlocked ? `not run, it needs: ${needs}` : await runStep(name, isAlone);

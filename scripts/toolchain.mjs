@@ -39,15 +39,15 @@ export function ensureWasmToolchain(say, allowSystemPackages = true) {
 }
 
 /** Builds the library for WebAssembly and returns the module's path. */
-export function cargoBuildWasm() {
+export function cargoBuildWasm(profile = "release") {
   const toolchain = wasmToolchain();
   const remap = JSON.stringify(remapFlags(toolchain));
   const config = `target.${TARGET}.rustflags=${remap}`;
   // As a Rust library, too, it would keep each function for others: none that has one caller would become a part of it.
   const kind = ["--lib", "--crate-type", "cdylib"];
-  const args = ["rustc", "--locked", "--release", ...kind, "--config", config, ...toolchain.args];
+  const args = ["rustc", "--locked", "--profile", profile, ...kind, "--config", config, ...toolchain.args];
   run(toolchain.cargo, args, { env: toolchain.env });
-  return join(toolchain.targetDir, TARGET, "release", "whyreplace.wasm");
+  return join(toolchain.targetDir, TARGET, profile, "whyreplace.wasm");
 }
 
 /** Runs clippy on the library as it is compiled for WebAssembly; with --release it shares what the build made. */

@@ -1,16 +1,18 @@
 // Prepares the hosted page for HTTP compression. Brotli is much smaller than the gzip that the package embeds, but a
 // script cannot decompress it in every browser.
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants } from "node:zlib";
 import type { Plugin } from "vite";
-import { packaged } from "./paths.js";
+import { packaged, path } from "./paths.js";
 
 const ESCAPES: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r" };
-const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY } };
+/** The best compression would take most of a development build's time. */
+const QUALITY = existsSync(path("../dist/development.json")) ? 1 : constants.BROTLI_MAX_QUALITY;
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: QUALITY } };
 
 /** Embeds the module with one character per byte, and writes a `.br` file beside each asset. */
 export function withCompression(): Plugin {
