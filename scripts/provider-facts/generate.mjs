@@ -1,0 +1,109 @@
+// @ts-check
+// Regenerates the provider tables. See data/providers/README.md.
+
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { brotliCompressSync } from "node:zlib";
+import { npm, root, run, runAsScript, runQuietly } from "../process.mjs";
+import { expandKinds } from "./kubernetes.mjs";
+import { matchPulumiTypes, readPulumiTypes } from "./pulumi.mjs";
+import { formatTable } from "./table.mjs";
+
+/**
+ * @typedef {{ package: string, version: string }} Pin
+ * @typedef {Pin & { pulumi?: Pin }} Source
+ */
+
+/** The page preloads the tables. */
+const MAX_BROTLI_BYTES = 290_000;
+const MIN_SHARE_MATCHED = 0.8;
+const API_TABLE = "kubernetes-api";
+
+const data = join(root, "data", "providers");
+
+/** @param {string[]} path */
+const readJson = (...path) => JSON.parse(readFileSync(join(...path), "utf8"));
+
+/**
+ * @param {string} work
+ * @param {Pin[]} pins
+ */
+function installProviders(work, pins) {
+  const prefix = join(work, "env");
+  const specs = pins.map((pin) => `${pin.package}==${pin.version}`);
+  const options = [
+    "--yes",
+    "--no-deps",
+    "--prefix",
+    prefix,
+    "--override-channels",
+    "--channel",
+    "conda-forge",
+  ];
+  runQuietly("micromamba", [existsSync(prefix) ? "install" : "create", ...options, ...specs]);
+}
+
+/**
+ * @param {string} folder
+ * @param {Pin} pin
+ * @param {Map<string, import("./table.mjs").TypeRow>} rows
+ */
+function pulumiAliases(folder, pin, rows) {
+  const [program = "", ...args] = [...npm(), "pack", "--silent", `${pin.package}@${pin.version}`];
+  const archive = execFileSync(program, args, { cwd: folder, encoding: "utf8" }).trim();
+  rmSync(join(folder, "package"), { recursive: true, force: true });
+  run("tar", ["-xf", archive], { cwd: folder });
+  const types = readPulumiTypes(join(folder, "package"));
+  const aliases = matchPulumiTypes(types, rows);
+  console.log(`${pin.package}: matched ${aliases.size} of ${types.length} types`);
+  if (aliases.size <= MIN_SHARE_MATCHED * types.length)
+    throw new Error(`${pin.package}: too few types matched`);
+  return aliases;
+}
+
+/**
+ * @param {string} work
+ * @param {string} name
+ * @param {Source} source
+ */
+function providerTable(work, name, { version, pulumi }) {
+  const script = join(root, "scripts", "provider-facts", "extract.mjs");
+  run("unshare", ["-n", process.execPath, script, work, name, version]);
+  const rows = new Map(readJson(work, name, "rows.json"));
+  return formatTable([...rows, ...(pulumi ? pulumiAliases(join(work, name), pulumi, rows) : [])]);
+}
+
+/** @param {string[]} args */
+function main([folder, ...only]) {
+  /** @type {Record<string, Source>} */
+  const sources = readJson(data, "sources.json");
+  const names = Object.keys(sources);
+  if (!folder || !only.every((name) => names.includes(name))) {
+    throw new Error(`usage: npm run generate:providers -- WORK_DIR [${names.join(" | ")}]...`);
+  }
+  const work = resolve(folder);
+  mkdirSync(work, { recursive: true });
+  const selected = Object.entries(sources).filter(([name]) => only.length === 0 || only.includes(name));
+  const pins = selected.filter(([name]) => name !== API_TABLE).map(([, source]) => source);
+  if (pins.length > 0) installProviders(work, pins);
+
+  const tables = selected.map(([name, source]) => ({
+    file: join(data, `${name}.tsv`),
+    text:
+      name === API_TABLE
+        ? formatTable(expandKinds(readJson(data, `${API_TABLE}.json`)))
+        : providerTable(work, name, source),
+  }));
+  // A failed check leaves every table unchanged.
+  for (const { file, text } of tables) writeFileSync(file, text);
+
+  const sizes = names.map((name) => brotliCompressSync(readFileSync(join(data, `${name}.tsv`))).length);
+  const total = sizes.reduce((sum, size) => sum + size);
+  console.log(
+    `Brotli bytes: ${names.map((name, index) => `${name} ${sizes[index]}`).join(", ")}, total ${total}`,
+  );
+  if (total > MAX_BROTLI_BYTES) throw new Error(`the tables exceed ${MAX_BROTLI_BYTES} bytes with Brotli`);
+}
+
+await runAsScript(import.meta.url, main);
