@@ -9,10 +9,11 @@ use crate::model::{Plan, Section};
 use crate::plan::{PlanSet, ReviewedPlan, summary};
 use crate::report::{ExtraInputs, Redact, Redacted, ReviewedPair, ReviewedResource};
 use crate::rule_sets::check_rules;
+use crate::rules::WrittenRule;
 use crate::schema::{
-    Affects, Because, ChangedProperty, DetectedFormat, Diagnostic, Finding, FindingDetail, Fix, Format,
-    Group, Impact, Input, Options, PropertyDiff, ProviderCall, ReallyChanges, Report, Resource, Stake,
-    SuggestedOutcomes, UnlistedKeys, UnlistedKind, ValueChange,
+    Affects, Because, ChangedProperty, Coverage, DetectedFormat, Diagnostic, Finding, FindingDetail, Fix,
+    Format, Group, Impact, Input, Options, PropertyDiff, ProviderCall, ReallyChanges, Report, Resource,
+    Stake, SuggestedOutcomes, UnlistedKeys, UnlistedKind, ValueChange,
 };
 use crate::tools::cloudformation::stack::{self, TemplateContext};
 use crate::{diagnostics, formats, syntax};
@@ -177,6 +178,16 @@ impl Comparison {
     /// Returns the first equal values that differ only in notation, such as `2.0` and `2`.
     pub fn spellings(&self, resource: u32) -> Vec<ValueChange> {
         self.read(resource, ReviewedResource::spellings)
+    }
+
+    /// Returns what rules and provider facts know about the differences of two documents.
+    pub fn coverage(&self) -> Coverage {
+        self.read_pair(ReviewedPair::coverage)
+    }
+
+    /// Returns the rules that provider facts add for two documents.
+    pub fn fact_rules(&self) -> Vec<WrittenRule> {
+        self.read_pair(ReviewedPair::fact_rules)
     }
 
     /// Returns the summary, verdicts and counts.
@@ -348,6 +359,14 @@ impl Comparison {
             ReviewedContent::Plan(plans) => {
                 plans.locate(resource).map(|(plan, id)| query(plan, id)).unwrap_or_default()
             }
+            _ => T::default(),
+        })
+    }
+
+    /// Queries a pair of documents. Returns the default for any other input.
+    fn read_pair<T: Redact + Default>(&self, query: impl FnOnce(&ReviewedPair) -> T) -> T {
+        self.content.read(|content| match content {
+            ReviewedContent::Pair(pair) => query(pair),
             _ => T::default(),
         })
     }

@@ -28,6 +28,7 @@ mod decide;
 mod diagnostics;
 mod equivalence;
 mod explain;
+mod facts;
 mod fix;
 mod formats;
 mod impact;

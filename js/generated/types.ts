@@ -509,6 +509,51 @@ certain: Outcome,
 likely: Outcome, };
 
 /**
+ * What is known about the keys that differ between two documents. Without cost rules or facts, an `update` may be a replacement.
+ */
+export type Coverage = { 
+/**
+ * The `type` option, or else the type that the documents state. Empty if there is neither.
+ */
+type: string, 
+/**
+ * Whether the user's rules or options say which changes force replacement.
+ */
+hasCostRules: boolean, 
+/**
+ * The provider facts that apply, such as `aws 6.46.0`; null if none do.
+ */
+source: string | null, 
+/**
+ * Whether the facts describe a Kubernetes manifest. The API server rejects changes to its immutable fields.
+ */
+isManifest: boolean, 
+/**
+ * The paths of the findings that the facts mark as forcing replacement, unless the values are equal.
+ */
+forcing: Array<string>, 
+/**
+ * The paths of the findings that force replacement under some conditions, according to the facts.
+ */
+conditional: Array<string>, 
+/**
+ * The paths of the findings whose top-level attribute the facts do not list.
+ */
+unlisted: Array<string>, 
+/**
+ * The paths of the findings that a rule or fact resolves, and that force replacement in a strict comparison.
+ */
+resolvedForcing: Array<string>, 
+/**
+ * The paths of the findings that force replacement, but that no fix reverts because that could weaken security.
+ */
+security: Array<string>, 
+/**
+ * The number of keys that the new document omits and that the facts call computed or unset. `counts.ignored` includes them.
+ */
+unset: number, };
+
+/**
  * A resource's differences, counted by class. Every property of a created or deleted resource counts as real.
  */
 export type Counts = { 
@@ -767,7 +812,11 @@ export type Settlement = { kind: SettledBy,
 /**
  * The rule as `PATTERN: KEYWORDS`, or a description.
  */
-text: string, };
+text: string, 
+/**
+ * The provider facts that the rule comes from, such as `aws 6.46.0`. Absent for any other rule.
+ */
+source?: string, };
 
 /**
  * The mechanism that resolved a finding.

@@ -255,8 +255,9 @@ impl Differences {
         if self.is_in_ignore_changes(site) {
             return Some(Classification::Ignored(SettledBy::Option));
         }
-        let resolved = &self.rule_state(site.path).resolved;
-        scope::exclusion(&self.pairs, &self.paths, site, resolved).map(|exclusion| match exclusion {
+        let state = self.rule_state(site.path);
+        scope::exclusion(&self.pairs, &self.paths, site, self.rules(), state).map(|exclusion| match exclusion
+        {
             Exclusion::Counted => Classification::Computed,
             Exclusion::Shown => Classification::Ignored(SettledBy::Scope),
         })

@@ -32,3 +32,4 @@ pub use differences::{Difference, Differences};
 pub use equality::{compare, is_one_double};
 pub use option_paths::OptionPaths;
 pub use pattern_walk::reach;
+pub use scope::is_unset;

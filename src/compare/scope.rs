@@ -1,9 +1,11 @@
 //! Determines whether scope rules exclude a difference.
 
-use crate::rules::{ResolvedRules, Scope, Term, Word};
-use json_diff::diff::{DiffSite, DocumentPairs, PathTree, Side};
+use crate::rules::{Rule, RuleState, Rules, Scope, Term, Word};
+use json_diff::diff::{DiffSite, DocumentPairs, NodePair, PathTree, Side};
+use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
-use json_diff::path::Literal;
+use json_diff::path::{Literal, Step};
+use json_diff::path_set::ReachedStep;
 use json_diff::pulumi_value::{Scalar, content_hash};
 
 /// How a site is kept out of the comparison.
@@ -32,18 +34,26 @@ pub fn exclusion(
     pairs: &DocumentPairs,
     paths: &PathTree,
     site: DiffSite,
-    resolved: &ResolvedRules,
+    rules: &Rules,
+    state: &RuleState,
 ) -> Option<Exclusion> {
-    let (rule, is_own) = resolved.scope.as_ref()?;
+    let (rule, is_own) = state.resolved.scope.as_ref()?;
+    // A list that both sides set is compared whole.
+    let applies = || *is_own || !is_in_list(pairs, paths, site, rule);
     let mut exclusion = None;
     for term in &rule.words {
         let Word::Scope(scope) = term.word else { continue };
         let is_only_old = site.kind == ChangeKind::Delete;
         let extra_key = || if is_only_old && !is_own { paths.last_key(pairs, site.path) } else { None };
         match scope {
-            Scope::Computed if is_only_old => return Some(Exclusion::Counted),
-            Scope::WriteOnly if site.kind == ChangeKind::Add => exclusion = Some(Exclusion::Shown),
-            Scope::BackendDefault if is_only_old && is_one_of(pairs, paths, site, term) => {
+            Scope::Computed if is_only_old && applies() => return Some(Exclusion::Counted),
+            Scope::Optional if stays_unset(pairs, paths, site, rules, state) => {
+                return Some(Exclusion::Counted);
+            }
+            Scope::WriteOnly if site.kind == ChangeKind::Add && applies() => {
+                exclusion = Some(Exclusion::Shown)
+            }
+            Scope::BackendDefault if is_only_old && applies() && is_one_of(pairs, paths, site, term) => {
                 exclusion = Some(Exclusion::Shown);
             }
             Scope::Ignore | Scope::IgnoreLocal => exclusion = Some(Exclusion::Shown),
@@ -58,6 +68,48 @@ pub fn exclusion(
         }
     }
     exclusion
+}
+
+/// Whether a site is an element, or part of one, of a list at or below a rule's path.
+fn is_in_list(pairs: &DocumentPairs, paths: &PathTree, site: DiffSite, rule: &Rule) -> bool {
+    paths.path(pairs, site.path).0.iter().skip(rule.pattern.0.len()).any(|step| !matches!(step, Step::Key(_)))
+}
+
+/// Whether the new side omits a key or sets it to null, and omitting it keeps the old value.
+fn stays_unset(
+    pairs: &DocumentPairs,
+    paths: &PathTree,
+    site: DiffSite,
+    rules: &Rules,
+    state: &RuleState,
+) -> bool {
+    let documents = pairs.documents(paths.pair_of(site.path));
+    let NodePair { old, new } = paths.values(site.path);
+    paths.ends_with_key(site.path)
+        && new.is_none_or(|new| documents.new.kind(new) == NodeKind::Null)
+        && old.is_none_or(|old| is_kept_if_omitted(rules, state, documents.old, old))
+}
+
+fn is_kept_if_omitted(rules: &Rules, state: &RuleState, document: &Document, node: NodeId) -> bool {
+    state.resolved.scope(Scope::Computed).is_some() || is_unset(rules, state, document, node)
+}
+
+/// Whether the keyword `optional` takes a value for unset.
+pub fn is_unset(rules: &Rules, state: &RuleState, document: &Document, node: NodeId) -> bool {
+    let Some(optional) = state.resolved.scope(Scope::Optional) else { return false };
+    let is_kept = |Member { key, value }| {
+        is_kept_if_omitted(rules, &rules.below(state, &ReachedStep::Key(&document.str(key))), document, value)
+    };
+    match document.kind(node) {
+        NodeKind::Null => true,
+        NodeKind::List => document.len(node) == 0,
+        NodeKind::Map => optional.has("{}") && document.members(node).all(is_kept),
+        _ => {
+            let value = Scalar::at(document, node);
+            !optional.has("{}")
+                && optional.arguments.iter().any(|argument| value == Some(Scalar::of(argument)))
+        }
+    }
 }
 
 /// Whether the old value is one of the arguments. Always true without any.

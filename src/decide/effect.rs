@@ -3,7 +3,7 @@
 //! A container that is compared as one value takes the strongest cost of anything inside it. Adding a block
 //! with an `increase-only` number counts as an increase, and so as an update.
 
-use crate::compare::{Differences, reach};
+use crate::compare::{Differences, is_unset, reach};
 use crate::rules::{Cost, EqualityWord, ResolvedRules, Term, Word};
 use crate::schema::{Action, Certainty, Classification, OldIs, Outcome};
 use json_diff::diff::{DiffSite, DocumentRefs};
@@ -142,6 +142,12 @@ impl<'a> SiteContext<'a> {
         }
     }
 
+    /// Whether the user's rules or options set the cost, rather than provider facts or the default.
+    pub fn has_users_cost(&self) -> bool {
+        self.resolved().cost.as_ref().is_some_and(|(_, rule)| rule.source.is_none())
+            || self.differences.is_in_replace_on_changes(self.site)
+    }
+
     /// Whether a numeric cost rule has a non-numeric side, so any change replaces.
     pub fn misses_a_number(&self) -> bool {
         let cost = self.resolved().cost();
@@ -234,7 +240,7 @@ impl<'a> SiteContext<'a> {
             reach(rules, document, node, state.level().into(), &mut |document, inner, level| {
                 let Some(cost) = rules.cost_at(level) else { return };
                 let is_known = |document: &Document, inner| !pulumi_value::is_unknown(document, inner);
-                if replaces(cost) {
+                if replaces(cost) && !is_unset(rules, &rules.state_at(level), document, inner) {
                     effect.most = Action::Replace;
                     if pulumi_value::opened(document, inner, is_known) == Some(true) {
                         effect.least = Action::Replace;

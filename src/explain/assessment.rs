@@ -10,11 +10,11 @@ use crate::equivalence::{
     Equivalence, ValueOrigin, equivalence, is_removal, possible_noise, respelled_number,
     significant_whitespace,
 };
-use crate::formats::manifest_type;
+use crate::formats::{is_server_field, manifest_type};
 use crate::knowledge::{ResourceKnowledge, attribute_names};
 use crate::normalize::NormalValue;
 use crate::rules::{EqualityWord, Term};
-use crate::schema::{Cause, Classification, Evidence, Grade, ReallyChanges};
+use crate::schema::{Cause, Classification, Evidence, Grade, ReallyChanges, SettledBy};
 use json_diff::diff::{DiffSite, PairId, PathId, Side};
 use json_diff::json::NodeId;
 use json_diff::kinds::ChangeKind;
@@ -78,7 +78,11 @@ impl Assessor {
         match if is_ignored { context.differences.equality(context.site).into() } else { class } {
             Classification::Different => {}
             Classification::Unknown | Classification::Masked => return ReallyChanges::Unknown.into(),
-            _ => return ReallyChanges::No.into(),
+            _ => return by_rule(context, class),
+        }
+        if is_ignored && is_server_field(context.resolved()) {
+            let evidence = Some(Evidence { reason: "The API server sets this field.".to_owned() });
+            return Assessment { really_changes: ReallyChanges::ProbablyNot, evidence };
         }
         let suggestion =
             suggestion.filter(|suggestion| suggestion.settles_all && suggestion.grade != Grade::Ask);
@@ -213,6 +217,19 @@ impl Assessor {
             };
             self.ancestors.borrow_mut().entry(path).or_insert_with(check).clone()
         })
+    }
+}
+
+/// Assesses equal values. The user's own rule is proof, whereas a provider fact is only evidence.
+fn by_rule(context: &SiteContext, class: Classification) -> Assessment {
+    let rule =
+        context.resolved().equality.as_ref().filter(|_| class == Classification::Same(SettledBy::Rule));
+    match rule.and_then(|rule| rule.source.as_deref()) {
+        Some(source) => Assessment {
+            really_changes: ReallyChanges::ProbablyNot,
+            evidence: Some(Evidence { reason: format!("{source} treats these values as equal.") }),
+        },
+        None => ReallyChanges::No.into(),
     }
 }
 

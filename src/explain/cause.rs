@@ -87,9 +87,9 @@ fn of_words(context: &SiteContext, class: Classification) -> Cause {
 pub fn of_word(word: Word) -> Option<Cause> {
     Some(match word {
         Word::Scope(Scope::WriteOnly) => Cause::WriteOnly,
-        Word::Scope(Scope::Computed | Scope::BackendDefault | Scope::AllowExtra | Scope::IgnoreKeys) => {
-            Cause::BackendFilled
-        }
+        Word::Scope(
+            Scope::Computed | Scope::BackendDefault | Scope::Optional | Scope::AllowExtra | Scope::IgnoreKeys,
+        ) => Cause::BackendFilled,
         Word::Scope(Scope::Asset) => Cause::Asset,
         Word::Equality(_) => word.entry().settles?,
         Word::Scope(_) | Word::Cost(_) | Word::Flag(_) => return None,

@@ -397,6 +397,7 @@ const STATED: &str = " Forces replacement.";
 
 /// Says that a difference forces replacement, and why unless the plan states it.
 pub fn replace_reason(context: &SiteContext, is_stated: bool) -> String {
+    let source = context.resolved().cost.as_ref().and_then(|(_, rule)| rule.source.as_deref());
     let reason = match context.resolved().cost() {
         _ if is_stated => return STATED.to_owned(),
         Cost::Mutable | Cost::ChangesId if context.differences.is_in_replace_on_changes(context.site) => {
@@ -410,7 +411,9 @@ pub fn replace_reason(context: &SiteContext, is_stated: bool) -> String {
             "a rule marks it decrease-only, and one value is not a number"
         }
         Cost::DecreaseOnly => "a rule marks it decrease-only",
-        Cost::Immutable => "a rule marks it immutable",
+        Cost::Immutable => {
+            return format!(" Forces replacement: {} marks it immutable.", source.unwrap_or("a rule"));
+        }
         Cost::Mutable | Cost::ChangesId => "it contains a property that cannot be updated in place",
     };
     format!(" Forces replacement: {reason}.")

@@ -36,8 +36,10 @@ pub fn ignored_property(
         steps.pop();
     }
     let is_set = |length: &usize| {
+        let list = Path(steps[..*length].to_vec());
         matches!(steps[*length], Step::Index(_))
-            && knowledge.set_block(&Path(steps[..*length].to_vec())).is_some()
+            && (knowledge.set_block(&list).is_some()
+                || reviewed.type_facts.as_ref().is_some_and(|facts| facts.is_set(&list)))
     };
     if has_blocks && let Some(length) = (1..steps.len()).find(is_set) {
         return FixedProperty::new(&steps[..length], PropertyForm::Block, None);

@@ -174,7 +174,14 @@ impl<'p> Advisor<'p> {
     }
 
     fn is_read_only(&self, cause: &ChangeCause) -> bool {
+        // A fix for a derived attribute names the one that it is derived from.
+        let facts = self
+            .reviewed
+            .type_facts
+            .as_ref()
+            .filter(|_| !ATTRIBUTES.derived.contains_key(&cause.path.first_name()));
         self.knowledge.read_only(&cause.path).is_some()
+            || facts.is_some_and(|facts| facts.is_read_only(&cause.path))
     }
 
     fn is_replaced(&self) -> bool {

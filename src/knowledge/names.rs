@@ -42,13 +42,17 @@ impl PathGlob {
     }
 }
 
-/// Pulumi pluralizes repeated blocks: `rule` becomes `rules`, and `access_policy` becomes `accessPolicies`.
 fn matches_name(pattern: &str, name: &str) -> bool {
-    let is_plural = || match pattern.strip_suffix('y').and_then(|stem| name.strip_prefix(stem)) {
-        Some(ending) => matches!(ending, "ies" | "ys"),
-        None => matches!(name.strip_prefix(pattern), Some("s" | "es")),
-    };
-    matches_glob(pattern, name) || name.ends_with('s') && is_plural()
+    matches_glob(pattern, name) || is_plural_of(pattern, name)
+}
+
+/// Pulumi pluralizes repeated blocks: `rule` becomes `rules`, and `access_policy` becomes `accessPolicies`.
+pub fn is_plural_of(singular: &str, name: &str) -> bool {
+    name.ends_with('s')
+        && match singular.strip_suffix('y').and_then(|stem| name.strip_prefix(stem)) {
+            Some(ending) => matches!(ending, "ies" | "ys"),
+            None => matches!(name.strip_prefix(singular), Some("s" | "es")),
+        }
 }
 
 /// Makes `cidr_blocks` and `cidrBlocks` the same name.

@@ -47,6 +47,11 @@ impl AttributeConventions {
         self.untyped.get(resource_type).is_some_and(|names| names.iter().any(|name| name == attribute))
     }
 
+    /// Whether a top-level attribute only names or describes an object.
+    pub fn is_label(&self, name: &str) -> bool {
+        self.names.iter().chain(&self.descriptive).chain(self.derived.keys()).any(|label| label == name)
+    }
+
     pub fn is_protection(&self, folded_name: &str) -> bool {
         self.protection_words.iter().any(|word| folded_name.contains(word))
     }

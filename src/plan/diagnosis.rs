@@ -66,16 +66,12 @@ impl Diagnoser<'_> {
 
     /// Whether hiding or reverting a change of this attribute could weaken security.
     pub fn is_security_setting(&self, path: &Path, diagnosis: Diagnosis) -> bool {
-        let name = path.first_name();
-        let is_label = ATTRIBUTES.names.contains(&name)
-            || ATTRIBUTES.descriptive.contains(&name)
-            || ATTRIBUTES.derived.contains_key(&name);
         // For any provider, an address range that was added or edited by hand is likely to be a firewall rule.
         let old = &self.reviewed.documents.old;
         let has_range = |node| KnownValue::at(old, node).texts.iter().any(|text| is_address_range(text));
         let is_protection =
             || attribute_names(path).last().is_some_and(|name| ATTRIBUTES.is_protection(name));
-        !is_label
+        !ATTRIBUTES.is_label(&path.first_name())
             && (self.knowledge.security_sensitive(path).is_some()
                 || matches!(diagnosis, Diagnosis::AddedOutside | Diagnosis::Drift)
                     && path.find(old).is_some_and(has_range)

@@ -8,11 +8,13 @@ use super::no_op;
 use super::resource::{self, DependencyEffects, ResourceOutcome};
 use crate::decide::{PlanRules, limits};
 use crate::explain::SecretTexts;
+use crate::facts::TypeFacts;
 use crate::model::{Plan, ResourceChange, Section};
 use crate::report::ReviewedResource;
 use crate::schema::{Options, Resource};
 use json_diff::diagnostic::Problem;
-use std::collections::BTreeSet;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The maximum reevaluations per resource. Dependency effects only decrease, so cycles terminate; this is a safeguard
@@ -27,13 +29,26 @@ pub struct PlanInputs {
     pub options: Options,
     /// Contents of the secret values of all resources.
     pub secret_texts: Rc<SecretTexts>,
+    /// The provider facts that have been looked up, by type.
+    pub facts: RefCell<BTreeMap<String, Option<Rc<TypeFacts>>>>,
 }
 
 impl PlanInputs {
+    fn facts_for(&self, r#type: &str) -> Option<Rc<TypeFacts>> {
+        let lookup = self.options.facts.as_ref()?;
+        if let Some(facts) = self.facts.borrow().get(r#type) {
+            return facts.clone();
+        }
+        let facts = TypeFacts::find(lookup, r#type).map(Rc::new);
+        self.facts.borrow_mut().insert(r#type.to_owned(), facts.clone());
+        facts
+    }
+
     /// The fast-path outcome of an unchanged resource.
     pub fn unchanged(&self, index: usize) -> Option<ResourceOutcome> {
         let change = &self.plan.changes[index];
-        if self.rules.speak_of_unchanged(&change.address, &change.r#type) {
+        let may_have_secrets = self.facts_for(&change.r#type).is_some_and(|facts| facts.root.has_secrets);
+        if may_have_secrets || self.rules.speak_of_unchanged(&change.address, &change.r#type) {
             return None;
         }
         let resource = no_op::unchanged(&self.plan, change, limits(self.options.limits))?;
@@ -57,7 +72,8 @@ impl PlanInputs {
         effects: &DependencyEffects,
     ) -> Result<ReviewedResource, Problem> {
         let rules = self.rules.rules(&change.address, &change.r#type, &change.replace_paths);
-        resource::decide(&self.plan, change, rules, &self.options, effects, &self.secret_texts)
+        let facts = self.facts_for(&change.r#type);
+        resource::decide(&self.plan, change, rules, facts, &self.options, effects, &self.secret_texts)
     }
 
     /// Propagates dependency effects, starting from each resource's outcome in isolation.

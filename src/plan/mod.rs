@@ -123,7 +123,14 @@ impl ReviewedPlan {
     ) -> ReviewedPlan {
         let rules = PlanRules::new(rule_text.clone());
         let mut secret_texts = secrets_beside(&plan, limits(options.limits));
-        let mut inputs = PlanInputs { plan, graph, rules, options, secret_texts: Rc::default() };
+        let mut inputs = PlanInputs {
+            plan,
+            graph,
+            rules,
+            options,
+            secret_texts: Rc::default(),
+            facts: RefCell::default(),
+        };
         let (mut alone, mut problems) = (Vec::with_capacity(inputs.plan.changes.len()), Vec::new());
         for (index, change) in inputs.plan.changes.iter().enumerate() {
             if let Some(unchanged) = inputs.unchanged(index) {

@@ -3,6 +3,7 @@
 use super::state_values::with_state_values;
 use crate::decide::{Documents, NewIs, PlanFacts, ResourceDecision, StatedChanges, Upstream, limits};
 use crate::explain::{SecretTexts, SideLabels};
+use crate::facts::TypeFacts;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans};
 use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedResource};
 use crate::rules::Rules;
@@ -73,6 +74,7 @@ pub fn decide(
     plan: &Plan,
     change: &ResourceChange,
     rules: Rc<Rules>,
+    type_facts: Option<Rc<TypeFacts>>,
     options: &Options,
     effects: &DependencyEffects,
     secret_texts: &Rc<SecretTexts>,
@@ -91,12 +93,14 @@ pub fn decide(
     // In a three-way plan, a resource's action is derived from those of its changes.
     let is_sum = matches!(&change.values, ChangeValues::Changes(changes) if !changes.is_empty())
         && !change.has_unknown_reason;
+    let sensitive =
+        type_facts.iter().flat_map(|facts| facts.sensitive_paths([&documents.old, &documents.new]));
     let plan_facts = PlanFacts {
         stated: change.stated.as_ref().map(|stated| stated.action).filter(|_| !is_sum),
         other_reasons: change.other_reasons.clone(),
         replace_paths: change.replace_paths.iter().cloned().collect(),
         changed_paths: change.changed_paths.as_ref().map(|names| names.iter().cloned().collect()),
-        secrets: change.secrets.iter().cloned().collect(),
+        secrets: change.secrets.iter().cloned().chain(sensitive).collect(),
         redacted: change.redacted_paths.iter().cloned().collect(),
         is_printed: change.has_elided_values(),
         configured: change.configured.clone(),
@@ -146,6 +150,7 @@ pub fn decide(
         explained: ExplainedDecision::new(decision, display),
         three_way: None,
         changes,
+        type_facts,
         first_finding: 0,
         cache: ReviewCache::default(),
     })

@@ -4,10 +4,12 @@
 //! - `explained_decision` feeds `findings`, `suggestions` and `unlisted_keys`.
 //! - `changed_properties` and `update_body` serve custom planners and providers.
 //! - `counted_difference` treats a finding or a group as one difference.
+//! - `coverage` says what rules and provider facts know about two documents.
 //! - `diagnostics` checks the inputs, and `redact` removes secrets from names and messages.
 
 mod changed_properties;
 mod counted_difference;
+mod coverage;
 mod diagnostics;
 mod explained_decision;
 mod findings;

@@ -1,17 +1,19 @@
 //! Evaluates a pair of documents with its rules and optional inputs.
 
+use super::coverage::coverage;
 use super::explained_decision::{DisplayContext, ExplainedDecision};
 use super::resource::{ReviewCache, ReviewedResource};
 use super::update_body::{self, UpdateMask, update_body};
 use crate::decide::{Documents, PairRules, ResourceDecision, ThreeWay, limits};
 use crate::diagnostics::diagnostics;
 use crate::explain::{SecretTexts, may_have_state_secrets};
+use crate::facts::{AppliedFacts, stated_type};
 use crate::formats::{ignore_server_fields, many_resources_warning};
 use crate::report::diagnostics::provider_answers::ProviderAnswers;
 use crate::report::diagnostics::remote_diagnostics;
 use crate::report::diagnostics::rule_usage::RuleUsage;
-use crate::rules::Rules;
-use crate::schema::{Action, Certainty, Diagnostic, Input, Options, Resource};
+use crate::rules::{Rules, WrittenRule};
+use crate::schema::{Action, Certainty, Coverage, Diagnostic, Input, Options, Resource};
 use json_diff::diagnostic::Problem;
 use json_diff::diff::ListMode;
 use json_diff::json::Document;
@@ -36,6 +38,8 @@ pub struct ReviewedPair {
     rules: Rc<PairRules>,
     provider_answers: ProviderAnswers,
     manifest_note: Option<Problem>,
+    stated_type: Option<String>,
+    facts: Option<AppliedFacts>,
 }
 
 impl ReviewedPair {
@@ -51,11 +55,20 @@ impl ReviewedPair {
             ProviderAnswers::read(extra.provider_diff, extra.update_outputs, limits(options.limits));
         let documents = Documents { update_outputs, ..documents };
         let rules = PairRules::new(extra.rules, options.r#type.as_deref());
-        let (in_force, manifest_note) = ignore_server_fields(
+        let (mut in_force, manifest_note) = ignore_server_fields(
             Rc::clone(&rules.rules),
             [&documents.old, &documents.new],
             remote.as_deref(),
         );
+        let stated = stated_type([&documents.old, &documents.new]);
+        let facts = options.facts.as_ref();
+        let facts =
+            facts.and_then(|lookup| AppliedFacts::find(lookup, stated.as_ref(), options.r#type.as_deref()));
+        if let Some(applied) = &facts {
+            let all: Vec<&Document> =
+                [&*documents.old, &documents.new].into_iter().chain(remote.as_deref()).collect();
+            in_force = Rc::new(in_force.with_facts(&applied.facts.source, applied.rules(&all)));
+        }
         let decision =
             Rc::new(ResourceDecision::with_lists(&documents, in_force, options, Rc::default(), lists));
         let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));
@@ -80,10 +93,29 @@ impl ReviewedPair {
             explained: ExplainedDecision::new(decision, display),
             three_way,
             changes: None,
+            type_facts: None,
             first_finding: 0,
             cache: ReviewCache::default(),
         };
-        (ReviewedPair { resource: Rc::new(reviewed), rules, provider_answers, manifest_note }, resource)
+        let (reviewed, stated_type) = (Rc::new(reviewed), stated.map(|stated| stated.name));
+        (
+            ReviewedPair { resource: reviewed, rules, provider_answers, manifest_note, stated_type, facts },
+            resource,
+        )
+    }
+
+    pub fn coverage(&self) -> Coverage {
+        coverage(&self.resource, self.stated_type.as_deref(), self.facts.as_ref())
+    }
+
+    /// The rules that provider facts add to the user's.
+    pub fn fact_rules(&self) -> Vec<WrittenRule> {
+        let rules = self.resource.decision().differences.rules().rules().iter();
+        let written = rules.filter(|rule| rule.source.is_some()).map(|rule| WrittenRule {
+            path: rule.pattern.to_string(),
+            words: rule.words.iter().map(ToString::to_string).collect(),
+        });
+        written.collect()
     }
 
     pub fn documents(&self) -> &Documents {

@@ -2,9 +2,10 @@
 //! users can reveal them.
 
 use crate::explain::SecretTexts;
+use crate::rules::WrittenRule;
 use crate::schema::{
     Action, AddressMove, Affected, Affects, AlignedElements, Because, CallEnd, CanonicalValues, Cause,
-    CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty, Classification, Counts, Diagnosis,
+    CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty, Classification, Counts, Coverage, Diagnosis,
     Diagnostic, DiffKind, Embedded, Event, Evidence, FieldAction, Finding, FindingDetail, Fix, FixKind,
     FixTarget, FixWhen, FixedProperty, Format, Grade, Group, Happens, Impact, InnerRule, Input, Link,
     LinkKind, MovedElement, Outcome, PathStep, PropertyDiff, ProviderCall, ProviderMethod, Range,
@@ -115,6 +116,12 @@ impl Redact for PathStep {
     }
 }
 
+impl Redact for WrittenRule {
+    fn redact(&mut self, secrets: &SecretTexts) {
+        self.path.redact(secrets);
+    }
+}
+
 /// Its values are JSON, and are redacted when read.
 impl Redact for ChangedProperty {
     fn redact(&mut self, secrets: &SecretTexts) {
@@ -180,6 +187,7 @@ structs! {
     Affects: total has_more listed;
     AlignedElements: old new matched_by;
     CausedBy: address property;
+    Coverage: r#type has_cost_rules source is_manifest forcing conditional unlisted resolved_forcing security unset;
     Diagnostic: code severity message document source range notes;
     Finding: id path steps kind old new remote side class cause action reason forces_replace consequence settled_by embedded message
         group suggestion really_changes evidence;
@@ -194,7 +202,7 @@ structs! {
     Report: schema format identical summary stacks resources drift outputs;
     Resource: id stack address construct_path r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
     Stack: name tool version complete omits_unchanged;
-    Settlement: kind text;
+    Settlement: kind text source;
     Because: path event of by probable;
     Happens: action order certainty reasons;
     SuggestedOutcomes: certain likely;

@@ -2,6 +2,7 @@
 
 use super::explained_decision::ExplainedDecision;
 use crate::decide::{Documents, ResourceDecision, StatedChanges, ThreeSides, ThreeWay};
+use crate::facts::TypeFacts;
 use crate::knowledge::ResourceKnowledge;
 use crate::report::findings::{plan_only, three_way};
 use crate::report::suggestions::three_way::{
@@ -23,6 +24,8 @@ pub struct ReviewedResource {
     pub three_way: Option<ThreeWay>,
     /// Set if the plan lists only three-way changes.
     pub changes: Option<StatedChanges>,
+    /// The provider facts that shape the advice for a plan's resource.
+    pub type_facts: Option<Rc<TypeFacts>>,
     /// The ID of its first finding.
     pub first_finding: u32,
     pub cache: ReviewCache,

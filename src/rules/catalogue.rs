@@ -50,6 +50,8 @@ pub enum Arguments {
     Value,
     /// Zero or more JSON scalars.
     AnyValues,
+    /// Zero or more JSON scalars, or `{}`.
+    UnsetValues,
     /// Two or more JSON scalars.
     Values,
     Texts,
@@ -64,7 +66,11 @@ impl Arguments {
     pub fn may_be_nothing(self) -> bool {
         matches!(
             self,
-            Arguments::Nothing | Arguments::Reason(_) | Arguments::AnyValues | Arguments::AtMostOneOf(_)
+            Arguments::Nothing
+                | Arguments::Reason(_)
+                | Arguments::AnyValues
+                | Arguments::UnsetValues
+                | Arguments::AtMostOneOf(_)
         )
     }
 
@@ -81,6 +87,7 @@ impl Arguments {
             }
             Arguments::Value => "a string, a number, true, false or null".to_owned(),
             Arguments::AnyValues => "zero or more values".to_owned(),
+            Arguments::UnsetValues => "zero or more values, or `{}`".to_owned(),
             Arguments::Values => "two or more values".to_owned(),
             Arguments::Texts => "key names in double quotes, with `*` as a wildcard".to_owned(),
             Arguments::Names => "one or more key names".to_owned(),
@@ -199,6 +206,13 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
          specific values.",
         "The cloud API fills in a default that is always acceptable.",
         "The value was set manually and should be reverted.",
+    ]),
+    scope(Scope::Optional, "optional", Arguments::UnsetValues, [
+        "Ignores a property that is omitted or null if its old value was unset too: null, an empty list, or one \
+         of the arguments. `{}` stands for an object whose members are all unset. With `computed`, any old value \
+         counts. Nested paths do not inherit the rule's scope.",
+        "The state records a default or a zero value for a property that was never configured.",
+        "The listed value differs from what the provider uses when the property is omitted.",
     ]),
     scope(Scope::Ignore, "ignore", Arguments::Reason(&[]), [
         "Ignores all changes to the property.",

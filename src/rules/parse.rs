@@ -18,12 +18,14 @@ pub struct Rule {
     pub equalities: Vec<Term>,
     /// The rule's source span.
     pub span: Span,
+    /// The provider facts that it comes from, if any.
+    pub source: Option<Rc<str>>,
 }
 
 impl Rule {
     pub fn new(pattern: Path, words: Vec<Term>, span: Span) -> Rule {
         let equalities = words.iter().filter(|term| term.word.equality().is_some()).cloned().collect();
-        Rule { pattern, words, equalities, span }
+        Rule { pattern, words, equalities, span, source: None }
     }
 
     /// The keywords of one family, in order.

@@ -61,6 +61,17 @@ impl ResolvedRules {
         !has_words && !self.is_secret && self.equality.is_none()
     }
 
+    /// Whether a keyword of the same family applies.
+    fn overrides(&self, word: Word) -> bool {
+        match word {
+            Word::Cost(_) => self.cost.is_some(),
+            Word::Scope(Scope::Secret) => false,
+            Word::Scope(_) => self.scope.is_some(),
+            Word::Flag(_) => self.flags.is_some(),
+            Word::Equality(_) => self.equality.is_some(),
+        }
+    }
+
     /// Fills the families that more specific rules for this path left unset.
     fn add(&mut self, rule: &Rc<Rule>) {
         self.is_secret |= rule.has(Word::Scope(Scope::Secret));
@@ -76,13 +87,13 @@ impl ResolvedRules {
         }
     }
 
-    /// Inherits unset families from the parent, except normalizers.
+    /// Inherits unset families from the parent, except normalizers and a scope with `optional`.
     fn inherit(&mut self, above: &ResolvedRules) {
         self.is_secret |= above.is_secret;
         if let Some(cost) = &above.cost {
             fill(&mut self.cost, || cost.clone());
         }
-        if let Some((rule, _)) = &above.scope {
+        if let Some((rule, _)) = above.scope.as_ref().filter(|_| above.scope(Scope::Optional).is_none()) {
             fill(&mut self.scope, || (Rc::clone(rule), false));
         }
         if let Some(flags) = &above.flags {
@@ -205,11 +216,31 @@ impl Rules {
     #[must_use]
     pub fn before(mut self, others: impl IntoIterator<Item = (Path, Vec<Term>)>) -> Rules {
         for (pattern, words) in others {
-            let rule = Rc::new(Rule::new(pattern, words, Span::default()));
-            self.patterns.insert(&rule.pattern, self.all.len() as u32);
-            self.all.push(rule);
+            self.push(Rule::new(pattern, words, Span::default()));
         }
         self
+    }
+
+    /// Appends provider facts. They rank below these rules even if their patterns are longer.
+    #[must_use]
+    pub fn with_facts(&self, source: &Rc<str>, facts: Vec<(Path, Vec<Term>)>) -> Rules {
+        let mut rules = self.clone();
+        for (pattern, mut words) in facts {
+            let own = self.at(&pattern).resolved;
+            words.retain(|term| !own.overrides(term.word));
+            if !words.is_empty() {
+                rules.push(Rule {
+                    source: Some(Rc::clone(source)),
+                    ..Rule::new(pattern, words, Span::default())
+                });
+            }
+        }
+        rules
+    }
+
+    fn push(&mut self, rule: Rule) {
+        self.patterns.insert(&rule.pattern, self.all.len() as u32);
+        self.all.push(Rc::new(rule));
     }
 
     /// Whether these are a specific type's rules, not only the wildcard's.
@@ -275,6 +306,11 @@ impl Rules {
     pub fn cost_at(&self, level: &[u32]) -> Option<Cost> {
         let mut rules = self.patterns.ending_at(level).map(|rule| &self.all[rule]);
         rules.find_map(|rule| rule.words.iter().find_map(|term| term.word.cost()))
+    }
+
+    /// The state at the paths of a level, without what their ancestors pass on.
+    pub fn state_at(&self, level: &[u32]) -> RuleState {
+        self.state(level.into(), &ResolvedRules::default())
     }
 
     /// Whether a value at exactly the paths of a level is masked or hashed.

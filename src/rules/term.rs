@@ -142,6 +142,7 @@ impl Arguments {
             }
             Arguments::Value => arguments.len() == 1 && arguments.iter().all(is_value),
             Arguments::AnyValues => arguments.iter().all(is_value),
+            Arguments::UnsetValues => arguments.iter().all(is_value) || is_one_of(&["{}"]),
             Arguments::Values => arguments.len() > 1 && arguments.iter().all(is_value),
             Arguments::Texts => !arguments.is_empty() && arguments.iter().all(is_text),
             Arguments::Names => !arguments.is_empty(),

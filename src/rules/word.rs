@@ -39,6 +39,8 @@ pub enum Scope {
     WriteOnly,
     /// Defaulted by the cloud API when not configured.
     BackendDefault,
+    /// Unset if null, empty or one of the arguments.
+    Optional,
     /// Always ignored.
     Ignore,
     /// Ignores configuration changes.

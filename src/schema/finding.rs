@@ -346,6 +346,10 @@ pub struct Settlement {
     pub kind: SettledBy,
     /// The rule as `PATTERN: KEYWORDS`, or a description.
     pub text: String,
+    /// The provider facts that the rule comes from, such as `aws 6.46.0`. Absent for any other rule.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub source: Option<String>,
 }
 
 words! { (test)

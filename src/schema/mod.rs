@@ -5,6 +5,7 @@
 
 mod cascade;
 mod conversation;
+mod coverage;
 mod detail;
 mod finding;
 mod fix;
@@ -20,6 +21,7 @@ mod words;
 
 pub use cascade::{Affected, Affects, Because, CausedBy, Event, Link, LinkKind};
 pub use conversation::{CallEnd, ProviderCall, ProviderMethod};
+pub use coverage::Coverage;
 pub use detail::{AlignedElements, CanonicalValues, FindingDetail, TextOp, TextPart};
 pub use finding::{
     Cause, ChangedBy, Classification, Counts, Evidence, Finding, Group, MovedElement, ReallyChanges,
@@ -29,7 +31,7 @@ pub use fix::{AddressMove, Diagnosis, Fix, FixKind, FixTarget, FixWhen, FixedPro
 pub use impact::{DataLoss, Destruction, Ending, HoldsData, Impact, Stake};
 pub use input::{Confidence, DetectedFormat, Diagnostic, Format, Input};
 pub use json_diff::kinds::{ChangeKind, Dialect, Embedded, Position, Range, Severity, ValueType};
-pub use options::{LimitOptions, OldIs, Options, Override, ThreeWayPolicy};
+pub use options::{FactLookup, LimitOptions, OldIs, Options, Override, ThreeWayPolicy};
 pub use outcome::{
     Action, Certainty, ChangedProperty, DiffKind, FieldAction, Happens, Outcome, PropertyAction,
     PropertyDiff, ReplaceOrder, Stated, SuggestedOutcomes, UpdateBody, Verdict,
@@ -65,7 +67,7 @@ mod tests {
         let config = Config::default();
         let declarations = declarations!(&config;
             Action FieldAction Certainty Format Stack Tool Report Summary ActionCounts Outcome Verdict PropertyDiff DiffKind
-            Resource Happens ProviderMethod CallEnd ProviderCall ValueChange Because Event Fix FixKind FixWhen FixTarget Diagnosis PropertyForm FixedProperty AddressMove ReallyChanges ReplaceOrder SuggestedOutcomes Counts Affects Affected Link LinkKind CausedBy UpdateBody ChangedProperty PropertyAction PathStep Finding ChangeKind ChangedBy Classification
+            Resource Happens ProviderMethod CallEnd ProviderCall ValueChange Because Event Fix FixKind FixWhen FixTarget Diagnosis PropertyForm FixedProperty AddressMove ReallyChanges ReplaceOrder SuggestedOutcomes Coverage Counts Affects Affected Link LinkKind CausedBy UpdateBody ChangedProperty PropertyAction PathStep Finding ChangeKind ChangedBy Classification
             Cause Evidence Settlement SettledBy Embedded MovedElement Group FindingDetail CanonicalValues TextPart TextOp AlignedElements Suggestion InnerRule Grade UnlistedKind UnlistedKeys UnlistedKey ShownValue ValueType MaskReason Diagnostic Severity Input
             Impact Destruction DataLoss Stake HoldsData Ending
             Range Position DetectedFormat Confidence WordDescription Family EqualityKind Dialect ThreeWayPolicy Override OldIs LimitOptions

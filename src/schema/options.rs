@@ -3,6 +3,8 @@
 use super::outcome::FieldAction;
 use json_diff::kinds::Dialect;
 use serde::Deserialize;
+use std::fmt;
+use std::rc::Rc;
 #[cfg(test)]
 use ts_rs::TS;
 
@@ -43,7 +45,7 @@ pub enum OldIs {
 }
 
 /// Options of a comparison. Documents and rules are passed separately, as text.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Options {
     /// The resource type, which selects the rules.
@@ -70,6 +72,21 @@ pub struct Options {
     pub reveal: Vec<String>,
     /// Overrides for the default limits.
     pub limits: LimitOptions,
+    /// The source of provider facts. Without one, none apply.
+    #[serde(skip)]
+    pub facts: Option<FactLookup>,
+}
+
+/// Returns the provider facts for a resource type: their source, a tab, and the type's JSON from `data/providers/`.
+#[derive(Clone)]
+pub struct FactLookup(pub Rc<LookupFunction>);
+
+type LookupFunction = dyn Fn(&str) -> Option<String>;
+
+impl fmt::Debug for FactLookup {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("FactLookup")
+    }
 }
 
 /// Limits of a comparison.

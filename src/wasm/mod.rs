@@ -10,14 +10,15 @@ mod templates;
 
 use crate::diagnostics::diagnostics;
 use crate::report::ExtraInputs;
-use crate::schema::{Family, Input, Options, UnlistedKind};
+use crate::schema::{FactLookup, Family, Input, Options, UnlistedKind};
 use crate::{comparison, rule_sets, rules, syntax};
 use buffers::{optional, take};
-use js_sys::Object;
+use js_sys::{Function, Object, Reflect};
 use json_diff::json::Limits;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use wasm_bindgen::prelude::*;
 
@@ -153,6 +154,17 @@ impl ComparisonHandle {
     /// See [`comparison::Comparison::spellings`].
     pub fn spellings(&self, resource: u32) -> Answer {
         to_js(&self.0.spellings(resource))
+    }
+
+    /// See [`comparison::Comparison::coverage`].
+    pub fn coverage(&self) -> Answer {
+        to_js(&self.0.coverage())
+    }
+
+    /// See [`comparison::Comparison::fact_rules`].
+    #[wasm_bindgen(js_name = factRules)]
+    pub fn fact_rules(&self) -> Answer {
+        to_js(&self.0.fact_rules())
     }
 
     /// The report without its findings.
@@ -317,8 +329,14 @@ fn extra_inputs(buffers: [u32; 4]) -> ExtraInputs {
 /// `js/options.ts` has already validated the options.
 fn options(given: Option<Object>) -> Options {
     given.map_or_else(Options::default, |given| {
-        serde_wasm_bindgen::from_value(given.into()).expect_throw("invalid options")
+        let facts = Reflect::get(&given, &"facts".into()).and_then(JsValue::dyn_into).ok().map(fact_lookup);
+        Options { facts, ..serde_wasm_bindgen::from_value(given.into()).expect_throw("invalid options") }
     })
+}
+
+/// Wraps the function that `js/facts/lookup.ts` creates.
+fn fact_lookup(function: Function) -> FactLookup {
+    FactLookup(Rc::new(move |r#type| function.call1(&JsValue::NULL, &r#type.into()).ok()?.as_string()))
 }
 
 /// Serializes to plain objects and arrays, with `null` for absent values.

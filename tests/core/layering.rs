@@ -15,6 +15,7 @@ const STAGES: &[&str] = &[
     "model",
     "knowledge",
     "input",
+    "facts",
     "tools",
     "compare",
     "formats",

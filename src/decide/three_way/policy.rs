@@ -167,7 +167,7 @@ fn ignored(difference: &JoinedDifference) -> Option<PolicyDecision> {
 }
 
 /// Scope keywords that apply only to remote values.
-const SERVICE_SCOPES: [Scope; 3] = [Scope::Computed, Scope::AllowExtra, Scope::IgnoreKeys];
+const SERVICE_SCOPES: [Scope; 4] = [Scope::Computed, Scope::Optional, Scope::AllowExtra, Scope::IgnoreKeys];
 
 /// A remote-only value that a scope keyword excludes.
 fn out_of_scope(difference: &JoinedDifference) -> Option<PolicyDecision> {

@@ -43,7 +43,11 @@ impl RuleUsage {
         reach(rules, new, new.root(), patterns.root(), &mut meet);
         differences.reach_old(&mut |level| patterns.ending_at(level).for_each(|index| is_used[index] = true));
         let those = |is_wanted: Vec<bool>| {
-            let wanted = rules.rules().iter().zip(is_wanted).filter(|(_, is_wanted)| *is_wanted);
+            let wanted = rules
+                .rules()
+                .iter()
+                .zip(is_wanted)
+                .filter(|(rule, is_wanted)| *is_wanted && rule.source.is_none());
             wanted.map(|(rule, _)| Rc::clone(rule)).collect()
         };
         let is_unused = is_used.iter().map(|is_used| !is_used).collect();

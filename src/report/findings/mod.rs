@@ -460,14 +460,15 @@ impl ExplainedDecision {
 }
 
 fn settlement(kind: SettledBy, resolved: &ResolvedRules) -> Settlement {
-    let text = match (kind, &resolved.equality, &resolved.scope) {
-        (SettledBy::Rule, Some(rule), _) => rule_text(rule, Family::Equality),
-        (SettledBy::Scope, _, Some((rule, _))) => rule_text(rule, Family::Scope),
-        (SettledBy::Option, ..) => "ignoreChanges".to_owned(),
-        (SettledBy::BuiltIn, ..) => "equal without any rule".to_owned(),
-        _ => "rules for nested properties".to_owned(),
+    let described = |text: &str| (text.to_owned(), None);
+    let (text, source) = match (kind, &resolved.equality, &resolved.scope) {
+        (SettledBy::Rule, Some(rule), _) => (rule_text(rule, Family::Equality), rule.source.as_deref()),
+        (SettledBy::Scope, _, Some((rule, _))) => (rule_text(rule, Family::Scope), rule.source.as_deref()),
+        (SettledBy::Option, ..) => described("ignoreChanges"),
+        (SettledBy::BuiltIn, ..) => described("equal without any rule"),
+        _ => described("rules for nested properties"),
     };
-    Settlement { kind, text }
+    Settlement { kind, text, source: source.map(str::to_owned) }
 }
 
 /// Formats one family as `PATTERN: KEYWORDS`.

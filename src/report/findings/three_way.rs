@@ -194,7 +194,7 @@ fn settlement(decision: &PolicyDecision) -> Settlement {
         PolicyStep::Override | PolicyStep::Reset => SettledBy::Option,
         _ => SettledBy::Scope,
     };
-    Settlement { kind, text: decision.reason.clone().unwrap_or_default() }
+    Settlement { kind, text: decision.reason.clone().unwrap_or_default(), source: None }
 }
 
 fn sentence(

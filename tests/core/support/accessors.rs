@@ -6,11 +6,13 @@ use whyreplace::schema::UnlistedKind;
 /// What an accessor says, of one resource where it is asked for one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 22] = [
+pub const ACCESSORS: [(&str, Accessor); 24] = [
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),
     ("report", |comparison, _| format!("{:?}", comparison.report())),
     ("overview", |comparison, _| format!("{:?}", comparison.overview())),
     ("diagnostics", |comparison, _| format!("{:?}", comparison.diagnostics())),
+    ("coverage", |comparison, _| format!("{:?}", comparison.coverage())),
+    ("fact_rules", |comparison, _| format!("{:?}", comparison.fact_rules())),
     ("suggested", |comparison, id| format!("{:?}", comparison.suggested(id))),
     ("findings", |comparison, id| format!("{:?}", comparison.findings(id))),
     ("changed_properties", |comparison, id| format!("{:?}", comparison.changed_properties(id))),

@@ -1,0 +1,13 @@
+//! Provider facts: what a resource type's schema says about its attributes.
+//!
+//! The tables in `data/providers/` are too large for the module, so the caller looks up one type at a time. For two documents, the facts
+//! become rules below the user's. In a plan, they only mask secrets and shape advice.
+
+mod rules;
+mod secrets;
+mod stated_type;
+mod table;
+
+pub use rules::AppliedFacts;
+pub use stated_type::stated_type;
+pub use table::TypeFacts;

@@ -1,0 +1,169 @@
+//! Decodes the facts about one resource type. `data/providers/README.md` describes the format.
+
+use crate::knowledge::{fold_name, is_plural_of};
+use crate::schema::FactLookup;
+use json_diff::path::{Path, Step};
+use serde_json::{Map, Value};
+use std::rc::Rc;
+
+/// The attributes of a resource type.
+#[derive(Debug)]
+pub struct TypeFacts {
+    /// The provider and its version, such as `aws 6.46.0`.
+    pub source: Rc<str>,
+    /// Whether the provider uses Terraform's SDK, whose state records unset values as `""`, `false` or `0`.
+    pub has_zero_values: bool,
+    /// Whether the table omits attributes that it has no facts about.
+    pub is_partial: bool,
+    /// Whether the type is a Pulumi name for a Terraform type.
+    pub is_bridged: bool,
+    pub is_manifest: bool,
+    pub root: Attribute,
+}
+
+/// An attribute or a block.
+#[derive(Debug, Default)]
+pub struct Attribute {
+    pub name: String,
+    folded_name: String,
+    flags: String,
+    /// The default value, as JSON.
+    pub default: Option<String>,
+    /// The normalizer that the provider applies.
+    pub normalizer: Option<String>,
+    /// `None` unless it is a block.
+    pub children: Option<Vec<Attribute>>,
+    /// Whether it or anything inside it is sensitive.
+    pub has_secrets: bool,
+}
+
+/// The letters that mark an attribute in the table.
+#[derive(Clone, Copy)]
+#[repr(u8)]
+pub enum Trait {
+    Forcing = b'!',
+    /// Adding or removing an element forces replacement; editing one does not.
+    ForcingLength = b'#',
+    Conditional = b'?',
+    /// An exception inside a forcing block.
+    Updatable = b'u',
+    Required = b'r',
+    /// Optional, and omitting it keeps the current value.
+    Computed = b'c',
+    ReadOnly = b'x',
+    UnknownDefault = b'd',
+    /// An object that the server fills with defaults.
+    Filled = b'e',
+    Sensitive = b's',
+    List = b'L',
+    Set = b'S',
+    Map = b'M',
+    /// At most one element, which Pulumi does not wrap in a list.
+    Single = b'1',
+}
+
+impl TypeFacts {
+    /// Looks up a Terraform, Pulumi, Kubernetes or `CloudFormation` type.
+    pub fn find(lookup: &FactLookup, r#type: &str) -> Option<TypeFacts> {
+        let key = table_key(r#type);
+        let (source, own) = entry(lookup, &key)?;
+        let target = match own["as"].as_str() {
+            Some(name) => Some(entry(lookup, name)?.1),
+            None => None,
+        };
+        let facts = target.as_ref().unwrap_or(&own);
+        let mut attributes = facts["attributes"].as_object()?.clone();
+        let is_manifest = key.starts_with("kubernetes:");
+        if !is_manifest && !key.contains("::") {
+            // Any Terraform resource may have this block. It only configures the provider.
+            attributes.insert("timeouts".to_owned(), "".into());
+        }
+        Some(TypeFacts {
+            source: source.into(),
+            has_zero_values: facts["sdk"] == true,
+            is_partial: facts["partial"] == true,
+            is_bridged: target.is_some(),
+            is_manifest,
+            root: Attribute::default().with_children(&attributes, &own["names"]),
+        })
+    }
+
+    /// Whether the configuration cannot set the value at a path.
+    pub fn is_read_only(&self, path: &Path) -> bool {
+        self.root.along(path).flatten().any(|attribute| attribute.is(Trait::ReadOnly))
+    }
+
+    /// Whether the value at exactly this path is a set.
+    pub fn is_set(&self, path: &Path) -> bool {
+        self.root.along(path).last().flatten().is_some_and(|attribute| attribute.is(Trait::Set))
+    }
+}
+
+impl Attribute {
+    fn read(name: &str, node: &Value) -> Attribute {
+        let flags = node.as_str().or(node["is"].as_str()).unwrap_or_default();
+        let attribute = Attribute {
+            name: name.to_owned(),
+            folded_name: fold_name(name),
+            flags: flags.to_owned(),
+            default: node.get("default").map(Value::to_string),
+            normalizer: node["equal"].as_str().map(str::to_owned),
+            children: None,
+            has_secrets: flags.contains(char::from(Trait::Sensitive as u8)),
+        };
+        match node["in"].as_object() {
+            Some(nodes) => attribute.with_children(nodes, &Value::Null),
+            None => attribute,
+        }
+    }
+
+    fn with_children(self, nodes: &Map<String, Value>, renames: &Value) -> Attribute {
+        let read = |(name, node): (&String, _)| Attribute::read(renames[name].as_str().unwrap_or(name), node);
+        let children: Vec<Attribute> = nodes.iter().map(read).collect();
+        let has_secrets = self.has_secrets || children.iter().any(|child| child.has_secrets);
+        Attribute { children: Some(children), has_secrets, ..self }
+    }
+
+    pub(super) fn is(&self, flag: Trait) -> bool {
+        self.flags.as_bytes().contains(&(flag as u8))
+    }
+
+    pub(super) fn is_collection(&self) -> bool {
+        self.is(Trait::List) || self.is(Trait::Set)
+    }
+
+    /// Finds the child that a key names, in Terraform's or Pulumi's spelling.
+    pub(super) fn child(&self, key: &str) -> Option<&Attribute> {
+        let (children, folded) = (self.children.as_ref()?, fold_name(key));
+        let is_plural =
+            |child: &&Attribute| child.is_collection() && is_plural_of(&child.folded_name, &folded);
+        children.iter().find(|child| child.folded_name == folded).or_else(|| children.iter().find(is_plural))
+    }
+
+    /// The attribute for each key of a path; `None` from the first key that is not listed.
+    pub(super) fn along<'a>(&'a self, path: &Path) -> impl Iterator<Item = Option<&'a Attribute>> {
+        let keys = path.0.iter().filter_map(|step| if let Step::Key(key) = step { Some(key) } else { None });
+        keys.scan((Some(self), false), |(parent, is_map_key), key| {
+            if !std::mem::take(is_map_key) {
+                *parent = parent.and_then(|parent| parent.child(key));
+                *is_map_key = parent.is_some_and(|attribute| attribute.is(Trait::Map));
+            }
+            Some(*parent)
+        })
+    }
+}
+
+/// Shortens `aws:rds/instance:Instance` to `aws:rds:Instance`, and `kubernetes:apps/v1:Job` to `kubernetes:apps:Job`.
+fn table_key(r#type: &str) -> String {
+    match r#type.split(':').collect::<Vec<_>>()[..] {
+        [package, module, name] => format!("{package}:{}:{name}", module.split('/').next().unwrap_or(module)),
+        _ => r#type.to_owned(),
+    }
+}
+
+/// Returns the source and the JSON of an entry.
+fn entry(lookup: &FactLookup, key: &str) -> Option<(String, Value)> {
+    let line = lookup.0(key)?;
+    let (source, json) = line.split_once('\t')?;
+    Some((source.to_owned(), serde_json::from_str(json).ok()?))
+}

@@ -1,0 +1,76 @@
+//! Reports what rules and provider facts know about the differences of two documents.
+
+use super::resource::ReviewedResource;
+use crate::decide::SiteContext;
+use crate::facts::AppliedFacts;
+use crate::knowledge::attribute_names;
+use crate::model::ATTRIBUTES;
+use crate::rules::Rule;
+use crate::schema::{Action, Classification, Coverage, Family};
+use json_diff::json::NodeKind;
+use json_diff::path::Path;
+use std::rc::Rc;
+
+pub fn coverage(
+    reviewed: &ReviewedResource,
+    stated_type: Option<&str>,
+    applied: Option<&AppliedFacts>,
+) -> Coverage {
+    let decision = reviewed.decision();
+    let has_cost = |rule: &Rc<Rule>| rule.source.is_none() && rule.of(Family::Cost).next().is_some();
+    let mut coverage = Coverage {
+        r#type: decision.options.r#type.as_deref().or(stated_type).unwrap_or_default().to_owned(),
+        has_cost_rules: decision.differences.rules().rules().iter().any(has_cost)
+            || !decision.options.replace_on_changes.is_empty(),
+        source: applied.map(|applied| applied.facts.source.to_string()),
+        is_manifest: applied.is_some_and(|applied| applied.facts.is_manifest),
+        ..Coverage::default()
+    };
+    let drift = reviewed.three_way.iter().filter_map(|three_way| three_way.drift.as_ref());
+    let sites = decision.contexts(|_| true).chain(drift.flat_map(|drift| drift.contexts(|_| true)));
+    for (site, context) in sites {
+        if site.classification == Classification::Computed {
+            let scope = context.resolved().scope.as_ref();
+            coverage.unset += u32::from(scope.is_some_and(|(rule, _)| rule.source.is_some()));
+        } else if site.has_effect() || site.classification.is_same() {
+            add_finding(&mut coverage, reviewed, &context, site.classification, applied);
+        }
+    }
+    coverage
+}
+
+fn add_finding(
+    coverage: &mut Coverage,
+    reviewed: &ReviewedResource,
+    context: &SiteContext,
+    class: Classification,
+    applied: Option<&AppliedFacts>,
+) {
+    let forces = context.effect().most == Action::Replace;
+    if !forces && applied.is_none() {
+        return;
+    }
+    let path = context.path();
+    if forces && class.is_same() {
+        coverage.resolved_forcing.push(path.to_string());
+    } else if forces && is_risky_to_revert(reviewed, context, &path) {
+        coverage.security.push(path.to_string());
+    }
+    let Some(applied) = applied.filter(|_| !context.has_users_cost()) else { return };
+    if forces {
+        coverage.forcing.push(path.to_string());
+    } else if applied.is_conditional(&path) {
+        coverage.conditional.push(path.to_string());
+    } else if !applied.is_listed(&path) {
+        coverage.unlisted.push(path.to_string());
+    }
+}
+
+fn is_risky_to_revert(reviewed: &ReviewedResource, context: &SiteContext, path: &Path) -> bool {
+    let is_safeguard = |name: &String| ATTRIBUTES.is_encryption(name) || ATTRIBUTES.is_protection(name);
+    if attribute_names(path).iter().any(is_safeguard) {
+        return context.old.is_none_or(|old| context.documents.old.kind(old) != NodeKind::True);
+    }
+    reviewed.explained.masking.reason(context).is_some()
+        || !ATTRIBUTES.is_label(&path.first_name()) && reviewed.knowledge().security_sensitive(path).is_some()
+}
