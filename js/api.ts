@@ -14,6 +14,7 @@ import { type PlanSource, planFrom, reviewPlan } from "./review.js";
 export { type ComparedPlans, comparePlans, type Fate, type Loss, type Obstacle } from "./compared-plans.js";
 export type { JsonInput } from "./core/documents.js";
 export { defineRules, RuleError } from "./define-rules.js";
+export { type ProviderFacts, resourceTypes } from "./facts/lookup.js";
 export type { Fix, Snippet } from "./fixes/fix.js";
 export type { WordName } from "./generated/catalogue.js";
 export type {
@@ -33,6 +34,7 @@ export type {
   Classification,
   Confidence,
   Counts,
+  Coverage,
   DataLoss,
   Destruction,
   DetectedFormat,
@@ -171,7 +173,7 @@ export function compare(old: JsonInput | null, now: JsonInput | null, options?: 
  * Analyzes a plan or preview in any supported format, including one embedded in a CI log. Unsupported input
  * produces a result with the format `"refused"`, whose diagnostics suggest a command to run.
  *
- * Accepts the options `rules`, `reveal` and `limits`. Rules can be keyed by resource address, which takes
+ * Accepts the options `rules`, `facts`, `reveal` and `limits`. Rules can be keyed by resource address, which takes
  * precedence over the resource type.
  *
  * ```js

@@ -33,6 +33,7 @@ import type {
   Resource,
 } from "./report.js";
 import { countsOf, fieldsOf, type InstanceRow, isUnchanged, NO_COUNTS, type SectionRows } from "./rows.js";
+import type { TypeRules } from "./rules.js";
 import { qualify } from "./stacks.js";
 import { addEmptyParts, unchangedResource } from "./unchanged.js";
 
@@ -71,7 +72,7 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
   const source: PartSource = { handle, id: 0, format, options };
   if (resource === null) {
     const unread = { schema, format, identical, ...structuredClone(UNREAD) };
-    return withParts(withMethods(COMPARISON_PROTOTYPE, unread), REPORT_PARTS, source);
+    return withParts(withMethods(COMPARISON_PROTOTYPE, unread), PAIR_PARTS, source);
   }
   const { type, happens, plain, verdict, counts, updateBody } = fieldsOf(resource);
   const fields = { schema, format, identical, type, happens, plain, verdict, counts, updateBody };
@@ -79,7 +80,7 @@ export function comparisonOf(handle: Handle, options: Options = {}): Comparison 
   if (counts.spelling > 0) Object.defineProperties(comparison, SPELLINGS);
   if (isUnchanged(resource)) {
     addEmptyParts(comparison);
-    return withParts(comparison, REPORT_PARTS, source);
+    return withParts(comparison, PAIR_PARTS, source);
   }
   withParts(verdict, VERDICT_PARTS, source);
   return withParts(comparison, COMPARISON_PARTS, source);
@@ -162,6 +163,7 @@ const LAZY = {
   suggested: ({ handle, id }) => handle.use((held) => held.suggested(id)),
   proposed: (_, resource) => (resource as Resource).suggested,
   findings: ({ handle, id }) => aliasFindings(handle.use((held) => held.findings(id))),
+  coverage: ({ handle }) => handle.use((held) => held.coverage()),
   spellings: ({ handle, id }) => handle.use((held) => held.spellings(id)),
   groups: ({ handle, id }) => aliasFindings(handle.use((held) => held.groups(id))),
   affects: ({ handle, id }) => aliasAffects(handle.use((held) => held.affects(id))),
@@ -299,7 +301,8 @@ const RESOURCE_PARTS = [
 ];
 const SPELLINGS = Object.fromEntries(lazy(["spellings"]));
 const REPORT_PARTS = lazy(["diagnostics"]);
-const COMPARISON_PARTS = [...COMPARED_PARTS, ...REPORT_PARTS];
+const PAIR_PARTS = lazy(["coverage", "diagnostics"]);
+const COMPARISON_PARTS = [...COMPARED_PARTS, ...PAIR_PARTS];
 const PLAN_PROTOTYPE = prototype(PLAN_METHODS);
 /** Placeholders that stop assignments to a new comparison from reaching the proxy at the root of its prototype chain. */
 const COMPARISON_SLOTS: SharedProperties = ["schema", "format", "identical", ...Object.keys(UNREAD)].map(
@@ -343,6 +346,14 @@ const handleOf = (target: object) => behind(target).handle;
  */
 export const optionsOf = (comparison: Comparison): Options =>
   withCurrentNames(behind(comparison).options ?? {});
+
+/**
+ * Returns the rules that provider facts add to a comparison. None of them overrides one of the user's.
+ *
+ * @internal
+ */
+export const factRulesOf = (comparison: Comparison): TypeRules["rules"] =>
+  handleOf(comparison).use((held) => held.factRules()) as TypeRules["rules"];
 
 /** Returns the source of a plan whose input is still in the module. A saved or disposed report has none. */
 function liveSource(plan: PlainPlan): PartSource | undefined {

@@ -1,4 +1,5 @@
 import { encodedSide, type JsonInput, type OptionDocuments } from "./core/documents.js";
+import { factLookup, isProviderFacts, type ProviderFacts } from "./facts/lookup.js";
 import type { WordName } from "./generated/catalogue.js";
 import type {
   Dialect,
@@ -47,6 +48,11 @@ export interface Options {
   type?: string | undefined;
   /** A rule set, as an object or JSON text. */
   rules?: RuleSet | string | Uint8Array | undefined;
+  /**
+   * Provider facts, from `whyreplace/provider-facts`. For two documents of a known type, they are a rule set that ranks below `rules`, so
+   * the verdict can become a replacement. In a plan, they only mask secrets and refine the advice.
+   */
+  facts?: ProviderFacts | undefined;
   /**
    * With `"state"`, the old document contains the outputs of create, update or read, and top-level keys that
    * the new document omits are ignored. Defaults to `"inputs"`.
@@ -128,9 +134,9 @@ export function withCurrentNames(options: Options): Options {
 }
 
 /** The options that apply to a plan. All others apply only to a single resource. */
-export type PlanOptions = Pick<Options, "rules" | "reveal" | "limits">;
+export type PlanOptions = Pick<Options, "rules" | "facts" | "reveal" | "limits">;
 
-const OF_A_PLAN: readonly string[] = ["rules", "reveal", "limits"] satisfies (keyof PlanOptions)[];
+const OF_A_PLAN: readonly string[] = ["rules", "facts", "reveal", "limits"] satisfies (keyof PlanOptions)[];
 
 /** An option's validator and a description of the expected value. */
 type Check = [is: (value: unknown) => boolean, expected: string];
@@ -169,6 +175,7 @@ const isOverride = (value: Partial<Record<keyof Override, unknown>> | null) =>
 const OPTIONS: Record<Exclude<keyof Options, keyof typeof RENAMED>, Check> = {
   type: [(value) => typeof value === "string" && value !== "", "a non-empty string"],
   rules: document,
+  facts: [isProviderFacts, 'the object that "whyreplace/provider-facts" exports'],
   providerDiff: document,
   updateOutputs: document,
   remote: [(value) => value === null || document[0](value), "an object, JSON text or null"],
@@ -222,6 +229,7 @@ function coreOptions(options: Options): Record<string, unknown> | undefined {
     if (value === undefined || (name === "updateMask" && value === "*")) continue;
     copy ??= {};
     if (name === "limits") copy[name] = { ...value };
+    else if (name === "facts") copy[name] = factLookup(value);
     else if (name === "overrides")
       copy[name] = value.flatMap(({ path, action, reason }: Override) => ({ path, action, reason }));
     else copy[name] = Array.isArray(value) ? value.filter((path) => path !== undefined) : value;

@@ -5,6 +5,7 @@ import type {
   Affects,
   Because,
   ChangedPropertyFields,
+  Coverage,
   Diagnostic,
   Finding,
   FindingDetail,
@@ -90,6 +91,8 @@ export interface PlainComparison extends ComparedResource {
   readonly identical: boolean;
   /** The first 100 equal values that differ only in notation, such as `2.0` and `2`. Absent if `counts.spelling` is 0. */
   readonly spellings?: ValueChange[];
+  /** What the rules and provider facts know about the keys that differ. Absent in reports from earlier releases. */
+  readonly coverage?: Coverage;
   /** Errors, warnings and notes about the documents, rules and options. */
   readonly diagnostics: Diagnostic[];
 }
@@ -135,6 +138,7 @@ export type Disposed = SymbolConstructor extends { readonly dispose: infer Name 
 
 /** The result of `compare`. Findings, suggestions and diagnostics are computed on first access. */
 export interface Comparison extends PlainComparison, Disposed {
+  readonly coverage: Coverage;
   /**
    * The top-level properties that require an action under the rules, for use in a custom planner. Includes
    * unknown and redacted values that may have changed. Values are complete, including ignored nested

@@ -23,6 +23,7 @@ import {
   wasmFile,
 } from "./built.mjs";
 import { buildDocumentation } from "./documentation.mjs";
+import { placeProviderFacts } from "./facts-module.mjs";
 import { npm, output, root, run, runAsScript, runTool, toolPath } from "./process.mjs";
 import { billOfMaterials, notices, shippedComponents } from "./shipped.mjs";
 import { cargoBuildWasm, machinePaths } from "./toolchain.mjs";
@@ -70,6 +71,7 @@ export function buildPackage() {
 export function buildTypeScript() {
   placeSchema();
   placeNotices();
+  placeProviderFacts();
   runTool("typescript", "tsc", ["--project", join(root, "js", "tsconfig.json")]);
   placeTypes();
   for (const script of ["import", "require", "node-bundle", "command"])

@@ -15,7 +15,7 @@ export default defineConfig({
   plugins: [
     withWorker(),
     withPolicyFallback(),
-    withSharedModules("module-text.js", "cloudformation-schemas.js"),
+    withSharedModules("module-text.js", "cloudformation-schemas.js", "provider-facts.js"),
     withoutSinks(),
     withNotices(),
   ],

@@ -17,7 +17,7 @@ export default defineConfig(({ mode }) => {
   return {
     publicDir: false as const,
     logLevel: "warn" as const,
-    plugins: [withSharedModules("module-text.js")],
+    plugins: [withSharedModules("module-text.js", "cloudformation-schemas.js", "provider-facts.js")],
     ssr: { noExternal: ["diff"] },
     build: {
       target: "es2022",

@@ -4,10 +4,8 @@ import { decodeText } from "../decode.js";
 import { schemas } from "../generated/cloudformation-schemas.js";
 import type { PlanOptions } from "../options.js";
 import type { Plan } from "../report.js";
-import { mergeRules } from "../rules.js";
 import { areTemplates } from "../tools/cloudformation/detect.js";
 import { reviewTemplateStacks, reviewTemplates } from "../tools/cloudformation/review.js";
-import { cloudFormationRules } from "../tools/cloudformation/rules.js";
 import { type AssemblyStack, readAssembly } from "./cloud-assembly.js";
 import { UserError } from "./exit.js";
 import { printMessages } from "./terminal.js";
@@ -68,16 +66,6 @@ export async function assemblyReport(
     };
   });
   return reviewTemplateStacks(stacks, schemas, options);
-}
-
-/** Adds the create-only properties of a type below the user's rules. */
-export function withAwsRules(rules: Uint8Array | string | undefined, type: string | undefined): string {
-  const own = cloudFormationRules(schemas, [type ?? ""]);
-  if (Object.keys(own).length === 0)
-    throw new UserError(
-      "--aws-rules requires --type with a known resource type, such as AWS::RDS::DBInstance.",
-    );
-  return mergeRules("{}", [rules ?? "{}", JSON.stringify(own)]);
 }
 
 function textOf(bytes: Uint8Array): string {

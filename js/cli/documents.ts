@@ -40,6 +40,8 @@ export const readError = (file: string, error: Error): UserError =>
 
 function failureReason(error: NodeJS.ErrnoException): string {
   if (error instanceof RangeError || error.code === "ERR_MEMORY_ALLOCATION_FAILED") return "out of memory";
+  if (error.code !== undefined && error.path?.trimStart().startsWith("{"))
+    return "expected the name of a file, found JSON. Save it to a file, or pipe it in and pass -";
   if (error.code === "ENOENT" && error.path?.includes("*"))
     return "the shell did not expand this pattern. Pass the directory instead";
   return REASONS[error.code ?? ""] ?? error.message;

@@ -33,6 +33,14 @@ export interface Gate {
   knowsCosts: boolean;
 }
 
+/** With two plans, the comparison is printed and the new plan is gated, unless the old one is unreadable. */
+export interface Reports {
+  shown: Report | ComparedPlans;
+  gated: Report;
+  /** Two documents as they compare without provider facts, if any apply. */
+  withoutFacts?: Report;
+}
+
 const MAX_LISTED = 10;
 
 /** The planned action, which no rule changes. For two documents, the verdict. */
@@ -51,26 +59,36 @@ const REFUSALS: readonly (readonly [holds: (report: Report, gate: Gate) => boole
     "--fail-on data-loss does not support this input. Use --fail-on replace --fail-on delete.",
   ],
   [
-    (report, { failOn, knowsCosts }) =>
-      failOn.includes("replace") &&
-      !knowsCosts &&
-      isByRules(report) &&
-      resourcesOf(report).some((resource) => actionOf(resource) === "update"),
-    "--fail-on replace requires --rules for this input, to identify the immutable properties.",
-  ],
-  [
     (report, { failOn }) => failOn.includes("data-loss") && resourcesOf(report).some(isPast),
     "--fail-on data-loss requires a plan or preview, but these changes were already applied.",
   ],
 ];
 
-/** Returns the exit code and the messages for standard error. */
+/** The exit code and the messages for standard error. */
+interface GateResult {
+  exit: Exit;
+  messages: string[];
+}
+
+/** Provider facts can fail a gate, but never pass one: they describe a single provider version, and not all of its behavior. */
 export async function passGate(
+  { shown, gated, withoutFacts }: Reports,
+  gate: Gate,
+  names: DocumentNames,
+): Promise<GateResult> {
+  const result = await evaluate(gated, gate, names, "losses" in shown ? shown : undefined);
+  if (result.exit !== EXIT.fine || withoutFacts === undefined) return result;
+  const { exit, messages } = await evaluate(withoutFacts, gate, names);
+  const note = "note: provider facts never pass a gate, so it also compares the documents without them.";
+  return exit === EXIT.fine ? result : { exit, messages: [...messages, note] };
+}
+
+async function evaluate(
   report: Report,
   gate: Gate,
   names: DocumentNames,
   plans?: ComparedPlans,
-): Promise<{ exit: Exit; messages: string[] }> {
+): Promise<GateResult> {
   const { failOn, only, allow } = gate;
   const exceptions = allow === undefined ? [] : await exceptionsIn(allow);
   if (report.format === "refused") return { exit: EXIT.refused, messages: [] };
@@ -93,6 +111,7 @@ export async function passGate(
   const failing = resources.filter(isFailing);
   const unread = [
     ...unreadParts(report, names),
+    ...unknownCosts(report, gate),
     ...(plans === undefined ? [] : unrelatedPlans(plans, resources, isFailing)),
   ];
   const matched = failOn.filter((named) => failing.some((resource) => isNamed(resource, named)));
@@ -105,6 +124,15 @@ export async function passGate(
   ];
   const exit = unread.length > 0 ? EXIT.refused : failing.length > 0 ? EXIT.failed : EXIT.fine;
   return { exit, messages };
+}
+
+/** Without rules, an update may be a replacement. */
+function unknownCosts(report: Report, { failOn, knowsCosts }: Gate): string[] {
+  const mayReplace = () =>
+    isByRules(report) && resourcesOf(report).some((resource) => actionOf(resource) === "update");
+  return failOn.includes("replace") && !knowsCosts && mayReplace()
+    ? ["error: --fail-on replace requires --rules for this input, to identify the immutable properties."]
+    : [];
 }
 
 /** Only the second of two plans is gated. That is safe only if it supersedes the first, which `plans/*.json` does not promise. */

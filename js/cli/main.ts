@@ -12,11 +12,11 @@ import { comparedPlansView } from "../view/compared-plans.js";
 import { reportView } from "../view/report.js";
 import { displayName } from "./documents.js";
 import { EXIT, type Exit, UserError } from "./exit.js";
-import { passGate } from "./gate.js";
+import { passGate, type Reports } from "./gate.js";
 import { asJson } from "./json.js";
 import { help } from "./options.js";
 import { startProgress, stopProgress } from "./progress.js";
-import { type Reports, reportsOf } from "./reports.js";
+import { reportsOf } from "./reports.js";
 import { parseRequest, type Request } from "./request.js";
 import { type CombinedRules, combinedRules } from "./rule-files.js";
 import { printMessages, supportsColor } from "./terminal.js";
@@ -39,15 +39,11 @@ async function run(args: readonly string[]): Promise<Exit> {
   delayOptimization();
   const rules = await combinedRules(request.rules);
   printMessages(rules.messages);
-  const { shown, gated } = await reportsOf(request, rules);
+  const reports = await reportsOf(request, rules);
+  const { shown, gated } = reports;
   const names = namesOf(request, rules);
   const gatedNames = shown === gated ? names : { ...names, plan: names.new };
-  const { exit, messages } = await passGate(
-    gated,
-    request.gate,
-    gatedNames,
-    "losses" in shown ? shown : undefined,
-  );
+  const { exit, messages } = await passGate(reports, request.gate, gatedNames);
   printMessages(messages);
   startProgress();
   return print(printed(shown, request, names), exit);

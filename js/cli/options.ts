@@ -15,6 +15,7 @@ const repeated = (value: string, help: string) =>
 const INPUT_OPTIONS = {
   stacks: flag("Treat every file as a separate stack"),
   rules: repeated("FILE", "Load rules; earlier files win"),
+  "no-facts": flag("Do not use the bundled provider facts"),
   "terraform-bin": single("PATH", "Program that converts binary plans to JSON"),
 };
 
@@ -35,14 +36,14 @@ const GATE_OPTIONS = {
 };
 
 export const PAIR_OPTIONS = {
-  type: single("TYPE", "Resource type, which selects the rules"),
+  type: single("TYPE", "Resource type, which selects rules and facts"),
   "old-is": single(OLD_IS.join("|"), "Whether OLD holds inputs or the full state"),
   dialect: single(DIALECTS.join("|"), "Equality semantics where no rule applies"),
   remote: single("FILE", "Live state, for a three-way comparison"),
   "provider-diff": single("FILE", "A Pulumi provider's Diff response"),
   "update-outputs": single("FILE", "A Pulumi provider's Update outputs"),
   "ignore-changes": repeated("PATH", "A path in Pulumi's ignoreChanges"),
-  "aws-rules": flag("Use AWS's create-only properties for --type"),
+  "aws-rules": flag("Treat AWS's schema for --type as your rules"),
   olds: single(OLD_IS.join("|"), "Deprecated alias of --old-is"),
 };
 

@@ -1,35 +1,25 @@
 // Reads the inputs of a request and chooses the comparison that fits them.
 
 import { compare, review, reviewExports, reviewStacks, type StackInput } from "../api.js";
-import { type ComparedPlans, comparePlans, isOfTool } from "../compared-plans.js";
+import { comparePlans, isOfTool } from "../compared-plans.js";
 import { withSecretsOf } from "../lazy-report.js";
 import type { PlanOptions } from "../options.js";
 import type { Report } from "../report.js";
 import { joined } from "../text/strings.js";
 import { readPlan } from "./binary-plan.js";
-import { assemblyReport, templateReport, withAwsRules } from "./cloudformation.js";
+import { assemblyReport, templateReport } from "./cloudformation.js";
 import { readInput } from "./documents.js";
 import { UserError } from "./exit.js";
+import type { Reports } from "./gate.js";
 import { reviewFile } from "./plan-file.js";
 import type { Request } from "./request.js";
 import type { CombinedRules } from "./rule-files.js";
+import { ruleOptions } from "./rule-options.js";
 import { isDirectory, stackFiles } from "./stack-files.js";
 
-/** With two plans, the comparison is printed and the new plan is gated, unless the old one is unreadable. */
-export interface Reports {
-  shown: Report | ComparedPlans;
-  gated: Report;
-}
-
-export async function reportsOf(
-  { documents, pair, extra, terraformBin, awsRules, parameters }: Request,
-  { text }: CombinedRules,
-): Promise<Reports> {
-  const rules = awsRules
-    ? { rules: withAwsRules(text, pair.type) }
-    : text === undefined
-      ? {}
-      : { rules: text };
+export async function reportsOf(request: Request, combined: CombinedRules): Promise<Reports> {
+  const { documents, pair, extra, terraformBin, parameters } = request;
+  const rules = await ruleOptions(request, combined);
   const load = (file: string) => readPlan(file, terraformBin);
   if ("stacks" in documents) {
     const inputs: StackInput[] = [];
@@ -53,8 +43,14 @@ export async function reportsOf(
   const read = Object.entries(extra).map(async ([option, file]) => [option, await readInput(file)] as const);
   const options = { ...pair, ...Object.fromEntries(await Promise.all(read)) };
   const many = reportsOfMany(old, now, rules);
-  if (many === undefined) return alone(compare(old, now, { ...options, ...rules }));
-  return ofMany(many.what, many.reports);
+  if (many !== undefined) return ofMany(many.what, many.reports);
+  const comparison = compare(old, now, { ...options, ...rules });
+  if (request.gate.failOn.length === 0 || request.awsRules || comparison.coverage.source === null)
+    return alone(comparison);
+  return {
+    ...alone(comparison),
+    withoutFacts: comparison.decide({ ...options, ...rules, facts: undefined }),
+  };
 }
 
 /** Returns the flag for an option of `compare`. */

@@ -21,6 +21,7 @@ export interface Request {
   terraformBin: string | undefined;
   rules: readonly string[];
   awsRules: boolean;
+  noFacts: boolean;
   parameters: ParameterFlags;
   gate: Gate;
   /** Options of `compare`. */
@@ -57,6 +58,7 @@ export function parseRequest(args: readonly string[], isPiped: boolean): Request
     terraformBin: notEmpty("terraform-bin", flags["terraform-bin"]),
     rules,
     awsRules: flags["aws-rules"] === true,
+    noFacts: flags["no-facts"] === true,
     parameters: [flags["old-parameter"] ?? [], flags.parameter ?? []],
     gate: parseGate(flags),
     pair: parsePairOptions(flags),

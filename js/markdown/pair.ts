@@ -9,8 +9,8 @@ import { codeSpan, inline, tableHeader, tableRow } from "./escape.js";
 import { collapsible, type MarkdownBlock } from "./layout.js";
 
 export function comparisonBlocks(view: ComparisonView): MarkdownBlock[] {
-  const { explanation, outcomes, fix } = view;
-  const rows = view.attributes.items;
+  const { explanation, outcomes, note, fix, onlyInOld } = view;
+  const rows = [...view.attributes.items, ...onlyInOld.rows];
   const isThreeWay = rows.some(({ threeWay }) => threeWay !== null);
   const unlisted = unlistedCaption(view);
   const diffs = rows.flatMap((row) =>
@@ -19,12 +19,14 @@ export function comparisonBlocks(view: ComparisonView): MarkdownBlock[] {
   return [
     { kind: "summary line", rows: nonEmpty(explanation).map((text) => `${inline(text)}\n`) },
     { kind: "alert", rows: [outcomes.map(outcomeItem).join("")] },
-    { kind: "summary line", rows: nonEmpty(fix).map((text) => `**Fix:** ${inline(text)}.\n`) },
+    { kind: "summary line", rows: nonEmpty(note).map((text) => `${inline(text)}\n`) },
+    { kind: "summary line", rows: nonEmpty(fix).map((text) => `**Fix:** ${inline(text)}\n`) },
     {
       kind: "table row",
       open: tableHeader(["Key", "Old", "New", ...(isThreeWay ? ["Remote", "Action"] : []), "Diagnosis"]),
       rows: rows.map((row) => differenceRow(row, isThreeWay)),
     },
+    { kind: "summary line", rows: nonEmpty(onlyInOld.question).map((text) => `${inline(text)}\n`) },
     { kind: "summary line", rows: unlisted === "" ? [] : [`${unlisted}\n`] },
     collapsible("Diffs", "diff", diffs, true),
     { kind: "suggestion", rows: rows.flatMap(noteItem) },

@@ -1,7 +1,7 @@
 // Prints the comparison of two documents.
 
 import { unlistedCaption } from "../view/captions.js";
-import { code, rich } from "../view/rich-text.js";
+import { code, nonEmpty, rich } from "../view/rich-text.js";
 import type { ComparisonView, OutcomeView, PairAttribute, RichText } from "../view/types.js";
 import { spanText } from "../view/values.js";
 import { attributeLines } from "./attributes.js";
@@ -9,27 +9,24 @@ import { ACTION_STYLE } from "./change.js";
 import { indent, type Line, paragraphs, richLine, styled, wrap } from "./lines.js";
 
 export function comparisonLines(view: ComparisonView, columns: number): Line[] {
-  const { headline, explanation, attributes, outcomes, fix } = view;
+  const { headline, explanation, attributes, onlyInOld, outcomes, note, fix } = view;
   const unlisted = unlistedCaption(view);
+  const prose = (text: RichText) => (text.length === 0 ? [] : wrap(richLine(text), columns, ""));
+  const rows = (items: readonly PairAttribute[]) => indent(attributeLines(items, columns - 2, notesOf), 2);
   return paragraphs([
-    [
-      [styled("bold", headline)],
-      ...(explanation.length === 0 ? [] : wrap(richLine(explanation), columns, "")),
-    ],
-    indent(
-      [
-        ...attributeLines(attributes.items, columns - 2, notesOf),
-        ...(unlisted === "" ? [] : [[styled("dim", unlisted)]]),
-      ],
-      2,
-    ),
+    [[styled("bold", headline)], ...prose(explanation)],
+    rows(attributes.items),
+    [...prose(onlyInOld.question), ...rows(onlyInOld.rows)],
+    unlisted === "" ? [] : [[styled("dim", unlisted)]],
     [
       [styled("bold", "Verdict:")],
       ...indent(
-        outcomes.flatMap((outcome) => wrap(outcomeLine(outcome), columns - 2)),
+        [...outcomes.map(outcomeLine), ...nonEmpty(note).map((text) => richLine(text, "dim"))].flatMap(
+          (line) => wrap(line, columns - 2),
+        ),
         2,
       ),
-      ...(fix.length === 0 ? [] : wrap([styled("bold", "Fix:"), " ", ...richLine(fix), "."], columns)),
+      ...(fix.length === 0 ? [] : wrap([styled("bold", "Fix:"), " ", ...richLine(fix)], columns)),
     ],
   ]);
 }

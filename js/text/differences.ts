@@ -66,3 +66,16 @@ export function supportedSuggestions(differences: readonly Difference[]): Sugges
     .flatMap((difference) => suggestionOf(difference) ?? [])
     .filter(({ grade }) => grade !== "ask");
 }
+
+/** Whether a built-in rule for Kubernetes manifests ignores the difference. */
+export const isServerSet = ({ finding }: Difference): boolean =>
+  finding?.settledBy?.text.endsWith('ignore("set by Kubernetes")') ?? false;
+
+/** Whether only the old document has the key, and nothing says that the service set it. */
+export const isOnlyInOld = ({ finding }: Difference): boolean =>
+  finding?.class === "real" &&
+  finding.kind === "delete" &&
+  finding.action === null &&
+  finding.embedded === null &&
+  typeof finding.steps.at(-1) === "string" &&
+  !isCleared(finding);

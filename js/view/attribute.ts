@@ -61,6 +61,7 @@ const SUBTLE_CAUSES: readonly Cause[] = [
 function noteOf({ finding, group, class: classification }: Difference): RichText {
   const { cause, message, evidence, reallyChanges, suggestion } = finding ?? group;
   const settlement = finding?.settledBy;
+  if (settlement?.source !== undefined) return rich`Rule from ${settlement.source}: ${code(settlement.text)}`;
   if (settlement?.kind === "rule" || settlement?.kind === "scope")
     return rich`Rule: ${code(settlement.text)}`;
   if (settlement?.kind === "option") return rich`Option: ${fromMarkup(settlement.text)}`;

@@ -1,12 +1,12 @@
 // The outcome for two documents once the differences with evidence of equivalence are normalized.
 
 import type { Action, Outcome } from "../generated/types.js";
-import type { Resource } from "../report.js";
+import type { ComparedResource } from "../report.js";
 import { type Difference, diagnosisOf, suggestionOf } from "../text/differences.js";
 import { isCleared } from "../text/labels.js";
 import { isLess } from "../text/verdict.js";
 
-interface Normalization {
+export interface Normalization {
   outcome: Outcome;
   remaining: Difference[];
   /** Whether any normalized difference is only likely to be equivalent. */
@@ -18,11 +18,11 @@ const hasRule = (difference: Difference): boolean => (suggestionOf(difference)?.
 const isNormalized = (difference: Difference): boolean =>
   hasRule(difference) && isCleared(diagnosisOf(difference));
 
-export function normalize(resource: Resource, differences: readonly Difference[]): Normalization {
-  const normalized = differences.filter(isNormalized);
-  const remaining = differences.filter((difference) => !isNormalized(difference));
-  if (normalized.length === 0) return { outcome: resource.verdict, remaining, isLikely: false };
-  const isLikely = normalized.some((difference) => diagnosisOf(difference).reallyChanges !== "no");
+export function normalize(resource: ComparedResource, differences: readonly Difference[]): Normalization {
+  const isResolved = (difference: Difference) => difference.class === "spurious" || isNormalized(difference);
+  const remaining = differences.filter((difference) => !isResolved(difference));
+  const isLikely = differences.some((each) => isResolved(each) && diagnosisOf(each).reallyChanges !== "no");
+  if (!differences.some(isNormalized)) return { outcome: resource.verdict, remaining, isLikely };
   return {
     outcome: restore(resource.suggested.likely, remaining.filter(hasRule), resource.verdict),
     remaining,

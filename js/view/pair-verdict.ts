@@ -1,129 +1,122 @@
-// The headline and verdict for two documents.
+// The verdict for two documents: a headline, at most two outcomes and a fix.
 
-import type { Outcome, ReallyChanges } from "../generated/types.js";
-import type { Resource } from "../report.js";
-import { type Difference, diagnosisOf } from "../text/differences.js";
-import { isCleared, isTypeMismatch } from "../text/labels.js";
+import type { Coverage, Outcome } from "../generated/types.js";
+import type { ComparedResource } from "../report.js";
+import { type Difference, isServerSet } from "../text/differences.js";
 import { pluralize } from "../text/strings.js";
-import { ACTION, isLess, ORDER, outcomeText } from "../text/verdict.js";
-import { normalize } from "./normalized-outcome.js";
-import { code, enumerate, joinRich, rich } from "./rich-text.js";
-import type { OutcomeView, PairVerdict, RichText } from "./types.js";
-
-/** The longest value that the fix quotes. */
-const MAX_VALUE_LENGTH = 40;
+import { ACTION, isLess, ORDER } from "../text/verdict.js";
+import { type Normalization, normalize } from "./normalized-outcome.js";
+import { coverageOf, outcomeLabel, updateBasis } from "./pair-basis.js";
+import { basisText, keysText, unsetText } from "./pair-explanation.js";
+import { pairFix } from "./pair-fix.js";
+import { fixText, keyText } from "./pair-fix-text.js";
+import { changedHeadline, unchangedHeadline } from "./pair-headline.js";
+import { enumerate, joinRich, rich } from "./rich-text.js";
+import type { OutcomeView, PairVerdict, RichText, VerdictOptions } from "./types.js";
 
 export function pairVerdict(
-  resource: Resource,
+  resource: ComparedResource,
   differences: readonly Difference[],
   isIdentical = false,
+  options: VerdictOptions = {},
 ): PairVerdict {
+  const coverage = coverageOf(resource);
   const compared = differences.filter((difference) => difference.class !== "ignored");
-  const { ignored } = resource.counts;
+  const normalized = normalize(resource, compared);
+  // The provider normalizes these itself, so they need neither a warning nor a fix.
+  const effective = compared.filter((difference) => !isSettledByFacts(difference));
+  const expected = expectedOutcome(resource, compared, effective);
+  const [outcome, causes] =
+    normalized.outcome.action === "no-op" || isLess(normalized.outcome.action, expected.action)
+      ? [expected, effective]
+      : [normalized.outcome, normalized.remaining];
+  const basis = updateBasis(
+    coverage,
+    normalized.outcome.action === "no-op" ? effective : normalized.remaining,
+  );
+  const hasBothSides = resource.plain.action === "update" || resource.plain.action === "replace";
+  const ignored = resource.counts.ignored - coverage.unset - differences.filter(isServerSet).length;
   return {
-    headline: headline(resource, differences, isIdentical),
+    headline:
+      hasBothSides && compared.length > 0
+        ? changedHeadline(expected, normalized, effective, basis)
+        : unchangedHeadline(resource, isIdentical),
     explanation: joinRich([
-      assessment(compared),
-      ignored === 0 ? [] : rich`${pluralize(ignored, "difference")} ignored by rule.`,
-      assumption(resource, compared.length),
+      basisText(outcome, causes, basis, coverage, options),
+      unsetText(coverage),
+      ignored > 0 ? rich`${pluralize(ignored, "difference")} ignored by rule.` : [],
     ]),
-    outcomes: outcomes(resource, compared),
-    fix: fix(compared),
+    ...outcomes(resource, compared, normalized, coverage),
+    fix:
+      hasBothSides && effective.length > 0 && !isThreeWay(compared)
+        ? fixText(pairFix(resource, compared, coverage))
+        : [],
   };
 }
 
-const keys = (paths: readonly string[]): RichText =>
-  enumerate(paths, (path) => (path === "" ? ["the document"] : code(path)));
+const isSettledByFacts = ({ finding }: Difference): boolean => finding?.settledBy?.source !== undefined;
 
-const pathsOf = (differences: readonly Difference[]): string[] => differences.map(({ path }) => path);
+/** No edit to the new document alone reconciles it with both the state and the live resource. */
+const isThreeWay = (differences: readonly Difference[]): boolean =>
+  differences.some(({ finding }) => finding !== undefined && finding.side !== "local");
 
-function headline(
-  { verdict, counts }: Resource,
-  differences: readonly Difference[],
-  isIdentical: boolean,
-): string {
-  if (verdict.action === "create" && differences.length === 0) return "There is no old document";
-  if (verdict.action === "delete") return "There is no new document";
-  if (differences.length === 0) {
-    if (isIdentical) return "The documents are identical";
-    const skipped = counts.ignored + counts.unmanaged;
-    if (skipped > 0) return `No changes, ${pluralize(skipped, "key")} not compared`;
-    return counts.spelling > 0
-      ? `No changes, ${pluralize(counts.spelling, "value")} in a different notation`
-      : "No changes";
-  }
-  const mismatches = differences.map(diagnosisOf).filter(isTypeMismatch).length;
-  const others = differences.length - mismatches;
-  if (mismatches === 0) return pluralize(others, "difference");
-  return (
-    pluralize(mismatches, "type mismatch", "type mismatches") +
-    (others === 0 ? "" : `, ${pluralize(others, "other difference")}`)
-  );
+/** The outcome to expect from the tool: the strict one, unless only provider facts have lowered it. */
+function expectedOutcome(
+  { plain, verdict }: ComparedResource,
+  compared: readonly Difference[],
+  effective: readonly Difference[],
+): Outcome {
+  return effective.length < compared.length && effective.every((each) => each.class !== "spurious")
+    ? verdict
+    : plain;
 }
 
-function assessment(differences: readonly Difference[]): RichText {
-  const assessedAs = (answer: ReallyChanges) =>
-    pathsOf(differences.filter((difference) => diagnosisOf(difference).reallyChanges === answer));
-  const [real, undecided] = [assessedAs("yes"), assessedAs("unknown")];
-  if (differences.length > 0 && real.length + undecided.length === 0)
-    return rich`The compared values are ${assessedAs("probably-not").length > 0 ? "likely " : ""}equivalent.`;
-  return joinRich([
-    real.length > 0 ? rich`Changed: ${keys(real)}.` : [],
-    undecided.length > 0 ? rich`Possibly changed: ${keys(undecided)}.` : [],
-  ]);
-}
-
-/** Two documents do not say which keys are immutable, so an update is only an assumption. */
-function assumption({ plain }: Resource, changes: number): RichText {
-  if (plain.action !== "update" || changes === 0) return [];
-  const which = changes === 1 ? "this key" : "any of these keys";
-  return rich`A strict comparison sees ${pluralize(changes, "change")}, and replaces the resource if ${which} is immutable.`;
-}
-
-function outcomes(resource: Resource, differences: readonly Difference[]): OutcomeView[] {
+function outcomes(
+  resource: ComparedResource,
+  compared: readonly Difference[],
+  { outcome, remaining, isLikely }: Normalization,
+  coverage: Coverage,
+): Pick<PairVerdict, "outcomes" | "note"> {
   const { plain, verdict } = resource;
-  const unresolved = differences.filter((difference) => difference.class !== "spurious");
-  const { outcome, remaining, isLikely } = normalize(resource, unresolved);
+  const view = (name: string, shown: Outcome, causes: readonly Difference[], prefix = ""): OutcomeView => {
+    const basis = updateBasis(coverage, causes);
+    return {
+      name,
+      action: shown.action,
+      certainty: shown.certainty,
+      text: outcomeLabel(shown, basis),
+      isOpen: shown.action === "update" && basis === "none",
+      detail: outcomeDetail(resource, shown, causes, prefix),
+    };
+  };
   const prefix = isLess(outcome.action, plain.action) ? `${isLikely ? "likely " : ""}spurious: ` : "";
-  const strict = outcomeView("Strict comparison", resource, plain, differences, prefix);
-  if (remaining.length === differences.length && outcome.action === plain.action) return [strict];
-  const isDistinct = verdict.action !== plain.action && verdict.action !== outcome.action;
-  return [
-    strict,
-    ...(isDistinct ? [outcomeView("With your rules", resource, verdict, unresolved)] : []),
-    outcomeView("Normalized", resource, outcome, remaining),
-  ];
+  const strict = view("Strict comparison", plain, compared, prefix);
+  const lowest = view("Normalized", outcome, remaining);
+  const unresolved = compared.filter((difference) => difference.class !== "spurious");
+  const own = view(
+    compared.some(isSettledByFacts) ? "With the rules and facts" : "With your rules",
+    verdict,
+    unresolved,
+  );
+  const isThird = own.action !== strict.action && own.action !== lowest.action;
+  return {
+    outcomes: lowest.text === strict.text ? [strict] : [strict, lowest],
+    note: isThird ? rich`${own.name} alone: ${own.text} (${own.detail}).` : [],
+  };
 }
 
-function outcomeView(
-  name: string,
-  { verdict }: Resource,
-  outcome: Outcome,
+function outcomeDetail(
+  { verdict }: ComparedResource,
+  { action, certainty, atLeast, replaces }: Outcome,
   causes: readonly Difference[],
-  prefix = "",
-): OutcomeView {
-  const { action, certainty, atLeast, replaces } = outcome;
+  prefix: string,
+): RichText {
   const pathOf = (key: string) => (key === "" && !causes.some(({ path }) => path === "") ? '[""]' : key);
-  const paths = action === "update" ? pathsOf(causes) : replaces.map(pathOf);
+  const keys = action === "update" ? keysText(causes) : enumerate(replaces.map(pathOf), keyText);
   const details = [
-    paths.length === 0 ? [] : rich`${prefix}${keys(paths)}`,
+    keys.length === 0 ? [] : rich`${prefix}${keys}`,
     action === "replace" && verdict.deleteBeforeReplace ? [ORDER["delete-first"]] : [],
     certainty === "possible" ? rich`at least ${ACTION[atLeast]}` : [],
   ];
-  return { name, action, certainty, text: outcomeText(outcome), detail: joinRich(details, "; ") };
-}
-
-function fix(differences: readonly Difference[]): RichText {
-  const mismatches = differences.flatMap(({ finding }) =>
-    finding?.class === "real" && finding.path !== "" && isTypeMismatch(finding) && isCleared(finding)
-      ? finding
-      : [],
-  );
-  if (mismatches.length === 0) return [];
-  const conversions = enumerate(mismatches, ({ path, old }) => {
-    const text = old?.text;
-    const isShort = text != null && text.length <= MAX_VALUE_LENGTH && !text.includes("\n");
-    return rich`${code(path)} as ${isShort ? code(text) : `a ${old?.type}`}`;
-  });
-  return rich`Pass ${conversions}, or normalize both sides`;
+  return joinRich(details, "; ");
 }

@@ -1,17 +1,26 @@
 // Builds the view of two documents.
 
 import type { Finding, InnerRule, ValueChange } from "../generated/types.js";
-import type { PlainReport, Resource } from "../report.js";
+import type { ComparedResource, PlainReport, Resource } from "../report.js";
 import { resourcesOf, spellingsOf } from "../resources.js";
-import { type Difference, diagnosisOf, differencesOf, suggestionOf } from "../text/differences.js";
+import {
+  type Difference,
+  diagnosisOf,
+  differencesOf,
+  isOnlyInOld,
+  isServerSet,
+  suggestionOf,
+} from "../text/differences.js";
 import { isCleared, SPELLING_LABEL } from "../text/labels.js";
 import { pluralize } from "../text/strings.js";
 import { attributeView, expandGroup } from "./attribute.js";
 import { withinLimit } from "./attributes.js";
 import { diagnosticRows } from "./diagnostics.js";
 import { limitOf } from "./limits.js";
+import { coverageOf } from "./pair-basis.js";
+import { strictlyForcing } from "./pair-fix.js";
 import { pairVerdict } from "./pair-verdict.js";
-import { code, fromMarkup, joinRich, rich } from "./rich-text.js";
+import { code, fromMarkup, joinRich, plainText, rich } from "./rich-text.js";
 import type { ComparisonView, PairAttribute, PairView, RichText, ViewOptions } from "./types.js";
 import { valueDiff, valueView } from "./values.js";
 
@@ -23,18 +32,30 @@ export function pairView(report: PlainReport, options: ViewOptions): PairView {
   };
 }
 
-function comparisonView(resource: Resource, report: PlainReport, options: ViewOptions): ComparisonView {
+/** Returns the differences in display order, starting with those that force replacement in a strict comparison. */
+export function pairDifferences(resource: ComparedResource): Difference[] {
   const differences = differencesOf(resource);
+  const forcing = strictlyForcing(resource, differences, coverageOf(resource));
+  return differences.sort((a, b) => Number(forcing.has(b)) - Number(forcing.has(a)));
+}
+
+function comparisonView(resource: Resource, report: PlainReport, options: ViewOptions): ComparisonView {
+  const differences = pairDifferences(resource);
   const listed = options.verbose ? differences : differences.filter((each) => !isServerSet(each));
   const expanded = listed.map((difference) => expandGroup(difference, { report }));
   // The rule for a group appears once, on its first row.
   const origins = new Map(expanded.map(([first], index) => [first, listed[index]]));
   const all = expanded.flat();
-  const rows = withinLimit(all, limitOf("pairAttributes", options)).map((row) => ({
+  const shown = withinLimit(all, limitOf("pairAttributes", options));
+  const onlyInOld = new Set(shown.filter((row) => origins.get(row) === row && isOnlyInOld(row)));
+  const printed = new Set<string>();
+  const rowOf = (row: Difference): PairAttribute => ({
     ...attributeView(row, options),
     threeWay: threeWayOf(row.finding, options),
-    suggestion: suggestionText(origins.get(row)),
-  }));
+    // The question above the row has the answer for a top-level key.
+    suggestion: onlyInOld.has(row) && isTopLevel(row) ? [] : once(suggestionText(origins.get(row)), printed),
+  });
+  const rows = shown.filter((row) => !onlyInOld.has(row)).map(rowOf);
   const spellings = spellingsOf(report).map((spelling) => spellingRow(spelling, options));
   const unlisted = Object.entries({
     unchanged: resource.counts.unchanged,
@@ -44,14 +65,31 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   });
   return {
     ...pairVerdict(resource, differences, "identical" in report && report.identical),
-    attributes: { items: [...rows, ...spellings], omitted: all.length - rows.length },
+    attributes: { items: [...rows, ...spellings], omitted: all.length - shown.length },
+    onlyInOld: { question: removalQuestion([...onlyInOld]), rows: [...onlyInOld].map(rowOf) },
     unlisted: unlisted.flatMap(([label, count]) => (count > 0 ? `${count} ${label}` : [])).join(", "),
   };
 }
 
-/** Whether a built-in rule for Kubernetes manifests ignores the difference. */
-export const isServerSet = ({ finding }: Difference): boolean =>
-  finding?.settledBy?.text.endsWith('ignore("set by Kubernetes")') ?? false;
+/** One wildcard rule covers many rows. */
+function once(suggestion: RichText, printed: Set<string>): RichText {
+  const text = plainText(suggestion);
+  if (printed.has(text)) return [];
+  printed.add(text);
+  return suggestion;
+}
+
+const isTopLevel = ({ finding }: Difference): boolean => finding?.steps.length === 1;
+
+function removalQuestion(keys: readonly Difference[]): RichText {
+  if (keys.length === 0) return [];
+  const [subject, verb, object] =
+    keys.length === 1 ? ["1 key is", "It counts", "it"] : [`${keys.length} keys are`, "They count", "them"];
+  const answer = keys.every(isTopLevel)
+    ? rich`pass ${code("--old-is state")}`
+    : rich`mark ${object} ${code("computed")} in ${code("--rules")}`;
+  return rich`${subject} only in Old. ${verb} as removed; if the service sets ${object}, ${answer}.`;
+}
 
 function threeWayOf(finding: Finding | undefined, options: ViewOptions): PairAttribute["threeWay"] {
   if (finding?.action == null) return null;

@@ -204,22 +204,33 @@ export interface PlanView {
 
 /** One line of the verdict on two documents. */
 export interface OutcomeView {
-  /** "Strict comparison", "With your rules" or "Normalized". */
+  /** "Strict comparison" or "Normalized". */
   name: string;
   action: Action;
   certainty: Certainty;
-  /** For example "REPLACE". */
+  /** For example "REPLACE" or "LIKELY UPDATE". */
   text: string;
+  /** Whether nothing says if the update is a replacement. */
+  isOpen: boolean;
   /** The keys behind the action, for example "spurious: `port`". May be empty. */
   detail: RichText;
 }
 
+export interface VerdictOptions {
+  /** On the page, hints refer to its controls instead of command-line flags. */
+  surface?: "page";
+}
+
 export interface PairVerdict {
-  /** For example "2 type mismatches, 1 other difference". Never contains user input. */
+  /** The conclusion, for example "Spurious replacement: nothing really changes". Never contains user input. */
   headline: string;
+  /** Where the verdict comes from. May be empty. */
   explanation: RichText;
+  /** The strict outcome, and the normalized one if it differs. */
   outcomes: OutcomeView[];
-  /** How to remove the type mismatches, without a final period. May be empty. */
+  /** The outcome under the user's rules, if it is a third one. May be empty. */
+  note: RichText;
+  /** The sentences that follow "Fix:". May be empty. */
   fix: RichText;
 }
 
@@ -239,6 +250,8 @@ export interface PairView {
 
 export interface ComparisonView extends PairVerdict {
   attributes: Truncated<PairAttribute>;
+  /** The keys that the user may have removed, or that the service may have set. */
+  onlyInOld: { question: RichText; rows: PairAttribute[] };
   /** The keys that have no row, for example "3 unchanged, 1 not in the configuration". May be empty. */
   unlisted: string;
 }

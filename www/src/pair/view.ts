@@ -66,7 +66,7 @@ function fixView(rules: RulesController, exports: ExportController, pair: PairRe
   const addButton = html`<button class="small accept" @click=${addRules}>Add ${count(pair.supportedRules, "rule")}</button>`;
   return html`<dt>Fix</dt>
     <dd class="remedy">
-      <span>${pair.fix.length > 0 ? richText(pair.fix) : "Normalize both sides"}.</span>
+      <span>${pair.fix.length > 0 ? richText(pair.fix) : "Normalize both sides."}</span>
       ${showIf(rules.canEdit, [copyButtons, addButton])}
     </dd>`;
 }

@@ -4,7 +4,12 @@ import type { PlainPlan, PlainReport, Resource, UnlistedKey, UnlistedKind } from
 import { isAvoidable, modifiesObject } from "#package/actions.js";
 import type { Report } from "#package/report.js";
 import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/resources.js";
-import { type Difference, differencesOf, supportedSuggestions } from "#package/text/differences.js";
+import {
+  type Difference,
+  differencesOf,
+  isServerSet,
+  supportedSuggestions,
+} from "#package/text/differences.js";
 import { isLess } from "#package/text/verdict.js";
 import { adviceFor } from "#package/view/advice.js";
 import { isShownByDefault } from "#package/view/attributes.js";
@@ -13,7 +18,6 @@ import { changeView, driftView } from "#package/view/change.js";
 import { resourceHeading } from "#package/view/heading.js";
 import { dataRisk } from "#package/view/impact.js";
 import { orderedResources } from "#package/view/outline.js";
-import { isServerSet } from "#package/view/pair.js";
 import { pairVerdict } from "#package/view/pair-verdict.js";
 import { code, enumerate } from "#package/view/rich-text.js";
 import { planSummary } from "#package/view/summary.js";

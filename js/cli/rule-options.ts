@@ -1,0 +1,34 @@
+// Chooses the rules and provider facts for a request.
+
+import { schemas } from "../generated/cloudformation-schemas.js";
+import type { PlanOptions } from "../options.js";
+import { mergeRules } from "../rules.js";
+import { UserError } from "./exit.js";
+import type { Request } from "./request.js";
+import type { CombinedRules } from "./rule-files.js";
+
+export async function ruleOptions(
+  { awsRules, noFacts, pair }: Request,
+  { text }: CombinedRules,
+): Promise<PlanOptions> {
+  if (awsRules) return awsOptions(text, pair.type);
+  return { rules: text, facts: noFacts ? undefined : (await import("../generated/provider-facts.js")).facts };
+}
+
+/** A gate may pass on these facts, so conditionally create-only properties count as create-only. */
+function awsOptions(rules: CombinedRules["text"], type = ""): PlanOptions {
+  const [, createOnly, conditional] =
+    schemas
+      .split("\n")
+      .find((line) => line.startsWith(`${type}|`))
+      ?.split("|") ?? [];
+  if (createOnly === undefined)
+    throw new UserError(
+      "--aws-rules requires --type with a known resource type, such as AWS::RDS::DBInstance.",
+    );
+  return {
+    // Without a section for the type, the rules would not count as covering it.
+    rules: { [type]: {}, ...JSON.parse(mergeRules("{}", [rules ?? "{}"])) },
+    facts: { tables: {}, schemas: `${type}|${createOnly} ${conditional}|||` },
+  };
+}

@@ -1,0 +1,33 @@
+// @ts-check
+// Joins the tables in data/providers/ into the module `whyreplace/provider-facts`.
+
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { packageFolder, scriptsFolder } from "./built.mjs";
+import { root } from "./process.mjs";
+
+const TABLES = join(root, "data", "providers");
+
+/** The type is that of `ProviderFacts`, which cannot be imported before js/ is compiled. */
+const DECLARATION = `/** The facts about AWS, Azure, Google Cloud, Kubernetes and Helm types, for the \`facts\` option. */
+export declare const facts: { readonly tables: Readonly<Record<string, string>>; readonly schemas: string };
+`;
+
+/** @returns {void} */
+export function placeProviderFacts() {
+  /** @type {Record<string, { source: string }>} */
+  const sources = JSON.parse(readFileSync(join(TABLES, "sources.json"), "utf8"));
+  const tables = Object.entries(sources).map(([name, { source }]) => {
+    const text = readFileSync(join(TABLES, `${name}.tsv`), "utf8");
+    return `${JSON.stringify(source)}: \`${text.replace(/[\\`$]/g, "\\$&")}\``;
+  });
+  const script = `/*! Derived from provider schemas: see THIRD-PARTY-NOTICES.txt. */
+import { schemas } from "./cloudformation-schemas.js";
+export const facts = { schemas, tables: { ${tables.join(", ")} } };
+`;
+  for (const folder of [join(scriptsFolder, "generated"), packageFolder]) {
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, "provider-facts.js"), script);
+    writeFileSync(join(folder, "provider-facts.d.ts"), DECLARATION);
+  }
+}
