@@ -6,7 +6,9 @@ import { isDeepStrictEqual } from "node:util";
 /** @typedef {import("./table.mjs").TypeRow} TypeRow */
 
 const MIN_SHARE_READ = 0.98;
-const MIN_AGREEMENT = 0.95;
+const MIN_AGREEMENT = 0.97;
+/** These providers cannot plan anything unless they are configured, so only their canaries check them. */
+const NEEDS_CONFIGURATION = new Set(["helm"]);
 
 /**
  * Known attributes that together exercise each kind of fact, for both the SDK and the framework.
@@ -48,13 +50,12 @@ export function checkLayout(provider, rows, unread) {
 }
 
 /**
- * Most paths do not force replacement, so disagreements are also limited relative to those that do.
- *
  * @param {string} provider
  * @param {Awaited<ReturnType<typeof import("./probe.mjs").probe>>} result
  */
 export function checkAgreement(provider, { paths, forcing, disagreements }) {
-  if (forcing === 0 && provider !== "helm") throw new Error(`${provider}: the probe found no replacement`);
+  if (forcing === 0 && !NEEDS_CONFIGURATION.has(provider))
+    throw new Error(`${provider}: the probe found no replacement`);
   if (disagreements.length > (1 - MIN_AGREEMENT) * paths) {
     throw new Error(`${provider}: the probe disagrees on ${disagreements.length} of ${paths} paths`);
   }

@@ -17,7 +17,7 @@ import { createNode, sortByKey } from "./table.mjs";
 /**
  * @typedef {object} Fact
  * @property {string} name
- * @property {string} cost `!`, `#`, `?` or nothing.
+ * @property {string} cost `!`, `#`, `?`, `#?` or nothing.
  * @property {string} presence `r`, `c`, `d`, `x` or nothing.
  * @property {string} shape
  * @property {boolean} sensitive
@@ -62,16 +62,32 @@ function presenceOf(declared, behavior, isUnread) {
 }
 
 /**
- * Whether every change inside a block forces replacement, including adding the block.
- *
- * @param {string} cost
- * @param {Fact[]} children
+ * @param {Behavior | undefined} behavior
+ * @param {Fact[] | undefined} children
  */
-function forcesThroughout(cost, children) {
+function costOf(behavior, children) {
+  const own = COSTS[behavior?.forces ?? ""] ?? "";
+  if (!children || own === "!") return own;
   const settable = children.filter(({ presence }) => presence !== "x");
-  const forcesWhenAdded = cost === "#" || settable.some(({ presence }) => presence === "r");
-  return forcesWhenAdded && settable.every((child) => child.cost === "!");
+  const alwaysHasForcingChild = settable.some(({ cost, presence }) => cost === "!" && presence === "r");
+  if (settable.every(({ cost }) => cost === "!") && (own === "#" || alwaysHasForcingChild)) return "!";
+  // The SDK plans an edited set element as a removal and an addition, which also changes its forcing fields.
+  if (behavior?.hashes === "all" && alwaysHasForcingChild) return "!";
+  const dependsOnSiblings = settable.some(mayForce) && settable.some(({ cost }) => cost !== "!");
+  return behavior?.hashes && dependsOnSiblings ? `${own}?` : own;
 }
+
+/**
+ * @param {Fact} fact
+ * @returns {boolean}
+ */
+const mayForce = ({ cost, children = [] }) => cost !== "" || children.some(mayForce);
+
+/**
+ * @param {Fact} fact
+ * @returns {boolean}
+ */
+const holdsSecret = ({ sensitive, children = [] }) => sensitive || children.some(holdsSecret);
 
 /**
  * @param {Schema} schema
@@ -88,13 +104,13 @@ function collectFacts(schema, behaviors, context) {
     const children =
       declared.children &&
       collectFacts(declared.children, behavior?.children, { ...context, isInSet, isReadOnly });
-    const cost = context.isUnread ? "?" : (COSTS[behavior?.forces ?? ""] ?? "");
+    const cost = context.isUnread ? "?" : costOf(behavior, children);
     const isSingleton = /list|set/.test(declared.nesting) && (declared.atMostOne || behavior?.atMostOne);
     // A set hashes its elements before a diff-suppress function sees them.
     const canSuppress = behavior && !isInSet && !isReadOnly && !children;
     return {
       name,
-      cost: isReadOnly ? "" : children && forcesThroughout(cost, children) ? "!" : cost,
+      cost: isReadOnly ? "" : cost,
       presence,
       shape: (SHAPES[declared.nesting] ?? "") + (isSingleton ? "1" : ""),
       sensitive: Boolean(declared.sensitive || declared.writeOnly || behavior?.sensitive),
@@ -104,17 +120,6 @@ function collectFacts(schema, behaviors, context) {
     };
   });
 }
-
-/**
- * @param {Fact} fact
- * @param {(fact: Fact) => boolean} test
- * @returns {boolean}
- */
-const someDescendant = ({ children = [] }, test) =>
-  children.some((child) => test(child) || someDescendant(child, test));
-
-/** @param {Fact} fact */
-const hasSensitiveDescendant = (fact) => someDescendant(fact, ({ sensitive }) => sensitive);
 
 /**
  * The number of levels to list.
@@ -143,10 +148,10 @@ function toNode(fact, levels, isForced) {
   /** @type {Nodes} */
   const children = {};
   if (levels === 1) {
-    if (!forces && someDescendant(fact, ({ cost }) => cost !== "")) flags += "?";
-    if (hasSensitiveDescendant(fact)) flags += "s";
+    if (!forces && fact.children?.some(mayForce)) flags += "?";
+    if (holdsSecret(fact)) flags += "s";
   } else if (fact.presence === "x") {
-    const secrets = fact.children?.filter((child) => child.sensitive || hasSensitiveDescendant(child)) ?? [];
+    const secrets = fact.children?.filter(holdsSecret) ?? [];
     for (const child of fact.sensitive ? [] : secrets)
       children[child.name] = toNode(child, levels - 1, forces);
   } else {

@@ -6,7 +6,7 @@
  * @typedef {{ attributes?: Record<string, JsonAttribute>, block_types?: Record<string, JsonBlockType> }} JsonBlock
  * @typedef {{ nesting_mode: string, block: JsonBlock, min_items?: number, max_items?: number }} JsonBlockType
  * @typedef {Partial<Record<"required" | "optional" | "computed" | "sensitive" | "write_only", boolean>>} JsonFlags
- * @typedef {JsonFlags & { type?: CtyType, nested_type?: JsonBlock & { nesting_mode: string } }} JsonAttribute
+ * @typedef {JsonFlags & { description?: string, type?: CtyType, nested_type?: JsonBlock & { nesting_mode: string } }} JsonAttribute
  */
 
 /**
@@ -14,6 +14,7 @@
  * @property {"attribute" | "block" | "member"} kind A member of an object type has no flags of its own.
  * @property {string} nesting `list`, `set`, `map` or `single`.
  * @property {string} [primitive] The type of a leaf, or of its elements.
+ * @property {string} [description]
  * @property {boolean} [required]
  * @property {boolean} [readOnly]
  * @property {boolean} [computed]
@@ -35,6 +36,7 @@
  * @property {boolean} computed
  * @property {boolean} sensitive
  * @property {boolean} atMostOne
+ * @property {"all" | "some"} [hashes] The fields that identify an element of an SDK set.
  * @property {boolean} hasDefault
  * @property {string | number | boolean | undefined} staticDefault
  * @property {string[]} normalizers The names of its diff-suppress and state functions.
@@ -66,12 +68,15 @@ function shapeOf(type) {
 function parseBlock({ attributes = {}, block_types = {} }) {
   /** @type {Schema} */
   const schema = new Map();
-  for (const [name, { type = "dynamic", nested_type, ...flags }] of Object.entries(attributes)) {
+  for (const [name, { description = "", type = "dynamic", nested_type, ...flags }] of Object.entries(
+    attributes,
+  )) {
     schema.set(name, {
       kind: "attribute",
       ...(nested_type
         ? { nesting: nested_type.nesting_mode, children: parseBlock(nested_type) }
         : shapeOf(type)),
+      description,
       required: Boolean(flags.required),
       readOnly: !flags.required && !flags.optional,
       computed: Boolean(flags.computed),

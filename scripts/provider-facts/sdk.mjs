@@ -10,6 +10,7 @@ import { GoValue, memoize } from "./go-memory.mjs";
 
 const TYPE_LIST = 5;
 const TYPE_MAP = 6;
+const TYPE_SET = 7;
 const DELETE_FUNCTIONS = ["Delete", "DeleteContext", "DeleteWithoutTimeout"];
 
 /**
@@ -61,6 +62,7 @@ export function sdkReader(memory) {
       computed: schema.scalar("Computed") === true,
       sensitive: schema.scalar("Sensitive") === true || schema.scalar("WriteOnly") === true,
       atMostOne: schema.scalar("MaxItems") === 1,
+      ...(type === TYPE_SET && { hashes: schema.pointer("Set") === 0 ? "all" : "some" }),
       hasDefault: staticDefault !== undefined || schema.pointer("DefaultFunc") !== 0,
       staticDefault: staticDefault && memory.scalar(staticDefault),
       normalizers: [...normalizersOf(schema), ...(listElement ? normalizersOf(listElement) : [])],

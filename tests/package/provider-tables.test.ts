@@ -1,0 +1,112 @@
+// The committed provider tables. data/providers/README.md describes their format.
+
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { expandKinds } from "../../scripts/provider-facts/kubernetes.mjs";
+import type { AliasRow, DetailedNode, Nodes, TypeRow } from "../../scripts/provider-facts/table.mjs";
+import { expandNode, formatTable } from "../../scripts/provider-facts/table.mjs";
+
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+
+function readTable(name: string) {
+  const lines = read(`data/providers/${name}.tsv`).trimEnd().split("\n");
+  const cells = lines.map((line) => line.split("\t"));
+  return new Map<string, TypeRow | AliasRow>(cells.map(([type = "", json = ""]) => [type, JSON.parse(json)]));
+}
+
+const names = Object.keys(JSON.parse(read("data/providers/sources.json")));
+const tables = names.map((name) => [name, readTable(name)] as const);
+const rows = new Map(tables.flatMap(([, table]) => [...table]));
+const keywords = new Set([...read("docs/rules.md").matchAll(/^### `(.+)`$/gm)].map(([, keyword]) => keyword));
+
+const attributesOf = (row: TypeRow | AliasRow | undefined) =>
+  row && "attributes" in row ? row.attributes : {};
+
+function violations(nodes: Nodes, at: string, isForced: boolean): string[] {
+  return Object.entries(nodes).flatMap(([name, node]) => {
+    const { is, default: value, equal, in: children = {}, ...unknown } = expandNode(node);
+    const checks = {
+      "unknown field": Object.keys(unknown).length > 0,
+      "invalid flags": !/^(!|#?\??)u?[rcdx]?s?([LS]1?|M)?e?$/.test(is),
+      "Kubernetes flag in a provider": /[ue]/.test(is) && !at.startsWith("kubernetes:"),
+      "repeated cost": isForced && /[!#?]/.test(is) && !is.includes("u"),
+      "nothing to override": !isForced && is.includes("u"),
+      "read-only attribute with a cost": /[!#?].*x/.test(is),
+      "default that cannot apply": value !== undefined && (/[rcdxLSM]/.test(is) || typeof value === "object"),
+      "unknown keyword": equal !== undefined && !keywords.has(equal),
+    };
+    const failed = Object.entries(checks).filter(([, fails]) => fails);
+    return [
+      ...failed.map(([problem]) => `${at}.${name}: ${problem}`),
+      ...violations(children, `${at}.${name}`, is.includes("!") || (isForced && !is.includes("u"))),
+    ];
+  });
+}
+
+describe.each(tables)("%s", (name, table) => {
+  test("has one sorted line per type", () => {
+    expect(formatTable(table) === read(`data/providers/${name}.tsv`)).toBe(true);
+  });
+
+  test("has valid nodes", () => {
+    expect([...table].flatMap(([type, row]) => violations(attributesOf(row), type, false))).toEqual([]);
+  });
+
+  test("has aliases only to its own types and attributes", () => {
+    const broken = [...table].filter(([type, row]) => {
+      if (!("as" in row)) return false;
+      const attributes = Object.keys(attributesOf(table.get(row.as)));
+      const hasRenamed = Object.keys(row.names ?? {}).every((renamed) => attributes.includes(renamed));
+      return !/^\w+:\w+:\w+$/.test(type) || attributes.length === 0 || !hasRenamed;
+    });
+    expect(broken).toEqual([]);
+  });
+});
+
+test("the Kubernetes API table matches its definitions", () => {
+  const expanded = formatTable(expandKinds(JSON.parse(read("data/providers/kubernetes-api.json"))));
+  const advice = "run `npm run generate:providers -- WORK_DIR kubernetes-api`";
+  expect(expanded === read("data/providers/kubernetes-api.tsv"), advice).toBe(true);
+});
+
+test.each<[type: string, path: string, expected: DetailedNode]>([
+  ["aws_db_instance", "storage_encrypted", { is: "!" }],
+  ["aws_db_instance", "instance_class", { is: "r" }],
+  ["aws_db_instance", "password", { is: "s" }],
+  ["aws_db_instance", "region", { is: "!c" }],
+  ["aws_db_instance", "id", { is: "x" }],
+  ["aws_fsx_file_cache", "lustre_configuration", { is: "!S" }],
+  ["aws_iam_policy", "policy", { is: "r", equal: "iam-policy" }],
+  ["aws_security_group", "description", { is: "!", default: "Managed by Terraform" }],
+  ["azurerm_kubernetes_cluster", "kube_config_raw", { is: "xs" }],
+  ["azurerm_resource_group", "location", { is: "!r", equal: "azure-location" }],
+  ["google_pubsub_subscription", "expiration_policy", { is: "cL1" }],
+  ["google_pubsub_topic", "deletion_policy", { is: "", default: "DELETE" }],
+  ["helm_release", "atomic", { is: "", default: false }],
+  ["helm_release", "namespace", { is: "!d" }],
+  ["helm_release", "version", { is: "d" }],
+  ["kubernetes_manifest", "manifest", { is: "?r" }],
+  ["kubernetes:apps:Deployment", "spec.selector", { is: "!r" }],
+  ["kubernetes:apps:StatefulSet", "spec.replicas", { is: "u", default: 1 }],
+  ["kubernetes:core:Pod", "spec.containers.image", { is: "u" }],
+  ["kubernetes:core:Pod", "spec.containers.ports.protocol", { is: "", default: "TCP" }],
+  ["kubernetes:core:Secret", "data", { is: "?sM" }],
+])("%s: %s", (type, path, expected) => {
+  const root: DetailedNode = { is: "", in: attributesOf(rows.get(type)) };
+  const { in: _, ...node } = path
+    .split(".")
+    .reduce((at, name) => expandNode(at.in?.[name] ?? "missing"), root);
+  expect(node).toEqual(expected);
+});
+
+test.each<[string, AliasRow]>([
+  ["aws:ec2:Instance", { as: "aws_instance" }],
+  ["aws:lambda:Function", { as: "aws_lambda_function", names: { function_name: "name" } }],
+  ["aws:lb:LoadBalancer", { as: "aws_lb" }],
+  ["aws:rds:Instance", { as: "aws_db_instance" }],
+  ["aws:s3:BucketV2", { as: "aws_s3_bucket" }],
+  ["azure:containerservice:KubernetesCluster", { as: "azurerm_kubernetes_cluster" }],
+  ["gcp:sql:DatabaseInstance", { as: "google_sql_database_instance" }],
+])("%s is bridged", (type, expected) => {
+  expect(rows.get(type)).toEqual(expected);
+});
