@@ -2,7 +2,9 @@
 
 use super::address::WantedInstance;
 use super::profile::ToolProfile;
-use crate::schema::{Action, CallEnd, Certainty, Event, Grade, LinkKind, OldIs, ProviderMethod, Stated};
+use crate::schema::{
+    Action, CallEnd, Certainty, DiffKind, Event, Grade, LinkKind, OldIs, ProviderMethod, Stated,
+};
 use json_diff::diagnostic::Span;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
@@ -222,6 +224,9 @@ pub struct SideSpans {
     pub is_state: bool,
     /// Unless `is_state` is set: the paths at which `state` overrides `old`.
     pub state_paths: Vec<Path>,
+    /// With `is_state`: the differences that the provider found in `state`, if it lists them. Other values that the program did not
+    /// edit count as unchanged.
+    pub state_diff: Option<Vec<(Path, DiffKind)>>,
     /// Whether `new` includes outputs, so that an output missing from it was removed.
     pub new_has_outputs: bool,
 }

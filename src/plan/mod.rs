@@ -13,6 +13,7 @@ mod change_causes;
 mod conversation;
 mod diagnosis;
 mod fixpoint;
+mod listed_state;
 mod no_op;
 mod other_roots;
 mod resource;

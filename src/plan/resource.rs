@@ -1,5 +1,6 @@
 //! Evaluates one resource from its values, rules and plan metadata.
 
+use super::listed_state::listed_state;
 use super::state_values::with_state_values;
 use crate::decide::{Documents, NewIs, PlanFacts, ResourceDecision, StatedChanges, Upstream, limits};
 use crate::explain::{SecretTexts, SideLabels};
@@ -196,7 +197,12 @@ pub fn documents(plan: &Plan, change: &ResourceChange, limits: Limits) -> Result
     let (old, new, unknown) = (old?, new?, read(part(*unknown))?);
     let state = read(part(state.filter(|_| !is_state && !state_paths.is_empty())))?;
     let resolved = || with_state_values([old.as_ref()?, new.as_ref()?, state.as_ref()?], sides, limits);
-    let old = resolved().or(old);
+    // Without old inputs, nothing counts as edited.
+    let inputs = if sides.old == sides.state { sides.new } else { sides.old };
+    let inputs = read(part(inputs.filter(|_| sides.state_diff.is_some())))?;
+    let listed =
+        || listed_state([old.as_ref()?, inputs.as_ref()?, new.as_ref()?], sides.state_diff.as_ref()?, limits);
+    let old = resolved().or_else(listed).or(old);
     let overlay = |side: Option<Document>, mask: Option<&Document>| match mask {
         Some(mask) if json::holds_true(mask, mask.root()) => {
             Some(json::with_unknowns(side.as_ref(), mask, plan.mark))

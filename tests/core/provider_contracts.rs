@@ -62,6 +62,120 @@ fn each_detailed_diff_entry_has_its_own_baseline() {
     }
 }
 
+/// A replacement as a preview and as a log. `sides` is `[old inputs, state, new inputs]`.
+fn replacements(sides: &Value, replaces: &[&str], detail: &Value) -> [Comparison; 2] {
+    let step = json!({"op": "replace", "urn": "u", "replaceReasons": replaces, "detailedDiff": detail,
+        "oldState": {"inputs": sides[0], "outputs": sides[1]}, "newState": {"inputs": sides[2]}});
+    let mut response = json!({"changes": "DIFF_SOME", "replaces": replaces});
+    if !detail.is_null() {
+        (response["hasDetailedDiff"], response["detailedDiff"]) = (json!(true), detail.clone());
+    }
+    let log = call("Diff", json!({"oldInputs": sides[0], "olds": sides[1], "news": sides[2]}), &response);
+    [json!({"steps": [step]}), log].map(|plan| review(&plan, &json!({})))
+}
+
+/// `PATH OLD NEW` for each finding, with `-` for a value that is absent or redacted.
+fn differences(plan: &Comparison) -> Vec<String> {
+    let shown = |value: &Option<ShownValue>| text(value.as_ref()).unwrap_or("-").to_owned();
+    plan.findings(0)
+        .iter()
+        .map(|each| format!("{} {} {}", each.path, shown(&each.old), shown(&each.new)))
+        .collect()
+}
+
+#[test]
+fn a_named_property_is_compared_with_the_state() {
+    use ReallyChanges::{No, Yes};
+    for (sides, expected, answer) in [
+        (json!([{"n": 3}, {"n": 5, "id": "v"}, {"n": 3}]), &["n 5 3"][..], Yes),
+        (
+            json!([{"n": 3, "m": "a", "w": 1}, {"n": "3", "m": "A"}, {"n": 3, "m": "a", "w": 1}]),
+            &[r#"n "3" 3"#],
+            No,
+        ),
+        (json!([{"n": "2"}, {"n": 5}, {"n": 2}]), &["n 5 2"], Yes),
+        (json!([{"n": "a"}, {"n": ""}, {"n": "b"}]), &[r#"n "a" "b""#], Yes),
+        (json!([{"n": {"a": 1}}, {"n": {"a": 1, "id": "v"}}, {"n": {"a": 2}}]), &["n.a 1 2"], Yes),
+        (json!([{"n": 3, "w": 1}, {"n": 5}, {"n": 3, "w": 2}]), &["n 5 3", "w 1 2"], Yes),
+        (json!([{"n": 3, "w": 1}, {"n": 5, "w": 1}, {"n": 3}]), &["n 5 3", "w 1 -"], Yes),
+        (
+            json!([{"n": 3, "w": "[secret]"}, {"n": 5, "w": "a"}, {"n": 3, "w": "b"}]),
+            &["n 5 3", "w - -"],
+            Yes,
+        ),
+    ] {
+        for plan in replacements(&sides, &["n"], &Value::Null) {
+            assert_eq!(differences(&plan), expected, "{sides}");
+            assert_eq!(plan.really_changes(0), answer, "{sides}");
+            assert!(plan.conversation(0).iter().all(|call| call.disagreements.is_empty()), "{sides}");
+        }
+    }
+}
+
+#[test]
+fn a_logged_answer_without_names_is_checked_against_the_state() {
+    for (changes, state, new, disagreements) in [
+        ("DIFF_SOME", 5, 3, 0),
+        ("DIFF_SOME", 3, 3, 1),
+        ("DIFF_NONE", 5, 5, 0),
+        ("DIFF_NONE", 3, 5, 1),
+        ("DIFF_NONE", 5, 3, 0),
+    ] {
+        let request = json!({"oldInputs": {"n": 3}, "olds": {"n": state, "id": "v"}, "news": {"n": new}});
+        let diff = call("Diff", request, &json!({"changes": changes}));
+        // An update repeats the call of its preview.
+        let calls = review(&json!([diff, diff]), &json!({})).conversation(0);
+        let counts: Vec<_> = calls.iter().map(|call| call.disagreements.len()).collect();
+        assert_eq!(counts, [disagreements; 2], "{changes} {state} {new}");
+    }
+}
+
+#[test]
+fn state_values_that_a_detailed_diff_omits_are_not_differences() {
+    for (inputs, state, entries, expected) in [
+        (
+            json!({"n": 2, "w": 1, "c": "a"}),
+            json!({"n": "2", "id": "v", "c": "A"}),
+            &[("d.n", "update")][..],
+            &[r#"d.n "2" 2"#][..],
+        ),
+        (
+            json!([{"n": 1}, {"n": 2}]),
+            json!([{"n": 1, "id": "a"}, {"n": 5, "id": "b"}]),
+            &[("d[1].n", "update")],
+            &["d[1].n 5 2"],
+        ),
+        (json!({"n": 2}), json!({"n": 2, "id": "v", "x": 1}), &[("d.x", "delete")], &["d.x 1 -"]),
+        (json!({"n": 2}), json!({"id": "v"}), &[("d.n", "add")], &["d.n - 2"]),
+        (json!({"n": 2}), json!({"n": 2, "id": "v"}), &[("d", "update")], &[r#"d.id "v" -"#]),
+        (
+            json!([{"n": 1}]),
+            json!([{"n": 1, "id": "a"}, {"n": 2}]),
+            &[("d[1]", "delete")],
+            &[r#"d[1] {"n":2} -"#],
+        ),
+        // The state orders the rest of the set differently. Findings are positional.
+        (json!([1, 2]), json!([9, 2, 1]), &[("d[0]", "delete")], &["d[0] 9 1", "d[1] 1 2", "d[2] 2 -"]),
+        (json!(["a", "b"]), json!(["A"]), &[("d[1]", "add")], &[r#"d[1] - "b""#]),
+        (json!({"n": 2}), json!("[secret]"), &[("d.n", "update")], &["d - -"]),
+    ] {
+        let detail =
+            entries.iter().map(|(path, kind)| (*path, json!({"kind": format!("{kind}-replace")}))).collect();
+        for plan in replacements(&json!([{"d": inputs}, {"d": state}, {"d": inputs}]), &["d"], &detail) {
+            assert_eq!(differences(&plan), expected, "{state}");
+        }
+    }
+}
+
+#[test]
+fn a_fix_does_not_copy_generated_keys_from_the_state() {
+    let sides = json!([{"d": {"n": 2}}, {"d": {"n": "2", "id": "v"}}, {"d": {"n": 2}}]);
+    for plan in replacements(&sides, &[], &json!({"d.n": {"kind": "update-replace"}})) {
+        let fix = &plan.fixes(0)[0];
+        assert_eq!((fix.properties[0].recorded.as_deref(), fix.remaining.len()), (Some(r#"{"n":"2"}"#), 0));
+    }
+}
+
 #[test]
 fn a_secret_stays_masked_when_the_baseline_is_the_state() {
     for (input, declared) in [("[secret]", json!([])), ("a", json!(["n"]))] {

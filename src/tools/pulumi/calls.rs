@@ -200,10 +200,6 @@ impl<'d> Call<'d> {
                 old: got,
                 new: gave.filter(|_| is_exchange),
                 state,
-                // Older engines send no `oldInputs`.
-                is_state: self.method == ProviderMethod::Diff
-                    && state.is_some()
-                    && self.asked("oldInputs").is_none(),
                 state_paths: self.prior_outputs(builder),
                 new_has_outputs: self.method == ProviderMethod::Update,
                 ..SideSpans::default()

@@ -12,7 +12,7 @@ use crate::input::builder::PlanBuilder;
 use crate::input::cursor::Cursor;
 use crate::model::{ChangeValues, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, CallEnd, ProviderMethod, ReplaceOrder, Stated};
-use crate::tools::pulumi::engine::{DiffChanges, DiffResponse, DiffResult, language};
+use crate::tools::pulumi::engine::{DiffChanges, DiffResponse, DiffResult};
 use json_diff::diagnostic::Code;
 use json_diff::path::{Path, Step};
 use std::rc::Rc;
@@ -72,6 +72,11 @@ fn planned_change(builder: &mut PlanBuilder, resource: &ResourceCalls) -> Resour
     let mut change = ResourceChange::new(&PROFILE, Section::Planned, urn.clone(), r#type);
     change.secrets = secret_outputs.iter().map(|name| Path(vec![Step::Key(name.clone())])).collect();
     change.calls = calls.iter().map(|call| call.logged(builder)).collect();
+    for (index, call) in calls.iter().enumerate().filter(|(index, _)| Some(*index) != diff) {
+        if call.method == ProviderMethod::Diff && call.end() == CallEnd::Answered {
+            change.calls[index].values = DiffExchange::read(builder, *call, &change.r#type).values;
+        }
+    }
     match diff {
         Some(index) => add_answer(builder, &mut change, calls, index),
         None => add_done(&mut change, resource),
@@ -79,29 +84,50 @@ fn planned_change(builder: &mut PlanBuilder, resource: &ResourceCalls) -> Resour
     change
 }
 
-/// Adds the provider's `Diff` response and the values that it compared.
+/// A `Diff` response and the values that it compared.
+struct DiffExchange {
+    answer: Option<DiffResult>,
+    inputs: Inputs,
+    reasons: DiffReasons,
+    values: SideSpans,
+}
+
+impl DiffExchange {
+    fn read(builder: &mut PlanBuilder, diff: Call, r#type: &str) -> DiffExchange {
+        let answer = diff.answer().and_then(|response| diff_result(builder, response));
+        let [old, new, state] = ["oldInputs", "news", "olds"].map(|name| diff.asked(name).map(Cursor::span));
+        let inputs = Inputs { old: members(builder, old), new: members(builder, new) };
+        let reasons = answer.as_ref().map(diff_reasons).unwrap_or_default();
+        // The engine has already applied `ignoreChanges` to the new inputs.
+        let mut values = SideSpans {
+            old: Some(old.or(state).unwrap_or(builder.empty)),
+            new: Some(new.unwrap_or(builder.empty)),
+            state,
+            ..SideSpans::default()
+        };
+        reasons.set_baseline(builder, &inputs, r#type, &mut values);
+        if state.is_some() && !values.is_state && reasons.is_empty() && reasons.diffs.is_empty() {
+            let [old, new] = [old, new].map(|side| side.map(|span| builder.source.slice(span)));
+            match answer.as_ref().map(|answer| answer.changes) {
+                // With unchanged inputs, only the state can differ.
+                Some(DiffChanges::Some) => values.is_state = old == new,
+                // The state may already have the edited values.
+                Some(DiffChanges::None) if old != new && !inputs.has_removal() => {
+                    (values.is_state, values.state_diff) = (true, Some(Vec::new()));
+                }
+                _ => {}
+            }
+        }
+        DiffExchange { answer, inputs, reasons, values }
+    }
+}
+
+/// Adds the `Diff` response that the engine acts on.
 fn add_answer(builder: &mut PlanBuilder, change: &mut ResourceChange, calls: &[Call], index: usize) {
-    let diff = calls[index];
-    let answer = diff.answer().and_then(|response| diff_result(builder, response));
-    let [old, new] = ["oldInputs", "news"].map(|name| diff.asked(name).map(Cursor::span));
-    let inputs = Inputs { old: members(builder, old), new: members(builder, new) };
-    let reasons = answer.as_ref().map(diff_reasons).unwrap_or_default();
-    let state = diff.asked("olds").map(Cursor::span);
-    let is_state = state.is_some()
-        && (old.is_none()
-            || language(&change.r#type).is_some()
-            || reasons.is_about_state(builder, &inputs, state));
+    let DiffExchange { answer, inputs, reasons, values } =
+        DiffExchange::read(builder, calls[index], &change.r#type);
     let stated = decided(calls, index, answer.as_ref().and_then(stated));
     let is_same = stated.as_ref().is_some_and(|stated| stated.action == Action::NoOp);
-    // The engine has already applied `ignoreChanges` to the new inputs.
-    let values = SideSpans {
-        old: Some(old.or(state).unwrap_or(builder.empty)),
-        new: Some(new.unwrap_or(builder.empty)),
-        state,
-        is_state,
-        state_paths: reasons.state_paths(),
-        ..SideSpans::default()
-    };
     change.calls[index].values = values.clone();
     change.stated = stated;
     change.replace_paths = if is_same { Vec::new() } else { reasons.replace_paths(&inputs) };

@@ -2,9 +2,9 @@
 
 use super::state::{MemberSpans, members};
 use crate::input::builder::PlanBuilder;
+use crate::model::SideSpans;
 use crate::schema::{DiffKind, PropertyDiff};
-use crate::tools::pulumi::engine::is_replace;
-use json_diff::diagnostic::Span;
+use crate::tools::pulumi::engine::{is_replace, language};
 use json_diff::json::Document;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::pulumi_value::MASK;
@@ -42,6 +42,11 @@ pub struct Inputs {
 impl Inputs {
     fn has(&self, name: &str) -> bool {
         self.old.get(name).or(self.new.get(name)).is_some()
+    }
+
+    /// Whether the program no longer sets an input. Against the state, that would look like an output.
+    pub fn has_removal(&self) -> bool {
+        self.old.keys().any(|name| !self.new.contains_key(name))
     }
 
     /// Converts a top-level property name to a path. Some providers report paths instead.
@@ -98,46 +103,123 @@ impl DiffReasons {
         is_all && self.replaces.iter().any(|name| is_word(name) && inputs.has(name))
     }
 
-    /// Whether the provider diffed unchanged or newly set inputs against state. Any old inputs that it diffed must also
-    /// match the state.
-    pub fn is_about_state(&self, builder: &mut PlanBuilder, inputs: &Inputs, recorded: Option<Span>) -> bool {
-        let paths = |of_inputs: bool| {
-            let entries = self.detail.iter().filter(|entry| entry.input_diff == of_inputs);
-            entries.map(|entry| path(&entry.path)).collect::<Vec<_>>()
-        };
-        let of_state = paths(false);
-        if !of_state.iter().any(|path| inputs.has(&path.first_name()))
-            || !of_state.iter().all(|path| inputs.has_old_request(builder, path))
-        {
-            return false;
+    /// Decides which old values come from the state.
+    pub fn set_baseline(
+        &self,
+        builder: &mut PlanBuilder,
+        inputs: &Inputs,
+        r#type: &str,
+        values: &mut SideSpans,
+    ) {
+        if values.state.is_none() || language(r#type).is_some() {
+            // A dynamic provider receives only the state.
+            values.is_state = values.state.is_some();
+            return;
         }
-        let of_inputs = paths(true);
-        let recorded = if of_inputs.is_empty() { MemberSpans::default() } else { members(builder, recorded) };
-        of_inputs.iter().map(Path::first_name).all(|name| {
-            let [asked, recorded] =
-                [&inputs.old, &recorded].map(|side| side.get(&name).map(|span| builder.source.slice(*span)));
-            asked == recorded
-        })
+        let state = if self.is_empty() && self.diffs.is_empty() {
+            MemberSpans::default()
+        } else {
+            members(builder, values.state)
+        };
+        let entries = self.entries(builder, inputs, &state);
+        // Older engines send no `oldInputs`.
+        let has_inputs = values.old != values.state;
+        if has_inputs && !is_about_state(builder, &entries, inputs, &state) {
+            values.state_paths =
+                entries.into_iter().filter(Entry::has_state_value).map(|entry| entry.path).collect();
+            return;
+        }
+        values.is_state = true;
+        if has_inputs || !self.detail.is_empty() {
+            let listed = entries.into_iter().filter(|entry| entry.is_of_state || !has_inputs);
+            values.state_diff = Some(listed.map(|entry| (entry.path, entry.kind)).collect());
+        }
     }
 
-    /// The paths whose old value the provider took from the state.
-    pub fn state_paths(&self) -> Vec<Path> {
-        let entries = self.detail.iter().filter(|entry| !entry.input_diff);
-        let paths = entries.map(|entry| (entry.kind, path(&entry.path))).filter(|(kind, path)| match kind {
-            DiffKind::Add | DiffKind::AddReplace => false,
-            // The state may order a set differently, so the index of a removed element does not apply to the inputs.
-            DiffKind::Delete | DiffKind::DeleteReplace => {
-                !path.0.iter().any(|step| matches!(step, Step::Index(_)))
+    /// The detailed diff, and the inputs that are only named.
+    fn entries(&self, builder: &PlanBuilder, inputs: &Inputs, state: &MemberSpans) -> Vec<Entry> {
+        let entry = |diff: &PropertyDiff| Entry {
+            path: path(&diff.path),
+            kind: diff.kind,
+            is_of_state: !diff.input_diff,
+        };
+        let mut entries: Vec<Entry> = self.detail.iter().map(entry).collect();
+        let detailed: BTreeSet<String> = entries.iter().map(|entry| entry.path.first_name()).collect();
+        let named: BTreeSet<Path> =
+            self.replaces.iter().chain(&self.diffs).map(|name| inputs.path(name)).collect();
+        for path in named {
+            let name = path.first_name();
+            if inputs.has(&name) && !detailed.contains(&name) {
+                let sides = [&inputs.old, &inputs.new, state];
+                let is_of_state = self
+                    .is_compared_with_state(sides.map(|side| Some(builder.source.slice(*side.get(&name)?))));
+                entries.push(Entry { path, kind: DiffKind::Update, is_of_state });
             }
-            DiffKind::Update | DiffKind::UpdateReplace => true,
-        });
-        paths.map(|(_, path)| path).collect()
+        }
+        entries
+    }
+
+    /// Infers the baseline of a property that has no detailed diff from its three JSON values.
+    fn is_compared_with_state(&self, [old, new, state]: [Option<&str>; 3]) -> bool {
+        let is_scalar = |text: &str| !text.starts_with(['{', '[']) && !text.contains(MASK);
+        match (new, state) {
+            _ if new == state => false,
+            (None, _) => false,
+            // The engine also names unchanged inputs when it replaces dependents, so a missing output proves nothing there.
+            _ if old == new => state.is_some() || !self.by_engine,
+            // An edit explains the diff. Containers in the state have keys that the provider may ignore, and write-only values are empty.
+            (Some(new), Some(state)) => {
+                old.into_iter().chain([new, state]).all(is_scalar) && !["null", "\"\""].contains(&state)
+            }
+            (Some(_), None) => false,
+        }
     }
 
     fn other_reason(&self, name: &str, inputs: &Inputs) -> Option<&'static str> {
         let mut known = OTHER_REASONS.iter().filter(|_| self.by_engine && !inputs.has(name));
         known.find(|(word, _)| *word == name).map(|(_, reason)| *reason)
     }
+}
+
+/// A changed path and its baseline.
+struct Entry {
+    path: Path,
+    kind: DiffKind,
+    is_of_state: bool,
+}
+
+impl Entry {
+    /// Whether the state's value can replace the old input at this path.
+    fn has_state_value(&self) -> bool {
+        self.is_of_state
+            && match self.kind {
+                DiffKind::Add | DiffKind::AddReplace => false,
+                // The state may order a set differently, so the index of a removed element does not apply to the inputs.
+                DiffKind::Delete | DiffKind::DeleteReplace => {
+                    !self.path.0.iter().any(|step| matches!(step, Step::Index(_)))
+                }
+                DiffKind::Update | DiffKind::UpdateReplace => true,
+            }
+    }
+}
+
+/// Whether the provider diffed unchanged or newly set inputs against state. Any old inputs that it diffed must also match the state.
+fn is_about_state(
+    builder: &mut PlanBuilder,
+    entries: &[Entry],
+    inputs: &Inputs,
+    state: &MemberSpans,
+) -> bool {
+    let (of_state, of_inputs): (Vec<&Entry>, Vec<&Entry>) =
+        entries.iter().partition(|entry| entry.is_of_state);
+    of_state.iter().any(|entry| inputs.has(&entry.path.first_name()))
+        && !inputs.has_removal()
+        && of_state.iter().all(|entry| inputs.has_old_request(builder, &entry.path))
+        && of_inputs.iter().map(|entry| entry.path.first_name()).all(|name| {
+            let [asked, recorded] =
+                [&inputs.old, state].map(|side| side.get(&name).map(|span| builder.source.slice(*span)));
+            asked == recorded
+        })
 }
 
 /// Parses an engine path. Like the engine, treats an invalid one as a key.

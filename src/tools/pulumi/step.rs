@@ -13,7 +13,6 @@ use crate::input::builder::PlanBuilder;
 use crate::input::cursor::Cursor;
 use crate::model::{ChangeValues, ResourceChange, Section};
 use crate::schema::{Action, DiffKind, PropertyDiff, ReplaceOrder, Stated};
-use crate::tools::pulumi::engine::language;
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Span};
 use json_diff::json::Source;
@@ -339,9 +338,7 @@ fn resource_change(
     };
     let is_update_of_stack = step.r#type == STACK && action == Some(Action::Update);
     let mut values = input_sides(builder, old, new);
-    values.is_state = values.state.is_some()
-        && (language(&step.r#type).is_some() || step.reasons.is_about_state(builder, &inputs, values.state));
-    values.state_paths = step.reasons.state_paths();
+    step.reasons.set_baseline(builder, &inputs, &step.r#type, &mut values);
     if is_update_of_stack && new.is_some_and(|new| new.outputs.is_some()) {
         // The root resource has only outputs.
         values = output_sides(builder, old, new);
