@@ -2,12 +2,13 @@
 
 use crate::decide::{NewIs, PlanFacts, SiteContext};
 use crate::equivalence::is_lossless_number;
-use crate::normalize;
+use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, Scope, Term, Word};
 use crate::schema::{Grade, OldIs};
+use json_diff::diff::Side;
 use json_diff::json::{Decimal, Document, NodeId, NodeKind};
 use json_diff::kinds::{ChangeKind, ValueType};
-use json_diff::pulumi_value;
+use json_diff::pulumi_value::{self, Scalar};
 use std::borrow::Cow;
 use std::sync::LazyLock;
 
@@ -74,7 +75,7 @@ pub enum Fits {
     Within,
     /// One string has the length of the other's Base64 encoding.
     Base64,
-    /// Either string is long enough to be a hexadecimal hash.
+    /// Two strings, plain or secret, of which one may be a hash.
     Hash,
     /// Either string is not ASCII.
     BeyondAscii,
@@ -409,6 +410,13 @@ impl<'c> CandidateSite<'c> {
                 is_empty(context.documents.old, context.old) && is_empty(context.documents.new, context.new)
             }
             Fits::BareAndUnit => is_bare(old) != is_bare(new) && has_digit(old) && has_digit(new),
+            Fits::Hash if types.contains(&ValueType::Secret) => {
+                [Side::Old, Side::New].into_iter().any(|side| {
+                    let value = context.differences.normal_value(context.site, side);
+                    matches!(value, Some((NormalValue::Scalar(Scalar::Text(text)), _)) if is_hash(&text))
+                })
+            }
+            Fits::Hash => types == [ValueType::String; 2] && (is_hash(old) || is_hash(new)),
             Fits::Nothing | Fits::OneSide | Fits::LeftOut | Fits::Gone | Fits::Set => false,
             of_texts => types == [ValueType::String; 2] && of_texts.hold_texts(old, new),
         }
@@ -456,7 +464,6 @@ impl Fits {
             Fits::Either(part) => holds(old, part) || holds(new, part),
             Fits::Within => holds(old, new) || holds(new, old),
             Fits::Base64 => is_coded_length(old, new) || is_coded_length(new, old),
-            Fits::Hash => is_hash(old) || is_hash(new),
             Fits::BeyondAscii => !old.is_ascii() || !new.is_ascii(),
             Fits::Words => both(&|text| text.len() <= LONGEST_WORD),
             _ => false,
@@ -517,9 +524,10 @@ fn is_coded_length(coded: &[u8], plain: &[u8]) -> bool {
     (least..least + 4).contains(&coded.len())
 }
 
-/// Whether a string may be a hexadecimal SHA-1 or SHA-256 hash.
+/// Whether a string may be a SHA-1 or SHA-256 hash, in hexadecimal or in Base64 with or without padding.
 fn is_hash(text: &[u8]) -> bool {
-    text.len() >= 40 && text.iter().filter(|byte| byte.is_ascii_hexdigit()).count() >= 40
+    matches!(text.trim_ascii().len(), 27 | 28 | 43 | 44)
+        || text.len() >= 40 && text.iter().filter(|byte| byte.is_ascii_hexdigit()).count() >= 40
 }
 
 /// A string's letters and digits, lowercased.
