@@ -14,7 +14,7 @@ const DATA_TYPES: ReadonlySet<ValueType> = new Set(["string", "number", "boolean
 export function isTypeMismatch({ class: classification, cause, old, new: now }: LabelFields): boolean {
   if (old === null || now === null || !["real", "spurious"].includes(classification)) return false;
   if (old.type === now.type) return cause === "type" && old.type === "list";
-  return DATA_TYPES.has(old.type) && DATA_TYPES.has(now.type);
+  return cause !== "unknown" && DATA_TYPES.has(old.type) && DATA_TYPES.has(now.type);
 }
 
 const TYPE_MISMATCH = {
@@ -44,6 +44,7 @@ const OBSERVATION: Partial<Record<Cause, string>> = {
   identity: "Possibly another name",
   encoding: "Encoding differs",
   precision: "Precision differs",
+  unknown: "Not evaluated",
 };
 
 /** The JSON that represents a placeholder such as `[Object]`. */

@@ -4,11 +4,13 @@
 //! suggested rules and compares the values again, using only the normalizers that are known to apply: from the values' own format
 //! (`inference`) or from the provider knowledge base (`knowledge`).
 
+mod arm;
 mod hints;
 mod inference;
 mod matcher;
 mod values;
 
+pub use arm::is_arm_expression;
 pub use hints::{is_removal, possible_noise, respelled_number, significant_whitespace};
 pub use inference::{is_generated_value, is_lossless_number};
 pub use matcher::{Equivalence, ValueOrigin, equivalence};

@@ -76,6 +76,15 @@ impl Assessor {
         // Ignoring a difference does not make the values equal.
         let is_ignored = matches!(class, Classification::Ignored(_));
         match if is_ignored { context.differences.equality(context.site).into() } else { class } {
+            Classification::Different if cause == Cause::Unknown => {
+                let reason =
+                    "The ARM template expression was not evaluated, so the values cannot be compared."
+                        .to_owned();
+                return Assessment {
+                    really_changes: ReallyChanges::Unknown,
+                    evidence: Some(Evidence { reason }),
+                };
+            }
             Classification::Different => {}
             Classification::Unknown | Classification::Masked => return ReallyChanges::Unknown.into(),
             _ => return by_rule(context, class),

@@ -1,12 +1,13 @@
 //! Classifies the cause of a difference from its values and the normalizers that resolve it.
 
 use super::explanation::RuleSuggestion;
-use crate::decide::SiteContext;
+use crate::decide::{NewIs, PlanFacts, SiteContext};
+use crate::equivalence::is_arm_expression;
 use crate::rules::{Scope, Word};
 use crate::schema::{Cause, Classification, Grade, OldIs};
 use crate::{compare, normalize};
 use json_diff::json::{Document, NodeId, NodeKind};
-use json_diff::kinds::{ChangeKind, ValueType};
+use json_diff::kinds::{ChangeKind, Dialect, ValueType};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::{self, Scalar};
 
@@ -26,6 +27,28 @@ pub fn cause(context: &SiteContext, class: Classification, suggested: Option<&Ru
             cause => cause,
         },
     }
+}
+
+/// Whether a value of two documents is an ARM template expression, which may evaluate to the other value. In a plan or an embedded
+/// document, the expression is text that is stored as written.
+pub fn is_unevaluated(context: &SiteContext, plan_facts: &PlanFacts) -> bool {
+    let SiteContext { differences, site, documents, old, new, .. } = *context;
+    let is_expression = |document: &Document, node: Option<NodeId>| {
+        node.and_then(|node| Scalar::text_at(document, node)).is_some_and(|text| is_arm_expression(&text))
+    };
+    let has_expression = || match site.kind {
+        ChangeKind::Update | ChangeKind::Move => {
+            is_expression(documents.old, old) || is_expression(documents.new, new)
+        }
+        // A property may evaluate to null, but an added element always makes its list longer.
+        ChangeKind::Add => is_expression(documents.new, new) && differences.paths.ends_with_key(site.path),
+        ChangeKind::Delete => false,
+    };
+    plan_facts.stated.is_none()
+        && plan_facts.new_is == NewIs::Inputs
+        && has_expression()
+        && differences.pair_at(site.path).dialect == Dialect::Json
+        && !differences.is_in_text(site.path)
 }
 
 /// Whether a suggestion determines the cause. A rule that only the user can confirm may be unrelated to it.

@@ -179,6 +179,7 @@ impl<'a> MessageFacts<'a> {
             }
             Cause::Masked if self.is_named => format!("{} changes (sensitive value).", self.path()),
             Cause::Masked => self.masked(),
+            Cause::Unknown if self.class == Classification::Different => self.values("."),
             Cause::Unknown => self.unknown(),
             Cause::Asset => self.content_hash(),
             Cause::Precision if is_settled => self.values(", which round to the same float."),

@@ -20,7 +20,7 @@ mod text_diff;
 mod tool_messages;
 
 pub use assessment::{Assessment, Assessor, Observation};
-pub use cause::cause;
+pub use cause::{cause, is_unevaluated};
 pub use explainer::Explainer;
 pub use explanation::{
     Alignment, Explanation, GroupExplanation, RuleSuggestion, SiteExplanation, SuggestedRule,

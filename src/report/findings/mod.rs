@@ -165,6 +165,11 @@ impl<'d> FindingReader<'d> {
         let cause = match explained_by {
             Some(group) => group.cause,
             None if class == Classification::Different && self.is_never_returned(context) => Cause::Contract,
+            None if class == Classification::Different
+                && explain::is_unevaluated(context, &resource_decision.plan_facts) =>
+            {
+                Cause::Unknown
+            }
             None => explain::cause(context, class, suggested),
         };
         let is_masked = &|| [&old, &new].into_iter().flatten().any(|value| value.masked.is_some());

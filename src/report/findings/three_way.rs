@@ -45,7 +45,17 @@ impl<'d> ThreeWayReader<'d> {
         let side = side(difference);
         let context = contexts[usize::from(contexts[0].is_none())];
         let is_skip = decision.action == FieldAction::Skip;
-        let cause = cause(decision, context.as_ref(), contexts[1].as_ref(), *class);
+        let is_unevaluated = *class == Classification::Different
+            && context.is_some()
+            && contexts
+                .iter()
+                .flatten()
+                .all(|context| explain::is_unevaluated(context, &self.local.plan_facts));
+        let cause = if is_unevaluated {
+            Cause::Unknown
+        } else {
+            cause(decision, context.as_ref(), contexts[1].as_ref(), *class)
+        };
         let assess = |(context, assessor): (&Option<SiteContext>, &Assessor)| {
             Some(assessor.assess(&Observation {
                 context: context.as_ref()?,
