@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { loadedPackage } from "../support/packed.js";
 
-const { compare, defineRules, RuleError, toRules } = await loadedPackage();
+const { compare, defineRules, RuleError, toRules, toText } = await loadedPackage();
 
 test.each([
   { size: "interger" },
@@ -56,6 +56,24 @@ test("a secret against its hash gets a suggestion and stays masked", () => {
   expect(findings).toMatchObject([
     { suggestion: { rule: ["hash-of(sha256)"] }, old: { text: null }, new: { text: null } },
   ]);
+});
+
+test("a report does not show a Pulumi secret or its hash", () => {
+  const secret = { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", value: "hunter2" };
+  const hash = createHash("sha256").update(secret.value).digest("base64");
+  const report = compare({ pin: hash }, { pin: secret });
+  expect(report.findings).toMatchObject([{ suggestion: { rule: ["hash-of(sha256)"] } }]);
+  const output = JSON.stringify([report, report.detail(0)]) + toText(report);
+  expect([output.includes(hash), output.includes(secret.value)]).toEqual([false, false]);
+});
+
+test("an ARM expression is neither a real change nor harmless", () => {
+  const report = compare({ count: 3 }, { count: "[parameters('count')]" });
+  expect(report.findings).toMatchObject([{ reallyChanges: "unknown" }]);
+  expect(toText(report)).toMatch(/not evaluated/i);
+  expect(toText(report)).not.toMatch(/type mismatch/i);
+  const { findings } = compare({ sku: "a" }, { sku: "[parameters('sku')]" }, { remote: { sku: "a" } });
+  expect(findings).toMatchObject([{ reallyChanges: "unknown", action: "update" }]);
 });
 
 test("a masked property is flagged, and a token limit is not masked", () => {
