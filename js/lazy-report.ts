@@ -122,7 +122,7 @@ export function planOf(handle: Handle): Plan {
 function changedResource(fields: ResourceFields, source: PartSource): Resource {
   aliasResource(fields);
   withParts(fields.verdict, VERDICT_PARTS, source);
-  return withParts(fields, RESOURCE_PARTS, source);
+  return withParts(fields, source.format === "diff-log" ? LOGGED_PARTS : RESOURCE_PARTS, source);
 }
 
 type Sections<Of> = Record<"resources" | "drift" | "outputs", Of[]>;
@@ -163,7 +163,7 @@ const LAZY = {
   suggested: ({ handle, id }) => handle.use((held) => held.suggested(id)),
   proposed: (_, resource) => (resource as Resource).suggested,
   findings: ({ handle, id }) => aliasFindings(handle.use((held) => held.findings(id))),
-  coverage: ({ handle }) => handle.use((held) => held.coverage()),
+  coverage: ({ handle, id }) => handle.use((held) => held.coverage(id)),
   spellings: ({ handle, id }) => handle.use((held) => held.spellings(id)),
   groups: ({ handle, id }) => aliasFindings(handle.use((held) => held.groups(id))),
   affects: ({ handle, id }) => aliasAffects(handle.use((held) => held.affects(id))),
@@ -299,6 +299,7 @@ const RESOURCE_PARTS = [
   ...ASSESSED_PARTS,
   ...lazy(["fixes", "proposed"]),
 ];
+const LOGGED_PARTS = [...RESOURCE_PARTS, ...lazy(["coverage"])];
 const SPELLINGS = Object.fromEntries(lazy(["spellings"]));
 const REPORT_PARTS = lazy(["diagnostics"]);
 const PAIR_PARTS = lazy(["coverage", "diagnostics"]);

@@ -58,6 +58,8 @@ export interface Resource extends ResourceFields {
   readonly affects: Affects;
   /** Lists and maps whose findings share one cause, such as reordering. */
   readonly groups: Group[];
+  /** What the rules and provider facts know about the keys that differ. Absent in plans, and in reports from earlier releases. */
+  readonly coverage?: Coverage;
 }
 
 /** Resource fields that exist only in a plan. */
@@ -91,8 +93,6 @@ export interface PlainComparison extends ComparedResource {
   readonly identical: boolean;
   /** The first 100 equal values that differ only in notation, such as `2.0` and `2`. Absent if `counts.spelling` is 0. */
   readonly spellings?: ValueChange[];
-  /** What the rules and provider facts know about the keys that differ. Absent in reports from earlier releases. */
-  readonly coverage?: Coverage;
   /** Errors, warnings and notes about the documents, rules and options. */
   readonly diagnostics: Diagnostic[];
 }

@@ -13,6 +13,7 @@ export const PAGES = {
   "index.md": "Reading a report",
   "installation.md": "Installation",
   "type-mismatches.md": "Type mismatches",
+  "provider-facts.md": "Provider facts",
   "renames.md": "Renames",
   "count-to-for-each.md": "count to for_each",
   "perpetual-diffs.md": "Perpetual diffs",

@@ -18,12 +18,13 @@ const LICENCES = {
   MIT: "Permission is hereby granted, free of charge, to any",
   "MIT-0": "MIT No Attribution",
   "BSD-3-Clause": "Neither the name of the copyright holder",
+  "MPL-2.0": "Mozilla Public License",
   "Unicode-3.0": "UNICODE LICENSE V3",
 };
 
 /** Each with its name, version, licence, address (a purl), and the folder where its licence is. */
 export function shippedComponents() {
-  return [...crates(), ...npmPackages(), ...schemaSources()];
+  return [...crates(), ...npmPackages(), ...schemaSources(), ...providerSources()];
 }
 
 /** Who made what, under which licence, and the text of each licence once. */
@@ -124,6 +125,23 @@ function schemaSources() {
     purl: `pkg:${ecosystem}/${name.replace("@", "%40")}@${version}`,
     folder,
   }));
+}
+
+/** The packages that the provider facts are derived from. */
+function providerSources() {
+  const folder = join(root, "data", "providers");
+  const sources = Object.values(JSON.parse(readFileSync(join(folder, "sources.json"), "utf8")));
+  return [...sources, ...sources.flatMap(({ pulumi }) => pulumi ?? [])].map(
+    ({ package: name, version, license }) => ({
+      name,
+      version,
+      licence: license,
+      purl: name.startsWith("@")
+        ? `pkg:npm/${name.replace("@", "%40")}@${version}`
+        : `pkg:github/${name.includes("/") ? "" : "hashicorp/"}${name}@v${version}`,
+      folder,
+    }),
+  );
 }
 
 function cargo(command, ...args) {

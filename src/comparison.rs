@@ -7,7 +7,7 @@ use crate::fix::fixes;
 use crate::impact::assess;
 use crate::model::{Plan, Section};
 use crate::plan::{PlanSet, ReviewedPlan, summary};
-use crate::report::{ExtraInputs, Redact, Redacted, ReviewedPair, ReviewedResource};
+use crate::report::{ExtraInputs, Redact, Redacted, ReviewedPair, ReviewedResource, coverage};
 use crate::rule_sets::check_rules;
 use crate::rules::WrittenRule;
 use crate::schema::{
@@ -180,14 +180,22 @@ impl Comparison {
         self.read(resource, ReviewedResource::spellings)
     }
 
-    /// Returns what rules and provider facts know about the differences of two documents.
-    pub fn coverage(&self) -> Coverage {
-        self.read_pair(ReviewedPair::coverage)
+    /// Returns what rules and provider facts know about the differences of two documents, or of a resource in a diff log.
+    pub fn coverage(&self, resource: u32) -> Coverage {
+        self.content.read(|content| match content {
+            ReviewedContent::Pair(pair) => pair.coverage(),
+            _ => {
+                content.resource(resource).map(|resource| coverage(&resource, None, None)).unwrap_or_default()
+            }
+        })
     }
 
     /// Returns the rules that provider facts add for two documents.
     pub fn fact_rules(&self) -> Vec<WrittenRule> {
-        self.read_pair(ReviewedPair::fact_rules)
+        self.content.read(|content| match content {
+            ReviewedContent::Pair(pair) => pair.fact_rules(),
+            _ => Vec::new(),
+        })
     }
 
     /// Returns the summary, verdicts and counts.
@@ -359,14 +367,6 @@ impl Comparison {
             ReviewedContent::Plan(plans) => {
                 plans.locate(resource).map(|(plan, id)| query(plan, id)).unwrap_or_default()
             }
-            _ => T::default(),
-        })
-    }
-
-    /// Queries a pair of documents. Returns the default for any other input.
-    fn read_pair<T: Redact + Default>(&self, query: impl FnOnce(&ReviewedPair) -> T) -> T {
-        self.content.read(|content| match content {
-            ReviewedContent::Pair(pair) => query(pair),
             _ => T::default(),
         })
     }

@@ -22,7 +22,7 @@ const NO_COVERAGE: Coverage = {
   unset: 0,
 };
 
-export function coverageOf(resource: ComparedResource & { coverage?: Coverage }): Coverage {
+export function coverageOf(resource: ComparedResource): Coverage {
   const coverage = resource.coverage ?? NO_COVERAGE;
   // A provider's own response is as good as a rule, and only a rule can have predicted a replacement.
   const isKnown =

@@ -45,13 +45,11 @@ function gapText(causes: readonly Difference[], { type, source, conditional, unl
   ]);
 }
 
-function howToFindOut({ type, source }: Coverage, { surface }: VerdictOptions): RichText {
+function howToFindOut({ type, source }: Coverage, { surface, isLog }: VerdictOptions): RichText {
   if (source !== null) return ["Run a plan to get a definite verdict."];
-  if (surface === "page")
-    return [
-      `${type === "" ? "Choose a resource type or mark" : "Mark"} the immutable keys to get a definite verdict.`,
-    ];
-  return rich`${type === "" ? rich`Pass ${code("--type")} or mark` : "Mark"} the immutable keys in ${code("--rules")} to get a definite verdict.`;
+  const chooseType = surface === "page" ? ["Choose a resource type"] : rich`Pass ${code("--type")}`;
+  const mark = type === "" && !isLog ? rich`${chooseType} or mark` : ["Mark"];
+  return rich`${mark} the immutable keys${surface === "page" ? "" : rich` in ${code("--rules")}`} to get a definite verdict.`;
 }
 
 /** Accounts for the keys that provider facts exclude from the comparison. */

@@ -41,6 +41,7 @@ export function pairDifferences(resource: ComparedResource): Difference[] {
 
 function comparisonView(resource: Resource, report: PlainReport, options: ViewOptions): ComparisonView {
   const differences = pairDifferences(resource);
+  const isLog = report.format === "diff-log";
   const listed = options.verbose ? differences : differences.filter((each) => !isServerSet(each));
   const expanded = listed.map((difference) => expandGroup(difference, { report }));
   // The rule for a group appears once, on its first row.
@@ -64,9 +65,9 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
     "in a different notation": resource.counts.spelling - spellings.length,
   });
   return {
-    ...pairVerdict(resource, differences, "identical" in report && report.identical),
+    ...pairVerdict(resource, differences, "identical" in report && report.identical, { isLog }),
     attributes: { items: [...rows, ...spellings], omitted: all.length - shown.length },
-    onlyInOld: { question: removalQuestion([...onlyInOld]), rows: [...onlyInOld].map(rowOf) },
+    onlyInOld: { question: removalQuestion([...onlyInOld], isLog), rows: [...onlyInOld].map(rowOf) },
     unlisted: unlisted.flatMap(([label, count]) => (count > 0 ? `${count} ${label}` : [])).join(", "),
   };
 }
@@ -81,13 +82,14 @@ function once(suggestion: RichText, printed: Set<string>): RichText {
 
 const isTopLevel = ({ finding }: Difference): boolean => finding?.steps.length === 1;
 
-function removalQuestion(keys: readonly Difference[]): RichText {
+function removalQuestion(keys: readonly Difference[], isLog: boolean): RichText {
   if (keys.length === 0) return [];
   const [subject, verb, object] =
     keys.length === 1 ? ["1 key is", "It counts", "it"] : [`${keys.length} keys are`, "They count", "them"];
-  const answer = keys.every(isTopLevel)
-    ? rich`pass ${code("--old-is state")}`
-    : rich`mark ${object} ${code("computed")} in ${code("--rules")}`;
+  const answer =
+    keys.every(isTopLevel) && !isLog
+      ? rich`pass ${code("--old-is state")}`
+      : rich`mark ${object} ${code("computed")} in ${code("--rules")}`;
   return rich`${subject} only in Old. ${verb} as removed; if the service sets ${object}, ${answer}.`;
 }
 

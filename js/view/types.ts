@@ -219,6 +219,8 @@ export interface OutcomeView {
 export interface VerdictOptions {
   /** On the page, hints refer to its controls instead of command-line flags. */
   surface?: "page";
+  /** A diff log has no documents to which a resource type could apply. */
+  isLog?: boolean;
 }
 
 export interface PairVerdict {

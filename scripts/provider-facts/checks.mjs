@@ -24,7 +24,10 @@ const CANARIES = {
     "aws_s3_bucket_lifecycle_configuration.transition_default_minimum_object_size": "d",
   },
   azurerm: { "azurerm_resource_group.location": { is: "!r", equal: "azure-location" } },
-  google: { "google_pubsub_subscription.expiration_policy": "cL1", "google_pubsub_topic.name": "!r" },
+  google: {
+    "google_pubsub_subscription.expiration_policy": "cL1",
+    "google_pubsub_topic.name": { is: "!r", equal: "gcp-link" },
+  },
   kubernetes: { "kubernetes_secret_v1.type": { is: "!", default: "Opaque" } },
   helm: { "helm_release.name": "!r", "helm_release.timeout": { is: "", default: 300 } },
 };

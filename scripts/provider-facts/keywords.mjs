@@ -1,7 +1,6 @@
 // @ts-check
 // The rule keywords that providers' diff-suppress and state functions implement.
-// A keyword may equate fewer values than its function, but never more. For example, `gcp-link` is not listed for
-// CompareSelfLinkOrResourceName, which tells a link from a partial path such as `global/networks/default`.
+// A keyword may equate fewer values than its function, but never more. src/facts/exceptions.rs restricts `gcp-link` to that end.
 
 /** @type {Record<string, string[]>} */
 const FUNCTIONS = {
@@ -16,7 +15,7 @@ const FUNCTIONS = {
   ],
   duration: ["tpgresource.DurationDiffSuppress"],
   "gcp-iam": ["tpgiamresource.iamMemberCaseDiffSuppress", "tpgiamresource.jsonPolicyDiffSuppress"],
-  "gcp-link": ["tpgresource.CompareResourceNames"],
+  "gcp-link": ["tpgresource.CompareResourceNames", "tpgresource.CompareSelfLinkOrResourceName"],
   "iam-policy": ["sdkv2.SuppressEquivalentIAMPolicyDocuments", "verify.SuppressEquivalentPolicyDiffs"],
   ip: ["compute.ipv6RepresentationDiffSuppress"],
   json: [

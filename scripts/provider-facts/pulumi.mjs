@@ -15,6 +15,13 @@ const MIN_OVERLAP = { sameName: 0.5, sameWords: 0.7, relatedName: 0.9, duplicate
 /** A match by words must beat the runner-up's overlap by this much. */
 const MIN_LEAD = 0.15;
 
+/**
+ * Common types that several Terraform types match equally well.
+ *
+ * @type {Record<string, string>}
+ */
+const AMBIGUOUS = { "azure:authorization:Assignment": "azurerm_role_assignment" };
+
 /** @param {string} name */
 const squash = (name) => name.toLowerCase().replaceAll("_", "");
 
@@ -167,7 +174,8 @@ export function matchPulumiTypes(pulumiTypes, rows) {
         MIN_OVERLAP.duplicate,
       ) ??
       // A class that moved keeps a deprecated copy in its old module.
-      matchWords(pulumi, terraformTypes, MIN_OVERLAP.duplicate);
+      matchWords(pulumi, terraformTypes, MIN_OVERLAP.duplicate) ??
+      terraformTypes.find(({ type }) => type === AMBIGUOUS[pulumi.token]);
     if (terraform) aliases.set(pulumi.token, { as: terraform.type, ...renames(pulumi, terraform) });
   }
   return aliases;

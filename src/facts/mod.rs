@@ -3,6 +3,7 @@
 //! The tables in `data/providers/` are too large for the module, so the caller looks up one type at a time. For two documents, the facts
 //! become rules below the user's. In a plan, they only mask secrets and shape advice.
 
+mod exceptions;
 mod rules;
 mod secrets;
 mod stated_type;

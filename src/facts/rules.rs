@@ -3,6 +3,7 @@
 //! Tools spell one attribute differently: `root_block_device[0].volume_size` in Terraform is `rootBlockDevice.volumeSize` in Pulumi. Each
 //! rule uses the spelling of the documents, or else that of the type's tool.
 
+use super::exceptions::{are_comparable_links, default_in};
 use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
 use crate::input::cursor::Cursor;
@@ -36,8 +37,9 @@ impl AppliedFacts {
             .or_else(|| find(given?, &[Path::default()]))
     }
 
+    /// `documents` starts with the old one.
     pub fn rules(&self, documents: &[&Document]) -> Vec<(Path, Vec<Term>)> {
-        let mut writer = RuleWriter { facts: &self.facts, rules: Vec::new() };
+        let mut writer = RuleWriter { facts: &self.facts, old: documents[0], rules: Vec::new() };
         for root in &self.roots {
             let values = documents.iter().map(|document| Cursor::root(document)).collect();
             writer.block(&self.facts.root, &root.0, &root.0.iter().fold(values, descend));
@@ -90,6 +92,7 @@ fn descend<'d>(values: Vec<Cursor<'d>>, step: &Step) -> Vec<Cursor<'d>> {
 
 struct RuleWriter<'f> {
     facts: &'f TypeFacts,
+    old: &'f Document,
     rules: Vec<(Path, Vec<Term>)>,
 }
 
@@ -103,23 +106,27 @@ impl RuleWriter<'_> {
         let found: Vec<_> =
             members.iter().filter_map(|(key, values)| Some((block.child(key)?, key, values))).collect();
         for child in block.children.iter().flatten() {
+            let default = default_in(child, values);
             let mut spellings =
                 found.iter().filter(|(attribute, ..)| attribute.name == child.name).peekable();
             if spellings.peek().is_none() {
-                self.attribute(child, &below(steps, Step::Key(self.spelling(child))), &[]);
+                self.attribute(child, default, &below(steps, Step::Key(self.spelling(child))), &[]);
             }
             for (_, key, values) in spellings {
-                self.attribute(child, &below(steps, Step::Key((*key).clone())), values);
+                self.attribute(child, default, &below(steps, Step::Key((*key).clone())), values);
             }
         }
     }
 
-    fn attribute(&mut self, attribute: &Attribute, steps: &[Step], values: &[Cursor]) {
+    fn attribute(&mut self, attribute: &Attribute, default: Option<&str>, steps: &[Step], values: &[Cursor]) {
         let secret = attribute.is(Trait::Sensitive).then(|| term(Word::Scope(Scope::Secret)));
         let mut words: Vec<Term> =
-            cost(attribute).into_iter().chain(self.scope(attribute)).chain(secret).collect();
+            cost(attribute).into_iter().chain(self.scope(attribute, default)).chain(secret).collect();
+        words.extend(default.map(|value| Term::new(Word::Equality(EqualityWord::Default), value)));
         words.extend(self.normalizers(attribute, values));
         let normalizer = attribute.normalizer.as_deref().and_then(|word| Term::parse(word).ok());
+        let is_link = |term: &Term| term.word == Word::Equality(EqualityWord::GcpLink);
+        let normalizer = normalizer.filter(|term| !is_link(term) || are_comparable_links(values, self.old));
         let elements = self.element_step(attribute, values);
         match (normalizer, &elements) {
             (Some(normalizer), Some(step)) if normalizer.word != Word::Equality(EqualityWord::Set) => {
@@ -149,11 +156,11 @@ impl RuleWriter<'_> {
     }
 
     /// The keywords that say what omitting the attribute means.
-    fn scope(&self, attribute: &Attribute) -> Vec<Term> {
+    fn scope(&self, attribute: &Attribute, default: Option<&str>) -> Vec<Term> {
         if attribute.is(Trait::Computed) || attribute.is(Trait::ReadOnly) {
             return vec![term(Word::Scope(Scope::Computed)), optional("")];
         }
-        let unset = match &attribute.default {
+        let unset = match default {
             Some(default) => default,
             None if attribute.is(Trait::Filled) || attribute.is(Trait::Map) => "{}",
             None if self.has_zero_value(attribute) => ZERO_VALUES,
@@ -164,15 +171,13 @@ impl RuleWriter<'_> {
     }
 
     fn normalizers(&self, attribute: &Attribute, values: &[Cursor]) -> Vec<Term> {
-        let default =
-            attribute.default.as_ref().map(|value| Term::new(Word::Equality(EqualityWord::Default), value));
         // In Pulumi, `{}` is a block that is present.
         let is_leaf = attribute.children.is_none() && !attribute.is(Trait::Single);
         let has_empty = values.iter().any(|value| matches!(value.json(), r#""""# | "[]" | "{}"));
         let empty =
             (has_empty && is_leaf && self.has_zero_value(attribute)).then_some(EqualityWord::EmptyIsMissing);
         let set = (attribute.is(Trait::Set) && !attribute.is(Trait::Single)).then_some(EqualityWord::Set);
-        default.into_iter().chain(empty.into_iter().chain(set).map(Word::Equality).map(term)).collect()
+        empty.into_iter().chain(set).map(Word::Equality).map(term).collect()
     }
 
     /// Whether the provider cannot tell an unset value from an empty one.

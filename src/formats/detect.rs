@@ -8,10 +8,18 @@ use json_diff::json::{Document, NodeKind};
 
 /// Returns the reader for a document. A list has the format of its first recognized element.
 pub fn reader(document: Cursor) -> Option<&'static PlanReader> {
-    if document.kind() == NodeKind::List {
-        return document.elements().find_map(reader);
+    // Lists can be nested too deeply for recursion.
+    let mut open = vec![document];
+    while let Some(value) = open.pop() {
+        if value.kind() == NodeKind::List {
+            open.extend(value.elements().rev());
+        } else if let Some(reader) =
+            TOOLS.iter().flat_map(|tool| tool.readers).find(|reader| (reader.matches)(value))
+        {
+            return Some(reader);
+        }
     }
-    TOOLS.iter().flat_map(|tool| tool.readers).find(|reader| (reader.matches)(document))
+    None
 }
 
 pub fn hint(document: Cursor) -> Option<Hint> {

@@ -21,6 +21,10 @@ impl<'d> Cursor<'d> {
         Cursor { node, ..self }
     }
 
+    pub fn is_in(self, document: &Document) -> bool {
+        std::ptr::eq(self.document, document)
+    }
+
     pub fn kind(self) -> NodeKind {
         self.document.kind(self.node)
     }

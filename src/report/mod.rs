@@ -22,6 +22,7 @@ mod unlisted_keys;
 mod update_body;
 
 pub use counted_difference::CountedDifference;
+pub use coverage::coverage;
 pub use diagnostics::provider_answers::ProviderAnswers;
 pub use explained_decision::{DisplayContext, ExplainedDecision, secret_paths};
 pub use pair::{ExtraInputs, ReviewedPair};

@@ -191,7 +191,8 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
         "The property can be updated in place, so a replacement would destroy data needlessly.",
     ]),
     scope(Scope::Computed, "computed", Arguments::Nothing, [
-        "Marks a computed property, which is ignored unless the configuration sets it.",
+        "Marks a computed property, which is ignored unless the configuration sets it. A list that is set is \
+         compared whole. In an object that is set, omitted keys are still ignored.",
         "The cloud API supplies the value whenever the configuration omits it.",
         "Omitting the property is meant to clear it. The removal would go unnoticed.",
     ]),

@@ -157,8 +157,8 @@ impl ComparisonHandle {
     }
 
     /// See [`comparison::Comparison::coverage`].
-    pub fn coverage(&self) -> Answer {
-        to_js(&self.0.coverage())
+    pub fn coverage(&self, resource: u32) -> Answer {
+        to_js(&self.0.coverage(resource))
     }
 
     /// See [`comparison::Comparison::fact_rules`].

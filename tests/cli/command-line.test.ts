@@ -160,7 +160,7 @@ describe("as text", () => {
   });
 
   test.each<[options: string[], expected: string]>([
-    [["--rules", "types.json"], "Strict comparison: UPDATE IN PLACE"],
+    [["--rules", "types.json"], "Strict comparison: UPDATE OR REPLACE"],
     [["--rules", "types.json", "--type", "x"], "Strict comparison: REPLACE"],
     [["--remote", "remote.json"], 'Remote: "2"'],
     [["--ignore-changes", "a"], "Strict comparison: NO-OP"],
@@ -177,8 +177,8 @@ describe("as text", () => {
 
   test("two documents in the dialect of Pulumi, where null is missing", () => {
     const verdict = (...options: string[]) => run(["-", "null.json", ...options], { input: "{}" }).out;
-    expect(verdict()).toContain("Strict comparison: UPDATE IN PLACE");
-    expect(verdict("--dialect", "json")).toContain("Strict comparison: UPDATE IN PLACE");
+    expect(verdict()).toContain("Strict comparison: UPDATE OR REPLACE");
+    expect(verdict("--dialect", "json")).toContain("Strict comparison: UPDATE OR REPLACE");
     expect(verdict("--dialect", "pulumi")).toContain("Strict comparison: NO-OP");
   });
 
@@ -283,7 +283,7 @@ describe("two plans", () => {
   test("are no two resources with a property that looks like a log", () => {
     const side = (size: number) => JSON.stringify({ call: { method: "GET", request: { size } } });
     writeFileSync(join(folder, "call.json"), side(1));
-    expect(run(["call.json", "-"], { input: side(2) }).out).toContain("Strict comparison: UPDATE IN PLACE");
+    expect(run(["call.json", "-"], { input: side(2) }).out).toContain("Strict comparison: UPDATE OR REPLACE");
   });
 });
 
@@ -366,7 +366,7 @@ describe("--rules", () => {
     const files = (...names: string[]) => names.flatMap((name) => ["--rules", name]);
     const first = (...names: string[]) => run(["old.json", "-", ...files(...names)], { input }).out;
     expect(first("immutable.json", "mutable.json")).toContain("Strict comparison: REPLACE");
-    expect(first("mutable.json", "immutable.json")).toContain("Strict comparison: UPDATE IN PLACE");
+    expect(first("mutable.json", "immutable.json")).toContain("Strict comparison: UPDATE OR REPLACE");
     for (const out of [first("immutable.json", "mutable.json"), first("mutable.json", "immutable.json")]) {
       expect(out).not.toContain("error:");
     }
@@ -382,10 +382,9 @@ describe("--rules", () => {
 
 test("a log of differences says nothing of what happens: it is told as two documents are", () => {
   const input = "DIFF size: old='3' (str) new=3 (int)\nDIFF name: old='a' (str) new='b' (str)\n";
-  expect(run(["-"], { input }).out).toMatch(/1 type mismatch, 1 other difference\W+Changed: name\./);
-  expect(run(["-", "--markdown"], { input }).out).toMatch(
-    /1 type mismatch, 1 other difference\W+Changed: `name`\./,
-  );
+  expect(run(["-"], { input }).out).toMatchSnapshot();
+  expect(run(["-", "--markdown"], { input }).out).toContain("**UPDATE OR REPLACE** (`size` and `name`)");
+  expect(run(["-", "--rules", "immutable.json"], { input }).out).toContain("UPDATE IN PLACE");
   expect(run(["-", "--fail-on", "replace"], { input })).toMatchObject({
     code: 2,
     error: expect.stringContaining("requires a plan"),

@@ -64,7 +64,7 @@ describe("an item in a long list", () => {
   test.each<[Options, string, number]>([
     [{ rules: { "*": { list: "immutable" } } }, "replace", 1],
     [{ rules: { "*": { "list[400].name": "immutable" } } }, "replace", 499],
-    [{ rules: { "*": { list: "write-only" } } }, "update", 498],
+    [{ rules: { "*": { list: "write-only" } } }, "update", 499],
     [{ replaceOnChanges: ["list[400]"] }, "replace", 499],
     [{ ignoreChanges: ["list[2]"] }, "update", 498],
   ])("with %j comes to %s", (options, action, real) => {

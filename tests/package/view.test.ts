@@ -167,13 +167,7 @@ describe("the verdict on two documents", () => {
         ["update", "version"],
       ],
     ],
-    [
-      "version",
-      [
-        ["replace", "version"],
-        ["replace", "version"],
-      ],
-    ],
+    ["version", [["replace", "version"]]],
   ])("a lossy type mismatch stays in the normalized outcome when %s is immutable", (key, expected) => {
     const rules = { "*": { [key]: "immutable" } };
     expect(outcomes({ port: "1", version: "15.10" }, { port: 1, version: 15.1 }, { rules })).toEqual(

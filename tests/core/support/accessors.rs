@@ -11,7 +11,7 @@ pub const ACCESSORS: [(&str, Accessor); 24] = [
     ("report", |comparison, _| format!("{:?}", comparison.report())),
     ("overview", |comparison, _| format!("{:?}", comparison.overview())),
     ("diagnostics", |comparison, _| format!("{:?}", comparison.diagnostics())),
-    ("coverage", |comparison, _| format!("{:?}", comparison.coverage())),
+    ("coverage", |comparison, id| format!("{:?}", comparison.coverage(id))),
     ("fact_rules", |comparison, _| format!("{:?}", comparison.fact_rules())),
     ("suggested", |comparison, id| format!("{:?}", comparison.suggested(id))),
     ("findings", |comparison, id| format!("{:?}", comparison.findings(id))),

@@ -340,6 +340,20 @@ const COMPARED_FIELDS: Reads<ComparedResource> = {
     spelling: count,
   }),
   findings: list(finding),
+  coverage: optional(
+    object<Coverage>({
+      type: text,
+      hasCostRules: flag,
+      source: maybe(text),
+      isManifest: flag,
+      forcing: texts,
+      conditional: texts,
+      unlisted: texts,
+      resolvedForcing: texts,
+      security: texts,
+      unset: count,
+    }),
+  ),
   groups: list(group),
   updateBody: maybe(object<UpdateBody>({ set: texts, unset: texts, withheld: texts })),
 };
@@ -374,20 +388,6 @@ const diagnostics = list(
 const COMPARISON = object<PlainComparison>({
   schema,
   format: oneOf("pair", "refused"),
-  coverage: optional(
-    object<Coverage>({
-      type: text,
-      hasCostRules: flag,
-      source: maybe(text),
-      isManifest: flag,
-      forcing: texts,
-      conditional: texts,
-      unlisted: texts,
-      resolvedForcing: texts,
-      security: texts,
-      unset: count,
-    }),
-  ),
   identical: flag,
   spellings: optional(valueChanges),
   ...COMPARED_FIELDS,

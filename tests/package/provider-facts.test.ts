@@ -1,0 +1,285 @@
+// The provider facts, as the API applies them to two documents and to plans.
+
+import { describe, expect, test } from "vitest";
+import { compare, type Options, resourceTypes, review, toText } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
+import { pairView } from "#package/view/pair.js";
+import { planOf, replaced, updated } from "../support/plans.js";
+
+type Document = Record<string, unknown>;
+
+const labels = (old: Document, now: Document, options: Options) =>
+  pairView(compare(old, now, { facts, ...options }), {}).comparisons[0]?.outcomes.map(({ text }) => text);
+
+const [REPLACE, UPDATE, LIKELY, OPEN, NO_OP] = [
+  "REPLACE",
+  "UPDATE IN PLACE",
+  "LIKELY UPDATE",
+  "UPDATE OR REPLACE",
+  "NO-OP",
+];
+
+describe("a given type", () => {
+  test.each<[string, string, Document, Document, string[]]>([
+    [
+      "a forcing attribute",
+      "aws_db_instance",
+      { storage_encrypted: false },
+      { storage_encrypted: true },
+      [REPLACE],
+    ],
+    ["an unmarked attribute", "aws_db_instance", { instance_class: "a" }, { instance_class: "b" }, [LIKELY]],
+    ["an unlisted attribute", "aws_db_instance", { name: "a" }, { name: "b" }, [OPEN]],
+    ["an unknown type", "acme_db", { name: "a" }, { name: "b" }, [OPEN]],
+    ["a Pulumi token", "aws:rds/instance:Instance", { dbName: "a" }, { dbName: "b" }, [REPLACE]],
+    ["Python's names", "aws:rds:Instance", { db_name: "a" }, { db_name: "b" }, [REPLACE]],
+    ["a renamed attribute", "aws:lambda:Function", { name: "a" }, { name: "b" }, [REPLACE]],
+    [
+      "a block as a list",
+      "aws_instance",
+      { root_block_device: [{ encrypted: false }] },
+      { root_block_device: [{ encrypted: true }] },
+      [REPLACE],
+    ],
+    [
+      "a block as an object",
+      "aws:ec2:Instance",
+      { rootBlockDevice: { encrypted: false } },
+      { rootBlockDevice: { encrypted: true } },
+      [REPLACE],
+    ],
+    [
+      "a pluralized block",
+      "aws:ec2:Instance",
+      { ebsBlockDevices: [{ deviceName: "a" }] },
+      { ebsBlockDevices: [{ deviceName: "b" }] },
+      [REPLACE],
+    ],
+    [
+      "an edit in a block whose length forces",
+      "aws_instance",
+      { launch_template: [{ version: "1" }] },
+      { launch_template: [{ version: "2" }] },
+      [LIKELY],
+    ],
+    [
+      "adding that block",
+      "aws_instance",
+      { launch_template: [] },
+      { launch_template: [{ version: "2" }] },
+      [REPLACE],
+    ],
+    [
+      "an equal spelling",
+      "azurerm_resource_group",
+      { location: "westeurope" },
+      { location: "West Europe" },
+      [REPLACE, NO_OP],
+    ],
+    [
+      "another location",
+      "azurerm_resource_group",
+      { location: "westeurope" },
+      { location: "North Europe" },
+      [REPLACE],
+    ],
+    ["a reordered set", "aws_lb", { subnets: ["a", "b"] }, { subnets: ["b", "a"] }, [LIKELY, NO_OP]],
+    ["an explicit default", "aws_sqs_queue", {}, { fifo_queue: false }, [REPLACE, NO_OP]],
+    [
+      "computed and unset keys in a state",
+      "aws_sqs_queue",
+      { arn: "a", name: "q", fifo_queue: false, kms_master_key_id: "", tags: {}, timeouts: null },
+      { name: null },
+      [NO_OP],
+    ],
+    ["removing a value that is not the default", "aws_sqs_queue", { fifo_queue: true }, {}, [REPLACE]],
+    [
+      "removing a flag whose default is true",
+      "aws_db_instance",
+      { auto_minor_version_upgrade: false },
+      {},
+      [LIKELY],
+    ],
+    ["removing a flag that the framework resets", "helm_release", { atomic: true }, {}, [LIKELY]],
+    ["removing a tag with an empty value", "aws_sqs_queue", { tags: { a: "" } }, {}, [LIKELY]],
+    [
+      "removing a key of a computed map",
+      "aws_sqs_queue",
+      { tags_all: { a: "1" } },
+      { tags_all: {} },
+      [LIKELY],
+    ],
+    [
+      "removing an element of a computed list",
+      "azurerm_virtual_network",
+      { dns_servers: ["a", "b"] },
+      { dns_servers: ["a"] },
+      [LIKELY],
+    ],
+    ["a create-only property", "AWS::RDS::DBInstance", { DBName: "a" }, { DBName: "b" }, [REPLACE]],
+    ["a conditional property", "AWS::EC2::Instance", { InstanceType: "a" }, { InstanceType: "b" }, [OPEN]],
+    ["another property", "AWS::SQS::Queue", { DelaySeconds: 1 }, { DelaySeconds: 2 }, [LIKELY]],
+  ])("%s", (_, type, old, now, expected) => {
+    expect(labels(old, now, { type })).toEqual(expected);
+  });
+
+  test.each([
+    ["projects/p/global/networks/n", "n", "no-op"],
+    [
+      "https://www.googleapis.com/compute/v1/projects/p/global/networks/n",
+      "projects/p/global/networks/n",
+      "no-op",
+    ],
+    ["projects/p/global/networks/n", "projects/q/global/networks/n", "replace"],
+    ["projects/p/global/networks/n", "global/networks/n", "replace"],
+    ["n", "projects/q/global/networks/n", "replace"],
+  ])("the link %s to %s is a %s", (old, now, action) => {
+    const type = "google_compute_vpn_gateway";
+    expect(compare({ network: old }, { network: now }, { facts, type }).verdict.action).toBe(action);
+  });
+
+  test("nothing changes without the option", () => {
+    const { verdict, coverage } = compare({ db_name: "a" }, { db_name: "b" }, { type: "aws_db_instance" });
+    expect([verdict.action, coverage.source]).toEqual(["update", null]);
+  });
+
+  test.each([
+    { "root_block_device[*].encrypted": "mutable" },
+    { root_block_device: "mutable" },
+    { "*": "mutable" },
+  ])("the user's rule %j ranks higher", (own) => {
+    const side = (encrypted: boolean) => ({ root_block_device: [{ encrypted }] });
+    expect(labels(side(false), side(true), { type: "aws_instance", rules: { "*": own } })).toEqual([UPDATE]);
+  });
+
+  test("each use names its source, and an equal spelling is only likely equivalent", () => {
+    const [old, now] = [
+      { location: "westeurope", name: "a", id: "1" },
+      { location: "West Europe", name: "b" },
+    ];
+    const report = compare(old, now, { facts, type: "azurerm_resource_group" });
+    const source = expect.stringMatching(/^azurerm \d/);
+    expect(report).toMatchObject({
+      coverage: { source, hasCostRules: false, forcing: ["location", "name"], unset: 1 },
+      findings: [{ reallyChanges: "probably-not", settledBy: { source } }, { forcesReplace: true }],
+      diagnostics: [],
+    });
+    expect(toText(report, 100)).toMatchSnapshot();
+  });
+
+  test("sensitive attributes are masked", () => {
+    const side = (value: string) => ({ value, description: `was ${value}` });
+    const report = compare(side("first-value"), side("second-value"), { facts, type: "aws_ssm_parameter" });
+    expect(JSON.stringify(report)).not.toMatch(/(first|second)-value/);
+  });
+});
+
+describe("a stated type", () => {
+  test.each<[string, (value: string) => Document]>([
+    ["CloudFormation", (DBName) => ({ Type: "AWS::RDS::DBInstance", Properties: { DBName } })],
+    ["terraform show", (db_name) => ({ type: "aws_db_instance", values: { db_name } })],
+    ["a state file", (db_name) => ({ type: "aws_db_instance", instances: [{ attributes: { db_name } }] })],
+    ["Pulumi", (dbName) => ({ type: "aws:rds/instance:Instance", inputs: { dbName } })],
+    [
+      "a core kind",
+      (clusterIP) => ({ apiVersion: "v1", kind: "Service", metadata: {}, spec: { clusterIP } }),
+    ],
+    [
+      "a named group",
+      (serviceName) => ({ apiVersion: "apps/v1", kind: "StatefulSet", metadata: {}, spec: { serviceName } }),
+    ],
+  ])("%s", (_, side) => {
+    expect(labels(side("a"), side("b"), {})).toEqual([REPLACE]);
+  });
+
+  test("a custom resource gets no facts from a built-in kind of the same name", () => {
+    const side = (clusterIP: string) => ({
+      apiVersion: "serving.knative.dev/v1",
+      kind: "Service",
+      metadata: {},
+      spec: { clusterIP },
+    });
+    expect(labels(side("a"), side("b"), {})).toEqual([OPEN]);
+  });
+
+  const pod = (container: Document) => ({
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: {},
+    spec: { containers: [container] },
+  });
+
+  test.each([
+    ["app:1", "IfNotPresent", "no-op"],
+    ["registry:5000/app", "Always", "no-op"],
+    ["app:latest", "IfNotPresent", "replace"],
+    ["app:1", "Always", "replace"],
+  ])("omitting the pull policy of %s, %s, is a %s", (image, imagePullPolicy, action) => {
+    expect(compare(pod({ image, imagePullPolicy }), pod({ image }), { facts }).verdict.action).toBe(action);
+  });
+
+  test("an object that the server fills is unset only if it holds nothing but defaults", () => {
+    const action = (securityContext: Document) =>
+      compare(pod({ securityContext }), pod({}), { facts }).verdict.action;
+    expect([action({}), action({ runAsUser: 0 })]).toEqual(["no-op", "replace"]);
+  });
+});
+
+describe("in a plan", () => {
+  const plan = (address: string, before: Document, after: Document, key: string) =>
+    planOf([
+      { ...replaced(address, key, "1", "2"), before: JSON.stringify(before), after: JSON.stringify(after) },
+    ]);
+
+  test("facts mask a secret that the plan does not mark, even in another resource", () => {
+    const side = (key: string) => ({ name: key.length, shared_key: key, notes: `uses ${key}` });
+    const text = plan(
+      "azurerm_virtual_network_gateway_connection.a",
+      side("first-value"),
+      side("second-value"),
+      "name",
+    );
+    expect(JSON.stringify(review(text))).toContain("second-value");
+    expect(JSON.stringify(review(text, { facts }))).not.toMatch(/(first|second)-value/);
+  });
+
+  test("facts never clear a change", () => {
+    const text = plan(
+      "azurerm_virtual_network.a",
+      { dns_servers: ["a"], vm: "A" },
+      { dns_servers: null, vm: "a" },
+      "dns_servers",
+    );
+    const outcome = (options: Options) =>
+      review(text, options).resources.map(({ verdict, reallyChanges, counts }) => [
+        verdict.action,
+        reallyChanges,
+        counts,
+      ]);
+    expect(outcome({ facts })).toEqual(outcome({}));
+  });
+
+  test("advice does not index a set", () => {
+    const side = (value: string) => JSON.stringify({ setting: [{ name: "a", value }] });
+    const text = planOf([updated("aws_elastic_beanstalk_configuration_template.a", side("1"), side("2"))]);
+    const ignored = (options: Options) =>
+      review(text, options).resources[0]?.fixes.find(({ kind }) => kind === "ignore")?.snippets[0]?.code;
+    expect(ignored({})).toContain("setting[0]");
+    expect(ignored({ facts })).toContain("[setting]");
+  });
+});
+
+test("the types of every tool are listed", () => {
+  expect(resourceTypes(facts)).toEqual(
+    expect.arrayContaining([
+      "helm_release",
+      "gcp:storage:Bucket",
+      "kubernetes:apps:Deployment",
+      "AWS::S3::Bucket",
+    ]),
+  );
+});
+
+test("anything else is rejected as facts", () => {
+  expect(() => compare({}, {}, { facts: "aws" as never })).toThrow(TypeError);
+});
