@@ -36,6 +36,8 @@ export interface SharedOptions {
   updateOutputs?: string;
   /** Property paths whose changes are ignored. */
   ignoreChanges?: readonly string[];
+  /** If false, the page compares the documents without provider facts. */
+  providerFacts?: boolean;
 }
 
 /** A complete plan and its rules. */
@@ -194,6 +196,7 @@ const KINDS = [
         providerDiff: isMissingOr(isText),
         updateOutputs: isMissingOr(isText),
         ignoreChanges: isMissingOr((value) => Array.isArray(value) && value.every(isText)),
+        providerFacts: isMissingOr((value) => typeof value === "boolean"),
       }),
     ),
   }),

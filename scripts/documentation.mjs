@@ -33,19 +33,6 @@ export const PAGES = {
   "upgrading.md": "Upgrading",
 };
 
-/** What stands in an example: how its block calls it, the property of `<why-replace>` that takes it, and its label. */
-const FIELDS = {
-  plan: ["plan", "Plan"],
-  old: ["old", "Old"],
-  state: ["old", "Old (state)"],
-  new: ["new", "New"],
-  rules: ["rules", "Rules"],
-  returned: ["updateOutputs", "Update outputs"],
-};
-
-/** These stand side by side. */
-const SIDES = ["old", "state", "new"];
-
 const documents = join(root, "docs");
 const source = join(root, "www", "documentation");
 
@@ -67,7 +54,12 @@ export function buildDocumentation() {
   );
   writeFileSync(join(folder, "sections.js"), `export const sections = ${JSON.stringify(sections)};\n`);
   const own = ["documentation.css", "examples.js"].map((name) => join(source, name));
-  const shared = [elementFile, join(packageFolder, "module-text.js"), join(root, "www", "src", "page.css")];
+  const onDemand = ["module-text.js", "provider-facts.js", "cloudformation-schemas.js"];
+  const shared = [
+    elementFile,
+    ...onDemand.map((name) => join(packageFolder, name)),
+    join(root, "www", "src", "page.css"),
+  ];
   const pictures = readdirSync(documents).filter((name) => /\.(png|svg)$/.test(name));
   for (const file of [...own, ...shared, ...pictures.map((name) => join(documents, name))])
     copyFileSync(file, join(folder, basename(file)));
@@ -138,18 +130,19 @@ function exampleOf(token, markdown) {
   const parts = partsOf(token);
   if (parts === undefined) return undefined;
   const escaped = markdown.utils.escapeHtml;
-  const { type, ...texts } = parts;
-  const fields = Object.entries(texts).map(([name, text]) => {
-    const [property, label] = FIELDS[name];
-    const rows = Math.min(text.split("\n").length, 14);
-    const side = SIDES.includes(name) ? ' class="side"' : "";
-    return `<label${side}>${label} <textarea name="${property}" rows="${rows}" spellcheck="false">${escaped(text)}</textarea></label>`;
-  });
+  const { type, plan, ...texts } = parts;
+  const slots = Object.entries(texts).map(
+    ([name, text]) => `<pre slot="${name === "state" ? "old" : name}">${escaped(text)}</pre>`,
+  );
   const attributes = [
-    ...(type === undefined ? [] : [`type="${escaped(type)}"`]),
-    ...("state" in texts ? ['old-is="state"'] : []),
+    type !== undefined && `type="${escaped(type)}"`,
+    "state" in texts && 'old-is="state"',
+    plan !== undefined && "readonly",
   ];
-  return `<div class="example">${fields.join("\n")}\n<why-replace readonly loading="lazy" ${attributes.join(" ")}></why-replace></div>\n`;
+  const field =
+    plan && `<label>Plan <textarea rows="14" spellcheck="false">${escaped(plan)}</textarea></label>`;
+  const element = `<why-replace compact loading="lazy" ${attributes.filter(Boolean).join(" ")}>${slots.join("")}</why-replace>`;
+  return `<div class="example">${field ?? ""}${element}</div>\n`;
 }
 
 function filled(template, { source: current, body, headings }) {

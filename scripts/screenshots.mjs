@@ -1,5 +1,5 @@
 // The states of the built page, as different people see them, as pictures in dist/screenshots: `npm run screenshots`. The best go into
-// docs/ by hand, after somebody looked at them.
+// docs/ by hand, after somebody looked at them. An argument is a pattern that selects pictures by name.
 
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +13,8 @@ const folder = join(root, "dist", "screenshots");
 
 /** What is done to the page, which shows its first example, before each picture. */
 const STATES = {
-  "1-spurious": () => undefined,
+  "0-first": () => undefined,
+  "1-answered": (page) => answer(page),
   "2-real": (page) => example(page, "name"),
   "3-update": (page) => example(page, "retention"),
   "4-undecided": (page) => example(page, "unknown"),
@@ -25,18 +26,31 @@ const STATES = {
   "10-refused": (page) => give(page, { plan: "not a plan" }),
   "11-replaces": (page) => give(page, { plan: generated() }),
   "12-empty": (page) => page.getByRole("button", { name: "Clear" }).click(),
+  "13-type": (page) => page.locator("#type").fill("db inst"),
+  "14-facts": (page) => example(page, "database"),
+  "15-options": (page) => page.locator("#options").click(),
+  "16-export": (page) => page.getByRole("button", { name: "Generate diff()" }).click(),
+  "17-plan-tab": (page) => page.getByRole("button", { name: "Plan", exact: true }).click(),
+  "18-docs": async (page) => {
+    await page.goto(`${page.url()}docs/index.html#comparing-two-documents`);
+    await page.locator(".pair .verdict").waitFor();
+  },
 };
 
 /** Who looks: the size of the window, the colours, and how the eyes see them. */
 const LOOKS = {
-  light: { width: 1280, height: 800 },
-  dark: { width: 1280, height: 800, colorScheme: "dark" },
+  light: { width: 1440, height: 800 },
+  dark: { width: 1440, height: 800, colorScheme: "dark" },
   wide: { width: 1920, height: 1080 },
-  narrow: { width: 390, height: 664 },
+  narrow: { width: 390, height: 844 },
+  "narrow-dark": { width: 390, height: 844, colorScheme: "dark" },
   "colour-blind": { width: 1280, height: 800, vision: "deuteranopia" },
 };
 
-await runAsScript(import.meta.url, async () => {
+await runAsScript(import.meta.url, async ([pattern = ""]) => {
+  const pictures = Object.keys(LOOKS)
+    .flatMap((look) => Object.keys(STATES).map((name) => [name, look]))
+    .filter((picture) => new RegExp(pattern).test(picture.join("-")));
   mkdirSync(folder, { recursive: true });
   const { url, close } = await serve(pageFolder, 0);
   const browser = await chromium.launch({
@@ -44,14 +58,12 @@ await runAsScript(import.meta.url, async () => {
     args: ["--no-sandbox", "--disable-gpu"],
   });
   try {
-    for (const look of Object.keys(LOOKS)) {
-      for (const name of Object.keys(STATES)) await take(browser, url, name, look);
-    }
+    for (const [name, look] of pictures) await take(browser, url, name, look);
   } finally {
     await browser.close();
     await close();
   }
-  console.log(`${Object.keys(LOOKS).length * Object.keys(STATES).length} pictures in dist/screenshots`);
+  console.log(`${pictures.length} pictures in dist/screenshots`);
 });
 
 async function take(browser, url, name, look) {
@@ -68,13 +80,16 @@ async function take(browser, url, name, look) {
   await page.close();
 }
 
-function fold(page) {
-  return page.keyboard.press("[");
+async function answer(page) {
+  await page.getByRole("checkbox", { name: "Immutable: cleanup_policy" }).click();
+  for (const name of ["Treat as equal", "The service sets them"])
+    await page.getByRole("button", { name }).click();
+  // Waits for the toast to disappear.
+  await page.waitForTimeout(4000);
 }
 
-async function example(page, id) {
-  await page.evaluate((id) => document.querySelector("why-replace").setAttribute("example", id), id);
-  if (id !== "invalid") await fold(page);
+function example(page, id) {
+  return page.evaluate((id) => document.querySelector("why-replace").setAttribute("example", id), id);
 }
 
 function give(page, inputs) {

@@ -7,7 +7,24 @@ import { output, root } from "./process.mjs";
 import { TARGET, wasmToolchain } from "./toolchain.mjs";
 
 /** The npm packages that scripts are built with. A build that finds another one in a script fails: www/build/notices.ts. */
-const BUNDLED = ["diff", "lit", "lit-element", "lit-html", "@lit/reactive-element", "minisearch"];
+const BUNDLED = [
+  "diff",
+  "lit",
+  "lit-element",
+  "lit-html",
+  "@lit/reactive-element",
+  "minisearch",
+  "@codemirror/commands",
+  "@codemirror/language",
+  "@codemirror/state",
+  "@codemirror/view",
+  "@lezer/common",
+  "@lezer/highlight",
+  "@marijn/find-cluster-break",
+  "crelt",
+  "style-mod",
+  "w3c-keyname",
+];
 
 /**
  * The licences that others' work may have here, and words that only the text of each has. Where there is a choice the first one is

@@ -24,6 +24,8 @@ export default defineConfig({
     outDir: path("../dist/package"),
     emptyOutDir: false,
     modulePreload: false,
+    reportCompressedSize: false,
+    chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     // Library mode is avoided because it does not minify whitespace.
     rolldownOptions: {
       input: path("src/element.ts"),

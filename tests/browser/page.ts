@@ -133,6 +133,7 @@ function renewElement(): boolean {
   scrollTo(0, 0);
   const element = document.createElement("why-replace");
   const { examples, shareBase } = old;
+  element.append(...old.children);
   old.replaceWith(Object.assign(element, { examples, shareBase, example: "topic" }));
   return true;
 }
@@ -165,6 +166,44 @@ export class Shown {
 
   field(name: "old" | "new" | "rules") {
     return this.page.locator(`#${name}-field`);
+  }
+
+  /** The text in an editor. */
+  text(name: "old" | "new" | "rules"): Promise<string> {
+    return editorText(this.field(name));
+  }
+
+  /** Clears the input, and goes to the "Old and new" tab. */
+  async clear(): Promise<void> {
+    const tab = this.page.getByRole("button", { name: "Old and new" });
+    if ((await this.page.locator("#plan-field").count()) > 0) await tab.click();
+    await this.page.getByRole("button", { name: "Clear" }).click();
+    if ((await tab.getAttribute("aria-current")) !== "true") await tab.click();
+    await this.field("old").waitFor();
+  }
+
+  /** Opens "Rules and options", unless it is open. */
+  async openOptions(): Promise<void> {
+    const button = this.page.locator("#options");
+    if ((await button.getAttribute("aria-expanded")) !== "true") await button.click();
+  }
+
+  /** Opens the export dialog from its menu. */
+  async openExport(kind: string): Promise<void> {
+    await this.page.locator("[data-menu=Export] summary").click();
+    await this.page.locator(`[data-export=${kind}]`).click();
+    await this.page.locator("pre.preview").waitFor();
+  }
+
+  /** The marked text in an editor, as `tone: text`. */
+  marks(name: "old" | "new", selector = ".marked"): Promise<string[]> {
+    return this.field(name)
+      .locator(selector)
+      .evaluateAll((all) =>
+        all.map(
+          (each) => `${/calm|change|open|ignored|destroy/.exec(each.className)}: ${each.textContent?.trim()}`,
+        ),
+      );
   }
 
   /** Pastes a text where the focus is, as a person does with the keyboard. */
@@ -232,7 +271,9 @@ export class Shown {
 
   /** The prose of the verdict area, one line per part, for snapshots. */
   verdictText(): Promise<string[]> {
-    return this.page.locator(".verdict :is(h2, .explanation, .outcome, .remedy > span)").allTextContents();
+    return this.page
+      .locator(".verdict :is(h2, .explanation, .third-outcome, .outcome, .remedy > span)")
+      .evaluateAll((all) => all.map((each) => each.textContent.replace(/\s+/g, " ").trim()));
   }
 
   /** The keys that the verdict links to because they force a replacement. */
@@ -254,17 +295,22 @@ export class Shown {
       .evaluateAll((all, name) => all.map((each) => each.getAttribute(name)), name);
   }
 
-  /** Each row as it reads: key, old, type, new, type, class. */
+  /** Each row as it reads: key, old, new and label. Types are included where they differ. */
   async rows(): Promise<string[]> {
-    return this.page
-      .locator("tbody.row > tr:first-child")
-      .evaluateAll((rows) =>
-        rows.map((row) =>
-          [".path", "td:nth-of-type(1)", "td:nth-of-type(2)", ".class"]
-            .map((part) => row.querySelector<HTMLElement>(part)?.innerText.replace(/\s+/g, " ").trim())
-            .join(" | "),
-        ),
-      );
+    return this.page.locator("tbody.row > tr:first-child").evaluateAll((rows) =>
+      rows.map((row) =>
+        [".path", "td:nth-of-type(1)", "td:nth-of-type(2)", ".class"]
+          .map((part) => {
+            const cell = row.querySelector<HTMLElement>(part);
+            const type = cell?.querySelector(".type:not(.differs)")?.textContent;
+            const text = cell?.innerText.replace(/\s+/g, " ").trim();
+            return type
+              ? text?.replace(new RegExp(` ${type}(?=(?: Show| Hide)?(?: the values of .*)?$)`), "")
+              : text;
+          })
+          .join(" | "),
+      ),
+    );
   }
 
   row(path: string) {
@@ -306,8 +352,17 @@ export class Shown {
   }
 
   async rules(): Promise<string> {
-    return this.field("rules").inputValue();
+    return this.page.locator("why-replace").evaluate((element) => Reflect.get(element, "rules"));
   }
+}
+
+/** The lines that an editor shows, without its placeholder. */
+export function editorText(field: Locator): Promise<string> {
+  return field.evaluate((content) =>
+    content.querySelector(".cm-placeholder")
+      ? ""
+      : [...content.querySelectorAll(".cm-line")].map((line) => line.textContent).join("\n"),
+  );
 }
 
 /** The action of each outcome in the verdict area of a page or an element. */

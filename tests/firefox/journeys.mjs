@@ -24,25 +24,23 @@ const CHOSEN = "#list [aria-selected=true] .name";
 
 /** The steps that put two documents into the fields. */
 const PAIR = [
-  [click("button", "Clear"), { ".empty": /^Paste a plan or two documents/ }],
+  [click("button", "Clear"), { ".empty": /^Paste two documents/ }],
   [click("#old-field"), { "#old-field:focus": "" }],
   [paste(OLD), { "#old-field": OLD }],
   [click("#new-field"), { "#new-field:focus": "" }],
-  [paste(NEW), { "#new-field": NEW, [TITLE]: "1 type mismatch, 1 other difference" }],
+  [paste(NEW), { "#new-field": NEW, [TITLE]: /^1 type mismatch/ }],
 ];
 
 /** Each step is what somebody does, and what must be seen then: the text of an element, by its selector. */
 const JOURNEYS = {
   "the page opens and judges its example": [
-    [
-      nothing,
-      { [TITLE]: "2 type mismatches, 1 other difference", [OUTCOMES]: /^Strict comparison: REPLACE/ },
-    ],
+    [nothing, { [TITLE]: /^2 type mismatches/, [OUTCOMES]: /^Strict comparison UPDATE OR REPLACE/ }],
   ],
   "two texts become a normaliser": [
     ...PAIR,
-    [click("button", "Treat as equal"), { [OUTCOMES]: /Normalized: NO-OP/ }],
-    [click("[role=tab]", "Python"), { "pre.preview": /^# Made by whyreplace.*"partitions": integer/ }],
+    [click("button", "Treat as equal"), { [OUTCOMES]: /Normalized NO-OP/ }],
+    [click("button", "Generate diff()"), { "pre.preview": /diff/ }],
+    [click("[role=tab]", "Python"), { "pre.preview": /^# .*"partitions": integer/ }],
   ],
   "a plan is pasted anywhere": [
     [
@@ -54,7 +52,7 @@ const JOURNEYS = {
     ],
     [
       click("#list li", "store_topic.renamed"),
-      { [DETAILED]: "store_topic.renamed", ".detail tbody.row": /^name forces replacement "a" "b"/ },
+      { [DETAILED]: "store_topic.renamed", ".detail tbody.row": /^name forces replacement "a" string "b"/ },
     ],
   ],
   "a plan is read with the keyboard alone": [
@@ -68,22 +66,24 @@ const JOURNEYS = {
   ],
   "a link opens with the same verdict": [
     ...PAIR,
-    [click("button", "Share…"), { "#share .link-line input": /#v1\./ }],
+    [click("button", "Share"), { "#share .link-line input": /#v1\./ }],
     [
       followLink,
       {
         ".notice": /^Opened from a link/,
-        [TITLE]: "1 type mismatch, 1 other difference",
-        [OUTCOMES]: /^Strict comparison: UPDATE/,
+        [TITLE]: /^1 type mismatch/,
+        [OUTCOMES]: /^Strict comparison UPDATE/,
       },
     ],
   ],
   "the comment is copied as Markdown": [
     ...PAIR,
-    [click("[role=tab]", "Markdown"), { "pre.preview": /1 type mismatch, 1 other difference/ }],
-    [click(".export button", "Copy"), { ".toast": /^Copied: / }],
+    [click("summary", "Export"), { "[data-export=markdown]": /^Markdown/ }],
+    [click("[data-export=markdown]"), { "pre.preview": /1 type mismatch/ }],
+    [click("#export button", "Copy"), { "#export [role=status]": /^Copied: / }],
+    [click("#export button", "Close"), { [TITLE]: /./ }],
     [click("button", "Clear"), { "#old-field:focus": "" }],
-    [press("Control+v"), { "#old-field": /1 type mismatch, 1 other difference.*\| `partitions` \|/ }],
+    [press("Control+v"), { "#old-field": /1 type mismatch.*\| `partitions` \|/ }],
   ],
 };
 
@@ -128,10 +128,10 @@ async function travel(firefox, url, steps) {
   if (firefox.faults.length > 0) throw new Error(`the page logged ${firefox.faults.join(", ")}`);
 }
 
-/** Opens the page in a new tab. It asks for its own files until all is there: the code to take away comes last. */
+/** Opens the page in a new tab. The editors are among the last files that it loads. */
 async function visit(firefox, url) {
   const tab = await firefox.open(url);
-  await see(tab, "pre.preview", /./);
+  await see(tab, ".marked", /./);
   firefox.requests = firefox.requests.filter(({ context }) => context !== tab.context);
   return tab;
 }

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Plan, Resource } from "whyreplace";
 import { compare, init, review } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
 import { planSummary } from "#package/view/summary.js";
 import type { Inputs } from "../../www/src/engine/inputs.js";
 import { EXAMPLES } from "../../www/src/examples/examples.js";
@@ -23,7 +24,7 @@ const NOTHING: Given = { plan: "", old: "", new: "", type: "", oldIs: "inputs", 
 
 /** Gives the page something after nothing. */
 async function give(given: Given) {
-  await shown.page.getByRole("button", { name: "Clear" }).click();
+  await shown.clear();
   await shown.page.locator(".empty").waitFor();
   await shown.page.evaluate((given) => {
     Object.assign(document.querySelector("why-replace") ?? {}, given);
@@ -42,8 +43,9 @@ async function allPaths(): Promise<string[]> {
     await expect.poll(() => closed.count()).toBeLessThan(left);
   }
   while ((await page.locator(".more-rows").count()) > 0) await page.locator(".more-rows").click();
+  // The report has no findings for equal numbers or for computed keys.
   return page
-    .locator("tbody.row:not(.spelling)")
+    .locator("tbody.row:not(.spelling, .computed)")
     .evaluateAll((rows) => rows.map((row) => row.getAttribute("data-path") ?? ""));
 }
 
@@ -66,7 +68,7 @@ const PAIRS = INPUTS.filter(({ plan, id }) => plan === "" && !["invalid", "cloud
 describe("a pair", () => {
   test.each(PAIRS.map((example) => [example.id, example] as const))("%s", async (_id, example) => {
     const { old, new: now, type, oldIs, rules } = example;
-    const report = compare(old, now, { ...(type === "" ? {} : { type }), oldIs, rules });
+    const report = compare(old, now, { ...(type === "" ? {} : { type }), oldIs, rules, facts });
     const told = await shown.after(() => give({ ...NOTHING, old, new: now, type, oldIs, rules }));
     expect(told.verdict.action).toBe(report.verdict.action);
     await expectShown(report);
@@ -79,14 +81,14 @@ describe("a pair", () => {
       expect.arrayContaining(report.findings.map((each) => `${each.path} ${each.class}`)),
     );
     expect(await shown.page.locator("tbody.spelling").count()).toBe(report.counts.spelling);
-    // Keys only in Old start out listed, so they are checked and closed first.
+    const computed = await shown.attributes("tbody.computed", "data-path");
     for (const which of ["unmanaged", "unchanged", "ignored"] as const) {
-      const { total } = report.keys(which);
+      const total = report.keys(which).keys.filter(({ path }) => !computed.includes(path)).length;
       const button = shown.page.locator(`#unlisted-${which}`);
       expect(await button.count()).toBe(total > 0 ? 1 : 0);
       if (total === 0) continue;
       expect(Number.parseInt(await button.innerText(), 10)).toBe(total);
-      if (which !== "unmanaged") await button.click();
+      await button.click();
       await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(total);
       await button.click();
       await expect.poll(() => shown.page.locator(".unlisted li").count()).toBe(0);

@@ -125,11 +125,26 @@ describe("the site", () => {
     expect(site.requests.join()).not.toContain("element.js");
     await page.goto(`${site.url}causes.html`);
     const [first, last] = [page.locator(".example").first(), page.locator(".example").last()];
-    await expect.poll(() => first.locator(".verdict h2").innerText()).toBe("2 type mismatches");
+    await expect
+      .poll(() => first.locator(".class").allInnerTexts())
+      .toEqual(["Type mismatch", "Type mismatch"]);
     expect(await last.locator(".verdict").count()).toBe(0);
-    await first.locator("textarea[name=new]").fill('{ "partitions": 7, "retention_ms": 604800000 }');
-    await expect.poll(() => first.locator(".verdict .explanation").innerText()).toBe("Changed: partitions.");
+    await first.locator("#new-field").fill('{ "partitions": 7, "retention_ms": 604800000 }');
+    await expect.poll(() => first.locator(".row.change .path").allInnerTexts()).toEqual(["partitions"]);
     await last.scrollIntoViewIfNeeded();
-    await expect.poll(() => last.locator(".verdict h2").innerText()).toBe("1 difference");
+    await last.locator(".verdict h2").waitFor();
+  });
+
+  test("a live example is a table beside its editors on a wide screen", async () => {
+    const { page } = await site.tab();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto(`${site.url}causes.html`);
+    const example = page.locator(".example").first();
+    const row = example.locator("tbody.row > tr").first();
+    expect(await row.evaluate((row) => getComputedStyle(row).display)).toBe("table-row");
+    const [old, now] = await Promise.all(
+      ["old", "new"].map((side) => example.locator(`#${side}-field`).boundingBox()),
+    );
+    expect(old?.y).toBe(now?.y);
   });
 });

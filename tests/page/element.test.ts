@@ -6,7 +6,7 @@ import { build } from "vite";
 import { describe, expect, test } from "vitest";
 import type { Summary } from "whyreplace";
 import { type HostPage, Hosts, slotted } from "../browser/host.js";
-import { actionsIn, violations } from "../browser/page.js";
+import { actionsIn, editorText, violations } from "../browser/page.js";
 import { terraformPlan } from "../browser/plan.js";
 
 const hosts = await Hosts.open();
@@ -22,7 +22,8 @@ const TOPIC = {
   new: { partitions: 6, policy: "DELETE" },
   rules: { topic: { partitions: ["integer", "increase-only"], policy: ["case-insensitive", "immutable"] } },
 };
-const HEADLINE = "1 type mismatch, 1 other difference";
+const HEADLINE = "Spurious replacement: nothing really changes";
+const CHANGED = "Update or replacement: 1 key changes";
 const SPURIOUS = slotted(TOPIC, 'type="topic"');
 const REAL = slotted({ ...TOPIC, new: { partitions: 6, policy: "compact" } }, 'type="topic"');
 
@@ -48,15 +49,19 @@ describe("what it is given", () => {
     ));
 
   test.each<[name: string, set: Record<string, unknown>, title: string]>([
-    ["old and new", { old: '{"a": 1}', new: '{"a": 2}' }, "1 difference"],
+    ["old and new", { old: '{"a": 1}', new: '{"a": 2}' }, CHANGED],
     [
       "rules and type",
       { old: '{"a": 1}', new: '{"a": 2}', rules: '{"t": {"a": "immutable"}}', type: "t" },
-      "1 difference",
+      "Replacement: 1 immutable key changes",
     ],
     ["dialect", { old: '{"a": null}', new: "{}", dialect: "pulumi" }, "No changes"],
     ["oldIs", { old: '{"a": 1, "b": 2}', new: '{"a": 1}', oldIs: "state" }, "No changes, 1 key not compared"],
-    ["the deprecated oldIs: guess", { old: '{"a": "1", "b": 2}', new: '{"a": 1}', oldIs: "guess" }, HEADLINE],
+    [
+      "the deprecated oldIs: guess",
+      { old: '{"a": "1", "b": 2}', new: '{"a": 1}', oldIs: "guess" },
+      "1 type mismatch can cause a spurious replacement",
+    ],
     ["a plan", { plan: terraformPlan() }, "Plan: 1 to create, 1 to update, 4 to replace, 1 to destroy"],
   ])("properties: %s", (_, set, title) =>
     within({ body: "<why-replace></why-replace>" }, async (host) => {
@@ -77,7 +82,7 @@ describe("what it is given", () => {
       },
       async (host) => {
         await host.title().waitFor();
-        expect(await host.element().locator("textarea").count()).toBe(0);
+        expect(await host.element().locator(".editor").count()).toBe(0);
       },
     ));
 
@@ -93,7 +98,7 @@ describe("what it is given", () => {
       await host.page.waitForFunction(() => customElements.get("why-replace"));
       await change("");
       await change(slotted({ old: { a: 1 }, new: { a: 2 } }).replace(/<\/?why-replace[^>]*>/g, ""));
-      await expect.poll(() => host.title().innerText()).toBe("1 difference");
+      await expect.poll(() => host.title().innerText()).toBe(CHANGED);
       await change(slotted({ old: { a: 1 }, new: { a: 1 } }).replace(/<\/?why-replace[^>]*>/g, ""));
       await expect.poll(() => host.title().innerText()).toBe("The documents are identical");
     }));
@@ -119,7 +124,7 @@ describe("what it is given", () => {
         await element.evaluate((element) => element.removeAttribute("readonly"));
         await element.locator("#old-field").waitFor();
         await host.set({ readonly: true });
-        await expect.poll(() => element.locator("textarea").count()).toBe(0);
+        await expect.poll(() => element.locator(".editor").count()).toBe(0);
         expect(await element.getAttribute("readonly")).toBe("");
         await host.set({ old: '{"a": }' });
         await expect.poll(() => element.locator(".notes").innerText()).toMatch(/line 1/i);
@@ -158,10 +163,10 @@ describe("a good guest", () => {
       const verdict = (at: number) => actionsIn(host.element(at));
       const verdicts = async () => [await verdict(0), await verdict(1)];
       const first = ["replace", "no-op"];
-      expect(await verdicts()).toEqual([first, ["replace", "replace"]]);
+      expect(await verdicts()).toEqual([first, ["replace"]]);
       for (const at of [1, 0])
         await host.element(at).getByRole("checkbox", { name: "Immutable: policy" }).click();
-      const inPlace = ["update", "update"];
+      const inPlace = ["update"];
       await expect.poll(verdicts).toEqual([["update", "no-op"], inPlace]);
       await host.element(0).locator("tr[tabindex]").first().focus();
       await host.page.keyboard.press("Control+z");
@@ -175,8 +180,8 @@ describe("a good guest", () => {
   test("removed and put back", () =>
     within({ body: `<main>${SPURIOUS}</main><aside></aside>` }, async (host) => {
       await host.title().waitFor();
-      await host.set({ old: '{"a": 1}', new: '{"a": 2}', type: "" });
-      await expect.poll(() => host.title().innerText()).toMatch(/^1 difference/);
+      await host.set({ old: '{"a": 1}', new: '{"a": 2}', type: "", rules: "{}" });
+      await expect.poll(() => host.title().innerText()).toBe(CHANGED);
       const before = (await host.told()).length;
       await host.element().evaluate(async (element) => {
         element.remove();
@@ -184,7 +189,7 @@ describe("a good guest", () => {
         document.querySelector("aside")?.append(element);
       });
       await expect.poll(async () => (await host.told()).length).toBe(before + 1);
-      expect(await host.title().innerText()).toMatch(/^1 difference/);
+      expect(await host.title().innerText()).toBe(CHANGED);
       await host.set({ new: '{"a": 1}' });
       await expect.poll(() => host.title().innerText()).toMatch(/^The documents are identical/);
     }));
@@ -204,14 +209,14 @@ describe("a good guest", () => {
         }, selector);
       expect(await drop("#own")).toEqual([false, false]);
       expect(await drop("why-replace")).toEqual([true, true]);
-      await expect.poll(() => host.element().locator("#new-field").inputValue()).toBe('{"a": 1}');
+      await expect.poll(() => editorText(host.element().locator("#new-field"))).toBe('{"a": 1}');
       expect(await host.element().locator(".drop").count()).toBe(0);
     }));
 
   test("loads nothing until it is near what is seen, if it is asked to", () =>
     within(
       {
-        body: `<div id="above" style="height: 5000px"></div>${SPURIOUS.replace("<why-replace", '<why-replace loading="lazy"')}`,
+        body: `<div id="above" style="height: 5000px"></div>${slotted(TOPIC, 'loading="lazy"')}`,
       },
       async (host) => {
         const loaded: string[] = [];
@@ -228,10 +233,11 @@ describe("a good guest", () => {
       },
     ));
 
-  test("requests the CloudFormation schemas only for templates", () =>
-    within({ body: SPURIOUS, policy: STRICT }, async (host) => {
+  test("requests the CloudFormation schemas only for input that needs them", () =>
+    within({ body: slotted(TOPIC), policy: STRICT }, async (host) => {
       const requested = () =>
-        hosts.site.requests.filter((request) => request.includes("cloudformation-schemas"));
+        hosts.site.requests.slice(earlier).filter((request) => request.includes("cloudformation-schemas"));
+      const earlier = hosts.site.requests.lastIndexOf(`GET ${new URL(host.page.url()).pathname}`);
       const template = (BucketName: string) =>
         JSON.stringify({ Resources: { Logs: { Type: "AWS::S3::Bucket", Properties: { BucketName } } } });
       await host.title().waitFor();
@@ -293,9 +299,24 @@ describe("strict hosts", () => {
         .locator(".verdict")
         .evaluate((verdict) => getComputedStyle(verdict).borderInlineStartWidth);
       expect(surface).toBe("5px");
-      await host.element().locator("pre.preview").waitFor();
+      await host.element().locator("#new-field").fill('{"partitions": 7, "policy": "delete"}');
+      await host.element().locator("#new-field .marked.change").waitFor();
     }),
   );
+
+  test("element.js and module-text.js alone give the verdict, and a note about the facts", async () => {
+    for (const name of ["element.js", "module-text.js"])
+      cpSync(join(hosts.folder, "package", name), join(hosts.folder, "two", name));
+    const host = await hosts.show({
+      policy: `${STRICT}; ${TRUSTED}`,
+      body: SPURIOUS,
+      element: "./two/element.js",
+    });
+    await host.element().locator("#old-field .marked").first().waitFor();
+    expect(await actionsIn(host.element())).toEqual(["replace", "no-op"]);
+    expect(await host.element().locator(".no-facts").count()).toBe(1);
+    expect(host.faults.splice(0)).toEqual([expect.stringMatching(/404.*provider-facts\.js/)]);
+  });
 
   test.each([
     ["no WebAssembly", STRICT.replace(" 'wasm-unsafe-eval'", ""), /'wasm-unsafe-eval'/],
@@ -419,7 +440,7 @@ describe("the manifest", () => {
     const [, example = ""] = /```html\n[\s\S]*?(<why-replace[\s\S]*?)```/.exec(documented) ?? [];
     return within({ body: example }, async (host) => {
       await host.title().waitFor();
-      expect(await host.title().innerText()).toBe(HEADLINE);
+      expect(await actionsIn(host.element())).toEqual(["replace"]);
       expect(documented).toContain(STRICT.replace("; img-src data:", ""));
     });
   });

@@ -21,12 +21,13 @@ const preview = () => shown.page.locator("pre.preview").innerText();
 const tab = (name: Tab) => shown.page.getByRole("tab", { name, exact: true });
 const suggestions = () => shown.page.getByRole("checkbox", { name: /suggestions/ });
 const done = () => shown.page.locator(".toast").innerText();
+const copied = () => shown.page.locator("#export [role=status]").innerText();
 const status = () => shown.page.locator("#status").innerText();
 
+const close = () => shown.page.keyboard.press("Escape");
+
 async function openTab(name: Tab) {
-  await shown.page.locator(".export").evaluate((details: HTMLDetailsElement) => {
-    details.open = true;
-  });
+  if ((await shown.page.locator("#export").count()) === 0) await shown.openExport("markdown");
   await tab(name).click();
   await shown.page.locator("pre.preview").waitFor();
 }
@@ -47,7 +48,7 @@ const resetClipboard = () =>
 async function copy(): Promise<string> {
   await resetClipboard();
   await shown.page.getByRole("button", { name: "Copy", exact: true }).click();
-  await expect.poll(done).toMatch(/^Copied: /);
+  await expect.poll(copied).toMatch(/^Copied: /);
   await expect.poll(clipboard).not.toBe("nothing");
   return clipboard();
 }
@@ -68,7 +69,7 @@ describe.each(["a pair", "a plan"] as const)("of %s", (what) => {
       "Markdown",
       "whyreplace.md",
       {
-        "a pair": /1 type mismatch, 1 other difference[\s\S]*REPLACE[\s\S]*\| `max_attempts` \|/,
+        "a pair": /REPLACE[\s\S]*\| `max_attempts` \|/,
         "a plan": /4 to replace[\s\S]*store_topic\.orders/,
       },
     ],
@@ -89,12 +90,11 @@ describe.each(["a pair", "a plan"] as const)("of %s", (what) => {
   ])("%s is seen as it is copied and saved", async (name, file, of) => {
     await openTab(name);
     await expect.poll(preview).toMatch(of[what]);
-    const copied = await copy();
+    const text = await copy();
     const saved = await download();
-    expect(saved).toEqual({ name: file, text: copied });
+    expect(saved).toEqual({ name: file, text });
     const seen = await preview();
-    expect(copied.slice(0, seen.length)).toBe(seen);
-    await expect.poll(status).toMatch(new RegExp(`^Copied: ${name}, [\\d.]+ K?B$`));
+    expect(text.slice(0, seen.length)).toBe(seen);
   });
 });
 
@@ -131,30 +131,32 @@ describe("rules", () => {
       inForce,
       ["delivery_policy", "max_attempts"],
     ]);
-    await shown.page.locator(".rules > summary").click();
+    await close();
+    await shown.openOptions();
     const told = await shown.after(() => shown.field("rules").fill(rules));
     expect(told.verdict.replaces).toEqual(["delivery_policy"]);
   });
 
   test("of a plan, behind those that are in force", async () => {
     await openPlan();
-    await shown.page.locator(".rules > summary").click();
+    await shown.openOptions();
     await shown.field("rules").fill('{"store_topic": {"partitions": "immutable"}}');
     await openTab("Rules");
     await suggestions().check();
     await expect.poll(preview).toMatch(/immutable.*integer/s);
     const rules = await copy();
     expect(JSON.parse(rules)).toMatchObject({ store_topic: { partitions: ["immutable", "integer"] } });
+    await close();
     await shown.field("rules").fill(rules);
     await expect.poll(() => shown.page.locator("#list .settled").count()).toBe(3);
   });
 
   test("follow what is accepted", async () => {
     await shown.after(() => shown.example("case"));
-    await openTab("Rules");
-    await suggestions().uncheck();
     await shown.open("max_attempts");
     await shown.after(() => shown.row("max_attempts").getByRole("button", { name: "Accept" }).click());
+    await openTab("Rules");
+    await suggestions().uncheck();
     await expect.poll(preview).toContain('"integer"');
     expect(await copy()).toBe(await shown.rules());
   });
@@ -201,7 +203,7 @@ describe("the key m", () => {
   test("copies the Markdown, whatever is open, and says so", async () => {
     await shown.page.locator(".verdict").focus();
     await shown.page.keyboard.press("m");
-    await expect.poll(done).toMatch(/^Copied: Markdown, \d+ B$/);
+    await expect.poll(done).toMatch(/^Copied: Markdown/);
     await expect.poll(status).toMatch(/^Copied: Markdown/);
     expect(await clipboard()).toMatchSnapshot();
     await expect.poll(() => shown.page.locator(".toast").count(), { timeout: 10_000 }).toBe(0);
@@ -210,7 +212,7 @@ describe("the key m", () => {
   test("is a letter in a text field, and nothing when letters are off", async () => {
     await shown.field("old").focus();
     await shown.page.keyboard.press("m");
-    expect(await shown.field("old").inputValue()).toContain("m");
+    expect(await shown.text("old")).toContain("m");
     await shown.page.getByRole("button", { name: "Shortcuts", exact: true }).click();
     expect(await shown.page.locator("#help").innerText()).toContain("Copy as Markdown");
     await shown.page.locator("#letters").uncheck();
@@ -224,7 +226,7 @@ describe("the key m", () => {
     await shown.page.locator(".verdict").focus();
     await shown.page.keyboard.press("m");
     await expect.poll(done).toMatch(/^Copied: /);
-    await shown.page.getByRole("button", { name: "Clear" }).click();
+    await shown.clear();
     await shown.page.locator(".empty").focus();
     await shown.page.keyboard.press("m");
     await expect.poll(done).toBe("There is nothing to copy yet.");
@@ -261,54 +263,41 @@ describe("where the clipboard", () => {
     await instead("refused", false);
     await openTab("Markdown");
     await shown.page.getByRole("button", { name: "Copy", exact: true }).click();
-    await expect.poll(done).toMatch(/blocked/);
+    await expect.poll(copied).toMatch(/blocked/);
   });
 });
 
-test("it is that of the last result while there is no other", async () => {
-  await openTab("Markdown");
-  const before = await copy();
-  await shown.page.locator(".rules > summary").click();
+test("a stale result cannot be exported", async () => {
+  await shown.openOptions();
   await shown.field("rules").fill("{,}");
   await shown.page.locator("#rules-problem .problem").waitFor();
-  expect(await copy()).toBe(before);
-  await tab("JSON report").click();
-  await expect.poll(() => shown.page.locator("#exported").innerText()).toContain("nothing to copy yet");
-  expect(await shown.page.getByRole("button", { name: "Copy", exact: true }).isDisabled()).toBe(true);
+  expect(await shown.page.getByRole("button", { name: "Export" }).isDisabled()).toBe(true);
   await shown.after(() => shown.field("rules").fill("{}"));
+  await openTab("JSON report");
   await expect.poll(preview).toContain('"format": "pair"');
 });
 
 test("without a mouse", async () => {
-  await shown.page.locator(".export > summary").focus();
   const { keyboard } = shown.page;
-  // It is open by itself; what opens it closes it, too.
-  await keyboard.press("Enter");
-  await expect.poll(() => shown.page.locator(".tabs").isVisible()).toBe(false);
-  await keyboard.press("Enter");
+  const menu = shown.page.locator("[data-menu=Export] summary");
+  await menu.press("Enter");
   await keyboard.press("Tab");
-  const focused = () =>
-    shown.page.evaluate(() => document.querySelector("why-replace")?.shadowRoot?.activeElement?.id);
-  expect(await focused()).toBe("tab-typescript");
+  await keyboard.press("Enter");
+  await shown.page.locator("#tab-typescript:focus").waitFor();
   for (const [key, id] of [
     ["ArrowRight", "tab-python"],
-    ["ArrowRight", "tab-rules"],
-    ["ArrowLeft", "tab-python"],
     ["ArrowLeft", "tab-typescript"],
     ["ArrowLeft", "tab-report"],
   ] as const) {
     await keyboard.press(key);
-    expect(await focused()).toBe(id);
-    expect(await shown.page.locator(`#${id}`).getAttribute("aria-selected")).toBe("true");
+    await shown.page.locator(`#${id}[aria-selected=true]:focus`).waitFor();
   }
   await expect.poll(preview).toContain('"format": "pair"');
   await keyboard.press("Tab");
   await keyboard.press("Enter");
-  await expect.poll(done).toMatch(/^Copied: JSON report/);
-  // The text itself is a stop, for it scrolls.
-  await keyboard.press("Tab");
-  await keyboard.press("Tab");
-  expect(await shown.page.locator("pre.preview:focus").count()).toBe(1);
+  await expect.poll(copied).toBe("Copied: JSON report");
+  await close();
+  await shown.page.locator("[data-menu=Export] summary:focus").waitFor();
 });
 
 test("nothing is asked for, and a narrow page does not scroll sideways", async () => {

@@ -26,27 +26,28 @@ describe("the topic", () => {
     ["retention left out", withoutRetention, "no-op", [], false],
   ])("%s", async (edit, now, action, replaces, deletesFirst) => {
     const told = await shown.after(() => shown.field("new").fill(JSON.stringify(now)));
-    expect(await shown.actions()).toEqual(["replace", action]);
+    expect(await shown.actions()).toEqual([...new Set(["replace", action])]);
     expect(await shown.verdictText()).toMatchSnapshot();
     expect(await shown.replaces()).toEqual(replaces);
     expect(told.plain.action).toBe("replace");
     expect(told.verdict.deleteBeforeReplace).toBe(deletesFirst);
     expect(await shown.page.locator(".stables").innerText()).toMatch(/bootstrap_url, created_at$/);
     if (edit === "retention left out") {
-      await expect
-        .poll(() => shown.page.locator(".unlisted li code").allInnerTexts())
-        .toEqual(["retention_ms"]);
+      expect(await shown.rows()).toContain('retention_ms | "604800000" | not set | Computed');
+      await shown.openOptions();
       const inputs = await shown.after(() => shown.page.locator("#oldIs").selectOption("inputs"));
       expect(inputs.verdict.action).toBe("update");
-      expect(await shown.rows()).toContain('retention_ms | "604800000" | missing | ≠ Removed');
+      expect(await shown.rows()).toContain('retention_ms | "604800000" | not set | Removed');
     }
   });
 
   test("shows old and new with their types", async () => {
     expect(await shown.rows()).toEqual([
-      'cleanup_policy | "delete" | "DELETE" | ≈ Equivalent',
-      'partitions | "6" string | 6 number | ≈ Type mismatch',
-      'retention_ms | "604800000" string | 604800000 number | ≈ Type mismatch',
+      'cleanup_policy | "delete" | "DELETE" | Equivalent',
+      'partitions | "6" string | 6 number | Type mismatch',
+      'retention_ms | "604800000" string | 604800000 number | Type mismatch',
+      'bootstrap_url | "kafka-3.example.com:9092" | not set | Computed',
+      'created_at | "2026-03-02T09:41:07Z" | not set | Computed',
     ]);
   });
 });
@@ -54,12 +55,13 @@ describe("the topic", () => {
 describe("choices in a row", () => {
   test("cost and comparison change the verdict, and undo restores it", async () => {
     const before = await shown.rules();
-    const undo = shown.page.getByRole("button", { name: "Undo rule change" });
+    const undo = shown.page.getByRole("button", { name: "Undo", exact: true });
     expect(await undo.isDisabled()).toBe(true);
     const exact = await shown.after(() => shown.compareAs("partitions", ""));
     expect(await undo.isDisabled()).toBe(false);
     expect(exact.verdict.action).toBe("update");
-    expect(await shown.actions()).toEqual(["replace", "update", "no-op"]);
+    expect(await shown.actions()).toEqual(["replace", "no-op"]);
+    expect(await shown.page.locator(".third-outcome").innerText()).toContain("UPDATE IN PLACE");
     const costly = await shown.after(() => shown.setCost("partitions", "immutable"));
     expect([costly.verdict.action, await shown.replaces()]).toEqual(["replace", ["partitions"]]);
     expect(await shown.rules()).toBe(before.replace('["integer", "increase-only"]', '"immutable"'));
@@ -77,7 +79,7 @@ describe("choices in a row", () => {
   test("a row stays where it is, and keeps the focus", async () => {
     const select = shown.comparison("retention_ms");
     await shown.after(() => shown.compareAs("retention_ms", ""));
-    expect((await shown.rows()).map((row) => row.split(" | ")[0])).toEqual([
+    expect((await shown.rows()).map((row) => row.split(" | ")[0]).slice(0, 3)).toEqual([
       "cleanup_policy",
       "partitions",
       "retention_ms",
@@ -101,7 +103,7 @@ describe("choices in a row", () => {
   });
 
   test("the rules are a text that can be written too", async () => {
-    await shown.page.locator(".rules > summary").click();
+    await shown.openOptions();
     const told = await shown.after(() =>
       shown.field("rules").fill('{"topic": {"retention_ms": "immutable"}}'),
     );
@@ -166,7 +168,7 @@ describe("a list in another order", () => {
     expect([accepted.verdict.action, accepted.plain.action]).toEqual(["update", "replace"]);
     expect(await shown.actions()).toEqual(["replace", "update"]);
     expect(JSON.parse(await shown.rules())).toEqual({ "*": { env: ["immutable", "keyed(name)"] } });
-    expect(await shown.row("env").locator(".class").innerText()).toMatch(/^≈\s+Equivalent/);
+    expect(await shown.row("env").locator(".class").innerText()).toMatch(/^Equivalent/);
     expect(await focused()).toBe("env");
     const undone = await shown.after(() => shown.page.keyboard.press("Control+z"));
     expect([undone.verdict.action, await shown.rules()]).toEqual(["replace", rules]);
@@ -198,7 +200,7 @@ describe("a list in another order", () => {
     await expect.poll(paths).toHaveLength(102);
     expect((await paths()).slice(0, 3)).toEqual(["env", "env[0].name", "env[0].value"]);
     expect((await paths()).at(-1)).toBe("z");
-    expect(await shown.title()).toBe("2 differences");
+    expect(await shown.title()).toMatch(/1 key changes, 1 more may$/);
     await shown
       .row("env")
       .getByRole("button", { name: "Hide 100 of 520 positions in env", exact: true })
@@ -260,14 +262,9 @@ describe("hostile keys", () => {
     // Each step has a verdict of its own: one that comes late would be taken for the next.
     await shown.after(() => shown.field("old").fill(document('"1"')));
     await shown.after(() => shown.field("new").fill(document("1")));
-    await shown.page.locator(".options > summary").click();
+    await shown.openOptions();
     await shown.after(() => shown.page.locator("#type").fill(""));
-    await shown.after(() =>
-      shown.field("rules").evaluate((field: HTMLTextAreaElement) => {
-        field.value = "{}";
-        field.dispatchEvent(new Event("input"));
-      }),
-    );
+    await shown.after(() => shown.field("rules").fill("{}"));
     expect(await shown.page.locator(".path").allInnerTexts()).toEqual(PATHS);
     let last = await shown.after(() => shown.compareAs("__proto__", "integer"));
     expect(last.counts).toMatchObject({ spurious: 1, real: KEYS.length - 1 });
@@ -289,7 +286,7 @@ describe("hostile keys", () => {
 
   test("hidden characters are marked", async () => {
     await shown.compare('{"a\u202e": "x\u200b"}', '{"a\u202e": "x"}');
-    expect(await shown.rows()).toEqual(['["aU+202E"] | "xU+200B" | "x" | ≠ Changed']);
+    expect(await shown.rows()).toEqual(['["aU+202E"] | "xU+200B" | "x" | Changed']);
   });
 });
 
@@ -297,7 +294,7 @@ describe("numbers", () => {
   test("a change that JavaScript cannot see is shown in full", async () => {
     const told = await shown.compare('{"n": 9007199254740993}', '{"n": 9007199254740992}');
     expect(told.verdict.action).toBe("update");
-    expect(await shown.rows()).toEqual(["n | 9007199254740993 | 9007199254740992 | ≠ Changed"]);
+    expect(await shown.rows()).toEqual(["n | 9007199254740993 | 9007199254740992 | Changed"]);
   });
 
   test.each<[old: string, now: string, action: string]>([
@@ -330,11 +327,9 @@ describe("documents that cannot be read", () => {
     expect(await shown.field("new").getAttribute("aria-invalid")).toBe("true");
     expect(await shown.attributes(".staleness", "data-rules")).toEqual(["current"]);
     await problem.getByRole("button", { name: "Go to" }).click();
-    const selected = await shown.field("new").evaluate((field: HTMLTextAreaElement) => ({
-      text: field.value.slice(field.selectionStart, field.selectionEnd),
-      hasFocus: (field.getRootNode() as ShadowRoot).activeElement === field,
-    }));
-    expect(selected).toEqual({ text: '"', hasFocus: true });
+    await shown.page.locator("#new-field:focus").waitFor();
+    expect(await shown.page.evaluate(() => String(getSelection()))).toBe('"');
+    expect(await shown.marks("new")).toEqual([expect.stringMatching(/^destroy: "/)]);
     await shown.after(() => shown.field("new").fill('{"name": "x"}'));
     expect(await problem.count()).toBe(0);
   });
@@ -342,7 +337,7 @@ describe("documents that cannot be read", () => {
   test.each(["<html><body>404</body></html>", '{"a": 1 "b": 2}'])(
     "are not asked to be followed by New: %s",
     async (text) => {
-      await shown.page.getByRole("button", { name: "Clear" }).click();
+      await shown.clear();
       await shown.paste(text);
       await shown.page.locator("#old-problem .problem").waitFor();
       expect(await shown.page.locator(".waiting").allInnerTexts()).toEqual(["Fix the error in Old."]);
@@ -407,7 +402,7 @@ describe("the worker", () => {
     await shown.page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 50)));
     const told = await shown.compare('{"a": 1}', '{"a": 2}', '{"*": {"a": "immutable"}}');
     expect(told.verdict.replaces).toEqual(["a"]);
-    expect(await shown.rows()).toEqual(["a | 1 | 2 | ≠ Changed"]);
+    expect(await shown.rows()).toEqual(["a | 1 | 2 | Changed"]);
   });
 
   test("one that dies is replaced, and its report is made anew", async () => {
@@ -456,10 +451,7 @@ describe("how documents come in", () => {
     // It is about nothing that was there before.
     await paste('{"a": 3}');
     await shown.page.getByText("Waiting for New.").waitFor();
-    expect([await shown.field("old").inputValue(), await shown.field("new").inputValue()]).toEqual([
-      '{"a": 3}',
-      "",
-    ]);
+    expect([await shown.text("old"), await shown.text("new")]).toEqual(['{"a": 3}', ""]);
   });
 
   test("into a field whose whole example is selected: its rules and type go too", async () => {
@@ -467,37 +459,27 @@ describe("how documents come in", () => {
       ["old", '{"bucket": "a", "acl": "private"}'],
       ["new", '{"bucket": "a"}'],
     ] as const) {
-      await shown.field(name).evaluate((field: HTMLTextAreaElement, text) => {
-        field.select();
-        const clipboardData = new DataTransfer();
-        clipboardData.setData("text", text);
-        const event = { clipboardData, bubbles: true, composed: true, cancelable: true };
-        if (field.dispatchEvent(new ClipboardEvent("paste", event))) {
-          field.setRangeText(text);
-          field.dispatchEvent(new InputEvent("input", { bubbles: true, composed: true }));
-        }
-      }, text);
+      await shown.field(name).press("Control+a");
+      await shown.paste(text);
     }
-    await expect.poll(() => shown.rows()).toEqual(['acl | "private" | missing | ≠ Removed']);
+    await expect.poll(() => shown.rows()).toEqual(['acl | "private" | not set | Removed']);
   });
 
   test("while a comparison runs: its answer is not taken for theirs", async () => {
     await shown.compare('{"a": 1}', '{"a": 1}');
     await shown.page.evaluate(() => {
       const element = document.querySelector("why-replace");
-      const field = element?.shadowRoot?.querySelector<HTMLTextAreaElement>("#new-field");
       const { postMessage } = Worker.prototype;
       Worker.prototype.postMessage = function (this: Worker, ...message: [{ method: string }]) {
         Reflect.apply(postMessage, this, message);
         if (message[0].method !== "analyze") return;
         // The worker was asked, and cannot have answered yet.
         Worker.prototype.postMessage = postMessage;
-        if (field) field.value = '{"a": 3}';
-        field?.dispatchEvent(new InputEvent("input", { bubbles: true, composed: true }));
+        Object.assign(element ?? {}, { new: '{"a": 3}' });
       };
       Object.assign(element ?? {}, { new: '{"a": 2}' });
     });
-    await expect.poll(() => shown.rows()).toEqual(["a | 1 | 3 | ≠ Changed"]);
+    await expect.poll(() => shown.rows()).toEqual(["a | 1 | 3 | Changed"]);
   });
 
   test("two files dropped: the name says which is old", async () => {
@@ -511,9 +493,9 @@ describe("how documents come in", () => {
         );
       }),
     );
-    expect(await shown.rows()).toEqual(['a | "old" | "new" | ≠ Changed']);
+    expect(await shown.rows()).toEqual(['a | "old" | "new" | Changed']);
     await shown.after(() => shown.page.getByRole("button", { name: "Swap" }).click());
-    expect(await shown.rows()).toEqual(['a | "new" | "old" | ≠ Changed']);
+    expect(await shown.rows()).toEqual(['a | "new" | "old" | Changed']);
   });
 
   test("a text too long for a field becomes a chip", async () => {
@@ -550,7 +532,7 @@ describe("how documents come in", () => {
     await shown.after(() =>
       shown.page.locator("#new-file").setInputFiles({ name: "n.json", mimeType: "", buffer }),
     );
-    expect(await shown.rows()).toEqual(["a | 1 | 2 | ≠ Changed"]);
+    expect(await shown.rows()).toEqual(["a | 1 | 2 | Changed"]);
   });
 
   test("more than 500 rows come in steps", async () => {
@@ -578,8 +560,8 @@ describe("how documents come in", () => {
     expect([told.verdict.certainty, told.verdict.atLeast]).toEqual(["possible", "update"]);
     expect(await shown.verdictText()).toMatchSnapshot();
     expect(await shown.rows()).toEqual([
-      'subnet | "10.0.4.0/24" | (known after apply) | ? Known after apply',
-      "replicas | 2 | 3 | ≠ Changed",
+      'subnet | "10.0.4.0/24" | (known after apply) | Known after apply',
+      "replicas | 2 | 3 | Changed",
     ]);
   });
 
@@ -627,6 +609,7 @@ test("without a mouse", async () => {
   await keyboard.press("Enter");
   await shown.comparison("cleanup_policy").waitFor();
   await keyboard.press("Tab");
+  await keyboard.press("Tab");
   expect(await focused()).toBe("Immutable: cleanup_policy");
   await keyboard.press("Tab");
   expect(await focused()).toBe("On change: cleanup_policy");
@@ -642,12 +625,12 @@ test("without a mouse", async () => {
   await keyboard.type('{"name": "j"}');
   const typed = await shown.after(() => keyboard.press("Control+Enter"));
   expect(typed.verdict.replaces).toEqual(["name"]);
-  for (const region of ["Verdict", "Differences", "Export", "Rules"]) {
+  for (const region of ["Verdict", "Differences", "Input"]) {
     await keyboard.press("F6");
     expect(await focused()).toBe(region);
   }
   await keyboard.press("Shift+F6");
-  expect(await focused()).toBe("Export");
+  expect(await focused()).toBe("Differences");
   await keyboard.press("[");
   await expect.poll(() => shown.field("new").isVisible()).toBe(false);
   await keyboard.press("]");
@@ -682,7 +665,7 @@ test("what is set before the element is one counts", async () => {
     observer.observe(document, { subtree: true, childList: true });
   });
   const early = await site.page(context);
-  expect([await early.field("new").inputValue(), await early.title()]).toEqual(['{"a": 2}', "1 difference"]);
+  expect([await early.text("new"), await early.rows()]).toEqual(['{"a": 2}', ["a | 1 | 2 | Changed"]]);
   expect(early.faults).toEqual([]);
 });
 
@@ -695,7 +678,7 @@ test("a result stays while the documentation is read, and after a reload no exam
     own.page.getByRole("link", { name: "Docs" }).click(),
   ]);
   await documentation.close();
-  expect(await own.rows()).toEqual(["a | 1 | 2 | ≠ Changed"]);
+  expect(await own.rows()).toEqual(["a | 1 | 2 | Changed"]);
   await own.page.reload();
   await own.page.getByText("cleared when you reload").waitFor();
   expect(await own.page.locator(".verdict").count()).toBe(0);
@@ -712,7 +695,7 @@ test("the theme is remembered, and nothing else", async () => {
   await theme.click();
   await theme.click();
   await page.reload();
-  expect(await theme.innerText()).toBe("Theme: dark");
+  expect(await theme.getAttribute("aria-label")).toBe("Theme: dark");
   expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe("dark");
   await own.field("old").fill('{"secret": 1}');
   expect(await page.evaluate(() => [Object.keys(localStorage), sessionStorage.length])).toEqual([
@@ -744,7 +727,7 @@ test("on paper there are the verdict and every row, and nothing to press", async
     shown.page.locator(selector).evaluateAll((all) => all.filter((each) => each.checkVisibility()).length);
   expect(await seen(".verdict h2")).toBe(1);
   expect(await seen("tbody.row")).toBe(60);
-  expect(await seen("textarea, .bar button, .export, .more-rows")).toBe(0);
+  expect(await seen(".editor, .bar button, .more-rows")).toBe(0);
   await shown.after(() => shown.example("type-mismatch"));
   expect(await seen(".remedy")).toBe(1);
   expect(await seen(".remedy button, td button.small")).toBe(0);
@@ -757,7 +740,7 @@ test("no violation of accessibility in any state", async () => {
     const problems = await violations(shown);
     if (problems.length > 0) found[state] = problems;
   };
-  await page.locator(".rules > summary").click();
+  await shown.openOptions();
   for (const id of ["topic", "type-mismatch", "order", "unknown", "masked", "spelling"]) {
     if (id !== "topic") await shown.after(() => shown.example(id));
     await check(id);
@@ -772,7 +755,7 @@ test("no violation of accessibility in any state", async () => {
   await check("an open row");
   await shown.after(() => page.getByRole("button", { name: "Accept json" }).click());
   await check("a document in a text");
-  await page.locator(".settled summary, .menu summary").first().click();
+  await page.locator(".menu summary").first().click();
   await check("the examples open");
   await page.keyboard.press("Escape");
   await shown.after(() => shown.field("new").fill('{"a": 1}'));
@@ -783,7 +766,7 @@ test("no violation of accessibility in any state", async () => {
   await shown.field("rules").fill("{,}");
   await page.locator("#rules-problem .problem").waitFor();
   await check("invalid rules");
-  await page.getByRole("button", { name: "Clear" }).click();
+  await shown.clear();
   await page.locator(".empty").waitFor();
   await check("empty");
   await shown.field("old").fill("{}");

@@ -12,7 +12,7 @@ const site = await Site.open();
 const shown = await site.page();
 const { page } = shown;
 const button = (name: string) => page.getByRole("button", { name, exact: true });
-beforeEach(() => button("Clear").click());
+beforeEach(() => shown.clear());
 
 const example = (name: string) => readFileSync(`www/src/examples/inputs/${name}`, "utf8");
 const PLAN_TEXT = example("terraform-plan.txt");
@@ -23,12 +23,14 @@ const alerts = () => shown.attributes(".alert", "data-kind");
 const notes = () => shown.attributes(".notes li", "data-code");
 const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, "utf16le");
 
-function openFiles(files: Record<string, string | Buffer>, picker = "#open-files") {
+async function openFiles(files: Record<string, string | Buffer>, picker = "#open-files") {
   const payloads = Object.entries(files).map(([name, content]) => ({
     name,
     mimeType: "",
     buffer: Buffer.from(content),
   }));
+  if (picker === "#rule-files") await shown.openOptions();
+  else if ((await page.locator(picker).count()) === 0) await button("Plan").click();
   return page.locator(picker).setInputFiles(payloads);
 }
 
@@ -60,7 +62,7 @@ describe("pasted text", () => {
     ["fenced code", '```yaml\nport: "5432"\n```', "```yaml\nport: 5432\n```"],
   ])("%s is compared, with a note on the syntax", async (_name, old, now) => {
     await pasteBoth(old, now);
-    expect(await shown.rows()).toEqual(['port | "5432" string | 5432 number | ≈ Type mismatch']);
+    expect(await shown.rows()).toEqual(['port | "5432" string | 5432 number | Type mismatch']);
     expect(await notes()).toContain("input-syntax");
   });
 
@@ -75,7 +77,7 @@ describe("pasted text", () => {
   test("a value pasted into YAML does not replace the document", async () => {
     await shown.field("old").fill("ports: ");
     await shown.paste("[80]");
-    expect(await shown.field("old").inputValue()).toBe("ports: [80]");
+    expect(await shown.text("old")).toBe("ports: [80]");
   });
 
   test("two CloudFormation templates give a plan report without a request", async () => {
@@ -101,7 +103,7 @@ describe("files", () => {
     await page.getByText("Waiting for New.").waitFor();
     await openFiles({ "terraform.tfstate": state(2, "battery staple") });
     expect(await format()).toBe("terraform-state");
-    await expect.poll(() => shown.rows()).toContain("size | 1 | 2 | ≠ Changed");
+    await expect.poll(() => shown.rows()).toContain("size | 1 | 2 | Changed");
     expect(await page.locator(".plan").innerHTML()).not.toMatch(/horse|staple/);
   });
 
@@ -115,7 +117,7 @@ describe("files", () => {
     expect(new Set(await page.locator("#list .module").allInnerTexts())).toEqual(
       new Set(["dev", "prod", "test"]),
     );
-    await button("Share…").click();
+    await button("Share").click();
     await page.locator("#share input[readonly]").waitFor();
     expect(await shown.attributes("#share [type=radio]", "aria-describedby")).toEqual([
       "mode-masked",
@@ -190,7 +192,7 @@ describe("slow work", () => {
     async (method) => {
       await shown.compare("1", "2");
       await stall(method);
-      await openFiles({ "plan.json": terraformPlan() });
+      await openFiles({ "plan.json": terraformPlan() }, "#old-file");
       await page.waitForFunction(() => String(Worker.prototype.postMessage).includes("[native code]"));
       await page.getByRole("progressbar").waitFor();
       await button("Cancel").click();
@@ -202,18 +204,18 @@ describe("slow work", () => {
   );
 });
 
-test("the first verdict does not wait for the CloudFormation schemas", async () => {
+test("the first verdict waits for neither the tables nor the editors", async () => {
   const context = await site.context();
   const stalled: unknown[] = [];
-  await context.route("**/cloudformation-schemas-*", (route) => stalled.push(route));
+  await context.route(/\/(?:cloudformation-schemas|provider-facts|editor)-/, (route) => stalled.push(route));
   const tab = await context.newPage();
   await tab.goto(site.url, { waitUntil: "commit" });
   await tab.locator(".verdict").waitFor();
-  expect(stalled).toHaveLength(1);
+  expect(stalled).toHaveLength(3);
   await context.close();
 });
 
-test("at 390 px, the toolbar takes one line and no plan example overflows", async () => {
+test("at 390 px, the toolbar takes two lines and no plan example overflows", async () => {
   await page.setViewportSize({ width: 390, height: 664 });
   for (const { id } of EXAMPLES.filter(({ group }) => group === "Plans")) {
     await shown.after(() => shown.example(id));
@@ -222,6 +224,6 @@ test("at 390 px, the toolbar takes one line and no plan example overflows", asyn
       for (const details of all) details.open = true;
     });
     expect(await page.evaluate(() => document.documentElement.scrollWidth), id).toBe(390);
-    expect((await page.locator(".toolbar").boundingBox())?.height, id).toBeLessThan(40);
+    expect((await page.locator(".toolbar").boundingBox())?.height, id).toBeLessThan(90);
   }
 });

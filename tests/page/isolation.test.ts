@@ -33,7 +33,7 @@ test("a recorded plan says what the plan said, whatever was compared before", as
 
   const said = await title();
   const report = review(terraformPlan());
-  await shown.page.getByRole("button", { name: "Clear" }).click();
+  await shown.clear();
   await shown.page.locator(".empty").waitFor();
   await set({ report: JSON.parse(JSON.stringify(report)) });
   report.dispose();
@@ -79,7 +79,7 @@ test("what is revealed is masked as soon as the rules are broken", async () => {
   await shown.compare('{"password": "correct horse"}', '{"password": "battery staple"}');
   await shown.page.getByRole("button", { name: "Show the values of password" }).first().click();
   await expect.poll(() => shown.row("password").innerText()).toContain("correct horse");
-  await shown.page.locator(".rules > summary").click();
+  await shown.openOptions();
   await shown.field("rules").fill("{oops");
   await shown.page.locator("#rules-problem .problem").waitFor();
   await expect.poll(() => shown.row("password").innerText()).not.toContain("horse");
@@ -103,7 +103,7 @@ test("what a choice changed is told of its own documents alone", async () => {
   await shown.compare('{"n": "1"}', '{"n": 1}');
   await shown.page.evaluate(() => {
     const element = document.querySelector("why-replace");
-    element?.shadowRoot?.querySelector<HTMLElement>(".remedy .accept")?.click();
+    element?.shadowRoot?.querySelector<HTMLElement>(".immutable input")?.click();
   });
   await openPlan();
   await expect.poll(status).toContain("4 to replace");
@@ -112,7 +112,7 @@ test("what a choice changed is told of its own documents alone", async () => {
 
 test("rule files that are read too late are not taken", async () => {
   await openPlan();
-  await shown.page.locator(".rules > summary").click();
+  await shown.openOptions();
   // The documents are gone before the worker can answer.
   await shown.page.evaluate(() => {
     const root = document.querySelector("why-replace")?.shadowRoot;

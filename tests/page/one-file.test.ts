@@ -9,7 +9,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { pageFolder } from "../../scripts/built.mjs";
 import { serve } from "../../scripts/serve.mjs";
 import { readRequest } from "../../www/src/embed-message.js";
-import { Site } from "../browser/page.js";
+import { editorText, Site } from "../browser/page.js";
 import { terraformPlan } from "../browser/plan.js";
 
 const site = await Site.open();
@@ -30,16 +30,17 @@ test("the page as one file judges a pair and a plan from a disk, and asks for no
   await page.goto(address);
   const title = page.locator(".plan-summary h2, .verdict h2").first();
   await title.waitFor();
-  expect(await title.innerText()).toBe("2 type mismatches, 1 other difference");
+  expect(await title.innerText()).toMatch(/^2 type mismatches/);
   await page.locator("#new-field").fill('{"partitions": 3}');
-  await expect.poll(() => title.innerText()).toBe("1 type mismatch, 2 other differences");
-  await page.locator("pre.preview").waitFor();
+  await expect.poll(() => title.innerText()).toMatch(/^Update or replacement/);
+  await page.locator("#type").fill("aws_db_instance");
+  await page.locator(".facts-source").waitFor();
   await page.evaluate(
     (plan) => Object.assign(document.querySelector("why-replace") ?? {}, { plan }),
     terraformPlan(),
   );
   await expect.poll(() => title.innerText()).toContain("4 to replace");
-  expect(await page.getByRole("button", { name: "Share…" }).count()).toBe(0);
+  expect(await page.getByRole("button", { name: "Share", exact: true }).count()).toBe(0);
   await page.locator("#how").click();
   expect(await page.locator("#check a").count()).toBe(0);
   expect(asked.filter((url) => url !== address && !/^(?:blob|data):/.test(url))).toEqual([]);
@@ -80,7 +81,7 @@ describe("the frame", () => {
     const title = page.frameLocator("iframe").locator(".plan-summary h2, .verdict h2").first();
     const inputs = { old: '{"a": "1"}', new: '{"a": 1}', rules: '{"t": {"a": "integer"}}', type: "t" };
     await post(page, { whyreplace: 1, kind: "show", id: "first", inputs });
-    await expect.poll(() => title.innerText()).toBe("1 type mismatch");
+    await expect.poll(() => title.innerText()).toMatch(/^1 type mismatch/);
     await post(page, {
       whyreplace: 1,
       kind: "show",
@@ -88,7 +89,7 @@ describe("the frame", () => {
       inputs: { plan: terraformPlan(), readonly: true, theme: "dark" },
     });
     await expect.poll(() => title.innerText()).toContain("4 to replace");
-    expect(await page.frameLocator("iframe").locator(".input, .rules, .bar > button").count()).toBe(2);
+    expect(await page.frameLocator("iframe").locator(".input, .toolbar").count()).toBe(0);
     // The same documents in another look are answered, too.
     await post(page, {
       whyreplace: 1,
@@ -113,9 +114,11 @@ describe("the frame", () => {
     const page = await framed();
     const frame = page.frameLocator("iframe");
     await post(page, { whyreplace: 1, kind: "show", inputs: { old: "1", new: "2", readonly: true } });
-    await frame.locator(".export > summary").click();
+    await frame.getByRole("button", { name: "Generate diff()" }).click();
     await frame.getByRole("button", { name: "Copy", exact: true }).click();
-    await expect.poll(() => frame.locator("#status").innerText()).toMatch(/^Copied: TypeScript/);
+    await expect
+      .poll(() => frame.locator("#export [role=status]").innerText())
+      .toMatch(/^Copied: TypeScript/);
   });
 
   test("tells nobody about what a reader writes into it", async () => {
@@ -141,7 +144,7 @@ describe("the frame", () => {
       inputs,
     });
     await page.waitForTimeout(300);
-    expect(await page.frameLocator("iframe").locator("#old-field").inputValue()).toBe("");
+    expect(await editorText(page.frameLocator("iframe").locator("#old-field"))).toBe("");
     expect((await told(page)).length).toBe(1);
   });
 });

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
 import { Site, violations } from "../browser/page.js";
+import { terraformPlan } from "../browser/plan.js";
 
 const site = await Site.open();
 const shown = await site.tab();
@@ -26,7 +27,7 @@ const rules = async (): Promise<unknown> => JSON.parse(await shown.rules());
 
 /** The label of each row, by key. */
 async function diagnoses(): Promise<Record<string, string | undefined>> {
-  const labels = (await texts(".row .class")).map((label) => label.replace(/^\W+/, ""));
+  const labels = await texts(".row .class");
   return Object.fromEntries((await texts(".path")).map((path, at) => [path, labels[at]]));
 }
 
@@ -36,63 +37,211 @@ async function pastePair(old: string, now: string) {
   return shown.after(() => paste(now));
 }
 
-describe("the core job: two texts in, a normaliser out", () => {
-  /** Each thing that a person does, in order. */
-  const ACTIONS: readonly (readonly [says: string, act: () => Promise<unknown>])[] = [
-    ["paste Old", () => paste(OLD)],
-    ["paste New", () => shown.after(() => paste(NEW))],
-    ["treat as equal", () => shown.after(() => treatAsEqual("cleanup_policy").click())],
-    ["copy", () => button("Copy Python").click()],
-  ];
+describe("the core job", () => {
+  test("the topic example reaches a spurious replacement in three clicks", async () => {
+    const context = await site.context();
+    const first = await site.page(context);
+    const { page } = first;
+    expect(await page.locator(".outcome b").first().innerText()).toBe("UPDATE OR REPLACE");
+    await first.after(() => first.immutable("cleanup_policy").click());
+    await first.after(() => page.getByRole("button", { name: "Treat as equal" }).click());
+    await first.after(() => page.getByRole("button", { name: "The service sets them" }).click());
+    expect(await first.title()).toMatch(/^Spurious replacement: nothing/);
+    expect(await first.actions()).toEqual(["replace", "no-op"]);
+    expect(JSON.parse(await first.rules())).toEqual({
+      "*": {
+        cleanup_policy: ["immutable", "case-insensitive"],
+        bootstrap_url: "computed",
+        created_at: "computed",
+      },
+    });
+    expect(first.faults).toEqual([]);
+    await context.close();
+  });
 
-  test("takes four actions, from the page as it opens", async () => {
-    expect(ACTIONS.length).toBeLessThanOrEqual(4);
-    for (const [says, act] of ACTIONS) {
-      await act();
-      if (says === "paste Old") await shown.page.getByText("Waiting for New.").waitFor();
-    }
-    await expect.poll(() => shown.page.locator(".toast").innerText()).toMatch(/^Copied: Python/);
-    const code = await clipboard();
-    expect(code).toContain("def changed(");
-    for (const key of ["partitions", "retention_ms", "cleanup_policy"]) expect(code).toContain(`"${key}": `);
+  test("two pastes and an answer lead to a diff() in Python", async () => {
+    await pastePair(OLD, NEW);
+    await shown.after(() => treatAsEqual("cleanup_policy").click());
+    await button("Generate diff()").click();
+    await shown.page.getByRole("tab", { name: "Python" }).click();
+    await button("Copy").click();
+    await expect.poll(clipboard).toMatch(/^#.*def /s);
+    for (const key of ["partitions", "retention_ms", "cleanup_policy"])
+      expect(await clipboard()).toContain(`"${key}": `);
   });
 
   test.each([
     ["JSON", OLD, NEW],
     ["what Python prints", OLD.replaceAll('"', "'"), NEW.replaceAll('"', "'")],
-  ])("after Clear, too, the second document goes to the field that is free: %s", async (_, old, now) => {
+  ])("after Clear, the second document goes to the free editor: %s", async (_, old, now) => {
     await button("Clear").click();
-    await paste(old);
-    await shown.page.getByText("Waiting for New.").waitFor();
-    await paste(now);
-    await button("Add 2 rules").waitFor();
-    const fields = [shown.field("old"), shown.field("new")];
-    expect(await Promise.all(fields.map((field) => field.inputValue()))).toEqual([old, now]);
-  });
-
-  test("includes suggestions that have evidence, unless they are turned off", async () => {
-    await shown.compare(OLD, NEW);
-    const code = () => shown.page.locator("pre.preview").innerText();
-    await expect.poll(code).toMatch(/partitions: asInteger/);
-    await shown.page.getByRole("checkbox", { name: /suggestions/ }).uncheck();
-    await expect.poll(code).not.toMatch(/asInteger/);
+    await pastePair(old, now);
+    expect([await shown.text("old"), await shown.text("new")]).toEqual([old, now]);
   });
 });
 
-test("both input boxes are within the first screen of a phone", async () => {
-  const viewport = { width: 390, height: 664 };
-  const context = await site.context({ viewport });
-  const phone = await site.page(context);
-  await phone.page.locator("pre.preview").waitFor();
-  expect(await phone.page.evaluate(() => scrollY)).toBe(0);
-  for (const side of ["old", "new"] as const) {
-    expect(await phone.field(side).isVisible(), side).toBe(true);
-    const box = await phone.field(side).evaluate((field) => field.getBoundingClientRect().toJSON());
-    expect(box.bottom, side).toBeLessThanOrEqual(viewport.height);
-    expect(box.right, side).toBeLessThanOrEqual(viewport.width);
-  }
-  expect(phone.faults).toEqual([]);
-  await context.close();
+describe("the resource type", () => {
+  const DATABASE = [
+    '{"storage_encrypted": false, "port": 1}',
+    '{"storage_encrypted": true, "port": 1}',
+  ] as const;
+  const field = () => shown.page.getByRole("combobox", { name: "Resource type" });
+  const outcomes = () => texts(".outcome b");
+
+  test("an aws_db_instance pair reaches REPLACE by choosing its type", async () => {
+    await shown.compare(...DATABASE);
+    expect(await outcomes()).toEqual(["UPDATE OR REPLACE"]);
+    await shown.after(() => field().fill("aws db_inst"));
+    const option = shown.page.getByRole("option", { name: "aws_db_instance", exact: true });
+    await option.waitFor();
+    expect(await violations(shown)).toEqual([]);
+    const { verdict } = await shown.after(() => option.click());
+    expect([verdict.replaces, await outcomes()]).toEqual([["storage_encrypted"], ["REPLACE"]]);
+    expect(await shown.immutable("storage_encrypted").isChecked()).toBe(true);
+    expect(await texts(".immutable")).toEqual([expect.stringMatching(/^aws \d/)]);
+    const overruled = await shown.after(() => shown.immutable("storage_encrypted").click());
+    expect([overruled.verdict.action, await rules()]).toEqual([
+      "update",
+      { aws_db_instance: { storage_encrypted: "mutable" } },
+    ]);
+  });
+
+  test("is chosen with the keyboard, and Escape closes the list", async () => {
+    await shown.compare(...DATABASE);
+    await field().fill("aws_db_inst");
+    await shown.page.getByRole("option").first().waitFor();
+    await field().press("Escape");
+    await expect.poll(() => field().getAttribute("aria-expanded")).toBe("false");
+    await field().press("ArrowDown");
+    await field().press("Enter");
+    await expect.poll(outcomes).toEqual(["REPLACE"]);
+    expect(await field().inputValue()).toBe("aws_db_instance");
+  });
+
+  test("that was chosen first stays when the example is pasted over", async () => {
+    await shown.after(() => field().fill("aws_db_instance"));
+    await shown.page.locator("h1").click();
+    expect((await pastePair(...DATABASE)).verdict.action).toBe("replace");
+  });
+
+  test("that the documents state gets its facts before the first verdict, unless they are off", async () => {
+    const context = await site.context();
+    const fresh = await site.page(context);
+    const manifest = (app: string) =>
+      JSON.stringify({
+        apiVersion: "apps/v1",
+        kind: "Deployment",
+        metadata: { name: "a" },
+        spec: { selector: { matchLabels: { app } } },
+      });
+    expect((await fresh.compare(manifest("a"), manifest("b"))).verdict.action).toBe("replace");
+    await fresh.openOptions();
+    expect((await fresh.after(() => fresh.page.locator("#facts").uncheck())).verdict.action).toBe("update");
+    await context.close();
+  });
+});
+
+describe("the editors", () => {
+  const lines = (...members: string[]) => `{\r\n${members.join(",\r\n")}\r\n}`;
+  const PAIR = [
+    lines('"n": "6"', '"same": 1', '"size": 1', '"gone": [\r\n1\r\n]'),
+    lines('"size": 2', '"same": 1', '"n": 6'),
+  ] as const;
+  const focusedRow = () => texts("tr:focus .path");
+
+  test("mark the lines of each difference in the color of its label, despite CRLF", async () => {
+    await shown.compare(...PAIR);
+    await expect
+      .poll(() => shown.marks("old"))
+      .toEqual(['calm: "n": "6",', 'change: "size": 1,', 'open: "gone": [', "open: 1", "open: ]"]);
+    expect(await shown.marks("new")).toEqual(['change: "size": 2,', 'calm: "n": 6']);
+    await shown.after(() => button("The service sets it").click());
+    expect(await shown.marks("old", ".ignored")).toHaveLength(3);
+  });
+
+  test("mark YAML", async () => {
+    await shown.compare('a: 1\nport: "80" # web\n', "a: 1\nport: 80\n");
+    await expect.poll(() => shown.marks("old")).toEqual(['calm: port: "80" # web']);
+  });
+
+  test("link a row to its lines, and a line to its row", async () => {
+    await shown.compare(...PAIR);
+    await shown.row("size").locator("tr").focus();
+    await expect.poll(() => shown.marks("old", ".linked")).toEqual(['change: "size": 1,']);
+    await shown.row("n").locator(".key").click();
+    await expect.poll(() => shown.marks("new", ".linked")).toEqual(['calm: "n": 6']);
+    expect(await shown.attributes("tbody.linked", "data-path")).toEqual(["n"]);
+    await shown.page.keyboard.press("Alt+Enter");
+    await expect.poll(focusedRow).toEqual(["n"]);
+    await shown.page.locator("[data-side=old] .cm-gutterElement", { hasText: /^6$/ }).click();
+    await expect.poll(focusedRow).toEqual(["gone"]);
+  });
+
+  test("mark the values in minified JSON, and format it without changing a number", async () => {
+    const side = (n: string) =>
+      `{"id":9007199254740993,"f":1.50,"s":"a, {b}: \\"c\\"","e":{},"pad":"${"x".repeat(40)}","n":${n}}`;
+    await shown.compare(side('"6"'), side("6"));
+    await expect.poll(() => shown.marks("old")).toEqual(['calm: "n":"6"']);
+    await shown.after(() => button("Format").first().click());
+    expect((await shown.text("old")).split("\n").slice(0, 5)).toEqual([
+      "{",
+      '  "id": 9007199254740993,',
+      '  "f": 1.50,',
+      '  "s": "a, {b}: \\"c\\"",',
+      '  "e": {},',
+    ]);
+    expect(await shown.marks("old")).toEqual(['calm: "n": "6"']);
+  });
+});
+
+describe("the layout", () => {
+  test("on a phone, the editors and the verdict start on the first screen, and the table follows", async () => {
+    const context = await site.context({ viewport: { width: 390, height: 664 } });
+    const phone = await site.page(context);
+    await phone.field("new").waitFor();
+    const top = async (selector: string) => (await phone.page.locator(selector).first().boundingBox())?.y;
+    expect(await top(".verdict h2")).toBeLessThan(560);
+    expect(await top("tbody.row")).toBeLessThan(800);
+    expect(phone.faults).toEqual([]);
+    await context.close();
+  });
+
+  test("the first Tab stop leads to the first difference", async () => {
+    const context = await site.context();
+    const { page } = await site.page(context);
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await page.locator("tbody.row:first-of-type > tr:focus").waitFor();
+    await context.close();
+  });
+
+  test("the Plan tab offers plan examples, and each tab keeps its input", async () => {
+    await shown.compare(OLD, NEW);
+    await button("Plan").click();
+    await shown.page.locator(".empty [data-example=terraform]").waitFor();
+    await shown.page.locator("#plan-field").focus();
+    await paste(terraformPlan());
+    await shown.page.locator("#list").waitFor();
+    await shown.after(() => button("Old and new").click());
+    expect(await shown.text("new")).toBe(NEW);
+    await button("Plan").click();
+    await shown.page.locator("#list").waitFor();
+  });
+
+  test.each([
+    ["Undo", () => button("Undo").click()],
+    ["Ctrl+Z", () => shown.page.keyboard.press("Control+z")],
+  ])("%s restores the input after Clear", async (_, undo) => {
+    await shown.compare(OLD, NEW, '{"*": {"name": "immutable"}}');
+    await button("Clear").click();
+    await shown.page.locator("#old-field:focus .cm-placeholder").waitFor();
+    await shown.after(undo);
+    expect([await shown.text("old"), await shown.text("new"), await rules()]).toEqual([
+      OLD,
+      NEW,
+      { "*": { name: "immutable" } },
+    ]);
+  });
 });
 
 describe("pasting a pair shows every differing key without a click", () => {
@@ -160,35 +309,27 @@ describe("pasting a pair shows every differing key without a click", () => {
 });
 
 describe("the verdict", () => {
-  test.each<[name: string, old: string, now: string, actions: string[], offers: string[]]>([
+  test.each<[name: string, old: string, now: string, actions: string[]]>([
     [
       "type mismatches and letter case",
       '{"n": "6", "m": "7", "p": "delete"}',
       '{"n": 6, "m": 7, "p": "DELETE"}',
-      ["update", "update"],
-      ["Add 2 rules"],
+      ["update"],
     ],
-    ["a type mismatch", '{"n": "6"}', '{"n": 6}', ["update", "no-op"], ["Add 1 rule"]],
-    [
-      "a type mismatch and a change",
-      '{"n": "6", "size": "small"}',
-      '{"n": 6, "size": "large"}',
-      ["update", "update"],
-      ["Add 1 rule"],
-    ],
-    ["a lossy type mismatch", '{"v": "15.10"}', '{"v": 15.1}', ["update"], []],
-    ["a change", '{"size": 1}', '{"size": 2}', ["update"], []],
-    ["an unknown value", '{"a": 1}', '{"a": "04da6b54-80e4-46f7-96ec-b56ff0331ba9"}', ["update"], []],
-  ])("for %s", async (_, old, now, actions, offers) => {
+    ["a type mismatch", '{"n": "6"}', '{"n": 6}', ["update", "no-op"]],
+    ["a type mismatch and a change", '{"n": "6", "size": "small"}', '{"n": 6, "size": "large"}', ["update"]],
+    ["a lossy type mismatch", '{"v": "15.10"}', '{"v": 15.1}', ["update"]],
+    ["a change", '{"size": 1}', '{"size": 2}', ["update"]],
+    ["an unknown value", '{"a": 1}', '{"a": "04da6b54-80e4-46f7-96ec-b56ff0331ba9"}', ["update"]],
+  ])("for %s", async (_, old, now, actions) => {
     await shown.compare(old, now);
     expect(await shown.actions()).toEqual(actions);
-    expect(await texts(".remedy .accept")).toEqual(offers);
     expect(await shown.verdictText()).toMatchSnapshot();
   });
 
   test("links a key that forces a replacement to its row", async () => {
-    await shown.after(() => shown.example("type-mismatch"));
-    await button("partitions").click();
+    await shown.compare('{"partitions": 1}', '{"partitions": 2}', '{"*": {"partitions": "immutable"}}');
+    await shown.page.locator(".replaces").click();
     await expect.poll(() => texts("tr:focus .path")).toEqual(["partitions"]);
   });
 });
@@ -207,7 +348,7 @@ describe("a list row", () => {
   });
 });
 
-describe("the Immutable? checkbox", () => {
+describe("the Immutable checkbox", () => {
   test("switches between update and replace from the keyboard, and can be undone", async () => {
     await shown.compare('{"n": "6"}', '{"n": 6}');
     const state = async () => [await shown.immutable("n").isChecked(), await shown.actions()];
@@ -249,6 +390,9 @@ describe("Treat as equal", () => {
     await expect.poll(() => texts("tr:focus .path")).toEqual(["p"]);
     await shown.after(() => shown.page.keyboard.press("Control+z"));
     expect([await rules(), await treatAsEqual("p").count()]).toEqual([{}, 1]);
+    await shown.after(() => treatAsEqual("p").click());
+    await shown.after(() => button("Undo the rule for p").click());
+    expect(await diagnoses()).toMatchObject({ p: "Letter case differs" });
   });
 
   test("is not offered for a real change or a lossless type mismatch", async () => {
@@ -257,55 +401,59 @@ describe("Treat as equal", () => {
   });
 });
 
-describe("the Fix buttons", () => {
-  test.each([
-    ["TypeScript", "partitions: asInteger"],
-    ["Python", '"partitions": integer'],
-    ["Rules", '"partitions": "integer"'],
-  ])("Copy %s includes only suggestions that have evidence", async (name, expected) => {
-    await shown.compare(OLD, NEW);
-    // The checkbox applies only to the export panel.
-    await shown.page.getByRole("checkbox", { name: /suggestions/ }).uncheck();
-    await button(`Copy ${name}`).click();
-    await expect.poll(clipboard).toContain(expected);
-    expect(await clipboard()).not.toMatch(/case.?insensitive/i);
-    expect(await rules()).toEqual({});
-  });
-
-  test("Add rules accepts only those with evidence, moves no row, and is one undo step", async () => {
-    const before = '{"*": {"p": "immutable", "n": "immutable"}}';
-    await shown.compare('{"n": "6", "m": "7", "p": "delete"}', '{"n": 6, "m": 7, "p": "DELETE"}', before);
-    const paths = await texts(".path");
-    const { verdict } = await shown.after(() => button("Add 2 rules").click());
-    expect(verdict.replaces).toEqual(["p"]);
-    expect(await rules()).toEqual({ "*": { p: "immutable", n: ["immutable", "integer"], m: "integer" } });
-    expect(await texts(".path")).toEqual(paths);
-    expect(await shown.page.locator(".verdict:focus").count()).toBe(1);
-    await shown.after(() => button("Undo rule change").click());
-    expect(await shown.rules()).toBe(before);
-  });
-
-  test("Add rules includes rows beyond the first page", async () => {
-    const side = (value: (at: number) => unknown) =>
-      JSON.stringify(Object.fromEntries(Array.from({ length: 700 }, (_, at) => [`k${at}`, value(at)])));
-    await shown.compare(side(String), side(Number));
-    const { verdict, counts } = await shown.after(() => button("Add 700 rules").click());
-    expect([verdict.action, counts.spurious]).toEqual(["no-op", 700]);
-  });
+test.each([
+  ["typescript", "partitions: asInteger"],
+  ["python", '"partitions": integer'],
+  ["rules", '"partitions": "integer"'],
+])("the %s export includes only suggestions that have evidence", async (kind, expected) => {
+  await shown.compare(OLD, NEW);
+  await shown.openExport(kind);
+  await button("Copy").click();
+  await expect.poll(clipboard).toContain(expected);
+  expect(await clipboard()).not.toMatch(/case.?insensitive/i);
+  expect(await rules()).toEqual({});
 });
 
-test("keys only in Old count as removed, and stay listed in state mode", async () => {
-  const mode = shown.page.locator("#oldIs");
-  const computed = () => texts(".unlisted li code:visible");
-  const asInputs = await pastePair(OLD, NEW);
-  expect(await mode.inputValue()).toBe("inputs");
-  expect(asInputs.counts).toMatchObject({ unmanaged: 0, real: 4 });
-  expect(await diagnoses()).toMatchObject({ bootstrap_url: "Removed" });
-  const asState = await shown.after(() => mode.selectOption("state"));
-  expect(asState.counts).toMatchObject({ unmanaged: 1, real: 3 });
-  await expect.poll(computed).toEqual(["bootstrap_url"]);
-  await shown.after(() => shown.field("new").fill(NEW.replace('"name": "orders",', "")));
-  await expect.poll(computed).toEqual(["name", "bootstrap_url"]);
+describe("keys that only Old has", () => {
+  const pressed = () => texts(".question [aria-pressed=true]");
+
+  test("count as removed until one answer makes them computed, also nested ones", async () => {
+    await shown.compare('{"id": "x", "a": {"b": 1, "c": 2}, "n": 1}', '{"a": {"b": 1}, "n": 2}');
+    expect([await texts(".path"), await pressed()]).toEqual([["n", "id", "a.c"], ["I removed them"]]);
+    const { counts } = await shown.after(() => button("The service sets them").press("Enter"));
+    expect([counts.real, await rules()]).toEqual([1, { "*": { id: "computed", "a.c": "computed" } }]);
+    expect((await shown.rows()).slice(1)).toEqual([
+      'id | "x" | not set | Computed',
+      "a.c | 2 | not set | Computed",
+    ]);
+    expect([await pressed(), await texts(".question :focus")]).toEqual([
+      ["The service sets them"],
+      ["The service sets them"],
+    ]);
+    expect((await shown.after(() => button("I removed them").click())).counts.real).toBe(3);
+  });
+
+  test("are computed if Old is state, until the user says that they were removed", async () => {
+    await shown.compare(OLD, NEW);
+    await shown.after(() => shown.set({ oldIs: "state" }));
+    expect(await diagnoses()).toMatchObject({ bootstrap_url: "Computed" });
+    const { counts } = await shown.after(() => button("I removed it").click());
+    expect(counts).toMatchObject({ unmanaged: 0, real: 4 });
+  });
+
+  test("stay redacted when they are computed", async () => {
+    await shown.compare('{"pin": "correct horse"}', "{}", '{"*": {"pin": ["secret", "computed"]}}');
+    expect(await shown.row("pin").locator(".value").allInnerTexts()).toEqual(["••••"]);
+  });
+
+  test("are all answered, even beyond the first page", async () => {
+    await shown.compare(
+      JSON.stringify(Object.fromEntries(Array.from({ length: 700 }, (_, at) => [`k${at}`, at]))),
+      "{}",
+    );
+    expect((await shown.after(() => button("The service sets them").click())).verdict.action).toBe("no-op");
+    expect((await shown.after(() => button("I removed them").click())).counts.real).toBe(700);
+  });
 });
 
 describe("what else somebody knows", () => {
@@ -314,7 +462,7 @@ describe("what else somebody knows", () => {
   test("is folded, decides with the documents, and goes with a link", async () => {
     await shown.compare('{"a": 1, "b": 1}', '{"a": 2, "b": 2}');
     expect(await field("Live state").isVisible()).toBe(false);
-    await shown.page.locator(".options > summary").click();
+    await shown.openOptions();
     const remote = await shown.after(() => field("Live state").fill('{"a": 2, "b": 1}'));
     expect(remote.counts).toMatchObject({ spurious: 1, real: 1 });
     expect(await shown.page.locator("thead").innerText()).toMatch(/Live/);
@@ -325,7 +473,7 @@ describe("what else somebody knows", () => {
     await shown.page.locator(".notes li").first().waitFor();
     expect(await violations(shown)).toEqual([]);
     await shown.page.keyboard.press("Escape");
-    await button("Share…").click();
+    await button("Share").click();
     await shown.page.getByRole("radio", { name: "Full input" }).check();
     const link = await shown.page.locator("#share .link-line input").inputValue();
     await shown.page.keyboard.press("Escape");
@@ -336,7 +484,7 @@ describe("what else somebody knows", () => {
 
   test("says what is wrong where it was written", async () => {
     await shown.compare('{"a": 1}', '{"a": 2}');
-    await shown.page.locator(".options > summary").click();
+    await shown.openOptions();
     await field("Live state").fill("{oops");
     const problem = shown.page.locator(".options .problem");
     await problem.waitFor();

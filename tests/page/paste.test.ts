@@ -8,8 +8,8 @@ const site = await Site.open();
 const shown = await site.tab();
 beforeEach(() => site.page());
 
-const texts = async () => [await shown.field("old").inputValue(), await shown.field("new").inputValue()];
-const clear = () => shown.page.getByRole("button", { name: "Clear" }).click();
+const texts = async () => [await shown.text("old"), await shown.text("new")];
+const clear = () => shown.clear();
 
 /** Puts the caret behind the first line of a field. */
 async function clickInto(name: "old" | "new" | "rules") {
@@ -33,7 +33,7 @@ describe("a paste into a field with the untouched example", () => {
     await clickInto("new");
     await shown.paste(terraformPlan());
     await shown.page.locator("#list li").first().waitFor();
-    await shown.page.getByRole("button", { name: "Compare two documents" }).click();
+    await shown.page.getByRole("button", { name: "Old and new" }).click();
     expect(await texts()).toEqual(["", ""]);
   });
 });
@@ -71,23 +71,31 @@ describe("a paste into a field with a text of one's own", () => {
       "Terraform will perform the following actions:\n  # store_topic.orders must be replaced",
     );
     await shown.page.locator(".source").waitFor();
-    await shown.page.getByRole("button", { name: "Compare two documents" }).click();
+    await shown.page.getByRole("button", { name: "Old and new" }).click();
     expect(await texts()).toEqual([OWN, OWN]);
   });
 
   test("takes the place of the rules, too", async () => {
-    await shown.page.locator(".rules summary").click();
+    await shown.openOptions();
     await clickInto("rules");
     await shown.paste('{"*": {"a": "immutable"}}');
     await expect.poll(() => shown.rules()).toBe('{"*": {"a": "immutable"}}');
   });
 });
 
-test("a paste into no field takes the place of what cannot be read", async () => {
+test("a second paste keeps an invalid first one, and a third takes its place", async () => {
   await clear();
   await shown.field("old").fill("<html>");
   await shown.page.locator("#old-problem .problem").waitFor();
   await shown.page.locator("h1").click();
+  await shown.paste('{"a": 1}');
+  await expect.poll(texts).toEqual(["<html>", '{"a": 1}']);
+  await shown.paste('{"a": 2}');
+  await expect.poll(texts).toEqual(['{"a": 2}', '{"a": 1}']);
+});
+
+test("a document that is pasted into the type field goes to an editor", async () => {
+  await shown.page.locator("#type").focus();
   await shown.paste('{"a": 1}');
   await expect.poll(texts).toEqual(['{"a": 1}', ""]);
 });
@@ -113,7 +121,7 @@ test("a file that is chosen for a side ends the example, with its rules and type
     shown.page.locator("#new-file").setInputFiles(file('{"name": "b", "x": 1}')),
   );
   expect(told.verdict.action).toBe("update");
-  expect(await shown.title()).toBe("2 differences");
+  expect(told.counts.real).toBe(2);
   expect(await shown.rules()).toBe("{}");
 });
 

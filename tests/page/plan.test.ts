@@ -10,7 +10,7 @@ const site = await Site.open();
 const shown = await site.page();
 
 beforeEach(async () => {
-  await shown.page.getByRole("button", { name: "Clear" }).click();
+  await shown.clear();
   await shown.page.locator(".empty").waitFor();
 });
 
@@ -43,11 +43,7 @@ async function judge(path: string, word: string) {
   await choose(shown.comparison(path), word);
 }
 
-async function openRules() {
-  await shown.page.locator(".rules").evaluate((details: HTMLDetailsElement) => {
-    details.open = true;
-  });
-}
+const openRules = () => shown.openOptions();
 
 const oneLine = (text: string) => text.replace(/\s+/g, " ").trim();
 
@@ -101,9 +97,9 @@ describe("a plan is taken", () => {
   test.each(["#old-field", "#new-field"])("from a paste into %s", async (field) => {
     await paste(terraformPlan(), field);
     await shown.page.locator("#list").waitFor();
-    await shown.page.getByRole("button", { name: "Compare two documents" }).click();
-    expect(await shown.field("old").inputValue()).toBe("");
-    expect(await shown.field("new").inputValue()).toBe("");
+    await shown.page.getByRole("button", { name: "Old and new" }).click();
+    expect(await shown.text("old")).toBe("");
+    expect(await shown.text("new")).toBe("");
   });
 
   test("from a file, whose name is shown; another document takes its place", async () => {
@@ -114,7 +110,7 @@ describe("a plan is taken", () => {
     await shown.page.locator("#open-files").setInputFiles(file("more.json", terraformPlan(20)));
     await expect.poll(filters).toContain("Update 21");
     await shown.page.locator("#open-files").setInputFiles(file("old.json", '{"a": 1}'));
-    await expect.poll(() => shown.field("old").inputValue()).toBe('{"a": 1}');
+    await expect.poll(() => shown.text("old")).toBe('{"a": 1}');
     expect(await shown.page.locator(".source").count()).toBe(0);
   });
 
@@ -122,15 +118,12 @@ describe("a plan is taken", () => {
     await shown.field("old").fill('{"a": 1}');
     await shown.after(() => shown.field("new").fill('{"a": 2}'));
     await open();
-    const left = await shown.after(() =>
-      shown.page.getByRole("button", { name: "Compare two documents" }).click(),
-    );
-    expect([left.verdict.action, await shown.field("new").inputValue()]).toEqual(["update", '{"a": 2}']);
-    expect(await focused()).toBe("old-field");
+    const left = await shown.after(() => shown.page.getByRole("button", { name: "Old and new" }).click());
+    expect([left.verdict.action, await shown.text("new")]).toEqual(["update", '{"a": 2}']);
     await open();
     await shown.page.getByRole("button", { name: "Treat as a document" }).click();
-    await expect.poll(() => shown.field("old").inputValue()).toBe(terraformPlan());
-    expect(await shown.field("new").inputValue()).toBe("");
+    await expect.poll(() => shown.text("old")).toBe(terraformPlan());
+    expect(await shown.text("new")).toBe("");
   });
 
   test("from a paste while the page still starts", async () => {
@@ -153,7 +146,7 @@ describe("a plan is taken", () => {
 
   test("but a pair is a pair as before", async () => {
     await paste('{"partitions": "6"}');
-    await expect.poll(() => shown.field("old").inputValue()).toBe('{"partitions": "6"}');
+    await expect.poll(() => shown.text("old")).toBe('{"partitions": "6"}');
     const told = await shown.after(() => paste('{"partitions": 6}'));
     expect(told.counts.real).toBe(1);
   });
@@ -255,7 +248,7 @@ describe("a resource", () => {
     await open();
     const detail = shown.page.locator(".detail");
     expect(oneLine(await detail.locator(".verdict").innerText())).toMatchSnapshot();
-    expect(await shown.rows()).toContain('partitions | "6" string | 6 number | ≈ Type mismatch');
+    expect(await shown.rows()).toContain('partitions | "6" string | 6 number | Type mismatch');
     await detail.getByText("Plan details").click();
     expect(oneLine(await detail.locator(".facts dl").innerText())).toMatchSnapshot();
     await shown.page.getByRole("searchbox").fill("topic.orders");
@@ -278,7 +271,7 @@ describe("a resource", () => {
     await expect.poll(detailed).toBe("store_key.same");
     expect(await shown.page.locator(".address .action").innerText()).toBe("drifted");
     expect(await shown.attributes("td", "data-label")).toEqual(["In state", "Live", "Diagnosis"]);
-    expect(await shown.rows()).toEqual(['name | "k" | "other" | ≠ Changed']);
+    expect(await shown.rows()).toEqual(['name | "k" | "other" | Changed']);
     expect(await shown.page.locator(".advice, .flag").count()).toBe(0);
     await expect.poll(causes).toEqual(["name"]);
     await filter("outputs").check();
@@ -350,7 +343,7 @@ describe("a plan of three sides", () => {
       "Update in place",
     ]);
     expect([await values(`${main}.run_if`), await asked(`${main}.run_if`)]).toEqual([
-      ["missing", "missing", '"ALL_SUCCESS"'],
+      ["not set", "not set", '"ALL_SUCCESS"'],
       "No action (backend_default)",
     ]);
     expect(await asked("tags.team")).toBe("No action (remote_already_set)");
@@ -403,7 +396,7 @@ describe("an example of each tool", () => {
     ],
   ])("%s: a cascade, any avoidable replacement, a secret", async (...example) => {
     const [id, format, cascade, avoidable, secret] = example;
-    await shown.page.locator(".menu summary").click();
+    await shown.page.locator("[data-menu=Examples] summary").click();
     await shown.page.locator(`.menu [data-example=${id}]`).click();
     await expect.poll(detailed).not.toBe("");
     expect(await shown.page.locator(".source").innerText()).toMatch(format);
@@ -582,7 +575,7 @@ test("without a mouse", async () => {
   await expect.poll(focused).toBe("Verdict");
   await keyboard.press("j");
   expect(await shown.page.locator("tbody.row tr:focus th .path").innerText()).toBe("partitions");
-  for (const region of ["Verdict", "list", "Summary", "Input"]) {
+  for (const region of ["Verdict", "list", "Summary"]) {
     await keyboard.press("Shift+F6");
     expect(await focused()).toBe(region);
   }
@@ -610,7 +603,7 @@ test("keys that were chosen fast one after another end at the last", async () =>
   for (let step = 0; step < 40; step++) await shown.page.keyboard.press("ArrowDown");
   await expect.poll(chosen).toBe("store_item.n34");
   await expect.poll(detailed).toBe("store_item.n34");
-  expect((await shown.rows())[0]).toBe("at | 34 | 35 | ≠ Changed");
+  expect((await shown.rows())[0]).toBe("at | 34 | 35 | Changed");
 });
 
 test("20,000 resources do not make the page slow", async () => {

@@ -109,7 +109,7 @@ describe("keys without a row open", () => {
 
   test.each([
     ["unchanged", { a: 1, b: "x", c: 1 }, { a: 2, b: "x", c: 1 }, {}, ["b string", "c number"]],
-    ["ignored", { a: 1, b: 1 }, { a: 2 }, { "*": { b: "computed" } }, ["b number"]],
+    ["ignored", { a: 1, b: 1 }, { a: 2 }, { "*": { "*": "computed" } }, ["b number"]],
   ] as const)("those that are %s", async (which, old, now, rules, listed) => {
     await compare(old, now, rules);
     expect(await keys(which)).toEqual(listed);
@@ -117,21 +117,8 @@ describe("keys without a row open", () => {
 
   test("what is ignored and has a row is counted there", async () => {
     await compare({ a: 1, b: 1 }, { a: 2, b: 2 }, { "*": { b: "ignore" } });
-    expect(await shown.rows()).toEqual(["a | 1 | 2 | ≠ Changed", "b | 1 | 2 | ∅ Ignored by rule"]);
+    expect(await shown.rows()).toEqual(["a | 1 | 2 | Changed", "b | 1 | 2 | Ignored by rule"]);
     expect(await shown.page.locator("#unlisted-ignored").count()).toBe(0);
-  });
-
-  test("those that the program does not manage", async () => {
-    await compare({ a: 1 }, { a: 2 });
-    await shown.after(() =>
-      shown.page.evaluate(() => {
-        const documents = { oldIs: "state", old: '{"a": 1, "arn": "x"}', new: '{"a": 2}' };
-        Object.assign(document.querySelector("why-replace") ?? {}, documents);
-      }),
-    );
-    await expect
-      .poll(() => shown.page.locator(".unlisted li > *").allInnerTexts())
-      .toEqual(["arn", "string"]);
   });
 
   test("by key, five hundred at a time", async () => {
@@ -179,8 +166,8 @@ test.each(["o", "x"])("%s on a notation row explains why nothing happens", async
 });
 
 test.each([
-  [["s3:PutObject", "s3:GetObject"], "≈ Likely equivalent"],
-  [["s3:GetObject", "*"], "≠ Changed"],
+  [["s3:PutObject", "s3:GetObject"], "Likely equivalent"],
+  [["s3:GetObject", "*"], "Changed"],
 ])("the policy actions %j are labeled %s", async (actions, label) => {
   const side = (Action: string[]) => ({
     a: JSON.stringify({ Version: "2012-10-17", Statement: [{ Effect: "Allow", Action, Resource: "*" }] }),

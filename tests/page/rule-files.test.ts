@@ -11,7 +11,7 @@ const site = await Site.open();
 const shown = await site.tab();
 beforeEach(async () => {
   await site.page();
-  await shown.page.locator(".rules > summary").click();
+  await shown.openOptions();
   await shown.compare('{"a": "1"}', '{"a": 1}');
 });
 
@@ -43,11 +43,11 @@ test.each(["resources.yml", "generated.yml", "pulumi-schema.json", "terraform-sc
 );
 
 test("a rule set of our own decides, behind the rules that are there, and is undone", async () => {
-  await shown.field("rules").fill('{"*": {"b": "set"}}');
+  await shown.after(() => shown.field("rules").fill('{"*": {"b": "set"}}'));
   const told = await shown.after(() => load(ruleSet("ours.json", { "*": { a: "integer", b: "ignore" } })));
   expect(told.verdict.action).toBe("no-op");
   expect(await rules()).toEqual({ "*": { a: "integer", b: ["set", "ignore"] } });
-  await shown.after(() => shown.page.getByRole("button", { name: "Undo rule change" }).click());
+  await shown.after(() => shown.page.getByRole("button", { name: "Undo", exact: true }).click());
   expect(await rules()).toEqual({ "*": { b: "set" } });
 });
 

@@ -52,19 +52,19 @@ const texts = (selector: string) => shown.page.locator(selector).allInnerTexts()
 describe("a pair", () => {
   test("has its verdict and rows, and nothing that takes the documents", async () => {
     await show(pair());
-    expect(await shown.actions()).toEqual(["replace", "replace"]);
+    expect(await shown.actions()).toEqual(["replace"]);
     expect(await shown.verdictText()).toMatchSnapshot();
     expect(await shown.replaces()).toEqual(["name"]);
     expect(await shown.rows()).toEqual([
-      'name | "a" | "b" | ≠ Changed',
-      "password | •••• | •••• | ≠ Changed",
-      'tags | ["x", "y", "z"] | ["z", "x", "y"] | ? Order differs',
-      'partitions | "6" string | 6 number | ≈ Type mismatch',
+      'name | "a" | "b" | Changed',
+      "password | •••• | •••• | Changed",
+      'tags | ["x", "y", "z"] | ["z", "x", "y"] | Order differs',
+      'partitions | "6" string | 6 number | Type mismatch',
     ]);
     expect(await texts(".source.saved p")).toMatchSnapshot();
-    expect(await shown.page.locator("select, textarea, .rules, .immutable, .suggestion button").count()).toBe(
-      0,
-    );
+    expect(
+      await shown.page.locator("select, .editor, #options, .immutable, .suggestion button").count(),
+    ).toBe(0);
     expect(
       await shown.page.getByRole("button", { name: /Show the values|Swap|Undo|Treat as equal/ }).count(),
     ).toBe(0);
@@ -99,7 +99,7 @@ describe("a pair", () => {
   test("is taken along as Markdown and as JSON", async () => {
     const report = pair();
     await show(report);
-    await shown.page.locator(".export summary").click();
+    await shown.openExport("markdown");
     expect(await texts("[role=tab]")).toEqual(["Markdown", "JSON report"]);
     const preview = shown.page.locator("pre.preview");
     expect((await preview.innerText()).trim()).toBe(whyreplace.toMarkdown(report).trim());

@@ -38,7 +38,7 @@ const payloadOf = (link: string) =>
   inflateRawSync(Buffer.from(link.split("#v1.")[1] ?? "", "base64url")).toString();
 
 async function share(mode?: Mode): Promise<string> {
-  await shown.page.getByRole("button", { name: "Share…" }).click();
+  await shown.page.getByRole("button", { name: "Share", exact: true }).click();
   await field().waitFor();
   if (mode !== undefined) {
     await radio(mode).check();
@@ -78,27 +78,27 @@ describe("what a link carries is what opens", () => {
     [
       "Full input",
       [
-        'owner | "alice" | "robert" | ≠ Changed',
-        "password | •••• Show the values of password | •••• Show the values of password | ≠ Changed",
-        'partitions | "6" string | 6 number | ≈ Type mismatch',
+        'owner | "alice" | "robert" | Changed',
+        "password | •••• Show the values of password | •••• Show the values of password | Changed",
+        'partitions | "6" string | 6 number | Type mismatch',
       ],
       4,
     ],
     [
       "Redacted",
       [
-        'owner | "alice" | "robert" | ≠ Changed',
-        "password | •••• | •••• | ≠ Changed",
-        'partitions | "6" string | 6 number | ≈ Type mismatch',
+        'owner | "alice" | "robert" | Changed',
+        "password | •••• | •••• | Changed",
+        'partitions | "6" string | 6 number | Type mismatch',
       ],
       0,
     ],
     [
       "Types only",
       [
-        "owner | •••• | •••• | ≠ Changed",
-        "password | •••• | •••• | ≠ Changed",
-        "partitions | •••• string | •••• number | ≈ Type mismatch",
+        "owner | •••• | •••• | Changed",
+        "password | •••• | •••• | Changed",
+        "partitions | •••• string | •••• number | Type mismatch",
       ],
       0,
     ],
@@ -127,7 +127,7 @@ describe("what a link carries is what opens", () => {
     );
     const other = await opened(await share("Full input"));
     await other.page.locator("tbody.row").first().waitFor();
-    await other.page.locator(".input > summary").click();
+    await other.openOptions();
     expect(await other.page.locator("#type").inputValue()).toBe("topic");
     expect(await other.page.locator("#oldIs").inputValue()).toBe("state");
     expect(await other.rules()).toBe(RULES);
@@ -391,8 +391,10 @@ describe("the dialog", () => {
   }
 
   test("is not offered without a result, nor where nobody says which page opens links", async () => {
-    await shown.page.getByRole("button", { name: "Clear" }).click();
-    await expect.poll(() => shown.page.getByRole("button", { name: "Share…" }).isDisabled()).toBe(true);
+    await shown.clear();
+    await expect
+      .poll(() => shown.page.getByRole("button", { name: "Share", exact: true }).isDisabled())
+      .toBe(true);
     await shown.page.keyboard.press("Tab");
     await shown.page.keyboard.press("l");
     expect(await dialog().count()).toBe(0);
@@ -404,7 +406,7 @@ describe("the dialog", () => {
       });
     });
     await shown.page.locator(".verdict").waitFor();
-    expect(await shown.page.getByRole("button", { name: "Share…" }).count()).toBe(0);
+    expect(await shown.page.getByRole("button", { name: "Share", exact: true }).count()).toBe(0);
   });
 });
 
@@ -419,7 +421,7 @@ describe("links that come later", () => {
 
   test("are opened in the page that is there, each in place of the one before", async () => {
     for (const [old, now, action] of [
-      ['{"a": 1}', '{"a": 2}', "1 difference"],
+      ['{"a": 1}', '{"a": 2}', "Update or replacement: 1 key changes"],
       ['{"a": 1}', '{"a": 1}', "The documents are identical"],
     ] as const) {
       await go(fragmentOf({ old, new: now }));
@@ -427,7 +429,7 @@ describe("links that come later", () => {
       expect(await shown.page.locator(".notice").count()).toBe(1);
       expect(shown.page.url()).toBe(site.url);
     }
-    await shown.page.getByRole("button", { name: "Clear" }).click();
+    await shown.clear();
     await expect.poll(() => shown.page.locator(".notice").count()).toBe(0);
   });
 
@@ -436,7 +438,7 @@ describe("links that come later", () => {
     for (const _ of ["once", "twice"]) {
       await go(fragment);
       await shown.page.locator(".notice").waitFor();
-      await expect.poll(() => shown.title()).toBe("1 difference");
+      await expect.poll(() => shown.title()).toBe("Update or replacement: 1 key changes");
       await shown.page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 100)));
       expect(await shown.page.locator(".verdict").count()).toBe(1);
     }
@@ -470,7 +472,7 @@ describe("links that come later", () => {
     expect(message).toMatchSnapshot();
     expect(shown.page.url()).toBe(site.url);
     expect(await shown.page.locator("img").count()).toBe(0);
-    await shown.page.getByRole("button", { name: "Clear" }).click();
+    await shown.clear();
     expect((await shown.compare('{"a": 1}', '{"a": 2}')).verdict.action).toBe("update");
     expect(await shown.page.locator(".failure").count()).toBe(0);
     // And the same one as the first thing of a page.

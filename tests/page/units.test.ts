@@ -11,7 +11,7 @@ import { oldThenNew, sideNamed } from "../../www/src/input/file-names.js";
 import { type Focus, type Key, keyName } from "../../www/src/keyboard/shortcuts.js";
 import { type CascadeNode, cascadeOf } from "../../www/src/plan/cascade.js";
 import { type Filter, filtersOf, LIST_PAGE_SIZE, Listing } from "../../www/src/plan/listing.js";
-import { excerpt, fieldOffset } from "../../www/src/report/excerpt.js";
+import { excerpt } from "../../www/src/report/excerpt.js";
 import { Presenter } from "../../www/src/report/presenter.js";
 import { readReport } from "../../www/src/report/read-report.js";
 import { type ListItem, NO_SELECTION } from "../../www/src/report/types.js";
@@ -81,11 +81,6 @@ describe("an excerpt", () => {
     const found = excerpt(text, { offset, line, column: 0 });
     expect(found.lines.map(({ number, text }) => `${number} ${text}`)).toEqual(lines);
     expect(found.caret).toEqual({ line: caretLine, column: caretColumn });
-  });
-
-  test("a place in a text field, where a line end is one character", () => {
-    expect(fieldOffset("a\r\nb\r\nc", 6)).toBe(4);
-    expect(fieldOffset("a\nb", 2)).toBe(2);
   });
 });
 

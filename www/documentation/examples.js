@@ -1,5 +1,4 @@
-// The fields of an example are shown by the element below them, and again when a reader changes one. The element is loaded when the first
-// example comes near what is seen.
+// Loads the element when the first example nears the viewport. Two documents are in its slots; a plan has a field above it.
 
 const examples = document.querySelectorAll(".example");
 
@@ -7,8 +6,8 @@ const near = new IntersectionObserver(
   async (entries) => {
     if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     near.disconnect();
-    await import("./element.js");
     examples.forEach(bind);
+    await import("./element.js");
   },
   { rootMargin: "400px" },
 );
@@ -16,11 +15,10 @@ for (const example of examples) near.observe(example);
 
 function bind(example) {
   const element = example.querySelector("why-replace");
-  const show = () => {
-    const fields = [...example.querySelectorAll("textarea")].map(({ name, value }) => [name, value]);
-    const { updateOutputs, ...documents } = Object.fromEntries(fields);
-    Object.assign(element, documents, updateOutputs === undefined ? {} : { options: { updateOutputs } });
-  };
-  show();
-  example.addEventListener("input", show);
+  const updateOutputs = example.querySelector("[slot=returned]")?.textContent;
+  if (updateOutputs !== undefined) element.options = { updateOutputs };
+  const field = example.querySelector("textarea");
+  if (field === null) return;
+  element.plan = field.value;
+  field.addEventListener("input", () => (element.plan = field.value));
 }

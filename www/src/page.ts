@@ -31,7 +31,7 @@ function applyTheme(chosen?: Theme): Theme {
     // A sandboxed page has no storage.
   }
   document.documentElement.setAttribute("data-theme", theme);
-  themeButton.textContent = `Theme: ${theme}`;
+  themeButton.ariaLabel = themeButton.title = `Theme: ${theme}`;
   return theme;
 }
 

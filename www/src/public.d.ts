@@ -46,7 +46,7 @@ export interface WhyReplaceElement extends HTMLElement {
   report: unknown;
   /** The rule set. Choices that the user makes in the table update it. */
   rules: string;
-  /** The resource type, which selects the rules for two documents. */
+  /** The resource type, which selects the rules and provider facts for two documents. */
   type: string;
   /** Whether `old` is the previous input or the provider's state. `"guess"` is a deprecated alias of `"inputs"`. */
   oldIs: OldIs | "guess";
@@ -60,6 +60,8 @@ export interface WhyReplaceElement extends HTMLElement {
   shareBase: string | undefined;
   /** Whether to hide the input and disable rule changes. */
   readonly: boolean;
+  /** Whether to hide the toolbar and the options that are not set, as for an example in a manual. */
+  compact: boolean;
   /** Resolves when property changes are rendered. The result follows with the `why-replace-verdict` event. */
   readonly updateComplete: Promise<boolean>;
 }
@@ -77,6 +79,7 @@ export interface WhyReplaceAttributes {
   olds?: OldIs;
   dialect?: Dialect;
   readonly?: boolean;
+  compact?: boolean;
   /** Defers loading until the element is near the viewport. */
   loading?: "lazy";
 }

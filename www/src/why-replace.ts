@@ -34,6 +34,7 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
     dialect: { useDefault: true },
     options: { attribute: false },
     readonly: { type: Boolean, reflect: true },
+    compact: { type: Boolean, reflect: true },
     shareBase: { attribute: false },
     examples: { attribute: false },
     example: {},
@@ -51,6 +52,7 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
   declare dialect: Dialect;
   declare options: SharedOptions;
   declare readonly: boolean;
+  declare compact: boolean;
   declare shareBase: string | undefined;
   /** The entries of the Examples menu. */
   declare examples: readonly Example[];
@@ -65,7 +67,7 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
 
   constructor() {
     super();
-    Object.assign(this, DEFAULT_INPUTS, { examples: [], readonly: false });
+    Object.assign(this, DEFAULT_INPUTS, { examples: [], readonly: false, compact: false });
     this.addEventListener("focusin", () => (WhyReplace.active = this));
   }
 
@@ -81,20 +83,20 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
   /** Opens a shared link, given its URL fragment including the `#`. */
   open(fragment: string): Promise<void> {
     const { share, input } = this.#app;
-    return share.openLink(fragment, (inputs) => {
-      input.reset(inputs);
-      input.setOpen("documents", false);
-    });
+    return share.openLink(fragment, (inputs) => input.reset(inputs));
   }
 
   override connectedCallback(): void {
     super.connectedCallback();
+    // The editors are destroyed while the element is detached.
+    this.requestUpdate();
     this.#listeners = new AbortController();
     const { signal } = this.#listeners;
     addEventListener("keydown", (event) => this.#onKey(event), { signal });
     addEventListener("paste", (event) => this.#onPaste(event), { signal });
     for (const type of ["dragover", "dragleave", "drop"] as const) {
-      addEventListener(type, (event) => this.#onDrag(event), { signal });
+      // Captured, because an editor would insert a dropped file into its text.
+      addEventListener(type, (event) => this.#onDrag(event), { signal, capture: true });
     }
   }
 
@@ -109,12 +111,13 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
     const example = changed.has("example") && this.examples.find(({ id }) => id === this.example);
     if (example) input.reset(example.inputs, example);
     if (changed.has("report")) analysis.clear();
-    if (DOCUMENTS.some((name) => changed.has(name))) {
+    const haveDocumentsChanged = DOCUMENTS.some((name) => changed.has(name));
+    if (haveDocumentsChanged) {
       analysis.documentsChanged();
       rules.documentsChanged();
     }
     if ([...DOCUMENTS, ...SETTINGS].some((name) => changed.has(name))) analysis.schedule(input.debounceMs);
-    input.beforeRender();
+    input.beforeRender(haveDocumentsChanged);
   }
 
   protected override render(): View {
@@ -145,8 +148,8 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
   }
 
   #onPaste(event: ClipboardEvent): void {
-    if (!this.readonly && this.#accepts(event) && focusOf(event) !== "text")
-      handlePaste(this.#app.input, event);
+    const isUnclaimed = focusOf(event) !== "text" || (event.composedPath()[0] as Element).id === "plan-field";
+    if (!this.readonly && isUnclaimed && this.#accepts(event)) handlePaste(this.#app.input, event);
   }
 
   #onDrag(event: DragEvent): void {

@@ -1,8 +1,9 @@
 // The keyboard shortcuts, in the order of the help dialog.
 
+import { editorAt } from "../editor/directive.js";
 import type { Shortcut } from "../keyboard/shortcuts.js";
 import type { Row } from "../report/types.js";
-import { toggleKeys, toggleRow } from "../table/actions.js";
+import { showInEditor, toggleKeys, toggleRow } from "../table/actions.js";
 import type { App } from "./features.js";
 
 export function shortcutsOf(app: App): Shortcut[] {
@@ -36,8 +37,9 @@ export function shortcutsOf(app: App): Shortcut[] {
       { F6: () => navigation.stepRegion(1), "Shift+F6": () => navigation.stepRegion(-1) },
     ],
     ["Go to Old / New", { "Alt+1": () => input.focusField("old"), "Alt+2": () => input.focusField("new") }],
+    ["Go from a row to its line, or back", { "Alt+Enter": () => followLink(app) }],
     ["Analyze now", { "Ctrl+Enter": analyze }],
-    ["Undo a rule change", { "Ctrl+Z": () => rules.step("undo") }],
+    ["Undo a rule change or Clear", { "Ctrl+Z": () => input.undo() }],
     ["Redo a rule change", { "Ctrl+Shift+Z": () => rules.step("redo") }],
   ];
 }
@@ -48,6 +50,12 @@ export const showShareDialog = ({ share, plan }: App): Promise<void> =>
 export async function showHelp({ navigation }: App): Promise<void> {
   (await navigation.find<HTMLDialogElement>("#help"))?.showModal();
   await navigation.to("#help h2");
+}
+
+function followLink(app: App): void {
+  const { focused, linkedPath } = app.navigation;
+  if (editorAt(focused) === undefined) withFocusedRow(app, (row) => showInEditor(app, row));
+  else if (linkedPath !== undefined) void app.navigation.toRow(linkedPath);
 }
 
 function withFocusedRow({ analysis, navigation, announcer }: App, action: (row: Row) => unknown): void {

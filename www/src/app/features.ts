@@ -34,9 +34,8 @@ export function createApp(host: Context["host"]): App {
   return app;
 }
 
-function onResult({ host, announcer, input, rules, plan, exports, share }: App, result: Result): void {
+function onResult({ host, announcer, input, rules, plan, share }: App, result: Result): void {
   plan.show(result.plan?.items ?? [], share.takeLinkedView());
-  exports.resultChanged();
   input.afterResult();
   const effect = rules.takeEffect(result);
   if (effect === undefined) announcer.announce(announcement(result));

@@ -5,46 +5,59 @@ import { hasInput } from "../engine/inputs.js";
 import { isEmpty } from "../engine/source.js";
 import type { Example } from "../examples/examples.js";
 import { emptyView, examplesMenu } from "../examples/view.js";
-import { exportView } from "../export/view.js";
-import { rulesView } from "../input/rules.js";
-import { inputView } from "../input/view.js";
+import { exportDialog, exportMenu } from "../export/view.js";
+import { inputView, planStart } from "../input/view.js";
 import { pairView } from "../pair/view.js";
 import { planView } from "../plan/view.js";
 import { type Problem, SIDES } from "../report/types.js";
 import { shareView } from "../share/view.js";
 import { INPUT_NAME, notesView } from "../ui/diagnostics.js";
-import { filePicker } from "../ui/fields.js";
+import { button } from "../ui/fields.js";
 import { failureView, progressView, stalenessView } from "../ui/status.js";
 import { showIf, type View } from "../ui/text.js";
 import { showHelp, showShareDialog } from "./commands.js";
 import type { App } from "./features.js";
 
+const NO_FACTS = "Provider facts were not applied, because provider-facts.js could not be loaded.";
+
 export function appView(app: App, examples: readonly Example[]): View {
-  const { host, analysis, input } = app;
-  const load = (example: Example) => input.reset(example.inputs, example);
-  const isEditable = !host.readonly;
-  return html`${showIf(isEditable, toolbar(app, examplesMenu(examples, load)))}
-    ${progressView(app)} ${shareView(app.share)} ${showIf(isEditable, inputView(input))}
-    ${input.example && html`<p class="example"><b>Example</b> ${input.example.name}. Paste your own input anywhere.</p>`}
-    ${failureView(app)} ${hasInput(host) ? resultView(app) : showIf(isEditable, emptyView(examples, load))}
-    ${showIf(isEditable && !analysis.isSaved, rulesView(input))} ${app.announcer.render()}`;
+  const { host, analysis, input, exports } = app;
+  const load = (example: Example) => input.replace(example.inputs, example);
+  const ofTab = examples.filter(({ group }) => (group === "Plans") === input.awaitsPlan);
+  const main = input.awaitsPlan
+    ? [failureView(app), emptyView(ofTab, load, planStart(input))]
+    : [
+        host.readonly ? null : inputView(input),
+        failureView(app),
+        hasInput(host) ? resultView(app) : showIf(!host.readonly, emptyView(ofTab, load)),
+      ];
+  const exportButton = html`<div class="bar">${exportMenu(exports)}</div>`;
+  return html`${showIf(!host.readonly && !host.compact, toolbar(app, examplesMenu(examples, load)))}
+    ${progressView(app)} ${shareView(app.share)} ${main}
+    ${showIf(host.readonly && !host.compact && analysis.isCurrent, exportButton)}
+    ${exports.dialog && exportDialog(exports, exports.dialog)} ${app.announcer.render()}`;
 }
 
-function toolbar(app: App, menu: View): View {
-  const { host, analysis, input, rules } = app;
-  const clear = () => {
-    input.reset();
-    input.focusField("old");
-  };
-  const undo = html`<button class="small" aria-label="Undo rule change" title="Undo rule change"
-    aria-disabled=${!rules.history.canUndo} @click=${() => rules.step("undo")}>Undo</button>`;
-  const share = html`<button class="small" ?disabled=${!analysis.isCurrent} @click=${() => showShareDialog(app)}>Share…</button>`;
+/** The standalone page puts its name and links into the slots. */
+function toolbar(app: App, examples: View): View {
+  const { host, analysis, input, navigation } = app;
+  const hasResult = analysis.isCurrent && !input.awaitsPlan;
+  const isPlanTab = input.awaitsPlan || input.isPlan || (analysis.isSaved && Boolean(analysis.result?.plan));
+  const tab = (name: string, isPlan: boolean) =>
+    html`<button aria-current=${isPlan === isPlanTab} @click=${() => isPlan !== isPlanTab && input.showTab(isPlan)}>${name}</button>`;
+  const skip = button(
+    "Skip to the result",
+    () => navigation.to("#list, tbody.row > tr, .pair:not(:has(.row)) .verdict"),
+    "skip",
+  );
+  const share = html`<button class="small" ?disabled=${!hasResult} @click=${() => showShareDialog(app)}>Share</button>`;
   return html`<div class="bar toolbar">
-    ${menu} ${filePicker("open-files", "Plans or documents", "Open…", (files) => input.openFiles(files))}
-    <button class="small" @click=${clear}>Clear</button>
-    <span class="gap"></span>
-    ${showIf(!analysis.isSaved, undo)} ${showIf(host.shareBase !== undefined, share)}
-    <button class="small shortcuts" @click=${() => showHelp(app)}>Shortcuts</button>
+    ${showIf(hasResult, skip)} <slot name="brand"></slot>
+    <div class="tabs gap">${tab("Old and new", false)} ${tab("Plan", true)}</div>
+    <slot name="links"></slot>
+    <button class="plain shortcuts" @click=${() => showHelp(app)}>Shortcuts</button> ${examples}
+    ${hasResult ? exportMenu(app.exports) : html`<button class="small disclosure" disabled>Export</button>`}
+    ${showIf(host.shareBase !== undefined, share)}
   </div>`;
 }
 
@@ -66,7 +79,7 @@ function resultView(app: App): View {
       ${plan && planView(app.plan, app.rules, { ...result, plan }, notesView("Warnings", notes.filter(isUrgent)))}
       ${pair && detail && pairView(app.rules, app.exports, pair, detail)}
     </div>
-    ${notesView("Messages", others)} ${exportView(app.exports)}`;
+    ${showIf(result.lacksFacts === true, html`<p class="note no-facts">${NO_FACTS}</p>`)} ${notesView("Messages", others)}`;
 }
 
 function isShownAtInput({ host, analysis }: App, problem: Problem): boolean {

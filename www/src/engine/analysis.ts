@@ -9,6 +9,7 @@ import { hasInput, type Inputs, NO_RULES, settingsOf } from "./inputs.js";
 import type { ParsedRules } from "./rule-edits.js";
 import { openSavedReport, type Queries } from "./saved-report.js";
 import { isEmpty, type Source, StackFiles } from "./source.js";
+import { loadFacts, loadSchemas } from "./tables.js";
 import type { AnalysisReply } from "./worker.js";
 
 const PROGRESS_DELAY_MS = 500;
@@ -59,6 +60,11 @@ export class Analysis implements ReactiveController {
 
   get isCurrent(): boolean {
     return this.result !== undefined && !this.isStale;
+  }
+
+  /** Whether the documents have changed since the result. */
+  get isPending(): boolean {
+    return this.#resultVersion !== this.version;
   }
 
   errorIn(input: Input): Problem | undefined {
@@ -187,13 +193,20 @@ export class Analysis implements ReactiveController {
     const { host, version, selection } = this;
     const settings = { ...settingsOf(host), reveal: this.revealed };
     this.#saved = this.isSaved ? openSavedReport(host.report) : undefined;
-    if (this.#saved !== undefined) return this.#saved.decide(settings, selection);
+    if (this.#saved !== undefined) return this.#saved.result(selection);
     const isIdle = await this.#worker.becomesIdle();
     if (!isLatest()) throw new Superseded();
     if (!isIdle) this.#worker.stop(new Superseded());
+    const withFacts = async (call: () => Promise<AnalysisReply | null>): Promise<AnalysisReply> => {
+      const reply = await call();
+      if (reply !== null) return reply;
+      await this.#worker.call("setFacts", await loadFacts());
+      if (!isLatest()) throw new Superseded();
+      return withFacts(call);
+    };
     if (this.#workerVersion === version) {
       try {
-        return await this.#worker.call("decide", settings, selection);
+        return await withFacts(() => this.#worker.call("decide", settings, selection));
       } catch (error) {
         // After any other error, such as a restart of the worker, the documents are read again.
         if (error instanceof Canceled) throw error;
@@ -208,7 +221,7 @@ export class Analysis implements ReactiveController {
     const { needsSchemas } = await this.#worker.call("read", sources);
     const schemas = needsSchemas ? await loadSchemas() : undefined;
     if (!isLatest()) throw new Superseded();
-    const outcome = await this.#worker.call("analyze", settings, selection, schemas);
+    const outcome = await withFacts(() => this.#worker.call("analyze", settings, selection, schemas));
     this.#workerVersion = version;
     return outcome;
   }
@@ -225,15 +238,6 @@ export class Analysis implements ReactiveController {
     this.#resultVersion = isUsable ? this.version : -1;
     if (this.isStale) this.revealed = [];
     else this.onResult(result);
-  }
-}
-
-/** The table of create-only CloudFormation properties, which only a comparison of templates needs. */
-async function loadSchemas(): Promise<string> {
-  try {
-    return (await import("#package/generated/cloudformation-schemas.js")).schemas;
-  } catch {
-    throw new DisplayError("Cannot load cloudformation-schemas.js. Deploy it next to element.js.");
   }
 }
 

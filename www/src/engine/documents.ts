@@ -23,7 +23,7 @@ import { nameList } from "#package/view/heading.js";
 import { rich } from "#package/view/rich-text.js";
 import { excerpt } from "../report/excerpt.js";
 import type { Problem, Result, Side } from "../report/types.js";
-import type { Settings } from "./inputs.js";
+import { planOptions, type Settings } from "./inputs.js";
 import { type Content, isEmpty, readSource, type Source, textOf } from "./source.js";
 
 export type Sources = Record<Side, Source> & { plan: Source | File[] };
@@ -72,7 +72,7 @@ export function analyze(
   schemas?: string,
   previous?: Report,
 ): Analyzed {
-  const options = { rules: settings.rules, reveal: settings.reveal };
+  const options = planOptions(settings);
   if ("stacks" in documents) return { report: reviewStacks(documents.stacks, options) };
   if ("plan" in documents) {
     const report = review(documents.plan, options);

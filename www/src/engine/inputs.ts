@@ -1,5 +1,6 @@
 // The element's properties that determine the result.
 
+import type { Options } from "whyreplace";
 import type { WhyReplaceElement } from "../public.js";
 import { isEmpty, sizeOf } from "./source.js";
 
@@ -39,4 +40,11 @@ export function settingsOf({ options, type, rules, oldIs, dialect }: Inputs) {
   };
 }
 
-export type Settings = ReturnType<typeof settingsOf> & { reveal: readonly string[] };
+export type Settings = ReturnType<typeof settingsOf> & Pick<Options, "facts"> & { reveal: readonly string[] };
+
+/** The settings that apply to a plan. */
+export const planOptions = ({ rules, reveal, facts }: Settings) => ({
+  rules,
+  reveal,
+  ...(facts && { facts }),
+});

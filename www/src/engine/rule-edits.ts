@@ -23,6 +23,7 @@ export interface ParsedRules {
 
 export type RuleEdit =
   | { path: string; keywords: readonly string[]; families: readonly Family[] }
+  | { paths: readonly string[]; isComputed: boolean }
   | { suggestions: readonly Suggestion[] }
   | { ruleSets: readonly string[]; types: readonly string[] | undefined };
 
@@ -51,9 +52,29 @@ export function editRules(text: string, target: RuleTarget, edit: RuleEdit): str
   if ("ruleSets" in edit) return mergeRules(text, edit.ruleSets, edit.types);
   const { section } = parseRules(text, target);
   if ("path" in edit) return setWords(text, section, edit.path, edit.keywords, edit.families);
+  if ("paths" in edit) {
+    const computed = Object.fromEntries(edit.paths.map((path) => [path, "computed"]));
+    return edit.isComputed
+      ? mergeRules(text, [{ [section]: computed }])
+      : withoutComputed(text, section, edit.paths);
+  }
   const rules = edit.suggestions.flatMap((suggestion) => [suggestion, ...suggestion.inside]);
   const ruleSets = rules.map(({ path, rule }) => ({ [section]: { [path]: rule } }));
   return mergeRules(text, ruleSets);
+}
+
+/** Removes the `computed` keyword of these paths, from the section and from the rules for all types. */
+function withoutComputed(text: string, section: string, paths: readonly string[]): string {
+  const sections = (rulesIn(text) ?? []).filter(({ type }) => type === section || type === ANY_TYPE);
+  const wanted = new Set(paths);
+  let edited = text;
+  for (const { type, rules } of sections) {
+    for (const { path, words } of rules) {
+      const others = words.filter((word) => word !== "computed");
+      if (others.length < words.length && wanted.has(path)) edited = setWords(edited, type, path, others);
+    }
+  }
+  return edited;
 }
 
 /** Reads a rule file, and counts its rules for `types` or, by default, for all types. */

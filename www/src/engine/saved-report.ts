@@ -5,16 +5,19 @@ import { aliasReport } from "#package/compat/aliases.js";
 import { exportedText, prettyJson } from "../report/export.js";
 import { Presenter } from "../report/presenter.js";
 import { readReport } from "../report/read-report.js";
-import type { Methods } from "./worker.js";
+import type { Selection } from "../report/types.js";
+import type { AnalysisReply, Methods } from "./worker.js";
 
-export type Queries = Pick<Methods, "decide" | "select" | "causes" | "export">;
+export type Queries = Pick<Methods, "select" | "causes" | "export"> & {
+  result(selection: Selection): AnalysisReply;
+};
 
 /** @throws DisplayError if the value is not a report. */
 export function openSavedReport(value: unknown): Queries {
   const report = readReport(value);
   const presenter = new Presenter(report);
   return {
-    decide: (_settings, selection) => ({ ...presenter.result(selection), rules: null }),
+    result: (selection) => ({ ...presenter.result(selection), rules: null }),
     select: (selection) => ({ detail: presenter.detail(selection), rules: null }),
     causes: (ids) => presenter.causes(ids),
     export: (kind) =>

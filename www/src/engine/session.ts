@@ -1,14 +1,14 @@
 // The report that a worker holds, under the latest valid rules.
 
-import type { Diagnostic, Suggestion } from "whyreplace";
+import type { Comparison, Diagnostic } from "whyreplace";
 import { mergeRules, toMarkdown, toPython, toRules, toTypeScript } from "whyreplace";
 import type { Report } from "#package/report.js";
 import { isPlan, resourcesOf } from "#package/resources.js";
 import { differencesIn, supportedSuggestions } from "#package/text/differences.js";
 import { prettyJson } from "../report/export.js";
-import { Presenter } from "../report/presenter.js";
+import { Presenter, unlistedKeys } from "../report/presenter.js";
 import type { Result } from "../report/types.js";
-import { NO_RULES, type Settings } from "./inputs.js";
+import { NO_RULES, planOptions, type Settings } from "./inputs.js";
 import { editRules } from "./rule-edits.js";
 
 export type ExportKind = "typescript" | "python" | "rules" | "markdown" | "report";
@@ -41,10 +41,15 @@ export class Session {
     }
     const withoutRules = () => {
       if (settings.rules === NO_RULES) return this.report;
-      this.#withoutRules ??= this.report.decide({ rules: NO_RULES });
+      this.#withoutRules ??= this.report.decide({ ...planOptions(settings), rules: NO_RULES, reveal: [] });
       return this.#withoutRules;
     };
-    this.presenter = new Presenter(this.report, { report: this.report, withoutRules }, previous?.presenter);
+    const computed = isPlan(this.report) ? [] : this.#computedKeys(this.report);
+    this.presenter = new Presenter(
+      this.report,
+      { report: this.report, withoutRules, computed },
+      previous?.presenter,
+    );
   }
 
   /** Returns the session that replaces this one, without parsing the documents again. */
@@ -73,13 +78,33 @@ export class Session {
     }
   }
 
-  suggestions(report = this.report): Suggestion[] {
-    return resourcesOf(report).flatMap((resource) => supportedSuggestions(differencesIn(resource)));
+  /** Compares again without what makes these keys computed. All other rules stay, because they may mask values. */
+  #computedKeys(report: Comparison) {
+    const kinds = (["ignored", "unmanaged"] as const).filter((kind) => report.counts[kind] > 0);
+    const keys = kinds.flatMap((kind) =>
+      unlistedKeys(report, 0, kind, report.counts[kind]).map(({ path }) => [path, kind] as const),
+    );
+    const kindOf = new Map(keys);
+    const edit = { paths: [...kindOf.keys()], isComputed: false };
+    if (keys.length === 0 || this.fallbackRules || this.settings.remote !== undefined) return [];
+    const rules = editRules(this.settings.rules, { type: this.settings.type ?? "", address: null }, edit);
+    if (rules === this.settings.rules && !kinds.includes("unmanaged")) return [];
+    const baseline = report.decide({ ...this.settings, rules, oldIs: "inputs" });
+    const findings = baseline.findings.filter(
+      (finding) => finding.new === null && finding.class !== "ignored",
+    );
+    baseline.dispose();
+    return findings.flatMap((finding) => {
+      const kind = kindOf.get(finding.path);
+      return kind ? { kind, finding } : [];
+    });
   }
 
   #suggestedRules(report: Report): string {
     const { rules, type = "" } = this.settings;
-    const suggestions = this.suggestions(report);
+    const suggestions = resourcesOf(report).flatMap((resource) =>
+      supportedSuggestions(differencesIn(resource)),
+    );
     if (isPlan(report)) return mergeRules(rules, [toRules(report, suggestions)]);
     return editRules(rules, { type, address: null }, { suggestions });
   }
@@ -89,7 +114,6 @@ export class Session {
   }
 
   #decide(settings: Settings): Report {
-    const { rules, reveal } = settings;
-    return this.report.decide(isPlan(this.report) ? { rules, reveal } : settings);
+    return this.report.decide(isPlan(this.report) ? planOptions(settings) : settings);
   }
 }

@@ -12,7 +12,7 @@ export class StackFiles extends Blob {
   }
 }
 
-/** Longer text makes a text area slow. */
+/** Longer text is not shown in an editor. */
 export const FIELD_LIMIT = 100 * 1024;
 /** The core's default input limit. */
 const MAX_BYTES = 512 * 1024 * 1024;

@@ -1,6 +1,8 @@
 // The worker holds the documents and the report. The page requests only the parts that it displays.
 
 import { instantiateFrom, start } from "#package/core/module.js";
+import type { Report } from "#package/report.js";
+import { isPlan } from "#package/resources.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText } from "../report/export.js";
 import type { ResourceDetail, Result, Selection } from "../report/types.js";
@@ -33,6 +35,8 @@ export type AnalysisReply = Result & { rules: ParsedRules | null };
 let documents: InputContents = { plan: "" };
 let session: Session | undefined;
 let sincePrevious: Result["sincePrevious"];
+/** Undefined until an input needs them; null if they could not be loaded. */
+let facts: Settings["facts"] | null;
 
 const METHODS = {
   async start(module: WebAssembly.Module): Promise<void> {
@@ -43,19 +47,28 @@ const METHODS = {
     documents = await readDocuments(sources);
     return { needsSchemas: needsSchemas(documents) };
   },
-  /** Analyzes the documents that were read last. */
-  analyze(settings: Settings, selection: Selection, schemas?: string): AnalysisReply {
+  setFacts(loaded: typeof facts): void {
+    facts = loaded;
+  },
+  /** Analyzes the documents that were read last. Returns null if it needs `setFacts` first. */
+  analyze(given: Settings, selection: Selection, schemas?: string): AnalysisReply | null {
+    const settings = withFacts(given, !("old" in documents));
+    if (facts === undefined && !("old" in documents)) return null;
     // Only a plan is compared with the previous report, so other input can reuse its memory.
     if (!("plan" in documents)) closeSession();
     const analyzed = analyze(documents, settings, schemas, session?.report);
     closeSession();
+    if (facts === undefined && needsFacts(analyzed.report, given)) {
+      analyzed.report.dispose();
+      return null;
+    }
     session = new Session(analyzed.report, settings);
     sincePrevious = analyzed.sincePrevious;
-    return outcome(selection);
+    return outcome(selection, given);
   },
-  decide(settings: Settings, selection: Selection): AnalysisReply {
-    session = current().withSettings(settings);
-    return outcome(selection);
+  decide(given: Settings, selection: Selection): AnalysisReply | null {
+    session = current().withSettings(withFacts(given, isPlan(current().report)));
+    return facts === undefined && needsFacts(session.report, given) ? null : outcome(selection, given);
   },
   select(selection: Selection): Pick<AnalysisReply, "detail" | "rules"> {
     const detail = current().presenter.detail(selection);
@@ -64,7 +77,6 @@ const METHODS = {
   causes: (ids: readonly number[]) => current().presenter.causes(ids),
   export: (kind: ExportKind, withSuggestions = false) =>
     exportedText(current().export(kind, withSuggestions)),
-  suggestions: () => current().suggestions(),
   editRules: (text: string, target: RuleTarget, edit: RuleEdit) =>
     parseRules(editRules(text, target, edit), target),
   loadRuleFile,
@@ -80,11 +92,19 @@ function closeSession(): void {
   session = undefined;
 }
 
-function outcome(selection: Selection): AnalysisReply {
-  const { presenter, diagnostics, settings, fallbackRules } = current();
+/** The facts cannot be turned off for a plan, where they mask secrets. */
+const needsFacts = (report: Report, { providerFacts }: Settings): boolean =>
+  isPlan(report) ? report.format !== "refused" : providerFacts !== false && Boolean(report.coverage?.type);
+
+const withFacts = ({ providerFacts, ...settings }: Settings, isForPlan: boolean): Settings =>
+  facts && (isForPlan || providerFacts !== false) ? { ...settings, facts } : settings;
+
+function outcome(selection: Selection, given: Settings): AnalysisReply {
+  const { report, presenter, diagnostics, settings, fallbackRules } = current();
   const result = presenter.result(selection);
   const problems = withExcerpts(diagnostics, { ...documents, rules: settings.rules });
-  return { ...result, problems, fallbackRules, sincePrevious, rules: rulesFor(result.detail) };
+  const lacksFacts = facts === null && needsFacts(report, given);
+  return { ...result, problems, fallbackRules, lacksFacts, sincePrevious, rules: rulesFor(result.detail) };
 }
 
 function rulesFor(detail: ResourceDetail | null): ParsedRules {

@@ -15,7 +15,7 @@ export interface Example {
 const FILES = import.meta.glob<string>("./inputs/*", { query: "?raw", import: "default", eager: true });
 
 const toText = (input: unknown): string =>
-  typeof input === "string" ? (FILES[input] ?? input) : JSON.stringify(input, null, 2);
+  typeof input === "string" ? (FILES[input]?.trimEnd() ?? input) : JSON.stringify(input, null, 2);
 
 export const EXAMPLES: readonly Example[] = Object.entries(GROUPS).flatMap(([group, examples]) =>
   examples.map(({ id, name, description, ...inputs }) => {

@@ -1,34 +1,21 @@
 import { html } from "lit";
-import { region } from "../ui/fields.js";
+import { menu, region } from "../ui/fields.js";
 import { showIf, type View } from "../ui/text.js";
 import type { Example } from "./examples.js";
 
-export function examplesMenu(examples: readonly Example[], load: (example: Example) => void): View {
-  const close = ({ target }: Event) => {
-    const menu = (target as HTMLElement).closest("details");
-    menu?.removeAttribute("open");
-    menu?.querySelector("summary")?.focus();
-  };
-  const onFocusOut = ({ currentTarget, relatedTarget }: FocusEvent) => {
-    const menu = currentTarget as HTMLDetailsElement;
-    if (relatedTarget instanceof Node && !menu.contains(relatedTarget)) menu.open = false;
-  };
-  const menu = html`<details class="menu" @focusout=${onFocusOut}
-    @keydown=${(event: KeyboardEvent) => event.key === "Escape" && close(event)}>
-    <summary class="button small">Examples</summary>
-    <div @click=${close}>${cards(examples, load)}</div>
-  </details>`;
-  return showIf(examples.length > 0, menu);
-}
+type Load = (example: Example) => void;
 
-export function emptyView(examples: readonly Example[], load: (example: Example) => void): View {
-  const content = html`<h2>Paste a plan or two documents${showIf(examples.length > 0, ", or try an example")}</h2>
-    <p>Your input stays in this tab and is cleared when you reload.</p>
+export const examplesMenu = (examples: readonly Example[], load: Load): View =>
+  showIf(examples.length > 0, menu("Examples", "plain", cards(examples, load)));
+
+export function emptyView(examples: readonly Example[], load: Load, start?: View): View {
+  const content = html`${start ?? html`<h2>Paste two documents or a plan anywhere</h2>`}
+    <p class="note">Your input stays in this tab and is cleared when you reload.</p>
     ${cards(examples, load)}`;
   return region("Get started", "empty", content);
 }
 
-function cards(examples: readonly Example[], load: (example: Example) => void): View {
+function cards(examples: readonly Example[], load: Load): View {
   const card = (example: Example) => html`<li>
     <button class="card" data-example=${example.id} @click=${() => load(example)}>
       <b>${example.name}</b> <span>${example.description}</span>

@@ -1,7 +1,8 @@
 // Writes typed, pasted and opened input into the element's properties.
 
 import type { Input } from "whyreplace";
-import { DEFAULT_INPUTS, DOCUMENTS, type Inputs, NO_RULES } from "../engine/inputs.js";
+import type { TextField } from "../editor/types.js";
+import { DEFAULT_INPUTS, DOCUMENTS, hasInput, type Inputs, NO_RULES, SETTINGS } from "../engine/inputs.js";
 import { editableSource, FIELD_LIMIT, isEmpty, type Source, StackFiles } from "../engine/source.js";
 import type { Example } from "../examples/examples.js";
 import { type Problem, SIDES, type Side } from "../report/types.js";
@@ -11,16 +12,26 @@ import type { Context } from "../ui/context.js";
 import { INPUT_NAME } from "../ui/diagnostics.js";
 import { oldThenNew, sideNamed } from "./file-names.js";
 import { isDocument, isInsertion } from "./paste.js";
+import { TypeField } from "./type-field.js";
 
 /** The pause in typing after which the input is analyzed, and after which its errors are shown. */
 const TYPING_MS = { analyze: 200, showErrors: 600 };
+const OPTION_FIELDS = ["rules", "remote", "provider-diff", "update-outputs"] as const;
+
+type Replaced = [inputs: Partial<Inputs>, example: Example | undefined];
 
 export class InputController {
   /** Which panels are expanded. */
   readonly panels = { documents: true, rules: false };
   /** The example, until its documents are edited. */
   example: Example | undefined;
+  readonly typeField: TypeField;
 
+  #isPlanTab = false;
+  /** The plan that the Plan tab shows again after a visit to the other tab. */
+  #parkedPlan: Source = "";
+  /** The input that was last cleared or replaced, until the next edit. */
+  #replaced: Replaced | undefined;
   #typingIn: Input | undefined;
   #typingTimer: ReturnType<typeof setTimeout> | undefined;
   #mayLoseFocus = false;
@@ -33,7 +44,23 @@ export class InputController {
     readonly context: Context,
     readonly rules: RulesController,
     private readonly onReset: () => void,
-  ) {}
+  ) {
+    this.typeField = new TypeField(context);
+    rules.onEdit = () => (this.#replaced = undefined);
+  }
+
+  /** Whether the Plan tab is shown without a plan. */
+  get awaitsPlan(): boolean {
+    return this.#isPlanTab && !this.context.host.readonly;
+  }
+
+  get canRestore(): boolean {
+    return this.#replaced !== undefined;
+  }
+
+  get canUndo(): boolean {
+    return this.canRestore || this.rules.history.canUndo;
+  }
 
   get isPlan(): boolean {
     return !isEmpty(this.context.host.plan);
@@ -48,13 +75,16 @@ export class InputController {
   }
 
   /** Notices documents that a script has set, and expands panels that have new errors. */
-  beforeRender(): void {
+  beforeRender(haveDocumentsChanged: boolean): void {
     const { host, analysis } = this.context;
+    if (haveDocumentsChanged && hasInput(host)) this.#isPlanTab = false;
+    if (host.compact && !host.hasUpdated)
+      this.panels.rules = host.rules !== NO_RULES || Object.keys(host.options).length > 0;
     const example = { ...DEFAULT_INPUTS, ...this.example?.inputs };
     if (DOCUMENTS.some((name) => host[name] !== example[name])) this.example = undefined;
     if (analysis.problems === this.#seenProblems) return;
     this.#seenProblems = analysis.problems;
-    this.panels.rules ||= analysis.errorIn("rules") !== undefined;
+    this.panels.rules ||= OPTION_FIELDS.some((field) => analysis.errorIn(field));
     this.panels.documents ||= SIDES.some((side) => analysis.errorIn(side));
   }
 
@@ -70,8 +100,41 @@ export class InputController {
   }
 
   focusField(side: Side): void {
+    this.#isPlanTab = false;
     this.setOpen("documents", true);
     void this.context.navigation.to(`#${side}-field, .pane:has(.chip) #${side}-file`);
+  }
+
+  showTab(isPlan: boolean): void {
+    const { host } = this.context;
+    const plan = isPlan ? this.#parkedPlan : "";
+    const parked = this.example ? "" : host.plan;
+    if (this.isPlan || !isEmpty(plan)) this.#setPlan(plan);
+    else if (!isPlan && this.context.analysis.isSaved && !this.#isPlanTab) this.replace();
+    this.#parkedPlan = parked;
+    this.#isPlanTab = isPlan && isEmpty(plan);
+    host.requestUpdate();
+  }
+
+  clear(): void {
+    const { isPlan } = this;
+    this.replace();
+    if (isPlan) this.showTab(true);
+    if (isPlan) void this.context.navigation.to(".empty");
+    else this.focusField("old");
+  }
+
+  /** Like `reset`, but all of it can be undone. */
+  replace(inputs: Partial<Inputs> = {}, example?: Example): void {
+    const previous = this.#snapshot();
+    this.reset(inputs, example);
+    this.#replaced = previous;
+  }
+
+  /** Restores replaced input, or else undoes a rule change. */
+  undo(): void {
+    if (this.#replaced) this.reset(...this.#replaced);
+    else this.rules.step("undo");
   }
 
   /** Replaces all inputs. The user's own rules can be restored with undo. */
@@ -83,6 +146,8 @@ export class InputController {
     this.#clearResult();
     this.set(inputs);
     this.example = example;
+    this.#parkedPlan = "";
+    this.#isPlanTab = false;
     // The inputs may equal the previous ones, which would not trigger a run.
     analysis.schedule();
     this.onReset();
@@ -91,12 +156,13 @@ export class InputController {
   set(inputs: Partial<Inputs>): void {
     this.stopTyping();
     this.#fileNames = [];
+    this.#replaced = undefined;
     Object.assign(this.context.host, inputs);
   }
 
   type(field: Input, apply: () => void): void {
     this.#typingIn = field;
-    this.example = undefined;
+    this.example = this.#replaced = undefined;
     apply();
     clearTimeout(this.#typingTimer);
     this.#typingTimer = setTimeout(() => this.stopTyping(), TYPING_MS.showErrors);
@@ -108,13 +174,12 @@ export class InputController {
   }
 
   /** Returns true if the text must stay out of the field, because it is the second document or too long. */
-  interceptPaste(side: Side, field: HTMLTextAreaElement, text: string): boolean {
+  interceptPaste(side: Side, field: TextField, text: string): boolean {
     const { host } = this.context;
-    if (text === "") return false;
     const previous = this.example ? "" : host[side];
     if (this.example !== undefined) {
-      // The field keeps the example until the browser pastes over it, so the paste can be undone.
-      this.reset({ [side]: host[side] });
+      // The field keeps the example until the editor pastes over it, so the paste can be undone.
+      this.#leaveExample({ [side]: host[side] });
       field.select();
     }
     const areBothWhole = field.value === this.#lastPaste || (isDocument(field.value) && isDocument(text));
@@ -160,36 +225,45 @@ export class InputController {
     this.focusField(await this.#openDocument(this.context.host.plan));
   }
 
-  closePlan(): void {
-    this.#setPlan("");
-    this.focusField("old");
-  }
-
   async #openIfPlan(source: Source): Promise<boolean | undefined> {
     const isPlan = await this.context.analysis.isPlan(source);
     if (isPlan) this.#setPlan(source);
     return isPlan;
   }
 
-  /** Without a side, uses the one that the file name indicates, else a free one, else starts a new pair. */
+  /** Without a side, uses the one that the file name indicates, else a free or invalid one, else starts a new pair. */
   async #openDocument(source: Source, side?: Side): Promise<Side> {
     const { host, analysis, announcer } = this.context;
     const document = await editableSource(source);
     if (this.isPlan && source !== host.plan) this.set({ old: "", new: "" });
     this.#setPlan("");
     const named = source instanceof File ? sideNamed(source.name) : undefined;
-    const target = side ?? named ?? SIDES.find((side) => isEmpty(host[side]) || analysis.errorIn(side));
+    const free = SIDES.find((side) => isEmpty(host[side])) ?? SIDES.find((side) => analysis.errorIn(side));
+    const target = side ?? named ?? free;
+    const previous = this.#snapshot();
     this.set(target === undefined ? { old: document, new: "" } : { [target]: document });
+    if (target === undefined || !isEmpty(previous?.[0][target] ?? "")) this.#replaced = previous;
     if (side === undefined) announcer.announce(`Opened as ${INPUT_NAME[target ?? "old"]}`);
     return target ?? "old";
   }
 
   #setPlan(plan: Source): void {
-    // The rules and settings of an example must not apply to the user's input.
-    if (this.example !== undefined || this.context.analysis.isSaved) this.reset();
+    if (this.example !== undefined || this.context.analysis.isSaved) this.#leaveExample();
     if (plan === this.context.host.plan) return;
     this.#clearResult();
     this.set({ plan });
+  }
+
+  /** The rules and settings of an example must not apply to the user's input. A type that the user chose does. */
+  #leaveExample(inputs: Partial<Inputs> = {}): void {
+    const { type } = this.context.host;
+    this.reset({ ...inputs, type: type === this.example?.inputs.type ? "" : type });
+  }
+
+  #snapshot(): Replaced | undefined {
+    const { host } = this.context;
+    const inputs = Object.fromEntries([...DOCUMENTS, ...SETTINGS].map((name) => [name, host[name]]));
+    return hasInput(host) ? [inputs, this.example] : this.#replaced;
   }
 
   #clearResult(): void {

@@ -1,49 +1,64 @@
 import { html } from "lit";
-import type { Input, Range } from "whyreplace";
-import { fieldOffset } from "../report/excerpt.js";
+import type { Input } from "whyreplace";
+import { editor, editorAt } from "../editor/directive.js";
+import type { EditorOptions, Mark } from "../editor/types.js";
+import { rowLabel, toneOf } from "../table/diagnosis.js";
 import { INPUT_NAME, problemView } from "../ui/diagnostics.js";
-import { inputValue } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
 import type { InputController } from "./controller.js";
 import { replacesField } from "./paste.js";
 
-interface Field {
-  text: string;
-  rows: number;
-  placeholder: string;
-  onInput(text: string): void;
-}
+type Field = Pick<EditorOptions, "text" | "placeholder" | "onInput">;
 
-/** A text area and its error. Spell checking and autofill are off, because they may send text to a server. */
-export function textField(
-  input: InputController,
-  id: Input,
-  { text, rows, placeholder, onInput }: Field,
-): View {
+/** An editor and its error. */
+export function textField(input: InputController, id: Input, field: Field): View {
+  const { navigation } = input.context;
   const error = input.errorAt(id);
-  const paste = (event: ClipboardEvent) => {
-    const field = event.target as HTMLTextAreaElement;
-    const pasted = event.clipboardData?.getData("text") ?? "";
-    if ((id === "old" || id === "new") && input.interceptPaste(id, field, pasted)) event.preventDefault();
-    // The browser pastes over the selection, so the paste can be undone.
-    else if (replacesField(field, pasted)) field.select();
+  const side = id === "old" || id === "new" ? id : undefined;
+  const options: EditorOptions = {
+    ...field,
+    // CodeMirror turns off spell checking, which may send text to a server. Grammarly needs its own attribute.
+    attributes: {
+      id: `${id}-field`,
+      tabindex: "0",
+      "data-gramm": "false",
+      "aria-label": INPUT_NAME[id],
+      "aria-describedby": `${id}-hint ${id}-problem`,
+      "aria-invalid": String(error !== undefined),
+    },
+    marks: error?.range ? [{ range: error.range, className: "destroy", title: "Error" }] : marksOf(input, id),
+    onInput: (text) => input.type(id, () => field.onInput(text)),
+    onPaste(target, data) {
+      const text = data.getData("text");
+      if (side && data.files.length > 0) void input.openFiles([...data.files], side);
+      if (text === "" || (side && input.interceptPaste(side, target, text))) return true;
+      // The editor pastes over the selection, so the paste can be undone.
+      if (replacesField(target, text)) target.select();
+      return false;
+    },
+    onUndo: () => input.canRestore && input.undo(),
+    onBlur() {
+      input.stopTyping();
+      navigation.link(undefined);
+    },
+    onMark: (path, isClicked) =>
+      isClicked && path !== undefined ? navigation.toRow(path) : navigation.link(path),
   };
-  const goToError = async () => {
-    const field = await input.context.navigation.find<HTMLTextAreaElement>(`#${id}-field`);
-    if (field && error?.range) selectRange(field, text, error.range);
-  };
+  const goToError = async () =>
+    editorAt(await navigation.find(`#${id}-field`))?.select(error?.range ?? undefined);
   const button = error?.range && html`<button class="small" @click=${goToError}>Go to error</button>`;
-  return html`<textarea id="${id}-field" class="document" rows=${rows} wrap="off" placeholder=${placeholder}
-      spellcheck="false" autocomplete="off" autocapitalize="off" data-gramm="false"
-      aria-label=${INPUT_NAME[id]} aria-describedby="${id}-hint ${id}-problem" aria-invalid=${error !== undefined}
-      .value=${text} @paste=${paste} @blur=${() => input.stopTyping()}
-      @input=${(event: Event) => input.type(id, () => onInput(inputValue(event)))}></textarea>
+  return html`<div class="editor" ${editor(options)}></div>
     <div id="${id}-problem" aria-live="polite">${error && problemView(error, button)}</div>`;
 }
 
-function selectRange(field: HTMLTextAreaElement, text: string, { start, end }: Range): void {
-  const from = fieldOffset(text, start.offset);
-  field.focus();
-  field.setSelectionRange(from, Math.max(from + 1, fieldOffset(text, end.offset)));
-  field.scrollTop = Math.max(0, (start.line - 3) * Number.parseFloat(getComputedStyle(field).lineHeight));
+/** Each differing value has the color of its row's label. */
+function marksOf({ context: { analysis, navigation } }: InputController, id: Input): Mark[] | undefined {
+  const { result, isStale, isPending } = analysis;
+  if (isStale || !result?.pair || (id !== "old" && id !== "new" && id !== "remote")) return [];
+  if (isPending) return undefined;
+  return result.detail?.rows.items.flatMap((row) => {
+    const [range, path] = [row[id]?.range, row.path];
+    const className = `${toneOf(row)} ${path === navigation.linkedPath ? "linked" : ""}`;
+    return range && row.group === null ? { range, path, className, title: `${path}: ${rowLabel(row)}` } : [];
+  });
 }

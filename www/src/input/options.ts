@@ -1,14 +1,20 @@
-// The advanced options of a comparison of two documents.
+// The "Rules and options" panel.
 
-import { html, noChange } from "lit";
+import { html } from "lit";
 import type { SharedOptions } from "whyreplace";
+import type { LoadedRuleFile } from "../engine/rule-edits.js";
 import { INPUT_NAME } from "../ui/diagnostics.js";
-import { inputValue, select } from "../ui/fields.js";
-import type { View } from "../ui/text.js";
+import { checkbox, filePicker, inputValue, region, select } from "../ui/fields.js";
+import { count, message, omitted, showIf, type View } from "../ui/text.js";
 import type { InputController } from "./controller.js";
 import { textField } from "./field.js";
 
+/** A provider schema can produce thousands of diagnostics. */
+const MAX_FILE_NOTES = 5;
+
 const DIALECTS = { json: "JSON: null differs from missing", pulumi: "Pulumi: null equals missing" };
+/** The page never guesses this, because a wrong guess hides a removed key. */
+const OLD_IS = { inputs: "The previous input", state: "State: keys only in Old are computed" };
 
 const EXTRA_DOCUMENTS = [
   ["remote", "remote", "Enables a three-way comparison. Enter null if the resource was deleted."],
@@ -16,49 +22,70 @@ const EXTRA_DOCUMENTS = [
   ["updateOutputs", "update-outputs", "Checked for values that the last update lost or changed."],
 ] as const;
 
+const setting = (id: string, label: string, control: View, hint?: string): View =>
+  html`<div class="setting"><label for=${id}>${label}</label> ${control} <p id="${id}-hint">${hint}</p></div>`;
+
 export function optionsView(input: InputController): View {
-  const { host, analysis } = input.context;
-  const setOption = (name: keyof SharedOptions, value: string | string[]) => {
+  const { rules, context } = input;
+  const { host, analysis } = context;
+  const setOption = (name: keyof SharedOptions, value: string | string[] | false) => {
     const { [name]: _previous, ...others } = host.options;
     host.options = String(value).trim() === "" ? others : { ...others, [name]: value };
   };
-  const documents = EXTRA_DOCUMENTS.map(([name, id, hint]) => {
-    const onInput = (text: string) => setOption(name, text);
-    return html`<div class="setting">
-      <label for="${id}-field">${INPUT_NAME[id]}</label>
-      ${textField(input, id, { text: host.options[name] ?? "", rows: 3, placeholder: "JSON", onInput })}
-      <p id="${id}-hint">${hint}</p>
-    </div>`;
-  });
-  const paths = (event: Event) =>
-    inputValue(event)
-      .split(",")
-      .flatMap((path) => path.trim() || []);
-  const used = Object.keys(host.options).length + Number(host.type !== "") + Number(host.dialect !== "json");
-  const hasError = EXTRA_DOCUMENTS.some(([, id]) => input.errorAt(id));
-  return html`<details class="options" .open=${hasError || noChange}>
-    <summary>Advanced options <small>${used > 0 ? `${used} set` : ""}</small></summary>
-    <div class="settings">
-      <div class="setting">
-        <label for="type">Resource type</label>
-        <input id="type" list="types" placeholder="any" aria-describedby="type-hint" .value=${host.type}
-          spellcheck="false" autocomplete="off" data-gramm="false"
-          @input=${(event: Event) => input.set({ type: inputValue(event) })}>
-        <datalist id="types">${analysis.rules.types.map((type) => html`<option value=${type}></option>`)}</datalist>
-        <p id="type-hint">Selects the rules. Rules for * apply to every type.</p>
-      </div>
-      <div class="setting">
-        <label for="dialect">Dialect</label>
-        ${select("dialect", DIALECTS, host.dialect, (dialect) => input.set({ dialect }))}
-      </div>
-      <div class="setting">
-        <label for="ignored">Ignored changes</label>
-        <input id="ignored" placeholder="tags, spec.replicas" aria-describedby="ignored-hint"
-          spellcheck="false" autocomplete="off" data-gramm="false" .value=${host.options.ignoreChanges?.join(", ") ?? ""}
-          @change=${(event: Event) => setOption("ignoreChanges", paths(event))}>
-        <p id="ignored-hint">The paths in the resource's ignoreChanges option, separated by commas.</p>
-      </div>
-      ${documents}
+  const documents = EXTRA_DOCUMENTS.filter(([name]) => !host.compact || name in host.options).map(
+    ([name, id, hint]) => {
+      const onInput = (text: string) => setOption(name, text);
+      const field = textField(input, id, { text: host.options[name] ?? "", placeholder: "JSON", onInput });
+      return setting(id, INPUT_NAME[id], field, hint);
+    },
+  );
+  const setIgnored = (event: Event) =>
+    setOption(
+      "ignoreChanges",
+      inputValue(event)
+        .match(/[^,\s][^,]*/g)
+        ?.map((path) => path.trim()) ?? [],
+    );
+  const ignored = html`<input id="ignored" placeholder="tags, spec.replicas" aria-describedby="ignored-hint"
+    spellcheck="false" autocomplete="off" data-gramm="false" .value=${host.options.ignoreChanges?.join(", ") ?? ""}
+    @change=${setIgnored}>`;
+  const settings = html`<div>
+    ${checkbox("facts", "Use provider facts for the resource type", host.options.providerFacts !== false, (isOn) => setOption("providerFacts", isOn && ""))}
+    ${setting(
+      "oldIs",
+      "Old is",
+      select("oldIs", OLD_IS, host.olds, (oldIs) => input.set({ oldIs })),
+    )}
+    ${setting(
+      "dialect",
+      "Dialect",
+      select("dialect", DIALECTS, host.dialect, (dialect) => input.set({ dialect })),
+    )}
+    ${setting("ignored", "Ignored changes", ignored, "The paths in the resource's ignoreChanges option, separated by commas.")}
+  </div>`;
+  const files = html`${filePicker("rule-files", "Rules", "Load rule files…", (files) => rules.loadFiles(files))}
+    <div role="status"><ul class="loaded">${rules.files.map(fileView)}</ul></div>`;
+  const onInput = (text: string) => rules.setText(text, "typed");
+  const field = textField(input, "rules", { text: host.rules, placeholder: "{}", onInput });
+  const isPair = !input.isPlan && !analysis.result?.plan;
+  const content = html`<div class="rules">
+      ${setting("rules", "Rules", field, "Rules map a resource type and a path to keywords. Your answers in the table are saved here.")}
+      ${showIf(!host.compact, files)}
     </div>
-  </details>`;
+    ${showIf(isPair, [showIf(!host.compact, settings), documents])}`;
+  return region("Rules and options", "options", content);
+}
+
+function fileView({ name, diagnostics, loaded }: LoadedRuleFile): View {
+  const skipped = loaded?.skippedTypes
+    ? ` Skipped ${count(loaded.skippedTypes, "type")} not in the input.`
+    : "";
+  const outcome = loaded
+    ? `loaded ${count(loaded.rules, "rule")} for ${count(loaded.types, "type")}.${skipped}`
+    : "not loaded. Expected a JSON or YAML rule set, a Databricks resources.yml, or a Pulumi or Terraform provider schema.";
+  return html`<li data-loaded=${loaded !== null}>
+    <b dir="auto">${name}</b>: ${outcome}
+    ${diagnostics.slice(0, MAX_FILE_NOTES).map((note) => html`<p class="note">${message(note.message)}</p>`)}
+    ${omitted(diagnostics.length - MAX_FILE_NOTES, "message")}
+  </li>`;
 }

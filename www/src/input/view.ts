@@ -1,42 +1,92 @@
-// The two document fields, or a line that names the plan or saved report.
+// The input: a row of controls, then the two editors unless the input is a plan or a saved report.
 
 import { html } from "lit";
 import { FORMAT } from "#package/tools/index.js";
-import { isEditable, isEmpty, nameOf, type Source, StackFiles, sizeOf } from "../engine/source.js";
+import { editorAt } from "../editor/directive.js";
+import { isEditable, nameOf, type Source, StackFiles, sizeOf } from "../engine/source.js";
 import { SIDES, type Side } from "../report/types.js";
 import { copyWithToast } from "../ui/clipboard.js";
 import { INPUT_NAME, problemView } from "../ui/diagnostics.js";
-import { filePicker, isOpen, region, select } from "../ui/fields.js";
+import { button, filePicker, inputValue, region } from "../ui/fields.js";
 import { fileSize, showIf, type View } from "../ui/text.js";
 import type { InputController } from "./controller.js";
 import { textField } from "./field.js";
 import { optionsView } from "./options.js";
+import { formatted, isMinified } from "./paste.js";
 
-const HINT = { old: "current state", new: "desired state" };
+const PLACEHOLDER = { old: "Paste the old JSON or YAML, or drop a file", new: "Paste the new JSON or YAML" };
 
-/** The page never guesses this, because a wrong guess hides a removed key. */
-const OLD_IS = {
-  inputs: "removed: Old is the previous input",
-  state: "computed: Old is state or an API response",
-};
+const COMMANDS = `The output of any of these commands:
+terraform plan
+terraform show -json tfplan
+pulumi preview --diff
+aws cloudformation describe-change-set`;
+
+const planPicker = (input: InputController): View =>
+  filePicker("open-files", "Plans", "Open files", (files) => input.openFiles(files));
+
+/** The Plan tab without a plan. The field is for devices that can paste only into one. */
+export function planStart(input: InputController): View {
+  return html`<div class="bar controls">
+      <h2 class="gap">Paste a plan anywhere</h2> ${showIf(
+        input.canRestore,
+        button("Undo", () => input.undo(), "plain"),
+      )} ${planPicker(input)}
+    </div>
+    <textarea id="plan-field" rows="5" aria-label="Plan" spellcheck="false" autocomplete="off" data-gramm="false"
+      placeholder=${COMMANDS} @change=${(event: Event) => input.open(inputValue(event))}></textarea>`;
+}
 
 export function inputView(input: InputController): View {
   const { host, analysis } = input.context;
   const { result, isSaved } = analysis;
+  const { panels, isPlan } = input;
   const format =
-    result?.plan &&
-    html` · <span class="format" data-format=${result.format}>${FORMAT[result.format]}</span>`;
+    result?.plan && html`<span class="format" data-format=${result.format}>${FORMAT[result.format]}</span>`;
+  const undo = html`<button class="plain" aria-disabled=${!input.canUndo} @click=${() => input.undo()}>Undo</button>`;
+  const actions = html`${showIf(!isSaved, undo)} ${button("Clear", () => input.clear(), "plain")}`;
   if (isSaved) {
-    const content = html`<p><strong>Saved report</strong>${format}</p>
-      <p class="note">The original input is not included, so you cannot change rules or reveal sensitive values.</p>`;
-    return region("Input", "source saved", content);
+    const content = html`<p><strong>Saved report</strong>${format && [" · ", format]}</p>
+      <p class="note gap">The original input is not included, so you cannot change rules or reveal sensitive values.</p>`;
+    return region("Input", "bar source saved", [content, showIf(!host.compact, actions)]);
   }
-  if (!input.isPlan) return [region("Input", "", documentsView(input, format)), planError(input)];
-  const asDocument = html`<button class="link" @click=${() => input.treatPlanAsDocument()}>Treat as a document</button>`;
-  const content = html`<p>${sourceLabel(host.plan)}${format}</p>
-    <button class="link" @click=${() => input.closePlan()}>Compare two documents</button>
-    ${showIf(!(host.plan instanceof StackFiles), asDocument)}`;
-  return [region("Input", "source", content), planError(input)];
+  const source = isPlan
+    ? html`<p class="source">${sourceLabel(host.plan)}${format && [" · ", format]}</p>
+        ${host.compact ? button("Back to the documents", () => input.showTab(false), "plain") : planPicker(input)}
+        ${showIf(
+          !(host.plan instanceof StackFiles),
+          button("Treat as a document", () => input.treatPlanAsDocument(), "plain"),
+        )}`
+    : html`${format ?? typeField(input)}
+        ${result?.sincePrevious && button("Review as separate stacks", () => input.treatSidesAsStacks())}
+        ${showIf(
+          !panels.documents,
+          button("Show the input", () => input.focusField("old")),
+        )}`;
+  const swap = button("Swap", () => input.set({ old: host.new, new: host.old }), "plain");
+  const content = html`<div class="bar controls">
+      ${source} <p class="note gap" id="type-hint">${hint(input)}</p>
+      ${showIf(!host.compact, [showIf(!isPlan, swap), actions])}
+      <button class="plain disclosure" id="options" aria-expanded=${panels.rules}
+        @click=${() => input.setOpen("rules", !panels.rules)}>Rules and options</button>
+    </div>
+    ${panels.rules ? optionsView(input) : null}
+    ${isPlan ? null : html`<div class="panes" ?hidden=${!panels.documents}>${SIDES.map((side) => paneView(input, side))}</div>`}`;
+  return [region("Input", "input", content), planError(input)];
+}
+
+const typeField = (input: InputController): View =>
+  input.typeField.render(
+    (type) => input.set({ type }),
+    (text) => input.open(text),
+  );
+
+/** Names the provider facts that apply, or else the example. */
+function hint({ context: { host, analysis }, example }: InputController): View {
+  const coverage = analysis.result?.pair?.coverage;
+  if (coverage?.source) return html`Provider facts: <b class="facts-source">${coverage.source}</b>`;
+  if (host.options.providerFacts === false) return "Provider facts are off.";
+  return example && html`<span class="example">Example: ${example.name}. Paste your own anywhere.</span>`;
 }
 
 const sourceLabel = (source: Source): View =>
@@ -49,48 +99,30 @@ function planError({ context }: InputController): View {
     (text) => text.match(/`[^`]+`/g) ?? [],
   );
   const commands = quoted.map((text) => text.slice(1, -1)).filter((text) => /^[a-z]+ /.test(text));
-  const buttons = commands.map(
-    (command) =>
-      html`<button class="small" @click=${() => copyWithToast(context, command)}>Copy <code>${command}</code></button>`,
+  const buttons = commands.map((command) =>
+    button(html`Copy <code>${command}</code>`, () => copyWithToast(context, command)),
   );
   return html`<div id="plan-problem" aria-live="polite">${error && problemView(error, buttons)}</div>`;
 }
 
-function documentsView(input: InputController, format: View): View {
-  const { host, analysis } = input.context;
-  const sizes = SIDES.map(
-    (side) => `${INPUT_NAME[side]} ${isEmpty(host[side]) ? "empty" : fileSize(sizeOf(host[side]))}`,
-  );
-  const oldIs = html`<label for="oldIs">Keys only in Old are</label>
-    ${select("oldIs", OLD_IS, host.olds, (oldIs) => input.set({ oldIs }))}`;
-  const asStacks = html`<button class="small" @click=${() => input.treatSidesAsStacks()}>Review as separate stacks</button>`;
-  return html`<details class="input" .open=${input.panels.documents}
-    @toggle=${(event: Event) => input.setOpen("documents", isOpen(event))}>
-    <summary><h2>Input</h2> <small>${[...sizes, host.type].filter(Boolean).join(" · ")}${format}</small></summary>
-    <div class="panes">${SIDES.map((side) => paneView(input, side))}</div>
-    <p class="origin">
-      <button class="small" @click=${() => input.set({ old: host.new, new: host.old })}>Swap ⇄</button>
-      ${showIf(!analysis.result?.plan, oldIs)} ${analysis.result?.sincePrevious && asStacks}
-    </p>
-    ${showIf(!analysis.result?.plan, optionsView(input))}
-  </details>`;
-}
-
 function paneView(input: InputController, side: Side): View {
-  const { host } = input.context;
-  const placeholder = "Paste JSON, YAML or a plan, or drop files";
-  const field = {
-    text: String(host[side]),
-    rows: 6,
-    placeholder,
-    onInput: (text: string) => (host[side] = text),
+  const { host, navigation } = input.context;
+  const text = isEditable(host[side]) ? String(host[side]) : undefined;
+  const field = { placeholder: PLACEHOLDER[side], onInput: (text: string) => (host[side] = text) };
+  const format = async () => {
+    editorAt(await navigation.find(`#${side}-field`))?.replace(formatted(text ?? ""));
+    input.focusField(side);
   };
   return html`<section class="pane" data-side=${side}>
-    <div class="pane-head">
-      <h3>${INPUT_NAME[side]} <small id="${side}-hint">${HINT[side]}</small></h3>
-      ${filePicker(`${side}-file`, INPUT_NAME[side], "Choose file…", (files) => input.openFiles(files, side))}
+    <div class="bar">
+      <h2 class="gap">${INPUT_NAME[side]}</h2>
+      ${showIf(isMinified(text ?? ""), button("Format", format, "plain"))}
+      ${showIf(
+        !host.compact,
+        filePicker(`${side}-file`, INPUT_NAME[side], "Open file", (files) => input.openFiles(files, side)),
+      )}
     </div>
-    ${isEditable(host[side]) ? textField(input, side, field) : fileChip(input, side)}
+    ${text === undefined ? fileChip(input, side) : textField(input, side, { ...field, text })}
   </section>`;
 }
 
@@ -103,7 +135,7 @@ function fileChip(input: InputController, side: Side): View {
   return html`<div class="chip">
       <p>${sourceLabel(input.context.host[side])}</p>
       <p class="note">Large and binary inputs are not displayed.</p>
-      <button class="small" @click=${remove}>Remove</button>
+      ${button("Remove", remove)}
     </div>
     <div id="${side}-problem" aria-live="polite">${error && problemView(error)}</div>`;
 }

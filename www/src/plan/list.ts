@@ -31,7 +31,7 @@ export function listView(plan: PlanController, showsStacks: boolean): View {
   const selected = pageRows.find(({ item }) => item.id === analysis.selection.resource)?.item;
   const hidden = items.length - matches.length;
   const onSearchKey = (event: KeyboardEvent) => {
-    if (event.key !== "ArrowDown" && event.key !== "Enter") return;
+    if (!["ArrowDown", "Enter", "Escape"].includes(event.key)) return;
     event.preventDefault();
     void navigation.to("#list");
   };

@@ -28,11 +28,6 @@ export function excerpt(text: string, { offset, line }: Position): Excerpt {
   };
 }
 
-/** Converts an offset for a text area, which stores CRLF as one character. */
-export function fieldOffset(text: string, offset: number): number {
-  return text.slice(0, offset).replaceAll("\r\n", "\n").length;
-}
-
 /** Returns the window of the line at offset `start` that begins at column `from`. */
 function cut(text: string, start: number, from: number): string {
   const end = lineEnd(text, start);

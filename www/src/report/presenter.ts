@@ -1,14 +1,15 @@
 // Builds the data that the page displays from the view model. Runs in the worker, or in the page for a saved report.
 
-import type { PlainPlan, PlainReport, Resource, UnlistedKey, UnlistedKind } from "whyreplace";
+import type { Finding, PlainPlan, PlainReport, Resource, UnlistedKey, UnlistedKind } from "whyreplace";
 import { isAvoidable, modifiesObject } from "#package/actions.js";
 import type { Report } from "#package/report.js";
 import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/resources.js";
 import {
   type Difference,
+  differenceOf,
   differencesOf,
+  isOnlyInOld,
   isServerSet,
-  supportedSuggestions,
 } from "#package/text/differences.js";
 import { isLess } from "#package/text/verdict.js";
 import { adviceFor } from "#package/view/advice.js";
@@ -41,6 +42,8 @@ import {
 interface LiveReport {
   report: Report;
   withoutRules(): Report;
+  /** The keys that only Old has and that the user treats as computed. The report has no findings for them. */
+  computed: { kind: UnlistedKind; finding: Finding }[];
 }
 
 interface Entry {
@@ -103,12 +106,14 @@ export class Presenter {
     const opened = this.#opened?.resource === entry.resource ? this.#opened : this.#open(entry);
     this.#opened = opened;
     const { findings, groups: _groups, ...resource } = entry.resource;
+    const removed = opened.change ? [] : opened.differences.filter(isRemoved).map(({ path }) => path);
     return {
       resource: { ...resource, affects: opened.planned.affects },
       section: entry.section,
       change: opened.change,
       rows: this.#rows(opened, selection),
       isThreeWay: findings.some(({ action }) => action !== null),
+      onlyInOld: { removed, computed: this.live?.computed.map(({ finding }) => finding.path) ?? [] },
       unlisted: this.#unlisted(entry.resource, selection),
     };
   }
@@ -133,8 +138,8 @@ export class Presenter {
       old: truncateValue(row.old),
       new: truncateValue(row.new),
     }));
-    const supportedRules = supportedSuggestions(differences).length;
-    return { ...pairVerdict(resource, differences, identical), supportedRules, spellings };
+    const coverage = "coverage" in this.report ? this.report.coverage : undefined;
+    return { ...pairVerdict(resource, differences, identical, { surface: "page" }), coverage, spellings };
   }
 
   #rows(opened: OpenEntry, selection: Selection): ResourceDetail["rows"] {
@@ -143,14 +148,25 @@ export class Presenter {
     const inPlan = planned === resource ? [] : [...planned.findings, ...planned.groups];
     const forces = new Map(inPlan.map(({ path, forcesReplace }) => [path, forcesReplace]));
     const lines = new Map(change?.attributes.map(({ path, lines }) => [path, lines]));
-    const all = differences.flatMap((difference) => {
+    const computed = (this.live?.computed ?? []).map(({ finding }) =>
+      differenceOf({ ...finding, class: "ignored", forcesReplace: false }),
+    );
+    const onlyInOld = new Set([...(change ? [] : differences.filter(isRemoved)), ...computed]);
+    const ordered = [
+      ...differences.filter((each) => !onlyInOld.has(each)),
+      ...[...onlyInOld].sort(byOldOffset),
+    ];
+    const all = ordered.flatMap((difference) => {
       const members = difference.group && openGroups.includes(difference.path) ? difference.findings : [];
       return [undefined, ...members].map((member) => ({ difference, member }));
     });
     const items = all.slice(0, rowLimit).map(({ difference, member }): Row => {
       const row = member ? findingRow(member, valueLimits) : differenceRow(difference, selection);
+      const answer = difference.class === "ignored" ? "computed" : "removed";
+      if (onlyInOld.has(difference) && answer === "computed") return { ...row, onlyInOld: answer };
       return {
         ...row,
+        onlyInOld: onlyInOld.has(difference) ? answer : undefined,
         forcesReplace: forces.get(row.path) ?? row.forcesReplace,
         collapsed: change === null ? isServerSet(difference) : !isShownByDefault(difference, resource),
         lines: lines.get(row.path),
@@ -174,26 +190,35 @@ export class Presenter {
       ["ignored", counts.ignored - findings.filter((finding) => finding.class === "ignored").length],
       ["unmanaged", counts.unmanaged],
     ];
-    // For two documents, keys that only Old has are listed even if the user treats them as computed.
-    const limits = { unmanaged: isPlan(this.report) ? 0 : PAGE_SIZE, ...keyLimits };
-    return totals
-      .filter(([, total]) => total > 0)
-      .map(([kind, total]) => ({
-        kind,
-        total,
-        keys: this.#keys(id, kind, Math.min(total, limits[kind] ?? 0)),
-      }));
-  }
-
-  #keys(id: number, kind: UnlistedKind, limit: number): UnlistedKey[] {
-    const report = this.live?.report;
-    const keys: UnlistedKey[] = [];
-    for (let from = 0; report !== undefined && from < limit; from += PAGE_SIZE) {
-      keys.push(...(isPlan(report) ? report.keys(id, kind, from) : report.keys(kind, from)).keys);
-    }
-    return keys;
+    return totals.flatMap(([kind, all]) => {
+      const withRow = new Set(
+        this.live?.computed.flatMap((key) => (key.kind === kind ? key.finding.path : [])),
+      );
+      const limit = Math.min(all, keyLimits[kind] ?? 0);
+      const keys = unlistedKeys(this.live?.report, id, kind, limit).filter(({ path }) => !withRow.has(path));
+      return all > withRow.size ? { kind, total: all - withRow.size, keys } : [];
+    });
   }
 }
+
+export function unlistedKeys(
+  report: Report | undefined,
+  id: number,
+  kind: UnlistedKind,
+  limit: number,
+): UnlistedKey[] {
+  const keys: UnlistedKey[] = [];
+  for (let from = 0; report !== undefined && from < limit; from += PAGE_SIZE) {
+    keys.push(...(isPlan(report) ? report.keys(id, kind, from) : report.keys(kind, from)).keys);
+  }
+  return keys;
+}
+
+const isRemoved = (difference: Difference): boolean =>
+  difference.class !== "ignored" && isOnlyInOld(difference);
+
+const oldOffset = ({ finding }: Difference): number => finding?.old?.range?.start.offset ?? 0;
+const byOldOffset = (a: Difference, b: Difference): number => oldOffset(a) - oldOffset(b);
 
 function entriesOf(report: PlainReport, isSorted: boolean): Entry[] {
   const entries = (section: Section, all: readonly Resource[]) =>

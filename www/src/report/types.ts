@@ -2,6 +2,7 @@
 
 import type {
   AlignedElements,
+  Coverage,
   Diagnostic,
   Finding,
   Format,
@@ -69,6 +70,8 @@ export interface Row extends Omit<Finding, Column>, Record<Column, Value | null>
   /** For a group, the number of positions that differ and how many of them can be listed. */
   positions?: { total: number; listed: number; isOpen: boolean };
   collapsed?: boolean;
+  /** For two documents, how a key that only Old has is treated. */
+  onlyInOld?: "removed" | "computed" | undefined;
   lines?: DiffLine[] | null | undefined;
   /** Set if the row is open; null if there is nothing to add to its values. */
   detail?: RowDetail | null | undefined;
@@ -93,6 +96,8 @@ export interface ResourceDetail {
   change: (ChangeView & { otherAdvice: AdviceView[]; trace: RichText[] }) | null;
   rows: Truncated<Row>;
   isThreeWay: boolean;
+  /** The paths of all keys that only Old has, including those beyond the loaded rows. */
+  onlyInOld: Record<"removed" | "computed", string[]>;
   /** Keys that have no row. `keys` is empty until they are requested. */
   unlisted: (UnlistedKeys & { kind: UnlistedKind })[];
 }
@@ -120,8 +125,8 @@ export interface PlanResult {
 }
 
 export interface PairResult extends PairVerdict {
-  /** The number of suggested rules that have evidence. */
-  supportedRules: number;
+  /** Older saved reports lack it. */
+  coverage: Coverage | undefined;
   spellings: readonly ValueChange[];
 }
 
@@ -138,6 +143,8 @@ export interface Result {
   sincePrevious?: { summary: PlanSummary; lines: Truncated<RichText> } | undefined;
   /** The rules that were used instead of invalid ones. */
   fallbackRules?: "previous" | "none" | undefined;
+  /** Whether provider facts were needed, but could not be loaded. */
+  lacksFacts?: boolean;
 }
 
 /** The start of an exported file, and all of it as a blob, which crosses threads without a copy. */

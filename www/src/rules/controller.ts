@@ -15,6 +15,7 @@ import { describeKeyword } from "./keywords.js";
 export class RulesController implements ReactiveController {
   history = new History();
   files: readonly LoadedRuleFile[] = [];
+  onEdit: (() => void) | undefined;
 
   /** A separate worker, so that an edit neither waits for an analysis nor is canceled with it. */
   readonly #worker = new WorkerClient();
@@ -52,6 +53,7 @@ export class RulesController implements ReactiveController {
     const { host, analysis } = this.context;
     if (text === host.rules) return;
     this.history.record(host.rules, origin);
+    this.onEdit?.();
     if (origin === "chosen") this.#beforeEdit ??= analysis.result?.detail?.resource;
     host.rules = text;
   }

@@ -4,7 +4,7 @@ import { html } from "lit";
 import { live } from "lit/directives/live.js";
 import type { Family, InnerRule, Suggestion } from "whyreplace";
 import { CATALOGUE } from "whyreplace/catalogue";
-import type { Row } from "../report/types.js";
+import type { ResourceDetail, Row } from "../report/types.js";
 import { inputValue } from "../ui/fields.js";
 import { code, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
 import type { RulesController } from "./controller.js";
@@ -87,10 +87,53 @@ export function immutableCheckbox(rules: RulesController, row: Row): View {
   const { path } = row;
   const [cost] = rules.keywordsAt(path, "cost");
   const isChecked = isImmutable(rules, row);
-  const toggle = () =>
-    rules.edit({ path, families: ["cost"], keywords: [isChecked ? "mutable" : "immutable"] });
+  const coverage = rules.context.analysis.result?.pair?.coverage;
+  const isFact = isChecked && coverage?.forcing.includes(path);
+  const fact = isFact
+    ? coverage?.source
+    : showIf(coverage?.conditional.includes(path) === true, "conditionally");
+  // Without a rule of its own, the key returns to unknown rather than to mutable.
+  const isOwn = cost === "immutable" && !coverage?.forcing.includes(path);
+  const keywords = isChecked ? (isOwn ? [] : ["mutable"]) : ["immutable"];
   return html`<label class="immutable">
-    <input type="checkbox" aria-label="Immutable: ${path}" .checked=${live(isChecked)}
-      ?disabled=${!rules.canEdit} @change=${toggle}>${showIf(cost !== "immutable" && cost !== "mutable", cost)}
+    <input type="checkbox" aria-label="Immutable: ${path}" .checked=${live(isChecked)} ?disabled=${!rules.canEdit}
+      @change=${() => rules.edit({ path, families: ["cost"], keywords })}
+    >${cost === undefined ? fact : showIf(cost !== "immutable" && cost !== "mutable", cost)}
   </label>`;
+}
+
+/** Accepts the suggested rule of a row, or takes back the rule that makes its values equal. */
+export function equalityControls(rules: RulesController, { path, suggestion, class: kind }: Row): View {
+  const keywords = rules.keywordsAt(path, "equality");
+  if (kind === "spurious" && keywords.length > 0) {
+    return html`<small class="rule">${userText(keywords.join(", "))} ·
+      <button class="link" ?disabled=${!rules.canEdit} @click=${() => rules.edit({ path, keywords: [], families: ["equality"] })}
+        >Undo${screenReaderText(` the rule for ${path}`)}</button></small>`;
+  }
+  if (kind !== "real" || suggestion === null) return null;
+  return html`<button class="small" ?disabled=${!rules.canEdit} @click=${() => rules.edit({ suggestions: [suggestion] })}
+    >Treat as equal${screenReaderText(`: ${path}`)}</button>`;
+}
+
+/** One question for all keys that only Old has. They count as removed until the user says otherwise. */
+export function onlyInOldQuestion(
+  rules: RulesController,
+  { removed, computed }: ResourceDetail["onlyInOld"],
+): View {
+  const { host, analysis } = rules.context;
+  const total = removed.length + computed.length;
+  const them = total === 1 ? "it" : "them";
+  const answer = (label: string, isComputed: boolean, paths: readonly string[]) => {
+    const choose = async () => {
+      await rules.edit({ paths, isComputed });
+      if (!isComputed) host.oldIs = "inputs";
+    };
+    return html`<button class="small ${paths.length === 0 ? "primary" : ""}" aria-pressed=${paths.length === 0}
+      ?disabled=${!rules.canEdit} @click=${() => paths.length > 0 && choose()}>${label}</button>`;
+  };
+  const answers = html`<div role="group" aria-labelledby="only-in-old">
+    ${answer(`I removed ${them}`, false, computed)}${answer(`The service sets ${them}`, true, removed)}
+  </div>`;
+  return html`<b id="only-in-old">${count(total, "key")} ${total === 1 ? "is" : "are"} only in Old.</b>
+    ${showIf(!host.readonly && !analysis.isSaved, answers)}`;
 }

@@ -54,7 +54,7 @@ function linkView(share: ShareController, { link, report }: Draft): View {
         <button @click=${() => share.copy(toMarkdown(report), "Markdown")}>Copy as Markdown</button>
         <button @click=${() => download(textBlob(prettyJson(report)), EXPORTS.report.file)}>Download report</button>
       </div>`
-    : html`<p>Use Export, below the result, instead.</p>`;
+    : html`<p>Use the Export menu instead.</p>`;
   if (link === null)
     return html`<p class="too-large"><strong>This is too large for a link.</strong></p>${alternatives}`;
   const caution = html`<p><strong>Chat apps may truncate links over ${number(CHAT_LINK_LENGTH)} characters.</strong></p>`;

@@ -1,6 +1,7 @@
 // Opens and closes parts of the table, for both clicks and shortcuts.
 
 import type { UnlistedKind } from "whyreplace";
+import { editorAt } from "../editor/directive.js";
 import { PAGE_SIZE, type Row } from "../report/types.js";
 import type { Context } from "../ui/context.js";
 import { count } from "../ui/text.js";
@@ -14,6 +15,13 @@ export async function toggleRow({ analysis, announcer, navigation }: Context, { 
   if (!analysis.selection.openRows.includes(path)) return;
   (await navigation.find("tbody:focus-within .row-detail"))?.scrollIntoView({ block: "nearest" });
   announcer.announce(`Showing details for ${path}`);
+}
+
+/** Selects a row's value in New, or in Old if only that has it. */
+export async function showInEditor({ navigation }: Context, row: Row): Promise<void> {
+  const side = row.new?.range ? "new" : "old";
+  const range = row[side]?.range;
+  if (range) editorAt(await navigation.find(`#${side}-field`))?.select(range);
 }
 
 export async function showMoreRows({ analysis, navigation }: Context, shown: number): Promise<void> {

@@ -7,7 +7,7 @@ import type { TextStart } from "#package/text/strings.js";
 import type { Row, RowDetail } from "../report/types.js";
 import { describeKeyword } from "../rules/keywords.js";
 import { count, message, omitted, showIf, userText, type View } from "../ui/text.js";
-import { diagnosisText, toneOf } from "./diagnosis.js";
+import { rowLabel, toneOf } from "./diagnosis.js";
 
 const WHITESPACE: Readonly<Record<string, string>> = { " ": "␣", "\n": "⏎\n", "\r": "␍", "\t": "⇥\t" };
 
@@ -59,7 +59,7 @@ function canonicalValues(row: Row, canonical: RowDetail["canonical"]): View {
 }
 
 function canonicalValue(value: TextStart | null): View {
-  if (value === null) return html`<span class="missing">missing</span>`;
+  if (value === null) return html`<span class="missing">not set</span>`;
   return html`<code class="value" dir="auto">${userText(value.text)}</code> ${omitted(value.more, "character")}`;
 }
 
@@ -75,7 +75,7 @@ function innerRow(child: Row, parent: Row): View {
   // Groups have no row here, so each member gets its own label.
   const row = { ...child, reallyChanges, group: null };
   return html`<li class=${toneOf(row)} data-inner-path=${row.path}>
-    <span class="badge">${diagnosisText(row)}</span> <span dir="auto">${message(row.message, row.path)}</span>
+    <span class="badge">${rowLabel(row)}</span> <span dir="auto">${message(row.message, row.path)}</span>
   </li>`;
 }
 

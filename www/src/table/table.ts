@@ -6,7 +6,13 @@ import type { FieldAction, ValueChange } from "whyreplace";
 import { SPELLING_LABEL } from "#package/text/labels.js";
 import { type Column, PAGE_SIZE, type ResourceDetail, type Row, SIDES } from "../report/types.js";
 import type { RulesController } from "../rules/controller.js";
-import { immutableCheckbox, isImmutable, ruleControls } from "../rules/controls.js";
+import {
+  equalityControls,
+  immutableCheckbox,
+  isImmutable,
+  onlyInOldQuestion,
+  ruleControls,
+} from "../rules/controls.js";
 import type { Context } from "../ui/context.js";
 import { region } from "../ui/fields.js";
 import {
@@ -19,8 +25,8 @@ import {
   userText,
   type View,
 } from "../ui/text.js";
-import { showMoreRows, toggled, toggleRow } from "./actions.js";
-import { diagnosisText, rowLabel, toneOf } from "./diagnosis.js";
+import { showInEditor, showMoreRows, toggled, toggleRow } from "./actions.js";
+import { rowLabel, toneOf } from "./diagnosis.js";
 import { rowDetailView } from "./row-detail.js";
 import { lineDiff, REDACTED, valueView } from "./value.js";
 
@@ -81,12 +87,18 @@ function tableView(table: Table, caption: string, rows: Row[], spellings: readon
     ...table.columns.map(({ name }) => name),
     "Diagnosis",
   ];
-  if (table.isInteractive) headings.push("Immutable?");
-  const render = (row: Row) => rowView(table, row, headings.length);
+  if (table.isInteractive) headings.push("Immutable");
+  const firstOnlyInOld = rows.find((row) => row.onlyInOld);
+  const question = html`<tbody class="question"><tr>
+    <td colspan=${headings.length}>${onlyInOldQuestion(table.rules, table.detail.onlyInOld)}</td>
+  </tr></tbody>`;
+  // The question has a key of its own, so that it keeps the focus when its rows change.
+  const items = rows.flatMap((row) => (row === firstOnlyInOld ? [undefined, row] : row));
+  const render = (row?: Row) => (row ? rowView(table, row, headings.length) : question);
   return html`<table part="table">
     <caption class="visually-hidden">${caption}</caption>
     <thead><tr>${headings.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
-    ${repeat(rows, ({ path }) => path, render)}
+    ${repeat(items, (row) => row?.path, render)}
     ${spellings.map((spelling) => spellingRow(spelling, headings.length))}
   </table>`;
 }
@@ -99,19 +111,31 @@ const pathView = (path: string): View =>
 
 function rowView(table: Table, row: Row, width: number): View {
   const { rules, detail, isInteractive } = table;
-  const { isSaved } = rules.context.analysis;
+  const { analysis, navigation } = rules.context;
+  const { isSaved } = analysis;
   // The rows of a saved report cannot be opened, so two documents always show their messages.
   const isOpen = row.detail !== undefined || (isSaved && detail.change === null);
   // Drift has already happened, and a checked box needs no second label.
   const isFlagged =
     row.forcesReplace && detail.section !== "drift" && !(isInteractive && isImmutable(rules, row));
-  const classes = [row.forcesReplace ? "forces destroy" : toneOf(row), row.group === null ? "" : "part"];
-  return html`<tbody class="row ${classes.join(" ")}" data-path=${row.path} data-class=${row.class} part="row">
+  const states = {
+    forces: row.forcesReplace,
+    part: row.group !== null,
+    computed: row.onlyInOld === "computed",
+    linked: row.path === navigation.linkedPath,
+  };
+  const classes = Object.entries(states).flatMap(([name, isOn]) => (isOn ? name : []));
+  // Alt+Enter does this from the keyboard, so the key is no tab stop.
+  const key = html`<button class="key" tabindex="-1" title="Show in the editor"
+    @click=${() => showInEditor(rules.context, row)}>${pathView(row.path)}</button>`;
+  const hasEditor = isInteractive && !rules.context.host.readonly;
+  return html`<tbody class="row ${toneOf(row)} ${classes.join(" ")}" data-path=${row.path} data-class=${row.class} part="row"
+    @focusin=${() => hasEditor && navigation.link(row.path)} @focusout=${() => navigation.link(undefined)}>
     <tr tabindex="-1">
-      <th scope="row">${pathView(row.path)} ${showIf(isFlagged, html`<span class="flag">forces replacement</span>`)}</th>
+      <th scope="row">${hasEditor ? key : pathView(row.path)} ${showIf(isFlagged, html`<span class="flag">forces replacement</span>`)}</th>
       ${valueCells(table, row, isOpen)}
       ${cell("Diagnosis", html`${diagnosis(rules.context, row)} ${evidence(table, row)} ${positionsButton(rules.context, row)}`)}
-      ${isInteractive ? cell("Immutable?", immutableCheckbox(rules, row)) : null}
+      ${isInteractive ? cell("Immutable", showIf(row.onlyInOld !== "computed", immutableCheckbox(rules, row))) : null}
     </tr>
     ${isOpen ? expandedRow(rules, row, width) : null}
   </tbody>`;
@@ -156,11 +180,12 @@ function isSummarized({ positions, old, new: now, cause, suggestion }: Row): boo
 
 function diagnosis(context: Context, row: Row): View {
   const { action, reason } = row;
-  const badge = context.analysis.isSaved
-    ? html`<span class="badge class" part="badge">${diagnosisText(row)}</span>`
-    : html`<button class="badge class" part="badge" aria-expanded=${row.detail !== undefined}
+  const badge =
+    context.analysis.isSaved || row.onlyInOld === "computed"
+      ? html`<span class="badge class" part="badge">${rowLabel(row)}</span>`
+      : html`<button class="badge class" part="badge" aria-expanded=${row.detail !== undefined}
         aria-label="${rowLabel(row)}: details for ${row.path}"
-        @click=${() => toggleRow(context, row)}>${diagnosisText(row)}</button>`;
+        @click=${() => toggleRow(context, row)}>${rowLabel(row)}</button>`;
   return [
     badge,
     action &&
@@ -171,15 +196,17 @@ function diagnosis(context: Context, row: Row): View {
 /** The evidence for the label or, without any, the condition that only the user can confirm. */
 function evidence({ rules, isInteractive }: Table, row: Row): View {
   const { evidence, suggestion } = row;
-  if (row.class !== "real" || row.group !== null) return null;
-  const note = (text: string) =>
-    showIf(Boolean(row.lines) || !isSummarized(row), html`<small class="condition">${message(text)}</small>`);
-  if (evidence !== null) return note(evidence.reason);
-  if (row.reallyChanges !== "unknown" || suggestion === null) return null;
-  const accept = html`<button class="small" @click=${() => rules.edit({ suggestions: [suggestion] })}
-    >Treat as equal${screenReaderText(`: ${row.path}`)}</button>`;
-  const condition = suggestion.sameIf ?? "the type does not matter here";
-  return [showIf(isInteractive && rules.canEdit, accept), note(`Harmless only if ${condition}.`)];
+  const controls = showIf(isInteractive && !rules.context.host.readonly, equalityControls(rules, row));
+  if (row.settledBy?.source) return html`<small class="rule">according to ${row.settledBy.source}</small>`;
+  if (row.class !== "real" || row.group !== null) return controls;
+  const isUndecided = row.reallyChanges === "unknown" && suggestion !== null && !row.onlyInOld;
+  const condition = `Harmless only if ${suggestion?.sameIf ?? "the type does not matter here"}.`;
+  const note = evidence?.reason ?? (isUndecided ? condition : undefined);
+  const hasRoom = Boolean(row.lines) || !isSummarized(row);
+  return [
+    showIf(isUndecided && evidence === null, controls),
+    note && showIf(hasRoom, html`<small class="condition">${message(note)}</small>`),
+  ];
 }
 
 function positionsButton({ analysis }: Context, { path, positions }: Row): View {

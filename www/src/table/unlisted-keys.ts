@@ -9,7 +9,7 @@ import { listKeys, toggleKeys } from "./actions.js";
 
 const LABEL = {
   unchanged: "unchanged",
-  ignored: "ignored by rules",
+  ignored: "ignored by rules or provider facts",
   unmanaged: "only in Old, treated as computed",
 };
 
@@ -32,5 +32,5 @@ export function unlistedKeysView(context: Context, { unlisted, isThreeWay }: Res
 
 function keyView(key: UnlistedKey): View {
   const types = [...new Set([key.old, key.new])].filter((type) => type !== null);
-  return html`<li>${code(key.path)} <span class="badge type">${types.join(" → ")}</span></li>`;
+  return html`<li>${code(key.path)} <span class="type">${types.join(" → ")}</span></li>`;
 }

@@ -14,7 +14,7 @@ const LINE_PREFIX = { same: "  ", skip: "  ", delete: "- ", insert: "+ " };
 /** A value, with buttons to expand or reveal it. */
 export function valueView(analysis: Analysis, row: Row, column: Column): View {
   const [value, other] = [row[column], row[column === "old" ? "new" : "old"]];
-  if (value === null) return html`<span class="missing">missing</span>`;
+  if (value === null) return html`<span class="missing">not set</span>`;
   if (value.type === "unknown") return html`<span class="missing">(known after apply)</span>`;
   const { text, type, before, more } = value;
   const expand = () => {
@@ -29,7 +29,7 @@ export function valueView(analysis: Analysis, row: Row, column: Column): View {
   const typesDiffer = other !== null && other.type !== type && other.type !== "unknown";
   return html`<code class="value" dir="auto">${showIf(before > 0, "… ")}${content}${showIf(more > 0, " …")}</code>
     ${showIf(before + more > 0, html`<button class="link" @click=${expand}>… ${count(before + more, "more character")}</button>`)}
-    ${showIf(typesDiffer, html`<span class="badge type" part="badge">${type}</span>`)}
+    <span class="type ${typesDiffer ? "differs" : ""}" part="badge">${type}</span>
     ${showIf(canReveal || analysis.revealed.includes(row.path), reveal)}`;
 }
 

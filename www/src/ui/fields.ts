@@ -5,7 +5,26 @@ import type { View } from "./text.js";
 
 export const inputValue = (event: Event): string => (event.target as HTMLInputElement).value;
 
-export const isOpen = (event: Event): boolean => (event.target as HTMLDetailsElement).open;
+export const button = (label: View, onClick: () => unknown, className = "small"): View =>
+  html`<button class=${className} @click=${onClick}>${label}</button>`;
+
+/** A button that opens a list of buttons. It closes before an item's action, so that a dialog returns the focus to it. */
+export function menu(label: string, className: string, items: View): View {
+  const close = ({ target }: Event) => {
+    const menu = (target as HTMLElement).closest("details");
+    menu?.removeAttribute("open");
+    menu?.querySelector("summary")?.focus();
+  };
+  const onFocusOut = ({ currentTarget, relatedTarget }: FocusEvent) => {
+    const menu = currentTarget as HTMLDetailsElement;
+    if (relatedTarget instanceof Node && !menu.contains(relatedTarget)) menu.open = false;
+  };
+  return html`<details class="menu" data-menu=${label} @focusout=${onFocusOut}
+    @keydown=${(event: KeyboardEvent) => event.key === "Escape" && close(event)}>
+    <summary class="${className} disclosure">${label}</summary>
+    <div class="popup" @click=${{ handleEvent: close, capture: true }}>${items}</div>
+  </details>`;
+}
 
 /** A stop for F6. It is not a landmark, because a page with several elements would repeat each one. */
 export function region(label: string, className: string, content: View, part?: string): View {
@@ -20,7 +39,7 @@ export function filePicker(id: string, name: string, label: string, onPick: (fil
     // Lets the same file be chosen again.
     input.value = "";
   };
-  return html`<label class="button small file"
+  return html`<label class="plain file"
     >${label}<input type="file" multiple id=${id} aria-label="${name}: ${label}" @change=${pick}></label>`;
 }
 

@@ -5,6 +5,8 @@ import type { LitElement, ReactiveController } from "lit";
 const ROWS = "tbody.row > tr[tabindex]";
 
 export class Navigation implements ReactiveController {
+  /** The row that is highlighted together with its lines in the editors. */
+  linkedPath: string | undefined;
   #pathBeforeUpdate: string | undefined;
 
   constructor(private readonly host: LitElement) {
@@ -29,6 +31,11 @@ export class Navigation implements ReactiveController {
     return pathOf(this.focused);
   }
 
+  link(path: string | undefined): void {
+    if (path !== this.linkedPath) this.host.requestUpdate();
+    this.linkedPath = path;
+  }
+
   /** Finds an element after rendering any pending changes. */
   async find<Found extends HTMLElement>(selector: string): Promise<Found | null> {
     this.host.requestUpdate();
@@ -50,7 +57,9 @@ export class Navigation implements ReactiveController {
   async toRow(path: string): Promise<void> {
     await this.host.updateComplete;
     const rows = this.#all(ROWS);
-    focus(rows.find((row) => pathOf(row) === path) ?? rows.find((row) => pathOf(row)?.startsWith(path)));
+    const row = rows.find((row) => pathOf(row) === path) ?? rows.find((row) => pathOf(row)?.startsWith(path));
+    row?.closest("details")?.setAttribute("open", "");
+    focus(row);
   }
 
   stepRow(step: 1 | -1): void {

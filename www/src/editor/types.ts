@@ -1,0 +1,34 @@
+import type { Range } from "whyreplace";
+
+/** A colored range. `path` is the row that it links to. */
+export interface Mark {
+  range: Range;
+  className: string;
+  title: string;
+  path?: string;
+}
+
+/** An editor's text and selection, named as in a text area. */
+export interface TextField {
+  value: string;
+  selectionStart: number;
+  selectionEnd: number;
+  /** Selects a range, or all of the text. */
+  select(range?: Range): void;
+}
+
+export interface EditorOptions {
+  text: string;
+  placeholder: string;
+  attributes: Record<string, string>;
+  /** Undefined while the text is being analyzed. The previous marks then move with the edits. */
+  marks: Mark[] | undefined;
+  onInput(text: string): void;
+  /** Returns true to keep the content out of the editor. */
+  onPaste(field: TextField, data: DataTransfer): boolean;
+  /** The editor has nothing left to undo. */
+  onUndo(): void;
+  onBlur(): void;
+  /** The cursor has entered or left a mark, or the user has clicked its line number. */
+  onMark(path: string | undefined, isClicked: boolean): void;
+}

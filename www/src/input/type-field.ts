@@ -1,0 +1,79 @@
+// The resource type: a combobox that suggests the types of the rules and of the provider facts.
+
+import { html, nothing } from "lit";
+import { resourceTypes } from "whyreplace";
+import { loadFacts } from "../engine/tables.js";
+import type { Context } from "../ui/context.js";
+import { inputValue } from "../ui/fields.js";
+import { showIf, type View } from "../ui/text.js";
+
+const MAX_OPTIONS = 50;
+
+/** The types that contain every word of the query, shortest first. */
+export function matchingTypes(types: readonly string[], query: string): string[] {
+  const words = query.toLowerCase().split(/\s+/);
+  const matches = types.filter((type) => words.every((word) => type.toLowerCase().includes(word)));
+  return [...new Set(matches)].sort((a, b) => a.length - b.length).slice(0, MAX_OPTIONS);
+}
+
+export class TypeField {
+  #known: readonly string[] | undefined;
+  #isOpen = false;
+  #active = -1;
+
+  constructor(private readonly context: Context) {}
+
+  render(onType: (type: string) => void, onPaste: (text: string) => void): View {
+    const { host, analysis, navigation } = this.context;
+    const types = [...analysis.rules.types, ...((host.type && this.#known) || [])];
+    const options = this.#isOpen ? matchingTypes(types, host.type) : [];
+    const choose = (type = host.type, isOpen = false) => {
+      onType(type);
+      this.#show(isOpen);
+    };
+    const onKey = async (event: KeyboardEvent) => {
+      const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+      if (event.key === "Escape") this.#show(false);
+      if (event.key === "Enter") choose(options[this.#active]);
+      if (step === undefined) return;
+      event.preventDefault();
+      this.#show(true, Math.max(0, Math.min(this.#active + step, options.length - 1)));
+      (await navigation.find(`#type-${this.#active}`))?.scrollIntoView({ block: "nearest" });
+    };
+    const paste = (event: ClipboardEvent) => {
+      const text = event.clipboardData?.getData("text") ?? "";
+      if (!/[{\n]/.test(text.trim())) return;
+      event.preventDefault();
+      onPaste(text);
+    };
+    const option = (type: string, index: number) =>
+      html`<li role="option" id="type-${index}" aria-selected=${index === this.#active} @click=${() => choose(type)}>${type}</li>`;
+    const stated = analysis.result?.pair?.coverage?.type;
+    return html`<div class="type-field">
+      <label for="type">Resource type</label>
+      <div>
+        <input id="type" role="combobox" aria-autocomplete="list" aria-controls="types" aria-expanded=${options.length > 0}
+          aria-activedescendant=${options[this.#active] ? `type-${this.#active}` : nothing} aria-describedby="type-hint"
+          placeholder=${stated || "aws_db_instance, AWS::RDS::DBInstance…"} .value=${host.type}
+          spellcheck="false" autocomplete="off" autocapitalize="off" data-gramm="false" @keydown=${onKey} @paste=${paste}
+          @input=${(event: Event) => choose(inputValue(event).trimStart(), true)} @blur=${() => this.#show(false)}>
+        ${showIf(
+          options.length > 0,
+          html`<ul id="types" class="popup" role="listbox" tabindex="-1" aria-label="Resource types"
+            @mousedown=${(event: Event) => event.preventDefault()}>${options.map(option)}</ul>`,
+        )}
+      </div>
+    </div>`;
+  }
+
+  #show(isOpen: boolean, active = -1): void {
+    const { host } = this.context;
+    [this.#isOpen, this.#active] = [isOpen, active];
+    host.requestUpdate();
+    if (!isOpen || this.#known) return;
+    void loadFacts().then((facts) => {
+      this.#known ??= facts ? resourceTypes(facts) : [];
+      host.requestUpdate();
+    });
+  }
+}
