@@ -1,69 +1,73 @@
 // The interface that each target language implements.
 
-import type { OldIs } from "../generated/types.js";
 import type { Term } from "./terms.js";
 
+/** Definitions are templates; see template.ts. */
 export interface Language {
   /**
-   * The function template for each supported keyword. A key such as `boolean(01)` matches those exact
-   * arguments. A key such as `default(…)` is a factory that receives the arguments.
+   * The definition for each supported keyword. A key such as `boolean(01)` matches those exact arguments. A
+   * key such as `default(…)` is a factory that receives the arguments.
    */
   words: Readonly<Record<string, string>>;
-  /** Helper types, constants and functions. */
-  shared: readonly string[];
+  /** The exported functions, for rules that fit in lists of property names and for all others. */
+  flat: readonly string[];
+  tree: readonly string[];
+  /** Types, constants and functions that are emitted only if they are used. */
+  treeHelpers: readonly string[];
+  helpers: readonly string[];
+  test: string;
   /** The import of each name that may be needed. */
   imports: Readonly<Record<string, string>>;
-  /** The names of the helpers that descend into lists and maps. */
-  inside: Readonly<Record<Phase, { elements: string; others: string }>>;
+  /** How to add `diff` to a provider. */
+  usage: string;
+  /** The code for two fields of the result. */
+  stables: Readonly<Record<"some" | "none", string>>;
+  deletesFirst: Readonly<Record<"unique" | "always" | "never", string>>;
   comment: string;
   indent: string;
   /** The separator between functions. */
   gap: string;
   braces: readonly [open: string, close: string];
+  /** The character after an identifier that is a label, such as an object key or a keyword argument. */
+  label: string;
+  /** The names of the old and the new value. */
+  pair: readonly [old: string, now: string];
   literal(scalar: unknown): string;
   /** Renders an object key and its separator. */
-  member(name: string): string;
-  normalize(forms: string): string;
-  changed(pairs: string | null, oldIs: OldIs): string;
-  test(old: string, now: string, changed: string): string;
+  member(name: string | number): string;
+  /** Converts a rule field's name from camel case. */
+  field(name: string): string;
+  lambda(parameters: string, body: string): string;
+  /** Declares a list of strings. */
+  constant(name: string, list: string): string;
 }
-
-/** `forms` normalizes each side separately; `pairs` then compares both sides. */
-export type Phase = "forms" | "pairs";
 
 /** Returns the expression for a keyword; null if the language does not support it. */
 export function callOf({ words, literal }: Language, term: Term): string | null {
   const made = words[`${term.name}(…)`];
-  if (made !== undefined) return `${nameOf(made)}(${term.arguments.map(literal).join(", ")})`;
+  if (made !== undefined) return `${namesOf(made)[0]}(${term.arguments.map(literal).join(", ")})`;
   // Quoted arguments and scope arguments are reasons, which do not affect the code.
   const hasChoice = term.family === "equality" && /\(\s*[^\s")]/.test(term.written);
   const source = words[hasChoice ? term.written.replaceAll(" ", "") : term.name];
-  return source === undefined ? null : nameOf(source);
+  return source === undefined ? null : (namesOf(source)[0] ?? null);
 }
 
-/** Returns the definitions that `code` transitively uses, in template order. */
-export function usedBy(language: Language, code: string): string[] {
-  const all = new Map(
-    [...Object.values(language.words), ...language.shared].map((source) => [nameOf(source), source]),
-  );
-  const used = new Set<string>();
-  const open = [code];
-  for (let source = open.pop(); source !== undefined; source = open.pop()) {
-    for (const name of namesIn(source)) {
-      const found = used.has(name) ? undefined : all.get(name);
-      if (found === undefined) continue;
-      used.add(name);
-      open.push(found);
-    }
+/** Returns the definitions that `code` transitively uses, in their given order. */
+export function usedBy(language: Language, code: string, definitions: readonly string[]): string[] {
+  const byName = new Map(definitions.flatMap((source) => namesOf(source).map((name) => [name, source])));
+  const used = new Set([code]);
+  for (const source of used) {
+    for (const name of namesIn(language, source)) used.add(byName.get(name) ?? code);
   }
-  return [...all].flatMap(([name, source]) => (used.has(name) ? source.trim() : []));
+  return [...new Set(definitions)].filter((source) => used.has(source));
 }
 
-/** Returns the name that a template defines. */
-const nameOf = (source: string) => /^(?:def |function |type |const )?(\w+)/m.exec(source)?.[1] ?? "";
+/** Returns the names that a definition declares. */
+const namesOf = (source: string) =>
+  /^(?:def |function |type |const \[?)?(\w+(?:, \w+)*)/m.exec(source)?.[1]?.split(", ") ?? [];
 
-/** Returns the identifiers in source code, excluding comments, strings and object keys. */
-export function namesIn(source: string): Set<string> {
-  const code = source.replace(/\/\*\*.*?\*\/|""".*?"""|"(?:[^"\\\n]|\\.)*"|^\s*(?:#|\/\/).*$/gm, "");
-  return new Set(code.match(/\w+\b(?!:)/g));
+/** Returns the identifiers in source code, excluding comments, strings, labels and member names. */
+export function namesIn({ label }: Language, source: string): Set<string> {
+  const code = source.replace(/\/\*\*.*?\*\/|""".*?"""|"(?:[^"\\\n]|\\.)*"|(?:^| )(?:#|\/\/) .*$/gm, "");
+  return new Set(code.match(new RegExp(String.raw`(?<![^.]\.)\b\w+\b(?!\??${label})`, "g")));
 }

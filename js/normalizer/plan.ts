@@ -1,129 +1,93 @@
-// Converts rules to a language-independent tree of normalization steps.
+// Converts rules to a language-independent tree, in which each path has at most one node.
 
-import { ANY, ELEMENT, type PatternStep, SOME } from "./pattern.js";
-import type { PatternRule, Term } from "./terms.js";
+import { isExpressible, isOrder, type Surroundings } from "./obstacles.js";
+import { ANY, ELEMENT, isKey, type PatternStep, SOME_ELEMENTS, SOME_KEYS } from "./pattern.js";
+import { isOneOf, type PatternRule, type Term } from "./terms.js";
 
-/** The normalization steps for one path and its children. */
-export interface PlannedPlace {
-  /** Keywords applied before the children are normalized. */
-  forms: readonly Term[];
-  /** Keywords that sort the children after they are normalized. */
-  orders: readonly Term[];
-  /** Keywords that need both the old and the new value. */
-  pairs: readonly Term[];
+export type Cost = "mutable" | "immutable" | "increase-only" | "decrease-only";
+
+/** The keywords for one path, and the nodes of its children. A family that is null is inherited. */
+export interface RuleNode {
+  cost: Cost | null;
+  flags: readonly Term[] | null;
+  scope: readonly Term[] | null;
+  equality: readonly Term[];
+  options: readonly Term[];
   /** Unsupported keywords. */
   left: readonly Term[];
-  /** Keys that the rules name explicitly. */
-  members: ReadonlyMap<string, PlannedPlace>;
-  /** Elements of a list. */
-  elements: PlannedPlace | null;
-  /** All other children. */
-  others: PlannedPlace | null;
+  /** Keys and indexes that the rules name explicitly. */
+  keys: ReadonlyMap<string, RuleNode>;
+  at: ReadonlyMap<number, RuleNode>;
+  /** All other elements, and all other keys. */
+  each: RuleNode | null;
+  others: RuleNode | null;
+}
+
+/** Keywords that generated code does not implement exactly. */
+export interface Omission extends Pick<PatternRule, "path" | "steps"> {
+  terms: readonly Term[];
+  /** What the code does instead, if it is more than comparing strictly. */
+  instead?: string | undefined;
 }
 
 export interface NormalizerPlan {
-  root: PlannedPlace;
-  /** The rules with unsupported keywords. */
-  left: readonly PatternRule[];
-}
-
-/** A path's relation to its ancestors. */
-interface Reached {
-  last: PatternStep | null;
-  /** Whether the path is inside a set, whose elements are not paired. */
-  isInSet: boolean;
-}
-
-/** The context that affects a keyword's meaning. */
-interface Surroundings extends Reached {
-  /** The next segments and the keywords of nested rules. */
-  next: ReadonlySet<PatternStep>;
-  inside: readonly Term[];
+  root: RuleNode;
+  omissions: readonly Omission[];
 }
 
 /** A rule and the unmatched remainder of its pattern. */
 interface OpenRule {
   rule: PatternRule;
   ahead: readonly PatternStep[];
+  /** Whether it matches only some of this node's values, which generated code cannot tell apart. */
+  isPartial: boolean;
 }
 
-const isOneOf =
-  (...names: string[]) =>
-  ({ name }: Term) =>
-    names.includes(name);
+/** A path's relation to its ancestors. */
+interface Reached extends Pick<Surroundings, "last"> {
+  isInKeyedElement: boolean;
+}
 
-const isOrder = isOneOf("set", "keyed", "keys-case-insensitive");
-/** Whether a keyword can map a value to missing without seeing the other side. */
-const isAbsence = isOneOf("ignore", "ignore-local", "null-is-missing");
-const isDefault = isOneOf("default", "default-of-empty");
-const isScope = ({ family }: Term) => family === "scope";
-const isRelation = (term: Term) => term.kind === "relation" && !isAbsence(term);
-const isPair = (term: Term) => isRelation(term) || (isScope(term) && !isAbsence(term));
-
-/** Whether a keyword affects a two-way comparison. */
-const counts = (term: Term) =>
-  (isScope(term) || term.family === "equality") && !isOneOf("secret", "ignore-remote")(term);
-
-/** Cases in which chained functions would not match the core's semantics. */
-const OBSTACLES: readonly ((terms: readonly Term[], at: Surroundings) => boolean)[] = [
-  // Set elements are not paired, so pairwise keywords cannot apply.
-  (terms, { isInSet }) => isInSet && terms.some(isPair),
-  // A relation must not see the output of later normalizers.
-  (terms) =>
-    terms
-      .filter((term) => !isOrder(term))
-      .slice(0, -1)
-      .some(isRelation),
-  // A relation must not see nested values that were added or removed.
-  (terms, { inside }) => terms.some(isRelation) && inside.some((term) => isAbsence(term) || isDefault(term)),
-  // A list element cannot be missing, even if it is null.
-  (terms, { last }) => last === ELEMENT && terms.some((term) => isScope(term) || isAbsence(term)),
-  // A wildcard provides no key under which to insert a default.
-  (terms, { last }) => last === ANY && terms.some(isDefault),
-  // Scalar normalizers would not reach a value that has been wrapped in a list.
-  (terms) =>
-    terms.some(isOneOf("one-or-many")) &&
-    !terms.every((term) => isOneOf("one-or-many", "json")(term) || isOrder(term)),
-  // Nested rules would have to match keys case-insensitively.
-  (terms, { next }) => terms.some(isOneOf("keys-case-insensitive")) && [...next].some((step) => step !== ANY),
-  // Rules for individual elements force a positional comparison.
-  (terms, { next }) => terms.some(isOrder) && next.has(SOME),
-  // A nested scope keyword can override an outer one.
-  (terms, { inside }) => terms.some(isScope) && inside.some(isScope),
-];
+const forcesReplace = isOneOf("immutable", "increase-only", "decrease-only");
+const WIDENED = "also replaces on nearby changes that cannot be told apart";
 
 /** Plans a normalizer from the keywords that the language supports. */
 export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) => boolean): NormalizerPlan {
-  const left = new Map<string, PatternRule>();
-  const open = rules.map((rule): OpenRule => ({ rule, ahead: rule.steps }));
-  const root = placeOf(open, { last: null, isInSet: false });
-  return { root, left: [...left.values()] };
+  const omissions = new Map<string, Omission>();
+  const open = rules.map((rule): OpenRule => ({ rule, ahead: rule.steps, isPartial: false }));
+  const root = nodeOf(open, { last: null, isInKeyedElement: false });
+  return { root, omissions: [...omissions.values()] };
 
-  function placeOf(here: readonly OpenRule[], reached: Reached): PlannedPlace {
-    const further = here.filter(({ ahead }) => ahead.length > 0);
+  function nodeOf(matching: readonly OpenRule[], reached: Reached): RuleNode {
+    const here = matching.filter(({ ahead }) => ahead.length === 0);
+    const further = matching.filter(({ ahead }) => ahead.length > 0);
     const next = new Set(further.flatMap(({ ahead }) => ahead.slice(0, 1)));
-    const surroundings = { ...reached, next, inside: further.flatMap(({ rule }) => rule.terms) };
-    const families = (["scope", "equality"] as const).map((family) => termsOf(here, family, surroundings));
-    const terms = families.flatMap((family) => family.taken);
-    const isInSet = reached.isInSet || terms.some(isOneOf("set"));
-    const inside = (last: PatternStep) => placeOf(ledOn(further, last), { last, isInSet });
-    // A wildcard excludes children that have their own rule, and only named keys can be excluded.
-    const isFollowed = (step: PatternStep) =>
-      next.has(step) && !next.has(SOME) && !(step === ANY && next.has(ELEMENT));
-    for (const { rule, ahead } of further) {
-      const [step = SOME] = ahead;
-      if (!step.startsWith(".") && !isFollowed(step)) leave(rule, rule.terms.filter(counts));
-    }
+    const around = { ...reached, next, inside: further.flatMap(({ rule }) => rule.terms) };
+    const scope = termsOf(here, "scope", around);
+    const { taken, left } = termsOf(here, "equality", around);
+    const equality = (taken ?? []).filter((term) => !(isOrder(term) && further.some(needsPositions)));
+    const inside = (last: PatternStep) => {
+      const rules = further.flatMap((open) => advance(open, last, equality));
+      const isInKeyedElement = reached.isInKeyedElement || equality.some(isOneOf("keyed"));
+      return rules.length === 0 ? null : nodeOf(rules, { last, isInKeyedElement });
+    };
+    const named = <Name>(steps: PatternStep[], nameOf: (step: PatternStep) => Name) =>
+      new Map(steps.map((step) => [nameOf(step), inside(step) as RuleNode]));
+    // A string that is not decoded hides the costs inside it.
+    const hidden = left.some(isEmbedding) ? further.filter(({ rule }) => rule.terms.some(forcesReplace)) : [];
+    for (const { rule } of hidden) omit(rule, rule.terms.filter(forcesReplace), WIDENED);
+    const cost = costOf(here);
     return {
-      forms: terms.filter((term) => !isOrder(term) && !isPair(term)),
-      orders: terms.filter(isOrder),
-      pairs: terms.filter(isPair),
-      left: families.flatMap((family) => family.left),
-      members: new Map(
-        [...next].flatMap((step) => (step.startsWith(".") ? [[step.slice(1), inside(step)]] : [])),
-      ),
-      elements: isFollowed(ELEMENT) ? inside(ELEMENT) : null,
-      others: isFollowed(ANY) ? inside(ANY) : null,
+      cost: hidden.length > 0 ? "immutable" : cost,
+      flags: flagsOf(here, reached),
+      scope: scope.taken,
+      equality,
+      options: here.flatMap(optionsOf),
+      left: [...scope.left, ...left],
+      keys: named([...next].filter(isKey), (step) => String(step).slice(1)),
+      at: named(equality.some(isOrder) ? [] : [...next].filter(Number.isInteger), Number),
+      each: inside(ELEMENT),
+      others: inside(ANY),
     };
   }
 
@@ -131,26 +95,87 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
    * Returns the keywords of the first matching rule in a family. They are supported either all together or
    * not at all.
    */
-  function termsOf(here: readonly OpenRule[], family: Term["family"], surroundings: Surroundings) {
-    const isOfFamily = (term: Term) => term.family === family;
-    const rule = here.find(({ rule, ahead }) => ahead.length === 0 && rule.terms.some(isOfFamily))?.rule;
-    const terms = rule?.terms.filter((term) => isOfFamily(term) && counts(term)) ?? [];
-    if (terms.every(hasFunction) && !OBSTACLES.some((isObstacle) => isObstacle(terms, surroundings))) {
-      return { taken: terms, left: [] };
+  function termsOf(here: readonly OpenRule[], family: "scope" | "equality", around: Surroundings) {
+    const candidates = candidatesOf(here, family);
+    const [first] = candidates;
+    if (first === undefined) return { taken: null, left: [] };
+    const isSupported = (term: Term) => isBuiltIn(term) || hasFunction(term);
+    if (!first.isPartial && first.terms.every(isSupported) && isExpressible(first.terms, around)) {
+      return { taken: first.terms, left: [] };
     }
-    if (rule !== undefined) leave(rule, terms);
-    return { taken: [], left: terms };
+    for (const { rule, terms } of candidates) omit(rule, terms);
+    return { taken: [], left: candidates.flatMap(({ terms }) => terms) };
   }
 
-  function leave(rule: PatternRule, terms: readonly Term[]) {
+  function costOf(here: readonly OpenRule[]): Cost | null {
+    const candidates = candidatesOf(here, "cost");
+    const partial = candidates.filter(({ isPartial }) => isPartial);
+    for (const { rule, terms } of partial) omit(rule, terms, terms.some(forcesReplace) ? WIDENED : undefined);
+    if (partial.some(({ terms }) => terms.some(forcesReplace))) return "immutable";
+    const [term] = candidates.find(({ isPartial }) => !isPartial)?.terms ?? [];
+    if (term === undefined) return null;
+    return forcesReplace(term) ? (term.name as Cost) : "mutable";
+  }
+
+  function flagsOf(here: readonly OpenRule[], { isInKeyedElement }: Reached): readonly Term[] | null {
+    const candidates = candidatesOf(here, "flag");
+    for (const { rule, terms, isPartial } of candidates) {
+      if (isPartial) omit(rule, terms, "has no effect");
+      // The core takes the flags of the whole element then.
+      else if (isInKeyedElement && rule.steps.some(isKey))
+        omit(rule, terms, "also applies if the element's key changes");
+    }
+    return candidates.find(({ isPartial }) => !isPartial)?.terms ?? null;
+  }
+
+  function optionsOf({ rule, isPartial }: OpenRule): readonly Term[] {
+    const terms = rule.terms.filter(({ family }) => family === "option");
+    if (!isPartial) return terms;
+    const replacing = terms.filter(isOneOf("replaceOnChanges"));
+    omit(rule, terms, replacing.length > 0 ? WIDENED : undefined);
+    return replacing;
+  }
+
+  function omit({ path, steps }: PatternRule, terms: readonly Term[], instead?: string) {
     const words = terms.map(({ written }) => written).join();
-    if (terms.length > 0) left.set(`${rule.path}: ${words}`, { ...rule, terms });
+    if (terms.length > 0) omissions.set(`${path}: ${words}`, { path, steps, terms, instead });
   }
 }
 
-/** Advances the rules that match a segment, including wildcard rules. */
-function ledOn(here: readonly OpenRule[], last: PatternStep): OpenRule[] {
-  return here.flatMap(({ rule, ahead: [step, ...ahead] }) =>
-    step === last || step === ANY ? [{ rule, ahead }] : [],
+/** Keywords that the comparison itself implements, without a function of their own. */
+const isBuiltIn = isOneOf("keyed", "optional", "allow-extra", "ignore-keys", "ignore-remote");
+
+const isEmbedding = isOneOf(
+  ...["json", "yaml", "base64", "url-encoded", "one-or-many", "keys-case-insensitive"],
+  ...["iam-policy", "gcp-iam", "bigquery-schema", "ecs-containers"],
+);
+
+/** Returns the rules that may decide a family: the most specific ones, up to the first that always matches. */
+function candidatesOf(here: readonly OpenRule[], family: Term["family"]) {
+  const all = here
+    .map((open) => ({ ...open, terms: open.rule.terms.filter((term) => term.family === family) }))
+    .filter(({ terms }) => terms.length > 0);
+  const last = all.findIndex(({ isPartial }) => !isPartial);
+  return last < 0 ? all : all.slice(0, last + 1);
+}
+
+/** Options select elements by position, so the core compares such a list in order. */
+const needsPositions = ({ rule, ahead: [step] }: OpenRule) =>
+  rule.terms.some(
+    ({ name }) => name === "ignoreChanges" || (name === "replaceOnChanges" && Number.isInteger(step)),
   );
+
+/** Advances a rule to the child `last`, where a wildcard stands for the children that no rule names. */
+function advance(open: OpenRule, last: PatternStep, equality: readonly Term[]): OpenRule[] {
+  const [step, ...ahead] = open.ahead;
+  const isElement = last === ELEMENT || Number.isInteger(last);
+  const isExact = step === last || step === ANY || (step === ELEMENT && isElement);
+  const isUnordered = Number.isInteger(step) && equality.some(isOrder);
+  const isPossible = isElement ? step === SOME_ELEMENTS || isUnordered : step === SOME_KEYS;
+  // Options do not reach into embedded documents, or into a value that is wrapped in a list.
+  const isBeyondReach =
+    equality.some(isOneOf("json", "one-or-many")) &&
+    open.rule.terms.some(({ family }) => family === "option");
+  const isPartial = open.isPartial || !isExact || isBeyondReach;
+  return isExact || isPossible ? [{ rule: open.rule, ahead, isPartial }] : [];
 }

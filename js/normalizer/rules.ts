@@ -2,7 +2,7 @@
 
 import type { RuleSet } from "../options.js";
 import { ANY_TYPE, checkRules, rulesIn, type TypeRules } from "../rules.js";
-import { ANY, ELEMENT, type PatternStep, stepsOf } from "./pattern.js";
+import { type PatternStep, rankOf, stepsOf } from "./pattern.js";
 
 /** A rule and its path segments. */
 export interface WrittenRule {
@@ -12,19 +12,31 @@ export interface WrittenRule {
 }
 
 /**
- * Returns the rules for a type, most specific first. An empty type selects the rule set's only type, as in
- * the core.
+ * Parses a rule set.
  *
- * @throws TypeError if the rules are invalid, or cover several types and `type` is undefined.
+ * @throws TypeError if the rules are invalid.
  */
-export function rulesFor(rules: RuleSet | string | Uint8Array, type: string | undefined): WrittenRule[] {
+export function checkedRules(rules: RuleSet | string | Uint8Array): TypeRules[] {
   const error = checkRules(rules).find(({ severity }) => severity === "error");
   if (error !== undefined) throw new TypeError(`invalid rules: ${error.message}`);
-  const types = rulesIn(rules) ?? [];
+  return rulesIn(rules) ?? [];
+}
+
+/**
+ * Returns the rules for a type, most specific first. An empty type selects the rule set's only type, as in
+ * the core. `fallbacks` rank below rules with the same pattern.
+ *
+ * @throws TypeError if the rules cover several types and `type` is undefined.
+ */
+export function rulesFor(
+  types: readonly TypeRules[],
+  type: string | undefined,
+  fallbacks: TypeRules["rules"],
+): WrittenRule[] {
   const names = new Set([type === "" ? toldType(types) : (type ?? onlyType(types)), ANY_TYPE]);
   const holding = [...names].flatMap((name) => types.filter((each) => each.type === name));
-  return holding
-    .flatMap((each) => each.rules.map((rule) => ({ ...rule, steps: stepsOf(rule.path) })))
+  return [...holding.flatMap((each) => each.rules), ...fallbacks]
+    .map((rule) => ({ ...rule, steps: stepsOf(rule.path) }))
     .sort(bySpecificity);
 }
 
@@ -53,5 +65,4 @@ function bySpecificity(a: WrittenRule, b: WrittenRule): number {
   return one < other ? -1 : Number(one > other);
 }
 
-const ranks = ({ steps }: WrittenRule) =>
-  steps.map((step) => (step === ANY ? "2" : step === ELEMENT ? "1" : "0")).join("");
+const ranks = ({ steps }: WrittenRule) => steps.map(rankOf).join("");

@@ -1,139 +1,101 @@
-// Renders a normalizer and its test as a source file.
+// Renders a provider's diff function, its normalizer and its test as a source file.
 
-import type { OldIs } from "../generated/types.js";
 import { withNamedCharacters } from "../text/strings.js";
-import { callOf, type Language, namesIn, type Phase, usedBy } from "./language.js";
-import type { Differing, Material } from "./material.js";
-import { ANY, SOME } from "./pattern.js";
-import { type NormalizerPlan, type PlannedPlace, planOf } from "./plan.js";
-import { type PatternRule, patternRule, type Term } from "./terms.js";
+import { callOf, type Language, namesIn, usedBy } from "./language.js";
+import { indented, valueCode } from "./layout.js";
+import type { Material } from "./material.js";
+import { ANY, isKey, optionStepsOf } from "./pattern.js";
+import { type Omission, planOf } from "./plan.js";
+import type { Differing } from "./sample.js";
+import { flatTable, listed, treeTable } from "./table.js";
+import { expand, type Slots } from "./template.js";
+import { optionTerm, patternRule } from "./terms.js";
 
-/** The documents for the generated test. */
-interface Sample {
-  old: Readonly<Record<string, unknown>>;
-  now: Readonly<Record<string, unknown>>;
-  /** The properties with effective changes. */
-  changed: readonly string[];
-}
-
-/** Generates a normalizer in the given language. */
-export function normalizerIn(language: Language, { rules, oldIs, differing }: Material): string {
-  const plan = planOf(rules.map(patternRule), (term) => callOf(language, term) !== null);
-  return sourceOf(language, plan, oldIs, sampleOf(differing, plan));
-}
-
-/** Builds the test sample, excluding ignored properties and those with unsupported rules. */
-function sampleOf(differing: Material["differing"], { root, left }: NormalizerPlan): Sample | null {
-  const isLeft = (property: string) =>
-    left.some(({ steps: [first = ANY] }) => [`.${property}`, ANY, SOME].includes(first));
-  const isIgnored = (change: Differing) => {
-    const { forms = [], pairs = [] } = root.members.get(change.property) ?? {};
-    const isOutput = !("newValue" in change) && pairs.some(({ name }) => name === "computed");
-    return isOutput || forms.some(({ name }) => name.startsWith("ignore"));
+/** Generates a module in the given language. */
+export function normalizerIn(language: Language, material: Material): string {
+  const { oldIs, dialect, deleteBeforeReplace } = material.options;
+  const { root, omissions } = planFor(language, material);
+  const [isPulumi, hasUnique] = [dialect === "pulumi", deleteBeforeReplace === undefined];
+  const table =
+    (isPulumi ? null : flatTable(language, root, hasUnique)) ??
+    treeTable(language, root, isPulumi, hasUnique);
+  const features = new Set(oldIs === "state" ? [...table.features, "state"] : table.features);
+  const sample = sampleSlots(language, material.differing, omissions);
+  const slots = {
+    ...table.slots,
+    ...sample,
+    STABLES: language.stables[features.has("stable") ? "some" : "none"],
+    DELETES_FIRST:
+      language.deletesFirst[features.has("unique") ? "unique" : deleteBeforeReplace ? "always" : "never"],
   };
-  const shown = differing.filter((change) => !isLeft(change.property) && !isIgnored(change));
+  const expanded = (templates: readonly string[]) => templates.map((each) => expand(each, features, slots));
+  const isTree = features.has("tree");
+  const own = expanded(isTree ? language.tree : language.flat);
+  const test = expanded(sample === null ? [] : [language.test]);
+  const available = [
+    ...Object.values(language.words),
+    ...(isTree ? language.treeHelpers : []),
+    ...language.helpers,
+  ];
+  const used = usedBy(language, own.join("\n"), expanded(available));
+  const isFunction = (source: string) => /^(?:def|function) /m.test(source);
+  const names = namesIn(language, [...own, ...used, ...test].join("\n"));
+  const head = [
+    headerLines(language, material, omissions).map((line) =>
+      `${language.comment} ${withNamedCharacters(line)}`.trimEnd(),
+    ),
+    Object.entries(language.imports).flatMap(([name, line]) => (names.has(name) ? line : [])),
+    table.constants,
+    used.filter((source) => !isFunction(source)),
+  ];
+  const opening = head.flatMap((lines) => (lines.length === 0 ? [] : lines.join("\n"))).join("\n\n");
+  return `${[opening, ...own, ...used.filter(isFunction), ...test].join(language.gap)}\n`;
+}
+
+/** Plans the rules together with the options that take paths. */
+function planFor(language: Language, { rules, options }: Material) {
+  const paths = (["ignoreChanges", "replaceOnChanges"] as const).flatMap((name) =>
+    (options[name] ?? []).map((path) => ({ path, steps: optionStepsOf(path), terms: [optionTerm(name)] })),
+  );
+  const valid = paths.flatMap(({ steps, ...rule }) => (steps === null ? [] : { ...rule, steps }));
+  const invalid = paths.flatMap(({ steps, ...rule }) =>
+    steps === null ? { ...rule, steps: [], instead: "has no effect" } : [],
+  );
+  const plan = planOf([...rules.map(patternRule), ...valid], (term) => callOf(language, term) !== null);
+  return { ...plan, omissions: [...plan.omissions, ...invalid] };
+}
+
+function headerLines(
+  { usage }: Language,
+  { factSource }: Material,
+  omissions: readonly Omission[],
+): string[] {
+  const line = ({ path, terms, instead }: Omission) =>
+    `- ${path}: ${listed(terms)}${instead ? ` (${instead})` : ""}`;
+  const heading = "These rules are not supported here. Unless noted, their values are compared strictly:";
+  return [
+    "Generated by whyreplace.",
+    usage,
+    ...(factSource === null ? [] : [`Includes provider facts from ${factSource}.`]),
+    ...(omissions.length === 0 ? [] : ["", heading, ...omissions.map(line)]),
+  ];
+}
+
+/** Renders the test's documents, without the properties that have unsupported rules. Null if none remain. */
+function sampleSlots(
+  language: Language,
+  differing: readonly Differing[],
+  omissions: readonly Omission[],
+): Slots | null {
+  const isOmitted = (property: string) =>
+    omissions.some(({ steps: [first = ANY] }) => !isKey(first) || first === `.${property}`);
+  const shown = differing.filter(({ property }) => !isOmitted(property));
   if (shown.length === 0) return null;
   const side = (name: "oldValue" | "newValue") =>
     Object.fromEntries(shown.flatMap((change) => (name in change ? [[change.property, change[name]]] : [])));
   const [old, now] = [side("oldValue"), side("newValue")];
   const changed = new Set(shown.flatMap(({ property, isChanged }) => (isChanged ? property : [])));
-  return { old, now, changed: Object.keys({ ...now, ...old }).filter((name) => changed.has(name)) };
+  const code = (value: unknown) => indented(language, valueCode(language, value));
+  const names = Object.keys({ ...now, ...old }).filter((name) => changed.has(name));
+  return { OLD: code(old), NEW: code(now), CHANGED: code(names) };
 }
-
-/** Renders the source file. */
-function sourceOf(language: Language, plan: NormalizerPlan, oldIs: OldIs, sample: Sample | null): string {
-  const { braces, comment, gap, imports } = language;
-  const value = (each: unknown) => indented(language, valueCode(language, each));
-  const forms = placeCode(language, plan.root, "forms") ?? bracketed(language, braces, []);
-  const pairs = placeCode(language, plan.root, "pairs");
-  const own = [
-    language.normalize(indented(language, forms)),
-    language.changed(pairs && indented(language, pairs), oldIs),
-    ...(sample === null ? [] : [language.test(value(sample.old), value(sample.now), value(sample.changed))]),
-  ].map((source) => source.trim());
-  const used = usedBy(language, own.join("\n"));
-  const isFunction = (source: string) => /^(?:def|function) /m.test(source);
-  const names = namesIn([...own, ...used].join("\n"));
-  const head = [
-    openingLines(plan.left).map((line) => `${comment} ${line}`.trimEnd()),
-    Object.entries(imports).flatMap(([name, line]) => (names.has(name) ? line : [])),
-    used.filter((source) => !isFunction(source)),
-  ];
-  const opening = head.flatMap((lines) => (lines.length === 0 ? [] : lines.join("\n"))).join("\n\n");
-  return `${[opening, ...own, ...used.filter(isFunction)].join(gap)}\n`;
-}
-
-function openingLines(left: readonly PatternRule[]): string[] {
-  const opening = [
-    "Generated by whyreplace. Call changed(old, new) in your provider's diff method",
-    "to list the properties that still differ after normalization.",
-  ];
-  if (left.length === 0) return opening;
-  const rules = left.map(({ path, terms }) => withNamedCharacters(`- ${path}: ${listed(terms)}`));
-  return [
-    ...opening,
-    "",
-    "These rules are not supported here, so their values are compared strictly:",
-    ...rules,
-  ];
-}
-
-const listed = (terms: readonly Term[]) => terms.map(({ written }) => written).join(", ");
-
-/** Renders the steps for a path and its children; null if there are none. */
-function placeCode(language: Language, place: PlannedPlace, phase: Phase): string | null {
-  const { braces, comment, inside, literal, member } = language;
-  const calls = (terms: readonly Term[]) => terms.flatMap((term) => callOf(language, term) ?? []);
-  const members = [...place.members].flatMap(([name, inner]) => {
-    const code = placeCode(language, inner, phase);
-    const left = phase === "forms" && inner.left.length > 0 ? withNamedCharacters(listed(inner.left)) : "";
-    return [
-      ...(left === "" ? [] : [`${comment} ${member(name)}compared strictly, without ${left}`]),
-      ...(code === null ? [] : [member(name) + code]),
-    ];
-  });
-  const led = (name: string, inner: PlannedPlace | null, names: Iterable<string>) => {
-    const code = inner && placeCode(language, inner, phase);
-    return code === null ? [] : [`${name}(${[code, ...[...names].map(literal)].join(", ")})`];
-  };
-  const steps = [
-    ...calls(phase === "forms" ? place.forms : place.pairs),
-    ...(members.length === 0 ? [] : [bracketed(language, braces, members)]),
-    ...led(inside[phase].elements, place.elements, []),
-    ...led(inside[phase].others, place.others, place.members.keys()),
-    ...calls(phase === "forms" ? place.orders : []),
-  ];
-  return steps.length > 1 ? bracketed(language, ["[", "]"], steps) : (steps[0] ?? null);
-}
-
-/** Renders a JSON value as code. */
-function valueCode(language: Language, value: unknown): string {
-  const code = (inner: unknown) => valueCode(language, inner);
-  if (Array.isArray(value)) return bracketed(language, ["[", "]"], value.map(code));
-  if (typeof value !== "object" || value === null) return language.literal(value);
-  const members = Object.entries(value).map(([name, inner]) => language.member(name) + code(inner));
-  return bracketed(language, language.braces, members);
-}
-
-/** The maximum length of a bracketed list on one line. */
-const SHORT = 72;
-
-/** Renders a bracketed list on one line if it fits, or with one item per line. */
-function bracketed(
-  { comment, indent }: Language,
-  [open, close]: readonly [string, string],
-  items: readonly string[],
-): string {
-  const isComment = (item: string) => item.startsWith(comment);
-  const line = items.join(", ");
-  if (line.length <= SHORT && !line.includes("\n") && !items.some(isComment)) {
-    return items.length === 0 ? open.trim() + close.trim() : open + line + close;
-  }
-  const lines = items.map(
-    (item) => `${indent}${item.replaceAll("\n", `\n${indent}`)}${isComment(item) ? "" : ","}\n`,
-  );
-  return `${open.trim()}\n${lines.join("")}${close.trim()}`;
-}
-
-/** Indents every line except the first. */
-const indented = ({ indent }: Language, code: string) => code.replaceAll("\n", `\n${indent}`);

@@ -6,7 +6,9 @@ import type { PatternStep } from "./pattern.js";
 import type { WrittenRule } from "./rules.js";
 
 /** A keyword and its arguments. */
-export interface Term extends Pick<WordDescription, "name" | "family" | "kind"> {
+export interface Term extends Pick<WordDescription, "name" | "kind"> {
+  /** The resource options `ignoreChanges` and `replaceOnChanges` are keywords of their own family. */
+  family: WordDescription["family"] | "option";
   arguments: readonly unknown[];
   /** The keyword's source text. */
   written: string;
@@ -20,10 +22,24 @@ export interface PatternRule {
   terms: readonly Term[];
 }
 
+export const isOneOf =
+  (...names: string[]) =>
+  ({ name }: Term) =>
+    names.includes(name);
+
 export const patternRule = ({ path, steps, words }: WrittenRule): PatternRule => ({
   path,
   steps,
-  terms: withFilledEmpties(words.map(termOf)),
+  // `secret` only affects display.
+  terms: withFilledEmpties(words.map(termOf).filter(({ name }) => name !== "secret")),
+});
+
+export const optionTerm = (name: "ignoreChanges" | "replaceOnChanges"): Term => ({
+  name,
+  family: "option",
+  kind: null,
+  arguments: [],
+  written: name,
 });
 
 /** Merges `empty-is-missing` and a following `default` into one keyword. */

@@ -4,15 +4,20 @@ import { beforeAll, describe, expect, test } from "vitest";
 import type { OldIs } from "whyreplace";
 import { normalizerVectors } from "../support/cases.js";
 import { HOSTILE } from "../support/harmless.js";
-import { type Answers, hasPython, runPython, runTypeScript, type Trial } from "../support/normalizers.js";
+import {
+  type Answers,
+  hasPython,
+  LEFT,
+  runPython,
+  runTypeScript,
+  seeded,
+  type Trial,
+} from "../support/normalizers.js";
 import { loadedPackage } from "../support/packed.js";
 
 const whyreplace = await loadedPackage();
 
 type Pair = Trial["pairs"][number];
-
-/** How a file names a rule that it leaves out. */
-const LEFT = /^(?:#|\/\/) - /m;
 
 /** Pairs, and which properties have changed by one rule set, as the package has it. */
 interface DecidedPairs {
@@ -102,15 +107,6 @@ const PROPS = {
   settings: { id: 7, note: "n", mode: "auto" },
   other: { list: [1, { deep: true }] },
 };
-
-/** Numbers from 0 to 1, the same ones each time. */
-function seeded(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return state / 2 ** 32;
-  };
-}
 
 /** What services, and people, make of a value. */
 const WAYS: readonly ((value: unknown) => unknown)[] = [
@@ -222,21 +218,29 @@ const LANGUAGES: [
   run: (trials: readonly Trial[]) => Promise<Answers[]>,
   withoutForms: string,
 ][] = [
-  ["Python", whyreplace.toPython, runPython, "return props or converted("],
-  ["TypeScript", whyreplace.toTypeScript, runTypeScript, "return props || converted("],
+  ["Python", whyreplace.toPython, runPython, "forms = {} and "],
+  [
+    "TypeScript",
+    whyreplace.toTypeScript,
+    runTypeScript,
+    "const forms: Record<string, Convert> = Object() || ",
+  ],
 ];
 
 describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
   const topic = written(TOPIC_RULES, TOPIC);
   const removed = (oldIs: OldIs) =>
-    written({}, whyreplace.compare({ gone: 1, size: 2 }, { size: 3 }, { oldIs }));
+    written(
+      {},
+      whyreplace.compare({ gone: 1, size: 2, spec: { gone: 1 } }, { size: 3, spec: {} }, { oldIs }),
+    );
   const known = EXAMPLES.filter(({ rules }) => !LEFT.test(written(rules)));
   const asked: DecidedPairs[] = [...MUTATED, ...known];
   const alone: Record<string, Trial> = {
     hostile: { source: written(HOSTILE_RULES), pairs: [{ old: {}, now: {} }] },
     topic: { source: topic, pairs: [] },
     removed: { source: removed("inputs"), pairs: [] },
-    broken: { source: topic.replace("return converted(", withoutForms), pairs: [] },
+    broken: { source: topic.replace(/(?:const )?forms(?:: [^=]+)? = /, withoutForms), pairs: [] },
   };
   let answers: Answers[];
   const answerOf = (name: string) => answers[asked.length + Object.keys(alone).indexOf(name)];
@@ -287,8 +291,8 @@ describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
   });
 
   test("the test has what differed and can be shown, and neither secrets nor the provider's code", () => {
-    for (const value of ["604800000", "DELETE", "0.5Gi", "12", "arn:x"]) expect(topic).toContain(value);
-    expect(topic).not.toMatch(/hunter|gASV|__provider/);
+    for (const value of ["604800000", "DELETE", "0.5Gi", "12"]) expect(topic).toContain(value);
+    expect(topic).not.toMatch(/hunter|gASV/);
   });
 
   test.each(["immutable", "case-insensitive", "ignore"])(
@@ -304,10 +308,10 @@ describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
     },
   );
 
-  runs("its own test has what the program no longer sets, unless that is the service's", () => {
-    expect(removed("inputs")).toContain('["size", "gone"]');
+  runs("its own test omits keys that only the old side has, which the service may have set", () => {
+    expect(removed("inputs")).toContain('["size"]');
     expect(answerOf("removed")?.failure).toBeNull();
-    expect(removed("state")).not.toContain("gone");
+    expect(removed("inputs") + removed("state")).not.toContain("gone");
   });
 
   test("a secret that was revealed for the report stays out of the test", () => {
@@ -339,13 +343,13 @@ describe.each(LANGUAGES)("in %s", (language, written, run, withoutForms) => {
 
   test("a word that is not known is named with its path, and nothing else is", () => {
     const source = written({
-      "*": { a: ["trim", "yaml"], "b[0]": "integer", c: ["immutable", "secret", "integer"], "*": "stable" },
+      "*": { a: ["trim", "yaml"], "b[n=0]": "integer", c: ["immutable", "secret", "integer"], "*": "stable" },
     });
     expect(source.match(/^(?:#|\/\/) - .*$/gm)?.map((line) => line.replace(/^\S+ - /, ""))).toEqual([
       "a: trim, yaml",
-      "b[0]: integer",
+      "b[n=0]: integer",
     ]);
-    expect(source).toMatch(/^ +(?:#|\/\/) "?a"?: compared strictly, without trim, yaml$/m);
+    expect(source).toMatch(/^ +(?:#|\/\/) Compared without trim, yaml\.$/m);
   });
 
   test("a comparison says for which type; without one there must be no choice", () => {

@@ -15,8 +15,17 @@ export interface Trial {
   pairs: { old: Props; now: Props }[];
 }
 
+/** The fields of Pulumi's `DiffResult`. */
+export interface Diff {
+  changes: boolean;
+  replaces: readonly string[];
+  stables: readonly string[];
+  deleteBeforeReplace: boolean;
+}
+
 /** What a normaliser says of its pairs. */
 export interface Answers {
+  diffs: Diff[];
   changed: string[][];
   /** The old sides in their one shape. */
   normalized: Props[];
@@ -28,17 +37,51 @@ export interface Answers {
 
 /** What a module of TypeScript exports. */
 interface Normalizer {
+  diff(id: string, olds: Props, news: Props): Promise<Diff>;
   normalize(props: Props): Props;
   changed(old: Props, now: Props): string[];
   testChanged?(): void;
 }
 
+/** Pulumi's placeholder for a value that is unknown during a preview. */
+export const UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
+
 const PYTHON = `
-import copy, json, sys
+import copy, dis, graphlib, json, sys, types
+
+class Unknown:
+    pass
+
+def diff_result(changes=None, replaces=None, stables=None, delete_before_replace=None):
+    return dict(changes=changes, replaces=replaces, stables=stables, deleteBeforeReplace=delete_before_replace)
+
+def as_received(value):
+    """Pulumi's SDK passes numbers as floats, and unknown values as objects."""
+    if isinstance(value, dict):
+        return {key: as_received(inner) for key, inner in value.items()}
+    if isinstance(value, list):
+        return [as_received(item) for item in value]
+    return Unknown() if value == "${UNKNOWN}" else float(value) if type(value) is int else value
+
+def check_serializable(module):
+    """dill, which Pulumi serializes a provider with, overflows the stack on mutually recursive functions."""
+    def names(code):
+        own = {each.argval for each in dis.get_instructions(code) if each.opname == "LOAD_GLOBAL"}
+        return own.union(*(names(inner) for inner in code.co_consts if hasattr(inner, "co_names")))
+    functions = {name: value for name, value in module.items() if isinstance(value, types.FunctionType)}
+    graphlib.TopologicalSorter({name: names(value.__code__) - {name} for name, value in functions.items()}).prepare()
+
+def diffs(diff, pairs):
+    """Everything else must work without Pulumi."""
+    sys.modules["pulumi.dynamic"] = types.SimpleNamespace(DiffResult=diff_result)
+    results = [diff("id", *map(as_received, pair)) for pair in pairs]
+    sys.modules["pulumi.dynamic"] = None
+    return results
 
 def answers(trial):
     module = {}
     exec(trial["source"], module)
+    check_serializable(module)
     normalize, changed = module["normalize"], module["changed"]
     failure, unstable = None, []
     try:
@@ -51,6 +94,7 @@ def answers(trial):
         if before != pair or [normalize(props) for props in shapes] != shapes:
             unstable.append(index)
     return {
+        "diffs": diffs(module["diff"], pairs),
         "changed": [changed(*pair) for pair in pairs],
         "normalized": [normalize(old) for old, _ in pairs],
         "unstable": unstable,
@@ -101,7 +145,10 @@ export async function runTypeScript(trials: readonly Trial[]): Promise<Answers[]
   }
 }
 
-function answers({ normalize, changed, testChanged }: Normalizer, pairs: Trial["pairs"]): Answers {
+async function answers(
+  { diff, normalize, changed, testChanged }: Normalizer,
+  pairs: Trial["pairs"],
+): Promise<Answers> {
   const isUnstable = ({ old, now }: Trial["pairs"][number]) => {
     const [before, shapes] = [JSON.stringify([old, now]), [normalize(old), normalize(now)]];
     return (
@@ -116,9 +163,22 @@ function answers({ normalize, changed, testChanged }: Normalizer, pairs: Trial["
     failure = String(error);
   }
   return {
+    diffs: await Promise.all(pairs.map(({ old, now }) => diff("id", old, now))),
     changed: pairs.map(({ old, now }) => changed(old, now)),
     normalized: pairs.map(({ old }) => normalize(old)),
     unstable: pairs.flatMap((pair, index) => (isUnstable(pair) ? index : [])),
     failure,
   };
 }
+
+/** Returns a repeatable source of numbers from 0 to 1. */
+export function seeded(seed: number): () => number {
+  let state = seed;
+  return () => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return state / 2 ** 32;
+  };
+}
+
+/** The header line of a rule that generated code does not implement exactly. */
+export const LEFT = /^(?:#|\/\/) - /m;

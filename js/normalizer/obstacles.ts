@@ -1,0 +1,38 @@
+// The combinations of keywords that generated code cannot evaluate as the core does.
+
+import { ANY, type PatternStep } from "./pattern.js";
+import { isOneOf, type Term } from "./terms.js";
+
+/** The context that affects a keyword's meaning. */
+export interface Surroundings {
+  /** The segment that leads to the path; null at the root. */
+  last: PatternStep | null;
+  /** The next segments and the keywords of nested rules. */
+  next: ReadonlySet<PatternStep>;
+  inside: readonly Term[];
+}
+
+export const isOrder = isOneOf("set", "keyed");
+export const isIgnore = isOneOf("ignore", "ignore-local");
+export const isExtraKeys = isOneOf("allow-extra", "ignore-keys");
+export const isRelation = ({ kind, name }: Term) => kind === "relation" && name !== "null-is-missing";
+
+const OBSTACLES: readonly ((terms: readonly Term[], at: Surroundings) => boolean)[] = [
+  // The root is always an object with the properties as keys.
+  (terms, { last }) => last === null && terms.some(({ family }) => family === "equality"),
+  // `optional` stops the inheritance that these depend on.
+  (terms) => terms.some(isOneOf("optional")) && terms.some((term) => isExtraKeys(term) || isIgnore(term)),
+  // Scalar normalizers would not reach a value that has been wrapped in a list.
+  (terms) =>
+    terms.some(isOneOf("one-or-many")) &&
+    !terms.every((term) => isOneOf("one-or-many", "json")(term) || isOrder(term) || isRelation(term)),
+  // Nested rules would have to match keys case-insensitively.
+  (terms, { next }) => terms.some(isOneOf("keys-case-insensitive")) && [...next].some((step) => step !== ANY),
+  // An ignored value is skipped whole, but a nested scope keyword overrides `ignore`.
+  (terms, { inside }) =>
+    terms.some(isIgnore) && inside.some((term) => term.family === "scope" && !isIgnore(term)),
+];
+
+/** Whether generated code can evaluate one family of a rule's keywords. */
+export const isExpressible = (terms: readonly Term[], at: Surroundings) =>
+  !OBSTACLES.some((isObstacle) => isObstacle(terms, at));

@@ -1,0 +1,77 @@
+// Python templates for the constants and functions that other templates share.
+
+export const HELPERS = [
+  `
+def is_same(old: Any, new: Any) -> bool:  @!computed
+def is_same(old: Any, new: Any, is_computed: bool = False) -> bool:  @computed
+    """Compare two values. True is not 1, and an unknown value equals nothing."""
+    if isinstance(old, dict) and isinstance(new, dict):  @!tree
+        return old.keys() == new.keys() and all(is_same(old[key], new[key]) for key in new)  @!tree @!computed
+        has_keys = old.keys() >= new.keys() if is_computed else old.keys() == new.keys()  @computed
+        return has_keys and all(is_same(old[key], new[key], is_computed) for key in new)  @computed
+    if isinstance(old, list) and isinstance(new, list):  @!tree
+        return len(old) == len(new) and all(map(is_same, old, new))  @!tree
+    return old == new and isinstance(old, bool) == isinstance(new, bool) and not is_unknown(new)`,
+  `
+def is_unknown(value: Any) -> bool:
+    return UNKNOWN in value if isinstance(value, str) else type(value).__name__ == "Unknown"`,
+  `
+def serialize(value: Any) -> str:
+    """Serialize a value for sorting. 1.0 equals 1, but True does not."""
+    if isinstance(value, dict):
+        members = (json.dumps(name) + ":" + serialize(value[name]) for name in sorted(value))
+        return "{" + ",".join(members) + "}"
+    if isinstance(value, list):
+        return "[" + ",".join(map(serialize, value)) + "]"
+    if isinstance(value, float) and value.is_integer():
+        value = int(value)
+    return json.dumps(value, default=repr)`,
+  `
+def plain(amount: int, places: int) -> str:
+    """Format a fixed-point number: 1500 with three decimal places is 1.5."""
+    digits = str(abs(amount)).rjust(places + 1, "0")
+    sign = "-" if amount < 0 else ""
+    return sign + (digits[:-places] + "." + digits[-places:]).rstrip("0").rstrip(".")`,
+  `
+def measured(value: Any, amount: str, units: dict[str, int]) -> Any:
+    """Convert a quantity to base units. Unit factors are in billionths."""
+    found = re.fullmatch("(" + amount + ")(" + "|".join(units) + ")", str(value))
+    if found is None:
+        return value
+    whole, _, fraction = found[1].partition(".")
+    return plain(int(whole + fraction) * units[found[2]], len(fraction) + 9)`,
+  `
+def ascii_lower(text: str) -> str:
+    """Lowercase ASCII letters only."""
+    return re.sub("[A-Z]+", lambda found: found[0].lower(), text)`,
+  String.raw`
+def has_whitespace(text: str) -> bool:
+    """Check for whitespace or control characters."""
+    return re.search("[\x00-\x1f\x7f-\x9f" + WHITESPACE + "]", text) is not None`,
+  `
+def is_exact(written: str) -> bool:
+    """Check whether a number converts to a float without losing digits."""
+
+    def digits(text: str) -> str:
+        return re.sub("e.*|[^0-9]", "", text.lower()).strip("0")
+
+    return digits(written) == digits(repr(float(written)))`,
+  `
+def folded(text: str) -> str:
+    """Fold letter case, except for letters that expand to several characters."""
+    letters = ((letter.casefold(), letter.lower(), letter) for letter in text)
+    return "".join(next(form for form in cases if len(form) == 1) for cases in letters)`,
+  String.raw`
+# A JSON number without an exponent.
+DECIMAL = r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?"`,
+  String.raw`
+# Unicode whitespace characters.
+WHITESPACE = "\t\n\v\f\r \x85\xa0\u1680\u2028\u2029\u202f\u205f\u3000"
+WHITESPACE += "".join(map(chr, range(0x2000, 0x200B)))`,
+  `
+MISSING = object()  # A missing value, as distinct from None.`,
+  String.raw`
+NUMBER = r"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]{1,9})?"`,
+  `
+UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"  # Pulumi's placeholder during a preview.`,
+];

@@ -1,0 +1,90 @@
+// Python templates for the keywords that need both values. Each returns whether the difference is dismissed.
+
+const IGNORE = `
+def ignore(_old: Any, _new: Any) -> bool:
+    """Ignore every difference."""
+    return True`;
+
+export const RELATIONS = {
+  float32: `
+def float32(old: Any, new: Any) -> bool:
+    """Treat numbers that round to the same 32-bit float as equal."""
+    numbers = [number(value) for value in (old, new)]
+    if any(isinstance(value, bool) or not isinstance(value, (int, float)) for value in numbers):
+        return False
+    return ctypes.c_float(numbers[0]).value == ctypes.c_float(numbers[1]).value`,
+  "path-suffix": `
+def path_suffix(old: Any, new: Any) -> bool:
+    """Treat a path as equal to its trailing segments."""
+    if not isinstance(old, str) or not isinstance(new, str):
+        return False
+    short, long = sorted((old, new), key=len)
+    return short.strip("/") != "" and ("/" + long).endswith("/" + short)`,
+  "gcp-link": `
+def gcp_link(old: Any, new: Any) -> bool:
+    """Treat a Google Cloud self link as equal to its trailing segments."""
+    host = "^(https?:)?//[^/]+/(?=.)"
+    version = "^([^/]*/)??(v[0-9]+((alpha|beta)[0-9]*)?|alpha|beta)/"
+    root = "(?=(projects|organizations|folders|billingAccounts)/)"
+    if not isinstance(old, str) or not isinstance(new, str):
+        return False
+    return path_suffix(*(re.sub(version + root, "", re.sub(host, "", link)) for link in (old, new)))`,
+  "arn-id": `
+def arn_id(old: Any, new: Any) -> bool:
+    """Treat an ARN as equal to the name or ID that it ends with."""
+    if not isinstance(old, str) or not isinstance(new, str):
+        return False
+    # A log group's ARN may end in a stream wildcard.
+    old, new = (re.sub("^(arn:aws[^:]*:logs:[^:]*:[^:]*:.+):[*]$", lambda arn: arn[1], text) for text in (old, new))
+    one, other = (re.fullmatch("arn:aws[^:]*:[^:]+:[^:]*:[^:]*(:.+)", text) for text in (old, new))
+    arn, name = (one, new) if one else (other, old)
+    if arn is None or (one and other) or name == "" or "*" in name:
+        return old == new
+    return arn[1].endswith(("/" + name, ":" + name))`,
+  "version-prefix": String.raw`
+def version_prefix(old: Any, new: Any) -> bool:
+    """Treat the versions as equal if the new one is a prefix of the old one."""
+    if not isinstance(old, str) or not isinstance(new, str) or not re.search("[0-9]", new):
+        return False
+    is_whole = re.search(r"[0-9A-Za-z]\Z", new) and re.match("[._][0-9A-Za-z]", old[len(new) :])
+    return bool(is_whole) and old.startswith(new)`,
+  autoname: `
+def autoname(old: Any, new: Any) -> bool:
+    """Ignore a random suffix of seven hexadecimal digits."""
+    one, other = (re.fullmatch("(.+-)[0-9a-f]{7}", str(name), re.DOTALL) for name in (old, new))
+    return one is not None and other is not None and one[1] == other[1]`,
+  "default-block": `
+def default_block(old: Any, new: Any) -> bool:
+    """Treat a block of zero values as missing."""
+
+    def is_zero(value: Any) -> bool:
+        if isinstance(value, (dict, list)):
+            return all(map(is_zero, value.values() if isinstance(value, dict) else value))
+        return value in (None, "", 0)
+
+    def is_block(value: Any) -> bool:
+        block = value[0] if isinstance(value, list) and len(value) == 1 else value
+        return value in (None, MISSING, []) or isinstance(block, dict) and is_zero(block)
+
+    is_none = old in (None, MISSING, []) or new in (None, MISSING, [])
+    return is_none and is_block(old) and is_block(new)`,
+  "empty-is-missing": `
+def empty_is_missing(old: Any, new: Any) -> bool:
+    """Treat an empty value as missing."""
+    nothing, empty = (None, MISSING), (None, MISSING, "", [], {})
+    return old in nothing and new in empty or new in nothing and old in empty`,
+  ignore: IGNORE,
+  "ignore-local": IGNORE,
+  computed: `
+def computed(_old: Any, new: Any) -> bool:
+    """Ignore a value that only the cloud API sets."""
+    return new is MISSING`,
+  "write-only": `
+def write_only(old: Any, _new: Any) -> bool:
+    """Ignore a value that the cloud API never returns."""
+    return old is MISSING`,
+  "backend-default(…)": `
+def backend_default(*values: Any) -> Callable[[Any, Any], bool]:
+    """Ignore a default that the cloud API sets: one of these values, or any if there are none."""
+    return lambda old, new: new is MISSING and (not values or any(is_same(old, one) for one in values))`,
+};

@@ -1,0 +1,246 @@
+// Renders a tree of rules as the data that generated code interprets.
+
+import { withNamedCharacters } from "../text/strings.js";
+import { callOf, type Language } from "./language.js";
+import { indented, listCode, objectCode, valueCode } from "./layout.js";
+import { isExtraKeys, isIgnore, isOrder, isRelation } from "./obstacles.js";
+import type { Cost, RuleNode } from "./plan.js";
+import type { Feature, RuleField, Slots } from "./template.js";
+import { isOneOf, type Term } from "./terms.js";
+
+/** The rules as code, and what the templates need to evaluate them. */
+export interface RuleTable {
+  features: ReadonlySet<Feature>;
+  slots: Slots;
+  constants: readonly string[];
+}
+
+/** The fields that a rule passes on to its children. */
+const INHERITED: readonly RuleField[] = [
+  "cost",
+  "replaceOnChanges",
+  "unique",
+  "stable",
+  "scope",
+  "extraKeys",
+  "pulumi",
+];
+
+/** What a node inherits. */
+interface Above {
+  depth: number;
+  isElement: boolean;
+  cost: Cost;
+  flags: readonly Term[];
+  scope: readonly Term[];
+}
+
+/** Renders the rules as nested objects. With `hasUnique` false, an option overrides that flag. */
+export function treeTable(
+  language: Language,
+  root: RuleNode,
+  isPulumi: boolean,
+  hasUnique: boolean,
+): RuleTable {
+  const features = new Set<Feature>(["tree"]);
+  const value = (each: unknown) => valueCode(language, each);
+  const start: Above = { depth: 0, isElement: false, cost: "mutable", flags: [], scope: [] };
+  const table = objectCode(language, fieldsOf(root, start));
+  if (features.has("set") || features.has("keyed")) features.add("order");
+  if (features.has("direction") || features.has("innerCost")) features.add("values");
+  const inherited = INHERITED.filter((name) => name === "cost" || features.has(name)).map(language.field);
+  const slots = { TABLE: indented(language, table), INHERITED: indented(language, value(inherited)) };
+  return { features, slots, constants: [] };
+
+  function fieldsOf(node: RuleNode, above: Above): string[] {
+    const fields: string[] = [];
+    const put = (name: RuleField, code: string | false | undefined) => {
+      if (!code) return;
+      features.add(name);
+      fields.push(language.member(language.field(name)) + code);
+    };
+    const below: Above = {
+      ...above,
+      depth: above.depth + 1,
+      cost: node.cost ?? above.cost,
+      flags: node.flags ?? above.flags,
+      scope: node.scope?.some(isOneOf("optional")) ? [] : (node.scope ?? above.scope),
+    };
+    if (node.left.length > 0) fields.push(`${language.comment} Compared without ${listed(node.left)}.`);
+    put("pulumi", above.depth === 0 && isPulumi && value(true));
+    putCost(node, above, put);
+    putScope(node, above, put);
+    putEquality(
+      node.equality.filter((term) => !(above.isElement && term.name === "null-is-missing")),
+      put,
+    );
+
+    const code = (inner: RuleNode | null, isElement: boolean) =>
+      objectCode(language, inner === null ? [] : fieldsOf(inner, { ...below, isElement }));
+    const [each, others] = [code(node.each, true), code(node.others, false)];
+    const named = (nodes: ReadonlyMap<string | number, RuleNode>, isElement: boolean, fallback: string) => {
+      const members = [...nodes]
+        .map(([name, inner]) => [language.member(name), code(inner, isElement)])
+        .filter(([, inner]) => inner !== "{}" || fallback !== "{}");
+      return (
+        members.length > 0 &&
+        objectCode(
+          language,
+          members.map((member) => member.join("")),
+        )
+      );
+    };
+    put("keys", named(node.keys, false, others));
+    put("at", named(node.at, true, each));
+    put("each", each !== others && each);
+    put("others", others !== "{}" && others);
+    return fields;
+  }
+
+  function putCost({ cost, flags, options, equality }: RuleNode, above: Above, put: Put) {
+    put("cost", cost !== null && (cost !== "mutable" || above.cost !== "mutable") && value(cost));
+    if (cost !== null && cost !== "mutable" && above.depth > 1) features.add("innerCost");
+    if ((cost ?? above.cost).endsWith("-only")) {
+      features.add("direction");
+      const fallback = equality.find(isDefault);
+      put("default", fallback && value(fallback.arguments[0]));
+    }
+    for (const flag of hasUnique ? (["unique", "stable"] as const) : (["stable"] as const)) {
+      const [has, had] = [flags ?? above.flags, above.flags].map((terms) => terms.some(isOneOf(flag)));
+      // Only top-level properties are reported as stable.
+      put(flag, has !== had && (flag === "unique" || above.depth <= 1) && value(has));
+    }
+    for (const option of ["replaceOnChanges", "ignoreChanges"] as const) {
+      put(option, options.some(isOneOf(option)) && value(true));
+    }
+  }
+
+  function putScope({ scope }: RuleNode, above: Above, put: Put) {
+    if (scope === null) return;
+    const optional = scope.find(isOneOf("optional"));
+    const tests = scope.flatMap((term) => callOf(language, term) ?? []);
+    const patterns = scope.filter(isExtraKeys).flatMap(keyPatterns);
+    put("scope", (tests.length > 0 || above.scope.length > 0) && listCode(language, tests));
+    put("extraKeys", (patterns.length > 0 || above.scope.some(isExtraKeys)) && value(patterns));
+    if (patterns.length > 0) features.add("scope");
+    const isBlock = optional?.arguments.some((each) => typeof each === "object" && each !== null) === true;
+    put("optional", optional && value(isBlock ? [] : optional.arguments));
+    put("block", isBlock && value(true));
+    if (scope.some(isIgnore)) features.add("ignore");
+    if (scope.some(isOneOf("computed"))) features.add("computedScope");
+    if (above.isElement && tests.length > 0) features.add("itemScope");
+  }
+
+  function putEquality(terms: readonly Term[], put: Put) {
+    const isForm = (term: Term) => !isRelation(term) && !isOrder(term) && !isReshaping(term);
+    // A relation sees the output of the normalizers before it.
+    const relations = terms.flatMap((term, index) => {
+      if (!isRelation(term)) return [];
+      const [call, forms] = [callOf(language, term) ?? "", terms.slice(0, index).filter(isForm)];
+      const sides = language.pair.map((side) => applied(language, forms, side));
+      return forms.length === 0
+        ? call
+        : language.lambda(language.pair.join(", "), `${call}(${sides.join(", ")})`);
+    });
+    const isSet = terms.some(isOneOf("set"));
+    const keyed = terms.find(isOneOf("keyed"));
+    put("form", terms.some(isForm) && formCode(language, terms.filter(isForm)));
+    put("same", relations.length > 0 && listCode(language, relations));
+    put("oneOrMany", terms.some(isOneOf("one-or-many")) && value(true));
+    put("ignoreKeyCase", terms.some(isOneOf("keys-case-insensitive")) && value(true));
+    put("set", isSet && value(true));
+    put("keyed", !isSet && keyed && value(keyed.arguments.map(String)));
+    if (terms.some(isOneOf("json"))) features.add("json");
+    if (terms.some(isAbsence)) features.add("absence");
+  }
+}
+
+type Put = (name: RuleField, code: string | false | undefined) => void;
+
+/** These depend on the other side: a single value is wrapped only to match a list. */
+const isReshaping = isOneOf("one-or-many", "keys-case-insensitive");
+const isDefault = isOneOf("default", "default-of-empty");
+const isAbsence = (term: Term) => isDefault(term) || term.name === "null-is-missing";
+
+/** Converts the globs of `ignore-keys` to regular expressions. */
+const keyPatterns = ({ name, arguments: globs }: Term) =>
+  (name === "allow-extra" ? ["*"] : globs).map((glob) =>
+    String(glob)
+      .replace(/[\\^$.|?+()[\]{}]/g, "\\$&")
+      .replaceAll("*", ".*"),
+  );
+
+const isLeaf = ({ keys, at, each, others }: RuleNode) => keys.size + at.size === 0 && !each && !others;
+
+/** Whether a top-level property's keywords apply to its value as a whole. */
+function isSimple(node: RuleNode): boolean {
+  const { cost, scope, equality, options } = node;
+  const needsWalk = (term: Term) =>
+    isRelation(term) || isAbsence(term) || isReshaping(term) || term.name === "keyed";
+  return (
+    isLeaf(node) &&
+    !cost?.endsWith("-only") &&
+    (scope ?? []).every((term) => isIgnore(term) || isOneOf("computed", "ignore-remote")(term)) &&
+    !equality.some(needsWalk) &&
+    !options.some(isOneOf("ignoreChanges"))
+  );
+}
+
+/** Renders the rules as lists of property names; null if they need a tree. */
+export function flatTable(language: Language, root: RuleNode, hasUnique: boolean): RuleTable | null {
+  const isBare = isLeaf({ ...root, keys: new Map() }) && (root.cost ?? root.flags ?? root.scope) === null;
+  if (!isBare || ![...root.keys.values()].every(isSimple)) return null;
+  const features = new Set<Feature>();
+  const namesWith = (has: (node: RuleNode) => boolean | undefined) =>
+    [...root.keys].flatMap(([name, node]) => (has(node) ? [name] : [])).sort();
+  const list = (name: string, names: string[]) => language.constant(name, valueCode(language, names));
+  const ifUsed = (name: string, feature: Feature, names: string[]) => {
+    if (names.length > 0) features.add(feature);
+    return names.length > 0 ? [list(name, names)] : [];
+  };
+  const constants = [
+    list(
+      "IMMUTABLE",
+      namesWith(({ cost, options }) => cost === "immutable" || options.length > 0),
+    ),
+    ...ifUsed(
+      "UNIQUE",
+      "unique",
+      namesWith(({ flags }) => hasUnique && flags?.some(isOneOf("unique"))),
+    ),
+    ...ifUsed(
+      "STABLE",
+      "stable",
+      namesWith(({ flags }) => flags?.some(isOneOf("stable"))),
+    ),
+    ...ifUsed(
+      "COMPUTED",
+      "computed",
+      namesWith(({ scope }) => scope?.some(isOneOf("computed"))),
+    ),
+    ...ifUsed(
+      "IGNORED",
+      "ignore",
+      namesWith(({ scope }) => scope?.some(isIgnore)),
+    ),
+  ];
+  const forms = [...root.keys].flatMap(([name, { equality }]) => {
+    const sortedLast = [...equality.filter((term) => !isOrder(term)), ...equality.filter(isOrder)];
+    return equality.length > 0 ? language.member(name) + formCode(language, sortedLast) : [];
+  });
+  if (forms.length > 0) features.add("form");
+  return { features, constants, slots: { TABLE: indented(language, objectCode(language, forms)) } };
+}
+
+/** Renders normalizers as one function. */
+function formCode(language: Language, terms: readonly Term[]): string {
+  const [only] = terms;
+  if (only !== undefined && terms.length === 1) return callOf(language, only) ?? "";
+  return language.lambda("value", applied(language, terms, "value"));
+}
+
+const applied = (language: Language, terms: readonly Term[], argument: string) =>
+  terms.reduce((inner, term) => `${callOf(language, term)}(${inner})`, argument);
+
+export const listed = (terms: readonly Term[]) =>
+  withNamedCharacters(terms.map(({ written }) => written).join(", "));

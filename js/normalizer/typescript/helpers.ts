@@ -1,0 +1,117 @@
+// TypeScript templates for the constants and functions that other templates share.
+
+export const HELPERS = [
+  `
+/** Compare two values. An unknown value equals nothing. */
+function isSame(old: unknown, now: unknown): boolean {  @!computed
+function isSame(old: unknown, now: unknown, isComputed = false): boolean {  @computed
+  if (Array.isArray(old) && Array.isArray(now)) {
+    return old.length === now.length && old.every((item, index) => isSame(item, now[index]));
+  }
+  if (!isObject(old) || !isObject(now)) return old === now && !isUnknown(now);
+  return Object.keys({ ...old, ...now }).every((key) => isSame(member(old, key), member(now, key)));  @!computed
+  const keys = Object.keys(isComputed ? now : { ...old, ...now });  @computed
+  return keys.every((key) => isSame(member(old, key), member(now, key), isComputed));  @computed
+}`,
+  `
+/** Check for Pulumi's placeholder during a preview. */
+function isUnknown(value: unknown): boolean {
+  return typeof value === "string" && value.includes("04da6b54-80e4-46f7-96ec-b56ff0331ba9");
+}`,
+  `
+function member<Value>(object: Record<string, Value> | undefined, key: string): Value | undefined {
+  return Object.getOwnPropertyDescriptor(object ?? {}, key)?.value;
+}`,
+  String.raw`
+/** A JSON number without an exponent. */
+const DECIMAL = "-?(?:0|[1-9][0-9]*)(?:\\.[0-9]+)?";`,
+  `
+type Props = Record<string, unknown>;`,
+  `
+type Convert = (value: unknown) => unknown;`,
+  `
+function isObject(value: unknown): value is Props {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}`,
+  `
+/** Check whether a value is missing, null or empty. */
+function isEmpty(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return value === "" || (value ?? null) === null;
+  return Object.keys(value).length === 0;
+}`,
+  `
+/** Serialize a value with sorted keys. A missing value stays undefined. */
+function serialize(value: unknown): string | undefined {
+  return JSON.stringify(value, (_name, inner: unknown) =>
+    isObject(inner) ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1))) : inner,
+  );
+}`,
+  `
+/** Return a copy of the list, sorted by a string key. */
+function inOrder<Item>(items: readonly Item[], text: (item: Item) => string | undefined): Item[] {
+  const named = items.map((item) => ({ item, name: text(item) ?? "" }));
+  return named.sort((a, b) => (a.name < b.name ? -1 : 1)).map(({ item }) => item);
+}`,
+  String.raw`
+/** Format a fixed-point number: 1500 with three decimal places is 1.5. */
+function plain(amount: bigint, places: number): string {
+  const digits = String(amount < 0n ? -amount : amount).padStart(places + 1, "0");
+  const point = digits.length - places;
+  return (amount < 0n ? "-" : "") + (digits.slice(0, point) + "." + digits.slice(point)).replace(/\.?0*$/, "");
+}`,
+  `
+/** Return the digits after the decimal point. */
+function decimals(amount: string): string {
+  return amount.split(".")[1] ?? "";
+}`,
+  `
+/** Convert a decimal string to a fixed-point integer. */
+function scaled(amount: string, places: number): bigint {
+  return BigInt(amount.replace(".", "") + "0".repeat(places - decimals(amount).length));
+}`,
+  `
+/** Convert a quantity to base units. Unit factors are in billionths. */
+function measured(value: unknown, amount: string, units: Map<string, bigint>): unknown {
+  const pattern = new RegExp("^(" + amount + ")(" + [...units.keys()].join("|") + ")$");
+  const [, found = "", unit = ""] = typeof value === "object" ? [] : (pattern.exec(String(value)) ?? []);
+  const places = decimals(found).length;
+  return found === "" ? value : plain(scaled(found, places) * (units.get(unit) ?? 0n), places + 9);
+}`,
+  `
+/** Lowercase ASCII letters only. */
+function asciiLower(text: string): string {
+  return text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
+}`,
+  String.raw`
+/** Check for whitespace or control characters. */
+function hasWhitespace(text: string): boolean {
+  return /[\p{White_Space}\p{Cc}]/u.test(text);
+}`,
+  `
+/** Check whether a number converts to a float without losing digits. */
+function isExact(written: string): boolean {
+  const digits = (number: string) => number.replace(/e.*|[^0-9]/gi, "").replace(/^0+|0+$/g, "");
+  return digits(written) === digits(String(Number(written)));
+}`,
+  String.raw`
+/** Fold letter case, except for the dotless i and letters that expand to several characters. */
+function folded(text: string): string {
+  const forms = (letter: string) => [letter.toUpperCase().toLowerCase(), letter.toLowerCase(), letter];
+  const isOne = (form: string) => [...form].length === 1;
+  return [...text].map((letter) => (letter === "\u0131" ? letter : forms(letter).find(isOne))).join("");
+}`,
+  String.raw`
+/** Return 4 or 6 for an IP address, and 0 for other strings. */
+function ipVersion(text: string): number {
+  if (/^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])(?:\.(?!$)|$)){4}$/.test(text)) return 4;
+  try {
+    return /^[0-9a-f:.]+$/i.test(text) && new URL("http://[" + text + "]") ? 6 : 0;
+  } catch {
+    return 0;
+  }
+}`,
+  String.raw`
+function isNumeric(text: string): boolean {
+  return /^-?(0|[1-9][0-9]*)(\.[0-9]+)?(e[+-]?[0-9]+)?$/i.test(text);
+}`,
+];
