@@ -549,9 +549,13 @@ resolvedForcing: Array<string>,
  */
 security: Array<string>, 
 /**
- * The number of keys that the new document omits and that the facts call computed or unset. `counts.ignored` includes them.
+ * The paths of the findings that only the old document has, and that the facts say the service does not set.
  */
-unset: number, };
+removed: Array<string>, 
+/**
+ * The keys that the new document omits and that the facts call computed or unset. They are not findings; `counts.ignored` includes them.
+ */
+unset: Array<string>, };
 
 /**
  * A resource's differences, counted by class. Every property of a created or deleted resource counts as real.

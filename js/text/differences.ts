@@ -79,3 +79,6 @@ export const isOnlyInOld = ({ finding }: Difference): boolean =>
   finding.embedded === null &&
   typeof finding.steps.at(-1) === "string" &&
   !isCleared(finding);
+
+export const isSettledByFacts = ({ finding }: Difference): boolean =>
+  finding?.settledBy?.source !== undefined;

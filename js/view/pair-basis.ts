@@ -19,7 +19,8 @@ const NO_COVERAGE: Coverage = {
   unlisted: [],
   resolvedForcing: [],
   security: [],
-  unset: 0,
+  removed: [],
+  unset: [],
 };
 
 export function coverageOf(resource: ComparedResource): Coverage {

@@ -2,7 +2,6 @@
 
 import type { Coverage, Outcome } from "../generated/types.js";
 import type { Difference } from "../text/differences.js";
-import { pluralize } from "../text/strings.js";
 import { listedIn, type UpdateBasis } from "./pair-basis.js";
 import { keyText } from "./pair-fix-text.js";
 import { code, enumerate, joinRich, rich } from "./rich-text.js";
@@ -23,7 +22,7 @@ export function basisText(
   if (action !== "update" || basis === "rules") return [];
   const { source } = coverage;
   if (basis === "none") return joinRich([gapText(causes, coverage), howToFindOut(coverage, options)]);
-  return rich`${source ?? ""} does not mark ${keysText(causes)} as forcing replacement. Some replacements are conditional, so confirm with a plan.`;
+  return rich`${source ?? ""} does not mark ${keysText(causes)} as forcing replacement. Some replacements are conditional, so confirm with ${preview(coverage)}.`;
 }
 
 function forcingText(causes: readonly Difference[], { source, forcing, isManifest }: Coverage): RichText {
@@ -45,8 +44,9 @@ function gapText(causes: readonly Difference[], { type, source, conditional, unl
   ]);
 }
 
-function howToFindOut({ type, source }: Coverage, { surface, isLog }: VerdictOptions): RichText {
-  if (source !== null) return ["Run a plan to get a definite verdict."];
+function howToFindOut(coverage: Coverage, { surface, isLog }: VerdictOptions): RichText {
+  const { type, source } = coverage;
+  if (source !== null) return rich`Use ${preview(coverage)} to get a definite verdict.`;
   const chooseType = surface === "page" ? ["Choose a resource type"] : rich`Pass ${code("--type")}`;
   const mark = type === "" && !isLog ? rich`${chooseType} or mark` : ["Mark"];
   return rich`${mark} the immutable keys${surface === "page" ? "" : rich` in ${code("--rules")}`} to get a definite verdict.`;
@@ -54,4 +54,12 @@ function howToFindOut({ type, source }: Coverage, { surface, isLog }: VerdictOpt
 
 /** Accounts for the keys that provider facts exclude from the comparison. */
 export const unsetText = ({ unset, source }: Coverage): RichText =>
-  unset === 0 ? [] : rich`New omits ${pluralize(unset, "key")} that ${source ?? ""} computes or defaults.`;
+  unset.length === 0
+    ? []
+    : rich`New omits ${enumerate(unset, code)}, which ${source ?? ""} computes or defaults.`;
+
+/** The tool's own prediction. */
+function preview({ type, isManifest }: Coverage): RichText {
+  if (isManifest) return code("kubectl apply --dry-run=server");
+  return [type.includes("::") ? "a change set" : type.includes(":") ? "a preview" : "a plan"];
+}

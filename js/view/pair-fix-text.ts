@@ -25,7 +25,7 @@ export function fixText({ forcing, reverts, others, remaining, action }: PairFix
     ...sentence(
       remaining.forcing,
       () =>
-        rich`${enumerate(remaining.forcing, keyText)} can change only by replacement. To keep any data, create the new resource beside the old one and migrate before you delete it.`,
+        rich`${enumerate(remaining.forcing, keyText)} can change only by replacement. If the resource holds data, create the new one beside it and migrate first.`,
     ),
   ];
   const purpose =

@@ -2,7 +2,7 @@
 
 import type { Action, Coverage, PathStep, ShownValue } from "../generated/types.js";
 import type { ComparedResource } from "../report.js";
-import { type Difference, diagnosisOf } from "../text/differences.js";
+import { type Difference, diagnosisOf, isSettledByFacts } from "../text/differences.js";
 import { isCleared, isTypeMismatch } from "../text/labels.js";
 import { groupBy } from "./collections.js";
 import { listedIn } from "./pair-basis.js";
@@ -46,7 +46,8 @@ export function pairFix(
   const units = [...groupBy(differences, propertyOf).values()]
     .flatMap((inside) => [...groupBy(inside, hostFinder(inside))])
     .map(([path, parts]): FixUnit => {
-      const forces = parts.some((part) => forcing.has(part));
+      // The provider does not replace for values that it treats as equal.
+      const forces = parts.some((part) => forcing.has(part) && !isSettledByFacts(part));
       const isWhole = parts.length === 1 && parts[0].path === path;
       return {
         edit: isWhole ? editOf(parts[0]) : { path, old: UNPRINTED, isConversion: false },
@@ -107,16 +108,23 @@ const isRematched = ({ finding }: Difference): boolean =>
 
 const isKeyed = (step: PathStep): boolean => typeof step === "object";
 
-/** Returns a function that gives the path to edit for a difference. Inside rematched values and resized lists, it is the property. */
+/** Returns a function that gives the path to edit for a difference: its own, or that of an enclosing value that must be copied whole. */
 function hostFinder(differences: readonly Difference[]): (difference: Difference) => string {
-  const isContainer = ({ finding }: Difference) =>
-    finding?.class === "spurious" &&
-    [finding.old, finding.new].every((side) => side?.type === "list" || side?.type === "map");
-  const isElement = ({ finding }: Difference) =>
+  const hosts = new Set(differences.flatMap((difference) => hostOf(difference) ?? []));
+  return ({ path }) => {
+    const ancestors = [...path.matchAll(/[.[]/g)].map(({ index }) => path.slice(0, index));
+    return ancestors.find((ancestor) => hosts.has(ancestor)) ?? path;
+  };
+}
+
+/** Paths inside a rematched value or a resized list do not mean the same in both documents. */
+function hostOf(difference: Difference): string | undefined {
+  const { path, finding } = difference;
+  if (isRematched(difference)) return FIRST_STEP.exec(path)?.[0] ?? "";
+  if (finding?.class === "spurious") return path;
+  const isElement =
     finding !== undefined && finding.kind !== "update" && typeof finding.steps.at(-1) === "number";
-  const isOpaque = (each: Difference) =>
-    isRematched(each) || isElement(each) || (differences.length > 1 && isContainer(each));
-  return differences.some(isOpaque) ? ({ path }) => FIRST_STEP.exec(path)?.[0] ?? "" : ({ path }) => path;
+  return isElement ? path.slice(0, path.lastIndexOf("[")) : undefined;
 }
 
 const FIRST_STEP = /^(?:\["(?:[^"\\]|\\.)*"\]|\[\d+\]|[^.[]+)/;

@@ -2,13 +2,13 @@
 
 import type { Coverage, Outcome } from "../generated/types.js";
 import type { ComparedResource } from "../report.js";
-import { type Difference, isServerSet } from "../text/differences.js";
+import { type Difference, isServerSet, isSettledByFacts } from "../text/differences.js";
 import { pluralize } from "../text/strings.js";
 import { ACTION, isLess, ORDER } from "../text/verdict.js";
 import { type Normalization, normalize } from "./normalized-outcome.js";
 import { coverageOf, outcomeLabel, updateBasis } from "./pair-basis.js";
 import { basisText, keysText, unsetText } from "./pair-explanation.js";
-import { pairFix } from "./pair-fix.js";
+import { pairFix, strictlyForcing } from "./pair-fix.js";
 import { fixText, keyText } from "./pair-fix-text.js";
 import { changedHeadline, unchangedHeadline } from "./pair-headline.js";
 import { enumerate, joinRich, rich } from "./rich-text.js";
@@ -35,7 +35,7 @@ export function pairVerdict(
     normalized.outcome.action === "no-op" ? effective : normalized.remaining,
   );
   const hasBothSides = resource.plain.action === "update" || resource.plain.action === "replace";
-  const ignored = resource.counts.ignored - coverage.unset - differences.filter(isServerSet).length;
+  const ignored = resource.counts.ignored - coverage.unset.length - differences.filter(isServerSet).length;
   return {
     headline:
       hasBothSides && compared.length > 0
@@ -53,8 +53,6 @@ export function pairVerdict(
         : [],
   };
 }
-
-const isSettledByFacts = ({ finding }: Difference): boolean => finding?.settledBy?.source !== undefined;
 
 /** No edit to the new document alone reconciles it with both the state and the live resource. */
 const isThreeWay = (differences: readonly Difference[]): boolean =>
@@ -78,6 +76,8 @@ function outcomes(
   coverage: Coverage,
 ): Pick<PairVerdict, "outcomes" | "note"> {
   const { plain, verdict } = resource;
+  const forcing = strictlyForcing(resource, compared, coverage);
+  const forces = (difference: Difference) => forcing.has(difference) || difference.forcesReplace;
   const view = (name: string, shown: Outcome, causes: readonly Difference[], prefix = ""): OutcomeView => {
     const basis = updateBasis(coverage, causes);
     return {
@@ -86,7 +86,12 @@ function outcomes(
       certainty: shown.certainty,
       text: outcomeLabel(shown, basis),
       isOpen: shown.action === "update" && basis === "none",
-      detail: outcomeDetail(resource, shown, causes, prefix),
+      detail: outcomeDetail(
+        resource,
+        shown,
+        shown.action === "replace" ? causes.filter(forces) : causes,
+        prefix,
+      ),
     };
   };
   const prefix = isLess(outcome.action, plain.action) ? `${isLikely ? "likely " : ""}spurious: ` : "";
@@ -111,8 +116,7 @@ function outcomeDetail(
   causes: readonly Difference[],
   prefix: string,
 ): RichText {
-  const pathOf = (key: string) => (key === "" && !causes.some(({ path }) => path === "") ? '[""]' : key);
-  const keys = action === "update" ? keysText(causes) : enumerate(replaces.map(pathOf), keyText);
+  const keys = causes.length > 0 || action !== "replace" ? keysText(causes) : enumerate(replaces, keyText);
   const details = [
     keys.length === 0 ? [] : rich`${prefix}${keys}`,
     action === "replace" && verdict.deleteBeforeReplace ? [ORDER["delete-first"]] : [],

@@ -39,6 +39,15 @@ export function pairDifferences(resource: ComparedResource): Difference[] {
   return differences.sort((a, b) => Number(forcing.has(b)) - Number(forcing.has(a)));
 }
 
+/** Returns the keys that only Old has, unless provider facts say that the service does not set them. */
+export function possiblyComputed(
+  resource: ComparedResource,
+  differences: readonly Difference[],
+): Difference[] {
+  const removed = new Set(coverageOf(resource).removed);
+  return differences.filter((difference) => isOnlyInOld(difference) && !removed.has(difference.path));
+}
+
 function comparisonView(resource: Resource, report: PlainReport, options: ViewOptions): ComparisonView {
   const differences = pairDifferences(resource);
   const isLog = report.format === "diff-log";
@@ -48,13 +57,22 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   const origins = new Map(expanded.map(([first], index) => [first, listed[index]]));
   const all = expanded.flat();
   const shown = withinLimit(all, limitOf("pairAttributes", options));
-  const onlyInOld = new Set(shown.filter((row) => origins.get(row) === row && isOnlyInOld(row)));
+  const onlyInOld = new Set(
+    possiblyComputed(
+      resource,
+      shown.filter((row) => origins.get(row) === row),
+    ),
+  );
   const printed = new Set<string>();
+  const removed = new Set(coverageOf(resource).removed);
   const rowOf = (row: Difference): PairAttribute => ({
     ...attributeView(row, options),
     threeWay: threeWayOf(row.finding, options),
-    // The question above the row has the answer for a top-level key.
-    suggestion: onlyInOld.has(row) && isTopLevel(row) ? [] : once(suggestionText(origins.get(row)), printed),
+    // The facts, or the question above the row, make a suggested `computed` redundant.
+    suggestion:
+      removed.has(row.path) || (onlyInOld.has(row) && isTopLevel(row))
+        ? []
+        : once(suggestionText(origins.get(row)), printed),
   });
   const rows = shown.filter((row) => !onlyInOld.has(row)).map(rowOf);
   const spellings = spellingsOf(report).map((spelling) => spellingRow(spelling, options));

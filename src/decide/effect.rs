@@ -106,7 +106,8 @@ impl<'a> SiteContext<'a> {
     pub fn classify(&self, classification: Classification) -> Classification {
         let is_left_out = self.site.kind == ChangeKind::Delete
             && self.old_is == OldIs::State
-            && !self.differences.counts_removed_keys;
+            && !self.differences.counts_removed_keys
+            && !self.has_scope_from_facts();
         match classification {
             Classification::Computed => Classification::Computed,
             _ if is_left_out && self.is_property() => Classification::Unmanaged,
@@ -140,6 +141,11 @@ impl<'a> SiteContext<'a> {
         } else {
             ChangeEffect { least: Action::NoOp, ..effect }
         }
+    }
+
+    /// Whether provider facts say what omitting the value means.
+    pub fn has_scope_from_facts(&self) -> bool {
+        self.resolved().scope.as_ref().is_some_and(|(rule, _)| rule.source.is_some())
     }
 
     /// Whether the user's rules or options set the cost, rather than provider facts or the default.

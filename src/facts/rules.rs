@@ -3,7 +3,9 @@
 //! Tools spell one attribute differently: `root_block_device[0].volume_size` in Terraform is `rootBlockDevice.volumeSize` in Pulumi. Each
 //! rule uses the spelling of the documents, or else that of the type's tool.
 
-use super::exceptions::{are_comparable_links, default_in};
+use super::exceptions::{
+    are_comparable_links, default_in, has_known_condition, is_forced_by_sibling, is_reset_if_omitted,
+};
 use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
 use crate::input::cursor::Cursor;
@@ -49,7 +51,9 @@ impl AppliedFacts {
 
     /// Whether a change at a path forces replacement under a condition that the facts do not state.
     pub fn is_conditional(&self, path: &Path) -> bool {
-        let Some(path) = self.relative(path) else { return false };
+        let Some(path) = self.relative(path).filter(|_| !has_known_condition(&self.facts)) else {
+            return false;
+        };
         let attributes: Vec<Option<&Attribute>> = self.facts.root.along(&path).collect();
         let innermost = attributes.last().copied().unwrap_or(Some(&self.facts.root));
         attributes.iter().flatten().any(|attribute| attribute.is(Trait::Conditional))
@@ -58,11 +62,14 @@ impl AppliedFacts {
 
     /// Whether the facts cover the top-level attribute of a path.
     pub fn is_listed(&self, path: &Path) -> bool {
-        let first = self.relative(path).and_then(|path| self.facts.root.along(&path).next());
+        let Some(path) = self.relative(path) else {
+            // Of a `CloudFormation` resource's own keys, only its condition can remove it.
+            return self.facts.is_partial && path.first_name() != "Condition";
+        };
         // Pulumi's own keys, such as `__defaults`, never force replacement.
-        first.is_some_and(|attribute| {
-            attribute.is_some() || self.facts.is_partial || path.first_name().starts_with("__")
-        })
+        self.facts.is_partial
+            || path.first_name().starts_with("__")
+            || self.facts.root.along(&path).next().flatten().is_some()
     }
 
     fn relative(&self, path: &Path) -> Option<Path> {
@@ -106,22 +113,26 @@ impl RuleWriter<'_> {
         let found: Vec<_> =
             members.iter().filter_map(|(key, values)| Some((block.child(key)?, key, values))).collect();
         for child in block.children.iter().flatten() {
-            let default = default_in(child, values);
             let mut spellings =
                 found.iter().filter(|(attribute, ..)| attribute.name == child.name).peekable();
             if spellings.peek().is_none() {
-                self.attribute(child, default, &below(steps, Step::Key(self.spelling(child))), &[]);
+                self.attribute(child, values, &below(steps, Step::Key(self.spelling(child))), &[]);
             }
-            for (_, key, values) in spellings {
-                self.attribute(child, default, &below(steps, Step::Key((*key).clone())), values);
+            for (_, key, own) in spellings {
+                self.attribute(child, values, &below(steps, Step::Key((*key).clone())), own);
             }
         }
     }
 
-    fn attribute(&mut self, attribute: &Attribute, default: Option<&str>, steps: &[Step], values: &[Cursor]) {
+    fn attribute(&mut self, attribute: &Attribute, blocks: &[Cursor], steps: &[Step], values: &[Cursor]) {
+        let default = default_in(self.facts, attribute, blocks);
         let secret = attribute.is(Trait::Sensitive).then(|| term(Word::Scope(Scope::Secret)));
-        let mut words: Vec<Term> =
-            cost(attribute).into_iter().chain(self.scope(attribute, default)).chain(secret).collect();
+        let mut words: Vec<Term> = self
+            .cost(attribute, blocks)
+            .into_iter()
+            .chain(self.scope(attribute, default, values))
+            .chain(secret)
+            .collect();
         words.extend(default.map(|value| Term::new(Word::Equality(EqualityWord::Default), value)));
         words.extend(self.normalizers(attribute, values));
         let normalizer = attribute.normalizer.as_deref().and_then(|word| Term::parse(word).ok());
@@ -155,8 +166,24 @@ impl RuleWriter<'_> {
         }
     }
 
+    fn cost(&self, attribute: &Attribute, blocks: &[Cursor]) -> Option<Term> {
+        let is_forcing = attribute.is(Trait::Forcing)
+            || attribute.is(Trait::ForcingLength)
+            || is_forced_by_sibling(attribute, blocks, self.old);
+        let cost = if is_forcing {
+            Some(Cost::Immutable)
+        } else {
+            attribute.is(Trait::Updatable).then_some(Cost::Mutable)
+        };
+        cost.map(Word::Cost).map(term)
+    }
+
     /// The keywords that say what omitting the attribute means.
-    fn scope(&self, attribute: &Attribute, default: Option<&str>) -> Vec<Term> {
+    fn scope(&self, attribute: &Attribute, default: Option<&str>, values: &[Cursor]) -> Vec<Term> {
+        // A document that omits a required attribute is partial.
+        if attribute.is(Trait::Required) || is_reset_if_omitted(self.facts, attribute, values) {
+            return Vec::new();
+        }
         if attribute.is(Trait::Computed) || attribute.is(Trait::ReadOnly) {
             return vec![term(Word::Scope(Scope::Computed)), optional("")];
         }
@@ -177,7 +204,15 @@ impl RuleWriter<'_> {
         let empty =
             (has_empty && is_leaf && self.has_zero_value(attribute)).then_some(EqualityWord::EmptyIsMissing);
         let set = (attribute.is(Trait::Set) && !attribute.is(Trait::Single)).then_some(EqualityWord::Set);
-        empty.into_iter().chain(set).map(Word::Equality).map(term).collect()
+        let has = |kind| values.iter().any(|value| value.kind() == kind);
+        let is_mixed = attribute.is(Trait::Single) && has(NodeKind::List) && has(NodeKind::Map);
+        empty
+            .into_iter()
+            .chain(set)
+            .chain(is_mixed.then_some(EqualityWord::OneOrMany))
+            .map(Word::Equality)
+            .map(term)
+            .collect()
     }
 
     /// Whether the provider cannot tell an unset value from an empty one.
@@ -217,17 +252,6 @@ impl RuleWriter<'_> {
             _ => name + "s",
         }
     }
-}
-
-fn cost(attribute: &Attribute) -> Option<Term> {
-    let cost = if attribute.is(Trait::Forcing) || attribute.is(Trait::ForcingLength) {
-        Cost::Immutable
-    } else if attribute.is(Trait::Updatable) {
-        Cost::Mutable
-    } else {
-        return None;
-    };
-    Some(term(Word::Cost(cost)))
 }
 
 fn term(word: Word) -> Term {

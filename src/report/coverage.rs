@@ -8,6 +8,7 @@ use crate::model::ATTRIBUTES;
 use crate::rules::Rule;
 use crate::schema::{Action, Classification, Coverage, Family};
 use json_diff::json::NodeKind;
+use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
 use std::rc::Rc;
 
@@ -30,8 +31,7 @@ pub fn coverage(
     let sites = decision.contexts(|_| true).chain(drift.flat_map(|drift| drift.contexts(|_| true)));
     for (site, context) in sites {
         if site.classification == Classification::Computed {
-            let scope = context.resolved().scope.as_ref();
-            coverage.unset += u32::from(scope.is_some_and(|(rule, _)| rule.source.is_some()));
+            coverage.unset.extend(context.has_scope_from_facts().then(|| context.path().to_string()));
         } else if site.has_effect() || site.classification.is_same() {
             add_finding(&mut coverage, reviewed, &context, site.classification, applied);
         }
@@ -55,6 +55,10 @@ fn add_finding(
         coverage.resolved_forcing.push(path.to_string());
     } else if forces && is_risky_to_revert(reviewed, context, &path) {
         coverage.security.push(path.to_string());
+    }
+    let is_template = applied.is_some_and(|applied| applied.facts.is_partial);
+    if context.site.kind == ChangeKind::Delete && (context.has_scope_from_facts() || is_template) {
+        coverage.removed.push(path.to_string());
     }
     let Some(applied) = applied.filter(|_| !context.has_users_cost()) else { return };
     if forces {

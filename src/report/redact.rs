@@ -187,7 +187,7 @@ structs! {
     Affects: total has_more listed;
     AlignedElements: old new matched_by;
     CausedBy: address property;
-    Coverage: r#type has_cost_rules source is_manifest forcing conditional unlisted resolved_forcing security unset;
+    Coverage: r#type has_cost_rules source is_manifest forcing conditional unlisted resolved_forcing security removed unset;
     Diagnostic: code severity message document source range notes;
     Finding: id path steps kind old new remote side class cause action reason forces_replace consequence settled_by embedded message
         group suggestion really_changes evidence;

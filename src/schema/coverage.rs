@@ -27,6 +27,8 @@ pub struct Coverage {
     pub resolved_forcing: Vec<String>,
     /// The paths of the findings that force replacement, but that no fix reverts because that could weaken security.
     pub security: Vec<String>,
-    /// The number of keys that the new document omits and that the facts call computed or unset. `counts.ignored` includes them.
-    pub unset: u32,
+    /// The paths of the findings that only the old document has, and that the facts say the service does not set.
+    pub removed: Vec<String>,
+    /// The keys that the new document omits and that the facts call computed or unset. They are not findings; `counts.ignored` includes them.
+    pub unset: Vec<String>,
 }

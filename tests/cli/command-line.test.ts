@@ -366,7 +366,7 @@ describe("--rules", () => {
     const files = (...names: string[]) => names.flatMap((name) => ["--rules", name]);
     const first = (...names: string[]) => run(["old.json", "-", ...files(...names)], { input }).out;
     expect(first("immutable.json", "mutable.json")).toContain("Strict comparison: REPLACE");
-    expect(first("mutable.json", "immutable.json")).toContain("Strict comparison: UPDATE OR REPLACE");
+    expect(first("mutable.json", "immutable.json")).toContain("Strict comparison: UPDATE IN PLACE");
     for (const out of [first("immutable.json", "mutable.json"), first("mutable.json", "immutable.json")]) {
       expect(out).not.toContain("error:");
     }

@@ -116,6 +116,29 @@ describe("a given type", () => {
       { dns_servers: ["a"] },
       [LIKELY],
     ],
+    [
+      "a switch that forces",
+      "aws_instance",
+      { user_data: "a", user_data_replace_on_change: true },
+      { user_data: "b", user_data_replace_on_change: true },
+      [REPLACE],
+    ],
+    [
+      "that switch turned off",
+      "aws_instance",
+      { user_data: "a", user_data_replace_on_change: true },
+      { user_data: "b" },
+      [LIKELY],
+    ],
+    ["removing a name in Pulumi", "aws:s3:Bucket", { bucket: "logs" }, {}, [REPLACE]],
+    ["Pulumi's own default", "aws:ec2:SecurityGroup", { description: "Managed by Pulumi" }, {}, [NO_OP]],
+    [
+      "a block in both shapes",
+      "google_compute_instance",
+      { boot_disk: [{ device_name: "d" }] },
+      { boot_disk: { device_name: "d" } },
+      [REPLACE, NO_OP],
+    ],
     ["a create-only property", "AWS::RDS::DBInstance", { DBName: "a" }, { DBName: "b" }, [REPLACE]],
     ["a conditional property", "AWS::EC2::Instance", { InstanceType: "a" }, { InstanceType: "b" }, [OPEN]],
     ["another property", "AWS::SQS::Queue", { DelaySeconds: 1 }, { DelaySeconds: 2 }, [LIKELY]],
@@ -136,6 +159,13 @@ describe("a given type", () => {
   ])("the link %s to %s is a %s", (old, now, action) => {
     const type = "google_compute_vpn_gateway";
     expect(compare({ network: old }, { network: now }, { facts, type }).verdict.action).toBe(action);
+  });
+
+  test("in a state, a key that the service does not set still counts as removed", () => {
+    const state = { storage_encrypted: true, arn: "a", instance_class: "required", other: 1 };
+    const report = compare(state, {}, { facts, type: "aws_db_instance", oldIs: "state" });
+    expect([report.verdict.replaces, report.counts.unmanaged]).toEqual([["storage_encrypted"], 2]);
+    expect(pairView(report, {}).comparisons[0]?.onlyInOld.rows).toEqual([]);
   });
 
   test("nothing changes without the option", () => {
@@ -160,7 +190,7 @@ describe("a given type", () => {
     const report = compare(old, now, { facts, type: "azurerm_resource_group" });
     const source = expect.stringMatching(/^azurerm \d/);
     expect(report).toMatchObject({
-      coverage: { source, hasCostRules: false, forcing: ["location", "name"], unset: 1 },
+      coverage: { source, hasCostRules: false, forcing: ["location", "name"], unset: ["id"] },
       findings: [{ reallyChanges: "probably-not", settledBy: { source } }, { forcesReplace: true }],
       diagnostics: [],
     });
@@ -200,6 +230,16 @@ describe("a stated type", () => {
       spec: { clusterIP },
     });
     expect(labels(side("a"), side("b"), {})).toEqual([OPEN]);
+  });
+
+  test.each<[string, Document, Document, string]>([
+    ["Service", { spec: { clusterIP: "10.0.0.1" } }, { spec: {} }, NO_OP],
+    ["Service", { spec: { clusterIP: "None" } }, { spec: {} }, REPLACE],
+    ["ConfigMap", { data: { a: "1" } }, { data: { a: "2" }, immutable: true }, LIKELY],
+    ["ConfigMap", { data: { a: "1" }, immutable: true }, { data: { a: "2" }, immutable: true }, REPLACE],
+  ])("a %s from %j to %j", (kind, old, now, expected) => {
+    const head = { apiVersion: "v1", kind, metadata: {} };
+    expect(labels({ ...head, ...old }, { ...head, ...now }, {})).toEqual([expected]);
   });
 
   const pod = (container: Document) => ({
