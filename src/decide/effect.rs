@@ -4,7 +4,7 @@
 //! with an `increase-only` number counts as an increase, and so as an update.
 
 use crate::compare::{Differences, is_unset, reach};
-use crate::rules::{Cost, EqualityWord, ResolvedRules, Term, Word};
+use crate::rules::{Cost, EqualityWord, ResolvedRules, Scope, Term, Word};
 use crate::schema::{Action, Certainty, Classification, OldIs, Outcome};
 use json_diff::diff::{DiffSite, DocumentRefs};
 use json_diff::json::{Decimal, Document, NodeId, NodeKind};
@@ -101,13 +101,13 @@ impl<'a> SiteContext<'a> {
         &self.differences.rule_state(self.site.path).resolved
     }
 
-    /// Adjusts a classification for this resource: a property that is only in state is unmanaged.
+    /// Adjusts a classification for this resource: a property that is only in state is unmanaged, unless it is `optional`.
     #[inline]
     pub fn classify(&self, classification: Classification) -> Classification {
         let is_left_out = self.site.kind == ChangeKind::Delete
             && self.old_is == OldIs::State
             && !self.differences.counts_removed_keys
-            && !self.has_scope_from_facts();
+            && self.resolved().scope(Scope::Optional).is_none();
         match classification {
             Classification::Computed => Classification::Computed,
             _ if is_left_out && self.is_property() => Classification::Unmanaged,

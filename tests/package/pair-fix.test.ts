@@ -95,7 +95,7 @@ const CHANGES: [Json | undefined, Json | undefined, Record<string, string>][] = 
 
 function sample(seed: number): [Json, Json, Options] {
   const { below, pick } = generator(seed);
-  const [old, now] = [0, 1].map(() => ({ block: {} })) as [Record<string, Json>, Record<string, Json>];
+  const [old, now] = [{ block: {} }, { block: {} }];
   const rules: Record<string, string[]> = {};
   const add = (path: string, word: string) => (rules[path] = [...(rules[path] ?? []), word]);
   for (const key of ["a", "b", "c", "encrypted"].slice(0, 1 + below(4))) {

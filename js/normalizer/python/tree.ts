@@ -37,8 +37,10 @@ SAME, UPDATE, REPLACE, DELETE_FIRST = range(4)  @unique`,
   `
 def compare_props(old: dict[str, Any], new: dict[str, Any]) -> dict[str, int]:
     """Return the action for each property that changed."""
-    old = {name: old[name] for name in old if name in new}  @state @!pulumi
-    old = {name: old[name] for name in old if new.get(name) is not None}  @state @pulumi
+    given = set(new)  @state @!pulumi
+    given = {name for name in new if new[name] is not None}  @state @pulumi
+    given |= {name for name in old if "optional" in own_rule(rules(), name)}  @state @optional
+    old = {name: old[name] for name in old if name in given}  @state
     actions = {name: compare(*each) for name, each in pair_keys(old, new, rules()).items()}
     return {name: action for name, action in actions.items() if action != SAME}`,
   `

@@ -69,7 +69,8 @@ const [SAME, UPDATE, REPLACE, DELETE_FIRST] = [0, 1, 2, 3];  @unique`,
 function configured(old: object, now: object): Props {
   const isGiven = (name: string) => member(now as Props, name) !== undefined;  @!pulumi
   const isGiven = (name: string) => (member(now as Props, name) ?? null) !== null;  @pulumi
-  return Object.fromEntries(Object.entries(old).filter(([name]) => isGiven(name)));
+  return Object.fromEntries(Object.entries(old).filter(([name]) => isGiven(name)));  @!optional
+  return Object.fromEntries(Object.entries(old).filter(([name]) => isGiven(name) || ownRule(rules(), name).optional));  @optional
 }`,
   `
 /** Return the action that the difference between two values requires. */
