@@ -23,8 +23,10 @@ const rules = defineRules({
 });
 
 function diff(resource, actual) {
-  const options = { type: resource?.type, rules, oldIs: "state" };
-  const { verdict, changedProperties } = compare(actual, resource, options);
+  // The engine needs the values of sensitive properties too. It is printPlan's job to hide them.
+  const options = { type: resource?.type, rules, oldIs: "state", reveal: ["*"] };
+  // Null stands for a resource that does not exist; undefined would throw.
+  const { verdict, changedProperties } = compare(actual ?? null, resource ?? null, options);
   return { action: verdict.action, changes: changedProperties };
 }
 

@@ -7,8 +7,24 @@ const ssh = { type: "SecurityGroup", id: "sg-ssh", name: "ssh" };
 /** The configured resources. References to other resources are objects. */
 export const DESIRED = [
   main,
-  { type: "Vm", id: "vm-1", name: "shop", instanceType: "large", network: main, securityGroups: [web, ssh] },
-  { type: "Database", id: "db-1", name: "orders", version: "16", vpc: main, backup: { days: 14 } },
+  {
+    type: "Vm",
+    id: "vm-1",
+    name: "shop",
+    instanceType: "large",
+    network: main,
+    securityGroups: [web, ssh],
+    zone: "a",
+  },
+  {
+    type: "Database",
+    id: "db-1",
+    name: "orders",
+    version: "16",
+    vpc: main,
+    backup: { days: 14 },
+    password: "new-password",
+  },
   { type: "Role", id: "role-1", name: "deploy" },
 ];
 
@@ -16,17 +32,28 @@ export const DESIRED = [
 const ACTUAL = {
   "vpc-1": { name: "main", cidr: "10.0.0.0/16", distributeAcrossAzs: "2", dns: true },
   "vm-1": { name: "shop", instanceType: "small", network: "vpc-1", securityGroups: ["sg-ssh", "sg-web"] },
-  "db-1": { name: "orders", version: "16.3", vpc: "vpc-1", backup: { days: "7", encrypted: true } },
+  "db-1": {
+    name: "orders",
+    version: "16.3",
+    vpc: "vpc-1",
+    backup: { days: "7", encrypted: true },
+    password: "old-password",
+  },
   "lb-1": { name: "old", vpc: "vpc-1" },
 };
+
+function shown(property, value) {
+  if (value === undefined) return "(not set)";
+  return property === "password" ? "(sensitive)" : JSON.stringify(value);
+}
 
 /** Prints the result of `diff` for every configured or deployed resource. */
 export function printPlan(diff) {
   const wanted = new Map(DESIRED.map((resource) => [resource.id, resource]));
   for (const id of new Set([...wanted.keys(), ...Object.keys(ACTUAL)])) {
-    const { action, changes } = diff(wanted.get(id) ?? null, ACTUAL[id] ?? null);
+    const { action, changes } = diff(wanted.get(id), ACTUAL[id]);
     console.log(`${id}: ${action}`);
     for (const { property, oldValue, newValue, action } of changes)
-      console.log(`  ${property}: ${JSON.stringify(oldValue)} → ${JSON.stringify(newValue)} (${action})`);
+      console.log(`  ${property}: ${shown(property, oldValue)} → ${shown(property, newValue)} (${action})`);
   }
 }
