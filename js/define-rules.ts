@@ -1,3 +1,4 @@
+import type { WordName } from "./generated/catalogue.js";
 import type { Diagnostic } from "./generated/types.js";
 import type { RuleSet } from "./options.js";
 import { diagnosticLine } from "./plain/diagnostics.js";
@@ -15,9 +16,20 @@ export class RuleError extends Error {
   }
 }
 
+/** A keyword if it is spelled correctly or is not a literal. Otherwise the known names, which the type error then lists. */
+type Spelled<Word extends string> = Word extends WordName | `${WordName}(${string}` | `${string} ${string}`
+  ? Word
+  : Record<never, never> extends Record<Word, 1>
+    ? Word
+    : WordName;
+
+type SpelledRules<Word extends string> = Readonly<
+  Record<string, Readonly<Record<string, Spelled<Word> | readonly Spelled<Word>[]>>>
+>;
+
 /**
  * Validates a rule set and returns it. Call it once at startup, so that a typo stops a provider before it compares anything:
- * `compare` and `review` report invalid rules only in `diagnostics`.
+ * `compare` and `review` report invalid rules only in `diagnostics`. A misspelled keyword in a literal is also a type error.
  *
  * ```js
  * const rules = defineRules({ topic: { partitions: ["integer", "increase-only"] } });
@@ -25,7 +37,9 @@ export class RuleError extends Error {
  *
  * @throws RuleError if a rule is invalid.
  */
-export function defineRules<Rules extends RuleSet | string | Uint8Array>(rules: Rules): Rules {
+export function defineRules<Rules extends RuleSet | string | Uint8Array, Word extends string = string>(
+  rules: Rules & (SpelledRules<Word> | string | Uint8Array),
+): Rules {
   const errors = checkRules(rules).filter(({ severity }) => severity === "error");
   if (errors.length > 0) throw new RuleError(errors);
   return rules;
