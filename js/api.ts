@@ -1,14 +1,11 @@
 // The package's platform-independent public API.
 
+import { compareDocuments } from "./compare.js";
 import type { AliasedComparison, AliasedPlan } from "./compat/types.js";
-import { encoded, encodedSide, type JsonInput, rereadableLength } from "./core/documents.js";
-import type { Step } from "./core/encode.js";
-import { buffer, call, optionBuffers } from "./core/module.js";
+import { encoded, type JsonInput } from "./core/documents.js";
+import { buffer, call } from "./core/module.js";
 import type { DetectedFormat } from "./generated/types.js";
-import { Handle } from "./handle.js";
-import { isIgnored } from "./ignored.js";
-import { comparisonOf } from "./lazy-report.js";
-import { checkedOptions, type Options, type PlanOptions } from "./options.js";
+import type { Options, PlanOptions } from "./options.js";
 import { type PlanSource, planFrom, reviewPlan } from "./review.js";
 
 export { type ComparedPlans, comparePlans, type Fate, type Loss, type Obstacle } from "./compared-plans.js";
@@ -145,7 +142,8 @@ export { cloudFormationRules } from "./tools/cloudformation/rules.js";
  * Compares the old and new documents of one resource. Pass null for a resource that does not exist.
  *
  * Pass strings or bytes to keep numbers exact. Objects may contain non-JSON values, such as an API client,
- * only in properties that the rules ignore. Syntax errors do not throw: the result has the format
+ * only in properties that the rules ignore. An object is always one resource, and its strings are never taken for placeholders such as
+ * `"[secret]"`. Syntax errors do not throw: the result has the format
  * `"refused"`, an inconclusive verdict and diagnostics that locate the error.
  *
  * ```js
@@ -157,16 +155,7 @@ export { cloudFormationRules } from "./tools/cloudformation/rules.js";
  * @throws TypeError if an argument or option has the wrong type, or an option is unknown.
  */
 export function compare(old: JsonInput | null, now: JsonInput | null, options?: Options): AliasedComparison {
-  const ignored = { depth: 1, has: (steps: readonly Step[]) => isIgnored(steps, options) };
-  const texts = { old: encodedSide(old, "old", ignored), new: encodedSide(now, "new", ignored) };
-  const given = checkedOptions(options);
-  const compared = () =>
-    call(
-      ({ ComparisonHandle }) =>
-        new ComparisonHandle(buffer(texts.old), buffer(texts.new), ...optionBuffers(given)),
-    );
-  const handle = new Handle(compared, rereadableLength([texts.old, texts.new, ...given]));
-  return comparisonOf(handle, options) as AliasedComparison;
+  return compareDocuments(old, now, options) as AliasedComparison;
 }
 
 /**

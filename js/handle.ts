@@ -29,12 +29,14 @@ export class Handle {
   #held: ComparisonHandle | undefined;
   #isDisposed = false;
 
-  /** `length` is the total input length. Pass 0 to prevent eviction. */
-  constructor(make: () => ComparisonHandle, length = 0, held = make()) {
+  /**
+   * `length` is the total input length. Pass 0 to prevent eviction. Unless `held` is given, an evictable comparison is made on first use.
+   */
+  constructor(make: () => ComparisonHandle, length = 0, held = length === 0 ? make() : undefined) {
     // `make` retains the input, which only an evictable comparison needs again.
     this.#make = length === 0 ? notEvictable : make;
     this.#length = length === 0 ? 0 : Math.max(length, LEAST);
-    this.#keep(held);
+    if (held !== undefined) this.#keep(held);
   }
 
   /** Retains a comparison and evicts the oldest ones that exceed the budget. */

@@ -16,7 +16,10 @@ export function isIgnored(steps: readonly Step[], { type, rules }: Options = {})
   const keys = isReference ? steps.slice(0, -1) : steps;
   const side = (value: unknown) => buffer(JSON.stringify(keys.reduceRight<unknown>(around, value)));
   const asked = new Handle(() =>
-    call(({ ComparisonHandle }) => new ComparisonHandle(side(old), side(now), ...optionBuffers(given))),
+    call(
+      ({ ComparisonHandle }) =>
+        new ComparisonHandle(side(old), side(now), true, true, ...optionBuffers(given)),
+    ),
   );
   const [, , resource] = asked.pairReport();
   asked.dispose();

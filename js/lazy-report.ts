@@ -10,6 +10,7 @@ import {
   aliasSummary,
   PLAN_VIEW_PROTOTYPE,
 } from "./compat/aliases.js";
+import { typeWarnings } from "./core/type-rules.js";
 import { fixOf } from "./fixes/fixes.js";
 import type {
   ChangedPropertyFields,
@@ -66,8 +67,8 @@ const UNREAD: ComparedResource = {
  *
  * @internal
  */
-export function comparisonOf(handle: Handle, options: Options = {}): Comparison {
-  const [schema, identical, resource] = handle.pairReport();
+export function comparisonOf(handle: Handle, options: Options = {}, row = handle.pairReport()): Comparison {
+  const [schema, identical, resource] = row;
   const format = resource === null ? "refused" : "pair";
   const source: PartSource = { handle, id: 0, format, options };
   if (resource === null) {
@@ -171,7 +172,7 @@ const LAZY = {
     (handle.use((held) => held.fixes(id)) as FixFields[]).map((fix) => fixOf(fix, stack)),
   diagnostics: ({ handle, options }) =>
     aliasDiagnostics(
-      handle.use((held) => held.diagnostics()),
+      [...typeWarnings(options?.rules, options?.type), ...handle.use((held) => held.diagnostics())],
       options,
     ),
   changedProperties: ({ handle, format }) => {

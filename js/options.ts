@@ -1,4 +1,5 @@
-import { encodedSide, type JsonInput, type OptionDocuments } from "./core/documents.js";
+import { encodedSide, isObjectInput, type JsonInput, type OptionDocuments } from "./core/documents.js";
+import { encodedRules } from "./core/type-rules.js";
 import { factLookup, isProviderFacts, type ProviderFacts } from "./facts/lookup.js";
 import type { WordName } from "./generated/catalogue.js";
 import type {
@@ -213,11 +214,11 @@ export function checkedOptions(given?: Options, isOfPlan = false): OptionDocumen
   const optional = (value: JsonInput | null | undefined, name: string) =>
     value === undefined ? undefined : encodedSide(value, name);
   return [
-    optional(rules, "rules"),
+    rules === undefined ? undefined : encodedRules(rules, rest.type),
     optional(providerDiff, "providerDiff"),
     optional(updateOutputs, "updateOutputs"),
     optional(remote, "remote"),
-    coreOptions(rest),
+    isObjectInput(remote) ? { ...coreOptions(rest), remoteIsObject: true } : coreOptions(rest),
   ];
 }
 

@@ -54,19 +54,34 @@ impl Comparison {
     ///
     /// An unreadable document produces a refused report. So do two stack exports, which [`Comparison::review_exports`] compares.
     pub fn new(old: Vec<u8>, new: Vec<u8>, extra: ExtraInputs, options: Options) -> Comparison {
+        Comparison::of_inputs([old, new], [false; 2], extra, options)
+    }
+
+    /// Like [`Comparison::new`]. `are_objects` says which of the old and the new document are live objects, serialized as JSON.
+    pub fn of_inputs(
+        texts: [Vec<u8>; 2],
+        are_objects: [bool; 2],
+        extra: ExtraInputs,
+        options: Options,
+    ) -> Comparison {
         let limits = limits(options.limits);
-        let identical = json::are_same(&old, &new);
-        let [old, new] = pulumi_value::read_both([old, new], limits)
+        let identical = json::are_same(&texts[0], &texts[1]);
+        // Both documents are read alike, because the diff assumes that equal text has the same meaning.
+        let is_live = (0..2).all(|side| are_objects[side] || texts[side] == b"null");
+        let read_both = if is_live { pulumi_value::read_both_live } else { pulumi_value::read_both };
+        let [old, new] = read_both(texts, limits)
             .map(|read| read.or_else(|failure| syntax::recover(failure, limits)).map(Rc::new));
         match (old, new) {
             (Ok(old), Ok(new)) => {
-                if let Some(problem) = many_resources([&old, &new]) {
+                if are_objects == [false; 2]
+                    && let Some(problem) = many_resources([&old, &new])
+                {
                     return Comparison::refused_for(problem);
                 }
                 let identical = identical && !syntax::has_omissions(&old);
                 let [annotated_old, annotated_new] = syntax::annotate_conflicts([&old, &new], limits);
                 let (old, new) = (annotated_old.map_or(old, Rc::new), annotated_new.map_or(new, Rc::new));
-                let documents = Documents { identical, ..Documents::new(old, new) };
+                let documents = Documents { identical, are_objects, ..Documents::new(old, new) };
                 Comparison::of_pair(documents, extra, options)
             }
             (old, new) => {
@@ -402,7 +417,9 @@ impl Comparison {
     }
 
     fn of_pair(documents: Documents, extra: ExtraInputs, options: Options) -> Comparison {
-        let remote = match extra.remote.map(|remote| syntax::read(remote, limits(options.limits))) {
+        let is_live = options.remote_is_object && documents.are_objects == [true; 2];
+        let read = if is_live { pulumi_value::read_live } else { syntax::read };
+        let remote = match extra.remote.map(|remote| read(remote, limits(options.limits))) {
             Some(Err(refused)) => {
                 return Comparison::refused(&[(Some(refused), Input::Remote)], extra.rules, Some(documents));
             }

@@ -48,7 +48,7 @@ mod wasm;
 
 pub use comparison::{Comparison, compare, detect, review};
 pub use report::ExtraInputs;
-pub use rule_sets::{RulesRead, catalogue, check_rules, read_rules};
+pub use rule_sets::{RulesRead, catalogue, check_rules, check_type, read_rules};
 pub use rules::{WrittenRule, WrittenType, merged, with_words, written_rules};
 pub use tools::cloudformation::stack::TemplateContext;
 

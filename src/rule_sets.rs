@@ -1,6 +1,6 @@
 //! Validates and converts rule sets, and lists the rule keywords.
 
-use crate::decide::ReadRules;
+use crate::decide::{ReadRules, type_warnings};
 use crate::diagnostics::diagnostics;
 use crate::formats::{self, ReadFile, RuleFileFormat};
 use crate::rules::{ANY_TYPE, CATALOGUE, EqualityWord, Rules, check, missing_reason};
@@ -18,6 +18,12 @@ pub fn check_rules(text: Vec<u8>) -> Vec<Diagnostic> {
         problems.extend(of_type.rules.iter().filter_map(|rule| missing_reason(rule)));
     }
     diagnostics(problems, Input::Rules, &source)
+}
+
+/// Warns if a rule set has no rules for a type.
+pub fn check_type(text: Vec<u8>, r#type: &str) -> Vec<Diagnostic> {
+    let ReadRules { set, source, .. } = ReadRules::new(text);
+    diagnostics(type_warnings(&set, r#type), Input::Rules, &source)
 }
 
 /// The result of converting another tool's rule files.

@@ -61,3 +61,9 @@ export function encodedSide(input: unknown, name: string, ignored?: Ignored): En
     throw new TypeError(`${name} is undefined: pass null for a resource that does not exist`);
   return input === null ? "null" : encoded(input, name, ignored);
 }
+
+/** Whether a document is a live value rather than text or bytes. */
+export const isObjectInput = (input: unknown): boolean =>
+  typeof input === "object" &&
+  input !== null &&
+  !(input instanceof Uint8Array || input instanceof ArrayBuffer);

@@ -36,7 +36,7 @@ interface OpenValue {
  * `JSON.stringify` would write two different promises as `{}`, making them equal.
  */
 export function jsonText(root: object, name: string, ignored?: Ignored): string {
-  if (isData(root, LEVELS)) return JSON.stringify(root);
+  if (isPlainData(root)) return JSON.stringify(root);
   const out: string[] = [];
   const open = new Set<object>();
   /** The open arrays and objects, outermost first. */
@@ -145,6 +145,11 @@ function idOf(value: unknown): unknown {
 const LEVELS = 50;
 
 /** Whether a value is plain JSON data, which the much faster `JSON.stringify` can serialize. */
+export const isPlainData = (value: unknown): boolean => isData(value, LEVELS);
+
+export const isPlainObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === "object" && value !== null && !Array.isArray(value) && isPlain(value);
+
 function isData(value: unknown, levels: number): boolean {
   switch (typeof value) {
     case "string":

@@ -144,6 +144,10 @@ codes! {
     TypeAssumed "type-assumed" Note;
     /// The rule set has no rules for the type.
     TypeWithoutRules "type-without-rules" Warning;
+    /// The rule set has no rules for the type, but has some for a similar name.
+    TypeMisspelled "type-misspelled" Warning;
+    /// An object has a string that tools print in place of a secret.
+    LiteralMask "literal-mask" Warning;
     /// Rules for types and addresses that no resource has.
     TypeUnused "type-unused" Warning;
     /// `increase-only` or `decrease-only` on a non-numeric value.

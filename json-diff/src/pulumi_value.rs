@@ -168,6 +168,22 @@ pub fn read_both(texts: [Vec<u8>; 2], limits: Limits) -> [Result<Document, Parse
     json::read_both(texts, limits, MARKS)
 }
 
+/// Like [`read_both`], for live values rather than a tool's output: `"[secret]"` is an ordinary string.
+///
+/// # Errors
+/// As [`json::read`].
+pub fn read_both_live(texts: [Vec<u8>; 2], limits: Limits) -> [Result<Document, ParseFailure>; 2] {
+    json::read_both(texts, limits, WIRE_MARKS)
+}
+
+/// Like [`read_both_live`], for one document.
+///
+/// # Errors
+/// As [`json::read`].
+pub fn read_live(bytes: Vec<u8>, limits: Limits) -> Result<Document, ParseFailure> {
+    json::read_marked(bytes, limits, WIRE_MARKS)
+}
+
 /// Like [`read`], for a span; see [`json::read_part`].
 ///
 /// # Errors
@@ -196,15 +212,25 @@ pub fn plain_members(source: &Source, span: Span, limits: Limits) -> Option<u32>
 /// Signature keys, sentinels and masks.
 const MARKS: json::Marks = json::Marks { lengths: 1 << 8 | 1 << 32 | 1 << 36, is_mark };
 
+/// Signature keys and sentinels.
+const WIRE_MARKS: json::Marks = json::Marks { lengths: 1 << 32 | 1 << 36, is_mark: is_wire_mark };
+
 /// Whether a string is a signature key, sentinel or mask.
 fn is_mark(content: &[u8]) -> bool {
-    let is = |text: &&str| *content == *text.as_bytes();
+    content == MASK.as_bytes() || content == OMITTED.as_bytes() || is_wire_mark(content)
+}
+
+fn is_wire_mark(content: &[u8]) -> bool {
     match content.len() {
-        8 => is(&MASK),
-        32 => is(&signature::KEY),
-        36 => is(&OMITTED) || signature::UNKNOWNS.iter().any(is),
+        32 => content == signature::KEY.as_bytes(),
+        36 => signature::UNKNOWNS.iter().any(|unknown| content == unknown.as_bytes()),
         _ => false,
     }
+}
+
+/// Whether a live value has the string that tools print in place of a secret.
+pub fn is_literal_mask(document: &Document, node: NodeId) -> bool {
+    type_of(document, node) == ValueType::String && document.is(node, MASK)
 }
 
 /// The type of a value, recognizing special values. Secrets are not unwrapped.

@@ -11,13 +11,15 @@ pub struct Documents {
     pub old: Rc<Document>,
     pub new: Rc<Document>,
     pub identical: bool,
+    /// Whether the old and the new document are live objects. An object is one resource, whatever its keys are.
+    pub are_objects: [bool; 2],
     /// An update's outputs.
     pub update_outputs: Option<Rc<Document>>,
 }
 
 impl Documents {
     pub fn new(old: Rc<Document>, new: Rc<Document>) -> Documents {
-        Documents { old, new, identical: false, update_outputs: None }
+        Documents { old, new, identical: false, are_objects: [false; 2], update_outputs: None }
     }
 
     pub fn pair(&self) -> DocumentRefs<'_> {

@@ -19,7 +19,7 @@ pub use documents::{Documents, limits};
 pub use effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision};
 pub use plan_facts::{NewIs, PlanFacts, PlanMismatch, UPSTREAM_REASONS, Upstream};
 pub use resource::ResourceDecision;
-pub use rule_selection::{PairRules, PlanRules, ReadRules};
+pub use rule_selection::{PairRules, PlanRules, ReadRules, type_warnings};
 pub use three_way::join::{JoinedDifference, ThreeNodes, node_at};
 pub use three_way::policy::{PolicyDecision, PolicyStep};
 pub use three_way::stated_changes::{StatedChanges, combined_outcome};

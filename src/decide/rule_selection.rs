@@ -1,7 +1,7 @@
 //! Selects a resource's rules by type and, in a plan, by address.
 
 use crate::diagnostics::{diagnostics, first_of, listed};
-use crate::rules::{ANY_TYPE, Cost, Flag, Rule, RuleSet, Rules, Scope, Term, Word, check};
+use crate::rules::{ANY_TYPE, Cost, Flag, Rule, RuleSet, Rules, Scope, Term, Word, check, edit_distance};
 use crate::schema::{Diagnostic, Input};
 use crate::syntax;
 use json_diff::diagnostic::{Code, Problem};
@@ -10,7 +10,7 @@ use json_diff::json::{Limits, ParseFailure, Source};
 use indexmap::IndexMap;
 use json_diff::path::Path;
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The rules for a pair of documents, and their problems.
@@ -22,22 +22,22 @@ pub struct PairRules {
 }
 
 impl PairRules {
-    /// Returns the rules for a type. A provider passes the same text with every call, so they are compiled once.
+    /// Returns the rules for a type. A provider passes the same few texts again and again, so they are compiled once.
     pub fn new(text: Option<Vec<u8>>, type_name: Option<&str>) -> Rc<PairRules> {
         let Some(text) = text else { return Rc::default() };
         CACHE.with_borrow_mut(|cache| {
-            cache.take_if(|cached| cached.text != text || cached.compiled.len() > MAX_CACHED_TYPES);
-            let RuleCache { read, compiled, .. } = cache.get_or_insert_with(|| RuleCache {
-                read: ReadRules::new(text.clone()),
-                text,
-                compiled: Vec::new(),
-            });
-            if let Some((_, rules)) = compiled.iter().find(|(name, _)| name.as_deref() == type_name) {
-                return Rc::clone(rules);
+            if cache.size > MAX_CACHED_BYTES + text.len() {
+                *cache = RuleCache::default();
             }
-            let rules = Rc::new(PairRules::compile(read, type_name));
-            compiled.push((type_name.map(str::to_owned), Rc::clone(&rules)));
-            rules
+            let RuleCache { by_text, size } = cache;
+            let (read, compiled) = by_text.entry(text).or_insert_with_key(|text| {
+                *size += text.len();
+                (ReadRules::new(text.clone()), BTreeMap::new())
+            });
+            Rc::clone(compiled.entry(type_name.map(str::to_owned)).or_insert_with(|| {
+                *size += COMPILED_TYPE_BYTES;
+                Rc::new(PairRules::compile(read, type_name))
+            }))
         })
     }
 
@@ -124,7 +124,7 @@ impl PlanRules {
         }
         let types = by_rules.iter().filter(|(address, _)| set.named(address).next().is_none());
         let types: BTreeSet<&str> = types.map(|(_, r#type)| *r#type).collect();
-        problems.extend(types.iter().filter_map(|r#type| without_rules(set, r#type)));
+        problems.extend(types.iter().flat_map(|r#type| type_warnings(set, r#type)));
         diagnostics(problems, Input::Rules, &self.read.source)
     }
 }
@@ -132,6 +132,24 @@ impl PlanRules {
 /// The names that have rules, excluding the wildcard type.
 fn names(set: &RuleSet) -> impl Iterator<Item = &str> {
     set.types.iter().map(|rules| rules.name.as_str()).filter(|name| *name != ANY_TYPE)
+}
+
+pub fn type_warnings(set: &RuleSet, r#type: &str) -> Vec<Problem> {
+    without_rules(set, r#type).into_iter().chain(misspelled(set, r#type)).collect()
+}
+
+/// Warns if a type has no rules, but a name that differs in case or by a typo does.
+fn misspelled(set: &RuleSet, r#type: &str) -> Option<Problem> {
+    if set.named(r#type).next().is_some() {
+        return None;
+    }
+    let folded = r#type.to_lowercase();
+    let allowed = (folded.len() / 4).min(2);
+    let candidates = names(set).filter(|name| name.len().abs_diff(folded.len()) <= allowed);
+    let (distance, name) =
+        candidates.map(|name| (edit_distance(&name.to_lowercase(), &folded), name)).min()?;
+    let message = format!("no rules for the type `{type}`; did you mean `{name}`?");
+    (distance <= allowed).then(|| Problem::new(Code::TypeMisspelled, message, None))
 }
 
 /// Warns if a type has no rules although other types do.
@@ -150,15 +168,15 @@ fn without_rules(set: &RuleSet, r#type: &str) -> Option<Problem> {
 }
 
 /// The type whose rules apply, and a diagnostic if the choice may surprise.
-fn chosen_type<'s>(set: &'s RuleSet, given: Option<&'s str>) -> (&'s str, Option<Problem>) {
-    let warning = |message| Some(Problem::new(Code::TypeWithoutRules, message, None));
+fn chosen_type<'s>(set: &'s RuleSet, given: Option<&'s str>) -> (&'s str, Vec<Problem>) {
+    let warning = |message| vec![Problem::new(Code::TypeWithoutRules, message, None)];
     match (given, names(set).next()) {
-        (Some(given), _) => (given, without_rules(set, given)),
+        (Some(given), _) => (given, type_warnings(set, given)),
         (None, Some(only)) if names(set).all(|name| name == only) => {
             let message = format!(
                 "no resource type given; using the rules for `{only}`, the only type in the rule set"
             );
-            (only, Some(Problem::new(Code::TypeAssumed, message, None)))
+            (only, vec![Problem::new(Code::TypeAssumed, message, None)])
         }
         (None, Some(_)) => {
             let types = listed(names(set), ", ");
@@ -169,7 +187,7 @@ fn chosen_type<'s>(set: &'s RuleSet, given: Option<&'s str>) -> (&'s str, Option
                 )),
             )
         }
-        (None, None) => (ANY_TYPE, None),
+        (None, None) => (ANY_TYPE, Vec::new()),
     }
 }
 
@@ -195,15 +213,19 @@ impl ReadRules {
     }
 }
 
-const MAX_CACHED_TYPES: usize = 64;
+/// The cache is emptied when its texts, and a fixed charge for each compiled type, exceed this.
+const MAX_CACHED_BYTES: usize = 4 << 20;
+const COMPILED_TYPE_BYTES: usize = 2048;
 
-/// The most recent rule set, compiled for each type that it was used with.
+type CompiledTypes = BTreeMap<Option<String>, Rc<PairRules>>;
+
+/// Recent rule sets, each compiled for the types that it was used with.
+#[derive(Default)]
 struct RuleCache {
-    text: Vec<u8>,
-    read: ReadRules,
-    compiled: Vec<(Option<String>, Rc<PairRules>)>,
+    by_text: BTreeMap<Vec<u8>, (ReadRules, CompiledTypes)>,
+    size: usize,
 }
 
 thread_local! {
-    static CACHE: RefCell<Option<RuleCache>> = const { RefCell::new(None) };
+    static CACHE: RefCell<RuleCache> = RefCell::default();
 }

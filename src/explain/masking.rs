@@ -232,7 +232,10 @@ pub(super) fn url_password(text: &str) -> Option<Range<usize>> {
 
 /// Whether a value is or contains a secret.
 pub fn holds_secret(document: &Document, node: NodeId) -> bool {
-    document.descendants(node).any(|node| pulumi_value::is_declared_secret(document, node))
+    let is_secret = |node| {
+        pulumi_value::is_declared_secret(document, node) || pulumi_value::is_literal_mask(document, node)
+    };
+    document.descendants(node).any(is_secret)
 }
 
 /// Whether a value, or a JSON document embedded in it, has a key that suggests a secret or a URL with a password.

@@ -14,9 +14,10 @@ use crate::report::diagnostics::remote_diagnostics;
 use crate::report::diagnostics::rule_usage::RuleUsage;
 use crate::rules::{Rules, WrittenRule};
 use crate::schema::{Action, Certainty, Coverage, Diagnostic, Input, Options, Resource};
-use json_diff::diagnostic::Problem;
+use json_diff::diagnostic::{Code, Problem};
 use json_diff::diff::ListMode;
 use json_diff::json::Document;
+use json_diff::pulumi_value;
 use std::rc::Rc;
 
 /// Optional inputs of a comparison, as JSON.
@@ -144,9 +145,12 @@ impl ReviewedPair {
         }
         let mut all = self.rules.diagnostics(decision.differences.rules(), &usage.unused);
         all.extend(decision.diagnostics(documents, three_way, &usage.computed_and_set));
-        all.extend([(&documents.old, Input::Old), (&documents.new, Input::New)].into_iter().find_map(
-            |(document, input)| {
-                diagnostics(vec![many_resources_warning(document)?], input, document.source()).pop()
+        let sides = [(&documents.old, Input::Old), (&documents.new, Input::New)];
+        all.extend(sides.into_iter().zip(documents.are_objects).find_map(
+            |((document, input), is_object)| {
+                let warning =
+                    if is_object { literal_mask_warning(document) } else { many_resources_warning(document) };
+                diagnostics(vec![warning?], input, document.source()).pop()
             },
         ));
         all.extend(diagnostics(
@@ -163,6 +167,13 @@ impl ReviewedPair {
         all.extend(diagnostics(Vec::from_iter(unsent), Input::New, documents.new.source()));
         all
     }
+}
+
+fn literal_mask_warning(object: &Document) -> Option<Problem> {
+    let mask = object.descendants(object.root()).find(|node| pulumi_value::is_literal_mask(object, *node))?;
+    let message = "the string \"[secret]\" is compared as it is, because it is part of an object";
+    let problem = Problem::new(Code::LiteralMask, message, object.span(mask));
+    Some(problem.with_note("If it stands for a redacted value, pass the document as JSON text."))
 }
 
 /// Extra inputs and path options refer to elements by index, so they require a positional comparison.

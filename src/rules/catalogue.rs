@@ -733,7 +733,7 @@ pub fn nearest(name: &str) -> Vec<&'static str> {
 }
 
 /// The Levenshtein distance.
-fn edit_distance(a: &str, b: &str) -> usize {
+pub fn edit_distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();
     for (index, from) in a.chars().enumerate() {

@@ -15,7 +15,7 @@ mod resolve;
 mod term;
 mod word;
 
-pub use catalogue::{Arguments, CATALOGUE};
+pub use catalogue::{Arguments, CATALOGUE, edit_distance};
 pub use edit::{WrittenRule, WrittenType, merged, with_words, written_rules};
 pub use lint::{check, missing_reason};
 pub use parse::{Rule, RuleSet, STEPS};

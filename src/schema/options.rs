@@ -72,6 +72,8 @@ pub struct Options {
     pub reveal: Vec<String>,
     /// Overrides for the default limits.
     pub limits: LimitOptions,
+    /// Whether the remote document is a serialized live object rather than text.
+    pub remote_is_object: bool,
     /// The source of provider facts. Without one, none apply.
     #[serde(skip)]
     pub facts: Option<FactLookup>,

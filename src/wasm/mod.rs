@@ -55,11 +55,14 @@ pub struct ComparisonHandle(comparison::Comparison);
 
 #[wasm_bindgen]
 impl ComparisonHandle {
-    /// See [`comparison::Comparison::new`].
+    /// See [`comparison::Comparison::of_inputs`].
     #[wasm_bindgen(constructor)]
+    #[expect(clippy::too_many_arguments, reason = "an object would be slower to pass")]
     pub fn new(
         old: u32,
         new: u32,
+        old_is_object: bool,
+        new_is_object: bool,
         rules: u32,
         provider_diff: u32,
         update_outputs: u32,
@@ -67,7 +70,12 @@ impl ComparisonHandle {
         options: Option<Object>,
     ) -> ComparisonHandle {
         let extra = extra_inputs([rules, provider_diff, update_outputs, remote]);
-        ComparisonHandle(comparison::Comparison::new(take(old), take(new), extra, self::options(options)))
+        ComparisonHandle(comparison::Comparison::of_inputs(
+            [old, new].map(take),
+            [old_is_object, new_is_object],
+            extra,
+            self::options(options),
+        ))
     }
 
     /// See [`comparison::Comparison::review`].
@@ -279,6 +287,12 @@ pub fn detect(text: u32) -> Answer {
 #[wasm_bindgen(js_name = checkRules)]
 pub fn check_rules(rules: u32) -> Answer {
     to_js(&rule_sets::check_rules(take(rules)))
+}
+
+/// See [`rule_sets::check_type`].
+#[wasm_bindgen(js_name = checkType)]
+pub fn check_type(rules: u32, name: &str) -> Answer {
+    to_js(&rule_sets::check_type(take(rules), name))
 }
 
 /// Converts other tools' rule files, reporting any unsupported parts.

@@ -538,7 +538,7 @@ describe("reports", () => {
     expect(plan.resources.map(({ address, verdict }) => [address, verdict.action])).toEqual([
       [urn, "update"],
     ]);
-    expect(whyreplace.compare(before, after)).toMatchObject({
+    expect(whyreplace.compare(JSON.stringify(before), JSON.stringify(after))).toMatchObject({
       format: "refused",
       diagnostics: [{ code: "stack-exports", notes: [expect.stringContaining("reviewExports()")] }],
     });
@@ -546,7 +546,7 @@ describe("reports", () => {
   });
 
   test("of two plans are those of each, and of what became of the first", () => {
-    const plan = { format_version: "1.2", resource_changes: [] };
+    const plan = JSON.stringify({ format_version: "1.2", resource_changes: [] });
     expect(whyreplace.compare(plan, plan)).toMatchObject({
       format: "refused",
       diagnostics: [{ code: "two-plans", notes: [expect.stringContaining("comparePlans()")] }],
