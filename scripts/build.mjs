@@ -74,7 +74,7 @@ export function buildTypeScript() {
   placeProviderFacts();
   runTool("typescript", "tsc", ["--project", join(root, "js", "tsconfig.json")]);
   placeTypes();
-  for (const script of ["import", "require", "node-bundle", "command"])
+  for (const script of ["import", "require", "node-bundle", "workerd", "command", "tables"])
     vite("package.config.ts", "--mode", script);
   for (const name of ["catalogue.js", "cloudformation-schemas.js"])
     copyFileSync(join(scriptsFolder, "generated", name), join(packageFolder, name));
@@ -162,6 +162,7 @@ function placeTypes() {
   const forRequire = join(packageFolder, "types-commonjs");
   cpSync(folder, forRequire, { recursive: true });
   writeFileSync(join(forRequire, "package.json"), '{ "type": "commonjs" }\n');
+  copyFileSync(join(packageFolder, "provider-facts.d.ts"), join(packageFolder, "provider-facts.d.cts"));
   // What a bundler makes of the module differs; `init` takes all of it.
   writeFileSync(`${wasmFile}.d.ts`, "declare const module: object;\nexport default module;\n");
 }

@@ -1,23 +1,33 @@
-// Builds the package's scripts: ES module, CommonJS and CLI. All share one file with the embedded WebAssembly module.
+// Builds the package's scripts: ES modules, CommonJS and CLI. All share one file with the embedded WebAssembly module.
 
 import { defineConfig } from "vite";
 import { compiled, path } from "./build/paths.js";
 import { withSharedModules } from "./build/shared-modules.js";
 
-/** The output file, entry point and format for each mode. */
+/** The output file, entry points and format for each mode. */
 const SCRIPTS = {
-  import: ["index.js", "index.js", "es"],
-  require: ["index.cjs", "index.js", "cjs"],
-  "node-bundle": ["node-bundle.js", "node-bundle.js", "es"],
-  command: ["cli.js", "cli/main.js", "es"],
+  import: ["index.js", ["index.js"], "es"],
+  require: ["index.cjs", ["index.js"], "cjs"],
+  "node-bundle": ["node-bundle.js", ["node-bundle.js"], "es"],
+  workerd: ["workerd.js", ["workerd.js"], "es"],
+  command: ["cli.js", ["cli/main.js"], "es"],
+  // For loaders that cannot `require` an ES module, such as Jest.
+  tables: [
+    "[name].cjs",
+    ["generated/catalogue.js", "generated/cloudformation-schemas.js", "generated/provider-facts.js"],
+    "cjs",
+  ],
 } as const;
 
+const SHARED = ["module-text.js", "cloudformation-schemas.js", "provider-facts.js"];
+
 export default defineConfig(({ mode }) => {
-  const [file, source, format] = SCRIPTS[mode as keyof typeof SCRIPTS];
+  const [file, sources, format] = SCRIPTS[mode as keyof typeof SCRIPTS];
+  const isTables = mode === "tables";
   return {
     publicDir: false as const,
     logLevel: "warn" as const,
-    plugins: [withSharedModules("module-text.js", "cloudformation-schemas.js", "provider-facts.js")],
+    plugins: isTables ? [] : [withSharedModules(...SHARED)],
     ssr: { noExternal: ["diff"] },
     build: {
       target: "es2022",
@@ -26,8 +36,13 @@ export default defineConfig(({ mode }) => {
       // Kept readable for debugging.
       minify: false,
       modulePreload: false,
-      ssr: compiled(source),
-      rolldownOptions: { output: { entryFileNames: file, format, codeSplitting: false } },
+      ssr: true,
+      rolldownOptions: {
+        input: sources.map(compiled),
+        // Keeps MODULE_FILE in js/core/module.ts a constant.
+        optimization: { inlineConst: false },
+        output: { entryFileNames: file, format, codeSplitting: isTables },
+      },
     },
   };
 });

@@ -30,14 +30,24 @@ export const instantiateFrom = (source: string | object) =>
 /** Node's `fetch` does not support file URLs. */
 function readFileUrl(source: string | object): Uint8Array<ArrayBuffer> | undefined {
   if (!(source instanceof URL) || source.protocol !== "file:") return undefined;
-  const platform = globalThis.process as { getBuiltinModule?: typeof process.getBuiltinModule } | undefined;
-  return platform?.getBuiltinModule?.("node:fs").readFileSync(source);
+  return nodeModule("node:fs")?.readFileSync(source);
+}
+
+interface NodeModules {
+  "node:fs": typeof import("node:fs");
+  "node:module": typeof import("node:module");
+}
+
+/** Returns a built-in module if the platform has it. An `import` would fail in browser bundles. */
+export function nodeModule<Name extends keyof NodeModules>(name: Name): NodeModules[Name] | undefined {
+  const platform = globalThis.process as { getBuiltinModule?(name: Name): NodeModules[Name] } | undefined;
+  return platform?.getBuiltinModule?.(name);
 }
 
 let loadModule = fileBeside;
 
 /** Replaces the synchronous source of the module's bytes. */
-export function setModuleLoader(load: () => Uint8Array<ArrayBuffer>): void {
+export function setModuleLoader(load: () => Uint8Array<ArrayBuffer> | undefined): void {
   loadModule = load;
 }
 
@@ -51,12 +61,13 @@ export function isStarted(): boolean {
   return true;
 }
 
+/** Bundlers copy a file whose name is a literal in `new URL()`. Deployment tracers, which must find the file, also follow constants. */
+const MODULE_FILE = "whyreplace.wasm";
+
 /** Reads the package's .wasm file. Unavailable in browsers and bundles. */
 function fileBeside(): Uint8Array<ArrayBuffer> | undefined {
   try {
-    // A variable hides the name from bundlers, which would needlessly copy the file.
-    const name = "whyreplace.wasm";
-    return readFileUrl(new URL(name, import.meta.url));
+    return readFileUrl(new URL(MODULE_FILE, import.meta.url));
   } catch {
     return undefined;
   }
