@@ -1,8 +1,8 @@
-// `npm run test:environments [PART OF A NAME]`: the packed package where its users have it: under other runtimes, compilers, bundlers and
+// `npm run test:environments [NAME...]`: the packed package where its users have it: under other runtimes, compilers, bundlers and
 // frameworks. Each row installs what it needs from the registry into a folder of its own, so this takes minutes and a network.
 
 import { spawn, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { chromium } from "playwright-core";
@@ -12,17 +12,36 @@ import { INSTALLATION_ROUTES } from "./installation.mjs";
 import { npm, runAsScript } from "./process.mjs";
 import { serve } from "./serve.mjs";
 
+/** Turns off the tools' telemetry and update checks. */
+const ENV = {
+  ...process.env,
+  DENO_NO_UPDATE_CHECK: "1",
+  DO_NOT_TRACK: "1",
+  NEXT_TELEMETRY_DISABLED: "1",
+  npm_config_update_notifier: "false",
+  WRANGLER_HIDE_BANNER: "true",
+  WRANGLER_SEND_ERROR_REPORTS: "false",
+  WRANGLER_SEND_METRICS: "false",
+};
+
+const WORKER_DATE = "2025-01-01";
+/** The start of a gzip stream in Base64. */
+const EMBEDDED_MODULE = /H4sI[\w+/]{1000}/;
+
 /** What every environment runs; it ends with the word that is looked for. */
 const PROGRAM = `
   const rules = { "*": { a: ["integer", "immutable"] } };
   const { plain, verdict } = whyreplace.compare('{"a": "1"}', { a: 1 }, { rules });
   const bad = whyreplace.compare("{", "{}").diagnostics.length;
   const plan = whyreplace.review(JSON.stringify([{ address: "a.b", type: "a", old: { x: 1 }, new: { x: 2 } }]));
-  const said = [plain.action, verdict.action, bad, plan.resources[0].verdict.action].join(" ");
-  const answer = said === "replace no-op 1 update" && whyreplace.toMarkdown(plan).includes("a.b") ? "FINE" : said;
+  const bucket = whyreplace.compare({ bucket: "a" }, { bucket: "b" }, { type: "aws_s3_bucket", facts });
+  const said = [plain.action, verdict.action, bad, plan.resources[0].verdict.action, bucket.verdict.action].join(" ");
+  const answer = said === "replace no-op 1 update replace" && whyreplace.toMarkdown(plan).includes("a.b") ? "FINE" : said;
 `;
-const WITH_IMPORT = `import * as whyreplace from "whyreplace";\nawait whyreplace.init();\n${PROGRAM}`;
-const WITH_REQUIRE = `const whyreplace = require("whyreplace");\n${PROGRAM}`;
+const IMPORTS =
+  'import * as whyreplace from "whyreplace";\nimport { facts } from "whyreplace/provider-facts";\n';
+const WITH_IMPORT = `${IMPORTS}await whyreplace.init();\n${PROGRAM}`;
+const WITH_REQUIRE = `const whyreplace = require("whyreplace");\nconst { facts } = require("whyreplace/provider-facts");\n${PROGRAM}`;
 const PRINTED = "console.log(answer);\n";
 const SHOWN = "document.title = answer;\n";
 const PAGE = (script) =>
@@ -30,8 +49,11 @@ const PAGE = (script) =>
 
 const TYPED = `import { compare, init, type Comparison, type RuleSet } from "whyreplace";
 import { CATALOGUE } from "whyreplace/catalogue";
+import { schemas } from "whyreplace/cloudformation-schemas";
+import { facts } from "whyreplace/provider-facts";
+export const table: string = schemas;
 export const rules: RuleSet = { "*": { a: ["integer"] } };
-export const answer: Comparison = compare('{"a": "1"}', null, { rules });
+export const answer: Comparison = compare('{"a": "1"}', null, { rules, facts });
 export const started: Promise<void> = init();
 export const words: number = CATALOGUE.length;
 `;
@@ -70,6 +92,8 @@ const vite = (version) => ({
       server.kill();
     }
     tool(folder, "vite", "build");
+    const unused = wasmFilesIn(join(folder, "dist"));
+    if (unused.length > 0) return `unused files: ${unused.join(", ")}`;
     return titleIn(join(folder, "dist"));
   },
 });
@@ -80,6 +104,8 @@ const bundled = (name, install, files, build) => ({
   files: { "index.html": PAGE("/out/a.js"), "a.js": WITH_IMPORT + SHOWN, ...files },
   run: (folder) => {
     build(folder);
+    const unused = wasmFilesIn(join(folder, "out"));
+    if (unused.length > 0) return `unused files: ${unused.join(", ")}`;
     return titleIn(folder);
   },
 });
@@ -138,27 +164,28 @@ const ROWS = [
     run: (folder) => tool(folder, "deno", "run", "--allow-read", "a.mjs"),
   },
   {
-    name: "workerd",
-    install: ["miniflare"],
+    name: "workerd, bundled by Wrangler",
+    install: ["wrangler@4"],
     files: {
-      "worker.mjs": `import * as whyreplace from "whyreplace";
+      "wrangler.json": JSON.stringify({ name: "a", main: "a.js", compatibility_date: WORKER_DATE }),
+      "a.js": `${IMPORTS}
 import module from "whyreplace/whyreplace.wasm";
-export default { async fetch() {\nawait whyreplace.init(module);\n${PROGRAM}\nreturn new Response(answer);\n} };\n`,
-      "a.mjs": `import { readFileSync } from "node:fs";
-import { Miniflare } from "miniflare";
-const file = (type, path, from) => ({ type, path, contents: readFileSync(from) });
-const folder = "node_modules/whyreplace/dist/package/";
-const worker = readFileSync("worker.mjs", "utf8").replace('"whyreplace"', '"./index.js"').replace('"whyreplace/', '"./');
-const flare = new Miniflare({ compatibilityDate: "2025-01-01", modules: [
-  { type: "ESModule", path: "worker.mjs", contents: worker },
-  file("ESModule", "index.js", folder + "index.js"),
-  file("ESModule", "module-text.js", folder + "module-text.js"),
-  file("CompiledWasm", "whyreplace.wasm", folder + "whyreplace.wasm"),
-] });
-console.log(await (await flare.dispatchFetch("http://localhost/")).text());
-await flare.dispose();\n`,
+export default { async test() {
+const refusal = await whyreplace.init().catch((error) => error.message);
+if (!refusal.includes("init(wasm)")) throw new Error(refusal);
+await whyreplace.init(module);\n${PROGRAM}${PRINTED}} };\n`,
     },
-    run: (folder) => node(folder, "a.mjs"),
+    run: (folder) => {
+      tool(folder, "wrangler", "deploy", "--dry-run", "--outdir", "out");
+      const out = join(folder, "out");
+      if (EMBEDDED_MODULE.test(readFileSync(join(out, "a.js"), "utf8"))) return "the module is shipped twice";
+      const [wasm] = wasmFilesIn(out);
+      const modules = `(name = "a.js", esModule = embed "a.js"), (name = "${wasm}", wasm = embed "${wasm}")`;
+      const config = `using Workerd = import "/workerd/workerd.capnp";
+const config :Workerd.Config = (services = [(name = "a", worker = (compatibilityDate = "${WORKER_DATE}", modules = [${modules}]))]);\n`;
+      writeFileSync(join(out, "config.capnp"), config);
+      return tool(folder, "workerd", "test", join(out, "config.capnp"));
+    },
   },
   typed("for bundlers", "typescript@latest", { module: "esnext", moduleResolution: "bundler" }),
   typed("as Node, without a browser's types", "typescript@latest", {
@@ -166,6 +193,7 @@ await flare.dispose();\n`,
     lib: ["es2022"],
     types: [],
   }),
+  typed("as CommonJS with node16 resolution", "typescript@5", { module: "node16", lib: ["es2022"] }),
   typed("as Pulumi's template has it", "typescript@5", {
     module: "commonjs",
     moduleResolution: "node",
@@ -180,7 +208,7 @@ await flare.dispose();\n`,
     install: ["esbuild"],
     files: {
       "index.html": '<!doctype html><title>wait</title><script src="/out/a.js"></script>\n',
-      "a.js": `import * as whyreplace from "whyreplace";\nwhyreplace.init().then(() => {\n${PROGRAM}${SHOWN}});\n`,
+      "a.js": `${IMPORTS}whyreplace.init().then(() => {\n${PROGRAM}${SHOWN}});\n`,
     },
     run: (folder) => {
       tool(folder, "esbuild", "a.js", "--bundle", "--format=iife", "--outfile=out/a.js");
@@ -191,7 +219,7 @@ await flare.dispose();\n`,
     name: `esbuild for Node, ${format}`,
     install: ["esbuild"],
     files: {
-      "a.mjs": `import * as whyreplace from "whyreplace";\n${PROGRAM}${PRINTED}`,
+      "a.mjs": `${IMPORTS}${PROGRAM}${PRINTED}`,
     },
     run: (folder) => {
       const out = `out/a.${format === "esm" ? "mjs" : "cjs"}`;
@@ -225,12 +253,32 @@ export default { mode: "production", entry: "./a.js", output: { path: resolve("o
     },
     (folder) => tool(folder, "webpack"),
   ),
+  bundled(
+    "webpack 5, a web worker",
+    ["webpack@5", "webpack-cli"],
+    {
+      "a.js": `${WITH_IMPORT}postMessage(answer);\n`,
+      "index.html": `<!doctype html><title>wait</title>
+<script>new Worker("/out/a.js").onmessage = ({ data }) => { document.title = data; };</script>\n`,
+    },
+    (folder) =>
+      tool(
+        folder,
+        "webpack",
+        "./a.js",
+        "--mode=production",
+        "--target=webworker",
+        "-o",
+        "out",
+        "--output-filename=a.js",
+      ),
+  ),
   {
     name: "Next, a server component and the element",
     install: ["next@latest", "react@latest", "react-dom@latest"],
     files: {
       "app/layout.jsx": "export default ({ children }) => <html><body>{children}</body></html>;\n",
-      "app/page.jsx": `import * as whyreplace from "whyreplace";
+      "app/page.jsx": `${IMPORTS}
 import { Element } from "./element.jsx";
 export default async function Page() {\nawait whyreplace.init();\n${PROGRAM}\nreturn <main><b>{answer}</b><Element /></main>;\n}\n`,
       "app/element.jsx": `"use client";
@@ -256,12 +304,15 @@ export const Element = () => <why-replace old='{"a": "1"}' new='{"a": 1}' />;\n`
   },
 ];
 
-await runAsScript(import.meta.url, async ([wanted = ""]) => {
+await runAsScript(import.meta.url, async (parts) => {
+  const isWanted = ({ name }) => parts.some((part) => name.toLowerCase().includes(part.toLowerCase()));
+  const rows = parts.length === 0 ? ROWS : ROWS.filter(isWanted);
+  if (rows.length === 0) throw new Error(`no row matches: ${parts.join(", ")}`);
   buildPackage();
   const folder = mkdtempSync(join(tmpdir(), "whyreplace-environments-"));
   const archive = packPackage(folder);
   const failed = [];
-  for (const row of ROWS.filter(({ name }) => name.toLowerCase().includes(wanted.toLowerCase()))) {
+  for (const row of rows) {
     const said = await answerOf(row, archive, mkdtempSync(join(folder, "row-")));
     const isFine = said.includes("FINE");
     console.log(`${isFine ? "pass" : "FAIL"}  ${row.name}${isFine ? "" : `\n${said.trim().slice(-600)}`}`);
@@ -291,6 +342,7 @@ async function answerOf({ install = [], files, run, source }, archive, folder) {
 function command(folder, program, ...args) {
   const { status, stdout, stderr, error } = spawnSync(program, args, {
     cwd: folder,
+    env: ENV,
     encoding: "utf8",
     timeout: 1_200_000,
   });
@@ -304,6 +356,10 @@ function node(folder, ...args) {
 }
 function tool(folder, name, ...args) {
   return command(folder, join(folder, "node_modules", ".bin", name), ...args);
+}
+
+function wasmFilesIn(folder) {
+  return readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".wasm"));
 }
 
 async function titleIn(folder) {
