@@ -4,13 +4,7 @@ import type { Finding, PlainPlan, PlainReport, Resource, UnlistedKey, UnlistedKi
 import { isAvoidable, modifiesObject } from "#package/actions.js";
 import type { Report } from "#package/report.js";
 import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/resources.js";
-import {
-  type Difference,
-  differenceOf,
-  differencesOf,
-  isOnlyInOld,
-  isServerSet,
-} from "#package/text/differences.js";
+import { type Difference, differenceOf, differencesOf, isServerSet } from "#package/text/differences.js";
 import { isLess } from "#package/text/verdict.js";
 import { adviceFor } from "#package/view/advice.js";
 import { isShownByDefault } from "#package/view/attributes.js";
@@ -19,6 +13,7 @@ import { changeView, driftView } from "#package/view/change.js";
 import { resourceHeading } from "#package/view/heading.js";
 import { dataRisk } from "#package/view/impact.js";
 import { orderedResources } from "#package/view/outline.js";
+import { pairDifferences, possiblyComputed } from "#package/view/pair.js";
 import { pairVerdict } from "#package/view/pair-verdict.js";
 import { code, enumerate } from "#package/view/rich-text.js";
 import { planSummary } from "#package/view/summary.js";
@@ -106,7 +101,7 @@ export class Presenter {
     const opened = this.#opened?.resource === entry.resource ? this.#opened : this.#open(entry);
     this.#opened = opened;
     const { findings, groups: _groups, ...resource } = entry.resource;
-    const removed = opened.change ? [] : opened.differences.filter(isRemoved).map(({ path }) => path);
+    const removed = removedKeys(opened).map(({ path }) => path);
     return {
       resource: { ...resource, affects: opened.planned.affects },
       section: entry.section,
@@ -123,10 +118,11 @@ export class Presenter {
     const { resource } = entry;
     const previous = this.#opened?.resource.id === resource.id ? this.#opened.differences : undefined;
     const unruled = live && isPlan(report) && resource.happens ? withOthers(live.withoutRules()) : [];
+    const differences = isPlan(report) ? differencesOf(resource) : pairDifferences(resource);
     return {
       ...entry,
       planned: unruled.find(({ id }) => id === resource.id) ?? resource,
-      differences: previous ? keepOrder(previous, differencesOf(resource)) : differencesOf(resource),
+      differences: previous ? keepOrder(previous, differences) : differences,
       change: isPlan(report) ? changeOf(entry, report) : null,
       rowDetails: new Map(),
     };
@@ -151,7 +147,7 @@ export class Presenter {
     const computed = (this.live?.computed ?? []).map(({ finding }) =>
       differenceOf({ ...finding, class: "ignored", forcesReplace: false }),
     );
-    const onlyInOld = new Set([...(change ? [] : differences.filter(isRemoved)), ...computed]);
+    const onlyInOld = new Set([...removedKeys(opened), ...computed]);
     const ordered = [
       ...differences.filter((each) => !onlyInOld.has(each)),
       ...[...onlyInOld].sort(byOldOffset),
@@ -214,8 +210,8 @@ export function unlistedKeys(
   return keys;
 }
 
-const isRemoved = (difference: Difference): boolean =>
-  difference.class !== "ignored" && isOnlyInOld(difference);
+const removedKeys = ({ resource, differences, change }: OpenEntry): Difference[] =>
+  change ? [] : possiblyComputed(resource, differences).filter((each) => each.class !== "ignored");
 
 const oldOffset = ({ finding }: Difference): number => finding?.old?.range?.start.offset ?? 0;
 const byOldOffset = (a: Difference, b: Difference): number => oldOffset(a) - oldOffset(b);
