@@ -11,18 +11,18 @@ export const examplesMenu = (examples: readonly Example[], load: Load): View =>
 export function emptyView(examples: readonly Example[], load: Load, start?: View): View {
   const content = html`${start ?? html`<h2>Paste two documents or a plan anywhere</h2>`}
     <p class="note">Your input stays in this tab and is cleared when you reload.</p>
-    ${cards(examples, load)}`;
+    ${cards(examples, load, "Examples")}`;
   return region("Get started", "empty", content);
 }
 
-function cards(examples: readonly Example[], load: Load): View {
+function cards(examples: readonly Example[], load: Load, heading?: string): View {
   const card = (example: Example) => html`<li>
     <button class="card" data-example=${example.id} @click=${() => load(example)}>
       <b>${example.name}</b> <span>${example.description}</span>
     </button>
   </li>`;
   return [...new Set(examples.map(({ group }) => group))].map(
-    (group) => html`<p class="group">${group}</p>
+    (group) => html`<p class="group">${heading ?? group}</p>
       <ul class="cards" aria-label=${group}>${examples.filter((example) => example.group === group).map(card)}</ul>`,
   );
 }

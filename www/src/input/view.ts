@@ -81,12 +81,13 @@ const typeField = (input: InputController): View =>
     (text) => input.open(text),
   );
 
-/** Names the provider facts that apply, or else the example. */
+/** Names the provider facts that apply, and the example. */
 function hint({ context: { host, analysis }, example }: InputController): View {
-  const coverage = analysis.result?.pair?.coverage;
-  if (coverage?.source) return html`Provider facts: <b class="facts-source">${coverage.source}</b>`;
-  if (host.options.providerFacts === false) return "Provider facts are off.";
-  return example && html`<span class="example">Example: ${example.name}. Paste your own anywhere.</span>`;
+  const source = host.options.providerFacts === false ? "off" : analysis.result?.pair?.coverage?.source;
+  return [
+    source && html`Provider facts: <b class="facts-source">${source}</b>. `,
+    example && html`<span class="example">Example: ${example.name}. Paste your own anywhere.</span>`,
+  ];
 }
 
 const sourceLabel = (source: Source): View =>

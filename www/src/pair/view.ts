@@ -20,7 +20,7 @@ export function pairView(
 ): View {
   const { replaces, stables } = detail.resource.verdict;
   const [strict] = pair.outcomes;
-  const style = strict?.isOpen ? "small" : "small primary";
+  const style = pair.outcomes.length > 1 ? "small primary" : "small";
   const canGenerate = exports.kinds.includes("typescript") && detail.rows.items.length > 0;
   const verdict = html`<div class="gap">
       <h2>${pair.headline}</h2>
