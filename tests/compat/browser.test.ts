@@ -84,7 +84,9 @@ test("element: olds set before the element is defined", async () => {
 test("element: deployed as the two documented files", async () => {
   for (const name of ["element.js", "module-text.js"])
     hosts.write(name, readFileSync(join(hosts.folder, "package", name), "utf8"));
-  expect(await hostVerdict({ body: PAIR, element: "./element.js" })).toMatchObject(NO_OP);
+  const { page, faults } = await hosts.show({ body: PAIR, element: "./element.js" });
+  expect(await firstVerdict(page)).toMatchObject(NO_OP);
+  expect(faults.splice(0)).toEqual([expect.stringMatching(/404.*provider-facts\.js/)]);
 });
 
 test.each(["lit-html", "whyreplace-html"])("element: Trusted Types policy %s", async (name) => {

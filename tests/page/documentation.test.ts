@@ -146,5 +146,6 @@ describe("the site", () => {
       ["old", "new"].map((side) => example.locator(`#${side}-field`).boundingBox()),
     );
     expect(old?.y).toBe(now?.y);
+    expect(await page.locator(".example .copy").count()).toBe(0);
   });
 });

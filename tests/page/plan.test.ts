@@ -548,6 +548,14 @@ test("a new plan says first what became of the one before", async () => {
     .toMatch(/1 resolved.*store_topic\.orders/);
 });
 
+test("Escape leaves the search", async () => {
+  await open();
+  await shown.page.keyboard.press("/");
+  await expect.poll(focused).toBe("search");
+  await shown.page.keyboard.press("Escape");
+  await expect.poll(focused).toBe("list");
+});
+
 test("without a mouse", async () => {
   await open();
   await expect.poll(detailed).toBe("store_topic.orders");

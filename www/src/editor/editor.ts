@@ -19,7 +19,7 @@ import type { EditorOptions, Mark, TextField } from "./types.js";
 /** Tokens instead of a grammar, so that YAML, printed literals and invalid JSON are highlighted too. */
 const TOKENS = new MatchDecorator({
   regexp:
-    /(?:"(?:[^"\\]|\\.)*"|(?<!\w)'[^']*')(\s*:)?|(?<![\w./-])(-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|null)(?![\w.:/-])|(?<!\S)(#|\/\/).*/gi,
+    /(?:"(?:[^"\\]|\\.)*"|(?<!\w)'[^']*')(\s*:)?|(?<![\w./-]|\w:)(-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|null)(?![\w.:/-])|(?<!\S)(#|\/\/).*/gi,
   decoration: ([, key, literal, comment]) =>
     key ? null : Decoration.mark({ class: literal ? "literal" : comment ? "comment" : "string" }),
 });
