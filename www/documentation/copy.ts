@@ -2,7 +2,7 @@
 
 const FEEDBACK_MS = 2000;
 
-for (const block of document.querySelectorAll(".code > pre")) {
+for (const block of document.querySelectorAll<HTMLElement>(".code > pre")) {
   const button = Object.assign(document.createElement("button"), {
     className: "copy",
     textContent: "Copy",

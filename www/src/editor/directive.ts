@@ -1,4 +1,4 @@
-// Mounts an editor in an element. CodeMirror is a separate script, so that the first verdict does not wait for it.
+// Mounts an editor in an element, which shows plain text until CodeMirror has loaded.
 
 import { type ElementPart, type LitElement, noChange } from "lit";
 import { AsyncDirective, directive } from "lit/async-directive.js";
@@ -19,8 +19,11 @@ class EditorDirective extends AsyncDirective {
     const owner = host as LitElement;
     this.#element = element;
     if (editors.has(element)) editors.get(element)?.update(options);
-    else if (loaded) editors.set(element, new loaded(element, owner.renderRoot as ShadowRoot, options));
-    else void load().then(() => owner.requestUpdate());
+    else {
+      element.textContent = loaded ? "" : options.text;
+      if (loaded) editors.set(element, new loaded(element, owner.renderRoot as ShadowRoot, options));
+      else if (!options.isDeferred) void load().then(() => owner.requestUpdate());
+    }
     return noChange;
   }
 
@@ -31,7 +34,9 @@ class EditorDirective extends AsyncDirective {
   }
 }
 
+/** Lets the browser paint the current frame first. */
 async function load(): Promise<void> {
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   loaded = (await import("./editor.js")).Editor;
 }
 

@@ -21,6 +21,8 @@ export interface EditorOptions {
   text: string;
   placeholder: string;
   attributes: Record<string, string>;
+  /** Whether loading CodeMirror now would delay the first verdict. */
+  isDeferred: boolean;
   /** Undefined while the text is being analyzed. The previous marks then move with the edits. */
   marks: Mark[] | undefined;
   onInput(text: string): void;

@@ -19,6 +19,7 @@ export class Analysis implements ReactiveController {
   result: Result | undefined;
   /** Whether the result is for earlier input. */
   isStale = false;
+  hasRun = false;
   problems: Problem[] = [];
   failure: string | undefined;
   selection = NO_SELECTION;
@@ -92,7 +93,7 @@ export class Analysis implements ReactiveController {
 
   cancel(): void {
     this.#stop();
-    this.isStale = true;
+    this.isStale = this.hasRun = true;
     this.failure = "Canceled.";
     this.host.requestUpdate();
   }
@@ -186,6 +187,7 @@ export class Analysis implements ReactiveController {
       this.isStale = true;
       this.failure = failureMessage(error);
     }
+    this.hasRun = true;
     this.host.requestUpdate();
   }
 

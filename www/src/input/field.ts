@@ -2,6 +2,7 @@ import { html } from "lit";
 import type { Input } from "whyreplace";
 import { editor, editorAt } from "../editor/directive.js";
 import type { EditorOptions, Mark } from "../editor/types.js";
+import { hasInput } from "../engine/inputs.js";
 import { rowLabel, toneOf } from "../table/diagnosis.js";
 import { INPUT_NAME, problemView } from "../ui/diagnostics.js";
 import type { View } from "../ui/text.js";
@@ -12,11 +13,12 @@ type Field = Pick<EditorOptions, "text" | "placeholder" | "onInput">;
 
 /** An editor and its error. */
 export function textField(input: InputController, id: Input, field: Field): View {
-  const { navigation } = input.context;
+  const { host, analysis, navigation } = input.context;
   const error = input.errorAt(id);
   const side = id === "old" || id === "new" ? id : undefined;
   const options: EditorOptions = {
     ...field,
+    isDeferred: !analysis.hasRun && hasInput(host),
     // CodeMirror turns off spell checking, which may send text to a server. Grammarly needs its own attribute.
     attributes: {
       id: `${id}-field`,

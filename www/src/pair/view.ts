@@ -18,7 +18,8 @@ export function pairView(
   pair: PairResult,
   detail: ResourceDetail,
 ): View {
-  const { replaces, stables } = detail.resource.verdict;
+  const { stables } = detail.resource.verdict;
+  const replaces = detail.rows.items.flatMap((row) => (row.forcesReplace ? row.path : []));
   const [strict] = pair.outcomes;
   const style = pair.outcomes.length > 1 ? "small primary" : "small";
   const canGenerate = exports.kinds.includes("typescript") && detail.rows.items.length > 0;

@@ -78,8 +78,9 @@ function keywordSelect(
 export function isImmutable(rules: RulesController, { path, forcesReplace }: Row): boolean {
   const [cost] = rules.keywordsAt(path, "cost");
   if (cost !== undefined) return cost === "immutable";
+  const { pair, detail } = rules.context.analysis.result ?? {};
   return (
-    forcesReplace || rules.context.analysis.result?.detail?.resource.plain.replaces.includes(path) === true
+    forcesReplace || (pair?.coverage?.resolvedForcing ?? detail?.resource.plain.replaces ?? []).includes(path)
   );
 }
 
