@@ -30,8 +30,10 @@ export class WorkerClient {
 
   start(): Promise<void> {
     compiledModule ??= packedModule();
-    this.#started ??= compiledModule
-      .then((module) => this.#send("start", [module]))
+    // The worker loads its script while the module downloads and compiles.
+    const spawn = async () => (this.#worker ??= this.#spawn());
+    this.#started ??= Promise.all([compiledModule, spawn()])
+      .then(([module]) => this.#send("start", [module]))
       .catch((error: unknown) => {
         throw error instanceof Canceled ? error : new DisplayError(startupMessage(error));
       });
