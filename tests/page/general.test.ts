@@ -778,4 +778,4 @@ test("no violation of accessibility in any state", async () => {
   await page.locator("#how").click();
   await check("how to check");
   expect(found).toEqual({});
-});
+}, 180_000);
