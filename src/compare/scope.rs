@@ -51,7 +51,7 @@ pub fn exclusion(
                 return Some(Exclusion::Counted);
             }
             Scope::WriteOnly if site.kind == ChangeKind::Add && applies() => {
-                exclusion = Some(Exclusion::Shown)
+                exclusion = Some(Exclusion::Shown);
             }
             Scope::BackendDefault if is_only_old && applies() && is_one_of(pairs, paths, site, term) => {
                 exclusion = Some(Exclusion::Shown);

@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 /// The attributes of a resource type.
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct TypeFacts {
     /// The provider and its version, such as `aws 6.46.0`.
     pub source: Rc<str>,
