@@ -23,7 +23,7 @@ import { nameList } from "#package/view/heading.js";
 import { rich } from "#package/view/rich-text.js";
 import { excerpt } from "../report/excerpt.js";
 import type { Problem, Result, Side } from "../report/types.js";
-import { planOptions, type Settings } from "./inputs.js";
+import { pairOptions, planOptions, type Settings } from "./inputs.js";
 import { type Content, isEmpty, readSource, type Source, textOf } from "./source.js";
 
 export type Sources = Record<Side, Source> & { plan: Source | File[] };
@@ -88,7 +88,7 @@ export function analyze(
   const arePlans = [old, now].sort((a, b) => a.length - b.length).every(isPlanInput);
   return (
     (arePlans && analyzePlans(review(old, options), review(now, options))) || {
-      report: compare(old, now, settings),
+      report: compare(old, now, pairOptions(settings)),
     }
   );
 }

@@ -42,7 +42,12 @@ export function settingsOf({ options, type, rules, oldIs, dialect }: Inputs) {
 
 export type Settings = ReturnType<typeof settingsOf> & Pick<Options, "facts"> & { reveal: readonly string[] };
 
-/** The settings that apply to a plan. */
+export const pairOptions = ({ providerFacts, facts, ...options }: Settings) => ({
+  ...options,
+  ...(providerFacts !== false && facts && { facts }),
+});
+
+/** The facts cannot be turned off for a plan, where they mask secrets. */
 export const planOptions = ({ rules, reveal, facts }: Settings) => ({
   rules,
   reveal,

@@ -8,7 +8,7 @@ import { differencesIn, supportedSuggestions } from "#package/text/differences.j
 import { prettyJson } from "../report/export.js";
 import { Presenter, unlistedKeys } from "../report/presenter.js";
 import type { Result } from "../report/types.js";
-import { NO_RULES, planOptions, type Settings } from "./inputs.js";
+import { NO_RULES, pairOptions, planOptions, type Settings } from "./inputs.js";
 import { editRules } from "./rule-edits.js";
 
 export type ExportKind = "typescript" | "python" | "rules" | "markdown" | "report";
@@ -89,7 +89,7 @@ export class Session {
     if (keys.length === 0 || this.fallbackRules || this.settings.remote !== undefined) return [];
     const rules = editRules(this.settings.rules, { type: this.settings.type ?? "", address: null }, edit);
     if (rules === this.settings.rules && !kinds.includes("unmanaged")) return [];
-    const baseline = report.decide({ ...this.settings, rules, oldIs: "inputs" });
+    const baseline = report.decide({ ...pairOptions(this.settings), rules, oldIs: "inputs" });
     const findings = baseline.findings.filter(
       (finding) => finding.new === null && finding.class !== "ignored",
     );
@@ -114,6 +114,6 @@ export class Session {
   }
 
   #decide(settings: Settings): Report {
-    return this.report.decide(isPlan(this.report) ? planOptions(settings) : settings);
+    return this.report.decide(isPlan(this.report) ? planOptions(settings) : pairOptions(settings));
   }
 }

@@ -25,7 +25,7 @@ import {
   type RuleTarget,
 } from "./rule-edits.js";
 import { type ExportKind, Session } from "./session.js";
-import { readSource, type Source } from "./source.js";
+import { FIELD_LIMIT, readSource, type Source } from "./source.js";
 
 export type Methods = typeof METHODS;
 export type Reply = { id: number } & ({ result: unknown } | { error: string; isForUser: boolean });
@@ -52,8 +52,9 @@ const METHODS = {
   },
   /** Analyzes the documents that were read last. Returns null if it needs `setFacts` first. */
   analyze(given: Settings, selection: Selection, schemas?: string): AnalysisReply | null {
-    const settings = withFacts(given, !("old" in documents));
-    if (facts === undefined && !("old" in documents)) return null;
+    const settings = withFacts(given);
+    // Only small documents are analyzed twice to find out whether they need the facts.
+    if (facts === undefined && !("old" in documents && documents.old.length <= FIELD_LIMIT)) return null;
     // Only a plan is compared with the previous report, so other input can reuse its memory.
     if (!("plan" in documents)) closeSession();
     const analyzed = analyze(documents, settings, schemas, session?.report);
@@ -64,11 +65,11 @@ const METHODS = {
     }
     session = new Session(analyzed.report, settings);
     sincePrevious = analyzed.sincePrevious;
-    return outcome(selection, given);
+    return outcome(selection);
   },
   decide(given: Settings, selection: Selection): AnalysisReply | null {
-    session = current().withSettings(withFacts(given, isPlan(current().report)));
-    return facts === undefined && needsFacts(session.report, given) ? null : outcome(selection, given);
+    session = current().withSettings(withFacts(given));
+    return facts === undefined && needsFacts(session.report, given) ? null : outcome(selection);
   },
   select(selection: Selection): Pick<AnalysisReply, "detail" | "rules"> {
     const detail = current().presenter.detail(selection);
@@ -92,18 +93,16 @@ function closeSession(): void {
   session = undefined;
 }
 
-/** The facts cannot be turned off for a plan, where they mask secrets. */
 const needsFacts = (report: Report, { providerFacts }: Settings): boolean =>
   isPlan(report) ? report.format !== "refused" : providerFacts !== false && Boolean(report.coverage?.type);
 
-const withFacts = ({ providerFacts, ...settings }: Settings, isForPlan: boolean): Settings =>
-  facts && (isForPlan || providerFacts !== false) ? { ...settings, facts } : settings;
+const withFacts = (settings: Settings): Settings => (facts ? { ...settings, facts } : settings);
 
-function outcome(selection: Selection, given: Settings): AnalysisReply {
+function outcome(selection: Selection): AnalysisReply {
   const { report, presenter, diagnostics, settings, fallbackRules } = current();
   const result = presenter.result(selection);
   const problems = withExcerpts(diagnostics, { ...documents, rules: settings.rules });
-  const lacksFacts = facts === null && needsFacts(report, given);
+  const lacksFacts = facts === null && needsFacts(report, settings);
   return { ...result, problems, fallbackRules, lacksFacts, sincePrevious, rules: rulesFor(result.detail) };
 }
 
