@@ -57,9 +57,9 @@ describe("a pair", () => {
     expect(await shown.replaces()).toEqual(["name"]);
     expect(await shown.rows()).toEqual([
       'name | "a" | "b" | Changed',
+      'partitions | "6" string | 6 number | Type mismatch',
       "password | •••• | •••• | Changed",
       'tags | ["x", "y", "z"] | ["z", "x", "y"] | Order differs',
-      'partitions | "6" string | 6 number | Type mismatch',
     ]);
     expect(await texts(".source.saved p")).toMatchSnapshot();
     expect(

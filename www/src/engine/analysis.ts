@@ -196,6 +196,8 @@ export class Analysis implements ReactiveController {
     const settings = { ...settingsOf(host), reveal: this.revealed };
     this.#saved = this.isSaved ? openSavedReport(host.report) : undefined;
     if (this.#saved !== undefined) return this.#saved.result(selection);
+    // An empty element may yet get a saved report, under a policy that allows no worker.
+    await this.#worker.start(hasInput(host));
     const isIdle = await this.#worker.becomesIdle();
     if (!isLatest()) throw new Superseded();
     if (!isIdle) this.#worker.stop(new Superseded());

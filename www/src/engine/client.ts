@@ -28,11 +28,11 @@ export class WorkerClient {
   #calls = 0;
   #stopReason: Error | undefined;
 
-  start(): Promise<void> {
+  /** An eager worker loads its script while the module downloads and compiles. */
+  start(isEager = false): Promise<void> {
     compiledModule ??= packedModule();
-    // The worker loads its script while the module downloads and compiles.
     const spawn = async () => (this.#worker ??= this.#spawn());
-    this.#started ??= Promise.all([compiledModule, spawn()])
+    this.#started ??= Promise.all([compiledModule, isEager && spawn()])
       .then(([module]) => this.#send("start", [module]))
       .catch((error: unknown) => {
         throw error instanceof Canceled ? error : new DisplayError(startupMessage(error));
@@ -49,7 +49,6 @@ export class WorkerClient {
 
   /** Waits briefly for pending calls, and returns whether they have finished. */
   async becomesIdle(): Promise<boolean> {
-    await this.start();
     const deadline = performance.now() + GRACE_MS;
     while (this.#pending.size > 0 && performance.now() < deadline) {
       await new Promise((resolve) => setTimeout(resolve, 10));
