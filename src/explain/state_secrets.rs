@@ -4,15 +4,14 @@
 //! Also finds the data of Kubernetes Secrets.
 
 use crate::knowledge::UNMARKED_SECRETS;
-use json_diff::json::{self, Document, NodeId, NodeKind};
+use json_diff::json::{self, Document, Needles, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 
-/// Part of every mark's key. Most documents lack it and are not walked. The search filters on the first and last byte, so the
-/// common final `e` is left out.
-const MARK: &[u8] = b"sensitiv";
+const TYPE_KEY: &str = "\"type\"";
 
-/// The start of the kinds `Secret` and `SecretList`.
-const SECRET_KIND: &[u8] = b"\"Secret";
+/// Text that accompanies every secret: part of each mark's key, the start of the kinds `Secret` and `SecretList`, a
+/// parameter's flag, or the key of a resource type. Most documents have none of it and are not walked.
+const HINTS: Needles = Needles::new(&[("sensitiv", 5), ("\"Secret", 1), ("NoEcho", 0), (TYPE_KEY, 2)]);
 
 /// Members that hold values, each with the member that marks them in a tree of the same shape.
 const MARK_TREES: [(&str, &str); 4] = [
@@ -34,22 +33,14 @@ pub struct StateSecret {
 
 pub fn may_have_state_secrets(document: &Document) -> bool {
     let text = document.raw(document.root());
-    [MARK, SECRET_KIND, b"NoEcho"].iter().any(|mark| json::find(text.as_bytes(), mark).is_some())
-        || names_secret_type(text)
+    HINTS.any(text.as_bytes(), &mut |hint, end| hint != TYPE_KEY || names_secret_type(&text[end..]))
 }
 
-/// Whether some `"type"` key is followed by a resource type with unmarked secrets.
-fn names_secret_type(mut text: &str) -> bool {
-    const KEY: &str = "\"type\"";
-    while let Some(start) = json::find(text.as_bytes(), KEY.as_bytes()) {
-        text = &text[start + KEY.len()..];
-        let value = text.trim_ascii_start().strip_prefix(':').map(str::trim_ascii_start);
-        let name = value.and_then(|value| value.strip_prefix('"')?.split('"').next());
-        if name.is_some_and(|name| UNMARKED_SECRETS.contains_key(name)) {
-            return true;
-        }
-    }
-    false
+/// Whether the text after a `"type"` key names a resource type with unmarked secrets.
+fn names_secret_type(after_key: &str) -> bool {
+    let value = after_key.trim_ascii_start().strip_prefix(':').map(str::trim_ascii_start);
+    let name = value.and_then(|value| value.strip_prefix('"')?.split('"').next());
+    name.is_some_and(|name| UNMARKED_SECRETS.contains_key(name))
 }
 
 pub fn state_secrets(document: &Document) -> Vec<StateSecret> {

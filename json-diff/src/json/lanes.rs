@@ -63,6 +63,19 @@ impl Block {
         let any = part(0).or(part(1)).or(part(2)).or(part(3));
         if any.bits() == 0 { 0 } else { self.are(byte) & other.are(other_byte) }
     }
+
+    /// A bitmask of the bytes for which `self + other == table[self & mask]`.
+    #[inline(always)]
+    pub fn sums_are(self, other: Block, table: Lanes, mask: Lanes) -> u64 {
+        let part = |own: Lanes, other: Lanes| own.plus(other).are(table.select(own.and(mask)));
+        let ([a, b, c, d], [e, f, g, h]) = (self.0, other.0);
+        let [a, b, c, d] = [part(a, e), part(b, f), part(c, g), part(d, h)];
+        if a.or(b).or(c).or(d).bits() == 0 {
+            return 0;
+        }
+        let bits = |lanes: Lanes| u64::from(lanes.bits());
+        bits(a) | bits(b) << 16 | bits(c) << 32 | bits(d) << 48
+    }
 }
 
 #[cold]
@@ -75,7 +88,9 @@ fn padded(rest: &[u8]) -> [u8; 64] {
 #[cfg(target_family = "wasm")]
 mod vector {
     use super::Lanes;
-    use std::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_le, u8x16_splat, v128_and, v128_or};
+    use std::arch::wasm32::{
+        u8x16_add, u8x16_bitmask, u8x16_eq, u8x16_le, u8x16_splat, u8x16_swizzle, v128_and, v128_or,
+    };
 
     impl Lanes {
         #[inline(always)]
@@ -101,6 +116,14 @@ mod vector {
 
         pub fn and(self, other: Lanes) -> Lanes {
             Lanes(v128_and(self.0, other.0))
+        }
+
+        pub(super) fn plus(self, other: Lanes) -> Lanes {
+            Lanes(u8x16_add(self.0, other.0))
+        }
+
+        pub(super) fn select(self, indexes: Lanes) -> Lanes {
+            Lanes(u8x16_swizzle(self.0, indexes.0))
         }
 
         pub fn bits(self) -> u32 {
@@ -140,6 +163,17 @@ mod portable {
 
         pub fn and(self, other: Lanes) -> Lanes {
             Lanes(self.0 & other.0)
+        }
+
+        /// Adds each pair of bytes, wrapping.
+        pub(super) fn plus(self, other: Lanes) -> Lanes {
+            Lanes(((self.0 & !HIGH) + (other.0 & !HIGH)) ^ ((self.0 ^ other.0) & HIGH))
+        }
+
+        /// Looks up a byte for each index, which must be below 16.
+        pub(super) fn select(self, indexes: Lanes) -> Lanes {
+            let table = self.0.to_le_bytes();
+            Lanes::new(&indexes.0.to_le_bytes().map(|index| table[usize::from(index)]))
         }
 
         pub fn bits(self) -> u32 {
