@@ -37,11 +37,11 @@ pub fn ignored_property(
     }
     let is_set = |length: &usize| {
         let list = Path(steps[..*length].to_vec());
-        matches!(steps[*length], Step::Index(_))
-            && (knowledge.set_block(&list).is_some()
-                || reviewed.type_facts.as_ref().is_some_and(|facts| facts.is_set(&list)))
+        knowledge.set_block(&list).is_some()
+            || reviewed.type_facts.as_ref().is_some_and(|facts| facts.is_set(&list))
     };
-    if has_blocks && let Some(length) = (1..steps.len()).find(is_set) {
+    let mut lists = (1..steps.len()).filter(|length| matches!(steps[*length], Step::Index(_)));
+    if has_blocks && let Some(length) = lists.find(is_set) {
         return FixedProperty::new(&steps[..length], PropertyForm::Block, None);
     }
     let is_key = matches!(steps.as_slice(), [.., Step::Key(_), Step::Key(_)])
