@@ -1,6 +1,7 @@
 // `npm run bench`: from two texts to what differs, whyreplace beside JSON.parse of both and beside other differs, in one process and
 // in turn. It prints a table. Beside each ratio stands the goal, where there is one, and
 // whether it is missed. `npm run bench -- WORDS` measures only the rows that have these words.
+// `--against DIR` times each row with this build and with the one in DIR instead, and prints the ratio.
 //
 // Before a row is timed, whyreplace must say of its documents what the row says; of two documents the other differs must agree.
 // MB/s count the bytes of both texts. "Everything" is what the page shows: all findings and groups, too, and no detailed diff.
@@ -8,16 +9,21 @@
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
 import { compare as patch } from "fast-json-patch/index.mjs";
 import { create } from "jsondiffpatch";
 import microdiff from "microdiff";
-import { compare, review, reviewExports } from "../dist/package/index.js";
-import { benchmarkCli } from "./cli.mjs";
+import { benchmarkCli, pairCli } from "./cli.mjs";
 import { pair, resources, SCENARIOS, stackExports } from "./data.mjs";
 import { medians, peakMemory, printPeakMemory, printRow } from "./measure.mjs";
+import { cpuTime, loadBuild, minimums, printPair } from "./paired.mjs";
 import { PLANS } from "./plan-data.mjs";
+import { benchmarkStack, STACK_ROW } from "./stack.mjs";
+
+const ROOT = fileURLToPath(new URL("..", import.meta.url));
+const MEMORY_ROW = "two documents of 50 MB, 1 % changed";
 
 const SIZES = ["100 KB", "1 MB", "10 MB"];
 
@@ -37,10 +43,16 @@ const everything = ({ verdict, findings, groups }) => {
   return [verdict.action === "update" ? 1 : 0, findings.length + unlisted];
 };
 
-/** What is made of two texts: each answers how many resources are updated, and in how many places. */
+/** Each engine takes a build, and returns how many resources are updated and in how many places. */
 const WHYREPLACE = {
-  whyreplace: (old, now) => read(compare(old, now), verdicts),
-  "whyreplace, everything": (old, now) => read(compare(old, now), everything),
+  whyreplace:
+    ({ compare }) =>
+    (old, now) =>
+      read(compare(old, now), verdicts),
+  "whyreplace, everything":
+    ({ compare }) =>
+    (old, now) =>
+      read(compare(old, now), everything),
 };
 /** Where objects are compared, their texts stand behind them. */
 const PARSE = { "JSON.parse": (...given) => given.slice(-2).map((text) => JSON.parse(text)) };
@@ -51,9 +63,10 @@ const differs = (read) => ({
   jsondiffpatch: (old, now) => byUrn.diff(read(old), read(now)),
 });
 const DIFFERS = differs(JSON.parse);
-const ENGINES = { ...WHYREPLACE, ...PARSE, ...DIFFERS };
+const OTHERS = { ...PARSE, ...DIFFERS };
+const NAMES = Object.keys({ ...WHYREPLACE, ...OTHERS });
 
-/** Each row makes its inputs, checks the answers, and says what is timed. */
+/** Each row returns its inputs, our engines with their expected answer, and the other engines. */
 const ROWS = [
   ["1,000 calls of 1 KB, 1 % changed", () => calls(100)],
   ["1,000 calls of 1 KB, all changed", () => calls(1), GOALS.calls],
@@ -61,82 +74,132 @@ const ROWS = [
   ...SIZES.flatMap((size) =>
     Object.keys(SCENARIOS).map((name) => [
       `two documents of ${size}, ${name}`,
-      () => documents(size, name),
+      (build) => documents(build, size, name),
       GOALS[name],
     ]),
   ),
   ...["1 MB", "10 MB"].map((size) => [
     `two Pulumi states of ${size}, 1 % changed`,
-    () => exports(size),
+    (build) => exports(build, size),
     GOALS.exports,
   ]),
-  ["two Pulumi states of 1 MB, small resources", () => exports("1 MB", true), GOALS.exports],
+  ["two Pulumi states of 1 MB, small resources", (build) => exports(build, "1 MB", true), GOALS.exports],
   ...Object.keys(PLANS)
     .filter((tool) => PLANS[tool].json === undefined)
     .map((tool) => [`${tool} plan, all replaced`, () => plan(PLANS[tool]), GOALS[tool]]),
 ];
 
-const [wanted = "", engine, ...files] = process.argv.slice(2);
-if (wanted === "--memory-of") {
-  const texts = files.map((file) => readFileSync(file, "utf8"));
-  ENGINES[engine]?.(...texts);
-  printPeakMemory();
-} else {
+const { values: options, positionals } = parseArgs({
+  options: { against: { type: "string" }, "memory-of": { type: "string" } },
+  allowPositionals: true,
+});
+const [wanted = ""] = positionals;
+const rows = ROWS.filter(([what]) => what.includes(wanted));
+const wantsMemory = ["", "memory"].includes(wanted);
+
+if (options["memory-of"] !== undefined) await runOnce(options["memory-of"], ...positionals);
+else if (options.against !== undefined) await againstBuild(resolve(options.against));
+else await againstLibraries();
+
+async function againstLibraries() {
+  const build = await loadBuild(ROOT);
   const ratios = ["x JSON.parse", "x fastest differ"];
-  printRow("MB/s", ...Object.keys(ENGINES), ...ratios, ...ratios.map((name) => `everything ${name}`));
-  const rows = ROWS.filter(([what]) => what.includes(wanted));
-  for (const [what, prepare, goals] of rows) measured(what, prepare(), goals);
+  printRow("MB/s", ...NAMES, ...ratios, ...ratios.map((name) => `everything ${name}`));
+  for (const [what, prepare, goals] of rows) {
+    const row = prepare(build);
+    row.checkOthers?.();
+    measured(what, { inputs: row.inputs, engines: { ...checkedEngines(row, build), ...row.others } }, goals);
+  }
+  if (STACK_ROW.includes(wanted)) benchmarkStack(build);
   benchmarkCli(wanted);
-  if (["", "memory"].includes(wanted)) memory();
+  if (wantsMemory) memory();
+}
+
+async function againstBuild(otherRoot) {
+  const roots = [ROOT, otherRoot];
+  const builds = await Promise.all(roots.map(loadBuild));
+  printRow("least CPU time", "this build", otherRoot, "ratio");
+  for (const [what, prepare] of rows) {
+    const row = prepare(builds[0]);
+    const engines = builds.map((build) => checkedEngines(row, build));
+    for (const name of Object.keys(row.ours)) {
+      const measurements = engines.map((each) => () => cpuTime(task(each[name], row.inputs)));
+      printPair(
+        what + name.replace("whyreplace", ""),
+        minimums(measurements, { rounds: 4, seconds: 1 }),
+        "ms",
+      );
+    }
+  }
+  if (STACK_ROW.includes(wanted)) benchmarkStack(...builds);
+  pairCli(wanted, roots);
+  if (wantsMemory)
+    printPair(`peak memory, ${MEMORY_ROW}`, peaksOf(roots.map((root) => ["whyreplace", root])), "MB");
+}
+
+/** Binds a row's engines to a build and checks their answers. */
+function checkedEngines({ inputs, ours, expected }, build) {
+  const engines = Object.entries(ours).map(([name, engine]) => [name, engine(build)]);
+  for (const [name, run] of engines)
+    assert.deepEqual(sums(inputs.map((given) => run(...given))), expected, name);
+  return Object.fromEntries(engines);
+}
+
+function task(run, inputs) {
+  return () => {
+    for (const given of inputs) run(...given);
+  };
 }
 
 /** A call for each resource, as a tool makes them; every `step`th one changes. */
 function calls(step, input = (texts) => texts) {
   const inputs = resources(step).map(input);
-  for (const run of Object.values(WHYREPLACE))
-    assert.deepEqual(sums(inputs.map((given) => run(...given))), [1_000 / step, 2_000 / step]);
-  return { inputs, engines: ENGINES };
+  return { inputs, ours: WHYREPLACE, expected: [1_000 / step, 2_000 / step], others: OTHERS };
 }
 
 function objects() {
-  const { inputs } = calls(100, (texts) => [...texts.map((text) => JSON.parse(text)), ...texts]);
-  return { inputs, engines: { ...ENGINES, ...differs((object) => object) } };
+  const row = calls(100, (texts) => [...texts.map((text) => JSON.parse(text)), ...texts]);
+  return { ...row, others: { ...OTHERS, ...differs((object) => object) } };
 }
 
-function documents(size, scenario) {
+function documents({ compare }, size, scenario) {
   const { old, now, expected } = pair(size, scenario);
-  const byPosition = read(compare(old, now), ({ verdict }) => verdict.detailedDiff.length);
-  for (const [name, run] of Object.entries(WHYREPLACE))
-    assert.deepEqual(run(old, now), [expected.updates, expected.differences ?? byPosition], name);
-  // One differ knows what the items are called. The others go by position, as the detailed diff does.
-  const { jsondiffpatch, ...positional } = DIFFERS;
-  for (const [name, run] of Object.entries(positional))
-    assert.equal(differencesIn(run(old, now)), byPosition, name);
-  if (expected.differences !== undefined)
+  const checkOthers = () => {
+    const byPosition = read(compare(old, now), ({ verdict }) => verdict.detailedDiff.length);
+    // One differ knows what the items are called. The others go by position, as the detailed diff does.
+    const { jsondiffpatch, ...positional } = DIFFERS;
+    for (const [name, run] of Object.entries(positional))
+      assert.equal(differencesIn(run(old, now)), byPosition, name);
     assert.equal(differencesIn(jsondiffpatch(old, now)), expected.differences);
-  return { inputs: [[old, now]], engines: ENGINES };
+  };
+  const answer = [expected.updates, expected.differences];
+  return { inputs: [[old, now]], ours: WHYREPLACE, expected: answer, others: OTHERS, checkOthers };
 }
 
 /** One text of 10 to 15 MB. `npm run bench:plan` has the time for everything in it. */
 function plan({ count, make }) {
-  const text = make(count);
-  const replaced = ({ resources }) =>
-    resources.filter(({ verdict, counts }) => verdict.action === "replace" && counts.real > 0);
-  const whyreplace = (text) => read(review(text), replaced).length;
-  assert.equal(whyreplace(text), count);
-  return { inputs: [[text]], engines: { whyreplace, ...PARSE } };
+  const replaced = ({ resources }) => [
+    resources.length,
+    resources.filter(({ verdict, counts }) => verdict.action === "replace" && counts.real > 0).length,
+  ];
+  const whyreplace =
+    ({ review }) =>
+    (text) =>
+      read(review(text), replaced);
+  return { inputs: [[make(count)]], ours: { whyreplace }, expected: [count, count], others: PARSE };
 }
 
-function exports(size, isSmall) {
+function exports(build, size, isSmall) {
   const { old, now, expected } = stackExports(size, isSmall);
-  const engine = (parts) => (old, now) =>
-    read(reviewExports(old, now), (plan) => sums(plan.resources.map(parts)));
-  const found = read(reviewExports(old, now), ({ format, resources }) => [format, resources.length]);
+  const engine =
+    (parts) =>
+    ({ reviewExports }) =>
+    (old, now) =>
+      read(reviewExports(old, now), (plan) => sums(plan.resources.map(parts)));
+  const found = read(build.reviewExports(old, now), ({ format, resources }) => [format, resources.length]);
   assert.deepEqual(found, [expected.format, expected.resources]);
-  const engines = { whyreplace: engine(verdicts), "whyreplace, everything": engine(everything) };
-  for (const run of Object.values(engines))
-    assert.deepEqual(run(old, now), [expected.updates, expected.differences]);
-  return { inputs: [[old, now]], engines: { ...ENGINES, ...engines } };
+  const ours = { whyreplace: engine(verdicts), "whyreplace, everything": engine(everything) };
+  return { inputs: [[old, now]], ours, expected: [expected.updates, expected.differences], others: OTHERS };
 }
 
 function sums(answers) {
@@ -164,12 +227,10 @@ function measured(what, { inputs, engines }, goals = []) {
   const texts = inputs.flatMap((given) => given.slice(-2));
   const bytes = texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
   const rounds = Math.min(200, Math.max(5, Math.round(2e7 / bytes)));
-  const tasks = Object.values(engines).map((run) => () => {
-    for (const given of inputs) run(...given);
-  });
+  const tasks = Object.values(engines).map((run) => task(run, inputs));
   const times = medians(tasks, rounds);
   // What a row does not have is NaN.
-  const speeds = Object.keys(ENGINES).map((name) => bytes / 1e3 / times[Object.keys(engines).indexOf(name)]);
+  const speeds = NAMES.map((name) => bytes / 1e3 / times[Object.keys(engines).indexOf(name)]);
   const [verdicts, everything, parse, ...differs] = speeds;
   const fastest = Math.max(...differs);
   const ratios = [verdicts, everything].flatMap((ours) => [ours / parse, ours / fastest]);
@@ -188,20 +249,33 @@ function withGoal(ratio, goal, isMet) {
   return shown(ratio, 2) + (goal === undefined ? "" : ` (${goal}${isMet ? "" : ", MISSED"})`);
 }
 
-/** Each engine in a process of its own, which reads the texts from files: to make them takes more memory than to compare them. */
 function memory() {
+  const names = [...NAMES, "the texts alone"];
+  const peaks = peaksOf(names.map((name) => [name, ROOT]));
+  const [ours, , , ...differs] = peaks.slice(0, -1);
+  const ratio = ours / Math.min(...differs);
+  printRow("\npeak memory of the process, MB", ...names, "of the smallest differ");
+  printRow(MEMORY_ROW, ...peaks, shown(ratio, 2));
+}
+
+/** Runs each `[engine, root]` in its own process. It reads the texts from files, because generating them takes more memory than comparing them. */
+function peaksOf(runs) {
   const folder = mkdtempSync(join(tmpdir(), "whyreplace-"));
   const { old, now } = pair("50 MB", "1 % changed");
   const files = ["old", "new"].map((name) => join(folder, name));
   writeFileSync(files[0], old);
   writeFileSync(files[1], now);
-  const names = [...Object.keys(ENGINES), "the texts alone"];
-  const peaks = names.map((name) =>
-    Number.parseInt(peakMemory(fileURLToPath(import.meta.url), name, ...files), 10),
+  const peaks = runs.map((run) =>
+    Number.parseInt(peakMemory(fileURLToPath(import.meta.url), ...run, ...files), 10),
   );
   rmSync(folder, { recursive: true });
-  const [ours, , , ...differs] = peaks.slice(0, -1);
-  const ratio = ours / Math.min(...differs);
-  printRow("\npeak memory of the process, MB", ...names, "of the smallest differ");
-  printRow("two documents of 50 MB, 1 % changed", ...peaks, shown(ratio, 2));
+  return peaks;
+}
+
+async function runOnce(name, root, ...files) {
+  const build = await loadBuild(root);
+  const run = WHYREPLACE[name]?.(build) ?? OTHERS[name];
+  const texts = files.map((file) => readFileSync(file, "utf8"));
+  run?.(...texts);
+  printPeakMemory();
 }

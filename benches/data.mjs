@@ -125,9 +125,9 @@ export function pair(size, scenario) {
   return { old: JSON.stringify({ services: list }), now, expected };
 }
 
-/** Old and new JSON of a thousand resources, of which every `step`th one changes. */
-export function resources(step = 100) {
-  const list = Array.from({ length: 1_000 }, (_, index) => service(index).inputs);
+/** Old and new JSON of `count` resources, of which every `step`th one changes. */
+export function resources(step = 100, count = 1_000) {
+  const list = Array.from({ length: count }, (_, index) => service(index).inputs);
   const texts = changed(
     list.map((inputs) => ({ inputs, outputs: inputs })),
     step,
