@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 impl TypeFacts {
     /// The patterns of the sensitive attributes that are set in any of the documents.
-    pub fn sensitive_paths(&self, documents: [&Document; 2]) -> BTreeSet<Path> {
+    pub fn sensitive_paths(&self, documents: &[&Document]) -> BTreeSet<Path> {
         let mut paths = BTreeSet::new();
         for document in documents {
             collect(&self.root, document, document.root(), &[], &mut paths);
@@ -43,7 +43,7 @@ fn collect(
             for member in document.members(node) {
                 if attribute.is(Trait::Map) && !is_element {
                     collect(attribute, document, member.value, &below(Step::Any), paths);
-                } else if let Some(child) = attribute.child(&document.str(member.key)) {
+                } else if let Some(child) = attribute.child_with_secrets(&document.str(member.key)) {
                     collect(
                         child,
                         document,

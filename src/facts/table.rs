@@ -1,6 +1,6 @@
 //! Decodes the facts about one resource type. `data/providers/README.md` describes the format.
 
-use crate::knowledge::{fold_name, is_plural_of};
+use crate::knowledge::{fold_name, has_folded_prefix, is_plural_of};
 use crate::schema::FactLookup;
 use json_diff::path::{Path, Step};
 use serde_json::{Map, Value};
@@ -36,6 +36,8 @@ pub struct Attribute {
     pub children: Option<Vec<Attribute>>,
     /// Whether it or anything inside it is sensitive.
     pub has_secrets: bool,
+    /// For each child with secrets, the prefix that its folded name shares with its plurals.
+    secret_stems: Vec<String>,
 }
 
 /// The letters that mark an attribute in the table.
@@ -111,6 +113,7 @@ impl Attribute {
             normalizer: node["equal"].as_str().map(str::to_owned),
             children: None,
             has_secrets: flags.contains(char::from(Trait::Sensitive as u8)),
+            secret_stems: Vec::new(),
         };
         match node["in"].as_object() {
             Some(nodes) => attribute.with_children(nodes, &Value::Null),
@@ -121,8 +124,10 @@ impl Attribute {
     fn with_children(self, nodes: &Map<String, Value>, renames: &Value) -> Attribute {
         let read = |(name, node): (&String, _)| Attribute::read(renames[name].as_str().unwrap_or(name), node);
         let children: Vec<Attribute> = nodes.iter().map(read).collect();
-        let has_secrets = self.has_secrets || children.iter().any(|child| child.has_secrets);
-        Attribute { children: Some(children), has_secrets, ..self }
+        let stem = |child: &Attribute| child.folded_name.trim_end_matches('y').to_owned();
+        let secret_stems: Vec<String> = children.iter().filter(|child| child.has_secrets).map(stem).collect();
+        let has_secrets = self.has_secrets || !secret_stems.is_empty();
+        Attribute { children: Some(children), has_secrets, secret_stems, ..self }
     }
 
     pub(super) fn is(&self, flag: Trait) -> bool {
@@ -139,6 +144,14 @@ impl Attribute {
         let is_plural =
             |child: &&Attribute| child.is_collection() && is_plural_of(&child.folded_name, &folded);
         children.iter().find(|child| child.folded_name == folded).or_else(|| children.iter().find(is_plural))
+    }
+
+    /// Like `child`, but only for children with secrets. Rejects most keys without searching all children.
+    pub(super) fn child_with_secrets(&self, key: &str) -> Option<&Attribute> {
+        if !self.secret_stems.iter().any(|stem| has_folded_prefix(key, stem)) {
+            return None;
+        }
+        self.child(key).filter(|child| child.has_secrets)
     }
 
     /// The attribute for each key of a path; `None` from the first key that is not listed.

@@ -12,7 +12,7 @@ mod sensitive;
 mod type_names;
 
 pub use fact::{AttributeFact, Conflict, Trap};
-pub use names::{attribute_names, fold_name, is_plural_of, matches_glob};
+pub use names::{attribute_names, fold_name, has_folded_prefix, is_plural_of, matches_glob};
 pub use resource::ResourceKnowledge;
 pub use sensitive::UNMARKED_SECRETS;
 pub use type_names::{TOOLS, TypeNames, fold_type};

@@ -63,6 +63,12 @@ pub fn fold_name(name: &str) -> String {
         .collect()
 }
 
+/// Equivalent to `fold_name(name).starts_with(prefix)`, without allocating.
+pub fn has_folded_prefix(name: &str, prefix: &str) -> bool {
+    let mut folded = name.bytes().filter(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase());
+    prefix.bytes().all(|byte| folded.next() == Some(byte))
+}
+
 /// Returns the folded keys of a path, without list indexes.
 pub fn attribute_names(path: &Path) -> Vec<String> {
     path.0

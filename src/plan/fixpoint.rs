@@ -47,11 +47,11 @@ impl PlanInputs {
     /// The fast-path outcome of an unchanged resource.
     pub fn unchanged(&self, index: usize) -> Option<ResourceOutcome> {
         let change = &self.plan.changes[index];
-        let may_have_secrets = self.facts_for(&change.r#type).is_some_and(|facts| facts.root.has_secrets);
-        if may_have_secrets || self.rules.speak_of_unchanged(&change.address, &change.r#type) {
+        if self.rules.speak_of_unchanged(&change.address, &change.r#type) {
             return None;
         }
-        let resource = no_op::unchanged(&self.plan, change, limits(self.options.limits))?;
+        let facts = self.facts_for(&change.r#type);
+        let resource = no_op::unchanged(&self.plan, change, facts.as_deref(), limits(self.options.limits))?;
         // Debug builds check the shortcut against the full decision.
         debug_assert!(self.review(index, &DependencyEffects::default()).is_ok_and(|reviewed| {
             reviewed.finding_count() == 0

@@ -1,15 +1,21 @@
 //! A fast path that skips parsing for resources whose old and new values are byte-identical.
 
+use crate::facts::TypeFacts;
 use crate::model::{ChangeValues, Plan, ResourceChange, SideSpans};
 use crate::schema::{Action, Counts, Outcome, Resource};
 use json_diff::json::{self, Limits};
 use json_diff::pulumi_value;
 
 /// The result if both sides are the same plain object and the plan has no other metadata; otherwise `None`.
-pub fn unchanged(plan: &Plan, change: &ResourceChange, limits: Limits) -> Option<Resource> {
-    let ChangeValues::Pair(SideSpans {
-        old: Some(old), new: Some(new), unknown: None, is_state: false, ..
-    }) = change.values
+pub fn unchanged(
+    plan: &Plan,
+    change: &ResourceChange,
+    facts: Option<&TypeFacts>,
+    limits: Limits,
+) -> Option<Resource> {
+    let ChangeValues::Pair(
+        ref sides @ SideSpans { old: Some(old), new: Some(new), unknown: None, is_state: false, .. },
+    ) = change.values
     else {
         return None;
     };
@@ -18,7 +24,24 @@ pub fn unchanged(plan: &Plan, change: &ResourceChange, limits: Limits) -> Option
         return None;
     }
     let unchanged = pulumi_value::plain_members(&plan.source, new, limits)?;
+    if facts.is_some_and(|facts| may_have_secrets(plan, sides, facts, limits)) {
+        return None;
+    }
     Some(Resource { counts: Counts { unchanged, ..Counts::default() }, ..Resource::from(Outcome::default()) })
+}
+
+/// Whether identical sides may set an attribute that provider facts mark as sensitive. The full review records its
+/// value, so that copies in other resources are masked.
+fn may_have_secrets(plan: &Plan, sides: &SideSpans, facts: &TypeFacts, limits: Limits) -> bool {
+    if !facts.root.has_secrets {
+        return false;
+    }
+    // With a state or elided values, the compared documents are not just the text of the sides.
+    let SideSpans { new: Some(new), state: None, state_diff: None, elided: None, .. } = *sides else {
+        return true;
+    };
+    let document = pulumi_value::read_part(&plan.source, new, limits).ok();
+    document.is_none_or(|document| !facts.sensitive_paths(&[&document]).is_empty())
 }
 
 /// Whether the plan has metadata that must be checked against the values.

@@ -95,7 +95,7 @@ pub fn decide(
     let is_sum = matches!(&change.values, ChangeValues::Changes(changes) if !changes.is_empty())
         && !change.has_unknown_reason;
     let sensitive =
-        type_facts.iter().flat_map(|facts| facts.sensitive_paths([&documents.old, &documents.new]));
+        type_facts.iter().flat_map(|facts| facts.sensitive_paths(&[&documents.old, &documents.new]));
     let plan_facts = PlanFacts {
         stated: change.stated.as_ref().map(|stated| stated.action).filter(|_| !is_sum),
         other_reasons: change.other_reasons.clone(),

@@ -283,6 +283,20 @@ describe("in a plan", () => {
     expect(JSON.stringify(review(text, { facts }))).not.toMatch(/(first|second)-value/);
   });
 
+  test.each([
+    ["azurerm_virtual_network_gateway_connection", { shared_key: "copied-value" }],
+    ["azurerm_virtual_network_gateway_connection", { sharedKey: "copied-value" }],
+    ["aws_mq_broker", { users: [{ password: "copied-value" }] }],
+  ])("facts mask a copy of the secret of an unchanged %s: %j", (type, values) => {
+    const side = JSON.stringify(values);
+    const text = planOf([
+      { address: `${type}.a`, actions: ["no-op"], before: side, after: side },
+      updated("acme_app.a", '{"notes": "none"}', '{"notes": "uses copied-value"}'),
+    ]);
+    expect(JSON.stringify(review(text))).toContain("copied-value");
+    expect(JSON.stringify(review(text, { facts }))).not.toContain("copied-value");
+  });
+
   test("facts never clear a change", () => {
     const text = plan(
       "azurerm_virtual_network.a",
