@@ -67,9 +67,9 @@ impl Block {
     /// A bitmask of the bytes for which `self + other == table[self & mask]`.
     #[inline(always)]
     pub fn sums_are(self, other: Block, table: Lanes, mask: Lanes) -> u64 {
-        let part = |own: Lanes, other: Lanes| own.plus(other).are(table.select(own.and(mask)));
-        let ([a, b, c, d], [e, f, g, h]) = (self.0, other.0);
-        let [a, b, c, d] = [part(a, e), part(b, f), part(c, g), part(d, h)];
+        let part =
+            |index: usize| self.0[index].plus(other.0[index]).are(table.select(self.0[index].and(mask)));
+        let [a, b, c, d] = [part(0), part(1), part(2), part(3)];
         if a.or(b).or(c).or(d).bits() == 0 {
             return 0;
         }
