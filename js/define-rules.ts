@@ -16,12 +16,18 @@ export class RuleError extends Error {
   }
 }
 
-/** A keyword if it is spelled correctly or is not a literal. Otherwise the known names, which the type error then lists. */
-type Spelled<Word extends string> = Word extends WordName | `${WordName}(${string}` | `${string} ${string}`
-  ? Word
-  : Record<never, never> extends Record<Word, 1>
+/** A keyword that is not a string literal, and so cannot be checked. */
+type Computed<Word extends string> = Word extends unknown
+  ? Record<never, never> extends Record<Word, 1>
     ? Word
-    : WordName;
+    : never
+  : never;
+
+type Spelled<Word extends string> =
+  | WordName
+  | `${WordName}(${string}`
+  | `${string} ${string}`
+  | Computed<Word>;
 
 type SpelledRules<Word extends string> = Readonly<
   Record<string, Readonly<Record<string, Spelled<Word> | readonly Spelled<Word>[]>>>
@@ -38,7 +44,7 @@ type SpelledRules<Word extends string> = Readonly<
  * @throws RuleError if a rule is invalid.
  */
 export function defineRules<Rules extends RuleSet | string | Uint8Array, Word extends string = string>(
-  rules: Rules & (SpelledRules<Word> | string | Uint8Array),
+  rules: Rules & (SpelledRules<Word> | string | ArrayBufferView),
 ): Rules {
   const errors = checkRules(rules).filter(({ severity }) => severity === "error");
   if (errors.length > 0) throw new RuleError(errors);

@@ -209,6 +209,12 @@ test("the type of defineRules rejects only misspelled literals", () => {
   const rules = defineRules({ vm: { a: word, b: [`default(${size})`, "keyed(name)"], c: ["set"] as const } });
   const literal: "immutable" = defineRules({ vm: { a: "immutable" } }).vm.a;
   const text: string = defineRules("{}");
+  const parameter: Parameters<typeof defineRules>[0] = rules;
+  defineRules({
+    vm: { a: ["integer", "increase-only"], b: "immutable" },
+    disk: { c: "set", d: ["default(1)"] },
+  });
+  expect(defineRules(parameter)).toBe(rules);
   rules.vm.a = "integer";
   expect([generic(rules).vm.a, defineRules<RuleSet>({}), defineRules({}), literal, text]).toEqual([
     "integer",
