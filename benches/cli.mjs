@@ -55,7 +55,7 @@ export function pairCli(filter, roots) {
   const plans = PLANS.filter(({ megabytes }) => megabytes < 150 || filter.includes(`${megabytes} MB`));
   for (const { name, rounds, review } of cliRows(filter, plans)) {
     const measurements = roots.map((root) => () => review(root).cpuSeconds);
-    printPair(name, minimums(measurements, { rounds: Math.min(rounds, 2), seconds: 8 }), "s");
+    printPair(name, minimums(measurements, { rounds, seconds: 8 }), "s");
   }
 }
 

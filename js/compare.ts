@@ -39,15 +39,21 @@ export function compareDocuments(
   const oldText = isData ? JSON.stringify(old) : encodedSide(old, "old", ignored);
   const newText = encodedSide(now, "new", ignored);
   const given = checkedOptions(options);
-  const objects = [isObjectInput(old), isObjectInput(now)] as const;
+  const [isOldObject, isNewObject] = [isObjectInput(old), isObjectInput(now)];
   const compared = () =>
     call(
       ({ ComparisonHandle }) =>
-        new ComparisonHandle(buffer(oldText), buffer(newText), ...objects, ...optionBuffers(given)),
+        new ComparisonHandle(
+          buffer(oldText),
+          buffer(newText),
+          isOldObject,
+          isNewObject,
+          ...optionBuffers(given),
+        ),
     );
   const length = rereadableLength([oldText, newText, ...given]);
   const handle = new Handle(compared, length);
-  const isIdentical = isData && objects[1] && oldText === newText && !WIRE_VALUE.test(oldText as string);
+  const isIdentical = isData && isNewObject && oldText === newText && !WIRE_VALUE.test(oldText as string);
   if (!isIdentical || !isSimple(options, given)) return comparisonOf(handle, options);
   return comparisonOf(handle, options, identicalRow(handle, given[0], shapeOf(old, options)));
 }

@@ -7,6 +7,15 @@ use json_diff::path::{Path, Step};
 use std::collections::BTreeSet;
 
 impl TypeFacts {
+    /// Whether the JSON text of a resource may set a sensitive attribute. This is cheaper than parsing it.
+    pub fn may_set_secret(&self, text: &str) -> bool {
+        // Without escapes, strings alternate with the text between them.
+        let mut parts = text.split('"').skip(1);
+        text.contains('\\')
+            || std::iter::from_fn(|| parts.next().zip(parts.next()))
+                .any(|(string, after)| self.root.has_secret_stem(string) && !after.starts_with(":null"))
+    }
+
     /// The patterns of the sensitive attributes that are set in any of the documents.
     pub fn sensitive_paths(&self, documents: &[&Document]) -> BTreeSet<Path> {
         let mut paths = BTreeSet::new();

@@ -148,10 +148,12 @@ impl Attribute {
 
     /// Like `child`, but only for children with secrets. Rejects most keys without searching all children.
     pub(super) fn child_with_secrets(&self, key: &str) -> Option<&Attribute> {
-        if !self.secret_stems.iter().any(|stem| has_folded_prefix(key, stem)) {
-            return None;
-        }
-        self.child(key).filter(|child| child.has_secrets)
+        self.has_secret_stem(key).then(|| self.child(key))?.filter(|child| child.has_secrets)
+    }
+
+    /// Whether a text starts like the name of a child with secrets.
+    pub(super) fn has_secret_stem(&self, text: &str) -> bool {
+        self.secret_stems.iter().any(|stem| has_folded_prefix(text, stem))
     }
 
     /// The attribute for each key of a path; `None` from the first key that is not listed.

@@ -40,8 +40,9 @@ fn may_have_secrets(plan: &Plan, sides: &SideSpans, facts: &TypeFacts, limits: L
     let SideSpans { new: Some(new), state: None, state_diff: None, elided: None, .. } = *sides else {
         return true;
     };
-    let document = pulumi_value::read_part(&plan.source, new, limits).ok();
-    document.is_none_or(|document| !facts.sensitive_paths(&[&document]).is_empty())
+    facts.may_set_secret(&plan.source.text()[new.start as usize..new.end as usize])
+        && pulumi_value::read_part(&plan.source, new, limits)
+            .map_or(true, |document| !facts.sensitive_paths(&[&document]).is_empty())
 }
 
 /// Whether the plan has metadata that must be checked against the values.

@@ -39,7 +39,6 @@ pub struct ReviewedPair {
     rules: Rc<PairRules>,
     provider_answers: ProviderAnswers,
     manifest_note: Option<Problem>,
-    stated_type: Option<String>,
     facts: Option<AppliedFacts>,
 }
 
@@ -61,10 +60,10 @@ impl ReviewedPair {
             [&documents.old, &documents.new],
             remote.as_deref(),
         );
-        let stated = stated_type([&documents.old, &documents.new]);
-        let facts = options.facts.as_ref();
-        let facts =
-            facts.and_then(|lookup| AppliedFacts::find(lookup, stated.as_ref(), options.r#type.as_deref()));
+        let facts = options.facts.as_ref().and_then(|lookup| {
+            let stated = stated_type([&documents.old, &documents.new]);
+            AppliedFacts::find(lookup, stated.as_ref(), options.r#type.as_deref())
+        });
         if let Some(applied) = &facts {
             let all: Vec<&Document> =
                 [&*documents.old, &documents.new].into_iter().chain(remote.as_deref()).collect();
@@ -98,15 +97,15 @@ impl ReviewedPair {
             first_finding: 0,
             cache: ReviewCache::default(),
         };
-        let (reviewed, stated_type) = (Rc::new(reviewed), stated.map(|stated| stated.name));
         (
-            ReviewedPair { resource: reviewed, rules, provider_answers, manifest_note, stated_type, facts },
+            ReviewedPair { resource: Rc::new(reviewed), rules, provider_answers, manifest_note, facts },
             resource,
         )
     }
 
     pub fn coverage(&self) -> Coverage {
-        coverage(&self.resource, self.stated_type.as_deref(), self.facts.as_ref())
+        let stated = stated_type([&self.documents().old, &self.documents().new]).map(|stated| stated.name);
+        coverage(&self.resource, stated.as_deref(), self.facts.as_ref())
     }
 
     /// The rules that provider facts add to the user's.

@@ -286,6 +286,8 @@ describe("in a plan", () => {
   test.each([
     ["azurerm_virtual_network_gateway_connection", { shared_key: "copied-value" }],
     ["azurerm_virtual_network_gateway_connection", { sharedKey: "copied-value" }],
+    ["azurerm_virtual_network_gateway_connection", { name: 'a"b', shared_key: "copied-value" }],
+    ["azurerm_virtual_network_gateway_connection", { authorization_key: null, shared_key: "copied-value" }],
     ["aws_mq_broker", { users: [{ password: "copied-value" }] }],
   ])("facts mask a copy of the secret of an unchanged %s: %j", (type, values) => {
     const side = JSON.stringify(values);
