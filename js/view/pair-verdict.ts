@@ -44,7 +44,10 @@ export function pairVerdict(
     explanation: joinRich([
       basisText(outcome, causes, basis, coverage, options),
       unsetText(coverage),
-      ignored > 0 ? rich`${pluralize(ignored, "difference")} ignored by rule.` : [],
+      // The page's table lists or counts them.
+      ignored > 0 && options.surface !== "page"
+        ? rich`${pluralize(ignored, "difference")} ignored by rule.`
+        : [],
     ]),
     ...outcomes(resource, compared, normalized, coverage),
     fix:
