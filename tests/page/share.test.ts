@@ -79,8 +79,8 @@ describe("what a link carries is what opens", () => {
       "Full input",
       [
         'owner | "alice" | "robert" | Changed',
-        "password | •••• Show the values of password | •••• Show the values of password | Changed",
         'partitions | "6" string | 6 number | Type mismatch',
+        "password | •••• Show the values of password | •••• Show the values of password | Changed",
       ],
       4,
     ],
@@ -88,8 +88,8 @@ describe("what a link carries is what opens", () => {
       "Redacted",
       [
         'owner | "alice" | "robert" | Changed',
-        "password | •••• | •••• | Changed",
         'partitions | "6" string | 6 number | Type mismatch',
+        "password | •••• | •••• | Changed",
       ],
       0,
     ],
@@ -97,8 +97,8 @@ describe("what a link carries is what opens", () => {
       "Types only",
       [
         "owner | •••• | •••• | Changed",
-        "password | •••• | •••• | Changed",
         "partitions | •••• string | •••• number | Type mismatch",
+        "password | •••• | •••• | Changed",
       ],
       0,
     ],
