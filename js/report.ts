@@ -58,7 +58,7 @@ export interface Resource extends ResourceFields {
   readonly affects: Affects;
   /** Lists and maps whose findings share one cause, such as reordering. */
   readonly groups: Group[];
-  /** What the rules and provider facts know about the keys that differ. Absent in plans, and in reports from earlier releases. */
+  /** Rule and fact coverage of the keys that differ. Absent in plans, and in reports from earlier releases. */
   readonly coverage?: Coverage;
 }
 

@@ -509,7 +509,7 @@ certain: Outcome,
 likely: Outcome, };
 
 /**
- * What is known about the keys that differ between two documents. Without cost rules or facts, an `update` may be a replacement.
+ * Rule and fact coverage of the keys that differ between two documents. Without cost rules or facts, an `update` may be a replacement.
  */
 export type Coverage = { 
 /**

@@ -26,7 +26,7 @@ export interface RuleNode {
 /** Keywords that generated code does not implement exactly. */
 export interface Omission extends Pick<PatternRule, "path" | "steps"> {
   terms: readonly Term[];
-  /** What the code does instead, if it is more than comparing strictly. */
+  /** The fallback behavior, unless it is a strict comparison. */
   instead?: string | undefined;
 }
 

@@ -26,7 +26,7 @@ const INHERITED: readonly RuleField[] = [
   "pulumi",
 ];
 
-/** What a node inherits. */
+/** Settings inherited from a node's ancestors. */
 interface Above {
   depth: number;
   isElement: boolean;

@@ -2,7 +2,7 @@
 //
 // A line that ends in conditions, such as `  @order @!set`, is kept only if they all hold. `$NAME` is a slot.
 
-/** What a module's rules and options use. */
+/** A feature that a module's rules or options require. */
 export type Feature =
   | RuleField
   | "tree"

@@ -5,7 +5,7 @@ import type { ComparedResource } from "../report.js";
 import type { Difference } from "../text/differences.js";
 import { outcomeText } from "../text/verdict.js";
 
-/** What says that an update is not a replacement: the user's rules, only provider facts, or nothing. */
+/** The evidence that an update is in place: the user's rules, provider facts alone, or none. */
 export type UpdateBasis = "rules" | "facts" | "none";
 
 /** A report from an earlier release does not say whether it had cost rules. */

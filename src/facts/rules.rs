@@ -63,7 +63,7 @@ impl AppliedFacts {
     /// Whether the facts cover the top-level attribute of a path.
     pub fn is_listed(&self, path: &Path) -> bool {
         let Some(path) = self.relative(path) else {
-            // Of a `CloudFormation` resource's own keys, only its condition can remove it.
+            // `Condition` is the only CloudFormation resource attribute that can delete the resource.
             return self.facts.is_partial && path.first_name() != "Condition";
         };
         // Pulumi's own keys, such as `__defaults`, never force replacement.

@@ -4,7 +4,7 @@ use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// What is known about the keys that differ between two documents. Without cost rules or facts, an `update` may be a replacement.
+/// Rule and fact coverage of the keys that differ between two documents. Without cost rules or facts, an `update` may be a replacement.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
