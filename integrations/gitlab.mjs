@@ -16,6 +16,8 @@ with the api scope.
 `;
 
 const { title, help, version } = parseArgs({
+  // Node reads `-no-color` as short options, of which `-` ends the options.
+  args: process.argv.slice(2).filter((arg) => arg !== "-no-color"),
   options: { title: { type: "string" }, help: { type: "boolean", short: "h" } },
   strict: false,
 }).values;

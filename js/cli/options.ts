@@ -23,8 +23,8 @@ const OUTPUT_OPTIONS = {
   json: flag("Print the full report as JSON"),
   markdown: flag("Print a pull request comment"),
   title: single("TEXT", "Set the title of the comment"),
-  verbose: flag("Show all changes, values and advice"),
-  "no-color": flag("Disable color"),
+  verbose: { ...flag("Show all changes, values and advice (also -v)"), short: "v" },
+  "no-color": flag("Disable color (also -no-color)"),
   help: { ...flag("Print help (also -h)"), short: "h" },
   version: flag("Print the version"),
 };
@@ -98,6 +98,7 @@ ${optionRows(GATE_OPTIONS)}
 
 Values of --fail-on:
 ${conditions.join("\n")}
+${row("destroy", "Both delete and replace")}
 
 Comparing one resource:
 ${optionRows(PAIR_OPTIONS)}

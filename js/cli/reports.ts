@@ -16,6 +16,7 @@ import type { Request } from "./request.js";
 import type { CombinedRules } from "./rule-files.js";
 import { ruleOptions } from "./rule-options.js";
 import { isDirectory, stackFiles } from "./stack-files.js";
+import { printMessages } from "./terminal.js";
 
 export async function reportsOf(request: Request, combined: CombinedRules): Promise<Reports> {
   const { documents, pair, extra, terraformBin, parameters } = request;
@@ -43,7 +44,13 @@ export async function reportsOf(request: Request, combined: CombinedRules): Prom
   const read = Object.entries(extra).map(async ([option, file]) => [option, await readInput(file)] as const);
   const options = { ...pair, ...Object.fromEntries(await Promise.all(read)) };
   const many = reportsOfMany(old, now, rules);
-  if (many !== undefined) return ofMany(many.what, many.reports);
+  if (many !== undefined) {
+    const reports = ofMany(many.what, many.reports);
+    // A gate prints its own hint.
+    if (request.gate.failOn.length === 0 && areUnrelatedPlans(reports))
+      printMessages(["note: to review these plans as separate stacks, add --stacks."]);
+    return reports;
+  }
   const comparison = compare(old, now, { ...options, ...rules });
   if (request.gate.failOn.length === 0 || request.awsRules || comparison.coverage.source === null)
     return alone(comparison);
@@ -66,6 +73,9 @@ function reportsOfMany(old: Uint8Array, now: Uint8Array, rules: PlanOptions) {
   const gated = plans.find(({ format }) => format === "refused") ?? plans[1];
   return { what: "plans", reports: { shown: comparePlans(...plans), gated } };
 }
+
+const areUnrelatedPlans = ({ shown }: Reports): boolean =>
+  "losses" in shown && (shown.obstacle === "other-stack" || shown.obstacle === "other-tool");
 
 function alone(report: Report): Reports {
   return { shown: report, gated: report };

@@ -69,8 +69,11 @@ export function parseRequest(args: readonly string[], isPiped: boolean): Request
 }
 
 function parseArguments(args: readonly string[]) {
+  // Accept Terraform's spelling. After `--`, it is a file name.
+  const end = args.includes("--") ? args.indexOf("--") : args.length;
+  const normalized = args.map((arg, index) => (arg === "-no-color" && index < end ? "--no-color" : arg));
   try {
-    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
+    return parseArgs({ args: normalized, options: OPTIONS, allowPositionals: true });
   } catch (error) {
     // Drop Node's explanation of positional arguments.
     throw usage((error as Error).message.split(". ")[0] ?? "");
@@ -94,13 +97,16 @@ function parseGate(flags: Flags): Gate {
   if (failOn.length === 0 && (only.length > 0 || allow !== undefined))
     throw usage("--only and --allow require --fail-on");
   return {
-    failOn: failOn
-      .flatMap((list) => list.split(","))
-      .map((value) => oneOf("fail-on", value, Object.keys(FAIL_ON) as FailOn[])),
+    failOn: [...new Set(failOn.flatMap((list) => list.split(",")).flatMap(parseFailOn))],
     only: only.map((pattern) => notEmpty("only", pattern)),
     allow,
     knowsCosts: flags.rules !== undefined || "aws-rules" in flags || flags["provider-diff"] !== undefined,
   };
+}
+
+function parseFailOn(value: string): FailOn[] {
+  const choice = oneOf("fail-on", value, [...(Object.keys(FAIL_ON) as FailOn[]), "destroy"]);
+  return choice === "destroy" ? ["delete", "replace"] : [choice];
 }
 
 function parsePairOptions(flags: Flags): Request["pair"] {
