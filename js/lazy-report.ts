@@ -359,6 +359,14 @@ export const groupingKeys = (resource: Resource): GroupingKeys | null =>
   isLive(resource) ? analysisOf(behind(resource))[2] : null;
 
 /**
+ * Returns the fixes of a live resource as the core's structured data.
+ *
+ * @internal
+ */
+export const fixFieldsOf = (resource: Resource): FixFields[] =>
+  handleOf(resource).use((held) => held.fixes(resource.id)) as FixFields[];
+
+/**
  * Drops a resource's cached parts, so that streaming a large report does not retain all of it.
  *
  * @internal

@@ -4,16 +4,22 @@
 // step is taken in the configuration and planned again. So three things are counted: whether what was said happened, whether the step
 // saved the object, and whether it made anything else worse.
 //
+// Each refactoring is planned, the output of `--emit moves` is appended to the configuration, and the next plan must change nothing.
+//
 // It runs each of `terraform`, `tofu` and `terraform1.5` that is installed, or the executables in TERRAFORM_BINARIES, separated like PATH.
 
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { REFACTORINGS } from "../tests/terraform/renames.mjs";
 import { SITUATIONS } from "../tests/terraform/situations.mjs";
 import { runAsScript } from "./process.mjs";
 
 const BINARIES = process.env.TERRAFORM_BINARIES?.split(delimiter) ?? ["terraform", "tofu", "terraform1.5"];
+
+const CLI = fileURLToPath(new URL("../dist/package/cli.js", import.meta.url));
 
 const QUIET = {
   encoding: "utf8",
@@ -37,18 +43,22 @@ await runAsScript(import.meta.url, async ([wanted = ""]) => {
     const situations = SITUATIONS.filter(
       ({ name, requires }) => name.includes(wanted) && (requires?.(tool) ?? true),
     );
-    return situations.map((situation) => ({
-      ...run(situation, whyreplace),
+    const refactorings = REFACTORINGS.map((each) => ({ ...each, name: `--emit moves, ${each.name}` }));
+    return [
+      ...situations.map((situation) => [situation, judged]),
+      ...refactorings.filter(({ name }) => name.includes(wanted)).map((each) => [each, checkMoves]),
+    ].map(([situation, judge]) => ({
+      ...run(situation, judge, whyreplace),
       name: `${title}: ${situation.name}`,
     }));
   });
   report(results);
 });
 
-function run(situation, whyreplace) {
+function run(situation, judge, whyreplace) {
   const folder = mkdtempSync(join(tmpdir(), "whyreplace-terraform-"));
   try {
-    return judged(situation, join(folder, "root"), whyreplace);
+    return judge(situation, join(folder, "root"), whyreplace);
   } catch ({ message }) {
     return { untrue: [], unsaved: [message], worse: [], step: "" };
   } finally {
@@ -92,6 +102,47 @@ function judged(situation, folder, { review }) {
     unsaved: remains ? [`${resource.address} still changes`] : [],
     worse: [...stillDestroyed].filter((id) => !destroyed.has(id)).map((id) => `${id} is destroyed, too`),
   };
+}
+
+/**
+ * Appends the blocks for the JSON plan, then instead those for its text, to a file without a final newline.
+ * @param {import("../tests/terraform/renames.mjs").Refactoring} refactoring
+ * @param {string} folder
+ */
+function checkMoves({ before, after, isLeftOut = false, repository }, folder) {
+  const main = join(folder, "main.tf");
+  write(folder, before);
+  terraform(folder, "init", "-input=false");
+  terraform(folder, "apply", "-auto-approve");
+  write(folder, after);
+  if (repository !== undefined) edit(main, "REPOSITORY", commit(join(folder, repository)));
+  terraform(folder, "init", "-input=false");
+  const configuration = readFileSync(main, "utf8").trimEnd();
+  const plans = { JSON: planned(folder), text: terraform(folder, "plan", "-input=false") };
+  if (destroyedIn(plans.JSON).size === 0) throw new Error("the refactoring destroys nothing");
+  const unsaved = Object.entries(plans).flatMap(([format, input]) => {
+    const result = spawnSync(process.execPath, [CLI, "--emit", "moves"], { ...QUIET, input });
+    const blocks = succeeded("--emit moves", result);
+    if (isLeftOut)
+      return blocks === "" && result.stderr.includes("left out") ? [] : [`${format}: not left out`];
+    writeFileSync(main, configuration + blocks);
+    const changes = JSON.parse(planned(folder)).resource_changes;
+    return changes
+      .filter(({ change }) => change.actions[0] !== "no-op")
+      .map(({ address, change }) => `${format}: ${change.actions} ${address}`);
+  });
+  return { step: isLeftOut ? "left out" : "moved", untrue: [], unsaved, worse: [] };
+}
+
+/**
+ * Turns a directory into a Git repository, and returns its module source.
+ * @param {string} folder
+ */
+function commit(folder) {
+  const author = ["-c", "user.name=test", "-c", "user.email=test@example.test"];
+  for (const args of [["init"], ["add", "."], [...author, "commit", "-m", "Add the module"]])
+    succeeded("git", spawnSync("git", args, { cwd: folder, ...QUIET }));
+  return `git::${pathToFileURL(folder)}`;
 }
 
 function write(folder, files) {

@@ -22,6 +22,7 @@ const INPUT_OPTIONS = {
 const OUTPUT_OPTIONS = {
   json: flag("Print the full report as JSON"),
   markdown: flag("Print a pull request comment"),
+  emit: single("moves", "Print only Terraform moved blocks for renames"),
   title: single("TEXT", "Set the title of the comment"),
   verbose: { ...flag("Show all changes, values and advice (also -v)"), short: "v" },
   "no-color": flag("Disable color (also -no-color)"),
@@ -84,6 +85,7 @@ Examples:
   terraform plan | whyreplace
   pulumi preview --json | whyreplace
   whyreplace old.json new.json
+  whyreplace plan.json --emit moves >> moved.tf
   whyreplace plans/ --markdown --title Production
   whyreplace plan.json --fail-on replace --fail-on delete --only 'aws_db_*'
 

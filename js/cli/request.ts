@@ -15,6 +15,8 @@ export type Documents = { plan: string } | { old: string; now: string } | { stac
 export interface Request {
   documents: Documents;
   output: "text" | "json" | "markdown";
+  /** Code to print instead of a report. */
+  emit: "moves" | undefined;
   title: string | undefined;
   verbose: boolean;
   noColor: boolean;
@@ -53,6 +55,7 @@ export function parseRequest(args: readonly string[], isPiped: boolean): Request
   return {
     documents,
     output: flags.json ? "json" : flags.markdown ? "markdown" : "text",
+    emit: parseEmit(flags, documents),
     title: flags.title,
     verbose: flags.verbose === true,
     noColor: flags["no-color"] === true,
@@ -90,6 +93,15 @@ function parseDocuments(paths: readonly string[], { stacks }: Flags, isPiped: bo
   const areAssemblies = paths.length === 2 && paths.every(isAssembly);
   if (stacks || paths.length > 2 || (paths.some(isDirectory) && !areAssemblies)) return { stacks: paths };
   return second === undefined ? { plan: first } : { old: first, now: second };
+}
+
+function parseEmit(flags: Flags, documents: Documents): Request["emit"] {
+  if (flags.emit === undefined) return undefined;
+  const emit = oneOf("emit", flags.emit, ["moves"]);
+  const conflict = ["json", "markdown", "fail-on"].find((name) => name in flags);
+  if (conflict) throw usage(`--emit cannot be used with --${conflict}`);
+  if ("old" in documents) throw usage("--emit requires one plan, not OLD and NEW");
+  return emit;
 }
 
 function parseGate(flags: Flags): Gate {

@@ -9,6 +9,7 @@ import { renderText } from "../plain/report.js";
 import { comparedPlansView } from "../view/compared-plans.js";
 import { reportView } from "../view/report.js";
 import { displayName } from "./documents.js";
+import { emitMoves } from "./emit.js";
 import { EXIT, type Exit, UserError } from "./exit.js";
 import { passGate, type Reports } from "./gate.js";
 import { type Io, io, setIo } from "./io.js";
@@ -37,6 +38,7 @@ async function run(args: readonly string[]): Promise<Exit> {
   const { shown, gated } = reports;
   checkStackCount(shown, gated, request.expectedStacks);
   const names = namesOf(request, rules);
+  if (request.emit === "moves") return print([emitMoves(gated, names, request.verbose)], EXIT.fine);
   const gatedNames = shown === gated ? names : { ...names, plan: names.new };
   const { exit, messages } = await passGate(reports, request.gate, gatedNames);
   printMessages(messages);

@@ -4,12 +4,15 @@ import type { Executable, Snippet, SnippetTable } from "../fixes/fix.js";
 import { assignment, block, blockBody } from "../fixes/hcl.js";
 import { code, namesIn, pathOf, sentences } from "../fixes/phrases.js";
 import { HCL, shellWord } from "../fixes/syntax.js";
-import type { FixedProperty, FixFields } from "../generated/types.js";
+import type { AddressMove, FixedProperty, FixFields } from "../generated/types.js";
+import { INSTANCE_KEY, withoutLastKey } from "./terraform-address.js";
 
 /** The first 1.x release with each block. OpenTofu's `removed` block had no `lifecycle` before 1.10. */
-const FIRST_MINOR = { moved: { terraform: 1, tofu: 6 }, removed: { terraform: 7, tofu: 10 } };
-
-const INSTANCE_KEY = /\[(?:"(?:[^"\\]|\\.)*"|\d+)\]/g;
+const FIRST_MINOR = {
+  moved: { terraform: 1, tofu: 6 },
+  movedInRemoteModule: { terraform: 3, tofu: 6 },
+  removed: { terraform: 7, tofu: 10 },
+};
 
 const hcl = (...blocks: string[][]): Snippet[] => [
   { language: "hcl", code: blocks.map((lines) => lines.join("\n")).join("\n\n") },
@@ -56,7 +59,7 @@ function unknownAdvice(source: string | null): string {
 }
 
 /** An unknown version is assumed to be recent. */
-function supports(feature: keyof typeof FIRST_MINOR, { cli, version }: Executable): boolean {
+export function supports(feature: keyof typeof FIRST_MINOR, { cli, version }: Executable): boolean {
   const [, major, minor] = /^v?(\d+)\.(\d+)/.exec(version ?? "") ?? [];
   if (major !== "1") return major !== "0";
   return Number(minor) >= FIRST_MINOR[feature][cli === "tofu" ? "tofu" : "terraform"];
@@ -119,8 +122,11 @@ const inModule = (module: string, lines: string[]): Snippet[] =>
 
 function move(fix: FixFields, executable: Executable): Snippet[] {
   if (!supports("moved", executable)) return moveInState(fix, executable);
-  return hcl(...fix.moves.map(({ from, to }) => block("moved", [`from = ${from}`, `to   = ${to}`])));
+  return hcl(...fix.moves.map(movedBlock));
 }
+
+export const movedBlock = ({ from, to }: AddressMove): string[] =>
+  block("moved", [`from = ${from}`, `to   = ${to}`]);
 
 function moveInState({ moves }: FixFields, { cli }: Executable): Snippet[] {
   if (moves.length === 0) return [];
@@ -141,9 +147,6 @@ const removeFromState = ({ address, other }: FixFields, { cli }: Executable): st
 /** A `removed` block cannot address one instance of a module. */
 const canUseRemoved = ({ address }: FixFields, executable: Executable): boolean =>
   supports("removed", executable) && !withoutLastKey(address).includes("[");
-
-const withoutLastKey = (address: string): string =>
-  address.replace(INSTANCE_KEY, (key, start: number) => (start + key.length === address.length ? "" : key));
 
 const removed = (address: string): string[] =>
   block("removed", [`from = ${withoutLastKey(address)}`, ...block("lifecycle", ["destroy = false"])]);

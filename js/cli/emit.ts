@@ -1,0 +1,107 @@
+// Implements `--emit moves`: HCL on standard output, and everything else on standard error.
+
+import { happensTo } from "../actions.js";
+import type { Stack } from "../generated/types.js";
+import { type DocumentNames, diagnosticText } from "../plain/diagnostics.js";
+import type { Plan, Report } from "../report.js";
+import { isPlan } from "../resources.js";
+import { escapeBracketedCommands } from "../text/log-commands.js";
+import { firstOf, joined, pluralize } from "../text/strings.js";
+import {
+  canSelectMoves,
+  type MoveSelection,
+  movesAsHcl,
+  type OmissionReason,
+  selectMoves,
+} from "../tools/terraform-moves.js";
+import { groupBy } from "../view/collections.js";
+import { UserError } from "./exit.js";
+import { printMessages } from "./terminal.js";
+
+const MAX_LISTED = 20;
+
+const REASONS: Record<OmissionReason, string> = {
+  shifted: "shifted indexes need `for_each` first",
+  "type-change": "a type change needs `removed` and `import` blocks",
+  "old-version": "`moved` blocks require Terraform 1.1 or later",
+  "remote-module": "moves in a remote module require Terraform 1.3 or later",
+  "unreadable-address": "the address is redacted or malformed",
+  "already-moved": "the object was already moved to an address that is not in the configuration",
+  "target-exists": "the target is already in state",
+  "source-declared": "the old resource is still in the configuration",
+  "masked-values": "the values are masked or damaged",
+  ambiguous: "the match is ambiguous",
+  "values-differ": "some values differ, and no cloud identifier confirms the match",
+  stateful: "a resource may hold data, and no cloud identifier confirms the match",
+};
+
+/** Prints the messages and returns the HCL. Throws unless the input is one complete plan. */
+export function emitMoves(report: Report, names: DocumentNames, verbose: boolean): string {
+  const [plan, stack] = checkedPlan(report, names);
+  const selection = selectMoves(plan, stack);
+  const listed = (lines: string[]) =>
+    firstOf(lines, verbose ? Infinity : MAX_LISTED).map((line) => `  ${line}`);
+  printMessages([...omissions(selection, listed), ...caveats(selection, listed), summary(selection, plan)]);
+  return escapeBracketedCommands(movesAsHcl(selection.moves));
+}
+
+/** A missing part of a plan may have a better candidate for any match. */
+function checkedPlan(report: Report, names: DocumentNames): [Plan, Stack] {
+  const errors = report.diagnostics
+    .filter(({ severity, code }) => severity === "error" || code === "plan-version")
+    .map((error) => diagnosticText(error, names));
+  if (errors.length > 0) {
+    const lines = firstOf(errors, MAX_LISTED);
+    throw new UserError(["--emit moves requires complete, valid input:", ...lines].join("\n"));
+  }
+  const [stack, ...others] = isPlan(report) ? report.stacks : [];
+  if (others.length > 0) {
+    throw new UserError(
+      `--emit moves requires one stack, but the input has ${others.length + 1}. Run it on each plan: the blocks belong in that stack's root module.`,
+    );
+  }
+  if (!isPlan(report) || stack === undefined || !canSelectMoves(report)) {
+    throw new UserError(
+      "--emit moves requires an unapplied Terraform or OpenTofu plan: its text, a saved plan, or the output of `show -json`.",
+    );
+  }
+  if (!stack.complete)
+    throw new UserError("--emit moves requires a complete plan, without `-target` or deferred changes.");
+  return [report, stack];
+}
+
+type Lister = (lines: string[]) => string[];
+
+function omissions({ omitted }: MoveSelection, listed: Lister): string[] {
+  if (omitted.length === 0) return [];
+  return [
+    ...[...groupBy(omitted, ({ reason }) => reason)].flatMap(([reason, moves]) => [
+      `warning: left out because ${REASONS[reason]}:`,
+      ...listed(moves.map(({ from, to }) => (to === null ? from : `${from} -> ${to}`))),
+    ]),
+    "note: run without --emit to see the suggested fixes.",
+  ];
+}
+
+function caveats({ declared }: MoveSelection, listed: Lister): string[] {
+  const section = (heading: string, lines: string[]) => (lines.length > 0 ? [heading, ...listed(lines)] : []);
+  return [
+    ...section(
+      "warning: other changes remain after these moves, and may still force a replacement:",
+      declared
+        .filter(({ fix }) => fix.remaining.length > 0)
+        .map(({ to, fix }) => `${to}: ${joined(fix.remaining)}`),
+    ),
+    ...section(
+      "note: matched by values, not by a cloud identifier. Check that these are renames:",
+      declared.filter(({ fix }) => fix.grade !== "certain").map(({ from, to }) => `${from} -> ${to}`),
+    ),
+  ];
+}
+
+function summary({ moves, declared, omitted }: MoveSelection, { resources }: Plan): string {
+  if (moves.length === 0)
+    return `note: no ${omitted.length > 0 ? "`moved` blocks printed" : "renames found"}.`;
+  const deleted = resources.filter((resource) => happensTo(resource).action === "delete").length;
+  return `note: printed ${pluralize(moves.length, "`moved` block")} for ${declared.length} of ${pluralize(deleted, "deleted resource")}. Add the output to the root module and plan again.`;
+}

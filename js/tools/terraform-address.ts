@@ -1,0 +1,40 @@
+// Parses Terraform addresses, such as `module.app["eu"].aws_subnet.private[0]`.
+
+import { HCL } from "../fixes/syntax.js";
+
+export const INSTANCE_KEY = /\[(?:"(?:[^"\\]|\\.)*"|\d+)\]/g;
+
+const STEP = new RegExp(`${INSTANCE_KEY.source}|[^.[]+`, "g");
+const NAME = String.raw`[\p{ID_Start}_][\p{ID_Continue}-]*`;
+const PART = String.raw`${NAME}\.${NAME}(?:${INSTANCE_KEY.source})?`;
+const ADDRESS = new RegExp(String.raw`^${PART}(?:\.${PART})*$`, "u");
+
+/** The core's placeholder for a secret, and those of CI systems and people. */
+const REDACTED = /\(secret\)|\*{3}|\[MASKED\]|[<[]redacted[>\]]|REDACTED/;
+
+export const withoutLastKey = (address: string): string =>
+  address.replace(INSTANCE_KEY, (key, start: number) => (start + key.length === address.length ? "" : key));
+
+/** The address itself, its resource, and its enclosing modules with and without their keys. */
+export const addressPrefixes = (address: string): string[] =>
+  [...address.matchAll(STEP)].map((step) => address.slice(0, step.index + step[0].length));
+
+/** Writes an address as HCL. Returns null if it is malformed or redacted. */
+export function addressAsHcl(address: string): string | null {
+  if (!ADDRESS.test(address) || REDACTED.test(address)) return null;
+  try {
+    return address.replace(INSTANCE_KEY, (key) =>
+      key.startsWith('["') ? `[${HCL.text(unquote(key.slice(1, -1)))}]` : key,
+    );
+  } catch {
+    return null;
+  }
+}
+
+/** Terraform prints a key as an HCL string, but older versions do not escape `${`. Throws on an invalid escape. */
+function unquote(literal: string): string {
+  const json = literal.replace(/\\U([\da-fA-F]{8})|\\./g, (sequence, digits?: string) =>
+    digits === undefined ? sequence : String.fromCodePoint(Number.parseInt(digits, 16)),
+  );
+  return (JSON.parse(json) as string).replace(/([$%])\1\{/g, "$1{");
+}
