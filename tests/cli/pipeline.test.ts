@@ -185,6 +185,19 @@ test("the action keeps the gate's error after many warnings", async () => {
   expect(lines.slice(101)).toEqual([expect.stringMatching(/^::error::.{0,99}aws_db_instance\.main\.$/)]);
 });
 
+test("both integrations accept destroy", async () => {
+  const results = [
+    await github("safe.json", { env: { INPUT_FAIL_ON: "destroy" } }),
+    await run("gitlab.mjs", ["safe.json", "--fail-on", "destroy"], {}),
+  ];
+  expect(results.map(({ status }) => status)).toEqual([1, 1]);
+});
+
+test("whyreplace-gitlab reads the title after -no-color", async () => {
+  const { log } = await run("gitlab.mjs", ["missing.json", "-no-color", "--title", "prod"], {});
+  expect(log).toMatch(/^<!-- whyreplace.*prod/);
+});
+
 test("the action shows a missing stack in the comment", async () => {
   expect((await github("safe.json", { env: { INPUT_EXPECT_STACKS: "2" } })).status).toBe(2);
   expect(comments[0]?.body).toContain("expected 2 stacks, but found 1");

@@ -60,8 +60,7 @@ function resourceText(planned: Planned): string {
   return membersText([
     ["address", JSON.stringify(address)],
     ["mode", '"managed"'],
-    ["type", JSON.stringify(type)],
-    ...Object.entries(resource),
+    ...Object.entries({ type: JSON.stringify(type), ...resource }),
     ["change", changeText(planned)],
   ]);
 }
