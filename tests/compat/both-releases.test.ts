@@ -1,4 +1,4 @@
-// Programs and stored data that both earlier releases support.
+// Programs and stored data that both releases numbered 0.1.0 support.
 
 import { deepStrictEqual as is, ok, throws } from "node:assert";
 import { readFileSync } from "node:fs";
@@ -9,6 +9,7 @@ import {
   fixture,
   input,
   missingFields,
+  missingNames,
   now,
   old,
   plan,
@@ -68,18 +69,11 @@ describe.each(RELEASES)("release %s", (release) => {
   const links: { "plan-values": string } = JSON.parse(stored("links.json"));
   const surface: { exports: string[]; words: string[] } = JSON.parse(stored("surface.json"));
 
-  test("exported functions", () =>
-    is(
-      surface.exports.filter((name) => !(name in api)),
-      [],
-    ));
+  test("exported functions", () => is(missingNames(surface.exports, Object.keys(api)), []));
 
   test("rule words", () => {
     const words = api.catalogue().map(({ name }) => name);
-    is(
-      surface.words.filter((word) => !words.includes(word)),
-      [],
-    );
+    is(missingNames(surface.words, words), []);
   });
 
   test("readRules", () =>

@@ -21,18 +21,31 @@ async function firstVerdict(page: Page): Promise<unknown> {
 
 const hostVerdict = async (host: HostPage): Promise<unknown> => firstVerdict((await hosts.show(host)).page);
 
+async function linkVerdict(fragment: string): Promise<unknown> {
+  const { page } = await site.tab();
+  await page.addInitScript(() => {
+    addEventListener("why-replace-verdict", (event) =>
+      Reflect.set(window, "told", [(event as CustomEvent).detail]),
+    );
+  });
+  await page.goto(site.url + fragment);
+  return firstVerdict(page);
+}
+
+function frameAnswer(inputs: object): Promise<unknown> {
+  hosts.write("embed.html", readFileSync(join(pageFolder, "embed.html"), "utf8"));
+  const message = { whyreplace: 1, kind: "show", inputs };
+  const script = `addEventListener("message", ({ source, data }) =>
+    data.kind === "ready" ? source.postMessage(${JSON.stringify(message)}, "*") : told.push(data));`;
+  const body = '<iframe sandbox="allow-scripts" src="embed.html"></iframe>';
+  return hostVerdict({ body, script, element: null });
+}
+
 describe.each(RELEASES)("release %s", (release) => {
   const links: Record<string, string> = JSON.parse(fixture(`${release}/links.json`));
 
   test.each(Object.entries(links))("link: %s", async (name, fragment) => {
-    const { page } = await site.tab();
-    await page.addInitScript(() => {
-      addEventListener("why-replace-verdict", (event) =>
-        Reflect.set(window, "told", [(event as CustomEvent).detail]),
-      );
-    });
-    await page.goto(site.url + fragment);
-    expect(await firstVerdict(page)).toMatchObject(name.startsWith("plan") ? WHOLE_PLAN : NO_OP);
+    expect(await linkVerdict(fragment)).toMatchObject(name.startsWith("plan") ? WHOLE_PLAN : NO_OP);
   });
 
   test.each([
@@ -98,14 +111,41 @@ test.each(["lit-html", "whyreplace-html"])("element: Trusted Types policy %s", a
 });
 
 test.each(["olds", "oldIs"])("frame: input %s", async (name) => {
-  hosts.write("embed.html", readFileSync(join(pageFolder, "embed.html"), "utf8"));
-  const message = {
-    whyreplace: 1,
-    kind: "show",
-    inputs: { old: state, new: now, ...topic, [name]: "state" },
-  };
-  const script = `addEventListener("message", ({ source, data }) =>
-    data.kind === "ready" ? source.postMessage(${JSON.stringify(message)}, "*") : told.push(data));`;
-  const body = '<iframe sandbox="allow-scripts" src="embed.html"></iframe>';
-  expect(await hostVerdict({ body, script, element: null })).toMatchObject({ verdict: NO_OP });
+  expect(await frameAnswer({ old: state, new: now, ...topic, [name]: "state" })).toMatchObject({
+    verdict: NO_OP,
+  });
+});
+
+describe("release e588486", () => {
+  const given = (name: string) => fixture(`e588486/input/${name}`);
+  const saved = (name: string) => slotted({ report: fixture(`e588486/${name}-report.json`) });
+  const links: Record<string, string> = JSON.parse(fixture("e588486/links.json"));
+  const replaces = (replace: number) => ({ summary: { happens: { replace } } });
+  const REPLACE = { verdict: { action: "replace" } };
+  const YAML = { old: given("old.yaml"), new: given("new.yaml"), rules: given("rules.yaml") };
+  const REMOVED_KEY = `old='{"a":1,"b":2}' new='{"a":1}'`;
+
+  test.each(Object.entries(links))("link: %s", async (name, fragment) => {
+    const expected = name.startsWith("yaml") ? REPLACE : replaces(name.startsWith("stacks") ? 2 : 1);
+    expect(await linkVerdict(fragment)).toMatchObject(expected);
+  });
+
+  test.each([
+    ["saved stacks report", saved("stacks"), replaces(2)],
+    ["saved text report", saved("text"), { format: "terraform-text" }],
+    ["saved templates report", saved("templates"), { format: "cloudformation-templates" }],
+    ["saved pair report", saved("pair"), REPLACE],
+    ["plan text", slotted({ plan: given("plan.txt") }, "readonly"), replaces(1)],
+    ["YAML slots", slotted(YAML, 'type="topic"'), REPLACE],
+    ["olds", slotted({}, `olds="state" ${REMOVED_KEY}`), NO_OP],
+    ["guess means inputs", slotted({}, `old-is="guess" ${REMOVED_KEY}`), { verdict: { action: "update" } }],
+  ])("element: %s", async (_, body, expected) => {
+    expect(await hostVerdict({ body })).toMatchObject(expected);
+  });
+
+  test("frame: plan text", async () => {
+    expect(await frameAnswer({ plan: given("plan.txt") })).toMatchObject({
+      verdict: { format: "terraform-text" },
+    });
+  });
 });

@@ -6,9 +6,10 @@ import { join } from "node:path";
 import { packed } from "../support/packed.js";
 import { type CliResult, runCliIn } from "../support/run-cli.js";
 
-const FIXTURES = join(import.meta.dirname, "fixtures");
+export const FIXTURES = join(import.meta.dirname, "fixtures");
 const archive = packed();
 
+/** The two releases numbered 0.1.0, whose fixtures have the same layout. */
 export const RELEASES = ["514ee37", "ab641b1"] as const;
 export const api = await archive.load();
 export const require = createRequire(join(archive.folder, "program.js"));
@@ -24,8 +25,11 @@ export const topic = { type: "topic", rules };
 export const TOPIC = "--type topic --rules rules.json";
 
 /** Runs the command line in fixtures/input. */
-export const cli = (args: string, input = ""): CliResult =>
+export const cli = (args: string, input: string | Uint8Array = ""): CliResult =>
   runCliIn(join(FIXTURES, "input"), args.split(" "), { input });
+
+export const missingNames = (saved: readonly string[], current: readonly string[]): string[] =>
+  saved.filter((name) => !current.includes(name));
 
 /** The paths in `saved` that `current` lacks. New fields and different values are compatible. */
 export function missingFields(saved: unknown, current: unknown, path = ""): string[] {

@@ -12,7 +12,7 @@ export interface CliResult {
 }
 
 export interface CliOptions {
-  input?: string;
+  input?: string | Uint8Array;
   /** The whole environment. */
   env?: NodeJS.ProcessEnv;
   /** Whether standard output is a terminal. */

@@ -1,0 +1,136 @@
+// Workflows and GitLab jobs written against release e588486 (0.2.0), against a local mock of the comment APIs.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { json } from "node:stream/consumers";
+import { expect, inject, test } from "vitest";
+import { onDisk } from "../browser/page.js";
+import { FIXTURES, fixture, missingNames, require } from "./support.js";
+
+const TOKEN = "made-up-token";
+const { markers } = JSON.parse(fixture("e588486/surface.json"));
+const definition = readFileSync("action.yml", "utf8");
+
+/** Runs a script against an API that already has `comments`. Returns its exit code and the requests that write. */
+async function run(
+  script: string,
+  args: string[],
+  environment: (api: string) => NodeJS.ProcessEnv,
+  comments: string[],
+) {
+  const writes: { call: string; body: string; token: string | undefined }[] = [];
+  const server = createServer(async (request, response) => {
+    const { pathname, searchParams } = new URL(request.url ?? "", "http://localhost");
+    if (request.method !== "GET") {
+      const { body } = (await json(request)) as { body: string };
+      writes.push({ call: `${request.method} ${pathname}`, body, token: request.headers.authorization });
+    }
+    const own = comments.map((body) => ({ id: 9, body, user: { id: 1 }, author: { id: 1 } }));
+    const list = searchParams.get("page") === "1" ? own : [];
+    response.end(JSON.stringify(request.method === "GET" && pathname !== "/user" ? list : { id: 1 }));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const env = environment(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const cwd = join(FIXTURES, "e588486", "input");
+  const child = spawn(process.execPath, [join(inject("package"), script), ...args], {
+    cwd,
+    env,
+    stdio: "ignore",
+  });
+  const [status] = await once(child, "close");
+  server.close();
+  return { status, writes };
+}
+
+/** Runs the action's last step, with the inputs mapped to variables as action.yml maps them. */
+async function action(inputs: Record<string, string>, comments: string[] = []) {
+  const values: Record<string, string> = { comment: "true", token: TOKEN, ...inputs };
+  const variables = [...definition.matchAll(/^ +([A-Z_]+): \$\{\{ inputs\.([\w-]+) \}\}/gm)].map(
+    ([, variable, name = ""]) => [variable, values[name] ?? ""],
+  );
+  const script = definition.match(/(?<=node "\$GITHUB_ACTION_PATH\/)[^"]+/g)?.at(-1) ?? "";
+  const [summary, output] = [onDisk("summary", ""), onDisk("output", "")];
+  const environment = (api: string) => ({
+    ...Object.fromEntries(variables),
+    GITHUB_API_URL: api,
+    GITHUB_REPOSITORY: "shop/infra",
+    GITHUB_EVENT_PATH: onDisk("event", '{"pull_request": {"number": 7}}'),
+    GITHUB_STEP_SUMMARY: summary,
+    GITHUB_OUTPUT: output,
+  });
+  const result = await run(script, [], environment, comments);
+  return { ...result, summary: readFileSync(summary, "utf8"), output: readFileSync(output, "utf8") };
+}
+
+function gitlab(args: string[], comments: string[] = []) {
+  const environment = (api: string) => ({
+    CI_API_V4_URL: api,
+    CI_MERGE_REQUEST_PROJECT_ID: "3",
+    CI_MERGE_REQUEST_IID: "7",
+    COMMENT_TOKEN: TOKEN,
+  });
+  return run(require("whyreplace/package.json").bin["whyreplace-gitlab"], args, environment, comments);
+}
+
+const REPORT = expect.stringContaining("aws_db_instance.ledger");
+
+test.each([
+  ["inputs", "plan baseline fail-on only allow rules title comment token working-directory"],
+  ["outputs", "exit-code"],
+])("action: %s", (section, names) => {
+  const block = definition.split(/^(?=\w)/m).find((block) => block.startsWith(`${section}:`));
+  expect(missingNames(names.split(" "), block?.match(/(?<=^ {2})[\w-]+/gm) ?? [])).toEqual([]);
+});
+
+test("action: comment, summary and exit-code", async () => {
+  expect(await action({ plan: "plan.txt", "fail-on": "delete, replace" })).toEqual({
+    status: 1,
+    output: "exit-code=1\n",
+    summary: REPORT,
+    writes: [{ call: "POST /repos/shop/infra/issues/7/comments", body: REPORT, token: `Bearer ${TOKEN}` }],
+  });
+});
+
+test("action: updates this release's comment", async () => {
+  expect(
+    await action({ plan: "plan.txt", title: "Production / eu" }, [`${markers.titled}\nold`]),
+  ).toMatchObject({
+    status: 0,
+    writes: [{ call: "PATCH /repos/shop/infra/issues/comments/9" }],
+  });
+});
+
+const TWO_PLANS = { plan: "stacks/prod/db/tfplan.json\nstacks/queue.json", "fail-on": "data-loss" };
+
+test.each<[Record<string, string>, number]>([
+  [{ plan: "plan.txt" }, 0],
+  [TWO_PLANS, 1],
+  [{ ...TWO_PLANS, only: "aws_sqs_*\naws_s3_*" }, 0],
+  [{ plan: "stacks", "fail-on": "data-loss", allow: "allow-prod.yaml\nallow-staging.json" }, 0],
+  [{ plan: "new.out", baseline: "old.out", "fail-on": "replace" }, 1],
+  [{ plan: "stacks/queue.json", "fail-on": "replace", rules: "rules.yaml" }, 0],
+  [{ plan: "stacks/queue.json", "fail-on": "replace", rules: "absent.yaml" }, 2],
+])("action without a comment: %j exits with code %i", async (inputs, code) => {
+  expect(await action({ ...inputs, comment: "false" })).toMatchObject({
+    output: `exit-code=${code}\n`,
+    writes: [],
+  });
+});
+
+test("gitlab: note and exit code", async () => {
+  expect(await gitlab(["plan.txt", "--fail-on", "data-loss"])).toEqual({
+    status: 1,
+    writes: [{ call: "POST /projects/3/merge_requests/7/notes", body: REPORT, token: `Bearer ${TOKEN}` }],
+  });
+});
+
+test("gitlab: updates this release's note", async () => {
+  expect(await gitlab(["plan.txt"], [`${markers.untitled}\nold`])).toMatchObject({
+    status: 0,
+    writes: [{ call: "PUT /projects/3/merge_requests/7/notes/9" }],
+  });
+});
