@@ -37,29 +37,26 @@ inputs:
 outputs:
   exit-code:
     description: 0 if the gate passed, 1 if it failed, 2 if it could not decide.
-    value: ${{ steps.report.outputs.exit-code }}
+    value: ${{ steps.report.outputs.exit-code || steps.source.outputs.exit-code }}
 
 runs:
   using: composite
   steps:
-    # The repository has no prebuilt package. hashFiles() cannot read outside the workspace.
+    # Installs the release's package, or sets `build`.
     - id: source
       shell: bash
-      working-directory: ${{ github.action_path }}
-      run: |
-        hash=$(find Cargo.lock Cargo.toml build.rs package-lock.json data js json-diff scripts src www -type f | sort | xargs cat | git hash-object --stdin)
-        echo "key=whyreplace-$hash" >> "$GITHUB_OUTPUT"
-        echo "package=$(node -p 'path.resolve("dist/package")')" >> "$GITHUB_OUTPUT"
+      run: node "$GITHUB_ACTION_PATH/scripts/action-package.mjs"
     - id: cache
+      if: steps.source.outputs.build == 'true'
       uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ${{ steps.source.outputs.package }}
         key: ${{ steps.source.outputs.key }}
-    - if: steps.cache.outputs.cache-hit != 'true'
+    - if: steps.source.outputs.build == 'true' && steps.cache.outputs.cache-hit != 'true'
       shell: bash
       working-directory: ${{ github.action_path }}
       run: npm run prepare
-    - if: steps.cache.outputs.cache-hit != 'true'
+    - if: steps.source.outputs.build == 'true' && steps.cache.outputs.cache-hit != 'true'
       uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ${{ steps.source.outputs.package }}

@@ -9,7 +9,14 @@ import { buffer } from "node:stream/consumers";
 import { connect } from "node:tls";
 import { urlToHttpOptions } from "node:url";
 
-/** @typedef {{ method: string, headers: Record<string, string>, body: string | null, signal: AbortSignal }} Request */
+/**
+ * @typedef {object} Request
+ * @property {string} method
+ * @property {Record<string, string>} headers
+ * @property {string | null} body
+ * @property {AbortSignal} signal
+ * @property {"manual"} [redirect] A request through a proxy never follows redirects.
+ */
 
 /**
  * @param {URL} url

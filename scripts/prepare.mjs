@@ -2,20 +2,11 @@
 // npm's `prepare` hook: builds the package for `npm pack` and for installation from git. It never installs system packages.
 
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { developmentStamp, elementFile } from "./built.mjs";
 import { root, runAsScript } from "./process.mjs";
-
-const SOURCE_DIRECTORIES = [".cargo", "data", "js", "json-diff", "scripts", "src", "www", "xtask"];
-const SOURCE_FILES = [
-  "build.rs",
-  "Cargo.lock",
-  "Cargo.toml",
-  "package-lock.json",
-  "package.json",
-  "tsconfig.json",
-];
+import { sourcePaths } from "./sources.mjs";
 
 await runAsScript(import.meta.url, () => {
   // Some versions of `npm pack` run this hook despite --ignore-scripts.
@@ -39,12 +30,7 @@ function isInstallingDevDependencies() {
 function isUpToDate() {
   if (!existsSync(elementFile) || existsSync(developmentStamp)) return false;
   const builtAt = statSync(elementFile).mtimeMs;
-  const nested = SOURCE_DIRECTORIES.flatMap((directory) =>
-    readdirSync(join(root, directory), { recursive: true, encoding: "utf8" }).map((name) =>
-      join(directory, name),
-    ),
-  );
-  return [...SOURCE_FILES, ...nested].every((path) => statSync(join(root, path)).mtimeMs <= builtAt);
+  return sourcePaths().every((path) => statSync(join(root, path)).mtimeMs <= builtAt);
 }
 
 /**
