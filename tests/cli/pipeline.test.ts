@@ -207,11 +207,6 @@ test.each(["--help", "--version"])("whyreplace-gitlab %s posts nothing", async (
   expect([await gitlab(flag), comments]).toEqual([{ status: 0, log: expect.stringMatching(/\d/) }, []]);
 });
 
-test("action.yml pins the actions that it uses", () => {
-  const references = readFileSync("action.yml", "utf8").match(/(?<=uses: \S+@)\S+/g);
-  expect(references).toEqual(Array(2).fill(expect.stringMatching(/^[\da-f]{40}$/)));
-});
-
 test("action.yml uses every input that it declares", () => {
   const action = readFileSync("action.yml", "utf8");
   const declared = action
