@@ -14,8 +14,8 @@ export function applyExceptions(
   const approvals: ((resource: Resource) => boolean)[] = [];
   const unused: string[] = [];
   for (const { stack, address, action, until, file } of exceptions) {
-    const isMatch = (each: Resource) =>
-      each.address === address && happensTo(each).action === action && (stack ?? each.stack) === each.stack;
+    const isSameChange = (each: Resource) => each.address === address && happensTo(each).action === action;
+    const isMatch = (each: Resource) => isSameChange(each) && (stack ?? each.stack) === each.stack;
     const matches = resourcesOf(report).filter(isMatch);
     // Count the report's stacks, not distinct names: masking can make two names equal.
     const names = new Set(matches.map((each) => each.stack));
@@ -26,7 +26,10 @@ export function applyExceptions(
     if (until < new Date().toISOString().slice(0, 10)) {
       unused.push(`warning: ${entry}: the exception expired on ${until}.`);
     } else if (matches.length === 0) {
-      unused.push(`warning: ${entry}: the exception matches no change and can be removed.`);
+      const problem = resourcesOf(report).some(isSameChange)
+        ? 'the change is planned, but not in that stack. Check "stack".'
+        : "the exception matches no change and can be removed.";
+      unused.push(`warning: ${entry}: ${problem}`);
       // It may still approve a change in the earlier of two compared plans.
       approvals.push((each) => isMatch(each) && (stack !== undefined || each.qualifiedAddress === undefined));
     } else if (stacks.length > 1) {
