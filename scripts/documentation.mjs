@@ -8,30 +8,42 @@ import { elementFile, packageFolder, pageFolder } from "./built.mjs";
 import { highlight } from "./highlight.mjs";
 import { root } from "./process.mjs";
 
-/** The pages in the order of the menu: the file, and what the menu calls it. */
-export const PAGES = {
-  "index.md": "Reading a report",
-  "installation.md": "Installation",
-  "type-mismatches.md": "Type mismatches",
-  "provider-facts.md": "Provider facts",
-  "renames.md": "Renames",
-  "count-to-for-each.md": "count to for_each",
-  "perpetual-diffs.md": "Perpetual diffs",
-  "pipeline.md": "CI and monorepos",
-  "cloudformation.md": "CloudFormation and the CDK",
-  "javascript.md": "Using JavaScript",
-  "providers.md": "Writing a provider",
-  "element.md": "Embedding",
-  "command-line.md": "CLI reference",
-  "api.md": "API reference",
-  "rules.md": "Rule reference",
-  "causes.md": "Causes of differences",
-  "input-formats.md": "Input formats",
-  "plan-text.md": "Plan text",
-  "data-loss.md": "Data loss",
-  "benchmarks.md": "Benchmarks",
-  "upgrading.md": "Upgrading",
+/** The menu's groups, each with its pages: the file and its label. */
+const MENU = {
+  "Getting started": {
+    "index.md": "Quick start",
+    "installation.md": "Installation",
+    "reports.md": "Reading a report",
+    "upgrading.md": "Upgrading",
+  },
+  "Fixing a plan": {
+    "replacements.md": "Replacements",
+    "spurious-changes.md": "Spurious changes",
+    "renames.md": "Renames",
+    "data-loss.md": "Data loss",
+  },
+  Integrating: {
+    "pipeline.md": "CI and monorepos",
+    "javascript.md": "Using JavaScript",
+    "providers.md": "Writing a provider",
+    "element.md": "Embedding",
+  },
+  Inputs: {
+    "input-formats.md": "Input formats",
+    "plan-text.md": "Plan text",
+    "cloudformation.md": "CloudFormation and CDK",
+  },
+  Reference: {
+    "command-line.md": "CLI",
+    "api.md": "API",
+    "rules.md": "Rules",
+    "causes.md": "Causes of differences",
+    "provider-facts.md": "Provider facts",
+    "benchmarks.md": "Benchmarks",
+  },
 };
+
+export const PAGES = Object.fromEntries(Object.values(MENU).flatMap(Object.entries));
 
 const documents = join(root, "docs");
 const source = join(root, "www", "documentation");
@@ -75,7 +87,9 @@ function pageOf(file) {
   const links = [];
   const markdown = new MarkdownIt({ html: true, highlight });
   const { rules } = markdown.renderer;
-  markdown.core.ruler.push("headings and links", ({ tokens }) => {
+  markdown.core.ruler.push("headings and links", ({ tokens, inlineMode }) => {
+    // `renderInline` below runs this rule too, and would index a heading under the previous section.
+    if (inlineMode) return;
     for (const [at, token] of tokens.entries()) {
       if (token.type === "heading_open") {
         const { content } = tokens[at + 1];
@@ -145,18 +159,23 @@ function exampleOf(token, markdown) {
   return `<div class="example">${field ?? ""}${element}</div>\n`;
 }
 
+function menuOf(current) {
+  const item = ([file, name]) =>
+    `<li><a href="${htmlOf(file)}"${file === current ? ' aria-current="page"' : ""}>${name}</a></li>`;
+  return Object.entries(MENU).map(
+    ([group, pages], at) =>
+      `<p id="menu-${at}">${group}</p><ul aria-labelledby="menu-${at}">${Object.entries(pages).map(item).join("")}</ul>`,
+  );
+}
+
 function filled(template, { source: current, body, headings }) {
-  const menu = Object.entries(PAGES).map(([file, name]) => {
-    const here = file === current ? ' aria-current="page"' : "";
-    return `<li><a href="${htmlOf(file)}"${here}>${name}</a></li>`;
-  });
   const [{ html: title }, ...below] = headings;
   const contents = below.map(
     ({ id, level, html }) => `<li class="${level}"><a href="#${id}">${html}</a></li>`,
   );
   const parts = {
     title: title.replace(/<[^>]+>/g, ""),
-    menu: menu.join("\n"),
+    menu: menuOf(current).join("\n"),
     contents: contents.join("\n"),
     body,
   };

@@ -32,7 +32,7 @@ const STATES = {
   "16-export": (page) => page.getByRole("button", { name: "Generate diff()" }).click(),
   "17-plan-tab": (page) => page.getByRole("button", { name: "Plan", exact: true }).click(),
   "18-docs": async (page) => {
-    await page.goto(`${page.url()}docs/index.html#comparing-two-documents`);
+    await page.goto(`${page.url()}docs/index.html#inspector`);
     await page.locator(".pair .verdict").waitFor();
   },
 };

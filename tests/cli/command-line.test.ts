@@ -122,7 +122,7 @@ describe("as text", () => {
     const shown = ["README.md", "docs/command-line.md"].flatMap((file) => [
       ...readFileSync(join(home, file), "utf8").matchAll(/^\$ npx whyreplace (.+)\n([\s\S]*?)^```$/gm),
     ]);
-    expect(shown).toHaveLength(3);
+    expect(shown).toHaveLength(2);
     for (const [, files = "", printed] of shown) expect(run(files.split(" "), {}, home).out).toBe(printed);
   });
 
@@ -527,6 +527,23 @@ describe("--allow", () => {
     expect(allowing(exception)).toEqual([0, ""]);
     const over = "warning: allow.json: replace db.main: the exception expired on 2026-01-31.\n";
     expect(allowing({ ...exception, until: "2026-01-31" })).toEqual([1, over + failed]);
+  });
+
+  test("names a wrong stack instead of calling the exception unused", () => {
+    const warning =
+      'warning: allow.json: replace db.main in stack prod: the change is planned, but not in that stack. Check "stack".\n';
+    expect(allowing({ ...exception, stack: "prod" })).toEqual([1, warning + failed]);
+  });
+
+  test("the documented allow file approves the documented gate", () => {
+    const page = readFileSync(join(home, "docs", "command-line.md"), "utf8");
+    const [, command = "", allowed = ""] =
+      /^whyreplace (.+ --allow .+)\n[\s\S]*?```json\n(.+)/m.exec(page) ?? [];
+    const [entry] = JSON.parse(allowed);
+    writeFileSync(join(folder, "approved.json"), JSON.stringify([{ ...entry, until: today }]));
+    const args = command.replace("plan.json", "-").replaceAll("'", "").split(" ");
+    const { error, code } = run(args, { input: planOf([replaced(entry.address, "port", "1", "2")]) });
+    expect([error, code]).toEqual(["", 0]);
   });
 
   test.each([{ address: "db.other" }, { action: "delete" }])("approves no other change: %j", (other) => {

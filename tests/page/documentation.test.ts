@@ -1,7 +1,7 @@
 // The documentation's examples are correct, in the source and in the built site.
 
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, inject, test } from "vitest";
 import { compare, init, type Options } from "whyreplace";
@@ -44,6 +44,11 @@ test.each(CAUSES)("the example shows it: $title", ({ cause, parts }) => {
   };
   const { findings, groups } = compare(old ?? state ?? "", now, options);
   expect([...groups, ...findings].map((each) => each.cause)).toContain(cause);
+});
+
+test("every page is in the menu", () => {
+  const files = readdirSync("docs").filter((file) => file.endsWith(".md"));
+  expect(Object.keys(PAGES).sort()).toEqual(files.sort());
 });
 
 test("links in the repository's documents resolve, in the package too", () => {
@@ -104,6 +109,42 @@ describe("the site", () => {
       .poll(() => page.locator("search a").first().getAttribute("href"))
       .toBe("pipeline.html#gitlab-ci");
     expect(site.requests).toEqual([expect.stringMatching(/sections\.js$/)]);
+  });
+
+  test.each([
+    ["cascade", "replacements.html#cascades"],
+    ["replace_triggered_by", "replacements.html#replace_triggered_by"],
+    ["tainted", "replacements.html#tainted-resources"],
+    ["create_before_destroy", "replacements.html#create_before_destroy"],
+    ["prevent_destroy", "replacements.html#prevent_destroy"],
+    ["perpetual diff", "spurious-changes.html#perpetual-diffs"],
+    ["for_each", "renames.html#from-count-to-for_each"],
+  ])("the first search result for %s is its guide", async (query, href) => {
+    const { page } = await site.tab();
+    await page.goto(`${site.url}installation.html`);
+    await page.getByRole("searchbox").fill(query);
+    await expect.poll(() => page.locator("search a").first().getAttribute("href")).toBe(href);
+  });
+
+  test("a heading is not indexed under the previous section", async () => {
+    const { page } = await site.tab();
+    await page.goto(`${site.url}installation.html`);
+    await page.getByRole("searchbox").fill("tainted");
+    await page.locator("search a").first().waitFor();
+    expect(await page.locator("search ul").innerText()).not.toContain("replace_triggered_by");
+  });
+
+  test("the grouped menu is a sidebar, and opens from a button on a phone", async () => {
+    const { page } = await site.tab();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto(`${site.url}installation.html`);
+    const link = page.getByRole("list", { name: "Fixing a plan" }).getByRole("link", { name: "Renames" });
+    expect(await link.isVisible()).toBe(true);
+    await page.setViewportSize({ width: 390, height: 844 });
+    expect(await link.isVisible()).toBe(false);
+    await page.getByRole("button", { name: "Menu" }).click();
+    await link.click();
+    await page.waitForURL(/renames\.html$/);
   });
 
   test("code is highlighted and can be copied", async () => {

@@ -437,10 +437,11 @@ describe("the manifest", () => {
     }));
 
   test("and the example of the documentation works", () => {
-    const [, example = ""] = /```html\n[\s\S]*?(<why-replace[\s\S]*?)```/.exec(documented) ?? [];
+    const quickStart = readFileSync("docs/index.md", "utf8");
+    const [, example = ""] = /```html\n[\s\S]*?(<why-replace[\s\S]*?)```/.exec(quickStart) ?? [];
     return within({ body: example }, async (host) => {
       await host.title().waitFor();
-      expect(await actionsIn(host.element())).toEqual(["replace"]);
+      expect(await actionsIn(host.element())).toEqual(["replace", "no-op"]);
       expect(documented).toContain(STRICT.replace("; img-src data:", ""));
     });
   });
