@@ -354,7 +354,7 @@ describe("documents that cannot be read", () => {
     await problem.waitFor();
     expect(await problem.innerText()).toMatch(/^Line 1, column 5000008: /);
     expect((await problem.locator(".excerpt").innerText()).length).toBeLessThan(300);
-    expect(await shown.page.locator('[data-side="new"] .chip').innerText()).toContain("5 MB");
+    expect(await shown.page.locator('[data-side="new"] .chip').innerText()).toContain("Pasted text");
   });
 
   test("100,000 levels of nesting, and the page works afterwards", async () => {
@@ -384,7 +384,7 @@ test("two documents of 10 MB do not freeze the page", async () => {
     await shown.page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
     await expect
       .poll(() => shown.page.locator(".chip").allInnerTexts())
-      .toEqual([expect.stringMatching(/a\.json\s+10\.\d MB/), expect.stringMatching(/b\.json\s+10\.\d MB/)]);
+      .toEqual([expect.stringContaining("a.json"), expect.stringContaining("b.json")]);
     await expect
       .poll(() => shown.rows())
       .toEqual([expect.stringContaining("items[149999].on | true | false")]);

@@ -114,16 +114,12 @@ describe("a plan is loaded", () => {
     expect(await shown.page.locator(".source").count()).toBe(0);
   });
 
-  test("and closed: the earlier documents return, or its only resource", async () => {
+  test("and closed: the earlier documents return", async () => {
     await shown.field("old").fill('{"a": 1}');
     await shown.after(() => shown.field("new").fill('{"a": 2}'));
     await open();
     const left = await shown.after(() => shown.page.getByRole("button", { name: "Old and new" }).click());
     expect([left.verdict.action, await shown.text("new")]).toEqual(["update", '{"a": 2}']);
-    await open();
-    await shown.page.getByRole("button", { name: "Treat as a document" }).click();
-    await expect.poll(() => shown.text("old")).toBe(terraformPlan());
-    expect(await shown.text("new")).toBe("");
   });
 
   test("from a paste while the page still starts", async () => {

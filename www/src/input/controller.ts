@@ -221,10 +221,6 @@ export class InputController {
     this.#setPlan(new StackFiles(files));
   }
 
-  async treatPlanAsDocument(): Promise<void> {
-    this.focusField(await this.#openDocument(this.context.host.plan));
-  }
-
   async #openIfPlan(source: Source): Promise<boolean | undefined> {
     const isPlan = await this.context.analysis.isPlan(source);
     if (isPlan) this.#setPlan(source);
@@ -232,10 +228,10 @@ export class InputController {
   }
 
   /** Without a side, uses the one that the file name indicates, else a free or invalid one, else starts a new pair. */
-  async #openDocument(source: Source, side?: Side): Promise<Side> {
+  async #openDocument(source: Source, side?: Side): Promise<void> {
     const { host, analysis, announcer } = this.context;
     const document = await editableSource(source);
-    if (this.isPlan && source !== host.plan) this.set({ old: "", new: "" });
+    if (this.isPlan) this.set({ old: "", new: "" });
     this.#setPlan("");
     const named = source instanceof File ? sideNamed(source.name) : undefined;
     const free = SIDES.find((side) => isEmpty(host[side])) ?? SIDES.find((side) => analysis.errorIn(side));
@@ -244,7 +240,6 @@ export class InputController {
     this.set(target === undefined ? { old: document, new: "" } : { [target]: document });
     if (target === undefined || !isEmpty(previous?.[0][target] ?? "")) this.#replaced = previous;
     if (side === undefined) announcer.announce(`Opened as ${INPUT_NAME[target ?? "old"]}`);
-    return target ?? "old";
   }
 
   #setPlan(plan: Source): void {

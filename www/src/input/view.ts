@@ -4,12 +4,12 @@ import { html } from "lit";
 import { textFor } from "#package/text/strings.js";
 import { FORMAT } from "#package/tools/index.js";
 import { editorAt } from "../editor/directive.js";
-import { isEditable, nameOf, type Source, StackFiles, sizeOf } from "../engine/source.js";
+import { isEditable, nameOf, type Source } from "../engine/source.js";
 import { SIDES, type Side } from "../report/types.js";
 import { copyWithToast } from "../ui/clipboard.js";
 import { INPUT_NAME, problemView } from "../ui/diagnostics.js";
 import { button, filePicker, inputValue, region } from "../ui/fields.js";
-import { fileSize, showIf, type View } from "../ui/text.js";
+import { showIf, type View } from "../ui/text.js";
 import type { InputController } from "./controller.js";
 import { textField } from "./field.js";
 import { optionsView } from "./options.js";
@@ -54,11 +54,7 @@ export function inputView(input: InputController): View {
   }
   const source = isPlan
     ? html`<p class="source">${sourceLabel(host.plan)}${format && [" · ", format]}</p>
-        ${host.compact ? button("Back to the documents", () => input.showTab(false), "plain") : planPicker(input)}
-        ${showIf(
-          !(host.plan instanceof StackFiles),
-          button("Treat as a document", () => input.treatPlanAsDocument(), "plain"),
-        )}`
+        ${host.compact ? button("Back to the documents", () => input.showTab(false), "plain") : planPicker(input)}`
     : html`${format ?? typeField(input)}
         ${result?.sincePrevious && button("Review as separate stacks", () => input.treatSidesAsStacks())}
         ${showIf(
@@ -92,8 +88,7 @@ function hint({ context: { host, analysis }, example }: InputController): View {
   ];
 }
 
-const sourceLabel = (source: Source): View =>
-  html`<strong dir="auto">${nameOf(source)}</strong> ${fileSize(sizeOf(source))}`;
+const sourceLabel = (source: Source): View => html`<strong dir="auto">${nameOf(source)}</strong>`;
 
 /** Why a plan cannot be read, with a button that copies the commands that the error quotes. */
 function planError({ context }: InputController): View {

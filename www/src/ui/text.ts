@@ -16,12 +16,6 @@ export const number: (value: number) => string = new Intl.NumberFormat("en").for
 export const count = (value: number, noun: string): string =>
   `${number(value)} ${noun}${value === 1 ? "" : "s"}`;
 
-export function fileSize(bytes: number): string {
-  if (bytes < 1000) return `${bytes} B`;
-  const [unit, name] = bytes < 1e6 ? [1e3, "KB"] : [1e6, "MB"];
-  return `${number(Math.round((10 * bytes) / unit) / 10)} ${name}`;
-}
-
 /** User input, with invisible characters shown as code points. */
 export const userText = (text: string): View =>
   visible(text).map((part) =>
