@@ -135,11 +135,19 @@ describe("files", () => {
     expect(await alerts()).not.toContain("stateless");
   });
 
-  test("two plans are before and after, unless the user chooses stacks", async () => {
-    await openFiles({ "app.json": terraformPlan(), "network.json": alikePlan(0) });
-    await expect.poll(alerts).toContain("obstacle");
+  test("two plans of one stack are before and after, unless the user chooses stacks", async () => {
+    await openFiles({ "dev.json": alikePlan(0), "test.json": alikePlan(0) });
+    await expect.poll(actions).toHaveLength(1);
     await button("Review as separate stacks").click();
-    await expect.poll(actions).toHaveLength(8);
+    await expect.poll(actions).toHaveLength(2);
+  });
+
+  test("two unrelated plans are separate stacks, so that the first one's data loss is shown", async () => {
+    await shown.after(() => openFiles({ "prod.txt": PLAN_TEXT, "network.json": alikePlan(0) }));
+    expect(await page.locator(".plan-summary").innerText()).toMatch(/prod.*aws_db_instance\.orders/);
+    expect(await alerts()).toContain("data-loss");
+    expect(await alerts()).not.toContain("obstacle");
+    await expect.poll(actions).toHaveLength(3);
   });
 
   test.each<[name: string, encode: (text: string) => Buffer]>([

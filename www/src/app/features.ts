@@ -35,6 +35,7 @@ export function createApp(host: Context["host"]): App {
 }
 
 function onResult({ host, announcer, input, rules, plan, share }: App, result: Result): void {
+  if (input.separatesPlans(result)) return;
   plan.show(result.plan?.items ?? [], share.takeLinkedView());
   input.afterResult();
   const effect = rules.takeEffect(result);

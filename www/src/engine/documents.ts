@@ -113,8 +113,9 @@ function compareWithPrevious(plan: Plan, previous: Plan): Analyzed {
   const { summary, resolved } = comparedPlansView(plans);
   const items = resolved.items.map((line) => rich`No longer planned: ${line}`);
   const added = plans.losses.flatMap((loss) => (loss.fate === "new" && loss.new) || []);
-  if (added.length > 0 && areComparable(plans)) items.unshift(rich`New: ${nameList(added)}`);
-  return { report, sincePrevious: { summary, lines: { ...resolved, items } } };
+  const isComparable = areComparable(plans);
+  if (added.length > 0 && isComparable) items.unshift(rich`New: ${nameList(added)}`);
+  return { report, sincePrevious: { summary, lines: { ...resolved, items }, isComparable } };
 }
 
 const hasByteOrderMark = ([first]: Content): boolean => first === 0xef || first === 0xfe || first === 0xff;

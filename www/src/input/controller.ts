@@ -5,7 +5,7 @@ import type { TextField } from "../editor/types.js";
 import { DEFAULT_INPUTS, DOCUMENTS, hasInput, type Inputs, NO_RULES, SETTINGS } from "../engine/inputs.js";
 import { editableSource, FIELD_LIMIT, isEmpty, type Source, StackFiles } from "../engine/source.js";
 import type { Example } from "../examples/examples.js";
-import { type Problem, SIDES, type Side } from "../report/types.js";
+import { type Problem, type Result, SIDES, type Side } from "../report/types.js";
 import type { RulesController } from "../rules/controller.js";
 import { History } from "../rules/history.js";
 import type { Context } from "../ui/context.js";
@@ -86,6 +86,13 @@ export class InputController {
     this.#seenProblems = analysis.problems;
     this.panels.rules ||= OPTION_FIELDS.some((field) => analysis.errorIn(field));
     this.panels.documents ||= SIDES.some((side) => analysis.errorIn(side));
+  }
+
+  /** Reopens two unrelated plan files as stacks, so that neither is hidden. Returns whether it did. */
+  separatesPlans({ sincePrevious }: Result): boolean {
+    const areUnrelated = this.#fileNames.length > 0 && sincePrevious?.isComparable === false;
+    if (areUnrelated) this.treatSidesAsStacks();
+    return areUnrelated;
   }
 
   /** Focuses the result if the new input has replaced the focused control. */
@@ -202,7 +209,7 @@ export class InputController {
     if ((await this.#openIfPlan(source)) === false) await this.#openDocument(source, side);
   }
 
-  /** Two files are before and after. Three or more are the plans of separate stacks. */
+  /** Two related files are before and after. Three or more are the plans of separate stacks. */
   async openFiles(files: File[], side?: Side): Promise<void> {
     const [first, second] = files;
     if (first === undefined) return;

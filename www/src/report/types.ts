@@ -140,7 +140,7 @@ export interface Result {
   detail: ResourceDetail | null;
   problems: Problem[];
   /** The comparison with the previous plan, if there is one. */
-  sincePrevious?: { summary: PlanSummary; lines: Truncated<RichText> } | undefined;
+  sincePrevious?: { summary: PlanSummary; lines: Truncated<RichText>; isComparable: boolean } | undefined;
   /** The rules that were used instead of invalid ones. */
   fallbackRules?: "previous" | "none" | undefined;
   /** Whether provider facts were needed, but could not be loaded. */
