@@ -40,7 +40,7 @@ function hunksOf(old: string[], now: string[], maxEditLength: number): Hunk[] {
 const isLowSurrogate = (text: string, index: number): boolean => (text.charCodeAt(index) & 0xfc00) === 0xdc00;
 
 /** Returns the lengths of the common prefix and suffix, without splitting a surrogate pair. */
-function commonEnds(old: string, now: string): [prefix: number, suffix: number] {
+export function commonEnds(old: string, now: string): [prefix: number, suffix: number] {
   const shorter = Math.min(old.length, now.length);
   let [prefix, suffix] = [0, 0];
   while (prefix < shorter && old[prefix] === now[prefix]) prefix++;

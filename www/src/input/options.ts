@@ -3,9 +3,9 @@
 import { html } from "lit";
 import type { SharedOptions } from "whyreplace";
 import type { LoadedRuleFile } from "../engine/rule-edits.js";
-import { INPUT_NAME } from "../ui/diagnostics.js";
+import { INPUT_NAME, note } from "../ui/diagnostics.js";
 import { checkbox, filePicker, inputValue, region, select } from "../ui/fields.js";
-import { count, message, omitted, showIf, type View } from "../ui/text.js";
+import { count, omitted, showIf, type View } from "../ui/text.js";
 import type { InputController } from "./controller.js";
 import { textField } from "./field.js";
 
@@ -85,7 +85,7 @@ function fileView({ name, diagnostics, loaded }: LoadedRuleFile): View {
     : "not loaded. Expected a JSON or YAML rule set, a Databricks resources.yml, or a Pulumi or Terraform provider schema.";
   return html`<li data-loaded=${loaded !== null}>
     <b dir="auto">${name}</b>: ${outcome}
-    ${diagnostics.slice(0, MAX_FILE_NOTES).map((note) => html`<p class="note">${message(note.message)}</p>`)}
+    ${diagnostics.slice(0, MAX_FILE_NOTES).map(({ message }) => note(message))}
     ${omitted(diagnostics.length - MAX_FILE_NOTES, "message")}
   </li>`;
 }

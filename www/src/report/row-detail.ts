@@ -2,7 +2,9 @@
 
 import type { FindingDetail, TextPart } from "whyreplace";
 import { startOf } from "#package/text/strings.js";
-import type { Truncated } from "#package/view/types.js";
+import { truncate } from "#package/view/collections.js";
+import { elide, limitedSpans } from "#package/view/text-diff.js";
+import { spanText } from "#package/view/values.js";
 import { findingRow } from "./rows.js";
 import type { RowDetail } from "./types.js";
 
@@ -17,20 +19,14 @@ export function rowDetail({ canonical, text, inner, alignment }: FindingDetail, 
   const forms = isGroup ? null : canonical;
   return {
     canonical: forms && { old: start(forms.old), new: start(forms.new), isSame: forms.old === forms.new },
-    text: firstItems(isGroup ? [] : (text ?? []).map(omitMiddle)),
-    inner: firstItems(inner.map((finding) => findingRow(finding))),
-    moved: firstItems(moved),
+    text: truncate(isGroup ? [] : (text ?? []), MAX_ITEMS, shorten),
+    inner: truncate(inner, MAX_ITEMS, findingRow),
+    moved: truncate(moved, MAX_ITEMS, (item) => item),
     unmoved: (alignment?.length ?? 0) - moved.length,
   };
 }
 
-function firstItems<Item>(all: Item[]): Truncated<Item> {
-  return { items: all.slice(0, MAX_ITEMS), omitted: Math.max(0, all.length - MAX_ITEMS) };
-}
-
-function omitMiddle({ op, text }: TextPart): RowDetail["text"]["items"][number] {
-  const limit = op === "same" ? CONTEXT_LENGTH : MAX_TEXT_LENGTH;
-  if (text.length <= 2 * limit) return { op, text, more: 0, end: "" };
-  const end = text.slice(-limit).replace(/^[\uDC00-\uDFFF]/, "");
-  return { op, ...startOf(text.slice(0, -end.length), limit), end };
-}
+const shorten = ({ op, text }: TextPart): TextPart => ({
+  op,
+  text: op === "same" ? elide(text, CONTEXT_LENGTH) : spanText(limitedSpans(text, {})),
+});

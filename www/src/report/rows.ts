@@ -3,6 +3,7 @@
 import type { Finding, ShownValue } from "whyreplace";
 import { type Difference, displayRank } from "#package/text/differences.js";
 import { startOf } from "#package/text/strings.js";
+import { commonEnds } from "#package/view/text-diff.js";
 import { type Column, type Row, type Selection, type Value, valueKey } from "./types.js";
 
 const VALUE_LENGTH = 200;
@@ -36,16 +37,11 @@ export function truncateValue(value: ShownValue | null, limit = VALUE_LENGTH, fr
   return { ...value, before: from, ...startOf(dedent(value.text.slice(from)), limit) };
 }
 
-export const splitsCharacter = (text: string, index: number): boolean =>
-  /[\uDC00-\uDFFF]/.test(text.charAt(index));
-
 function windowStart(old: string, now: string): number {
   if (Math.max(old.length, now.length) <= VALUE_LENGTH) return 0;
-  let common = 0;
-  while (common < old.length && old[common] === now[common]) common++;
+  const [common] = commonEnds(old, now);
   if (common < VALUE_LENGTH / 2 || common === now.length) return 0;
-  const from = common - CONTEXT_LENGTH;
-  return splitsCharacter(old, from) ? from - 1 : from;
+  return startOf(old.slice(0, common), common - CONTEXT_LENGTH).text.length;
 }
 
 /** Removes the indentation that a nested value had in its document. */

@@ -9,7 +9,7 @@ import type {
   Resource,
   ShownValue,
   Summary,
-  TextOp,
+  TextPart,
   UnlistedKeys,
   UnlistedKind,
   ValueChange,
@@ -80,8 +80,8 @@ export interface Row extends Omit<Finding, Column>, Record<Column, Value | null>
 export interface RowDetail {
   /** Both values after normalization; null if they are compared as written. */
   canonical: { old: TextStart | null; new: TextStart | null; isSame: boolean } | null;
-  /** A text diff. Long parts keep only their start and `end`. */
-  text: Truncated<TextStart & { op: TextOp; end: string }>;
+  /** A text diff. Long parts are shortened. */
+  text: Truncated<TextPart>;
   /** Differences inside an embedded document, or between matched list items. */
   inner: Truncated<Row>;
   moved: Truncated<AlignedElements>;

@@ -1,7 +1,7 @@
 // Explains how the values of an open row were compared.
 
 import { html } from "lit";
-import type { AlignedElements, WordDescription } from "whyreplace";
+import type { AlignedElements, TextPart, WordDescription } from "whyreplace";
 import { isCleared } from "#package/text/labels.js";
 import type { TextStart } from "#package/text/strings.js";
 import type { Row, RowDetail } from "../report/types.js";
@@ -79,14 +79,8 @@ function innerRow(child: Row, parent: Row): View {
   </li>`;
 }
 
-function textPart({ op, text, more, end }: RowDetail["text"]["items"][number]): View {
-  const isInvisible = op !== "same" && text.trim() === "";
-  const start = isInvisible ? text.replace(/\s/g, (space) => WHITESPACE[space] ?? space) : text;
-  const content = [
-    userText(start),
-    showIf(more > 0, html`<small> … ${count(more, "character")} … </small>`),
-    userText(end),
-  ];
-  if (op === "same") return content;
+function textPart({ op, text }: TextPart): View {
+  if (op === "same") return userText(text);
+  const content = userText(text.trim() ? text : text.replace(/\s/g, (space) => WHITESPACE[space] ?? space));
   return op === "insert" ? html`<ins>${content}</ins>` : html`<del>${content}</del>`;
 }

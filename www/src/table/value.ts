@@ -1,7 +1,7 @@
 import { html } from "lit";
+import { commonEnds } from "#package/view/text-diff.js";
 import type { DiffLine, ValueSpan } from "#package/view/types.js";
 import type { Analysis } from "../engine/analysis.js";
-import { splitsCharacter } from "../report/rows.js";
 import { type Column, type Row, valueKey } from "../report/types.js";
 import { count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
 import { toggled } from "./actions.js";
@@ -43,18 +43,9 @@ const spansView = (spans: readonly ValueSpan[]): View =>
 
 /** Marks the part between the common prefix and suffix, unless most of the text differs. */
 function highlight(text: string, other: string): ValueSpan[] {
-  const shorter = Math.min(text.length, other.length);
-  let [prefix, suffix] = [0, 0];
-  while (prefix < shorter && text[prefix] === other[prefix]) prefix++;
-  while (suffix < shorter - prefix && text.at(-1 - suffix) === other.at(-1 - suffix)) suffix++;
-  if (splitsCharacter(text, prefix)) prefix--;
-  if (splitsCharacter(text, text.length - suffix)) suffix--;
-  if (text === other || 2 * (prefix + suffix) < Math.max(text.length, other.length))
-    return [{ text, changed: false }];
-  const parts = [
-    text.slice(0, prefix),
-    text.slice(prefix, text.length - suffix),
-    text.slice(text.length - suffix),
-  ];
+  const [prefix, suffix] = commonEnds(text, other);
+  const isSimilar = text !== other && 2 * (prefix + suffix) >= Math.max(text.length, other.length);
+  const end = text.length - suffix;
+  const parts = isSimilar ? [text.slice(0, prefix), text.slice(prefix, end), text.slice(end)] : [text];
   return parts.map((text, index) => ({ text, changed: index === 1 }));
 }

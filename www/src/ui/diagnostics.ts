@@ -1,7 +1,7 @@
 import { html } from "lit";
 import type { Input } from "whyreplace";
 import { textFor } from "#package/text/strings.js";
-import { bySeverity } from "#package/view/diagnostics.js";
+import { bySeverity, diagnosticPosition } from "#package/view/diagnostics.js";
 import type { Excerpt } from "../report/excerpt.js";
 import type { Problem } from "../report/types.js";
 import { region } from "./fields.js";
@@ -20,13 +20,15 @@ export const INPUT_NAME: Record<Input, string> = {
   "update-outputs": "Update outputs",
 };
 
+export const note = (text: string): View => html`<p class="note">${message(text)}</p>`;
+
 /** An error with its position and source excerpt. */
 export function problemView(problem: Problem, action?: View): View {
   const start = problem.range?.start;
   return html`<div class="problem" data-code=${problem.code}>
     <p>${problem.source && userText(`${problem.source}: `)}${start && html`<strong>Line ${start.line}, column ${start.column}: </strong>`}${message(problem.message)}</p>
     ${problem.excerpt && excerptView(problem.excerpt)}
-    ${problem.notes.map((note) => html`<p class="note">${message(note)}</p>`)} ${action}
+    ${problem.notes.map(note)} ${action}
   </div>`;
 }
 
@@ -39,12 +41,12 @@ export function notesView(label: string, problems: readonly Problem[]): View {
   );
 }
 
-function noteView({ severity, document, range, notes, ...problem }: Problem): View {
-  const position = range && `, line ${range.start.line}, column ${range.start.column}`;
+function noteView(problem: Problem): View {
+  const { severity, document, source } = problem;
   return html`<li data-severity=${severity} data-code=${problem.code}>
     <span class="badge severity">${textFor(SEVERITY, severity)}</span>
-    ${userText(problem.source ?? textFor(INPUT_NAME, document))}${position}: ${message(problem.message)}
-    ${notes.map((note) => html`<p class="note">${message(note)}</p>`)}
+    ${userText(source ?? textFor(INPUT_NAME, document))}${diagnosticPosition(problem)}: ${message(problem.message)}
+    ${problem.notes.map(note)}
   </li>`;
 }
 
