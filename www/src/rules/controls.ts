@@ -17,7 +17,7 @@ export function ruleControls(rules: RulesController, row: Row): View {
   const { path, settledBy, suggestion } = row;
   const isEqualByRule = row.class === "spurious" && settledBy?.kind === "rule";
   return html`
-    ${settledBy && showIf(settledBy.text !== row.reason, html`<p class="settled">Resolved by ${code(settledBy.text)}</p>`)}
+    ${settledBy && showIf(settledBy.text !== row.reason, html`<p class="note">Resolved by ${code(settledBy.text)}</p>`)}
     ${suggestion && showIf(row.group === null, suggestionView(rules, suggestion))}
     <div class="choices">
       ${keywordSelect(rules, path, "On change", ["cost", "scope"], row.forcesReplace)}
@@ -32,7 +32,7 @@ function suggestionView(rules: RulesController, suggestion: Suggestion): View {
   const nested = inside.length > 0 ? ` and ${count(inside.length, "nested rule")}` : "";
   return html`<div class="suggestion">
     <div>
-      <p><span class="badge grade ${grade}" part="badge">${textFor(GRADE, grade)}</span> ${ruleText(suggestion)}</p>
+      <p><span class="badge grade ${grade === "ask" ? "ask open" : "calm"}" part="badge">${textFor(GRADE, grade)}</span> ${ruleText(suggestion)}</p>
       ${inside.map((inner) => html`<p class="with">with ${ruleText(inner)}</p>`)}
       ${showIf(left > 0, html`<p>Leaves ${count(left, "difference")}.</p>`)}
       ${showIf(isForType, html`<p class="note">Applies to every ${code(parsed.section)} in the plan.</p>`)}

@@ -16,16 +16,16 @@ const MODES = [
 
 /** The notice about an opened link, and the dialog that creates one. */
 export function shareView(share: ShareController): View {
-  const notice = html`<p class="notice" role="note">
+  const notice = html`<p class="notice callout change" role="note">
     <strong>Opened from a link; treat it as untrusted.</strong> The link's author controls everything shown here.
   </p>`;
-  return html`${share.linkError && html`<p class="failure" role="alert">${share.linkError}</p>`}
+  return html`${share.linkError && html`<p class="failure callout destroy" role="alert">${share.linkError}</p>`}
     ${showIf(share.isFromLink, notice)} ${share.draft && dialogView(share, share.draft)}`;
 }
 
 function dialogView(share: ShareController, draft: Draft): View {
   const modes = MODES.filter(([mode]) => mode !== "values" || share.canShareInput).map(
-    ([mode, name, hint]) => html`<label class="mode">
+    ([mode, name, hint]) => html`<label class="switch">
         <input type="radio" name="mode" aria-describedby="mode-${mode}" .checked=${draft.mode === mode}
           @change=${() => share.setMode(mode)}> <b>${name}</b>
       </label>
@@ -38,7 +38,7 @@ function dialogView(share: ShareController, draft: Draft): View {
     </p>
     <fieldset><legend class="visually-hidden">Link content</legend>${modes}</fieldset>
     <div aria-live="polite">
-      ${share.warning && showIf(draft.mode === "values", html`<p class="danger">${share.warning}</p>`)}
+      ${share.warning && showIf(draft.mode === "values", html`<p class="danger callout destroy">${share.warning}</p>`)}
       ${linkView(share, draft)}
     </div>
     <p class="status" role="status">${draft.status}</p>
@@ -50,7 +50,7 @@ function linkView(share: ShareController, { link, report }: Draft): View {
   if (link === undefined)
     return html`<p class="note"><progress aria-label="Progress"></progress> Creating the link…</p>`;
   const alternatives = report
-    ? html`<div class="link-line">
+    ? html`<div class="bar link-line">
         <button @click=${() => share.copy(toMarkdown(report), "Markdown")}>Copy as Markdown</button>
         <button @click=${() => download(textBlob(prettyJson(report)), EXPORTS.report.file)}>Download report</button>
       </div>`
@@ -59,7 +59,7 @@ function linkView(share: ShareController, { link, report }: Draft): View {
     return html`<p class="too-large"><strong>This is too large for a link.</strong></p>${alternatives}`;
   const caution = html`<p><strong>Chat apps may truncate links over ${number(CHAT_LINK_LENGTH)} characters.</strong></p>`;
   return html`<p>The link has ${count(link.length, "character")}.</p>
-    <div class="link-line">
+    <div class="bar link-line">
       <input readonly aria-label="Link" spellcheck="false" autocomplete="off" data-gramm="false" .value=${link}
         @focus=${(event: Event) => (event.target as HTMLInputElement).select()}>
       <button @click=${() => share.copy(link, "Link")}>Copy link</button>

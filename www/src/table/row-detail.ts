@@ -59,7 +59,7 @@ function canonicalValues(row: Row, canonical: RowDetail["canonical"]): View {
 }
 
 function canonicalValue(value: TextStart | null): View {
-  if (value === null) return html`<span class="missing">not set</span>`;
+  if (value === null) return html`<span class="note">not set</span>`;
   return html`<code class="value" dir="auto">${userText(value.text)}</code> ${omitted(value.more, "character")}`;
 }
 

@@ -187,7 +187,7 @@ function diagnosis(context: Context, row: Row): View {
   const badge =
     context.analysis.isSaved || row.onlyInOld === "computed"
       ? html`<span class="badge class" part="badge">${rowLabel(row)}</span>`
-      : html`<button class="badge class" part="badge" aria-expanded=${row.detail !== undefined}
+      : html`<button class="badge class disclosure" part="badge" aria-expanded=${row.detail !== undefined}
         aria-label="${rowLabel(row)}: details for ${row.path}"
         @click=${() => toggleRow(context, row)}>${rowLabel(row)}</button>`;
   return [

@@ -14,8 +14,8 @@ const LINE_PREFIX = { same: "  ", skip: "  ", delete: "- ", insert: "+ " };
 /** A value, with buttons to expand or reveal it. */
 export function valueView(analysis: Analysis, row: Row, column: Column): View {
   const [value, other] = [row[column], row[column === "old" ? "new" : "old"]];
-  if (value === null) return html`<span class="missing">not set</span>`;
-  if (value.type === "unknown") return html`<span class="missing">(known after apply)</span>`;
+  if (value === null) return html`<span class="note">not set</span>`;
+  if (value.type === "unknown") return html`<span class="note">(known after apply)</span>`;
   const { text, type, before, more } = value;
   const expand = () => {
     const limit = { [valueKey(row.path, column)]: (text?.length ?? 0) * EXPAND_FACTOR };

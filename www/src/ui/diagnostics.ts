@@ -25,7 +25,7 @@ export const note = (text: string): View => html`<p class="note">${message(text)
 /** An error with its position and source excerpt. */
 export function problemView(problem: Problem, action?: View): View {
   const start = problem.range?.start;
-  return html`<div class="problem" data-code=${problem.code}>
+  return html`<div class="problem callout destroy" data-code=${problem.code}>
     <p>${problem.source && userText(`${problem.source}: `)}${start && html`<strong>Line ${start.line}, column ${start.column}: </strong>`}${message(problem.message)}</p>
     ${problem.excerpt && excerptView(problem.excerpt)}
     ${problem.notes.map(note)} ${action}

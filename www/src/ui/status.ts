@@ -30,7 +30,10 @@ export function failureView({ analysis, navigation }: Context): View {
     !analysis.isSaved,
     html`<button class="small" id="retry" @click=${retry}>Retry</button>`,
   );
-  return analysis.failure && html`<p class="failure" role="alert">${analysis.failure} ${button}</p>`;
+  return (
+    analysis.failure &&
+    html`<p class="failure callout destroy" role="alert">${analysis.failure} ${button}</p>`
+  );
 }
 
 export function stalenessView({ analysis: { result, isStale } }: Context): View {
