@@ -148,8 +148,7 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
   }
 
   #onPaste(event: ClipboardEvent): void {
-    const isUnclaimed = focusOf(event) !== "text" || (event.composedPath()[0] as Element).id === "plan-field";
-    if (!this.readonly && isUnclaimed && this.#accepts(event)) handlePaste(this.#app.input, event);
+    if (!this.readonly && this.#accepts(event)) handlePaste(this.#app.input, event);
   }
 
   #onDrag(event: DragEvent): void {

@@ -3,7 +3,7 @@
 import { Canceled } from "../engine/client.js";
 import type { ExportKind } from "../engine/session.js";
 import type { ExportedText } from "../report/types.js";
-import { COPY_BLOCKED, copy } from "../ui/clipboard.js";
+import { copy } from "../ui/clipboard.js";
 import type { Context } from "../ui/context.js";
 
 const CODE_HINT = "A diff() for a Pulumi dynamic provider.";
@@ -40,13 +40,12 @@ export class ExportController {
   /** Opens the dialog, or changes its format. */
   async show(kind: ExportKind, withSuggestions = this.kinds.includes("typescript")): Promise<void> {
     const { host, navigation } = this.context;
+    const isNewKind = kind !== this.dialog?.kind;
     const dialog: Dialog = { kind, withSuggestions };
     this.dialog = dialog;
     const element = await navigation.find<HTMLDialogElement>("#export");
-    if (element?.open === false) {
-      element.showModal();
-      await navigation.to(`#tab-${kind}`);
-    }
+    if (element?.open === false) element.showModal();
+    if (isNewKind) await navigation.to(`#tab-${kind}`);
     dialog.preview = await this.#generate(kind, withSuggestions).catch(() => null);
     host.requestUpdate();
   }
@@ -59,10 +58,7 @@ export class ExportController {
   async copy(kind: ExportKind): Promise<void> {
     const { dialog, context } = this;
     const blob = Promise.resolve(dialog?.preview ?? this.#generate(kind, false)).then(({ blob }) => blob);
-    const status = await copy(context, blob).then(
-      (isCopied) => (isCopied ? `Copied: ${EXPORTS[kind].name}` : COPY_BLOCKED),
-      () => NOTHING_TO_COPY,
-    );
+    const status = await copy(context, blob, `Copied: ${EXPORTS[kind].name}`).catch(() => NOTHING_TO_COPY);
     // A modal dialog covers the toast.
     if (dialog) dialog.status = status;
     else context.announcer.toast(status);

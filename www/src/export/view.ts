@@ -23,10 +23,8 @@ export function exportDialog(
     aria-controls="exported" tabindex=${each === kind ? 0 : -1} @click=${() => exports.show(each)}>${EXPORTS[each].name}</button>`;
   const onKey = (event: KeyboardEvent) => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    const tabs = [...(event.currentTarget as HTMLElement).querySelectorAll("button")];
-    const next = step && tabs.at((exports.kinds.indexOf(kind) + step) % tabs.length);
-    if (next) next.focus();
-    if (next) next.click();
+    const next = step && exports.kinds.at((exports.kinds.indexOf(kind) + step) % exports.kinds.length);
+    if (next) void exports.show(next);
   };
   const suggestions = checkbox(
     "suggestions",

@@ -1,12 +1,15 @@
-// Accepts text and files that are pasted or dropped outside the text fields.
+// Accepts text and files that are pasted or dropped outside the editors.
 
+import { focusOf } from "../keyboard/shortcuts.js";
 import { SIDES } from "../report/types.js";
 import type { InputController } from "./controller.js";
 
 export function handlePaste(input: InputController, event: ClipboardEvent): void {
   const files = [...(event.clipboardData?.files ?? [])];
   const text = event.clipboardData?.getData("text") ?? "";
-  if (files.length === 0 && text.trim() === "") return;
+  const { id } = event.composedPath()[0] as Element;
+  const isDocument = id === "plan-field" || (id === "type" && /[{\n]/.test(text.trim()));
+  if ((focusOf(event) === "text" && !isDocument) || (files.length === 0 && text.trim() === "")) return;
   event.preventDefault();
   void (files.length > 0 ? input.openFiles(files) : input.open(text));
 }

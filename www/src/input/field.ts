@@ -5,6 +5,7 @@ import type { EditorOptions, Mark } from "../editor/types.js";
 import { hasInput } from "../engine/inputs.js";
 import { rowLabel, toneOf } from "../table/diagnosis.js";
 import { INPUT_NAME, problemView } from "../ui/diagnostics.js";
+import { button } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
 import type { InputController } from "./controller.js";
 import { replacesField } from "./paste.js";
@@ -48,9 +49,8 @@ export function textField(input: InputController, id: Input, field: Field): View
   };
   const goToError = async () =>
     editorAt(await navigation.find(`#${id}-field`))?.select(error?.range ?? undefined);
-  const button = error?.range && html`<button class="small" @click=${goToError}>Go to error</button>`;
   return html`<div class="editor" ${editor(options)}></div>
-    <div id="${id}-problem" aria-live="polite">${error && problemView(error, button)}</div>`;
+    ${problemView(id, error, error?.range && button("Go to error", goToError))}`;
 }
 
 /** Each differing value has the color of its row's label. */

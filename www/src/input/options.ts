@@ -39,28 +39,20 @@ export function optionsView(input: InputController): View {
       return setting(id, INPUT_NAME[id], field, hint);
     },
   );
-  const setIgnored = (event: Event) =>
-    setOption(
-      "ignoreChanges",
-      inputValue(event)
-        .match(/[^,\s][^,]*/g)
-        ?.map((path) => path.trim()) ?? [],
-    );
+  const setIgnored = (event: Event) => {
+    const paths = inputValue(event)
+      .trim()
+      .split(/\s*,\s*/);
+    setOption("ignoreChanges", paths.filter(Boolean));
+  };
   const ignored = html`<input id="ignored" placeholder="tags, spec.replicas" aria-describedby="ignored-hint"
     spellcheck="false" autocomplete="off" data-gramm="false" .value=${host.options.ignoreChanges?.join(", ") ?? ""}
     @change=${setIgnored}>`;
+  const oldIs = select("oldIs", OLD_IS, host.olds, (oldIs) => input.set({ oldIs }));
+  const dialect = select("dialect", DIALECTS, host.dialect, (dialect) => input.set({ dialect }));
   const settings = html`<div>
     ${checkbox("facts", "Use provider facts for the resource type", host.options.providerFacts !== false, (isOn) => setOption("providerFacts", isOn && ""))}
-    ${setting(
-      "oldIs",
-      "Old is",
-      select("oldIs", OLD_IS, host.olds, (oldIs) => input.set({ oldIs })),
-    )}
-    ${setting(
-      "dialect",
-      "Dialect",
-      select("dialect", DIALECTS, host.dialect, (dialect) => input.set({ dialect })),
-    )}
+    ${setting("oldIs", "Old is", oldIs)} ${setting("dialect", "Dialect", dialect)}
     ${setting("ignored", "Ignored changes", ignored, "The paths in the resource's ignoreChanges option, separated by commas.")}
   </div>`;
   const files = html`${filePicker("rule-files", "Rules", "Load rule files…", (files) => rules.loadFiles(files))}

@@ -10,7 +10,7 @@ import { showIf, type View } from "../ui/text.js";
 const MAX_OPTIONS = 50;
 
 /** The types that contain every word of the query, shortest first. */
-export function matchingTypes(types: readonly string[], query: string): string[] {
+function matchingTypes(types: readonly string[], query: string): string[] {
   const words = query.toLowerCase().split(/\s+/);
   const matches = types.filter((type) => words.every((word) => type.toLowerCase().includes(word)));
   return [...new Set(matches)].sort((a, b) => a.length - b.length).slice(0, MAX_OPTIONS);
@@ -23,7 +23,7 @@ export class TypeField {
 
   constructor(private readonly context: Context) {}
 
-  render(onType: (type: string) => void, onPaste: (text: string) => void): View {
+  render(onType: (type: string) => void): View {
     const { host, analysis, navigation } = this.context;
     const types = [...analysis.rules.types, ...((host.type && this.#known) || [])];
     const options = this.#isOpen ? matchingTypes(types, host.type) : [];
@@ -40,12 +40,6 @@ export class TypeField {
       this.#show(true, Math.max(0, Math.min(this.#active + step, options.length - 1)));
       (await navigation.find(`#type-${this.#active}`))?.scrollIntoView({ block: "nearest" });
     };
-    const paste = (event: ClipboardEvent) => {
-      const text = event.clipboardData?.getData("text") ?? "";
-      if (!/[{\n]/.test(text.trim())) return;
-      event.preventDefault();
-      onPaste(text);
-    };
     const option = (type: string, index: number) =>
       html`<li role="option" id="type-${index}" aria-selected=${index === this.#active} @click=${() => choose(type)}>${type}</li>`;
     const stated = analysis.result?.pair?.coverage?.type;
@@ -55,7 +49,7 @@ export class TypeField {
         <input id="type" role="combobox" aria-autocomplete="list" aria-controls="types" aria-expanded=${options.length > 0}
           aria-activedescendant=${options[this.#active] ? `type-${this.#active}` : nothing} aria-describedby="type-hint"
           placeholder=${stated || "aws_db_instance, AWS::RDS::DBInstance…"} .value=${host.type}
-          spellcheck="false" autocomplete="off" autocapitalize="off" data-gramm="false" @keydown=${onKey} @paste=${paste}
+          spellcheck="false" autocomplete="off" autocapitalize="off" data-gramm="false" @keydown=${onKey}
           @input=${(event: Event) => choose(inputValue(event).trimStart(), true)} @blur=${() => this.#show(false)}>
         ${showIf(
           options.length > 0,

@@ -28,11 +28,9 @@ const planPicker = (input: InputController): View =>
 
 /** The Plan tab without a plan. The field is for devices that can paste only into one. */
 export function planStart(input: InputController): View {
+  const undo = button("Undo", () => input.undo(), "plain");
   return html`<div class="bar controls">
-      <h2 class="gap">Paste a plan anywhere</h2> ${showIf(
-        input.canRestore,
-        button("Undo", () => input.undo(), "plain"),
-      )} ${planPicker(input)}
+      <h2 class="gap">Paste a plan anywhere</h2> ${showIf(input.canRestore, undo)} ${planPicker(input)}
     </div>
     <textarea id="plan-field" rows="5" aria-label="Plan" spellcheck="false" autocomplete="off" data-gramm="false"
       placeholder=${COMMANDS} @change=${(event: Event) => input.open(inputValue(event))}></textarea>`;
@@ -55,12 +53,9 @@ export function inputView(input: InputController): View {
   const source = isPlan
     ? html`<p class="source">${sourceLabel(host.plan)}${format && [" · ", format]}</p>
         ${host.compact ? button("Back to the documents", () => input.showTab(false), "plain") : planPicker(input)}`
-    : html`${format ?? typeField(input)}
+    : html`${format ?? input.typeField.render((type) => input.set({ type }))}
         ${result?.sincePrevious && button("Review as separate stacks", () => input.treatSidesAsStacks())}
-        ${showIf(
-          !panels.documents,
-          button("Show the input", () => input.focusField("old")),
-        )}`;
+        ${panels.documents ? null : button("Show the input", () => input.focusField("old"))}`;
   const swap = button("Swap", () => input.set({ old: host.new, new: host.old }), "plain");
   const content = html`<div class="bar controls">
       ${source} <p class="note gap" id="type-hint">${hint(input)}</p>
@@ -72,12 +67,6 @@ export function inputView(input: InputController): View {
     ${isPlan ? null : html`<div class="panes" ?hidden=${!panels.documents}>${SIDES.map((side) => paneView(input, side))}</div>`}`;
   return [region("Input", "input", content), planError(input)];
 }
-
-const typeField = (input: InputController): View =>
-  input.typeField.render(
-    (type) => input.set({ type }),
-    (text) => input.open(text),
-  );
 
 /** Names the provider facts that apply, and the example. */
 function hint({ context: { host, analysis }, example }: InputController): View {
@@ -100,7 +89,7 @@ function planError({ context }: InputController): View {
   const buttons = commands.map((command) =>
     button(html`Copy <code>${command}</code>`, () => copyWithToast(context, command)),
   );
-  return html`<div id="plan-problem" aria-live="polite">${error && problemView(error, buttons)}</div>`;
+  return problemView("plan", error, buttons);
 }
 
 function paneView(input: InputController, side: Side): View {
@@ -115,17 +104,13 @@ function paneView(input: InputController, side: Side): View {
     <div class="bar">
       <h2 class="gap">${INPUT_NAME[side]}</h2>
       ${showIf(isMinified(text ?? ""), button("Format", format, "plain"))}
-      ${showIf(
-        !host.compact,
-        filePicker(`${side}-file`, INPUT_NAME[side], "Open file", (files) => input.openFiles(files, side)),
-      )}
+      ${host.compact ? null : filePicker(`${side}-file`, INPUT_NAME[side], "Open file", (files) => input.openFiles(files, side))}
     </div>
     ${text === undefined ? fileChip(input, side) : textField(input, side, { ...field, text })}
   </section>`;
 }
 
 function fileChip(input: InputController, side: Side): View {
-  const error = input.errorAt(side);
   const remove = () => {
     input.set({ [side]: "" });
     input.focusField(side);
@@ -135,5 +120,5 @@ function fileChip(input: InputController, side: Side): View {
       <p class="note">Large and binary inputs are not displayed.</p>
       ${button("Remove", remove)}
     </div>
-    <div id="${side}-problem" aria-live="polite">${error && problemView(error)}</div>`;
+    ${problemView(side, input.errorAt(side))}`;
 }

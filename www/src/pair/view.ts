@@ -28,10 +28,7 @@ export function pairView(
       ${paragraph("explanation", pair.explanation)}
       <p class="remedy">
         ${showIf(pair.fix.length > 0, html`<span><b>Fix:</b> ${richText(pair.fix)}</span>`)}
-        ${showIf(
-          canGenerate,
-          button("Generate diff()", () => exports.show("typescript"), style),
-        )}
+        ${canGenerate ? button("Generate diff()", () => exports.show("typescript"), style) : null}
       </p>
       ${paragraph("third-outcome note", pair.note)}
     </div>

@@ -5,6 +5,7 @@ import { live } from "lit/directives/live.js";
 import type { Family, InnerRule, Suggestion } from "whyreplace";
 import { CATALOGUE } from "whyreplace/catalogue";
 import { textFor } from "#package/text/strings.js";
+import type { RuleEdit } from "../engine/rule-edits.js";
 import type { ResourceDetail, Row } from "../report/types.js";
 import { inputValue } from "../ui/fields.js";
 import { code, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
@@ -12,6 +13,9 @@ import type { RulesController } from "./controller.js";
 import { describeKeyword } from "./keywords.js";
 
 const GRADE = { certain: "Safe", likely: "Conditional", ask: "Needs confirmation" };
+
+const editButton = (rules: RulesController, edit: RuleEdit, label: string, target: string, style = "small") =>
+  html`<button class=${style} ?disabled=${!rules.canEdit} @click=${() => rules.edit(edit)}>${label}${screenReaderText(target)}</button>`;
 
 export function ruleControls(rules: RulesController, row: Row): View {
   const { path, settledBy, suggestion } = row;
@@ -37,9 +41,7 @@ function suggestionView(rules: RulesController, suggestion: Suggestion): View {
       ${showIf(left > 0, html`<p>Leaves ${count(left, "difference")}.</p>`)}
       ${showIf(isForType, html`<p class="note">Applies to every ${code(parsed.section)} in the plan.</p>`)}
     </div>
-    <button class="small" ?disabled=${!rules.canEdit} @click=${() => rules.edit({ suggestions: [suggestion] })}>
-      ${grade === "ask" ? "Confirm" : "Accept"}${screenReaderText(` ${rule.join(", ")} for ${path}${nested}`)}
-    </button>
+    ${editButton(rules, { suggestions: [suggestion] }, grade === "ask" ? "Confirm" : "Accept", ` ${rule.join(", ")} for ${path}${nested}`)}
   </div>`;
 }
 
@@ -108,13 +110,17 @@ export function immutableCheckbox(rules: RulesController, row: Row): View {
 export function equalityControls(rules: RulesController, { path, suggestion, class: kind }: Row): View {
   const keywords = rules.keywordsAt(path, "equality");
   if (kind === "spurious" && keywords.length > 0) {
-    return html`<small class="rule">${userText(keywords.join(", "))} ·
-      <button class="link" ?disabled=${!rules.canEdit} @click=${() => rules.edit({ path, keywords: [], families: ["equality"] })}
-        >Undo${screenReaderText(` the rule for ${path}`)}</button></small>`;
+    const undo = editButton(
+      rules,
+      { path, keywords: [], families: ["equality"] },
+      "Undo",
+      ` the rule for ${path}`,
+      "link",
+    );
+    return html`<small class="rule">${userText(keywords.join(", "))} · ${undo}</small>`;
   }
   if (kind !== "real" || suggestion === null) return null;
-  return html`<button class="small" ?disabled=${!rules.canEdit} @click=${() => rules.edit({ suggestions: [suggestion] })}
-    >Treat as equal${screenReaderText(`: ${path}`)}</button>`;
+  return editButton(rules, { suggestions: [suggestion] }, "Treat as equal", `: ${path}`);
 }
 
 /** One question for all keys that only Old has. They count as removed until the user says otherwise. */

@@ -5,9 +5,9 @@ import { withOthers } from "#package/resources.js";
 import type { Inputs } from "../engine/inputs.js";
 import { StackFiles } from "../engine/source.js";
 import { textBlob } from "../report/export.js";
-import { COPY_BLOCKED, copy } from "../ui/clipboard.js";
+import { copy } from "../ui/clipboard.js";
 import type { Context } from "../ui/context.js";
-import { MAX_SHARED_BYTES, secretWarning, sharedInputs, sharedView } from "./payload.js";
+import { MAX_SHARED_BYTES, secretWarning, sharedInputs } from "./payload.js";
 import { typesOnly, withoutRanges } from "./reduced.js";
 
 /** Few applications pass on a longer link intact. */
@@ -16,7 +16,7 @@ const MAX_LINK_LENGTH = 64_000;
 /** A resource takes about 1 KB or more, so a larger report is not worth generating. */
 const MAX_RESOURCES = MAX_SHARED_BYTES / 1000;
 
-export type Mode = "values" | "masked" | "types";
+type Mode = "values" | "masked" | "types";
 
 export interface Draft {
   mode: Mode;
@@ -74,8 +74,10 @@ export class ShareController {
     const report = redacted && mode === "types" ? typesOnly(redacted) : redacted;
     const content = mode === "values" ? inputs : report && { report };
     const selected = report && withOthers(report).find(({ id }) => id === analysis.selection.resource);
-    const fragment =
-      content && (await toFragment({ ...content, ...sharedView(selected, this.#filter) }).catch(() => null));
+    // The address comes from the shared report, in which it may be redacted.
+    const resource = selected?.qualifiedAddress ?? selected?.address;
+    const view = resource ? { view: { filter: this.#filter, resource } } : {};
+    const fragment = content && (await toFragment({ ...content, ...view }).catch(() => null));
     const link = `${host.shareBase}${fragment}`;
     draft.report = report;
     draft.link = fragment && link.length <= MAX_LINK_LENGTH ? link : null;
@@ -83,8 +85,8 @@ export class ShareController {
   }
 
   async copy(text: string, name: string): Promise<void> {
-    const isCopied = await copy(this.context, Promise.resolve(textBlob(text)));
-    if (this.draft !== undefined) this.draft.status = isCopied ? `${name} copied.` : COPY_BLOCKED;
+    const status = await copy(this.context, textBlob(text), `${name} copied.`);
+    if (this.draft !== undefined) this.draft.status = status;
     this.context.host.requestUpdate();
   }
 

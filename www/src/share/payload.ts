@@ -1,6 +1,6 @@
 // The content of a shared link.
 
-import type { PlainReport, Resource, Shared, SharedView } from "whyreplace";
+import type { PlainReport, Shared } from "whyreplace";
 import { withOthers } from "#package/resources.js";
 import { type Inputs, inputSize, NO_RULES, settingsOf } from "../engine/inputs.js";
 import { isEmpty, readSource, type Source, textOf } from "../engine/source.js";
@@ -32,16 +32,6 @@ export async function sharedInputs(inputs: Inputs): Promise<Shared | undefined> 
   } catch {
     return undefined;
   }
-}
-
-/** The position in a plan. The address comes from the shared report, in which it may be redacted. */
-export function sharedView(
-  resource: Pick<Resource, "address" | "qualifiedAddress"> | undefined,
-  filter: string,
-): { view?: SharedView } {
-  return resource?.address
-    ? { view: { filter, resource: resource.qualifiedAddress ?? resource.address } }
-    : {};
 }
 
 /** Why sharing the documents could expose a secret, if it could. */

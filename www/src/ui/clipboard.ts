@@ -1,21 +1,20 @@
 import { textBlob } from "../report/export.js";
 import type { Context } from "./context.js";
 
-export const COPY_BLOCKED = "The browser blocked copying. Select the text and copy it manually.";
+const COPY_BLOCKED = "The browser blocked copying. Select the text and copy it manually.";
 
-export async function copyWithToast(context: Context, text: string): Promise<void> {
-  context.announcer.toast((await copy(context, Promise.resolve(textBlob(text)))) ? "Copied" : COPY_BLOCKED);
-}
+export const copyWithToast = async (context: Context, text: string): Promise<void> =>
+  context.announcer.toast(await copy(context, textBlob(text), "Copied"));
 
-/** Returns whether the text was copied. Takes a promise, because browsers allow writing only right after a user gesture. */
-export async function copy(context: Context, text: Promise<Blob>): Promise<boolean> {
+/** Returns the status to show. Accepts a promise, because browsers allow writing only right after a user gesture. */
+export async function copy(context: Context, text: Blob | Promise<Blob>, success: string): Promise<string> {
   // Avoids an unhandled rejection before the browser reads the promise.
-  text.catch(() => undefined);
+  Promise.resolve(text).catch(() => undefined);
   try {
     await navigator.clipboard.write([new ClipboardItem({ "text/plain": text })]);
-    return true;
+    return success;
   } catch {
-    return copyBySelection(context, await (await text).text());
+    return copyBySelection(context, await (await text).text()) ? success : COPY_BLOCKED;
   }
 }
 

@@ -22,8 +22,11 @@ export const INPUT_NAME: Record<Input, string> = {
 
 export const note = (text: string): View => html`<p class="note">${message(text)}</p>`;
 
-/** An error with its position and source excerpt. */
-export function problemView(problem: Problem, action?: View): View {
+/** The live region for an input's error, with its position and source excerpt. */
+export const problemView = (input: Input, problem: Problem | undefined, action?: View): View =>
+  html`<div id="${input}-problem" aria-live="polite">${problem && errorView(problem, action)}</div>`;
+
+function errorView(problem: Problem, action?: View): View {
   const start = problem.range?.start;
   return html`<div class="problem callout destroy" data-code=${problem.code}>
     <p>${problem.source && userText(`${problem.source}: `)}${start && html`<strong>Line ${start.line}, column ${start.column}: </strong>`}${message(problem.message)}</p>

@@ -2,6 +2,7 @@
 
 import { html } from "lit";
 import type { Context } from "./context.js";
+import { button } from "./fields.js";
 import { showIf, type View } from "./text.js";
 
 const FALLBACK = {
@@ -16,7 +17,7 @@ export function progressView({ analysis, navigation }: Context): View {
     void navigation.to("#retry");
   };
   const progress = html`<p class="progress">
-    <progress aria-label="Progress"></progress> ${task?.label} <button class="small" @click=${cancel}>Cancel</button>
+    <progress aria-label="Progress"></progress> ${task?.label} ${button("Cancel", cancel)}
   </p>`;
   return html`<div aria-live="polite">${task && progress}</div>`;
 }
@@ -26,13 +27,10 @@ export function failureView({ analysis, navigation }: Context): View {
     analysis.schedule();
     void navigation.to("[data-region]");
   };
-  const button = showIf(
-    !analysis.isSaved,
-    html`<button class="small" id="retry" @click=${retry}>Retry</button>`,
-  );
+  const again = html`<button class="small" id="retry" @click=${retry}>Retry</button>`;
   return (
     analysis.failure &&
-    html`<p class="failure callout destroy" role="alert">${analysis.failure} ${button}</p>`
+    html`<p class="failure callout destroy" role="alert">${analysis.failure} ${showIf(!analysis.isSaved, again)}</p>`
   );
 }
 
