@@ -1,4 +1,4 @@
-// Removes information from a report before it is shared.
+// Removes information from a report before it is shared, and detects input that is unsafe to share.
 
 import type {
   Diagnostic,
@@ -7,15 +7,37 @@ import type {
   InnerRule,
   MovedElement,
   PathStep,
-  PlainReport,
-  Resource,
   Settlement,
   ShownValue,
   Suggestion,
-} from "whyreplace";
-import type { ComparedResource, PlaceInPlan } from "#package/report.js";
-import { isPlan } from "#package/resources.js";
-import { QUOTED_KEY, SEGMENT, SELECTOR_MEMBER } from "#package/text/path-syntax.js";
+} from "./generated/types.js";
+import type { ComparedResource, PlaceInPlan, PlainReport, Resource } from "./report.js";
+import { isPlan, withOthers } from "./resources.js";
+import type { Shared } from "./share.js";
+import { QUOTED_KEY, SEGMENT, SELECTOR_MEMBER } from "./text/path-syntax.js";
+import { pluralize } from "./text/strings.js";
+
+/** Names that the core redacts, and the markers of sensitive values. A false alarm is better than a miss. */
+const SECRET =
+  /pass(?:word|wd|phrase)|\bpwd\b|\bsas\b|secret|token|(?:api|access|private)[-_ ]?key|credential|connection[-_ ]?string|4dabf18193072939|NoEcho|sensitive(?:_values)?"\s*:\s*(?:true|[[{][^}\]]*true)|sensitive_attributes"\s*:\s*\[\s*[[{]/i;
+
+/** Why sharing the documents could expose a secret, if it could. */
+export function secretWarning(
+  inputs: Shared | undefined,
+  report: PlainReport | undefined,
+): string | undefined {
+  const findings = report === undefined ? [] : withOthers(report).flatMap(({ findings }) => findings);
+  const sensitive = findings
+    .flatMap((row) => [row.old, row.new, row.remote])
+    .filter((value) => value?.masked);
+  if (sensitive.length > 0)
+    return `Anyone with this link can read ${pluralize(sensitive.length, "sensitive value")}.`;
+  if (inputs !== undefined && report !== undefined && !mentionsSecret(inputs)) return undefined;
+  return "The input may contain a password, token or key. Anyone with this link can read it.";
+}
+
+const mentionsSecret = (value: unknown): boolean =>
+  typeof value === "string" ? SECRET.test(value) : Object.values(value ?? {}).some(mentionsSecret);
 
 /** Removes source ranges, which reveal the length of redacted values. */
 export function withoutRanges(report: PlainReport): PlainReport {
