@@ -142,9 +142,9 @@ describe("an invalid report", () => {
   };
   const finding = (at: number, field: string) => ["findings", at, field];
   test.each<[name: string, report: () => unknown, message: string]>([
-    ["a text that is no JSON", () => "<b>no</b>", "the input must be JSON."],
-    ["nothing", () => null, "the input must be an object."],
-    ["a number", () => 3, "the input must be an object."],
+    ["a text that is no JSON", () => "<b>no</b>", "the report must be JSON."],
+    ["nothing", () => null, "the report must be an object."],
+    ["a number", () => 3, "the report must be an object."],
     ["an empty object", () => ({}), "schema must be 1."],
     ["an invalid version", withAt(["schema"], 0), "schema must be 1."],
     ["no findings", withAt(["findings"], {}), "findings must be a list."],

@@ -1,10 +1,12 @@
 // Answers the worker's queries from a saved report, which needs neither a worker nor WebAssembly.
 
-import { toMarkdown } from "whyreplace";
+import { type PlainReport, toMarkdown } from "whyreplace";
 import { aliasReport } from "#package/compat/aliases.js";
+import { InvalidReport } from "#package/compat/migrate.js";
+import { readReport } from "#package/compat/read-report.js";
+import { DisplayError } from "../report/errors.js";
 import { exportedText, prettyJson } from "../report/export.js";
 import { Presenter } from "../report/presenter.js";
-import { readReport } from "../report/read-report.js";
 import type { Selection } from "../report/types.js";
 import type { AnalysisReply, Methods } from "./worker.js";
 
@@ -14,7 +16,7 @@ export type Queries = Pick<Methods, "select" | "causes" | "export"> & {
 
 /** @throws DisplayError if the value is not a report. */
 export function openSavedReport(value: unknown): Queries {
-  const report = readReport(value);
+  const report = read(value);
   const presenter = new Presenter(report);
   return {
     result: (selection) => ({ ...presenter.result(selection), rules: null }),
@@ -25,4 +27,14 @@ export function openSavedReport(value: unknown): Queries {
         kind === "markdown" ? toMarkdown(report) : prettyJson(aliasReport(structuredClone(report))),
       ),
   };
+}
+
+function read(value: unknown): PlainReport {
+  try {
+    return readReport(value);
+  } catch (error) {
+    throw error instanceof InvalidReport || error instanceof RangeError
+      ? new DisplayError(error.message)
+      : error;
+  }
 }

@@ -1,10 +1,17 @@
 // Validates an untrusted saved report against the core's schema, keeping only known fields.
 
-import type { Fix, PlainComparison, PlainPlan, PlainReport, Resource, Snippet, Verdict } from "whyreplace";
-import { InvalidReport, migrateReport } from "#package/compat/migrate.js";
-import { SHAPES } from "#package/generated/shapes.js";
-import type { ComparedResource, PlaceInPlan } from "#package/report.js";
-import { DisplayError } from "./errors.js";
+import type { Fix, Snippet } from "../fixes/fix.js";
+import { SHAPES } from "../generated/shapes.js";
+import type {
+  ComparedResource,
+  PlaceInPlan,
+  PlainComparison,
+  PlainPlan,
+  PlainReport,
+  Resource,
+  Verdict,
+} from "../report.js";
+import { InvalidReport, migrateReport } from "./migrate.js";
 
 /** The type of each field, in TypeScript syntax. */
 type FieldTypes<Type> = Record<keyof Type, string>;
@@ -86,9 +93,9 @@ const SCALARS: Record<string, [expected: string, holds: (value: unknown) => bool
   ],
 };
 
-/** @throws DisplayError if the value is not a report. */
+/** @throws InvalidReport if the value is not a report, RangeError for a newer schema. */
 export function readReport(value: unknown): PlainReport {
-  const report = migrate(typeof value === "string" ? parsed(value) : value);
+  const report = migrateReport(typeof value === "string" ? parsed(value) : value);
   return read("resources" in report ? "Plan" : "Comparison", report, "") as PlainReport;
 }
 
@@ -117,15 +124,6 @@ function readObject(fields: Record<string, string>, value: unknown, path: string
   return Object.fromEntries(entries.filter(([, field]) => field !== undefined));
 }
 
-function migrate(stored: unknown): PlainReport {
-  try {
-    return migrateReport(stored);
-  } catch (error) {
-    if (error instanceof InvalidReport) return refused(error.path, error.expected);
-    throw error instanceof RangeError ? new DisplayError(error.message) : error;
-  }
-}
-
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -136,5 +134,5 @@ function parsed(text: string): unknown {
 
 /** The message omits the value, which may be sensitive. */
 function refused(path: string, expected: string): never {
-  throw new DisplayError(`Invalid report: ${path || "the input"} must be ${expected}.`);
+  throw new InvalidReport(path, expected);
 }
