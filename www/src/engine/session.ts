@@ -4,13 +4,13 @@ import type { Comparison, Diagnostic } from "whyreplace";
 import { mergeRules, toMarkdown, toPython, toRules, toTypeScript } from "whyreplace";
 import type { Report } from "#package/report.js";
 import { isPlan, resourcesOf } from "#package/resources.js";
+import { editRules } from "#package/rule-edits.js";
 import { differencesIn, supportedSuggestions } from "#package/text/differences.js";
 import { shownDiagnostics } from "#package/view/fragment.js";
 import { prettyJson } from "../report/export.js";
 import { Presenter, unlistedKeys } from "../report/presenter.js";
 import type { Result } from "../report/types.js";
 import { NO_RULES, pairOptions, planOptions, type Settings } from "./inputs.js";
-import { editRules } from "./rule-edits.js";
 
 export type ExportKind = "typescript" | "python" | "rules" | "markdown" | "report";
 

@@ -3,6 +3,13 @@
 import { instantiateFrom, start } from "#package/core/module.js";
 import type { Report } from "#package/report.js";
 import { isPlan } from "#package/resources.js";
+import {
+  editRules,
+  type ParsedRules,
+  parseRules,
+  type RuleEdit,
+  type RuleTarget,
+} from "#package/rule-edits.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText } from "../report/export.js";
 import type { ResourceDetail, Result, Selection } from "../report/types.js";
@@ -16,14 +23,7 @@ import {
   withExcerpts,
 } from "./documents.js";
 import type { Settings } from "./inputs.js";
-import {
-  editRules,
-  loadRuleFile,
-  type ParsedRules,
-  parseRules,
-  type RuleEdit,
-  type RuleTarget,
-} from "./rule-edits.js";
+import { loadRuleFile } from "./rule-file.js";
 import { type ExportKind, Session } from "./session.js";
 import { FIELD_LIMIT, readSource, type Source } from "./source.js";
 

@@ -2,7 +2,7 @@
 
 import { html } from "lit";
 import type { SharedOptions } from "whyreplace";
-import type { LoadedRuleFile } from "../engine/rule-edits.js";
+import type { LoadedRuleFile } from "../engine/rule-file.js";
 import { INPUT_NAME, note } from "../ui/diagnostics.js";
 import { checkbox, filePicker, inputValue, region, select } from "../ui/fields.js";
 import { count, omitted, showIf, type View } from "../ui/text.js";

@@ -2,10 +2,11 @@
 
 import type { ReactiveController } from "lit";
 import type { Family } from "whyreplace";
+import type { RuleEdit } from "#package/rule-edits.js";
 import { isLess, outcomeText } from "#package/text/verdict.js";
 import { Canceled, WorkerClient } from "../engine/client.js";
 import { settingsOf } from "../engine/inputs.js";
-import type { LoadedRuleFile, RuleEdit } from "../engine/rule-edits.js";
+import type { LoadedRuleFile } from "../engine/rule-file.js";
 import { DisplayError } from "../report/errors.js";
 import type { ResourceDetail, Result, Row } from "../report/types.js";
 import type { Context } from "../ui/context.js";

@@ -1,10 +1,7 @@
-// Reads and edits the text of a rule set. Runs in a worker.
+// Reads and edits the text of a rule set for one resource.
 
-import { type Diagnostic, type Family, mergeRules, rulesIn, type Suggestion, setWords } from "whyreplace";
-import { readRuleFile } from "#package/rules.js";
-import { readSource, textOf } from "./source.js";
-
-const ANY_TYPE = "*";
+import type { Family, Suggestion } from "./generated/types.js";
+import { ANY_TYPE, mergeRules, rulesIn, setWords } from "./rules.js";
 
 /** The resource that an edit is for. Two documents have no address, and may have no type. */
 export interface RuleTarget {
@@ -26,13 +23,6 @@ export type RuleEdit =
   | { paths: readonly string[]; isComputed: boolean }
   | { suggestions: readonly Suggestion[] }
   | { ruleSets: readonly string[]; types: readonly string[] | undefined };
-
-export interface LoadedRuleFile {
-  name: string;
-  diagnostics: Diagnostic[];
-  /** Null if the file has errors. */
-  loaded: { text: string; rules: number; types: number; skippedTypes: number } | null;
-}
 
 export function parseRules(text: string, target: RuleTarget): ParsedRules {
   const all = rulesIn(text) ?? [];
@@ -75,16 +65,4 @@ function withoutComputed(text: string, section: string, paths: readonly string[]
     }
   }
   return edited;
-}
-
-/** Reads a rule file, and counts its rules for `types` or, by default, for all types. */
-export async function loadRuleFile(file: File, types?: readonly string[]): Promise<LoadedRuleFile> {
-  const { rules: content, diagnostics, isUsable } = readRuleFile(textOf(await readSource(file)));
-  if (!isUsable) return { name: file.name, diagnostics, loaded: null };
-  const text = textOf(content);
-  const all = rulesIn(text) ?? [];
-  const used = all.filter(({ type }) => types?.includes(type) ?? true);
-  const rules = used.reduce((count, { rules }) => count + rules.length, 0);
-  const loaded = { text, rules, types: used.length, skippedTypes: all.length - used.length };
-  return { name: file.name, diagnostics, loaded };
 }
