@@ -94,6 +94,22 @@ test("a second paste keeps an invalid first one, and a third replaces it", async
   await expect.poll(texts).toEqual(['{"a": 2}', '{"a": 1}']);
 });
 
+test("a second paste into the same editor keeps an invalid first one", async () => {
+  await clear();
+  await shown.paste('{"a": 1');
+  await shown.page.locator("#old-problem .problem").waitFor();
+  await shown.paste('{"a": 2}');
+  await expect.poll(texts).toEqual(['{"a": 1', '{"a": 2}']);
+});
+
+test("Undo restores a plan after Clear", async () => {
+  await shown.after(() => shown.set({ plan: terraformPlan() }));
+  await shown.page.getByRole("button", { name: "Clear" }).click();
+  await shown.page.locator("#plan-field").waitFor();
+  await shown.page.getByRole("button", { name: "Undo" }).click();
+  await shown.page.locator("#list").waitFor();
+});
+
 test("a document that is pasted into the type field goes to an editor", async () => {
   await shown.page.locator("#type").focus();
   await shown.paste('{"a": 1}');
