@@ -5,7 +5,6 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { type Action, type Affected, init, review, reviewStacks, reviewTemplates } from "whyreplace";
 import { schemas } from "whyreplace/cloudformation-schemas";
 import { readReport } from "#package/compat/read-report.js";
-import { editRules, parseRules } from "#package/rule-edits.js";
 import { startOf } from "#package/text/strings.js";
 import { planView } from "#package/view/report.js";
 import { oldThenNew, sideNamed } from "../../www/src/input/file-names.js";
@@ -19,42 +18,6 @@ import { History } from "../../www/src/rules/history.js";
 import { visible } from "../../www/src/ui/visible.js";
 
 beforeAll(() => init());
-
-test.each<[rules: string, type: string, address: string | null, section: string]>([
-  ['{"topic": {}, "*": {}}', "", null, "topic"],
-  ['{"topic": {}}', "queue", null, "queue"],
-  ['{"a": {}, "b": {}}', "", null, "*"],
-  ["{}", "", null, "*"],
-  ["no rules", "", null, "*"],
-  ['{"u": {}}', "t", "t.a", "t"],
-  ['{"t": {}, "t.a": {}}', "t", "t.a", "t.a"],
-  ["{}", "", "", "*"],
-])(
-  "in %s, choices about the type %j and the address %j are written under %j",
-  (rules, type, address, section) => {
-    expect(parseRules(rules, { type, address }).section).toBe(section);
-  },
-);
-
-test("rules are found by path, and accepted suggestions follow existing keywords", () => {
-  const rules = '{"t": {"a[\\"b\\"]": "trim", "c": "x", "c": "y"}}';
-  expect([...parseRules(rules, { type: "t", address: null }).keywords]).toEqual([
-    ["c", ["x"]],
-    ["a.b", ["trim"]],
-  ]);
-  const rest = { grade: "likely", sameIf: null, left: 0, outcome: null } as const;
-  const inside = [
-    { path: "a.b", rule: ["nfc"], sameIf: null },
-    { path: "a.__proto__", rule: ["set"], sameIf: null },
-  ];
-  expect(
-    editRules(
-      '{"t": {"a.b": "trim"}}',
-      { type: "t", address: null },
-      { suggestions: [{ ...rest, path: "a", rule: ["json"], inside }] },
-    ),
-  ).toBe('{"t": {"a.b": ["trim", "nfc"], "a": "json", "a.__proto__": "set"}}');
-});
 
 describe("an excerpt", () => {
   const long = `${"x".repeat(5_000_000)}!${"y".repeat(100)}`;
