@@ -116,7 +116,7 @@ export class Analysis implements ReactiveController {
   }
 
   async selectResource(resource: number): Promise<void> {
-    if (resource === this.selection.resource || this.#resultVersion !== this.version) return;
+    if (resource === this.selection.resource || this.isPending) return;
     this.selection = { ...NO_SELECTION, resource };
     if (this.revealed.length > 0) this.reveal([]);
     else await this.select({});
@@ -124,7 +124,7 @@ export class Analysis implements ReactiveController {
 
   /** Opens or closes parts of the selected resource. */
   async select(change: Partial<Selection>): Promise<void> {
-    if (this.#resultVersion !== this.version) return;
+    if (this.isPending) return;
     const selection = { ...this.selection, ...change };
     const run = this.#run;
     this.selection = selection;
