@@ -420,7 +420,7 @@ pub fn same_number(a: &str, b: &str) -> bool {
 }
 
 /// Parts of names whose values are masked when shown, whether or not the input marks them.
-const SECRET_NAMES: [&str; 13] = [
+const SECRET_NAMES: [&str; 16] = [
     "password",
     "passwd",
     "passphrase",
@@ -428,7 +428,10 @@ const SECRET_NAMES: [&str; 13] = [
     "token",
     "apikey",
     "accesskey",
+    "accountkey",
     "privatekey",
+    "presharedkey",
+    "kubeconfig",
     "credential",
     "connectionstring",
     "sas",
@@ -447,11 +450,13 @@ pub fn is_secret_name(name: &str) -> bool {
         let first_is_one = |rest: &[u8]| rest[0] == part[0] && rest.starts_with(part);
         if part.len() > 3 { plain.windows(part.len()).any(first_is_one) } else { plain == part }
     });
-    mentions_secret && !is_setting_name(name)
+    // An environment variable, such as `DB_PASS`.
+    let is_variable = name.ends_with("_PASS") || name.ends_with("_KEY");
+    is_variable || mentions_secret && !is_setting_name(name)
 }
 
 /// Last words of settings that describe a secret without holding it, as in `token_ttl`.
-const SETTING_WORDS: [&str; 21] = [
+const SETTING_WORDS: [&str; 22] = [
     "ttl",
     "length",
     "count",
@@ -473,6 +478,7 @@ const SETTING_WORDS: [&str; 21] = [
     "type",
     "version",
     "budget",
+    "policy",
 ];
 
 /// Whether a name describes a limit or setting, such as `max_tokens` or `passwordLength`.
@@ -506,8 +512,9 @@ pub fn secret_variable(document: &Document, node: NodeId) -> Option<NodeId> {
         let is_one = |key: &str| names.iter().any(|name| key.eq_ignore_ascii_case(name));
         document.members(node).find(|member| is_one(&document.str(member.key))).map(|member| member.value)
     };
-    let name = member(&["name", "key"]).filter(|name| document.kind(*name) == NodeKind::String)?;
-    member(&["value"]).filter(|_| is_secret_name(&document.str(name)))
+    let name = member(&["name", "key", "OptionName", "ParameterKey"])
+        .filter(|name| document.kind(*name) == NodeKind::String)?;
+    member(&["value", "ParameterValue"]).filter(|_| is_secret_name(&document.str(name)))
 }
 
 #[cfg(test)]
@@ -525,6 +532,11 @@ mod tests {
             ("pwd", true),
             ("pw", true),
             ("sas", true),
+            ("PreSharedKey", true),
+            ("STRIPE_KEY", true),
+            ("DB_PASS", true),
+            ("hash_key", false),
+            ("PasswordPolicy", false),
             ("key", false),
             ("name", false),
             ("sasl_mechanism", false),

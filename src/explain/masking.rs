@@ -1,5 +1,6 @@
 //! Prepares values for display, redacting those that are or may be sensitive.
 
+use super::credentials::has_credential;
 use super::secret_texts::SecretTexts;
 use crate::compare::reach;
 use crate::decide::{SiteContext, node_at};
@@ -27,8 +28,8 @@ pub struct Masking {
 }
 
 /// Attributes that hold a secret resource's value. Others, such as `secret_string`, match by name.
-pub(super) const VALUES: [&str; 7] =
-    ["value", "data", "stringData", "string_data", "content", "plaintext_value", "plaintextValue"];
+pub(super) const VALUES: [&str; 8] =
+    ["value", "Value", "data", "stringData", "string_data", "content", "plaintext_value", "plaintextValue"];
 
 impl Masking {
     /// Masks the `declared` paths too, and unmasks those in `reveal`. An invalid or empty path reveals nothing.
@@ -36,7 +37,9 @@ impl Masking {
         Masking {
             texts,
             declared,
-            is_of_secret: r#type.to_ascii_lowercase().contains("secret"),
+            is_of_secret: ["secret", "apikey", "api_key"]
+                .iter()
+                .any(|word| r#type.to_ascii_lowercase().contains(word)),
             revealed: reveal
                 .iter()
                 .filter_map(|path| Path::parse(path, PathSyntax::Own).ok())
@@ -47,22 +50,50 @@ impl Masking {
 
     /// Whether a value in a single document is or may be sensitive.
     pub fn hides(&self, document: &Document, node: NodeId, path: &Path) -> bool {
-        let is_value = self.is_of_secret && VALUES.contains(&path.first_name().as_str());
-        let is_named = path.0.iter().any(|step| match step {
-            Step::Key(key) => pulumi_value::is_secret_name(key),
-            _ => false,
-        });
         self.declared.meet(path)
-            || is_value
-            || is_named
+            || self.has_secret_name(path)
             || self.texts.are_in(document, node)
             || holds_secret(document, node)
             || holds_secret_name(document, node, EMBEDDED)
     }
 
+    fn has_secret_name(&self, path: &Path) -> bool {
+        self.is_of_secret && VALUES.contains(&path.first_name().as_str())
+            || path.0.iter().any(|step| matches!(step, Step::Key(key) if pulumi_value::is_secret_name(key)))
+    }
+
+    /// Whether even the keys and length of a list or map are sensitive.
+    pub fn hides_structure(&self, rules: &Rules, document: &Document, node: NodeId, path: &Path) -> bool {
+        let resolved = rules.at(path).resolved;
+        self.declared.cover(path)
+            || self.has_secret_name(path)
+            || resolved.is_secret
+            || resolved.scope(Scope::Hashed).is_some()
+            || document.kind(node) == NodeKind::Map
+                && document.members(node).any(|member| self.texts.are_in(document, member.key))
+    }
+
     /// Why the value at a path without a difference must be redacted.
     pub fn reason_at(&self, rules: &Rules, document: &Document, path: &Path) -> Option<MaskReason> {
-        let node = node_at(document, path).filter(|_| !self.revealed.cover(path))?;
+        let node = node_at(document, path)?;
+        let parent = path.0.split_last().and_then(|(_, steps)| node_at(document, &Path(steps.to_vec())));
+        let is_variable =
+            parent.and_then(|parent| pulumi_value::secret_variable(document, parent)) == Some(node);
+        self.reason_for(rules, document, node, path, is_variable)
+    }
+
+    /// The same for a known node. `is_variable` marks the value of a variable whose name suggests a secret.
+    pub fn reason_for(
+        &self,
+        rules: &Rules,
+        document: &Document,
+        node: NodeId,
+        path: &Path,
+        is_variable: bool,
+    ) -> Option<MaskReason> {
+        if self.revealed.cover(path) {
+            return None;
+        }
         let state = rules.at(path);
         let is_declared = self.declared.meet(path)
             || state.resolved.is_secret
@@ -73,9 +104,6 @@ impl Masking {
         if is_declared {
             return Some(MaskReason::Declared);
         }
-        let parent = path.0.split_last().and_then(|(_, steps)| node_at(document, &Path(steps.to_vec())));
-        let is_variable =
-            parent.and_then(|parent| pulumi_value::secret_variable(document, parent)) == Some(node);
         (is_variable || self.hides(document, node, path)).then_some(MaskReason::Guessed)
     }
 
@@ -238,13 +266,14 @@ pub fn holds_secret(document: &Document, node: NodeId) -> bool {
     document.descendants(node).any(is_secret)
 }
 
-/// Whether a value, or a JSON document embedded in it, has a key that suggests a secret or a URL with a password.
+/// Whether a value, or a JSON document embedded in it, has a key that suggests a secret, or a text with a credential.
 fn holds_secret_name(document: &Document, node: NodeId, embedded: u32) -> bool {
     document.descendants(node).any(|node| match document.kind(node) {
         NodeKind::Map => {
             let mut keys = document.members(node).map(|member| document.str(member.key));
             !pulumi_value::is_special(document, node) && keys.any(|key| pulumi_value::is_secret_name(&key))
                 || pulumi_value::secret_variable(document, node).is_some()
+                || embedded < EMBEDDED && is_manifest_of_secret(document, node)
         }
         NodeKind::String => {
             let content = document.content(node);
@@ -255,7 +284,13 @@ fn holds_secret_name(document: &Document, node: NodeId, embedded: u32) -> bool {
             };
             may_be_json && pulumi_value::read(content.into_owned(), Limits::default()).is_ok_and(tells)
                 || document.str(node).split("://").skip(1).any(|rest| url_password(rest).is_some())
+                || has_credential(&document.str(node))
         }
         _ => false,
     })
+}
+
+fn is_manifest_of_secret(document: &Document, map: NodeId) -> bool {
+    document.member(map, "kind").is_some_and(|kind| document.raw(kind) == r#""Secret""#)
+        && ["data", "stringData"].iter().any(|key| document.member(map, key).is_some())
 }

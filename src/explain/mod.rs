@@ -4,6 +4,7 @@
 
 mod assessment;
 mod cause;
+mod credentials;
 mod differences_below;
 mod explainer;
 mod explanation;
