@@ -20,6 +20,7 @@ export type {
   Affected,
   Affects,
   AlignedElements,
+  AttributeValue,
   Because,
   CallEnd,
   CanonicalValues,
@@ -91,6 +92,7 @@ export type {
   UnlistedKind,
   UpdateBody,
   ValueChange,
+  ValueOrigin,
   ValueType,
   WordDescription,
 } from "./generated/types.js";

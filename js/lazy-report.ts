@@ -178,6 +178,8 @@ function analysisOf(source: PartSource): AnalysisRow {
 const LAZY = {
   detailedDiff: ({ handle, id }) => handle.use((held) => held.detailedDiff(id)),
   because: (source) => analysisOf(source)[0],
+  parents: (source) => analysisOf(source)[3],
+  values: ({ handle, id }) => JSON.parse(handle.use((held) => held.values(id))) as unknown,
   conversation: ({ handle, id }) => handle.use((held) => held.conversation(id)),
   reallyChanges: (source) => analysisOf(source)[1],
   suggested: ({ handle, id }) => handle.use((held) => held.suggested(id)),
@@ -316,7 +318,7 @@ const ASSESSED_PARTS: SharedProperties = ["impact", "atStake"].map((name, index)
 const VERDICT_PARTS = lazy(["detailedDiff"]);
 const COMPARED_PARTS = lazy(["reallyChanges", "suggested", "findings", "groups"]);
 const RESOURCE_PARTS = [
-  ...lazy(["because", "conversation"]),
+  ...lazy(["because", "parents", "values", "conversation"]),
   ...COMPARED_PARTS,
   ...lazy(["affects"]),
   ...ASSESSED_PARTS,

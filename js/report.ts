@@ -3,6 +3,7 @@
 import type { Fix } from "./fixes/fix.js";
 import type {
   Affects,
+  AttributeValue,
   Because,
   ChangedPropertyFields,
   Coverage,
@@ -12,6 +13,7 @@ import type {
   Format,
   Group,
   Impact,
+  Link,
   PropertyDiff,
   ProviderCall,
   ReallyChanges,
@@ -40,6 +42,10 @@ export interface Resource extends ResourceFields {
   readonly verdict: Verdict;
   /** The causes of the action, most significant first. */
   readonly because: Because[];
+  /** The changing resources that directly cause the action, nearest first. At most 20. */
+  readonly parents: Link[];
+  /** For a create or delete, the attributes that are not null. Empty for other actions, and if the input omits them. */
+  readonly values: AttributeValue[];
   /** Whether the change destroys the object or loses data. */
   readonly impact: Impact;
   /** The data or identity that the change puts at risk; null if there is none. */
@@ -73,6 +79,8 @@ export type PlaceInPlan =
   | "deposed"
   | "deferred"
   | "because"
+  | "parents"
+  | "values"
   | "impact"
   | "atStake"
   | "fixes"

@@ -36,6 +36,8 @@ function resourceOf(comparison: PlainComparison): Resource {
     deposed: null,
     deferred: null,
     because: [],
+    parents: [],
+    values: [],
     impact: assumedImpact({
       happens: comparison.happens,
       verdict: comparison.verdict,

@@ -1,6 +1,14 @@
 // The results that src/wasm/rows.rs writes.
 
-import type { Because, Format, ReallyChanges, ResourceFields, Stack, Summary } from "./generated/types.js";
+import type {
+  Because,
+  Format,
+  Link,
+  ReallyChanges,
+  ResourceFields,
+  Stack,
+  Summary,
+} from "./generated/types.js";
 
 /** The JSON text of {@link ResourceFields}. Each parse yields objects that no other resource shares. */
 export type ResourceText = string;
@@ -30,6 +38,11 @@ export type InstanceRow = [id: number, address: string, unchanged: number, templ
 /** Resources with the same `shape` change the same attributes in the same way. With the same `edit`, their values are equal too. */
 export type GroupingKeys = Record<"shape" | "edit", string>;
 
-export type AnalysisRow = [because: Because[], reallyChanges: ReallyChanges, grouping: GroupingKeys | null];
+export type AnalysisRow = [
+  because: Because[],
+  reallyChanges: ReallyChanges,
+  grouping: GroupingKeys | null,
+  parents: Link[],
+];
 
 export const fieldsOf = (text: ResourceText): ResourceFields => JSON.parse(text) as ResourceFields;

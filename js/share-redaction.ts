@@ -5,6 +5,7 @@ import type {
   Finding,
   Group,
   InnerRule,
+  Link,
   MovedElement,
   PathStep,
   Settlement,
@@ -26,9 +27,12 @@ export function secretWarning(
   inputs: Shared | undefined,
   report: PlainReport | undefined,
 ): string | undefined {
-  const findings = report === undefined ? [] : withOthers(report).flatMap(({ findings }) => findings);
-  const sensitive = findings
-    .flatMap((row) => [row.old, row.new, row.remote])
+  const resources = report === undefined ? [] : withOthers(report);
+  const sensitive = resources
+    .flatMap(({ findings, values }) => [
+      ...findings.flatMap((row) => [row.old, row.new, row.remote]),
+      ...values.map(({ value }) => value),
+    ])
     .filter((value) => value?.masked);
   if (sensitive.length > 0)
     return `Anyone with this link can read ${pluralize(sensitive.length, "sensitive value")}.`;
@@ -153,6 +157,11 @@ function wordsIn(rule: string): string[] {
 
 function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan> {
   const { id, address, previousAddress, deposed, deferred, because, atStake, causedBy, affects } = resource;
+  const link = ({ from, property, kind }: Link): Link => ({
+    from: names.address(from),
+    property: property && names.path(property),
+    kind,
+  });
   return {
     id,
     deferred,
@@ -168,6 +177,12 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
       by,
       path: cause.path && names.path(cause.path),
       of: cause.of && names.address(cause.of),
+    })),
+    parents: resource.parents.map(link),
+    values: resource.values.map(({ path, value, origin }) => ({
+      path: names.path(path),
+      value: withoutText(value),
+      origin,
     })),
     impact: resource.impact,
     atStake: atStake && { ...atStake, snapshot: null },
@@ -185,11 +200,7 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
       listed: affects.listed.map(({ address, action, via }) => ({
         address: names.address(address),
         action,
-        via: via.map(({ from, property, kind }) => ({
-          from: names.address(from),
-          property: property && names.path(property),
-          kind,
-        })),
+        via: via.map(link),
       })),
     },
   };
@@ -249,8 +260,9 @@ function bareFinding(finding: Finding, names: Names): Finding {
   };
 }
 
-const bareValue = (shown: ShownValue | null): ShownValue | null =>
-  shown && { type: shown.type, text: null, masked: shown.masked, range: null };
+const withoutText = ({ type, masked }: ShownValue): ShownValue => ({ type, text: null, masked, range: null });
+
+const bareValue = (shown: ShownValue | null): ShownValue | null => shown && withoutText(shown);
 
 function bareGroup(group: Group, names: Names): Group {
   const { id, cause, findings, total, forcesReplace, keys } = group;

@@ -59,6 +59,8 @@ export function unchangedResource(
     raw: plain,
     stated: happens,
     because: [],
+    parents: [],
+    values: [],
     conversation: [],
     reallyChanges: "no",
     suggested,

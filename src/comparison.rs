@@ -12,9 +12,10 @@ use crate::report::{ExtraInputs, Redact, Redacted, ReviewedPair, ReviewedResourc
 use crate::rule_sets::check_rules;
 use crate::rules::WrittenRule;
 use crate::schema::{
-    Affects, Because, ChangedProperty, Coverage, DetectedFormat, Diagnostic, Finding, FindingDetail, Fix,
-    Format, Group, GroupingKeys, Impact, Input, Options, PropertyDiff, ProviderCall, ReallyChanges, Report,
-    Resource, Stake, SuggestedOutcomes, UnlistedKeys, UnlistedKind, ValueChange,
+    Affects, AttributeValue, Because, ChangedProperty, Coverage, DetectedFormat, Diagnostic, Finding,
+    FindingDetail, Fix, Format, Group, GroupingKeys, Impact, Input, Link, Options, PropertyDiff,
+    ProviderCall, ReallyChanges, Report, Resource, Stake, SuggestedOutcomes, UnlistedKeys, UnlistedKind,
+    ValueChange,
 };
 use crate::tools::cloudformation::{context::TemplateContext, stack};
 use crate::{diagnostics, formats, syntax};
@@ -330,6 +331,16 @@ impl Comparison {
     /// Returns the causes of a resource's action, most significant first.
     pub fn because(&self, resource: u32) -> Vec<Because> {
         self.read_plan(resource, ReviewedPlan::because)
+    }
+
+    /// Returns the changing resources that directly cause a resource's action.
+    pub fn parents(&self, resource: u32) -> Vec<Link> {
+        self.read_plan(resource, ReviewedPlan::parent_links)
+    }
+
+    /// Returns the attributes of a resource that is created or destroyed.
+    pub fn values(&self, resource: u32) -> Vec<AttributeValue> {
+        self.read_plan(resource, ReviewedPlan::attribute_values)
     }
 
     /// Returns whether a resource has an effective change.

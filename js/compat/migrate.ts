@@ -111,7 +111,8 @@ function isLegacy(resource: object): boolean {
 
 function migrateFields(stored: AliasedResource, path: string): Resource {
   if (isLive(stored)) return stored;
-  const resource = migrateFixes(migrateLegacyFields(stored, path), path);
+  const { parents = [], values = [] } = stored;
+  const resource = { ...migrateFixes(migrateLegacyFields(stored, path), path), parents, values };
   if (resource.impact !== undefined) return resource;
   requireObject(resource.verdict, `${path}.verdict`);
   if (resource.happens) requireList(resource.happens.reasons, `${path}.happens.reasons`);
@@ -166,6 +167,8 @@ function unwrapPair([resource, ...others]: readonly Resource[]): ComparedResourc
     deposed,
     deferred,
     because,
+    parents,
+    values,
     impact,
     atStake,
     fixes,

@@ -47,6 +47,8 @@ const TYPES: Record<string, string | Record<string, string>> = {
     ...COMPARED,
     qualifiedAddress: "string | undefined",
     because: "Array<Because>",
+    parents: "Array<Link>",
+    values: "Array<AttributeValue>",
     impact: "Impact",
     atStake: "Stake | null",
     fixes: "Array<Fix>",

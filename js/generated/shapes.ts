@@ -20,6 +20,8 @@ export const SHAPES = {
   CallEnd: "enum",
   ProviderCall: { method: "ProviderMethod", end: "CallEnd", preview: "boolean", hasOld: "boolean", refused: "Array<string>", ignoreChanges: "Array<string>", happens: "Happens | null", disagreements: "Array<string>", changes: "Array<ValueChange>" },
   ValueChange: { path: "string", kind: "ChangeKind", old: "ShownValue | null", new: "ShownValue | null" },
+  AttributeValue: { path: "string", value: "ShownValue", origin: "ValueOrigin" },
+  ValueOrigin: "enum",
   Because: { path: "string | null", event: "Event | null", of: "string | null", by: "ChangedBy", probable: "boolean | undefined" },
   Event: "enum",
   FixFields: { kind: "FixKind", when: "FixWhen", recurring: "boolean", action: "Action", diagnosis: "Diagnosis", cause: "Cause | null", advice: "string | null", steps: "Array<string>", target: "FixTarget", address: "string", type: "string", name: "string", module: "string", other: "string | null", grade: "Grade", properties: "Array<FixedProperty>", ignorable: "Array<FixedProperty>", remaining: "Array<string>", moves: "Array<AddressMove>" },

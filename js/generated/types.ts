@@ -356,6 +356,20 @@ export type ValueChange = {
 path: string, kind: ChangeKind, old: ShownValue | null, new: ShownValue | null, };
 
 /**
+ * An attribute of a resource that is created or destroyed.
+ */
+export type AttributeValue = { 
+/**
+ * The property path. Empty if the whole resource is sensitive.
+ */
+path: string, value: ShownValue, origin: ValueOrigin, };
+
+/**
+ * Where the value of an attribute comes from.
+ */
+export type ValueOrigin = "set" | "default" | "computed";
+
+/**
  * The cause of a resource's action: a changed property or an event.
  */
 export type Because = { 

@@ -96,6 +96,15 @@ impl TypeFacts {
         self.root.along(path).flatten().any(|attribute| attribute.is(Trait::ReadOnly))
     }
 
+    /// Whether a value, as JSON, is the one that the attribute at a path has if the configuration omits it.
+    pub fn is_default(&self, path: &Path, json: &str) -> bool {
+        self.root
+            .along(path)
+            .last()
+            .flatten()
+            .is_some_and(|attribute| attribute.default.as_deref() == Some(json))
+    }
+
     /// Whether a change at or below a path can force replacement.
     pub fn has_forcing_part(&self, path: &Path) -> bool {
         let attributes: Vec<&Attribute> = self.root.along(path).flatten().collect();

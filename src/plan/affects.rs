@@ -1,8 +1,10 @@
-//! Finds the resources affected by a change.
+//! Finds the resources affected by a change, and those that cause one.
 
+use super::ReviewedPlan;
 use super::cascade::{DependencyGraph, NamedUse, PlanOutcomes};
 use crate::model::{Dependency, ReferenceDetail};
-use crate::schema::{Action, Affected, Affects, Link};
+use crate::schema::{Action, Affected, Affects, Link, LinkKind};
+use indexmap::IndexSet;
 
 /// A dependent found by the search.
 struct FoundUser {
@@ -27,6 +29,37 @@ const LINKS: usize = 300;
 
 /// Dependents beyond this number are counted but not listed.
 const MAX_DEPENDENTS: usize = 10_000;
+
+/// The most parents listed for one resource.
+const MAX_PARENTS: usize = 20;
+
+impl ReviewedPlan {
+    /// The links to the changing resources that directly cause an action, nearest first.
+    pub fn parent_links(&self, id: u32) -> Vec<Link> {
+        let index = id as usize;
+        let Some(change) = self.changes().get(index) else { return Vec::new() };
+        let link = |parent: usize, property: Option<String>| {
+            let edges = self.inputs.graph.used(index).filter(|(used, _)| *used == parent);
+            let dependencies = edges.map(|(_, dependency)| &change.dependencies[dependency]);
+            let dependency = dependencies.min_by_key(|dependency| dependency.property != property)?;
+            Some(Link { from: self.changes()[parent].address.clone(), property, kind: dependency.kind })
+        };
+        let causes = if self.inputs.graph.used(index).next().is_some() { self.causes(id) } else { &[] };
+        let sources = causes.iter().flat_map(|cause| {
+            // A known value has a single source.
+            let count = if cause.is_unknown() { usize::MAX } else { 1 };
+            cause.sources.iter().take(count).map(|source| (*source, cause.difference.property()))
+        });
+        let sources: IndexSet<(usize, String)> = sources.collect();
+        let is_triggered = change.other_reasons.contains(&"trigger");
+        let trigger = is_triggered.then(|| self.changing(index, LinkKind::Trigger)).flatten();
+        let nearest = self.parents[index].or(trigger);
+        let nearest = nearest.filter(|parent| sources.iter().all(|(source, _)| source != parent));
+        let sources = sources.into_iter().map(|(source, property)| (source, Some(property)));
+        let all = nearest.map(|parent| (parent, None)).into_iter().chain(sources);
+        all.take(MAX_PARENTS).filter_map(|(parent, property)| link(parent, property)).collect()
+    }
+}
 
 impl DependencyGraph {
     /// The direct and transitive dependents that change because of a resource.

@@ -8,6 +8,7 @@
 mod affects;
 mod analysis;
 mod analyzed;
+mod attribute_values;
 mod because;
 mod cascade;
 mod causal;

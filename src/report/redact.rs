@@ -4,14 +4,14 @@
 use crate::explain::SecretTexts;
 use crate::rules::WrittenRule;
 use crate::schema::{
-    Action, AddressMove, Affected, Affects, AlignedElements, Because, CallEnd, CanonicalValues, Cause,
-    CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty, Classification, Counts, Coverage, Diagnosis,
-    Diagnostic, DiffKind, Embedded, Event, Evidence, FieldAction, Finding, FindingDetail, Fix, FixKind,
-    FixTarget, FixWhen, FixedProperty, Format, Grade, Group, GroupingKeys, Happens, Impact, InnerRule, Input,
-    Link, LinkKind, MovedElement, Outcome, PathStep, PropertyDiff, ProviderCall, ProviderMethod, Range,
-    ReallyChanges, ReplaceOrder, Report, Resource, SettledBy, Settlement, Severity, ShownValue, Stack, Stake,
-    SuggestedOutcomes, Suggestion, Summary, TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody,
-    ValueChange, ValueType, Verdict,
+    Action, AddressMove, Affected, Affects, AlignedElements, AttributeValue, Because, CallEnd,
+    CanonicalValues, Cause, CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty, Classification,
+    Counts, Coverage, Diagnosis, Diagnostic, DiffKind, Embedded, Event, Evidence, FieldAction, Finding,
+    FindingDetail, Fix, FixKind, FixTarget, FixWhen, FixedProperty, Format, Grade, Group, GroupingKeys,
+    Happens, Impact, InnerRule, Input, Link, LinkKind, MovedElement, Outcome, PathStep, PropertyDiff,
+    ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder, Report, Resource, SettledBy,
+    Settlement, Severity, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary, TextPart, Tool,
+    UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueOrigin, ValueType, Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -88,7 +88,7 @@ macro_rules! without_names {
 without_names! {
     () bool u32 &'static str
     Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind FixWhen FixTarget Diagnosis Format Grade Input LinkKind ProviderMethod Range
-    ReallyChanges ReplaceOrder SettledBy Severity Summary Tool ValueType
+    ReallyChanges ReplaceOrder SettledBy Severity Summary Tool ValueOrigin ValueType
     CanonicalValues Evidence ShownValue TextPart
 }
 
@@ -186,6 +186,7 @@ structs! {
     Affected: address action via;
     Affects: total has_more listed;
     AlignedElements: old new matched_by;
+    AttributeValue: path value origin;
     CausedBy: address property;
     Coverage: r#type has_cost_rules source is_manifest forcing conditional unlisted resolved_forcing security removed unset;
     Diagnostic: code severity message document source range notes;

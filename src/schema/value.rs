@@ -18,6 +18,29 @@ pub struct ValueChange {
     pub new: Option<ShownValue>,
 }
 
+/// An attribute of a resource that is created or destroyed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct AttributeValue {
+    /// The property path. Empty if the whole resource is sensitive.
+    pub path: String,
+    pub value: ShownValue,
+    pub origin: ValueOrigin,
+}
+
+words! { (test)
+    /// Where the value of an attribute comes from.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum ValueOrigin {
+        /// The configuration sets it, or nothing shows otherwise.
+        Set = "set",
+        /// It is empty, or the provider's default.
+        Default = "default",
+        /// It is known after apply, or the configuration cannot set it.
+        Computed = "computed",
+    }
+}
+
 /// One segment of a property path: a key, an index, or the keys that identify an element, such as `{ name: "PORT" }`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(test, derive(TS))]

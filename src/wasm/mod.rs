@@ -218,9 +218,14 @@ impl ComparisonHandle {
         to_js(&self.0.groups(resource))
     }
 
-    /// A resource's causes, verdict and grouping keys, as JSON.
+    /// A resource's causes, verdict, grouping keys and parents, as JSON.
     pub fn analysis(&self, resource: u32) -> String {
         rows::analysis_row(&self.0, resource)
+    }
+
+    /// The attributes of a created or destroyed resource, as JSON.
+    pub fn values(&self, resource: u32) -> String {
+        rows::values_row(&self.0, resource)
     }
 
     /// The fixes for a resource, best first.

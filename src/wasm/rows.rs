@@ -57,7 +57,17 @@ pub fn plan_row(comparison: &Comparison) -> impl Serialize {
 
 /// The part of a resource's analysis that a report reads for every change.
 pub fn analysis_row(comparison: &Comparison, id: u32) -> String {
-    json(&(comparison.because(id), comparison.really_changes(id), comparison.grouping(id)))
+    json(&(
+        comparison.because(id),
+        comparison.really_changes(id),
+        comparison.grouping(id),
+        comparison.parents(id),
+    ))
+}
+
+/// The attributes of a created or destroyed resource.
+pub fn values_row(comparison: &Comparison, id: u32) -> String {
+    json(&comparison.values(id))
 }
 
 fn json(value: &impl Serialize) -> String {
