@@ -21,9 +21,7 @@ export function createReport(args, title) {
   });
   const exitCode = status ?? 2;
   return {
-    body: stdout
-      ? withGateResult(stdout, exitCode)
-      : `${commentMarker(title)}\n**whyreplace could not check this plan.** See the job log.\n`,
+    body: stdout || `${commentMarker(title)}\n**whyreplace could not check this plan.** See the job log.\n`,
     messages: (stderr ?? "").split("\n").filter(Boolean).map(logLine),
     exitCode,
   };
@@ -37,19 +35,4 @@ export function createReport(args, title) {
 export function logLine(message) {
   const text = message.replace(/^whyreplace: /, "").replace(/\p{C}/gu, " ");
   return `whyreplace: ${text.replace(/(##\w*)\[/g, "$1\\u005b")}`;
-}
-
-/**
- * Explains a failed check below the report's heading.
- * @param {string} markdown
- * @param {number} exitCode
- * @returns {string}
- */
-function withGateResult(markdown, exitCode) {
-  if (exitCode === 0) return markdown;
-  const result =
-    exitCode === 1
-      ? "**Check failed:** a change matches `fail-on`. The job log lists the resources."
-      : "**Check inconclusive:** the job log has the cause.";
-  return markdown.replace(/^### .*\n/m, `$&\n${result}\n`);
 }

@@ -8,6 +8,8 @@ import { TARGET, wasmToolchain } from "./toolchain.mjs";
 
 /** The npm packages that scripts are built with. A build that finds another one in a script fails: www/build/notices.ts. */
 const BUNDLED = [
+  "@dagrejs/dagre",
+  "@dagrejs/graphlib",
   "diff",
   "lit",
   "lit-element",

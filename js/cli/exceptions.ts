@@ -6,14 +6,15 @@ import { isPlan, resourcesOf } from "../resources.js";
 import type { Exception } from "./allow-file.js";
 import { displayName } from "./documents.js";
 
-/** Returns a test for approved resources, and a message for each exception that approves nothing. */
+/** Returns a lookup for the exception that approves a resource, and a message for each exception that approves nothing. */
 export function applyExceptions(
   exceptions: readonly Exception[],
   report: PlainReport,
-): { isAllowed: (resource: Resource) => boolean; unused: string[] } {
-  const approvals: ((resource: Resource) => boolean)[] = [];
+): { approvalOf: (resource: Resource) => Exception | undefined; unused: string[] } {
+  const approvals = new Map<Exception, (resource: Resource) => boolean>();
   const unused: string[] = [];
-  for (const { stack, address, action, until, file } of exceptions) {
+  for (const exception of exceptions) {
+    const { stack, address, action, until, file } = exception;
     const isSameChange = (each: Resource) => each.address === address && happensTo(each).action === action;
     const isMatch = (each: Resource) => isSameChange(each) && (stack ?? each.stack) === each.stack;
     const matches = resourcesOf(report).filter(isMatch);
@@ -31,14 +32,17 @@ export function applyExceptions(
         : "the exception matches no change and can be removed.";
       unused.push(`warning: ${entry}: ${problem}`);
       // It may still approve a change in the earlier of two compared plans.
-      approvals.push((each) => isMatch(each) && (stack !== undefined || each.qualifiedAddress === undefined));
+      approvals.set(
+        exception,
+        (each) => isMatch(each) && (stack !== undefined || each.qualifiedAddress === undefined),
+      );
     } else if (stacks.length > 1) {
       unused.push(
         `warning: ${entry} matches several stacks and approves none. Set "stack" to one of: ${stacks.join(", ")}.`,
       );
     } else {
-      approvals.push((each) => isMatch(each) && names.has(each.stack));
+      approvals.set(exception, (each) => isMatch(each) && names.has(each.stack));
     }
   }
-  return { isAllowed: (resource) => approvals.some((approves) => approves(resource)), unused };
+  return { approvalOf: (resource) => exceptions.find((each) => approvals.get(each)?.(resource)), unused };
 }

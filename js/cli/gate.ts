@@ -10,6 +10,8 @@ import { isPlan, resourcesOf } from "../resources.js";
 import { firstOf, joined } from "../text/strings.js";
 import { actionRank } from "../text/verdict.js";
 import { WITHOUT_DATA_LOSS_FACTS } from "../tools/index.js";
+import { gateView } from "../view/gate.js";
+import type { GateView } from "../view/types.js";
 import { readAllowFiles } from "./allow-file.js";
 import { applyExceptions } from "./exceptions.js";
 import { EXIT, type Exit, UserError } from "./exit.js";
@@ -45,6 +47,8 @@ export interface Reports {
 
 const MAX_LISTED = 10;
 
+const GATE_EXIT = { passed: EXIT.fine, failed: EXIT.failed, undecided: EXIT.refused };
+
 /** The planned action, which no rule changes. For two documents, the verdict. */
 const actionOf = (resource: Resource): Action => happensTo(resource).action;
 
@@ -66,10 +70,12 @@ const REFUSALS: readonly (readonly [holds: (report: Report, gate: Gate) => boole
   ],
 ];
 
-/** The exit code and the messages for standard error. */
 interface GateResult {
   exit: Exit;
+  /** For standard error. */
   messages: string[];
+  /** For the report. Absent if there is no gate and no error. */
+  view?: GateView;
 }
 
 /** Provider facts can fail a gate, but never pass one: they describe a single provider version, and not all of its behavior. */
@@ -80,9 +86,9 @@ export async function passGate(
 ): Promise<GateResult> {
   const result = await evaluate(gated, gate, names, "losses" in shown ? shown : undefined);
   if (result.exit !== EXIT.fine || withoutFacts === undefined) return result;
-  const { exit, messages } = await evaluate(withoutFacts, gate, names);
+  const second = await evaluate(withoutFacts, gate, names);
   const note = "note: provider facts never pass a gate, so it also compares the documents without them.";
-  return exit === EXIT.fine ? result : { exit, messages: [...messages, note] };
+  return second.exit === EXIT.fine ? result : { ...second, messages: [...second.messages, note] };
 }
 
 async function evaluate(
@@ -93,10 +99,12 @@ async function evaluate(
 ): Promise<GateResult> {
   const { failOn, only, allow } = gate;
   const exceptions = allow === undefined ? [] : await readAllowFiles(allow);
-  if (report.format === "refused") return { exit: EXIT.refused, messages: [] };
+  if (report.format === "refused")
+    return { exit: EXIT.refused, messages: [], view: gateView("undecided", failOn) };
   if (failOn.length === 0) {
     const messages = stackCountErrors(report).map((error) => diagnosticText(error, names));
-    return { exit: isUsedWhole(report) && messages.length === 0 ? EXIT.fine : EXIT.refused, messages };
+    if (isUsedWhole(report) && messages.length === 0) return { exit: EXIT.fine, messages };
+    return { exit: EXIT.refused, messages, view: gateView("undecided", failOn) };
   }
   const [, refusal] = REFUSALS.find(([holds]) => holds(report, gate)) ?? [];
   if (refusal !== undefined) throw new UserError(refusal);
@@ -111,9 +119,9 @@ async function evaluate(
   const isMeant = (resource: Resource) =>
     failOn.some((named) => isNamed(resource, named)) &&
     (patterns.length === 0 || patterns.some((matches) => matches(resource)));
-  const { isAllowed, unused } = applyExceptions(exceptions, report);
-  const isFailing = (resource: Resource) => isMeant(resource) && !isAllowed(resource);
-  const failing = resources.filter(isFailing);
+  const { approvalOf, unused } = applyExceptions(exceptions, report);
+  const isFailing = (resource: Resource) => isMeant(resource) && !approvalOf(resource);
+  const failing = mostDestructiveFirst(resources.filter(isFailing));
   const unread = [
     ...unreadParts(report, names),
     ...unknownCosts(report, gate),
@@ -127,8 +135,12 @@ async function evaluate(
     ...(failOn.includes("data-loss") ? unknownTypes(failing.filter(isUnknownLoss)) : []),
     ...unread,
   ];
-  const exit = unread.length > 0 ? EXIT.refused : failing.length > 0 ? EXIT.failed : EXIT.fine;
-  return { exit, messages };
+  const approved = resources.filter(isMeant).flatMap((resource) => {
+    const approval = approvalOf(resource);
+    return approval ? { ...approval, resource } : [];
+  });
+  const result = unread.length > 0 ? "undecided" : failing.length > 0 ? "failed" : "passed";
+  return { exit: GATE_EXIT[result], messages, view: gateView(result, failOn, failing, approved) };
 }
 
 /** Without rules, an update may be a replacement. */
@@ -153,7 +165,7 @@ function unrelatedPlans(
   if (obstacle === null && unaccounted.length === 0) return [];
   const cause =
     obstacle === null
-      ? `the second plan does not account for: ${listed(unaccounted)}`
+      ? `the second plan does not account for: ${listed(mostDestructiveFirst(unaccounted))}`
       : "the files are not two complete plans of the same state";
   return [
     `error: --fail-on cannot decide: ${cause}.`,
@@ -213,11 +225,11 @@ function matcher(pattern: string): (resource: Resource) => boolean {
   return ({ type, address }) => expression.test(type) || expression.test(address);
 }
 
-/** Lists the most destructive changes. */
+const mostDestructiveFirst = (resources: Resource[]): Resource[] =>
+  resources.sort((a, b) => actionRank(actionOf(b)) - actionRank(actionOf(a)));
+
 function listed(resources: readonly Resource[]): string {
-  const rank = (resource: Resource) => actionRank(actionOf(resource));
-  const sorted = [...resources].sort((a, b) => rank(b) - rank(a));
-  const names = sorted.map((resource) =>
+  const names = resources.map((resource) =>
     `${actionOf(resource)} ${resource.qualifiedAddress ?? resource.address}`.trim(),
   );
   return firstOf(names, MAX_LISTED).join(", ");

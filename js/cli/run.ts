@@ -8,6 +8,7 @@ import { COLUMNS } from "../plain/lines.js";
 import { renderText } from "../plain/report.js";
 import { comparedPlansView } from "../view/compared-plans.js";
 import { reportView } from "../view/report.js";
+import type { GateView } from "../view/types.js";
 import { displayName } from "./documents.js";
 import { emitMoves } from "./emit.js";
 import { EXIT, type Exit, UserError } from "./exit.js";
@@ -40,10 +41,10 @@ async function run(args: readonly string[]): Promise<Exit> {
   const names = namesOf(request, rules);
   if (request.emit === "moves") return print([emitMoves(gated, names, request.verbose)], EXIT.fine);
   const gatedNames = shown === gated ? names : { ...names, plan: names.new };
-  const { exit, messages } = await passGate(reports, request.gate, gatedNames);
+  const { exit, messages, view } = await passGate(reports, request.gate, gatedNames);
   printMessages(messages);
   startProgress();
-  return print(printed(shown, request, names), exit);
+  return print(printed(shown, request, names, view), exit);
 }
 
 /** Formats the report. In text mode, errors about refused input go to standard error instead. */
@@ -51,17 +52,24 @@ function printed(
   shown: Reports["shown"],
   { output, title, verbose, noColor, gate }: Request,
   names: DocumentNames,
+  result: GateView | undefined,
 ): Iterable<string> {
   if (output === "json") return asJson(shown);
   const isAboutPlans = "losses" in shown;
   const options = { verbose, gated: gate.failOn.length > 0 };
   const view = () => (isAboutPlans ? comparedPlansView(shown, options) : reportView(shown, options));
-  if (output === "markdown") return [renderMarkdown(view(), { title })];
+  if (output === "markdown") return [renderMarkdown(view(), { title }, result)];
   if ((isAboutPlans ? shown.obstacle : shown.format) !== "refused") {
     const { columns = COLUMNS } = io.stdout;
     const color = !noColor && supportsColor(io.stdout, io.env);
     return [
-      renderText(view(), { color, columns, names, verboseHint: "Use --verbose to show hidden details." }),
+      renderText(view(), {
+        color,
+        columns,
+        names,
+        gate: result,
+        verboseHint: "Use --verbose to show hidden details.",
+      }),
     ];
   }
   printMessages(bySeverity(shown.diagnostics).map((each) => diagnosticText(each, names)));

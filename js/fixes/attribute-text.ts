@@ -121,10 +121,11 @@ function editText(fix: FixFields, hasCode: boolean): string {
   const assignments = hasCode ? [] : kept.flatMap(inlineAssignment);
   const isInline =
     kept.length > 0 && assignments.length === kept.length && assignments.join().length <= MAX_INLINE_LENGTH;
-  const age = fix.diagnosis === "changed" ? "previous" : "current";
+  const value = kept.length === 1 ? "value" : "values";
+  const target = fix.diagnosis === "changed" ? `previous ${value}` : `${value} in state`;
   const edit = isInline
     ? joined(assignments)
-    : `${namesIn({ properties: kept })} to ${kept.length === 1 ? `its ${age} value` : `their ${age} values`}`;
+    : `${namesIn({ properties: kept })} to ${kept.length === 1 ? "its" : "their"} ${target}`;
   return `Set ${edit}${removed.length > 0 ? ` and remove ${removal}` : ""}${place}.`;
 }
 

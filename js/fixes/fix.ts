@@ -43,6 +43,8 @@ export type SnippetTable = Partial<Record<FixKind, (fix: FixFields, executable: 
   migrationSteps?: readonly string[];
   /** The options that force a replacement, as Markdown. */
   replaceOptions?: string;
+  /** The same for a destroy. */
+  destroyOptions?: string;
   /** How to stop a trigger from replacing the resource. */
   triggerAdvice?: string;
   /** The usual sources of a value that is unknown until apply, and what to do about them. */

@@ -160,8 +160,8 @@ const TEXTS: Record<FixKind, (fix: FixFields, tool: SnippetTable, hasCode: boole
   adopt: () =>
     "The resource type changed. Remove the object from the state and import it under the new type.",
   untaint: () => "Untaint the resource if the object is healthy.",
-  "plan-again": (_, { replaceOptions = "the option that requested this action" }) =>
-    `Plan again without ${replaceOptions}.`,
+  "plan-again": ({ action }, { replaceOptions, destroyOptions }) =>
+    `Plan again without ${(action === "delete" ? destroyOptions : replaceOptions) ?? "the option that requested this action"}.`,
   trigger: (_, { triggerAdvice = "Restore the previous value of the replacement trigger." }) => triggerAdvice,
   restore: () => "Restore the resource in the configuration.",
   enable: () => "Make `lifecycle.enabled` true again.",
@@ -169,7 +169,8 @@ const TEXTS: Record<FixKind, (fix: FixFields, tool: SnippetTable, hasCode: boole
     `Restore the resource in the configuration${hasCode ? ", or stop managing it without destroying it" : ""}.`,
   "forget-instance": () =>
     "Restore the `count`, `for_each` or condition that created this instance, or stop managing it without destroying it.",
-  finish: () => "No action is needed: this deletes an object left over from an earlier replacement.",
+  finish: () =>
+    "This deletes an object left over from an earlier replacement. Check that its successor works before you apply.",
   stage: ({ other }) =>
     `Update ${code(shortAddress(other ?? ""))} first, then preview again. Its outputs are unknown until then, so the preview assumes that they change. If they do not, \`pulumi up\` replaces nothing.`,
   "delete-first": () =>

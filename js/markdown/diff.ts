@@ -1,16 +1,28 @@
 // Formats changes for a `diff` code block, which is colored by the first character of each line.
 
+import { unlessEmpty } from "../text/strings.js";
 import {
   actionCaption,
-  dependentsCaption,
+  cascadeCaption,
   diagnosisCaption,
+  edgesCaption,
   forcingCaption,
   hiddenCaption,
+  isNamedByTitle,
+  keysCaption,
   remarksOf,
-  similarCaption,
+  setName,
+  soleDifference,
 } from "../view/captions.js";
 import { plainText } from "../view/rich-text.js";
-import type { AttributeView, ChangeView, ResourceHeading, Truncated } from "../view/types.js";
+import type {
+  AttributeView,
+  CascadeView,
+  ChangeView,
+  ResourceHeading,
+  ResourceSet,
+  RichText,
+} from "../view/types.js";
 import { spanText } from "../view/values.js";
 import { codeBlock } from "./escape.js";
 
@@ -43,6 +55,7 @@ export function attributeDiff(row: AttributeView): string[] {
   );
   const comment = remarks.length === 0 ? "" : `  # ${remarks.join("; ")}`;
   const notes = note.length === 0 ? [] : [`#   ${plainText(note)}`];
+  if (row.summary) return [`! ${path}: ${row.summary}${comment}`, ...notes];
   if (lines !== null || (old === null && now === null)) {
     const body = (lines ?? []).map(({ op, spans }) => LINE_PREFIX[op] + spanText(spans));
     return [`${row.symbol === "~" ? "!" : row.symbol} ${path}${comment}`, ...body, ...notes];
@@ -54,11 +67,14 @@ export function attributeDiff(row: AttributeView): string[] {
   ];
 }
 
-export const headingText = (heading: ResourceHeading): string =>
-  `${heading.name} (${actionCaption(heading)})`;
+export const headingText = (heading: ResourceHeading, title: RichText): string =>
+  `${plainText(title)} (${actionCaption(heading)})`;
 
-export const headingDiff = (heading: ResourceHeading): string =>
-  `${heading.destructive ? "-" : heading.action === "create" ? "+" : "!"} ${headingText(heading)}`;
+const prefixOf = ({ destructive, action }: ResourceHeading): string =>
+  destructive ? "-" : action === "create" ? "+" : "!";
+
+export const headingDiff = (change: ChangeView): string =>
+  `${prefixOf(change)} ${headingText(change, change.title)}`;
 
 /** Returns the lines below a resource's heading. */
 export function changeDiff(change: ChangeView, alerted: ReadonlySet<number>): string[] {
@@ -67,12 +83,39 @@ export function changeDiff(change: ChangeView, alerted: ReadonlySet<number>): st
     ...remarksOf(change, alerted).map((remark) => `# ${plainText(remark)}`),
     ...change.attributes.flatMap(attributeDiff),
     ...(hidden === "" ? [] : [`# ${hidden}`]),
-    ...relatedDiff(similarCaption(change), change.similar),
-    ...relatedDiff(dependentsCaption(change), change.dependents),
+    ...membersDiff(change),
+    ...(change.cascade ? treeDiff(change.cascade) : []),
   ];
 }
 
-function relatedDiff(title: string, { items, omitted }: Truncated<ResourceHeading>): string[] {
-  if (items.length === 0) return [];
-  return [`# ${title}`, ...items.map(headingDiff), ...(omitted === 0 ? [] : [`# ... and ${omitted} more`])];
+const moreDiff = (omitted: number): string[] => (omitted === 0 ? [] : [`# ... and ${omitted} more`]);
+
+const keysDiff = (set: ResourceSet, indentation = ""): string[] =>
+  unlessEmpty(keysCaption(set)).map((keys) => `# ${indentation}Instances: ${keys}`);
+
+function membersDiff(change: ChangeView): string[] {
+  const { items, omitted } = change.members;
+  if (isNamedByTitle(change)) return items.flatMap((member) => keysDiff(member));
+  const sole = soleDifference(change);
+  const lines = items.flatMap((member) => {
+    const { attributes, note } = member;
+    const name = plainText(setName(member));
+    const values = [attributes[0]?.old, attributes[0]?.new].flatMap((value) =>
+      value ? spanText(value.spans) : [],
+    );
+    if (sole) return [`${prefixOf(member)}   ${name}  ${values.join(" -> ")}`, ...keysDiff(member, "    ")];
+    const heading = `#   ${name}${note.length > 0 ? `: ${plainText(note)}` : ""}`;
+    return [heading, ...keysDiff(member, "    "), ...attributes.flatMap(attributeDiff)];
+  });
+  return [...(sole ? attributeDiff(sole) : ["# Resources:"]), ...lines, ...moreDiff(omitted)];
+}
+
+function treeDiff(cascade: CascadeView): string[] {
+  const lines = cascade.nodes.flatMap((node) => {
+    if (node.depth === 0) return [];
+    const indentation = "  ".repeat(node.depth);
+    const text = `${headingText(node, setName(node))} ${plainText(edgesCaption(node, cascade))}`;
+    return [`${prefixOf(node)} ${indentation}${text}`, ...keysDiff(node, `${indentation}  `)];
+  });
+  return [`# ${cascadeCaption(cascade)}:`, ...lines, ...moreDiff(cascade.omitted)];
 }

@@ -7,7 +7,7 @@ import { elide } from "../view/text-diff.js";
 import type { RichText } from "../view/types.js";
 
 /** Words and short numbers, which have no meaning in any Markdown dialect. */
-const SAFE_WORD = /^(?:[→=]|[A-Za-z]+(?:[-'][A-Za-z]+)*|[A-Z][A-Za-z]{0,3}\d{1,2}|\d{1,6}(?:-bit)?)?$/;
+const SAFE_WORD = /^(?:[→=]|[A-Za-z]+(?:[-'][A-Za-z]+)*|[A-Z][A-Za-z]{0,3}\d{1,2}|×?\d{1,6}(?:-bit)?)?$/;
 
 /** A run of quoted strings and other characters without a space. */
 const WORD = /((?:"[^"\\]*(?:\\.[^"\\]*)*"|[^ ])+)/s;

@@ -5,6 +5,7 @@ import { groupBy, sumBy } from "../view/collections.js";
 
 /** The kinds of row, most important first. Each is also the noun that counts omitted rows. */
 const ROW_KINDS = [
+  "gate line",
   "alert",
   "summary line",
   "error",
@@ -12,6 +13,7 @@ const ROW_KINDS = [
   "table row",
   "note",
   "suggestion",
+  "graph",
   "diff",
 ] as const;
 

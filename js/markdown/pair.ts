@@ -47,7 +47,8 @@ function differenceRow(row: PairAttribute, isThreeWay: boolean): string {
       value && lines ? `${value.type} (see diff)` : hasValues ? valueCell(value) : "",
     ),
     ...(isThreeWay ? [threeWay ? valueCell(threeWay.remote) : "", inline(threeWay?.action ?? [])] : []),
-    label + (forcesReplacement ? `, **${forcingCaption(row.isPossible)}**` : ""),
+    (row.summary ? `${label} (${row.summary})` : label) +
+      (forcesReplacement ? `, **${forcingCaption(row.isPossible)}**` : ""),
   ]);
 }
 

@@ -1,35 +1,39 @@
-// The body of a plan's comment: alerts, and for each stack a table of destructive changes, fixes and diffs.
+// The body of a plan's comment: alerts, and for each stack tables of its changes, cascades, fixes and diffs.
 
-import { capitalize, pluralize } from "../text/strings.js";
-import { actionCaption, alertedResources, omissionCaption, RESOLVED_TITLE } from "../view/captions.js";
-import { sumBy, totalOf } from "../view/collections.js";
+import { alertedResources, omissionCaption, RESOLVED_TITLE } from "../view/captions.js";
+import { sumBy } from "../view/collections.js";
 import { code, joinRich, rich } from "../view/rich-text.js";
 import { TRACE_TITLE } from "../view/trace.js";
 import type {
   AdviceView,
+  CascadeView,
   ChangeView,
   PlanAlert,
   PlanView,
-  ResourceHeading,
   RichText,
   SectionView,
 } from "../view/types.js";
 import { attributeDiff, changeDiff, diffBlocks, headingDiff, headingText } from "./diff.js";
-import { codeBlock, inline, tableHeader, tableRow } from "./escape.js";
+import { codeBlock, inline } from "./escape.js";
 import { collapsible, type MarkdownBlock } from "./layout.js";
+import { mermaidBlock } from "./mermaid.js";
+import { causesTable, changesTable } from "./tables.js";
 
+/** The cascades that are drawn for one stack. The details have a tree of each. */
+const MAX_GRAPHS = 2;
 /** More fixes than this are collapsed. */
 const MAX_OPEN_FIXES = 3;
 /** A plan without destructive changes shows its diff expanded up to this many characters. */
 const MAX_OPEN_DIFF = 1_000;
 
-export function planBlocks({ summary, sections, resolved }: PlanView): MarkdownBlock[] {
+export function planBlocks({ causes, summary, sections, resolved }: PlanView): MarkdownBlock[] {
   const alerted = alertedResources(summary);
   const resolvedRows = [
     ...resolved.items,
     ...(resolved.omitted === 0 ? [] : [rich`${resolved.omitted} more`]),
   ];
   return [
+    { kind: "summary line", rows: causes === "" ? [] : [`**${causes}.**\n`] },
     ...alertBlocks(summary.alerts),
     ...sections.flatMap((section) => sectionBlocks(section, alerted, summary.isFragment)),
     { kind: "note", open: `#### ${RESOLVED_TITLE}\n\n`, rows: resolvedRows.map(listItem) },
@@ -56,16 +60,22 @@ function sectionBlocks(
   alerted: ReadonlySet<number>,
   isFragment: boolean,
 ): MarkdownBlock[] {
-  const { title, headline, destructive, updates, drift, outputs, traces } = section;
+  const { title, headline, destructive, updates, others, drift, outputs, traces } = section;
+  const ordinary = [...updates.items, ...others.items];
+  const cascades = distinctCascades(destructive.items);
+  const details = [...destructive.items, ...ordinary].flatMap((change) => detailRows(change, alerted));
+  const isShort =
+    isFragment ||
+    (title.length === 0 &&
+      destructive.items.length === 0 &&
+      sumBy(details, ({ length }) => length) <= MAX_OPEN_DIFF);
   const omissions = omissionCaption(section);
   const blocks: MarkdownBlock[] = [
-    {
-      kind: "table row",
-      open: tableHeader(["Action", "Resource", "Cause", "Next step"]),
-      rows: destructive.items.flatMap(tableRows),
-    },
-    fixesBlock([...destructive.items, ...updates.items, ...section.others.items]),
-    changesBlock(section, alerted, isFragment),
+    causesTable(destructive.items),
+    { kind: "graph", rows: cascades.map((cascade) => `${mermaidBlock(cascade)}\n`) },
+    fixesBlock([...destructive.items, ...ordinary]),
+    ...(isShort ? [] : [changesTable(ordinary)]),
+    collapsible("Details", "diff", details, isShort),
     collapsible(
       "Drift",
       "diff",
@@ -84,33 +94,19 @@ function sectionBlocks(
   return [parent, ...blocks.map((block) => ({ ...block, parent }))];
 }
 
-function actionCell(heading: ResourceHeading): string {
-  const caption = capitalize(actionCaption(heading));
-  return heading.destructive ? `**${caption}**` : caption;
+/** The first cascades whose root is not already drawn as a dependent. */
+function distinctCascades(changes: readonly ChangeView[]): CascadeView[] {
+  const drawn: CascadeView[] = [];
+  for (const { id, cascade } of changes) {
+    const isDrawn = drawn.some(({ nodes }) => nodes.some((node) => node.id === id && !node.isExternal));
+    if (cascade && !isDrawn && drawn.length < MAX_GRAPHS) drawn.push(cascade);
+  }
+  return drawn;
 }
 
-function subjectOf({ name, similar }: ChangeView): string {
-  const count = totalOf(similar);
-  return inline(code(name)) + (count === 0 ? "" : ` and ${count} more`);
-}
-
-function tableRows(change: ChangeView): string[] {
-  const { cause, assessment, advice, dependents } = change;
-  const first = advice.filter(
-    ({ label }, index) => advice.findIndex((other) => other.label === label) === index,
-  );
-  const steps = joinRich(first.map(({ label, summary }) => rich`${label}: ${summary}.`));
-  const destroyed = dependents.items.filter(({ destructive }) => destructive);
-  // Destructive dependents are listed first, so omitted ones matter only if all listed ones are destructive.
-  const omitted = destroyed.length === dependents.items.length ? dependents.omitted : 0;
-  return [
-    [actionCell(change), subjectOf(change), inline(joinRich([cause, assessment], ". ")), inline(steps)],
-    ...destroyed.map((each) => [actionCell(each), `↳ ${inline(code(each.name))}`, inline(each.cause), ""]),
-    ...(omitted === 0 ? [] : [["", `↳ ${pluralize(omitted, "more dependent")}`, "", ""]]),
-  ].map(tableRow);
-}
-
-function adviceText({ label, text, steps, snippets }: AdviceView, subject = ""): string {
+function adviceText(advice: AdviceView, title: RichText = []): string {
+  const { label, text, steps, snippets } = advice;
+  const subject = inline(advice.subject === null ? title : code(advice.subject));
   const blocks = snippets.map((snippet) => `${codeBlock(snippet.code.split("\n"), snippet.language)}\n`);
   const list = steps.map((step, index) => `${index + 1}. ${inline(step)}\n`).join("");
   return `${subject === "" ? `**${label}:**` : `**${label}** for ${subject}:`} ${inline(text)}\n\n${list && `${list}\n`}${blocks.join("")}`;
@@ -120,40 +116,19 @@ function fixesBlock(changes: readonly ChangeView[]): MarkdownBlock {
   const rows = changes.flatMap((change) =>
     change.advice
       .filter(({ recommended, repeated }) => recommended && !repeated)
-      .map((advice) => adviceText(advice, subjectOf(change))),
+      .map((advice) => adviceText(advice, change.title)),
   );
   return rows.length > MAX_OPEN_FIXES
     ? collapsible(`${rows.length} fixes`, "suggestion", rows)
     : { kind: "suggestion", rows };
 }
 
-function changesBlock(
-  { title, destructive, updates, others }: SectionView,
-  alerted: ReadonlySet<number>,
-  isFragment: boolean,
-): MarkdownBlock {
-  const explained = [...destructive.items, ...updates.items];
-  const rows = [
-    ...explained.flatMap((change) => detailRows(change, alerted)),
-    ...diffBlocks(others.items.flatMap((change) => [headingDiff(change), ...changeDiff(change, alerted)])),
-  ];
-  const count =
-    others.items.length +
-    sumBy(explained, ({ similar, dependents }) => 1 + totalOf(similar) + totalOf(dependents));
-  const isOpen =
-    isFragment ||
-    (title.length === 0 &&
-      destructive.items.length === 0 &&
-      sumBy(rows, ({ length }) => length) <= MAX_OPEN_DIFF);
-  return collapsible(`Details of ${pluralize(count, "change")}`, "diff", rows, isOpen);
-}
-
 function detailRows(change: ChangeView, alerted: ReadonlySet<number>): string[] {
   const lines = changeDiff(change, alerted);
   const blocks =
-    change.attributes.length === 0
+    change.attributes.length === 0 && change.variants === 1
       ? diffBlocks([headingDiff(change), ...lines])
-      : diffBlocks(lines, headingText(change));
+      : diffBlocks(lines, headingText(change, change.title));
   const advice = change.advice.filter(({ recommended }) => !recommended).map((each) => adviceText(each));
   return [...blocks.slice(0, -1), [blocks.at(-1), ...advice].join("")];
 }

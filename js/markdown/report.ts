@@ -6,8 +6,9 @@ import { capitalize, pluralize } from "../text/strings.js";
 import { diagnosticMessage, diagnosticPosition } from "../view/diagnostics.js";
 import { reportView } from "../view/report.js";
 import { fromMarkup } from "../view/rich-text.js";
-import type { ReportView } from "../view/types.js";
+import type { GateView, ReportView } from "../view/types.js";
 import { inline } from "./escape.js";
+import { gateBlocks } from "./gate.js";
 import { fitBlocks, type MarkdownBlock } from "./layout.js";
 import { commentMarker } from "./marker.js";
 import { comparisonBlocks } from "./pair.js";
@@ -40,10 +41,11 @@ export function toMarkdown(report: PlainReport, options: MarkdownOptions | numbe
 export function renderMarkdown(
   view: ReportView,
   { title = "", limit = DEFAULT_LIMIT }: MarkdownOptions,
+  gate?: GateView,
 ): string {
   const body = view.kind === "plan" ? planBlocks(view) : view.comparisons.flatMap(comparisonBlocks);
   const header = `${commentMarker(title)}\n### ${heading(view, inline([title]))}\n`;
-  return fitBlocks(header, [...body, ...diagnosticBlocks(view)], limit);
+  return fitBlocks(header, [...(gate ? gateBlocks(gate) : []), ...body, ...diagnosticBlocks(view)], limit);
 }
 
 function heading(view: ReportView, title: string): string {

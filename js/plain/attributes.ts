@@ -31,16 +31,11 @@ function rowLines(row: AttributeView, pathWidth: number, columns: number): Line[
   const symbol = styled(SYMBOL_STYLE[row.symbol], row.symbol);
   const comment = commentOf(row);
   const block = (lines: DiffLine[]) => [[symbol, ` ${path}`, ...comment], ...indent(lines.map(diffLine), 4)];
+  if (row.summary) return [[symbol, ` ${path}: ${row.summary}`, ...comment]];
   if (row.lines !== null || (old === null && now === null)) return block(row.lines ?? []);
-  const assignment = [
-    symbol,
-    ` ${path.padEnd(pathWidth)} = `,
-    ...oldSpans(old?.spans ?? []),
-    old && now ? " -> " : "",
-    ...newSpans(now?.spans ?? []),
-  ];
+  const assignment = [symbol, ` ${path.padEnd(pathWidth)} = `, ...valuePieces(row)];
   const line = [...assignment, ...comment];
-  if (widthOf(line) <= columns) return [line];
+  if (widthOf(line) <= columns || (comment.length === 0 && !(old && now))) return [line];
   const withoutDiagnosis = [...assignment, ...commentOf({ ...row, notable: false })];
   if (widthOf(withoutDiagnosis) <= columns)
     return [withoutDiagnosis, ["  ", ...commentOf({ ...row, forcesReplacement: false })]];
@@ -49,6 +44,12 @@ function rowLines(row: AttributeView, pathWidth: number, columns: number): Line[
     ...(now ? [{ op: "insert", spans: now.spans } as const] : []),
   ]);
 }
+
+export const valuePieces = ({ old, new: now }: AttributeView): Line => [
+  ...oldSpans(old?.spans ?? []),
+  old && now ? " -> " : "",
+  ...newSpans(now?.spans ?? []),
+];
 
 function commentOf(row: AttributeView): Line {
   const diagnosis = diagnosisCaption(row);

@@ -3,14 +3,27 @@
 import type { Action } from "../generated/types.js";
 import {
   actionCaption,
-  dependentsCaption,
+  adviceLabel,
+  cascadeCaption,
+  edgesCaption,
   hiddenCaption,
+  isNamedByTitle,
+  keysCaption,
   remarksOf,
-  similarCaption,
+  setName,
+  soleDifference,
 } from "../view/captions.js";
 import { plainText } from "../view/rich-text.js";
-import type { AdviceView, ChangeView, DependentView, ResourceHeading, Truncated } from "../view/types.js";
-import { attributeLines } from "./attributes.js";
+import type {
+  AdviceView,
+  CascadeView,
+  ChangeView,
+  ResourceHeading,
+  ResourceSet,
+  RichText,
+  Truncated,
+} from "../view/types.js";
+import { attributeLines, valuePieces } from "./attributes.js";
 import { indent, type Line, paragraphs, richLine, type Style, styled, widthOf, wrap } from "./lines.js";
 
 export const ACTION_STYLE = {
@@ -37,35 +50,63 @@ export function changeLines(
     ...remarksOf(change, alerted).flatMap((remark) => wrap(richLine(remark), width)),
     ...attributeLines(change.attributes, width),
     ...(hidden === "" ? [] : wrap([styled("dim", `# ${hidden}`)], width)),
-    ...listLines(similarCaption(change), change.similar, (similar) => [nameLine(similar)]),
-    ...listLines(dependentsCaption(change), change.dependents, (dependent) =>
-      dependentLines(dependent, width - 2),
-    ),
+    ...memberLines(change, width),
+    ...(change.cascade ? treeLines(change.cascade, width) : []),
     ...change.advice.flatMap((advice) => adviceLines(advice, width)),
   ];
-  return [headingLine(change), ...indent(body, BODY_INDENT)];
+  return [headingLine(change, change.title, 3), ...indent(body, BODY_INDENT)];
 }
 
 const styleOf = ({ destructive, action }: ResourceHeading): Style =>
   destructive ? "danger" : (ACTION_STYLE[action] ?? "warning");
 
-const nameLine = (heading: ResourceHeading): Line => [
-  styled(styleOf(heading), heading.symbol.padStart(3)),
+const headingLine = (heading: ResourceHeading, title: RichText, symbolWidth = 0): Line => [
+  styled(styleOf(heading), heading.symbol.padStart(symbolWidth)),
   " ",
-  styled("bold", heading.name),
-];
-
-const headingLine = (heading: ResourceHeading): Line => [
-  ...nameLine(heading),
+  styled("bold", plainText(title)),
   "  ",
   styled(styleOf(heading), `(${actionCaption(heading)})`),
 ];
 
-function dependentLines(dependent: DependentView, columns: number): Line[] {
-  const heading = headingLine(dependent);
-  if (dependent.via.length === 0) return [heading];
-  const via = styled("dim", `via ${plainText(dependent.via)}`);
-  return widthOf([...heading, via]) < columns ? [[...heading, " ", via]] : [heading, ["      ", via]];
+function keyLines(set: ResourceSet, columns: number): Line[] {
+  const keys = keysCaption(set);
+  return keys === "" ? [] : wrap([styled("dim", `Instances: ${keys}`)], columns);
+}
+
+const moreLines = (omitted: number): Line[] =>
+  omitted === 0 ? [] : [[styled("dim", `... and ${omitted} more`)]];
+
+function memberLines(change: ChangeView, columns: number): Line[] {
+  const { items, omitted } = change.members;
+  if (isNamedByTitle(change)) return items.flatMap((member) => keyLines(member, columns));
+  const sole = soleDifference(change);
+  const lines = items.flatMap((member) => {
+    const name = plainText(setName(member));
+    const keys = indent(keyLines(member, columns - 6), 2);
+    const [row] = member.attributes;
+    if (sole && row) return [[name, "  ", ...valuePieces(row)], ...keys];
+    const note = member.note.length === 0 ? [] : wrap(richLine(member.note), columns - 6);
+    return [[name], ...keys, ...indent([...note, ...attributeLines(member.attributes, columns - 6)], 2)];
+  });
+  const title = sole ? attributeLines([sole], columns) : [["Resources:"]];
+  return [...title, ...indent([...lines, ...moreLines(omitted)], sole ? 4 : 2)];
+}
+
+function treeLines(cascade: CascadeView, columns: number): Line[] {
+  const nodes = cascade.nodes.filter(({ depth }) => depth > 0);
+  const lines = nodes.flatMap((node) => {
+    const width = columns - 2 * node.depth;
+    const heading = headingLine(node, setName(node));
+    const edges = richLine([plainText(edgesCaption(node, cascade))], "dim");
+    const isShort = widthOf([...heading, ...edges]) < width;
+    const first = widthOf(edges) > 0 && isShort ? [...heading, " ", ...edges] : heading;
+    const rest = [
+      ...(isShort || widthOf(edges) === 0 ? [] : wrap(edges, width - 4)),
+      ...keyLines(node, width - 4),
+    ];
+    return indent([first, ...indent(rest, node.symbol.length + 1)], 2 * node.depth);
+  });
+  return [[`${cascadeCaption(cascade)}:`], ...lines, ...indent(moreLines(cascade.omitted), 2)];
 }
 
 /** Prints a titled list and the number of items left out. */
@@ -75,14 +116,14 @@ export function listLines<Element>(
   linesOf: (item: Element) => Line[],
 ): Line[] {
   if (items.length === 0) return [];
-  const rest = omitted === 0 ? [] : [[styled("dim", `... and ${omitted} more`)]];
-  return [[title], ...indent([...items.flatMap(linesOf), ...rest], 2)];
+  return [[title], ...indent([...items.flatMap(linesOf), ...moreLines(omitted)], 2)];
 }
 
-function adviceLines({ label, text, steps, snippets }: AdviceView, columns: number): Line[] {
+function adviceLines(advice: AdviceView, columns: number): Line[] {
+  const { text, steps, snippets } = advice;
   const code = snippets.map((snippet) => snippet.code.split("\n").map((line) => [styled("cyan", line)]));
   return [
-    ...wrap([styled("bold", `${label}:`), " ", ...richLine(text)], columns),
+    ...wrap([styled("bold", `${plainText(adviceLabel(advice))}:`), " ", ...richLine(text)], columns),
     ...indent(
       steps.flatMap((step, index) => wrap([`${index + 1}. `, ...richLine(step)], columns - 2, "   ")),
       2,

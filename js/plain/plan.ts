@@ -2,16 +2,16 @@
 
 import { alertedResources, omissionCaption, RESOLVED_TITLE } from "../view/captions.js";
 import { TRACE_TITLE } from "../view/trace.js";
-import type { ChangeView, PlanAlert, PlanView, SectionView } from "../view/types.js";
+import type { ChangeView, PlanAlert, PlanSummary, PlanView, SectionView } from "../view/types.js";
 import { attributeLines } from "./attributes.js";
 import { changeLines, listLines } from "./change.js";
 import { indent, type Line, paragraphs, richLine, styled, wrap } from "./lines.js";
 
-export function planLines({ summary, sections, resolved }: PlanView, columns: number): Line[] {
+export function planLines({ causes, summary, sections, resolved }: PlanView, columns: number): Line[] {
   const alerted = alertedResources(summary);
   const print = (alert: PlanAlert) => alertLines(alert, columns);
   return paragraphs([
-    [[styled("bold", `${summary.subject}: ${summary.headline}.`)]],
+    [totalsLine(summary), ...(causes === "" ? [] : [[styled("bold", `${causes}.`)]])],
     ...summary.alerts.filter(({ level }) => level !== "note").map(print),
     summary.alerts.filter(({ level }) => level === "note").flatMap(print),
     ...sections.map((section) => sectionLines(section, columns, alerted)),
@@ -19,6 +19,16 @@ export function planLines({ summary, sections, resolved }: PlanView, columns: nu
     summary.remarks.flatMap((remark) => wrap(richLine(remark), columns, "")),
   ]);
 }
+
+const totalsLine = ({ subject, headline }: PlanSummary): Line => [styled("bold", `${subject}: ${headline}.`)];
+
+/** Repeats the totals and the gravest alerts at the end of a report whose start has scrolled away. */
+export const closingLines = ({ summary }: PlanView, columns: number): Line[] => [
+  totalsLine(summary),
+  ...summary.alerts.flatMap((alert) =>
+    alert.level === "note" ? [] : alertLines({ ...alert, details: [] }, columns),
+  ),
+];
 
 function alertLines({ level, text, details }: PlanAlert, columns: number): Line[] {
   return [
@@ -44,12 +54,22 @@ function sectionLines(section: SectionView, columns: number, alerted: ReadonlySe
   return paragraphs([
     title.length === 0 ? [] : [richLine(["== ", ...title, `: ${headline}`], "bold")],
     ...[...destructive.items, ...updates.items].map(print),
-    others.items.flatMap(print),
+    ...withoutGaps(others.items.map(print)),
     titled("Drift", drift.items.flatMap(print)),
     titled("Outputs", indent(attributeLines(outputs.items, columns - 2), 2)),
     titled(TRACE_TITLE, indent(traceLines, 2)),
     omissions === "" ? [] : wrap([styled("dim", omissions)], columns),
   ]);
+}
+
+/** Merges adjacent blocks of a single line, so that no blank lines separate them. */
+function withoutGaps(blocks: readonly Line[][]): Line[][] {
+  const merged: Line[][] = [];
+  for (const [index, block] of blocks.entries()) {
+    if (block.length === 1 && blocks[index - 1]?.length === 1) merged.at(-1)?.push(...block);
+    else merged.push([...block]);
+  }
+  return merged;
 }
 
 const titled = (title: string, lines: Line[]): Line[] =>

@@ -1,15 +1,21 @@
 // Renders the view model as plain text.
 
 import type { PlainReport, Resource } from "../report.js";
-import { pluralize } from "../text/strings.js";
+import { joined, pluralize } from "../text/strings.js";
+import { gateCaption } from "../view/captions.js";
 import { changeView } from "../view/change.js";
+import { totalOf } from "../view/collections.js";
 import { reportView } from "../view/report.js";
-import type { ChangeView, ReportView } from "../view/types.js";
+import { MAX_NAMED, plainText } from "../view/rich-text.js";
+import type { ChangeView, GateView, ReportView } from "../view/types.js";
 import { changeLines } from "./change.js";
 import { type DocumentNames, diagnosticText } from "./diagnostics.js";
 import { COLUMNS, type Line, paragraphs, rendered, styled, wrap } from "./lines.js";
 import { comparisonLines } from "./pair.js";
-import { planLines } from "./plan.js";
+import { closingLines, planLines } from "./plan.js";
+
+/** A longer report ends with its totals. */
+const SCREEN_LINES = 24;
 
 /** Options of `toText`. */
 export interface TextOptions {
@@ -41,12 +47,13 @@ export interface TerminalOptions extends Omit<TextOptions, "verbose"> {
   names?: DocumentNames;
   /** Printed after the report if anything was collapsed. */
   verboseHint?: string;
+  gate?: GateView | undefined;
 }
 
 /** @internal */
 export function renderText(
   view: ReportView,
-  { color = false, columns, names = {}, verboseHint }: TerminalOptions,
+  { color = false, columns, names = {}, verboseHint, gate }: TerminalOptions,
 ): string {
   const width = lineWidth(columns);
   const body =
@@ -54,7 +61,24 @@ export function renderText(
       ? [planLines(view, width)]
       : view.comparisons.map((each) => comparisonLines(each, width));
   const hint = verboseHint && isCollapsed(view) ? [[styled("dim", verboseHint)]] : [];
-  return rendered(paragraphs([...body, [...diagnosticLines(view, names, width), ...hint]]), color);
+  const lines = paragraphs([...body, [...diagnosticLines(view, names, width), ...hint]]);
+  if (lines.length <= SCREEN_LINES) return rendered(lines, color);
+  const closing = view.kind === "plan" ? closingLines(view, width) : [];
+  return rendered(paragraphs([lines, [...closing, ...(gate ? gateLines(gate, width) : [])]]), color);
+}
+
+const GATE_STYLE = { passed: "green", failed: "danger", undecided: "warning" } as const;
+
+function gateLines(gate: GateView, columns: number): Line[] {
+  const { result, failing, approved } = gate;
+  const names = failing.items.slice(0, MAX_NAMED).map(({ name }) => name);
+  const more = totalOf(failing) - names.length;
+  const details = [
+    joined(more > 0 ? [...names, `${more} more`] : names),
+    totalOf(approved) > 0 && pluralize(totalOf(approved), "approved exception"),
+  ].filter(Boolean);
+  const caption = styled(GATE_STYLE[result], plainText(gateCaption(gate)));
+  return wrap([caption, details.length > 0 ? `: ${details.join("; ")}.` : "."], columns);
 }
 
 /** A terminal without a window reports zero columns. */
@@ -78,8 +102,8 @@ function diagnosticLines(
 function isCollapsed(view: ReportView): boolean {
   if (view.diagnostics.omitted > 0) return true;
   if (view.kind === "pair") return view.comparisons.some(({ attributes }) => attributes.omitted > 0);
-  const hidesDetails = ({ hidden, similar, dependents }: ChangeView) =>
-    hidden.length + similar.items.length + dependents.items.length > 0;
+  const hidesDetails = ({ hidden, count, cascade }: ChangeView) =>
+    hidden.length > 0 || count > 1 || cascade !== null;
   return view.sections.some(
     ({ destructive, updates, others, drift, outputs, traces }) =>
       outputs.omitted + traces.omitted > 0 ||

@@ -3,6 +3,9 @@
 /** Drops the stack and project from a URN. */
 export const shortAddress = (address: string): string => address.replace(/^urn:pulumi:[^:]+::[^:]+::/, "");
 
+/** Reduces `Vpc8378EB38 [Shop/Vpc/Resource]` to its construct path, `Shop/Vpc`. Other names stay as they are. */
+export const compactName = (name: string): string => name.replace(/^[\w*]+ \[(.+?)(?:\/Resource)?\]$/, "$1");
+
 /** Splits an address into its name and its modules, or the type of a URN. */
 export function addressParts(address: string): { module: string; name: string } {
   if (address.startsWith("urn:pulumi:")) {

@@ -23,7 +23,8 @@ const ignoreOption = (properties: readonly FixedProperty[]): string =>
   `ignore_changes = [${properties.map((property) => pathOf(property, HCL.text)).join(", ")}]`;
 
 export const TERRAFORM: SnippetTable = {
-  replaceOptions: "`-destroy` or `-replace`",
+  replaceOptions: "`-replace`",
+  destroyOptions: "`-destroy`",
   triggerAdvice:
     "Remove the changed resource from `replace_triggered_by`, or narrow the reference to one attribute.",
   unknownAdvice,

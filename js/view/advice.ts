@@ -1,23 +1,28 @@
 // Selects the advice for a change. Most changes are intended, so only recommended fixes come with code by default.
 
-import { happensTo, isAvoidable, isPast } from "../actions.js";
+import { happensTo, hasEvent, isAvoidable, isPast } from "../actions.js";
 import type { Fix, Snippet } from "../fixes/fix.js";
 import { isLost } from "../impact.js";
 import type { Resource } from "../report.js";
 import { capitalize, pluralize } from "../text/strings.js";
+import { shortAddress } from "../tools/names.js";
 import { groupBy } from "./collections.js";
-import { dataRisk } from "./impact.js";
+import { displayName } from "./heading.js";
+import { dataRisk, impactKey } from "./impact.js";
 import { limitOf } from "./limits.js";
-import type { CascadeGroup } from "./outline.js";
-import { fromMarkup, joinRich, rich } from "./rich-text.js";
+import type { ChangeGroup } from "./outline.js";
+import { code, fromMarkup, joinRich, MAX_NAMED, rich } from "./rich-text.js";
 import type { AdviceView, RichText, ViewOptions } from "./types.js";
 
 export interface AdviceOptions extends ViewOptions {
-  /** The code and steps that the report has already shown. Applying a snippet twice can fail or move the wrong object. */
-  shownAdvice?: Set<string>;
+  /** The code and steps that the report has already shown, each with its resource. Applying a snippet twice can fail. */
+  shownAdvice?: Map<string, string>;
   /** Whether the input is so small that its user is asking why, and wants advice on every change. */
   isQuestion?: boolean;
 }
+
+/** The verbose report repeats a snippet up to this length. A longer one covers many resources, so it is printed once. */
+const MAX_REPEATED = 1_000;
 
 const LABEL = {
   recommended: "Fix",
@@ -64,27 +69,51 @@ const SUMMARY = {
 const wordingOf = (table: Record<string, string>, name: string): string =>
   (Object.hasOwn(table, name) && table[name]) || name.replace(/[^a-z\d-]/gi, " ");
 
-export function adviceFor(group: CascadeGroup, options: AdviceOptions): AdviceView[] {
-  const [{ root }] = group;
+type AdvisedGroup = Pick<ChangeGroup, "roots" | "dependents">;
+
+/** If the values of the roots differ, advice that quotes a value names the root that has it. */
+export function adviceFor(group: AdvisedGroup, options: AdviceOptions, valuesDiffer = false): AdviceView[] {
+  const [root] = group.roots;
   if (isPast(root)) return [];
   const fixes = options.verbose ? root.fixes : defaultFixes(group, options);
-  const advice = fixes.map((fix) => ({ ...fixView(fix, group, options), summary: summaryOf(fix) }));
+  const advice = fixes.map((fix) => ({
+    ...fixView(fix, group, options),
+    summary: summaryOf(fix),
+    subject: subjectOf(fix, root, valuesDiffer),
+  }));
   if (!root.fixes.some(({ kind }) => kind === "migrate" || kind === "delete-first"))
     advice.push(...migrationAdvice(root));
-  return advice.map((each) => {
-    const isRepeated =
-      each.label === LABEL["if-intended"] &&
-      each.snippets.length === 0 &&
-      !claim(JSON.stringify([each.text, each.steps]), options);
-    return isRepeated
-      ? {
-          ...each,
-          text: rich`${capitalize(wordingOf(SUMMARY, each.kind))}, as described above.`,
-          steps: [],
-          repeated: true,
-        }
-      : each;
+  const own = advice.map((each) => {
+    const hasOnlySteps = each.label === LABEL["if-intended"] && each.snippets.length === 0;
+    const earlier =
+      hasOnlySteps && !options.verbose && shownFor(JSON.stringify([each.text, each.steps]), root, options);
+    if (!earlier) return each;
+    const text = rich`${capitalize(wordingOf(SUMMARY, each.kind))}, as described for ${code(earlier)}.`;
+    return { ...each, text, steps: [], repeated: true };
   });
+  return [...own, ...dependentAdvice(group, options)];
+}
+
+/** A dependent inherits the fix for the root of its cascade. */
+function subjectOf({ kind, when, address }: Fix, root: Resource, valuesDiffer: boolean): string | null {
+  if (kind !== "keep") return null;
+  if (address !== root.address) return shortAddress(address);
+  return valuesDiffer && when !== "recommended" ? displayName(root, false) : null;
+}
+
+/** The advice that a root cannot give: how to keep the data of its dependents, and how to narrow their trigger. */
+function dependentAdvice({ dependents }: AdvisedGroup, options: AdviceOptions): AdviceView[] {
+  const stateful = groupBy(
+    dependents.filter((each) => dataRisk(each) > 0),
+    impactKey,
+  );
+  const examples = [...stateful.values()].slice(0, MAX_NAMED).map(([first]) => first);
+  const triggered = dependents.filter((each) => hasEvent(each, "trigger")).slice(0, 1);
+  return [...new Set([...examples, ...triggered])].flatMap((resource) =>
+    adviceFor({ roots: [resource], dependents: [] }, options)
+      .filter(({ kind, label }) => kind === "trigger" || label === LABEL["if-intended"])
+      .map((advice) => ({ ...advice, subject: displayName(resource, false) })),
+  );
 }
 
 const RENAME_SUMMARY: Partial<Record<Snippet["language"], string>> = {
@@ -95,7 +124,7 @@ const RENAME_SUMMARY: Partial<Record<Snippet["language"], string>> = {
 const summaryOf = ({ kind, snippets: [snippet] }: Fix): RichText =>
   fromMarkup((kind === "move" && snippet && RENAME_SUMMARY[snippet.language]) || wordingOf(SUMMARY, kind));
 
-function defaultFixes([{ root, dependents }]: CascadeGroup, { isQuestion }: AdviceOptions): Fix[] {
+function defaultFixes({ roots: [root], dependents }: AdvisedGroup, { isQuestion }: AdviceOptions): Fix[] {
   const first = (wanted: Fix["when"]) =>
     root.fixes.filter(({ when, kind }) => when === wanted && kind !== "protect").slice(0, 1);
   const recommended = first("recommended");
@@ -131,6 +160,7 @@ function adviceView(
   return {
     kind,
     label: kind === "find-cause" ? "Next step" : capitalize(wordingOf(LABEL, when)),
+    subject: null,
     recommended: when === "recommended",
     repeated: false,
     summary: fromMarkup(wordingOf(SUMMARY, kind)),
@@ -140,7 +170,7 @@ function adviceView(
   };
 }
 
-function fixView(fix: Fix, group: CascadeGroup, options: AdviceOptions): AdviceView {
+function fixView(fix: Fix, { roots }: AdvisedGroup, options: AdviceOptions): AdviceView {
   const { kind, when, text, cost, steps } = fix;
   if (steps !== undefined) {
     const introduction = text.replace(steps.join(" "), "").trimEnd();
@@ -150,35 +180,45 @@ function fixView(fix: Fix, group: CascadeGroup, options: AdviceOptions): AdviceV
   const isCommand = fix.snippets[0]?.language === "shell";
   if (fix.snippets.length === 0 || (when === "if-unintended" && !fix.recurring && !options.verbose))
     return adviceView(kind, when, [text, isCommand ? "" : cost]);
-  const isFirst = ({ code }: Snippet) => claim(`${group[0].root.stack}\n${code}`, options);
-  const snippetsOf = ({ snippets }: Fix) => (options.verbose ? snippets : snippets.slice(0, 1));
-  const repeated = { ...adviceView(kind, when, ["Use the code shown above."]), repeated: true };
+  const [root] = roots;
+  const snippets = new Map<string, Snippet>();
+  let [omitted, earlier]: [number, string | undefined] = [0, undefined];
   // One snippet keeps the logical IDs of a whole stack, and part of it can do more harm than none.
-  if (kind === "pin") {
-    const snippets = snippetsOf(fix).filter(isFirst);
-    return snippets.length === 0 ? repeated : adviceView(kind, when, [text, cost], snippets);
+  const isWhole = kind === "pin";
+  for (const resource of isWhole ? [root] : roots) {
+    if (snippets.size > limitOf("related", options)) {
+      omitted++;
+      continue;
+    }
+    const own =
+      resource === root ? fix : resource.fixes.find((each) => each.kind === kind && each.when === when);
+    for (const snippet of own?.snippets.slice(0, options.verbose ? undefined : 1) ?? []) {
+      const { length } = snippet.code;
+      if (!isWhole && length > limitOf("snippetCharacters", options)) omitted++;
+      else if (options.verbose && length <= MAX_REPEATED) snippets.set(snippet.code, snippet);
+      else {
+        const first = shownFor(`${root.stack}\n${snippet.code}`, resource, options);
+        if (first === undefined) snippets.set(snippet.code, snippet);
+        earlier ??= first;
+      }
+    }
   }
-  const similar = group.slice(1, 1 + limitOf("related", options));
-  const all = [
-    fix,
-    ...similar.flatMap(
-      ({ root }) => root.fixes.find((other) => other.kind === kind && other.when === when) ?? [],
-    ),
-  ].flatMap(snippetsOf);
-  const short = all.filter(({ code }) => code.length <= limitOf("snippetCharacters", options));
-  const snippets = short.filter(isFirst);
-  if (snippets.length === 0 && short.length === all.length) return repeated;
-  const omitted = group.length - 1 - similar.length + all.length - short.length;
+  if (snippets.size === 0 && omitted === 0 && earlier !== undefined) {
+    const reference = rich`The code for ${code(earlier)} covers this too.`;
+    const view = adviceView(kind, when, options.verbose ? [text, cost] : []);
+    return { ...view, text: joinRich([view.text, reference]), repeated: true };
+  }
   const rest =
     omitted === 0 ? "" : `The code for ${pluralize(omitted, "resource")} is only in the verbose report.`;
-  return adviceView(kind, when, [text, cost, rest], mergeByLanguage(snippets));
+  const all = [...snippets.values()];
+  return adviceView(kind, when, [text, cost, rest], isWhole ? all : mergeByLanguage(all));
 }
 
-/** Returns true the first time that a report shows this content. */
-function claim(content: string, { shownAdvice }: AdviceOptions): boolean {
-  if (shownAdvice?.has(content)) return false;
-  shownAdvice?.add(content);
-  return true;
+/** Returns the name of the resource for which the report has already shown this content, or else records it for this one. */
+function shownFor(content: string, resource: Resource, { shownAdvice }: AdviceOptions): string | undefined {
+  const earlier = shownAdvice?.get(content);
+  if (earlier === undefined) shownAdvice?.set(content, displayName(resource, false));
+  return earlier;
 }
 
 const mergeByLanguage = (snippets: Snippet[]): Snippet[] =>

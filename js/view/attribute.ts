@@ -1,14 +1,15 @@
 // Converts one difference into rows of a diff.
 
 import { happensTo } from "../actions.js";
-import type { Cause, Finding, FindingDetail, Group, ShownValue } from "../generated/types.js";
+import type { AttributeValue, Cause, Finding, FindingDetail, Group, ShownValue } from "../generated/types.js";
 import type { PlainReport, Report, Resource } from "../report.js";
 import { type Difference, diagnosisOf, differenceOf } from "../text/differences.js";
+import { jsonTree } from "../text/json-tree.js";
 import { isTypeMismatch, labelOf } from "../text/labels.js";
 import { displayPath } from "./json-format.js";
 import { code, fromMarkup, rich } from "./rich-text.js";
 import type { AttributeView, RichText, ViewOptions } from "./types.js";
-import { valueDiff } from "./values.js";
+import { spanText, valueDiff } from "./values.js";
 
 export interface AttributeOptions extends ViewOptions {
   /** The report that owns the findings. If it still has its input, list elements are matched by key. */
@@ -27,10 +28,13 @@ export function attributeView(
     difference.class === "real"
       ? diagnosis.reallyChanges === "yes"
       : ["unknown", "masked"].includes(difference.class);
+  const reordered = options.verbose ? null : reorderedItems(difference);
   return {
     path: displayPath(difference.path),
     symbol: symbolOf(source),
-    ...valueDiff(show(source.old), show(source.new), options),
+    ...(reordered === null
+      ? valueDiff(show(source.old), show(source.new), options)
+      : { old: null, new: null, lines: null, summary: `${reordered} items, reordered` }),
     forcesReplacement: difference.forcesReplace,
     ...(difference.forcesReplace &&
       resource &&
@@ -38,6 +42,48 @@ export function attributeView(
     label: labelOf(diagnosis),
     notable: !isObvious || isTypeMismatch(diagnosis),
     note: noteOf(difference),
+  };
+}
+
+/** A reordered list up to this length is shown with its values. */
+const MAX_REORDERED = 30;
+
+/** Returns the length of a long list in which only the order changes, unless its order is known to matter. */
+function reorderedItems(difference: Difference): number | null {
+  const { cause, reallyChanges, old } = difference.finding ?? difference.group;
+  if (
+    !["order", "keyed-order"].includes(cause) ||
+    reallyChanges === "yes" ||
+    old?.type !== "list" ||
+    old.text === null
+  )
+    return null;
+  const tree = old.text.replace(/\s/g, "").length > MAX_REORDERED ? jsonTree(old.text) : null;
+  return tree !== null && typeof tree === "object" && tree.members.length > 1 ? tree.members.length : null;
+}
+
+/** The member that marks one of Pulumi's assets, archives and resource references. */
+const SIGNATURE =
+  /"4dabf18193072939515e22adb298388d"\s*:\s*"\w+"\s*,|,\s*"4dabf18193072939515e22adb298388d"\s*:\s*"\w+"/g;
+
+/** One value of a resource that is created or destroyed. */
+export function valueRow(
+  { path, value }: AttributeValue,
+  isCreated: boolean,
+  options: ViewOptions,
+): AttributeView {
+  const shown = { ...value, text: value.text?.replace(SIGNATURE, "") ?? null };
+  const { lines, ...sides } = isCreated ? valueDiff(null, shown, options) : valueDiff(shown, null, options);
+  const endsWithLineBreak = lines !== null && spanText(lines.at(-1)?.spans ?? []) === "";
+  return {
+    path: displayPath(path),
+    symbol: isCreated ? "+" : "-",
+    ...sides,
+    lines: endsWithLineBreak ? lines.slice(0, -1) : lines,
+    forcesReplacement: false,
+    label: "",
+    notable: false,
+    note: [],
   };
 }
 

@@ -1,24 +1,69 @@
 // Selects the attributes of a resource that a report shows, and counts the others.
 
-import { happensTo } from "../actions.js";
+import { happensTo, hasEvent, isAvoidable } from "../actions.js";
+import type { AttributeValue } from "../generated/types.js";
 import type { Resource } from "../report.js";
 import { type Difference, diagnosisOf, differencesOf } from "../text/differences.js";
 import { isCleared, isTypeMismatch } from "../text/labels.js";
 import { configuredPath } from "../tools/names.js";
-import { type AttributeOptions, attributeView, expandGroup, symbolOf } from "./attribute.js";
+import { type AttributeOptions, attributeView, expandGroup, symbolOf, valueRow } from "./attribute.js";
 import { groupBy } from "./collections.js";
 import { limitOf } from "./limits.js";
 import type { ChangeView, HiddenCount } from "./types.js";
 
 const HIDDEN_TEXT = {
-  overflow: "more changed",
+  overflow: "over the limit",
   computed: "known after apply",
+  default: "default or read-only",
+  renamed: "shown at the new address",
   empty: "empty or unset",
   equivalent: "likely equivalent",
   ignored: "ignored by rule",
   sensitive: "not comparable",
   mirrored: "mirroring tags",
 } satisfies Record<HiddenCount["reason"], string>;
+
+/** The differences of a resource, or the values of one that is created or destroyed. */
+export function diffOf(
+  resource: Resource,
+  options: AttributeOptions,
+): Pick<ChangeView, "attributes" | "hidden"> {
+  const hasDiff = ["update", "replace", "import"].includes(happensTo(resource).action);
+  return hasDiff ? attributesOf(resource, options) : valuesOf(resource, options);
+}
+
+function valuesOf(resource: Resource, options: AttributeOptions): Pick<ChangeView, "attributes" | "hidden"> {
+  const isCreated = happensTo(resource).action === "create";
+  const isRenamed = !isCreated && hasEvent(resource, "renamed") && isAvoidable(resource);
+  const reasonOf = ({ value, origin }: AttributeValue): HiddenCount["reason"] | null => {
+    if (options.verbose) return null;
+    if (value.type === "unknown") return "computed";
+    return origin !== "set" ? "default" : isRenamed ? "renamed" : null;
+  };
+  const byReason = groupBy(resource.values, reasonOf);
+  const wanted = byReason.get(null) ?? [];
+  const shown = isCreated ? wanted : topLevelFirst(wanted, limitOf("values", options));
+  return {
+    attributes: shown.map((each) => valueRow(each, isCreated, options)),
+    hidden: hiddenCounts(byReason, wanted.length - shown.length),
+  };
+}
+
+/** Top-level attributes identify an object better than the contents of its blocks do. */
+function topLevelFirst(values: readonly AttributeValue[], limit: number): AttributeValue[] {
+  const isNested = ({ path }: AttributeValue) => Number(/[.[]/.test(path));
+  const dropped = new Set([...values].sort((a, b) => isNested(a) - isNested(b)).slice(limit));
+  return values.filter((value) => !dropped.has(value));
+}
+
+const hiddenCounts = (
+  byReason: ReadonlyMap<HiddenCount["reason"] | null, unknown[]>,
+  overflow: number,
+): HiddenCount[] =>
+  (Object.keys(HIDDEN_TEXT) as HiddenCount["reason"][]).flatMap((reason) => {
+    const count = reason === "overflow" ? overflow : (byReason.get(reason)?.length ?? 0);
+    return count === 0 ? [] : { reason, count, text: `${count} ${HIDDEN_TEXT[reason]}` };
+  });
 
 export function attributesOf(
   resource: Resource,
@@ -29,10 +74,7 @@ export function attributesOf(
   const byReason = groupBy(differencesOf(resource), (difference) => (collapse ? classify(difference) : null));
   const wanted = (byReason.get(null) ?? []).flatMap((difference) => expandGroup(difference, options));
   const shown = withinLimit(wanted, limitOf("attributes", options));
-  const hidden = (Object.keys(HIDDEN_TEXT) as HiddenCount["reason"][]).flatMap((reason) => {
-    const count = reason === "overflow" ? wanted.length - shown.length : (byReason.get(reason)?.length ?? 0);
-    return count === 0 ? [] : { reason, count, text: `${count} ${HIDDEN_TEXT[reason]}` };
-  });
+  const hidden = hiddenCounts(byReason, wanted.length - shown.length);
   return { attributes: shown.map((difference) => attributeView(difference, options, resource)), hidden };
 }
 

@@ -1,14 +1,21 @@
-// Captions that the terminal and Markdown derive from the view model in the same way.
+// Captions that the renderers derive from the view model in the same way.
 
 import { pluralize } from "../text/strings.js";
-import { totalOf } from "./collections.js";
-import { nonEmpty, rich } from "./rich-text.js";
+import { compactName } from "../tools/names.js";
+import { code, enumerate, joinRich, nonEmpty, rich } from "./rich-text.js";
 import type {
+  AdviceView,
   AttributeView,
+  CascadeEdge,
+  CascadeNode,
+  CascadeView,
   ChangeView,
   ComparisonView,
+  GateView,
+  MemberView,
   PlanSummary,
   ResourceHeading,
+  ResourceSet,
   RichText,
   SectionView,
 } from "./types.js";
@@ -50,15 +57,59 @@ export function diagnosisCaption({ notable, label, old, new: now }: AttributeVie
 export const hiddenCaption = ({ hidden }: ChangeView): string =>
   hidden.length === 0 ? "" : `(hidden attributes: ${hidden.map(({ text }) => text).join(", ")})`;
 
-export function similarCaption({ similar, sameValues, attributes }: ChangeView): string {
-  const count = pluralize(totalOf(similar), "more resource");
-  if (attributes.length === 0) return `Same action for ${count}:`;
-  const isKnownEqual = sameValues && !attributes.some((row) => row.old?.placeholder || row.new?.placeholder);
-  return isKnownEqual ? `Same change in ${count}:` : `Similar change in ${count} (values not shown):`;
+/** For example "`aws_subnet.private[*]` ×2". */
+export const setName = ({ name, count }: ResourceSet): RichText =>
+  rich`${code(name)}${count > 1 ? ` ×${count}` : ""}`;
+
+/** Lists the resources behind a wildcard, if they are destroyed. Empty otherwise. */
+export function keysCaption({ keys, count, destructive }: ResourceSet): string {
+  if (!destructive || keys.length === 0) return "";
+  return keys.join(", ") + (count > keys.length ? ` and ${count - keys.length} more` : "");
 }
 
-export const dependentsCaption = ({ dependents }: ChangeView): string =>
-  `Affects ${pluralize(totalOf(dependents), "dependent resource")}:`;
+/** Whether the title of a group already says all that its list of members would. */
+export const isNamedByTitle = ({ members: { items, omitted }, variants }: ChangeView): boolean =>
+  variants === 1 && items.length <= 1 && omitted === 0;
+
+/** The row in which the members of a group differ, if it is the same single line for all. Its values are left out. */
+export function soleDifference({ members: { items } }: ChangeView): AttributeView | null {
+  const withoutValues = ({ attributes: [row, ...others], note }: MemberView) =>
+    row && others.length + note.length === 0 && row.lines === null && !row.summary
+      ? { ...row, old: null, new: null }
+      : null;
+  const rows = items.map(withoutValues);
+  return new Set(rows.map((row) => JSON.stringify(row))).size === 1 ? (rows[0] ?? null) : null;
+}
+
+export const cascadeCaption = ({ total, totals }: CascadeView): string =>
+  `Affects ${pluralize(total, "resource")}${totals.length > 1 ? ` (${totals.join(", ")})` : ""}`;
+
+/** For example "via `vpc_id`; also depends on `aws_subnet.a`". Indentation usually shows the parent in the tree. */
+export function edgesCaption(
+  { edges: [first, ...others] }: CascadeNode,
+  { nodes }: CascadeView,
+  namesParent = false,
+): RichText {
+  const nameOf = ({ from }: CascadeEdge) => code(compactName(nodes[from]?.name ?? ""));
+  const parent = joinRich([
+    first && namesParent ? rich`depends on ${nameOf(first)}` : [],
+    first?.via ? rich`via ${code(first.via)}` : [],
+  ]);
+  return joinRich(
+    [parent, others.length > 0 ? rich`also depends on ${enumerate(others, nameOf)}` : []],
+    "; ",
+  );
+}
+
+/** For example "Gate failed (`--fail-on delete`)". */
+export function gateCaption({ result, conditions }: GateView): RichText {
+  const flags = conditions.map((condition) => `--fail-on ${condition}`).join(" ");
+  const state = result === "undecided" ? "inconclusive" : result;
+  return rich`Gate ${state}${flags === "" ? "" : rich` (${code(flags)})`}`;
+}
+
+export const adviceLabel = ({ label, subject }: AdviceView): RichText =>
+  subject === null ? [label] : rich`${label}, for ${code(subject)}`;
 
 /** Counts everything in a section that has no row. Empty if there is nothing. */
 export function omissionCaption(section: SectionView): string {

@@ -54,7 +54,7 @@ const EVENT_TEXT = {
 } satisfies Record<Event, string | ((facts: EventFacts) => RichText)>;
 
 /** Returns a phrase without a final period. It reads no findings. */
-export function causeText(resource: Resource): RichText {
+export function causeText(resource: Resource, because = resource.because): RichText {
   const isCreation = happensTo(resource).action === "create";
   const describe = (causes: readonly Because[]) => {
     const groups = groupBy(causes, ({ event, of, by }) => JSON.stringify([event, of, event ?? of ?? by]));
@@ -64,9 +64,9 @@ export function causeText(resource: Resource): RichText {
     );
   };
   // An event without a path explains the whole action, so attribute changes are left to the diff.
-  const events = resource.because.filter(({ event }) => event !== null);
+  const events = because.filter(({ event }) => event !== null);
   const isExplained = describe(events.filter(({ path }) => path === null)).length > 0;
-  const text = describe(isExplained ? events : resource.because);
+  const text = describe(isExplained ? events : because);
   if (hasProbableCause(resource)) return rich`Probable cause: ${text}`;
   return text.length === 0 && isDestroyed(resource) && !isPast(resource) ? ["Not stated in the plan"] : text;
 }

@@ -2,20 +2,21 @@
 
 import { happensTo, isAvoidable, isPast, modifiesObject } from "../actions.js";
 import type { Tool } from "../generated/types.js";
-import { isLost } from "../impact.js";
 import type { Resource } from "../report.js";
-import { shortAddress } from "../tools/names.js";
 import { type AdviceOptions, adviceFor } from "./advice.js";
 import type { AttributeOptions } from "./attribute.js";
-import { attributesOf } from "./attributes.js";
+import { diffOf } from "./attributes.js";
+import { setName } from "./captions.js";
+import { cascadeView } from "./cascade.js";
 import { assessmentText, causeText, hasProbableCause, isOwnAttribute } from "./cause.js";
-import { emptyList, truncate } from "./collections.js";
+import { collapse, resourceSet } from "./collapse.js";
+import { emptyList } from "./collections.js";
 import { resourceHeading } from "./heading.js";
 import { impactText } from "./impact.js";
-import { limitOf } from "./limits.js";
-import type { CascadeGroup } from "./outline.js";
-import { code, enumerate, rich } from "./rich-text.js";
-import type { ChangeView, RichText } from "./types.js";
+import { groupValues, moveNote } from "./members.js";
+import { type ChangeGroup, groupOf } from "./outline.js";
+import { code, nonEmpty, rich } from "./rich-text.js";
+import type { ChangeView, ResourceSet, RichText } from "./types.js";
 
 export interface ChangeOptions extends AttributeOptions, AdviceOptions {
   /** The tool of the resource's stack. */
@@ -25,51 +26,68 @@ export interface ChangeOptions extends AttributeOptions, AdviceOptions {
 }
 
 export const changeView = (root: Resource, options: ChangeOptions = {}): ChangeView =>
-  groupView([{ root, dependents: [] }], true, options);
+  groupView(groupOf(root), options);
 
-export function groupView(group: CascadeGroup, sameValues: boolean, options: ChangeOptions): ChangeView {
-  const [{ root }, ...similar] = group;
-  const heading = (resource: Resource) => resourceHeading(resource, options.qualified);
+export function groupView(group: ChangeGroup, options: ChangeOptions): ChangeView {
+  const { roots } = group;
+  const [root] = roots;
   const isModified = modifiesObject(root);
-  const diff = diffOf(root, options);
-  const limit = limitOf("related", options);
-  const dependents = group
-    .flatMap((cascade) => cascade.dependents)
-    .sort((a, b) => Number(isLost(b)) - Number(isLost(a)));
+  const values = groupValues(roots, options);
+  const rows = [...values.attributes, ...(values.members.items[0]?.attributes ?? [])];
+  const { title, set } = titleOf(roots, options);
+  // The members of a group name their own counterparts.
+  const because = root.because.map((cause) =>
+    roots.length > 1 && cause.event === "renamed" ? { ...cause, of: null } : cause,
+  );
   return {
-    ...heading(root),
-    ...diff,
-    cause: causeText(root),
+    ...resourceHeading(root, options.qualified),
+    ...values,
+    title,
+    count: roots.length,
+    cause: causeText(root, because),
     causeIsInDiff:
       root.because.length > 0 &&
       root.because.every((cause) => isOwnAttribute(cause) && cause.by === "local" && !cause.probable) &&
-      diff.attributes.some(
-        ({ forcesReplacement }) => forcesReplacement || happensTo(root).action === "update",
-      ),
+      rows.some(({ forcesReplacement }) => forcesReplacement || happensTo(root).action === "update"),
     causeIsProbable: hasProbableCause(root),
     impact: impactText(root),
     avoidable: isModified && isAvoidable(root),
     assessment: isModified ? assessmentText(root) : [],
-    notes: notesOf(root, options.tool),
-    advice: isModified || happensTo(root).action === "forget" ? adviceFor(group, options) : [],
-    similar: truncate(similar, limit, (cascade) => heading(cascade.root)),
-    sameValues,
-    dependents: truncate(dependents, limit, (resource) => ({
-      ...heading(resource),
-      cause: causeText(resource),
-      via: enumerate(
-        resource.because.flatMap(({ path }) => path || []),
-        code,
-      ),
-    })),
+    notes: [...nonEmpty(roots.length === 1 ? moveNote(root) : []), ...notesOf(root, options.tool)],
+    advice:
+      isModified || happensTo(root).action === "forget" ? adviceFor(group, options, values.variants > 1) : [],
+    cascade: cascadeView(group, set, options.qualified),
+  };
+}
+
+function titleOf(
+  roots: ChangeGroup["roots"],
+  { qualified }: ChangeOptions,
+): { title: RichText; set: ResourceSet } {
+  const count = roots.length;
+  if (collapse(roots).length === 1) {
+    const set = resourceSet(roots, qualified);
+    return { title: setName(set), set };
+  }
+  const types = new Set(roots.map(({ type }) => type)).size;
+  const { type } = roots[0];
+  const isTyped = types === 1 && type !== "";
+  return {
+    title: isTyped
+      ? rich`${count} ${code(type)} resources`
+      : rich`${count} resources${types > 1 ? ` of ${types} types` : ""}`,
+    set: { ...resourceHeading(roots[0], qualified), name: isTyped ? type : "resources", count, keys: [] },
   };
 }
 
 /** Describes a resource that changed outside the tool. */
 export function driftView(resource: Resource, options: ChangeOptions = {}): ChangeView {
+  const heading = resourceHeading(resource, options.qualified);
   return {
-    ...resourceHeading(resource, options.qualified),
+    ...heading,
     ...diffOf(resource, options),
+    title: code(heading.name),
+    count: 1,
     label: happensTo(resource).action === "delete" ? "deleted" : "drifted",
     destructive: false,
     dataLoss: "no",
@@ -81,25 +99,16 @@ export function driftView(resource: Resource, options: ChangeOptions = {}): Chan
     assessment: [],
     notes: [],
     advice: [],
-    similar: emptyList(),
-    sameValues: true,
-    dependents: emptyList(),
+    members: emptyList(),
+    variants: 1,
+    cascade: null,
   };
 }
 
-export function diffOf(
-  resource: Resource,
-  options: AttributeOptions,
-): Pick<ChangeView, "attributes" | "hidden"> {
-  const hasDiff = ["update", "replace", "import"].includes(happensTo(resource).action);
-  return hasDiff ? attributesOf(resource, options) : { attributes: [], hidden: [] };
-}
-
 function notesOf(resource: Resource, tool: Tool | undefined): RichText[] {
-  const { previousAddress, deferred, because } = resource;
+  const { deferred, because } = resource;
   const { action, reasons } = happensTo(resource);
   const notes: RichText[] = [];
-  if (previousAddress !== null) notes.push(rich`Moved from ${code(shortAddress(previousAddress))}.`);
   if (deferred !== null) notes.push(rich`Deferred to a later run: ${code(deferred)}.`);
   if (isPast(resource)) return notes;
   if (action === "replace" && reasons.includes("forget") && resource.atStake === null)

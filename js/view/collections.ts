@@ -1,11 +1,13 @@
 import type { Truncated } from "./types.js";
 
+export type NonEmpty<Element> = [Element, ...Element[]];
+
 /** `Map.groupBy`, which Node 20 lacks. No group is empty. */
 export function groupBy<Element, Key>(
   items: Iterable<Element>,
   keyOf: (item: Element) => Key,
-): Map<Key, [Element, ...Element[]]> {
-  const groups = new Map<Key, [Element, ...Element[]]>();
+): Map<Key, NonEmpty<Element>> {
+  const groups = new Map<Key, NonEmpty<Element>>();
   for (const item of items) {
     const key = keyOf(item);
     const group = groups.get(key);
@@ -20,7 +22,7 @@ export function groupRunsBy<Element, Key>(
   items: Iterable<Element>,
   keyOf: (item: Element) => Key,
   isSimilar: (item: Element, first: Element) => boolean,
-): Map<Key, [Element, ...Element[]]> {
+): Map<Key, NonEmpty<Element>> {
   let run: { first: Element; key: Key } | undefined;
   return groupBy(items, (item) => {
     if (run === undefined || !isSimilar(item, run.first)) run = { first: item, key: keyOf(item) };

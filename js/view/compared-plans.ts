@@ -9,6 +9,7 @@ import { groupBy, truncate } from "./collections.js";
 import { diagnosticRows } from "./diagnostics.js";
 import { actionLabel, displayName, nameList } from "./heading.js";
 import { limitOf } from "./limits.js";
+import { outlineOf } from "./outline.js";
 import { code, rich } from "./rich-text.js";
 import { sectionRows } from "./section.js";
 import { dataLossCounts, impactAlerts, impactRemarks, planAlert } from "./summary.js";
@@ -94,17 +95,18 @@ function unconfirmedAlerts(losses: readonly Loss[]): PlanAlert[] {
 
 export function comparedPlansView(plans: ComparedPlans, { verbose, gated }: ViewOptions = {}): PlanView {
   const isComparable = areComparable(plans);
-  const options = { verbose, qualified: true, shownAdvice: new Set<string>() };
+  const options = { verbose, qualified: true, shownAdvice: new Map<string, string>() };
   const categories = isComparable ? categoriesOf(plans).filter(([, { length }]) => length > 0) : [];
   return {
     kind: "plan",
+    causes: "",
     summary: comparisonSummary(plans, { gated }),
     sections: categories.map(([title, resources]) => ({
       title: [title],
       headline: actionTotals(resources)
         .map(({ text }) => text)
         .join(", "),
-      ...sectionRows({ resources, drift: [], outputs: [] }, options),
+      ...sectionRows({ resources, drift: [], outputs: [] }, outlineOf(resources), options),
     })),
     resolved: truncate(isComparable ? withFate(plans, "gone") : [], limitOf("listed", options), resolvedText),
     diagnostics: diagnosticRows(plans.diagnostics, options),

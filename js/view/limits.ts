@@ -5,14 +5,20 @@ import type { ViewOptions } from "./types.js";
 const LIMITS = {
   /** Explained changes, for each stack and for destructive changes and updates separately. */
   changes: 100,
-  /** Creations, imports, moves and outputs, which take one line each. */
+  /** Outputs, and groups of creations, imports and moves. */
   listed: 200,
-  /** Similar resources or dependents named under one change. */
+  /** Lines that name the resources of one group. */
+  members: 50,
+  /** Nodes of a cascade. */
+  nodes: 40,
+  /** Keys named for a wildcard, snippets of one fix, and resources named for a gate. */
   related: 20,
   /** Drifted resources, provider traces, and errors or warnings with the same code. */
   secondary: 20,
   /** Modified attributes of a resource. Additions, removals and attributes that force replacement are always shown. */
   attributes: 30,
+  /** Values of a destroyed resource. A created one shows all that are set. */
+  values: 30,
   /** Modified keys of two documents. */
   pairAttributes: 500,
   /** Notes with the same code. */

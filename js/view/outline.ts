@@ -1,139 +1,208 @@
-// Groups and orders the resources of a plan.
+// Groups and orders the resources of a plan. The terminal, the comment and the page all show these groups.
 
-import { happensTo, hasAction, modifiesObject } from "../actions.js";
+import { happensTo, hasAction, hasEvent, isPast } from "../actions.js";
+import type { Because } from "../generated/types.js";
 import { isLost } from "../impact.js";
 import type { PlainPlan, Resource } from "../report.js";
-import { addressKey } from "../stacks.js";
+import { pluralize } from "../text/strings.js";
 import { actionRank } from "../text/verdict.js";
-import { groupBy, sumBy } from "./collections.js";
+import { addressParts, configuredPath } from "../tools/names.js";
+import { diffOf } from "./attributes.js";
+import { collapse } from "./collapse.js";
+import { groupBy, type NonEmpty } from "./collections.js";
+import { causesOf, isChanging, type Lookup } from "./dependents.js";
 import { byGroupingKey } from "./grouping.js";
 import { dataRisk, impactKey } from "./impact.js";
+import { limitOf } from "./limits.js";
+import { variantReader } from "./members.js";
 
-/** A change and the resources that change only because of it. */
-export interface Cascade {
-  root: Resource;
+/** Similar changes, and the resources that change because of them. A resource with several roots is in several groups. */
+export interface ChangeGroup {
+  roots: NonEmpty<Resource>;
   dependents: Resource[];
+  /** False for dependents that have a group only to show their own edits. */
+  isCause: boolean;
+  lookup: Lookup;
+  /** Returns the group for some of its roots. */
+  narrowed(roots: NonEmpty<Resource>): ChangeGroup;
 }
 
-/** Cascades whose roots have the same type, action, cause and impact. */
-export type CascadeGroup = [Cascade, ...Cascade[]];
-
 export interface Outline {
-  destructive: CascadeGroup[];
-  updates: CascadeGroup[];
+  /** Most dangerous first. */
+  destructive: ChangeGroup[];
+  /** Largest first. */
+  updates: ChangeGroup[];
   /** Creations, imports, moves, removals from state and deferred changes. */
-  others: Resource[];
+  others: ChangeGroup[];
   unchanged: Resource[];
 }
 
+/** Similar changes with up to this many distinct values get a group for each, and so their own advice. */
+const MAX_SEPARATE = 3;
+
+export const groupOf = (root: Resource): ChangeGroup => ({
+  roots: [root],
+  dependents: [],
+  isCause: true,
+  lookup: () => undefined,
+  narrowed: () => groupOf(root),
+});
+
+export const membersOf = ({ roots, dependents }: ChangeGroup): Resource[] => [...roots, ...dependents];
+
+/** By stack name, in input order. */
+export const stackOutlines = ({ resources }: PlainPlan): Map<string, Outline> =>
+  new Map([...groupBy(resources, ({ stack }) => stack)].map(([name, all]) => [name, outlineOf(all)]));
+
 export function outlineOf(resources: readonly Resource[]): Outline {
-  const byCategory = groupBy(resources, categoryOf);
-  const groups = similarCascades(cascadesOf(byCategory.get("changes") ?? []));
+  const { dependents, lookup } = causesOf(resources);
+  const isEdited = byGroupingKey("shape", hasOwnEdits);
+  const byCategory = groupBy(resources, (resource): keyof Outline | "dependents" => {
+    if (!isChanging(resource)) return isListed(resource) ? "others" : "unchanged";
+    const affected = dependents.get(resource);
+    if (!affected && !(happensTo(resource).action === "replace" && isEdited(resource))) return "dependents";
+    return isLost(resource) || affected?.some(isLost) ? "destructive" : "updates";
+  });
+  const narrowed = (roots: NonEmpty<Resource>): ChangeGroup => {
+    const affected = new Set(roots.flatMap((root) => dependents.get(root) ?? []));
+    for (const root of roots) affected.delete(root);
+    return { roots, dependents: [...affected], isCause: dependents.has(roots[0]), lookup, narrowed };
+  };
+  // Only the instances of one resource share a cascade, because others would hide which root affects what.
+  const separate = (roots: NonEmpty<Resource>): NonEmpty<Resource>[] =>
+    roots.length > 1 && roots.some((root) => dependents.get(root)?.length) ? collapse(roots) : [roots];
+  const groups = (category: keyof Outline): ChangeGroup[] =>
+    [...groupBy(byCategory.get(category) ?? [], similarityKey).values()]
+      .flatMap(split)
+      .flatMap(separate)
+      .map(narrowed);
   return {
-    destructive: sortByDanger(groups.filter(([first]) => isDestructive(first))),
-    updates: groups.filter(([first]) => !isDestructive(first)),
-    others: (byCategory.get("others") ?? []).sort((a, b) => otherRank(a) - otherRank(b)),
+    destructive: sortByDanger(groups("destructive")),
+    updates: groups("updates").sort((a, b) => sizeOf(b) - sizeOf(a)),
+    others: groups("others").sort((a, b) => otherRank(a) - otherRank(b) || sizeOf(b) - sizeOf(a)),
     unchanged: byCategory.get("unchanged") ?? [],
   };
 }
 
-/** Returns every resource in display order: by stack, and then most dangerous first. */
-export function orderedResources({ resources }: Pick<PlainPlan, "resources">): Resource[] {
-  return [...groupBy(resources, ({ stack }) => stack).values()].flatMap((stack) => {
-    const { destructive, updates, others, unchanged } = outlineOf(stack);
-    return [...[...destructive, ...updates].flatMap(membersOf), ...others, ...unchanged];
+/** For example "3 causes explain 27 replacements". Empty unless there are fewer causes than replacements. */
+export function causesHeadline(outlines: readonly Outline[]): string {
+  const groups = outlines.flatMap(({ destructive }) => destructive);
+  const replacedIn = (all: ChangeGroup[]) => [...new Set(all.flatMap(membersOf))].filter(isReplaced);
+  const causes = groups.filter((group) => isKnownCause(group) && membersOf(group).some(isReplaced));
+  const keys = new Set(causes.flatMap(causeKeys));
+  const [count, explained, all] = [keys.size, replacedIn(causes), replacedIn(groups)];
+  if (count >= explained.length) return "";
+  const limit = explained.some((each) => happensTo(each).certainty === "possible") ? "up to " : "";
+  const share = explained.length < all.length ? `${explained.length} of ` : "";
+  return `${pluralize(count, "cause explains", "causes explain")} ${limit}${share}${all.length} replacements`;
+}
+
+const isReplaced = (resource: Resource): boolean =>
+  happensTo(resource).action === "replace" && !isPast(resource);
+
+/** One removed element shifts all later ones. Different values in different resources are separate edits. */
+function causeKeys({ roots }: ChangeGroup): unknown[] {
+  const [root] = roots;
+  if (hasEvent(root, "shifted")) return [root.stack + root.type];
+  const variantOf = variantReader({});
+  return roots.some((each) => each !== root && variantOf(each).key !== variantOf(root).key)
+    ? collapse(roots)
+    : [root];
+}
+
+/** An unknown value is only a symptom of a cause that the input does not show. */
+function isKnownCause({ isCause, roots: [root] }: ChangeGroup): boolean {
+  const isUnknown = ({ path, event }: Because) =>
+    event === null &&
+    root.reallyChanges === "unknown" &&
+    root.findings.some((finding) => finding.path === path && finding.class === "unknown");
+  return isCause && !root.because.some(({ probable }) => probable) && !root.because.every(isUnknown);
+}
+
+/** Whether a report lists the resource as a change. */
+export const isListed = (resource: Resource): boolean =>
+  resource.deferred !== null || hasAction(resource) || resource.previousAddress !== null;
+
+/** A replacement resets every value that the configuration does not set, which is no edit. */
+const hasOwnEdits = ({ findings }: Resource): boolean =>
+  findings.some(
+    ({ class: classification, reallyChanges, forcesReplace, consequence, old, new: now }) =>
+      classification === "real" &&
+      !forcesReplace &&
+      !consequence &&
+      (reallyChanges === "yes" ||
+        (reallyChanges === "unknown" &&
+          [old, now].every((value) => value !== null && value.type !== "null"))),
+  );
+
+/** Reads no findings. */
+function similarityKey(resource: Resource): string {
+  const { stack, previousAddress, deferred, because, reallyChanges } = resource;
+  const { action, certainty, order, reasons } = happensTo(resource);
+  const causes = because.map(({ path, event, of, by, probable }) => {
+    const other = event === "renamed" || event === "shifted" ? "" : of;
+    return [configuredPath(path), event, other, by, probable].join("\t");
+  });
+  const fields = [stack, scopeOf(resource), action, certainty, order, reasons, deferred, reallyChanges];
+  return [...fields, previousAddress === null, impactKey(resource), ...new Set(causes)].join("\n");
+}
+
+/** Advice depends on the type. Ordinary updates need none, and one block moves all resources of a module. */
+const scopeOf = (resource: Resource): string =>
+  happensTo(resource).action === "update" && resource.reallyChanges === "yes"
+    ? ""
+    : (movedModule(resource) ?? resource.type);
+
+/** The old and the new module of a destroyed resource that is likely renamed into another module. */
+function movedModule(resource: Resource): string | undefined {
+  const renamed =
+    happensTo(resource).action === "delete" && resource.because.find(({ event }) => event === "renamed")?.of;
+  const modules = renamed ? [resource.address, renamed].map((each) => addressParts(each).module) : [];
+  return modules[0] === modules[1] ? undefined : modules.join("\t");
+}
+
+/** Separates changes to different attributes, and the values of a group that has only a few. */
+function split(similar: NonEmpty<Resource>): NonEmpty<Resource>[] {
+  if (similar.length === 1 || movedModule(similar[0]) !== undefined) return [similar];
+  const shapeOf = byGroupingKey("shape", (resource) =>
+    JSON.stringify(
+      diffOf(resource, {}).attributes.map(({ symbol, path, label, note }) => [
+        symbol,
+        path,
+        label,
+        note.length > 0,
+      ]),
+    ),
+  );
+  // The rows of a resource with many changes may not show all of them.
+  const keyOf = (each: Resource) => (each.counts.real > limitOf("attributes", {}) ? each.id : shapeOf(each));
+  const hasDiff = ["update", "replace"].includes(happensTo(similar[0]).action);
+  const variantOf = variantReader({});
+  return (hasDiff ? [...groupBy(similar, keyOf).values()] : [similar]).flatMap((roots) => {
+    const seen = new Set<string>();
+    const isVaried =
+      roots.length === 1 || roots.some((root) => seen.add(variantOf(root).key).size > MAX_SEPARATE);
+    return isVaried || seen.size === 1
+      ? [roots]
+      : [...groupBy(roots, (root) => variantOf(root).key).values()];
   });
 }
 
-export const membersOf = (group: readonly Cascade[]): Resource[] => [
-  ...group.map(({ root }) => root),
-  ...group.flatMap(({ dependents }) => dependents),
-];
-
-export const sizeOf = (group: readonly Cascade[]): number =>
-  sumBy(group, ({ dependents }) => 1 + dependents.length);
-
-function categoryOf(resource: Resource): "changes" | "others" | "unchanged" {
-  if (resource.deferred !== null) return "others";
-  if (modifiesObject(resource)) return "changes";
-  return hasAction(resource) || resource.previousAddress !== null ? "others" : "unchanged";
-}
+const sizeOf = ({ roots, dependents }: ChangeGroup): number => roots.length + dependents.length;
 
 const OTHER_ORDER = ["forget", "import", "create", "no-op"];
 
-const otherRank = (resource: Resource): number =>
-  resource.deferred === null ? OTHER_ORDER.indexOf(happensTo(resource).action) : -1;
+const otherRank = ({ roots: [root] }: ChangeGroup): number =>
+  root.deferred === null ? OTHER_ORDER.indexOf(happensTo(root).action) : -1;
 
-/** Returns the address of the resource that is the only cause of this change. */
-function soleCause({ because, causedBy }: Resource): string | null {
-  const source = because[0]?.of ?? null;
-  // A replaced provider replaces its resources, whatever else changes.
-  if (because[0]?.event === "provider" && causedBy) return source;
-  return because.every(({ of, event }) => of === source && (event === null || event === "dependency"))
-    ? source
-    : null;
-}
-
-const hasOwnChanges = ({ findings }: Resource): boolean =>
-  findings.some(
-    (finding) =>
-      finding.class === "real" &&
-      finding.reallyChanges === "yes" &&
-      !finding.forcesReplace &&
-      !finding.consequence,
-  );
-
-/** A dependent keeps its own row if it is stateful, is part of a cycle, has changes of its own, or may not be replaced after all. */
-function cascadesOf(changes: readonly Resource[]): Cascade[] {
-  const all = changes.map((root): Cascade => ({ root, dependents: [] }));
-  const updates = changes.filter((each) => happensTo(each).action === "update");
-  const updated = new Set<string | null>(updates.map(({ address }) => address));
-  const causeOf = (resource: Resource): string | null => {
-    const cause = soleCause(resource);
-    const mayAwait = updated.has(cause) && happensTo(resource).action === "replace";
-    return mayAwait && happensTo(resource).certainty === "possible" && resource.fixes[0]?.kind === "stage"
-      ? null
-      : cause;
-  };
-  const sources = new Set(changes.map(causeOf));
-  const roots = new Map(
-    all
-      .filter(({ root }) => sources.has(root.address))
-      .filter(({ root }) => root.deposed === null && causeOf(root) === null)
-      .map((cascade) => [addressKey(cascade.root), cascade]),
-  );
-  const isEdited = byGroupingKey("shape", hasOwnChanges);
-  return all.filter(({ root: resource }) => {
-    const cause = dataRisk(resource) === 0 ? causeOf(resource) : null;
-    const parent = cause === null ? undefined : roots.get(addressKey(resource, cause));
-    if (parent === undefined || (happensTo(resource).action === "replace" && isEdited(resource))) return true;
-    parent.dependents.push(resource);
-    return false;
-  });
-}
-
-const isDestructive = ({ root, dependents }: Cascade): boolean => isLost(root) || dependents.some(isLost);
-
-const similarCascades = (cascades: readonly Cascade[]): CascadeGroup[] => [
-  ...groupBy(cascades, similarityKey).values(),
-];
-
-function similarityKey(cascade: Cascade): string {
-  const { root } = cascade;
-  const { stack, type, because, previousAddress } = root;
-  return (
-    JSON.stringify([stack, type, happensTo(root), because, previousAddress, isDestructive(cascade)]) +
-    impactKey(root)
-  );
-}
-
-function sortByDanger(groups: readonly CascadeGroup[]): CascadeGroup[] {
-  const ranked = groups.map((group) => {
-    const [{ root }] = group;
-    const risk = 2 * dataRisk(root) + Number(root.impact.dataLoss !== "no");
-    return { group, risk, size: sizeOf(group), action: actionRank(happensTo(root).action) };
-  });
+function sortByDanger(groups: readonly ChangeGroup[]): ChangeGroup[] {
+  const riskOf = (resource: Resource) => 2 * dataRisk(resource) + Number(resource.impact.dataLoss !== "no");
+  const ranked = groups.map((group) => ({
+    group,
+    risk: group.dependents.reduce((risk, each) => Math.max(risk, riskOf(each)), riskOf(group.roots[0])),
+    action: actionRank(happensTo(group.roots[0]).action),
+  }));
   return ranked
-    .sort((a, b) => b.risk - a.risk || b.size - a.size || b.action - a.action)
+    .sort((a, b) => b.risk - a.risk || sizeOf(b.group) - sizeOf(a.group) || b.action - a.action)
     .map(({ group }) => group);
 }

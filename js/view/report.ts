@@ -6,6 +6,7 @@ import { isWholePlan } from "../resources.js";
 import { emptyList, groupBy } from "./collections.js";
 import { diagnosticRows } from "./diagnostics.js";
 import { shownDiagnostics } from "./fragment.js";
+import { causesHeadline, type Outline, outlineOf, stackOutlines } from "./outline.js";
 import { pairView } from "./pair.js";
 import { code } from "./rich-text.js";
 import { sectionRows } from "./section.js";
@@ -21,16 +22,23 @@ export function reportView(report: PlainReport, options: ViewOptions = {}): Repo
 
 export function planView(report: PlainPlan, options: ViewOptions = {}): PlanView {
   const summary = planSummary(report, options);
+  const outlines = stackOutlines(report);
   return {
     kind: "plan",
+    causes: causesHeadline([...outlines.values()]),
     summary,
-    sections: stackSections(report, summary.isFragment, options),
+    sections: stackSections(report, outlines, summary.isFragment, options),
     resolved: emptyList(),
     diagnostics: diagnosticRows(shownDiagnostics(report, options), options),
   };
 }
 
-function stackSections(report: PlainPlan, isFragment: boolean, { verbose }: ViewOptions): SectionView[] {
+function stackSections(
+  report: PlainPlan,
+  outlines: ReadonlyMap<string, Outline>,
+  isFragment: boolean,
+  { verbose }: ViewOptions,
+): SectionView[] {
   const byStack = (list: readonly Resource[]) => groupBy(list, ({ stack }) => stack);
   const [resources, drift, outputs] = [
     byStack(report.resources),
@@ -56,7 +64,12 @@ function stackSections(report: PlainPlan, isFragment: boolean, { verbose }: View
         { ...contents, diagnostics: [] },
         { isComplete: complete && !hasStrayError, isFragment },
       ),
-      ...sectionRows(contents, { verbose, report, tool, isQuestion: isSmall }),
+      ...sectionRows(contents, outlines.get(name) ?? outlineOf([]), {
+        verbose,
+        report,
+        tool,
+        isQuestion: isSmall,
+      }),
     };
   });
 }

@@ -1,6 +1,14 @@
 // The headline and alerts of a plan. They use the same impact assessment as the gates.
 
-import { happensTo, hasAction, hasEvent, hasPlanErrors, isAvoidable, isPast } from "../actions.js";
+import {
+  happensTo,
+  hasAction,
+  hasEvent,
+  hasPlanErrors,
+  isAvoidable,
+  isPast,
+  modifiesObject,
+} from "../actions.js";
 import { isDestroyed, isLost, lacksImpactFacts } from "../impact.js";
 import type { PlainPlan, Resource } from "../report.js";
 import { pluralize } from "../text/strings.js";
@@ -152,11 +160,14 @@ function unknownTypesText(resources: readonly Resource[]): RichText {
   return rich`It is unknown whether ${names} ${types.length === 1 ? "is" : "are"} stateful.`;
 }
 
+/** After indexes shift, one object still has to go for each deleted index. */
+export const looksAvoidable = (resource: Resource): boolean =>
+  modifiesObject(resource) &&
+  isAvoidable(resource) &&
+  !(happensTo(resource).action === "delete" && hasEvent(resource, "shifted"));
+
 function avoidableAlerts(destructive: readonly Resource[]): PlanAlert[] {
-  // After indexes shift, one object still has to go for each deleted index.
-  const isNeeded = (resource: Resource) =>
-    happensTo(resource).action === "delete" && hasEvent(resource, "shifted");
-  const count = destructive.filter((resource) => isAvoidable(resource) && !isNeeded(resource)).length;
+  const count = destructive.filter(looksAvoidable).length;
   if (count === 0) return [];
   const share = count === destructive.length ? "" : `${count} of `;
   const changes = pluralize(destructive.length, "destructive change");

@@ -84,15 +84,57 @@ export interface ResourceHeading {
   dataLoss: DataLoss | "unknown";
 }
 
-/** A resource that changes only because another one does. */
-export interface DependentView extends ResourceHeading {
-  cause: RichText;
-  /** The attributes that reference the other resource. May be empty. */
-  via: RichText;
+/** Resources that share a line. If there are several, `name` has wildcards or is their type, and `id` is that of the first. */
+export interface ResourceSet extends ResourceHeading {
+  count: number;
+  /** The first few values of the wildcards, or the first names. */
+  keys: string[];
 }
 
-/** The explanation of one resource, which may represent similar ones. */
+/** Resources of a group that have the same values. */
+export interface MemberView extends ResourceSet {
+  /** The rows that the other members do not all share. */
+  attributes: AttributeView[];
+  /** Their previous or next address. May be empty. */
+  note: RichText;
+}
+
+export interface CascadeEdge {
+  /** The index of the parent node. */
+  from: number;
+  /** The attributes that reference the parent. May be empty. */
+  via: string;
+  /** False if resources between the two may be left out. */
+  isDirect: boolean;
+}
+
+export interface CascadeNode extends ResourceSet {
+  /** The first edge comes from its parent in the tree. */
+  edges: CascadeEdge[];
+  /** The level in the tree; 0 for the root and external nodes. */
+  depth: number;
+  /** Whether it is only another parent of a dependent, and changes for a different cause. */
+  isExternal: boolean;
+}
+
+/** A root cause and the resources that it affects. */
+export interface CascadeView {
+  /** The root, its dependents in tree order, and then the external nodes. */
+  nodes: CascadeNode[];
+  /** The number of dependents. */
+  total: number;
+  /** Their actions, for example "5 to replace". */
+  totals: string[];
+  /** The number of dependents without a node. */
+  omitted: number;
+}
+
+/** The explanation of one resource or a group of similar ones. The heading is that of the first. */
 export interface ChangeView extends ResourceHeading {
+  /** The name, a pattern such as `aws_subnet.private[*]` ×2, or a count such as "200 resources of 5 types". */
+  title: RichText;
+  /** The number of resources, without dependents. */
+  count: number;
   /** A phrase such as "`name` changed" or "Tainted". Empty if the action needs no explanation. */
   cause: RichText;
   /** Whether the cause only names attributes that the diff shows anyway. */
@@ -107,20 +149,30 @@ export interface ChangeView extends ResourceHeading {
   assessment: RichText;
   /** Moves, deferrals and failing imports. */
   notes: RichText[];
+  /** The rows that all resources of the group share. */
   attributes: AttributeView[];
   /** Collapsed attributes, counted by reason. */
   hidden: HiddenCount[];
   /** Best first. */
   advice: AdviceView[];
-  /** Other resources of the same type, action, cause and impact. */
-  similar: Truncated<ResourceHeading>;
-  /** Whether `attributes` also describes the similar resources exactly. */
-  sameValues: boolean;
-  dependents: Truncated<DependentView>;
+  /** The resources of a group, unusual values first. Empty for a single resource. */
+  members: Truncated<MemberView>;
+  /** The number of distinct sets of values among them. */
+  variants: number;
+  cascade: CascadeView | null;
 }
 
 export interface HiddenCount {
-  reason: "computed" | "empty" | "equivalent" | "ignored" | "sensitive" | "mirrored" | "overflow";
+  reason:
+    | "computed"
+    | "default"
+    | "renamed"
+    | "empty"
+    | "equivalent"
+    | "ignored"
+    | "sensitive"
+    | "mirrored"
+    | "overflow";
   count: number;
   /** For example "5 known after apply". */
   text: string;
@@ -155,6 +207,8 @@ export interface AttributeView {
   new: ValueView | null;
   /** A line diff to show instead of `old` and `new`, for scripts, policies and large collections. */
   lines: DiffLine[] | null;
+  /** Stands for both values, for example "12 items, reordered". */
+  summary?: string;
   forcesReplacement: boolean;
   /** Set if the replacement that the attribute forces is only possible. */
   isPossible?: boolean;
@@ -170,6 +224,8 @@ export interface AdviceView {
   kind: FixKind;
   /** "Fix", "If unintended", "If intended" or "Next step". */
   label: string;
+  /** The resource that the advice is for, if it is not the whole group. */
+  subject: string | null;
   recommended: boolean;
   /** Whether the report has already shown this code for another resource. */
   repeated: boolean;
@@ -204,8 +260,20 @@ export interface SectionView {
   unchanged: number;
 }
 
+/** The result of `--fail-on`. */
+export interface GateView {
+  result: "passed" | "failed" | "undecided";
+  /** The values of `--fail-on`. */
+  conditions: readonly string[];
+  failing: Truncated<ResourceHeading>;
+  /** The changes that would fail the gate without an exception. */
+  approved: Truncated<ResourceHeading & { reason: string; until: string }>;
+}
+
 export interface PlanView {
   kind: "plan";
+  /** For example "3 causes explain 27 replacements". Empty if that says nothing new. */
+  causes: string;
   summary: PlanSummary;
   sections: SectionView[];
   /** In a comparison of two plans, the destructive changes that the new plan no longer has. */

@@ -94,7 +94,9 @@ export class Hosted {
   }
 
   title(at = 0) {
-    return this.element(at).locator(".plan-summary h2, .verdict h2").first();
+    return this.element(at)
+      .locator(".plan-summary .totals, .plan-summary:not(:has(.totals)) h2, .verdict h2")
+      .first();
   }
 
   /** Returns the details of the events so far. */

@@ -70,13 +70,13 @@ const EXPRESSIONS = {
   "store_view.latest": { topic: { references: ["store_topic.orders.id", "store_topic.orders"] } },
 };
 
-/** The plan, with so many further updates. */
+/** The plan, with so many further updates, each of another attribute. */
 export function terraformPlan(more = 0): string {
   const further = Array.from({ length: more }, (_, at) => ({
     address: `store_item.n${at}`,
     actions: ["update"],
-    before: { at },
-    after: { at: at + 1 },
+    before: { [`at${at}`]: at },
+    after: { [`at${at}`]: at + 1 },
   }));
   const changes = [...CHANGES, ...further].map(entry);
   const drifted = entry({

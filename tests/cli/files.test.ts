@@ -141,7 +141,7 @@ describe("a file over 1 MB", () => {
     ["gzip", gzipSync(LARGE, { level: 0 })],
   ])("is read as %s", (_, content) => {
     const { status, stdout } = run({ plan: content }, ["plan", "--markdown", ...GATE]);
-    expect([status, stdout]).toEqual([1, run({ plan: LOSS }, ["plan", "--markdown"]).stdout]);
+    expect([status, stdout]).toEqual([1, run({ plan: LOSS }, ["plan", "--markdown", ...GATE]).stdout]);
   });
 
   test("does not pass a gate if it is truncated", () => {

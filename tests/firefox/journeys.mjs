@@ -46,8 +46,8 @@ const JOURNEYS = {
     [
       paste(terraformPlan()),
       {
-        ".plan-summary h2": /4 to replace/,
-        "#list": /^-\/\+ store_topic\.orders/,
+        ".plan-summary": /4 to replace/,
+        "#list": /^store_topic\.orders/,
       },
     ],
     [
@@ -59,7 +59,7 @@ const JOURNEYS = {
     [paste(terraformPlan()), { [DETAILED]: "store_topic.orders" }],
     [press("/"), { "#search:focus": "" }],
     [press("Tab"), { "#list:focus": /./ }],
-    [press("ArrowDown"), { [CHOSEN]: "store_topic.events", [DETAILED]: "store_topic.events" }],
+    [press("ArrowDown"), { [CHOSEN]: "store_key.gone", [DETAILED]: "store_key.gone" }],
     [press("ArrowUp"), { [CHOSEN]: "store_topic.orders", [DETAILED]: "store_topic.orders" }],
     [press("Enter"), { ".detail :focus": /^-\/\+ store_topic\.orders replace/ }],
     [press("/"), { "#search:focus": "" }],

@@ -2,11 +2,13 @@
 
 import { describe, expect, test } from "vitest";
 import type { Plan } from "whyreplace";
+import { outlineOf } from "#package/view/outline.js";
 import { planView } from "#package/view/report.js";
+import { configurationOf, follower, root } from "../support/cascades.js";
 import { isAvailable, readPlan } from "../support/corpus.js";
 import { seeded } from "../support/normalizers.js";
 import { loadedPackage } from "../support/packed.js";
-import { type Planned, planOf, REPLACE, replaced, updated } from "../support/plans.js";
+import { type Planned, planOf, replaced, updated } from "../support/plans.js";
 
 const { compare, review, toMarkdown, toText } = await loadedPackage();
 
@@ -22,35 +24,7 @@ function rowsOf(plan: Plan) {
 }
 
 const sizes = ({ items }: ReturnType<typeof rowsOf>["updates"]) =>
-  items.map(({ name, similar }) => [name, 1 + similar.items.length + similar.omitted]);
-
-/** A resource that is replaced because `input` is known only after its parents are applied. */
-const follower = (address: string, own = ""): Planned => ({
-  address,
-  actions: REPLACE,
-  before: `{"id": "${address}", "input": "x", "zone": "a"}`,
-  after: `{"zone": "${own || "a"}"}`,
-  change: {
-    after_unknown: '{"id": true, "input": true}',
-    replace_paths: own ? '[["input"], ["zone"]]' : '[["input"]]',
-  },
-});
-
-const root = (address: string, port: string): Planned => ({
-  address,
-  actions: REPLACE,
-  before: `{"id": "${address}", "port": "80"}`,
-  after: `{"port": ${port}}`,
-  change: { after_unknown: '{"id": true}', replace_paths: '[["port"]]' },
-});
-
-function configurationOf(parents: Record<string, string[]>): string {
-  const resources = Object.entries(parents).map(([address, used]) => ({
-    address,
-    expressions: { zone: {}, input: { references: used.flatMap((each) => [`${each}.id`, each]) } },
-  }));
-  return JSON.stringify({ root_module: { resources } });
-}
+  items.map(({ name, count }) => [name, count]);
 
 describe("every resource is analyzed", () => {
   test("one spurious replacement among 300 is counted and has a row", () => {
@@ -150,18 +124,16 @@ test("a finding carries the assessment that the plan's drift supports", () => {
 
 describe("shuffling a plan's resources changes no group, count or cause", () => {
   function statementsOf(plan: Plan) {
-    const { summary, sections } = planView(plan);
-    const rows = sections.flatMap(({ destructive, updates }) => [...destructive.items, ...updates.items]);
-    const groups = rows.map(({ name, similar, dependents }) =>
-      [[name, ...similar.items.map((each) => each.name)], dependents.items.map((each) => each.name)].map(
-        (names) => names.sort(),
-      ),
+    const { summary, causes: headline } = planView(plan);
+    const { destructive, updates, others } = outlineOf(plan.resources);
+    const groups = [...destructive, ...updates, ...others].map(({ roots, dependents }) =>
+      [roots, dependents].map((all) => all.map(({ address }) => address).sort()),
     );
     const causes = plan.resources.map(({ address, because, reallyChanges, causedBy }) =>
       JSON.stringify([address, because, reallyChanges, causedBy]),
     );
     const alerts = summary.alerts.map(({ text }) => text);
-    return { totals: summary.totals, alerts, groups: groups.sort(), causes: causes.sort() };
+    return { headline, totals: summary.totals, alerts, groups: groups.sort(), causes: causes.sort() };
   }
 
   function randomPlan(random: () => number): string {

@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Comparison, Finding, Plan, UnlistedKind } from "whyreplace";
+import { Listing } from "#package/view/listing.js";
 import { PLANS, pair, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
 import { packed } from "../support/packed.js";
 import { runCliIn } from "../support/run-cli.js";
@@ -51,7 +52,18 @@ test.each(Object.entries(PLANS))("no output for a plan shows a secret: %s", asyn
     all.flatMap(({ findings }) => findings),
     { rules: SECRET_BY_RULE },
   );
-  expect(leaks({ ...said, keys, compared: whyreplace.comparePlans(plan, plan) })).toEqual([]);
+  const listing = new Listing(plan);
+  const page = listing.page({ query: "" });
+  expect(listing.page({ query: "canary" }).total).toBe(0);
+  expect(
+    leaks({
+      ...said,
+      keys,
+      page,
+      text: whyreplace.toText(plan),
+      compared: whyreplace.comparePlans(plan, plan),
+    }),
+  ).toEqual([]);
   // The copies are redacted, not skipped.
   expect(all.flatMap(({ findings }) => findings).length).toBeGreaterThan(10);
 

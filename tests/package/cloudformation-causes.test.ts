@@ -25,7 +25,9 @@ const notes = ({ diagnostics }: Plan) =>
   diagnostics.map(({ code, message, notes }) => [code, message, ...notes].join(" | "));
 const rows = (plan: Plan) =>
   planView(plan, {}).sections.flatMap(({ destructive, updates }) =>
-    [...destructive.items, ...updates.items].flatMap(({ attributes }) => attributes),
+    [...destructive.items, ...updates.items].flatMap(({ action, attributes }) =>
+      action === "delete" ? [] : attributes,
+    ),
   );
 
 const resource = (Type: string, Properties: Json, attributes?: Json) => ({ Type, Properties, ...attributes });

@@ -257,7 +257,7 @@ describe("in a plan with more", () => {
     });
   });
 
-  test("a stateful dependent is named, not only its root", () => {
+  test("a stateful dependent is marked in its cascade, and gets its own advice", () => {
     const subnet = replacedWith("aws_subnet", {});
     const follower = {
       ...replacedWith("aws_dynamodb_table", {}),
@@ -269,11 +269,13 @@ describe("in a plan with more", () => {
     const resources = [{ address: follower.address, expressions }];
     const configuration = JSON.stringify({ root_module: { resources } });
     const { sections } = planView(whyreplace.review(planOf([subnet, follower], { configuration })));
-    expect(sections[0]?.destructive.items[0]).toMatchObject({
-      name: follower.address,
-      dataLoss: "yes",
-      cause: expect.arrayContaining([{ code: subnet.address }]),
-    });
+    expect(sections[0]?.destructive.items).toMatchObject([
+      {
+        name: subnet.address,
+        cascade: { nodes: [{ name: subnet.address }, { name: follower.address, dataLoss: "yes" }] },
+        advice: [{ label: "If unintended" }, { label: "If intended", subject: follower.address }],
+      },
+    ]);
   });
 
   test("a rename is only a suggestion if just the values match", () => {

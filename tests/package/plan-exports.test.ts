@@ -10,8 +10,6 @@ import { expectFitsLimits } from "../support/size-limit.js";
 
 const whyreplace = await loadedPackage();
 
-const COLUMNS = 4;
-
 /** `net.b` is replaced for nothing but the replacement of `net.a`. */
 const CASCADE = {
   resources: [
@@ -186,7 +184,7 @@ describe("as Markdown", () => {
 
   test("a dependent is listed under the root of its cascade", () => {
     expect(view(planOf(CASCADE.resources, CASCADE)).sections[0]?.destructive.items).toMatchObject([
-      { name: "net.a", dependents: { items: [{ name: "net.b", action: "replace" }] } },
+      { name: "net.a", cascade: { nodes: [{ name: "net.a" }, { name: "net.b", action: "replace" }] } },
     ]);
   });
 
@@ -236,7 +234,7 @@ describe("as Markdown", () => {
     );
     const report = whyreplace.review(plan);
     expect(report.resources).toHaveLength(3);
-    expectHarmless(whyreplace.toMarkdown(report), COLUMNS);
+    expectHarmless(whyreplace.toMarkdown(report));
   });
 
   test("a report as plain data gives the same", () => {
@@ -335,7 +333,8 @@ describe("as rules", () => {
     const rules = whyreplace.toRules(report, suggestionsOf(report, ["certain"]));
     const settled = whyreplace.review(plan, { rules });
     expect(settled.resources.map(({ verdict }) => verdict.action)).toEqual(["no-op", "no-op"]);
-    expect(planView(settled).sections[0]?.destructive.items[0]?.dependents.items).toMatchObject([
+    expect(planView(settled).sections[0]?.destructive.items[0]?.cascade?.nodes).toMatchObject([
+      { name: "net.a" },
       { name: "net.b", action: "replace" },
     ]);
   });

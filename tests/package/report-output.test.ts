@@ -5,7 +5,9 @@ import { describe, expect, test } from "vitest";
 import type { PlainPlan } from "whyreplace";
 import { schemas } from "#package/generated/cloudformation-schemas.js";
 import { lacksImpactFacts } from "#package/impact.js";
-import { sumBy, totalOf } from "#package/view/collections.js";
+import { sumBy } from "#package/view/collections.js";
+import { Listing } from "#package/view/listing.js";
+import { membersOf, stackOutlines } from "#package/view/outline.js";
 import { planView } from "#package/view/report.js";
 import { planSummary } from "#package/view/summary.js";
 import { Presenter } from "../../www/src/report/presenter.js";
@@ -104,18 +106,27 @@ function expectEveryChangeCounted(report: PlainPlan) {
   const { sections } = structuredClone(planView(report));
   const lists = sections.flatMap(({ destructive, updates, others }) => [destructive, updates, others]);
   const rows = lists.flatMap(({ items }) => items);
-  const shown = sumBy(rows, ({ similar, dependents }) => 1 + totalOf(similar) + totalOf(dependents));
+  const groups = [...stackOutlines(report).values()].flatMap(({ destructive, updates, others }) =>
+    [destructive, updates, others].flat(),
+  );
+  const shown = groups.filter(({ roots }) => rows.some(({ id }) => id === roots[0].id));
   const changes = report.resources.filter(
     ({ happens, verdict, deferred, previousAddress }) =>
       deferred || previousAddress || !["no-op", "read"].includes((happens ?? verdict).action),
   );
-  expect(shown + sumBy(lists, ({ omitted }) => omitted)).toBe(changes.length);
-  const order = pageOf(report)
-    .items.filter(({ section }) => section === "resources")
-    .map(({ id }) => id);
-  const ids = rows.map(({ id }) => id);
-  expect(order).toHaveLength(report.resources.length);
-  expect(order.filter((id) => ids.includes(id))).toEqual(ids);
+  expect(new Set(shown.flatMap(membersOf)).size + sumBy(lists, ({ omitted }) => omitted)).toBe(
+    changes.length,
+  );
+  for (const { count, members, cascade } of rows) {
+    if (count > 1) expect(sumBy(members.items, (each) => each.count) + members.omitted).toBe(count);
+    const drawn = cascade?.nodes.filter(({ depth }) => depth > 0) ?? [];
+    expect(sumBy(drawn, (each) => each.count) + (cascade?.omitted ?? 0)).toBe(cascade?.total ?? 0);
+  }
+  const page = new Listing(report).page({ filter: "changes", query: "" });
+  expect([page.total, page.counts.changes ?? 0]).toEqual([groups.length, changes.length]);
+  expect(page.rows.map(({ title }) => title)).toEqual(
+    rows.slice(0, page.rows.length).map(({ title }) => title),
+  );
 }
 
 describe("all outputs agree on totals, data loss and order", () => {
@@ -136,8 +147,8 @@ describe("all outputs agree on totals, data loss and order", () => {
   test("with more changes than a report shows", () => {
     const changes = Array.from({ length: 210 }, (_, index) => [
       replaced(`aws_route.r${index}`, `key${index}`, "1", "2"),
-      updated(`aws_route.u${index}`, '{"a": 0}', `{"a": ${index + 1}}`),
-      { address: `aws_route.c${index}`, actions: ["create"], after: "{}" },
+      updated(`aws_route.u${index}`, `{"a${index}": 0}`, `{"a${index}": 1}`),
+      { address: `t${index}.c`, actions: ["create"], after: "{}" },
     ]).flat();
     const retention = updated(
       "aws_cloudwatch_log_group.app",

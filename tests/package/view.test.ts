@@ -107,13 +107,13 @@ describe("values", () => {
 });
 
 describe("grouping", () => {
-  test("updates are merged only if their values are equal", () => {
+  test("updates with a few different values get a row for each", () => {
     const changes = changesOf(
       range(9, (index) => updated(`db.a${index}`, '{"port": 1}', `{"port": ${index === 7 ? 22 : 443}}`)),
     );
-    expect(changes.map(({ name, similar }) => [name, similar.items.length])).toEqual([
-      ["db.a0", 7],
-      ["db.a7", 0],
+    expect(changes.map(({ name, count }) => [name, count])).toEqual([
+      ["db.a0", 8],
+      ["db.a7", 1],
     ]);
   });
 
@@ -125,9 +125,9 @@ describe("grouping", () => {
     ]);
   });
 
-  test("the findings of a large group are read only until it is known to have more than three variants", () => {
+  test("the findings of a large group are read once for each distinct edit", () => {
     const report = review(
-      planOf(range(300, (index) => replaced(`db.a${index}`, "name", `"a${index}"`, '"b"'))),
+      planOf(range(300, (index) => replaced(`db.a${index}`, "name", `"a${index % 4}"`, '"b"'))),
     );
     const analyzed = new Set<number>();
     const resources = report.resources.map(
@@ -216,7 +216,7 @@ test("a different change inside a long run of similar ones keeps its own row", (
     };
   };
   const { destructive } = outlineOf(review(planOf(range(150, database))).resources);
-  expect(destructive.map((group) => [group[0].root.address, group.length])).toEqual([
+  expect(destructive.map(({ roots }) => [roots[0].address, roots.length])).toEqual([
     ["aws_db_instance.r0", 149],
     ["aws_db_instance.r120", 1],
   ]);

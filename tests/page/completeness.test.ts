@@ -5,6 +5,8 @@ import { describe, expect, test } from "vitest";
 import type { Plan, Resource } from "whyreplace";
 import { compare, init, review } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
+import { happensTo } from "#package/actions.js";
+import { isListed } from "#package/view/outline.js";
 import { planSummary } from "#package/view/summary.js";
 import type { Inputs } from "../../www/src/engine/inputs.js";
 import { EXAMPLES } from "../../www/src/examples/examples.js";
@@ -97,17 +99,6 @@ describe("a pair", () => {
   });
 });
 
-/** Similar changes share a row until one of them is selected. */
-async function unfoldList() {
-  const folded = shown.page.locator("#list li", { has: shown.page.locator(".similar") });
-  for (let left = await folded.count(); left > 0; left -= 1) {
-    await folded.first().click();
-    await shown.page.locator(".verdict details > summary").click();
-    await shown.page.locator(".verdict .addresses button").first().click();
-    await expect.poll(() => folded.count()).toBeLessThan(left);
-  }
-}
-
 const PLANS: readonly (readonly [name: string, given: Given])[] = [
   ...INPUTS.filter(({ plan }) => plan !== "").map((example) => [example.id, example] as const),
   ...["features", "spurious-replaces"].map((name) => [name, { ...NOTHING, plan: generated(name) }] as const),
@@ -125,39 +116,36 @@ describe("a plan", () => {
     const all = resources(report);
     await give({ ...NOTHING, plan, rules });
     await shown.page.locator("#list li").first().waitFor();
-    expect(await shown.page.locator(".plan-summary h2").innerText()).toContain(planSummary(report).headline);
+    expect(await shown.page.locator(".plan-summary").innerText()).toContain(planSummary(report).headline);
     const { totals } = planSummary(report);
     for (const { kind } of totals) {
       // A filter includes both the definite and the possible changes of its kind.
       const count = totals.reduce((sum, total) => sum + (total.kind === kind ? total.count : 0), 0);
       expect(await shown.page.locator(`.filter[data-filter=${kind}] b`).innerText()).toBe(String(count));
     }
-    const reached = new Set<string>();
-    for (const filter of await shown.page.locator(".filters input").all()) {
-      await filter.check();
-      await unfoldList();
-      for (const option of await shown.page.locator("#list li").all()) {
-        const id = (await option.getAttribute("id")) ?? "";
-        if (reached.has(id)) continue;
-        reached.add(id);
-        await option.click();
-        const resource = all.find((resource) => `item-${resource.id}` === id) as Resource;
-        await expect
-          .poll(() => shown.page.locator(".detail .address").getAttribute("title"))
-          .toBe(resource.address);
-        await expectShown(
-          resource,
-          resources(withoutRules).find(({ id }) => id === resource.id),
-        );
-        const unlisted = (["unchanged", "ignored", "unmanaged"] as const).flatMap((which) => {
-          const { total } = report.keys(resource.id, which);
-          return total === 0 ? [] : [total];
-        });
-        const counts = await shown.page.locator("[id^=unlisted-]").allInnerTexts();
-        expect(counts.map((text) => Number.parseInt(text, 10))).toEqual(unlisted);
-      }
+    const heading = shown.page.locator(".detail .address");
+    for (const resource of all) {
+      const section = (["drift", "outputs"] as const).find((name) =>
+        report[name].some(({ id }) => id === resource.id),
+      );
+      const filter = section || (isListed(resource) ? "changes" : happensTo(resource).action);
+      await shown.page.getByRole("searchbox").fill(resource.address);
+      await shown.page.locator(`.filter[data-filter=${filter}] input`).check();
+      await expect
+        .poll(() => heading.getAttribute("data-id"), { message: resource.address })
+        .toBe(String(resource.id));
+      await expectShown(
+        resource,
+        resources(withoutRules).find(({ id }) => id === resource.id),
+      );
+      const unlisted = (["unchanged", "ignored", "unmanaged"] as const).flatMap((which) => {
+        const { total } = report.keys(resource.id, which);
+        return total === 0 ? [] : [total];
+      });
+      const counts = await shown.page.locator("[id^=unlisted-]").allInnerTexts();
+      expect(counts.map((text) => Number.parseInt(text, 10))).toEqual(unlisted);
+      expect(await shown.page.locator(":not(.members *).values tr").count()).toBe(resource.values.length);
     }
-    expect(reached.size).toBe(all.length);
     report.dispose();
     withoutRules.dispose();
   });

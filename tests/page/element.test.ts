@@ -407,8 +407,8 @@ describe("the manifest", () => {
   test("lists the actual parts and CSS properties", () =>
     within({ body: slotted({ plan: terraformPlan() }) }, async (host) => {
       await host.title().waitFor();
-      await host.element().locator("[role=option]").nth(1).click();
-      await host.element().locator("table").first().waitFor();
+      await host.element().locator("[role=option]").first().click();
+      await host.element().locator("tbody.row").first().waitFor();
       const parts = await host
         .element()
         .evaluate((element) =>

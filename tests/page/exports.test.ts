@@ -148,7 +148,7 @@ describe("rules", () => {
     expect(JSON.parse(rules)).toMatchObject({ store_topic: { partitions: ["immutable", "integer"] } });
     await close();
     await shown.field("rules").fill(rules);
-    await expect.poll(() => shown.page.locator("#list .settled").count()).toBe(3);
+    await expect.poll(() => shown.page.locator("#list [data-badge^=equivalent]").count()).toBe(2);
   });
 
   test("reflect accepted suggestions", async () => {

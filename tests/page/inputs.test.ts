@@ -43,8 +43,8 @@ async function pasteBoth(old: string, now: string) {
 describe("pasted text", () => {
   test("Terraform plan output gives a plan report", async () => {
     await shown.paste(PLAN_TEXT);
-    expect([await format(), await actions()]).toEqual(["terraform-text", ["replace", "update"]]);
-    expect(await notes()).toEqual(["plan-text"]);
+    await expect.poll(actions).toEqual(["replace", "update"]);
+    expect([await format(), await notes()]).toEqual(["terraform-text", ["plan-text"]]);
     await shown.row("storage_encrypted").locator(".flag").waitFor();
   });
 
@@ -86,8 +86,9 @@ describe("pasted text", () => {
   test("two CloudFormation templates give a plan report without a request", async () => {
     site.requests.length = 0;
     await pasteBoth(example("template-old.yaml"), example("template-new.yaml"));
-    expect([await format(), await actions()]).toEqual(["cloudformation-templates", ["replace", "update"]]);
-    expect(await alerts()).toEqual(expect.arrayContaining(["data-loss", "prediction"]));
+    await expect.poll(actions).toEqual(["replace"]);
+    expect([await format(), await alerts()]).toEqual(["cloudformation-templates", ["prediction"]]);
+    expect(await shown.attributes(".filter", "data-filter")).toContain("data-loss");
     expect(site.requests).toEqual([]);
   });
 });
@@ -117,7 +118,8 @@ describe("files", () => {
       "test.json.gz": gzipSync(alikePlan(0)),
     });
     await expect.poll(actions).toHaveLength(4);
-    expect(new Set(await page.locator("#list .module").allInnerTexts())).toEqual(
+    const headings = await shown.attributes("#list ul", "aria-label");
+    expect(new Set(headings.map((heading) => heading?.split(":")[0]))).toEqual(
       new Set(["dev", "prod", "test"]),
     );
     await button("Share").click();
@@ -144,8 +146,9 @@ describe("files", () => {
 
   test("two unrelated plans are separate stacks, so that the first one's data loss is shown", async () => {
     await shown.after(() => openFiles({ "prod.txt": PLAN_TEXT, "network.json": alikePlan(0) }));
-    expect(await page.locator(".plan-summary").innerText()).toMatch(/prod.*aws_db_instance\.orders/);
-    expect(await alerts()).toContain("data-loss");
+    expect(await page.locator("[data-filter=data-loss]").innerText()).toMatch(
+      /prod.*aws_db_instance\.orders/,
+    );
     expect(await alerts()).not.toContain("obstacle");
     await expect.poll(actions).toHaveLength(3);
   });

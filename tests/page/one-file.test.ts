@@ -28,7 +28,7 @@ test("the single-file page compares a pair and a plan from disk, without request
   page.on("request", (request) => asked.push(request.url()));
   const address = pathToFileURL(join(pageFolder, "why-replace.html")).href;
   await page.goto(address);
-  const title = page.locator(".plan-summary h2, .verdict h2").first();
+  const title = page.locator(".plan-summary .totals, .verdict h2").first();
   await title.waitFor();
   expect(await title.innerText()).toMatch(/^2 type mismatches/);
   await page.locator("#new-field").fill('{"partitions": 3}');
@@ -78,7 +78,7 @@ describe("the frame", () => {
 
   test("shows the parent's documents, and posts the verdict to it", async () => {
     const page = await framed();
-    const title = page.frameLocator("iframe").locator(".plan-summary h2, .verdict h2").first();
+    const title = page.frameLocator("iframe").locator(".plan-summary .totals, .verdict h2").first();
     const inputs = { old: '{"a": "1"}', new: '{"a": 1}', rules: '{"t": {"a": "integer"}}', type: "t" };
     await post(page, { whyreplace: 1, kind: "show", id: "first", inputs });
     await expect.poll(() => title.innerText()).toMatch(/^1 type mismatch/);

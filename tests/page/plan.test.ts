@@ -3,6 +3,8 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { choose, onDisk, Site, violations } from "../browser/page.js";
 import { alikePlan, calmPlan, databricksPlan, terraformPlan } from "../browser/plan.js";
+import { cascadePlan, root, wordOf } from "../support/cascades.js";
+import { planOf, updated } from "../support/plans.js";
 import { REPLACEMENT } from "../support/provider-log.js";
 
 // The tests share a page, so that leftover state from one plan would break the next.
@@ -47,20 +49,22 @@ const openRules = () => shown.openOptions();
 
 const oneLine = (text: string) => text.replace(/\s+/g, " ").trim();
 
-const title = async () => oneLine(await shown.page.locator(".plan-summary h2").innerText());
+/** The totals, which follow the headline if that names the causes. */
+const title = async () =>
+  oneLine(await shown.page.locator(".plan-summary :is(h2, .totals)").last().innerText());
 /** The text of each resource row. */
 const listed = async () => (await shown.page.locator("#list li").allInnerTexts()).map(oneLine);
 const causes = () => shown.page.locator("#list .cause code").allInnerTexts();
 const HEADLINE = "Plan: 1 to create, 1 to update, 4 to replace, 1 to destroy";
 const ORDER = [
   "store_topic.orders",
-  "store_topic.events",
-  "store_view.latest",
   "store_key.gone",
+  "store_topic.events",
   "store_topic.renamed",
   "store_bucket.logs",
   "store_key.fresh",
 ];
+const AVOIDABLE = ["store_topic.orders", "store_topic.events"];
 const addresses = () => shown.page.locator("#list .name").allInnerTexts();
 const filters = async () => (await shown.page.locator(".filter").allInnerTexts()).map(oneLine);
 const filter = (name: string) => shown.page.getByRole("radio", { name });
@@ -79,6 +83,9 @@ const focused = () =>
   });
 const status = () => shown.page.locator("#status").innerText();
 
+/** Rendering every row or node of a large plan takes at least 400 ms. */
+const MAX_TASK_MS = 250;
+
 const RULES = '{"store_topic": {"partitions": "integer"}}';
 
 describe("a plan is loaded", () => {
@@ -89,8 +96,9 @@ describe("a plan is loaded", () => {
     expect(await shown.field("old").count()).toBe(0);
     await expect.poll(status).toContain(HEADLINE);
     await expect
-      .poll(() => shown.page.locator("#list li:has(.avoidable) .name").allInnerTexts())
-      .toEqual(ORDER.slice(0, 3));
+      .poll(() => shown.page.locator("#list li:has([data-badge=avoidable]) .name").allInnerTexts())
+      .toEqual(AVOIDABLE);
+    expect(await shown.page.locator(".plan-summary h2").innerText()).toBe("3 causes explain 4 replacements");
     expect([...(await shown.page.locator(".alert").allInnerTexts()), ...(await listed())]).toMatchSnapshot();
   });
 
@@ -152,68 +160,65 @@ describe("the list", () => {
   test("has filters with counts, and hides and counts no-ops", async () => {
     await open();
     expect(await filters()).toEqual([
-      "All changes 7",
-      "Destroy 1",
+      "All 7",
       "Replace 4",
+      "Destroy 1",
       "Update 1",
       "Create 1",
       "Unchanged 1",
       "Drift 1",
       "Outputs 1",
-    ]);
-    expect(await shown.page.locator(".resources .note").allInnerTexts()).toEqual([
-      expect.stringMatching(/^3 /),
+      "Avoidable 3",
     ]);
     for (const [name, expected] of [
+      ["Avoidable", AVOIDABLE],
       ["Destroy", ["store_key.gone"]],
       ["Drift", ["store_key.same"]],
       ["outputs", ["address"]],
       ["unchanged", ["store_key.same"]],
     ] as const) {
       await filter(name).check();
-      expect(await addresses(), name).toEqual(expected);
+      await expect.poll(addresses, { message: name }).toEqual(expected);
     }
-    await expect.poll(status).toContain("1 of 10");
+    await expect.poll(status).toBe("1 result");
   });
 
-  test("is searched by address and type", async () => {
+  test("is searched by address, attribute and unmasked value", async () => {
     await open();
     const search = shown.page.getByRole("searchbox");
     await search.fill("STORE_topic renam");
-    expect(await addresses()).toEqual(["store_topic.renamed"]);
-    expect(await filters()).toEqual(["All changes 1", "Replace 1"]);
-    await expect.poll(status).toContain("1 of 10");
-    await search.fill("nothing like it");
-    expect(await shown.page.locator(".resources .waiting").count()).toBe(1);
+    await expect.poll(addresses).toEqual(["store_topic.renamed"]);
+    expect(await filters()).toEqual(["All 1", "Replace 1"]);
+    await search.fill("days 30");
+    await expect.poll(detailed).toBe("store_bucket.logs");
+    await search.fill("horse");
+    await shown.page.locator(".resources .waiting").waitFor();
     await search.fill("");
-    expect(await addresses()).toHaveLength(7);
+    await expect.poll(addresses).toEqual(ORDER);
   });
 
-  test("has pages when it is long, and every resource is counted", async () => {
+  test("has pages when it is long, and every row is counted", async () => {
     await open(terraformPlan(300));
-    const page = () => shown.page.locator(".pages").innerText();
-    expect(oneLine(await page())).toBe("Previous 1–100 of 307 Next");
+    const page = async () => oneLine(await shown.page.locator(".pages").innerText());
+    expect(await page()).toBe("Previous 1–100 of 306 Next");
     await shown.page.getByRole("button", { name: "Next" }).click();
-    expect([oneLine(await page()), (await addresses())[0]]).toEqual([
-      "Previous 101–200 of 307 Next",
-      "store_item.n94",
-    ]);
+    await expect.poll(page).toBe("Previous 101–200 of 306 Next");
+    expect((await addresses())[0]).toBe("store_item.n95");
     await shown.page.locator("#list").focus();
     await shown.page.keyboard.press("End");
     await expect.poll(chosen).toBe("store_key.fresh");
-    expect(oneLine(await page())).toBe("Previous 301–307 of 307 Next");
+    expect(await page()).toBe("Previous 301–306 of 306 Next");
     expect(
       await shown.page
         .locator("#list [aria-selected=true]")
         .evaluate((row) => [row.ariaPosInSet, row.ariaSetSize]),
-    ).toEqual(["307", "307"]);
+    ).toEqual(["306", "306"]);
     await shown.page.keyboard.press("Home");
     await expect.poll(chosen).toBe(ORDER[0]);
   });
 
   test("stays sorted by severity, whatever the rules are", async () => {
     await paste(terraformPlan());
-
     await expect.poll(detailed).toBe("store_topic.orders");
     expect([await addresses(), await chosen()]).toEqual([ORDER, "store_topic.orders"]);
     await judge("partitions", "integer");
@@ -226,16 +231,85 @@ describe("the list", () => {
     expect((await addresses()).slice(0, 5)).toEqual(ORDER.slice(0, 5));
   });
 
-  test("groups resources with one cause, and lists them separately in a search", async () => {
+  test("has one row for a cause, and a search finds its dependents", async () => {
     await open(alikePlan(200), "store_net.main");
-    expect(await addresses()).toEqual(["store_net.main", "store_host.n0"]);
-    expect(await shown.page.locator(".similar").innerText()).toContain("199");
-    await shown.page.locator("#list li", { hasText: "store_host.n0" }).click();
-    await expect.poll(detailed).toBe("store_host.n0");
-    await shown.page.getByText("199 similar resources").click();
-    await shown.page.getByRole("button", { name: "store_host.n42" }).click();
+    expect(await listed()).toEqual([expect.stringMatching(/^store_net\.main.*201 to replace/)]);
+    await shown.page.getByRole("searchbox").fill("store_host.n42");
     await expect.poll(detailed).toBe("store_host.n42");
-    expect([await chosen(), (await addresses()).length]).toEqual(["store_host.n42", 100]);
+    expect(await listed()).toEqual([expect.stringMatching(/^store_net\.main.*Affects store_host\.n42/)]);
+  });
+
+  test("has one row for an edit, which opens with its unusual value", async () => {
+    const cidr = (index: number) => (index === 3 ? "0.0.0.0/0" : `10.1.${index}.0/24`);
+    const rules = [0, 1, 2, 3, 4].map((index) =>
+      updated(`rule.r${index}`, '{"cidr": "x"}', `{"cidr": "${cidr(index)}"}`),
+    );
+    await paste(planOf(rules));
+    await expect.poll(detailed).toBe("rule.r3");
+    expect(await addresses()).toEqual(["rule.r* ×5"]);
+    await shown.page.locator(".members").getByRole("button", { name: "rule.r1" }).click();
+    await expect.poll(detailed).toBe("rule.r1");
+    expect(await violations(shown)).toEqual([]);
+  });
+
+  test("has no filters or search for a single change", async () => {
+    await open(alikePlan(0), "store_net.main");
+    expect(await shown.page.locator(".filters, #search").count()).toBe(0);
+  });
+});
+
+describe("a cascade", () => {
+  const hostile = "<img src=x onerror=alert(1)>";
+  const plan = cascadePlan([root("t.a")], {
+    "t.b": ["t.a"],
+    [`t.${hostile}`]: ["t.a"],
+    "aws_dynamodb_table.d": ["t.b", `t.${hostile}`],
+  });
+  const nodes = shown.page.locator(".cascade .node");
+
+  test("is a graph from left to right, in which data loss is marked and names are text", async () => {
+    await open(plan, "t.a");
+    expect(await nodes.allInnerTexts()).toEqual([
+      "-/+ t.a",
+      "-/+ t.b",
+      "-/+ aws_dynamodb_table.d (data loss)",
+      `-/+ t.${hostile}`,
+    ]);
+    const [a = 0, b = 0, d = 0] = await nodes.evaluateAll((all) =>
+      all.map((node) => node.getBoundingClientRect().x),
+    );
+    expect([a < b, b < d]).toEqual([true, true]);
+    expect(await shown.page.locator(".cascade .arrow").count()).toBe(4);
+    expect(await shown.page.locator(".cascade img").count()).toBe(0);
+    expect(await violations(shown)).toEqual([]);
+  });
+
+  test("has a list that names every parent, and its nodes work with the keyboard", async () => {
+    await open(plan, "t.a");
+    await shown.page.getByRole("checkbox", { name: "Show as a list" }).check();
+    expect(await shown.page.locator(".cascade svg").isVisible()).toBe(false);
+    expect((await shown.page.locator(".cascade li").allInnerTexts()).map(oneLine)).toMatchSnapshot();
+    for (const key of ["Tab", "Tab", "Enter"]) await shown.page.keyboard.press(key);
+    await expect.poll(detailed).toBe("t.b");
+    expect(await shown.page.locator(".cascade .node:focus").getAttribute("aria-current")).toBe("true");
+    await shown.page.getByRole("checkbox", { name: "Show as a list" }).uncheck();
+  });
+
+  test("of 1,000 resources does not make the page slow", async () => {
+    const name = (index: number) => `t${wordOf(index)}.x`;
+    const parents = Array.from({ length: 1000 }, (_, index) => [
+      name(index + 1),
+      [name(index >> 2), name(index >> 3)],
+    ]);
+    const file = onDisk("plan.json", cascadePlan([root(name(0))], Object.fromEntries(parents)));
+    const longest = await shown.longestTask(async () => {
+      await shown.page.locator("#new-file").setInputFiles(file);
+      await expect.poll(() => nodes.count()).toBe(40);
+      await nodes.nth(1).click();
+      await expect.poll(detailed).toBe(name(1));
+    });
+    expect(await shown.page.locator(".cascade .omitted").innerText()).toContain("961");
+    expect(longest).toBeLessThan(MAX_TASK_MS);
   });
 });
 
@@ -251,14 +325,23 @@ describe("a resource", () => {
     await expect.poll(addresses).toEqual(["store_topic.orders"]);
     await detail.getByRole("button", { name: "store_view.latest" }).click();
     await expect.poll(detailed).toBe("store_view.latest");
-    expect([await chosen(), await focused(), await addresses()]).toEqual([
-      "store_view.latest",
-      "list",
-      expect.arrayContaining(["store_view.latest", "store_topic.orders"]),
-    ]);
+    expect(await chosen()).toBe("store_topic.orders");
     // A cascade is fixed at its root.
     await detail.locator(".root-cause").getByRole("button", { name: "store_topic.orders" }).click();
     await expect.poll(detailed).toBe("store_topic.orders");
+  });
+
+  test("that is created shows its values, and folds the defaults", async () => {
+    const after = '{"policy": "AdministratorAccess", "password": "correct horse", "tags": {}}';
+    await open(planOf([{ address: "role.ci", actions: ["create"], after }]), "role.ci");
+    const rows = () => shown.page.locator(".values tr:visible").allInnerTexts();
+    expect((await rows()).map(oneLine)).toEqual([
+      'policy "AdministratorAccess"',
+      "password (sensitive value)",
+    ]);
+    await shown.page.getByText("Other attributes").click();
+    expect(await rows()).toHaveLength(3);
+    expect(await violations(shown)).toEqual([]);
   });
 
   test("that drifted is labeled as drift", async () => {
@@ -269,7 +352,7 @@ describe("a resource", () => {
     expect(await shown.attributes("td", "data-label")).toEqual(["In state", "Live", "Diagnosis"]);
     expect(await shown.rows()).toEqual(['name | "k" | "other" | Changed']);
     expect(await shown.page.locator(".advice, .flag").count()).toBe(0);
-    await expect.poll(causes).toEqual(["name"]);
+    await expect.poll(causes).toEqual(["name", '"k"', '"other"']);
     await filter("outputs").check();
     await expect.poll(detailed).toBe("address");
     expect(await shown.page.locator(".address .action").innerText()).toBe("output");
@@ -397,13 +480,18 @@ describe("an example of each tool", () => {
     await expect.poll(detailed).not.toBe("");
     expect(await shown.page.locator(".source").innerText()).toMatch(format);
     await expect.poll(title).toContain("2 to replace");
-    const item = (address: string) =>
-      shown.page.locator("#list li", { has: shown.page.locator(`code[title*="${address}"]`) });
-    await item(cascade).click();
-    await shown.page.locator(".root-cause").waitFor();
+    const find = async (address: string) => {
+      await shown.page.getByRole("searchbox").fill(address);
+      await expect.poll(detailed).toContain(address);
+    };
     if (avoidable === null) expect((await listed()).join()).not.toContain("avoidable");
-    else await expect.poll(() => item(avoidable).innerText()).toMatch(/avoidable|equivalent by your rules/);
-    await item(secret).click();
+    else
+      expect((await listed()).find((row) => row.includes(avoidable))).toMatch(
+        /avoidable|equivalent by your rules/,
+      );
+    await find(cascade);
+    await shown.page.locator(".root-cause").waitFor();
+    await find(secret);
     await expect.poll(() => shown.page.locator(".detail").innerText()).toContain("password");
     expect(await shown.page.locator("why-replace").innerText()).not.toMatch(/horse|staple/);
   });
@@ -424,7 +512,7 @@ describe("rules", () => {
     await judge("partitions", "integer");
     await expect
       .poll(async () => (await listed()).filter((row) => row.includes("equivalent by your rules")))
-      .toHaveLength(3);
+      .toHaveLength(2);
     expect(JSON.parse(await shown.rules())).toEqual(JSON.parse(RULES));
     expect([await title(), await filters()]).toEqual(before);
     expect([await detailed(), await chosen()]).toEqual(["store_topic.orders", "store_topic.orders"]);
@@ -495,12 +583,11 @@ describe("a plan that changes no resource", () => {
   });
 
   test.each([
-    ["output_changes", "Outputs 1", "address"],
-    ["resource_drift", "Drift 1", "store_key.same"],
-  ] as const)("lists what else changed: %s", async (others, name, address) => {
+    ["output_changes", "address"],
+    ["resource_drift", "store_key.same"],
+  ] as const)("lists what else changed: %s", async (others, address) => {
     await paste(calmPlan(others));
     await expect.poll(detailed).toBe(address);
-    expect(await filters()).toEqual(["Unchanged 1", name]);
     expect(await addresses()).toEqual([address]);
   });
 });
@@ -519,17 +606,6 @@ test("a plan that comes while the rules have an error is shown without them", as
   await shown.field("rules").fill(RULES);
   await expect.poll(async () => (await listed()).join()).toContain("equivalent by your rules");
   expect(await warning.count()).toBe(0);
-});
-
-test("the summary of a long plan is stable, and nothing below it shifts", async () => {
-  await paste(alikePlan(600));
-  await shown.page.locator("#list li").first().waitFor();
-  const read = async () => [await title(), (await shown.page.locator("#list").boundingBox())?.y];
-  const first = await read();
-  expect(first[0]).toContain("601 to replace");
-  // By then, every cause has been computed.
-  await expect.poll(causes).toContain("store_net.main");
-  expect(await read()).toEqual(first);
 });
 
 test("a new plan leads with its comparison to the previous one", async () => {
@@ -562,9 +638,9 @@ test("without a mouse", async () => {
   await keyboard.press("Tab");
   expect(await focused()).toBe("list");
   for (const [key, expected] of [
-    ["ArrowDown", "store_topic.events"],
-    ["n", "store_view.latest"],
-    ["ArrowUp", "store_topic.events"],
+    ["ArrowDown", "store_key.gone"],
+    ["n", "store_topic.events"],
+    ["ArrowUp", "store_key.gone"],
     ["p", "store_topic.orders"],
     ["ArrowUp", "store_topic.orders"],
     ["End", "store_key.fresh"],
@@ -574,7 +650,7 @@ test("without a mouse", async () => {
     await expect.poll(detailed, { message: key }).toBe(expected);
     expect([await chosen(), await focused()]).toEqual([expected, "list"]);
   }
-  expect(await shown.page.locator("#list").getAttribute("aria-activedescendant")).toBe("item-0");
+  expect(await shown.page.locator("#list").getAttribute("aria-activedescendant")).toBe("row-0");
   await keyboard.press("Enter");
   await expect.poll(focused).toBe("Verdict");
   await keyboard.press("j");
@@ -585,19 +661,19 @@ test("without a mouse", async () => {
   }
   for (const [key, count] of [
     ["d", 1],
-    ["d", 7],
-    ["r", 4],
+    ["d", 6],
+    ["r", 3],
     ["d", 1],
-    ["d", 7],
+    ["d", 6],
   ] as const) {
     await keyboard.press(key);
-    expect(await addresses(), key).toHaveLength(count);
+    await expect.poll(addresses, { message: key }).toHaveLength(count);
   }
   // The filters are one stop too, and the arrows go through them.
-  await filter("all changes").focus();
+  await filter("All").focus();
   await keyboard.press("ArrowDown");
-  expect(await addresses()).toHaveLength(1);
-  expect(await filter("Destroy").isChecked()).toBe(true);
+  await expect.poll(addresses).toHaveLength(3);
+  expect(await filter("Replace").isChecked()).toBe(true);
 });
 
 test("rapid key presses end at the last selection", async () => {
@@ -605,9 +681,9 @@ test("rapid key presses end at the last selection", async () => {
   await shown.page.locator("#list").focus();
   await shown.page.keyboard.press("Home");
   for (let step = 0; step < 40; step++) await shown.page.keyboard.press("ArrowDown");
-  await expect.poll(chosen).toBe("store_item.n34");
-  await expect.poll(detailed).toBe("store_item.n34");
-  expect((await shown.rows())[0]).toBe("at | 34 | 35 | Changed");
+  await expect.poll(chosen).toBe("store_item.n35");
+  await expect.poll(detailed).toBe("store_item.n35");
+  expect((await shown.rows())[0]).toBe("at35 | 35 | 36 | Changed");
 });
 
 test("20,000 resources do not make the page slow", async () => {
@@ -617,7 +693,7 @@ test("20,000 resources do not make the page slow", async () => {
     await expect.poll(detailed).not.toBe("");
     await shown.page.locator("#list").focus();
     for (const key of ["End", "ArrowUp", "Home", "ArrowDown"]) await shown.page.keyboard.press(key);
-    await expect.poll(detailed).toBe("store_topic.events");
+    await expect.poll(detailed).toBe("store_key.gone");
     await shown.page.getByRole("searchbox").fill("n49");
     await expect.poll(() => shown.page.locator(".pages").innerText()).toContain("of 111");
     await shown.page.getByRole("searchbox").fill("store_topic.events");
@@ -627,15 +703,14 @@ test("20,000 resources do not make the page slow", async () => {
     await shown.page.getByRole("searchbox").fill("");
     await expect.poll(() => shown.page.locator("#list li").count()).toBe(100);
   });
-  // No task exceeds 100 ms. Without pagination, one takes at least 400 ms.
-  expect(longest).toBeLessThan(250);
+  expect(longest).toBeLessThan(MAX_TASK_MS);
 });
 
 test("hostile addresses are text", async () => {
   const hostile = "<img src=x onerror=alert(1)>\u202e";
   await open(terraformPlan().replaceAll("store_key.gone", JSON.stringify(hostile).slice(1, -1)));
   await filter("Destroy").check();
-  expect(await addresses()).toEqual(["<img src=x onerror=alert(1)>U+202E"]);
+  await expect.poll(addresses).toEqual(["<img src=x onerror=alert(1)>U+202E"]);
   expect(await shown.page.locator("#list img").count()).toBe(0);
 });
 
@@ -688,7 +763,7 @@ test("a narrow page does not scroll sideways", async () => {
   await expect.poll(focused).toBe("Verdict");
   await shown.page.locator("#list").focus();
   await shown.page.keyboard.press("ArrowUp");
-  await expect.poll(detailed).toBe("store_key.gone");
+  await expect.poll(detailed).toBe("store_topic.events");
   expect(await focused()).toBe("list");
   await shown.page.setViewportSize({ width: 1280, height: 900 });
 });

@@ -171,17 +171,15 @@ describe("content that a link must omit", () => {
     shown.page.on("console", (message) => logged.push(message.text()));
     await openPlan(PLANS[format]?.() ?? "", SECRET_BY_RULE);
     const resources = shown.page.locator("#list [role=option]");
-    expect(await resources.count()).toBeGreaterThan(4);
+    await expect.poll(() => resources.count()).toBeGreaterThan(4);
     // Each resource fully expanded, including attribute values.
     const seen = await resources.evaluateAll(async (all) => {
       const markup: string[] = [];
       for (const resource of all as HTMLElement[]) {
         resource.click();
         const root = document.querySelector("why-replace")?.shadowRoot;
-        const title = (element?: Element | null) => element?.getAttribute("title");
         const pause = () => new Promise((resolve) => setTimeout(resolve, 10));
-        while (title(root?.querySelector(".address")) !== title(resource.querySelector(".name")))
-          await pause();
+        while (resource.ariaSelected !== "true") await pause();
         markup.push(root?.innerHTML ?? "");
         const closed = () => root?.querySelector<HTMLElement>(".detail [aria-expanded=false]");
         for (let button = closed(); button; button = closed()) {

@@ -2,18 +2,14 @@
 
 import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect, test } from "vitest";
-import { type Action, type Affected, init, review, reviewStacks, reviewTemplates } from "whyreplace";
+import { init, review, reviewStacks, reviewTemplates } from "whyreplace";
 import { schemas } from "whyreplace/cloudformation-schemas";
 import { readReport } from "#package/compat/read-report.js";
 import { startOf } from "#package/text/strings.js";
 import { planView } from "#package/view/report.js";
 import { oldThenNew, sideNamed } from "../../www/src/input/file-names.js";
 import { type Focus, type Key, keyName } from "../../www/src/keyboard/shortcuts.js";
-import { type CascadeNode, cascadeOf } from "../../www/src/plan/cascade.js";
-import { type Filter, filtersOf, LIST_PAGE_SIZE, Listing } from "../../www/src/plan/listing.js";
 import { excerpt } from "../../www/src/report/excerpt.js";
-import { Presenter } from "../../www/src/report/presenter.js";
-import { type ListItem, NO_SELECTION } from "../../www/src/report/types.js";
 import { History } from "../../www/src/rules/history.js";
 import { visible } from "../../www/src/ui/visible.js";
 
@@ -145,124 +141,4 @@ test.each([
 ])("a saved report of %s has the same view as the original", (_name, create) => {
   const plan = create();
   expect(planView(readReport(JSON.stringify(plan)) as typeof plan)).toEqual(planView(plan));
-});
-
-function item(id: number, action: Action, more: Partial<ListItem> = {}): ListItem {
-  const heading = {
-    id,
-    action,
-    name: "",
-    stack: "",
-    symbol: "",
-    label: "",
-    destructive: false,
-    dataLoss: "no",
-  } as const;
-  return {
-    ...heading,
-    section: "resources",
-    address: `a.n${id}`,
-    type: "t",
-    totals: action === "no-op" || action === "read" ? [] : [action],
-    groupKey: null,
-    equalByRules: false,
-    ...more,
-  };
-}
-
-describe("the resource list", () => {
-  test.each<[item: ListItem, filters: Filter[]]>([
-    [item(0, "replace", { equalByRules: true }), ["changes", "replace"]],
-    [item(0, "import"), ["changes", "import"]],
-    [item(0, "forget"), ["changes", "forget"]],
-    [item(0, "no-op", { totals: ["move"] }), ["changes", "move"]],
-    [item(0, "delete", { totals: ["defer"] }), ["changes", "defer"]],
-    [item(0, "no-op"), ["no-op"]],
-    [item(0, "read"), ["read"]],
-    [item(0, "update", { section: "drift" }), ["drift"]],
-    [item(0, "update", { section: "outputs" }), ["outputs"]],
-  ])("filters $action in $section", (item, expected) => expect(filtersOf(item)).toEqual(expected));
-
-  test.each<[query: string, ids: number[]]>([
-    ["", [0, 1, 2]],
-    ["  ", [0, 1, 2]],
-    ["n1", [1]],
-    ["A.N TYPE", [2]],
-    ["type n1", []],
-    [".*", []],
-  ])("searches for %j", (query, ids) => {
-    const items = [item(0, "update"), item(1, "update"), item(2, "update", { type: "some_type" })];
-    expect(new Listing(items).with({ query }).matches.map(({ id }) => id)).toEqual(ids);
-  });
-
-  test("changes the page, filter and search to show a resource", () => {
-    const items = Array.from({ length: LIST_PAGE_SIZE * 2 + 1 }, (_, id) =>
-      item(id, id === 7 ? "no-op" : "update"),
-    );
-    const listing = new Listing(items);
-    expect(listing.pageRows).toHaveLength(LIST_PAGE_SIZE);
-    expect(listing.showing(items.at(-1) as ListItem).page).toBe(1);
-    expect(listing.with({ page: 9 }).page).toBe(1);
-    expect(listing.with({ query: "n8" }).showing(items[7] as ListItem).state).toMatchObject({
-      filter: "no-op",
-      query: "",
-    });
-  });
-
-  test.each<[name: string, type: string, actions: string[], paths: string, similar: number[]]>([
-    ["four replacements with one cause", "aws_route", ["delete", "create"], "xxxx", [3]],
-    ["three replacements", "aws_route", ["delete", "create"], "xxx", [0, 0, 0]],
-    ["replacements with two causes", "aws_route", ["delete", "create"], "xxxxy", [3, 0]],
-    ["stateful resources", "aws_ebs_volume", ["delete", "create"], "xxxx", [0, 0, 0, 0]],
-    ["updates", "aws_route", ["update"], "xxxx", [0, 0, 0, 0]],
-  ])("groups %s", (_name, type, actions, paths, similar) => {
-    const resource_changes = [...paths].map((path, index) => ({
-      address: `${type}.n${index}`,
-      type,
-      change: {
-        actions,
-        before: { [path]: 1 },
-        after: { [path]: 2 },
-        replace_paths: actions.length > 1 ? [[path]] : [],
-      },
-    }));
-    const items =
-      new Presenter(review({ format_version: "1.2", resource_changes })).result(NO_SELECTION).plan?.items ??
-      [];
-    const listing = new Listing(items);
-    expect(listing.rows.map((row) => row.similar.length)).toEqual(similar);
-    expect(listing.showing(items[2] as ListItem).rows).toHaveLength(paths.length);
-  });
-
-  test("groups in linear time", () => {
-    const items = Array.from({ length: 20_000 }, (_, id) => item(id, "replace", { groupKey: "same" }));
-    const start = performance.now();
-    expect(new Listing(items).rows.map(({ similar }) => similar.length)).toEqual([19_999]);
-    // Quadratic grouping takes 10 seconds.
-    expect(performance.now() - start).toBeLessThan(2500);
-  });
-});
-
-describe("the tree of affected resources", () => {
-  const affected = (address: string, from: string): Affected => ({
-    address,
-    action: "replace",
-    via: [{ from, property: "id", kind: "property" }],
-  });
-  const four = Array.from({ length: 4 }, (_, index) => affected(`b.n${index}`, "a.a"));
-  const sizes = (nodes: CascadeNode[]): unknown[] =>
-    nodes.map(({ similar, children }) => [1 + similar.length, ...sizes(children)]);
-
-  test.each<[name: string, affected: Affected[], sizes: unknown[]]>([
-    ["none", [], []],
-    ["a chain", [affected("b.b", "a.a"), affected("c.c", "b.b")], [[1, [1]]]],
-    ["siblings", [affected("b.b", "a.a"), affected("c.c", "a.a")], [[1], [1]]],
-    ["similar leaves", four, [[4]]],
-    [
-      "a parent among similar leaves",
-      [...four, affected("b.on", "a.a"), affected("c.c", "b.on")],
-      [[4], [1, [1]]],
-    ],
-    ["a cycle", [affected("b.b", "a.a"), affected("a.a", "b.b")], [[1, [1]]]],
-  ])("%s", (_name, all, expected) => expect(sizes(cascadeOf("a.a", all))).toEqual(expected));
 });

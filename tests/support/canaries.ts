@@ -93,6 +93,14 @@ const OF_TERRAFORM: Record<string, (a: Secrets) => object> = {
     ],
   }),
   whole: (a) => ({ resource_changes: [change("t.whole", a, {}, { before_sensitive: true })] }),
+  created: (a) => ({ resource_changes: [change("t.created", null, { a }, MARKS, ["create"])] }),
+  destroyed: (a) => ({ resource_changes: [change("t.destroyed", { a }, null, MARKS, ["delete"])] }),
+  "created whole": (a) => ({
+    resource_changes: [change("t.created_whole", null, a, { after_sensitive: true }, ["create"])],
+  }),
+  "created by rule": (ruled) => ({
+    resource_changes: [change("t.created_ruled", null, { ruled }, {}, ["create"])],
+  }),
   unchanged: (a) => ({ resource_changes: [change("t.unchanged", { a }, { a }, MARKS, ["no-op"])] }),
   drift: (a) => ({ resource_drift: [change("t.drift", { a }, { a: "x" }, MARKS)] }),
   deferred: (a) => ({
@@ -197,6 +205,7 @@ function terraform(): string {
         resource_changes: [
           change(`t.copy["${name}"]`, before, after, { replace_paths: [["number"]] }, REPLACE),
           change(`t.gone["${name}"]`, before, null, {}, ["delete"]),
+          change(`u.made["${name}"]`, null, after, {}, ["create"]),
         ],
       });
     },
@@ -206,9 +215,9 @@ function terraform(): string {
 
 /** Text never shows a sensitive value, but shows the copies that a provider makes of it. */
 function terraformText(): string {
-  const resource = (name: string, lines: string[]) => [
-    `  # t.${name} will be updated in-place`,
-    `  ~ resource "t" "${name}" {`,
+  const resource = (name: string, lines: string[], isDestroyed = false) => [
+    `  # t.${name} will be ${isDestroyed ? "destroyed" : "updated in-place"}`,
+    `  ${isDestroyed ? "-" : "~"} resource "t" "${name}" {`,
     ...lines,
     "}",
   ];
@@ -222,7 +231,9 @@ function terraformText(): string {
   const places = Object.entries({ output: "input", tags_all: "tags", ruled: "other" }).flatMap(
     ([copy, source]) => {
       const { secrets, copies } = planting();
+      const gone = [`- ${source} = (sensitive value) -> null`, ...map(copy, planting().secrets)];
       return [
+        ...(copy === "ruled" ? [] : resource(`${copy}_gone`, gone, true)),
         ...resource(copy, [`~ ${source} = (sensitive value)`, ...map(copy, secrets)]),
         ...resource(
           `${copy}_copy`,
@@ -246,10 +257,16 @@ function pulumiSteps() {
     steps.push({ op, urn: urn(name), oldState: stateOf(name, old), newState: stateOf(name, now) });
   everywhere(
     OF_PULUMI,
-    (name, state) => step("update", name, state, { inputs: { a: 1 } }),
+    (name, state) => {
+      step("update", name, state, { inputs: { a: 1 } });
+      step("create", `new ${name}`, {}, state);
+      step("delete", `old ${name}`, state, {});
+    },
     (name, copies) => {
       const [old, now] = sides(copies);
       step("replace", `copy of ${name}`, { inputs: old, outputs: old }, { inputs: now });
+      step("create", `new copy of ${name}`, {}, { inputs: now });
+      step("delete", `old copy of ${name}`, { inputs: old, outputs: old }, {});
     },
   );
   return steps;

@@ -56,11 +56,29 @@ export const HOSTILE = [
 ];
 
 /** Parses Markdown into lines, cells and code spans. Text outside code spans must be plain words. */
-export function expectHarmless(markdown: string, columns = 4) {
+export function expectHarmless(markdown: string) {
   expect(markdown).not.toMatch(/[^\n\P{C}]|\p{Zl}|\p{Zp}|(?! )\p{Zs}|\p{Default_Ignorable_Code_Point}/u);
-  const outside = markdown.replace(MARKER, "").replace(CODE_BLOCK, "");
-  expect(outside.split("\n").filter((line) => !isHarmless(line, columns))).toEqual([]);
+  const charts = [...markdown.matchAll(/^```mermaid\n([^`]*)\n```$/gm)].map(([, chart = ""]) => chart);
+  expect(charts.flatMap((chart) => chart.split("\n")).filter((line) => !MERMAID_LINE.test(line))).toEqual([]);
+  const paragraphs = markdown.replace(MARKER, "").replace(CODE_BLOCK, "").split("\n\n");
+  const harmful = paragraphs.flatMap((paragraph) => {
+    const columns = /^\|(?: --- \|)+$/m.exec(paragraph)?.[0].match(/---/g)?.length ?? 0;
+    return paragraph.split("\n").filter((line) => !isHarmless(line, columns));
+  });
+  expect(harmful).toEqual([]);
 }
+
+/** Words, and entity codes for everything else. */
+const LABEL = String.raw`(?:[A-Za-z\d]|(?<=[A-Za-z\d])[./_-](?=[A-Za-z\d])|#\d+;)*`;
+
+const MERMAID_LINE = RegExp(
+  `^(?:flowchart LR|  (?:${[
+    String.raw`n\d+\["${LABEL}(?: ×\d+)?<br>[a-z, ]+"\](?::::[a-z]+)?`,
+    String.raw`n\d+ -\.?->(?:\|"${LABEL}"\|)? n\d+`,
+    String.raw`n0 -\.-> rest\["\d+ more resources?"\]`,
+    String.raw`classDef [a-z]+ [\w#:,-]+`,
+  ].join("|")}))$`,
+);
 
 /** A code block, which may contain any line that does not close it. */
 const CODE_BLOCK = /^( *)(`{3,})[a-z]+\n(?:\1(?! *\2).*\n)*\1\2$/gm;
@@ -84,7 +102,7 @@ const ALERT_LINE = /^> (?:\*\*(.*)\*\*$|- )/;
 
 /** The comment's own inline markup, plain words and short numbers. */
 const HARMLESS_TOKEN =
-  /\*\*[A-Za-z (,)-]{2,}:?\*\*|^#{3,4} |^- |---|[ ·→↳…=();:,.?'"&]|\b[A-Z][A-Za-z]{0,3}\d{1,2}\b|[A-Za-z]+(?:[-'][A-Za-z]+)*|\b\d{1,6}(?:-bit)?/g;
+  /\*\*[A-Za-z\d (,)-]{2,}[:.]?\*\*|^#{3,4} |^- |---|[ ·×→↳…=();:,.?'"&]|\b[A-Z][A-Za-z]{0,3}\d{1,2}\b|[A-Za-z]+(?:[-'][A-Za-z]+)*|\b\d{1,6}(?:-bit)?/g;
 
 const isPlain = (text: string): boolean => text.replace(HARMLESS_TOKEN, "") === "";
 

@@ -45,7 +45,7 @@ export function shortcutsOf(app: App): Shortcut[] {
 }
 
 export const showShareDialog = ({ share, plan }: App): Promise<void> =>
-  share.showDialog(plan.listing.state.filter);
+  share.showDialog(plan.request.filter ?? "changes");
 
 export async function showHelp({ navigation }: App): Promise<void> {
   (await navigation.find<HTMLDialogElement>("#help"))?.showModal();

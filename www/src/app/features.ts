@@ -36,7 +36,7 @@ export function createApp(host: Context["host"]): App {
 
 function onResult({ host, announcer, input, rules, plan, share }: App, result: Result): void {
   if (input.separatesPlans(result)) return;
-  plan.show(result.plan?.items ?? [], share.takeLinkedView());
+  plan.show(share.takeLinkedView());
   input.afterResult();
   const effect = rules.takeEffect(result);
   if (effect === undefined) announcer.announce(announcement(result));

@@ -10,7 +10,7 @@ import { Presenter } from "../report/presenter.js";
 import type { Selection } from "../report/types.js";
 import type { AnalysisReply, Methods } from "./worker.js";
 
-export type Queries = Pick<Methods, "select" | "causes" | "export"> & {
+export type Queries = Pick<Methods, "select" | "list" | "export"> & {
   result(selection: Selection): AnalysisReply;
 };
 
@@ -21,7 +21,7 @@ export function openSavedReport(value: unknown): Queries {
   return {
     result: (selection) => ({ ...presenter.result(selection), rules: null }),
     select: (selection) => ({ detail: presenter.detail(selection), rules: null }),
-    causes: (ids) => presenter.causes(ids),
+    list: (request) => presenter.listing?.page(request),
     export: (kind) =>
       exportedText(
         kind === "markdown" ? toMarkdown(report) : prettyJson(aliasReport(structuredClone(report))),

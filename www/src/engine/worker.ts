@@ -10,6 +10,7 @@ import {
   type RuleEdit,
   type RuleTarget,
 } from "#package/rule-edits.js";
+import type { ListRequest } from "#package/view/list-page.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText } from "../report/export.js";
 import type { ResourceDetail, Result, Selection } from "../report/types.js";
@@ -75,7 +76,7 @@ const METHODS = {
     const detail = current().presenter.detail(selection);
     return { detail, rules: rulesFor(detail) };
   },
-  causes: (ids: readonly number[]) => current().presenter.causes(ids),
+  list: (request: ListRequest) => current().presenter.listing?.page(request),
   export: (kind: ExportKind, withSuggestions = false) =>
     exportedText(current().export(kind, withSuggestions)),
   editRules: (text: string, target: RuleTarget, edit: RuleEdit) =>

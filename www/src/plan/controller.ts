@@ -1,99 +1,93 @@
 // The state of the resource list.
 
 import type { SharedView } from "whyreplace";
-import { qualifiedName } from "#package/stacks.js";
-import type { ItemCause, ListItem } from "../report/types.js";
+import type { Filter, ListPage, ListRequest } from "#package/view/list-page.js";
 import type { Context } from "../ui/context.js";
-import { number } from "../ui/text.js";
-import { FILTERS, type Filter, Listing, type ListState } from "./listing.js";
+import { count } from "../ui/text.js";
 
-/** Causes are loaded in small batches, because other queries wait for each batch. */
-const CAUSE_BATCH_SIZE = 20;
+/** The label of each filter. */
+export const FILTERS = {
+  changes: "All",
+  replace: "Replace",
+  delete: "Destroy",
+  update: "Update",
+  create: "Create",
+  import: "Import",
+  forget: "Remove from state",
+  move: "Move",
+  defer: "Deferred",
+  read: "Read",
+  "no-op": "Unchanged",
+  drift: "Drift",
+  outputs: "Outputs",
+  "data-loss": "Data loss",
+  "possible-data-loss": "Possible data loss",
+  avoidable: "Avoidable",
+} satisfies Record<Filter, string>;
 
 export class PlanController {
-  listing = new Listing([]);
-  /** The causes loaded so far, by resource ID. */
-  causes = new Map<number, ItemCause>();
+  list: ListPage | undefined;
+  /** The latest request, which `list` may not answer yet. */
+  request: ListRequest = { query: "" };
+  #isLoading = false;
 
   constructor(readonly context: Context) {}
 
-  get selectedIndex(): number {
-    return this.listing.indexOf(this.context.analysis.selection.resource);
-  }
-
   /** Lists a new result. `view` is the position stored in a shared link. */
-  show(items: readonly ListItem[], view: SharedView = {}): void {
-    const isNewPlan = this.context.analysis.selection.resource === null;
-    let listing = new Listing(items, isNewPlan ? undefined : this.listing.state);
-    const linkedFilter = Object.hasOwn(FILTERS, view.filter ?? "") ? (view.filter as Filter) : undefined;
-    const filter =
-      linkedFilter ?? (["changes", "outputs", "drift"] as const).find((name) => listing.counts[name]);
-    if ((isNewPlan || linkedFilter) && filter && filter !== listing.state.filter)
-      listing = listing.with({ filter });
-    this.causes = new Map();
-    this.#setListing(listing);
-    if (view.resource === undefined) return;
-    const isLinked = ({ stack, address }: ListItem) =>
-      view.resource === address || view.resource === qualifiedName(stack, address);
-    void this.select(listing.matches.find(isLinked) ?? items.find(isLinked));
+  show({ filter = "", resource }: SharedView = {}): void {
+    const selected = this.context.analysis.selection.resource;
+    if (selected === null) this.list = undefined;
+    const linked = Object.hasOwn(FILTERS, filter) ? (filter as Filter) : undefined;
+    const kept = selected === null ? { query: "", filter: linked } : { resource: selected };
+    void this.#load(resource === undefined ? kept : { query: "", filter: linked, resource, reveals: true });
   }
 
-  update(change: Partial<ListState>): void {
-    this.#setListing(this.listing.with({ page: 0, ...change }));
-    const { matches, items } = this.listing;
-    this.context.announcer.announce(`Showing ${number(matches.length)} of ${number(items.length)}`);
+  async update(change: { filter: Filter } | { query: string }): Promise<void> {
+    if (await this.#load(change)) this.context.announcer.announce(count(this.list?.total ?? 0, "result"));
   }
 
   toggleFilter(filter: Filter): void {
-    if (this.listing.items.length === 0) return;
-    this.update({ filter: this.listing.state.filter === filter ? "changes" : filter });
+    if (this.list) void this.update({ filter: this.request.filter === filter ? "changes" : filter });
   }
 
-  async select(item: ListItem | undefined): Promise<void> {
-    if (item === undefined) return;
-    const selecting = this.context.analysis.selectResource(item.id);
-    this.#setListing(this.listing.showing(item));
-    (await this.context.navigation.find(`#item-${item.id}`))?.scrollIntoView({ block: "nearest" });
-    await selecting;
+  async select(row: number): Promise<void> {
+    if (!(await this.#load({ row }))) return;
+    (await this.context.navigation.find("#list [aria-selected=true]"))?.scrollIntoView({ block: "nearest" });
   }
 
-  /** Selects another resource in the stack of the current one. */
-  goTo(address: string): void {
-    const stack = this.context.analysis.result?.detail?.resource.stack;
-    void this.context.navigation.to("#list");
-    void this.select(this.listing.items.find((item) => item.stack === stack && item.address === address));
+  /** Selects a resource of the current group by its ID, or any resource by its address. */
+  goTo(resource: number | string): void {
+    void this.#load(
+      typeof resource === "number" ? { resource, row: this.list?.selected } : { resource, reveals: true },
+    );
   }
 
   step(distance: number): void {
-    const { rows } = this.listing;
+    if (this.list === undefined) return;
+    const row = (this.request.row ?? this.list.selected) + distance;
     void this.context.navigation.to("#list");
-    void this.select(rows[Math.max(0, Math.min(this.selectedIndex + distance, rows.length - 1))]?.item);
+    void this.select(Math.max(0, Math.min(row, this.list.total - 1)));
   }
 
-  #setListing(listing: Listing): void {
-    if (listing === this.listing) return;
-    this.listing = listing;
-    // Stacks are listed in input order, so the first row may not be the most dangerous.
-    const first = listing.pageRows.find(({ item }) => item.dataLoss === "yes") ?? listing.pageRows[0];
-    if (first && this.selectedIndex < 0) void this.context.analysis.selectResource(first.item.id);
-    this.context.host.requestUpdate();
-    void this.#loadCauses(listing);
-  }
-
-  /** Loads the visible rows first, then the destructive changes grouped under them, to count the avoidable ones. */
-  async #loadCauses(listing: Listing): Promise<void> {
+  /** Requests that arrive while one is running are merged, so that typing does not queue a search for each key. */
+  async #load(change: Partial<ListRequest>): Promise<boolean> {
     const { analysis, host } = this.context;
-    const { version } = analysis;
-    const grouped = listing.pageRows.flatMap(({ item, similar }) => (item.destructive ? similar : []));
-    const items = [...listing.pageRows.map(({ item }) => item), ...grouped];
-    const ids = items.map(({ id }) => id).filter((id) => !this.causes.has(id));
-    for (let from = 0; from < ids.length; from += CAUSE_BATCH_SIZE) {
-      const causes = await analysis
-        .query("causes", ids.slice(from, from + CAUSE_BATCH_SIZE))
-        .catch(() => null);
-      if (causes === null || listing !== this.listing || version !== analysis.version) return;
-      for (const [id, cause] of causes) this.causes.set(id, cause);
-      if (from < listing.pageRows.length || from + CAUSE_BATCH_SIZE >= ids.length) host.requestUpdate();
-    }
+    const { filter, query } = this.request;
+    this.request = { filter, query, ...change };
+    if (this.#isLoading) return false;
+    this.#isLoading = true;
+    let request: ListRequest;
+    let list: ListPage | undefined;
+    do {
+      request = this.request;
+      list = await analysis.query("list", request).catch(() => undefined);
+      if (request === this.request && list?.resource != null) await analysis.selectResource(list.resource);
+    } while (request !== this.request);
+    this.#isLoading = false;
+    if (list === undefined) return false;
+    this.list = list;
+    this.request = { filter: list.filter, query: list.query };
+    host.requestUpdate();
+    return true;
   }
 }

@@ -1,10 +1,13 @@
 // The selected resource: its action and cause, differences, fixes and affected resources.
 
 import { html } from "lit";
+import { guard } from "lit/directives/guard.js";
 import type { Snippet } from "whyreplace";
+import { qualifiedName } from "#package/stacks.js";
 import { textFor } from "#package/text/strings.js";
 import { ORDER, outcomeText } from "#package/text/verdict.js";
 import { shortAddress } from "#package/tools/names.js";
+import { adviceLabel } from "#package/view/captions.js";
 import { TRACE_TITLE } from "#package/view/trace.js";
 import type { AdviceView, ChangeView } from "#package/view/types.js";
 import type { ResourceDetail } from "../report/types.js";
@@ -16,9 +19,6 @@ import { region } from "../ui/fields.js";
 import {
   breakable,
   code,
-  count,
-  number,
-  omitted,
   paragraph,
   richText,
   screenReaderText,
@@ -27,12 +27,10 @@ import {
   type View,
 } from "../ui/text.js";
 import { TONE } from "../ui/tone.js";
-import { type CascadeNode, cascadeOf } from "./cascade.js";
 import type { PlanController } from "./controller.js";
-import { symbolView } from "./list.js";
-import { FILTERS } from "./listing.js";
+import { graphView } from "./graph.js";
+import { membersView, valuesView } from "./values.js";
 
-const MAX_SIMILAR = 100;
 const LANGUAGE: Record<Snippet["language"], string> = {
   hcl: "HCL",
   shell: "Shell",
@@ -42,11 +40,18 @@ const LANGUAGE: Record<Snippet["language"], string> = {
   json: "JSON",
 };
 
-export function detailView(plan: PlanController, rules: RulesController, detail: ResourceDetail): View {
+export function detailView(
+  plan: PlanController,
+  rules: RulesController,
+  detail: ResourceDetail,
+  group: ChangeView,
+): View {
   const { change } = detail;
   if (change === null) return null;
-  const { advice, otherAdvice, trace } = change;
-  const fixes = html`<section role="group" class="panel advice" aria-label="Next steps">
+  const { otherAdvice, trace } = change;
+  const isRoot = [group, ...group.members.items].some(({ id }) => id === change.id);
+  const advice = isRoot ? groupAdvice(change, group) : change.advice;
+  const fixes = html`<section role="group" class="advice" aria-label="Next steps">
     ${advice.map((fix) => adviceView(plan, fix))}
     ${showIf(otherAdvice.length > 0, html`<details><summary>${advice.length > 0 ? "Other options" : "Options"}</summary>${otherAdvice.map((fix) => adviceView(plan, fix))}</details>`)}
   </section>`;
@@ -55,38 +60,45 @@ export function detailView(plan: PlanController, rules: RulesController, detail:
     <ol>${trace.map((line) => html`<li>${richText(line)}</li>`)}</ol>
   </details>`;
   return html`<div class="detail">
-    ${region("Verdict", `verdict panel ${TONE[change.action]}`, headingView(plan, detail, change))}
-    ${differencesView(rules, detail)} ${showIf(advice.length + otherAdvice.length > 0, fixes)}
-    ${showIf(change.action !== "no-op", affectedView(plan, detail))} ${showIf(trace.length > 0, calls)}
+    ${region("Verdict", `verdict ${TONE[change.action]}`, headingView(plan, detail, change))}
+    ${differencesView(rules, detail)} ${valuesView(detail)} ${membersView(plan, group)}
+    ${guard([group.cascade, change.id], () => group.cascade && graphView(plan, group.cascade, change.id))}
+    ${showIf(advice.length + otherAdvice.length > 0, fixes)} ${showIf(trace.length > 0, calls)}
     ${factsView(detail)} ${unlistedKeysView(plan.context, detail)}
   </div>`;
 }
 
-const link = (plan: PlanController, address: string): View =>
-  html`<button class="link" @click=${() => plan.goTo(address)}>${code(shortAddress(address))}</button>`;
-
-function headingView(plan: PlanController, { resource }: ResourceDetail, change: ChangeView): View {
-  const { address, type, causedBy } = resource;
-  const scope = [resource.qualifiedAddress && resource.stack, !address.includes(type) && type].filter(
-    Boolean,
+/** Adds the code for the other roots, and the advice for the dependents. */
+function groupAdvice({ advice }: ChangeView, group: ChangeView): AdviceView[] {
+  const merged = group.advice.filter(
+    ({ snippets, subject }) => group.count > 1 && snippets.length > 0 && !subject,
   );
-  const similar = plan.listing.rows[plan.listing.indexOf(resource.id)]?.similar ?? [];
-  const others = html`<details>
-    <summary>${count(similar.length, "similar resource")}</summary>
-    <ul class="addresses">${similar.slice(0, MAX_SIMILAR).map((item) => html`<li>${link(plan, item.address)}</li>`)}</ul>
-    ${omitted(similar.length - MAX_SIMILAR, "resource")}
-  </details>`;
-  return html`${showIf(scope.length > 0, html`<p class="note" dir="auto">${userText(scope.join(" · "))}</p>`)}
-    <h2 class="address" title=${address}>
-      ${symbolView(change)} <code dir="auto">${breakable(change.name)}</code> <span class="badge action">${change.label}</span>
-    </h2>
-    ${paragraph("cause", change.cause)} ${paragraph(change.dataLoss === "no" ? "impact" : "impact data-loss", change.impact)}
-    ${paragraph("assessment", change.assessment)} ${change.notes.map((note) => paragraph("note", note))}
-    ${causedBy && html`<p class="root-cause">Root cause: ${link(plan, causedBy.address)}</p>`}
-    ${showIf(similar.length > 0, others)}`;
+  const named = [group.name, ...advice.map(({ subject }) => subject), null];
+  return [
+    ...advice.map((fix) => merged.find(({ kind, label }) => kind === fix.kind && label === fix.label) ?? fix),
+    ...group.advice.filter(({ subject }) => !named.includes(subject)),
+  ];
 }
 
-function adviceView({ context }: PlanController, { kind, label, text, steps, snippets }: AdviceView): View {
+function headingView(plan: PlanController, { resource }: ResourceDetail, change: ChangeView): View {
+  const { address, type, stack, causedBy } = resource;
+  const scope = [resource.qualifiedAddress && stack, !address.includes(type) && type].filter(Boolean);
+  const root =
+    causedBy &&
+    html`<p class="root-cause">Root cause: <button class="link"
+      @click=${() => plan.goTo(qualifiedName(stack, causedBy.address))}>${code(shortAddress(causedBy.address))}</button></p>`;
+  return html`${showIf(scope.length > 0, html`<p class="note" dir="auto">${userText(scope.join(" · "))}</p>`)}
+    <h2 class="address" title=${address} data-id=${change.id}>
+      <span class="sign" aria-hidden="true">${change.symbol}</span> <code dir="auto">${breakable(change.name)}</code>
+      <span class="badge action">${change.label}</span>
+    </h2>
+    ${paragraph("cause", change.causeIsInDiff ? [] : change.cause)}
+    ${paragraph(change.dataLoss === "no" ? "impact" : "impact data-loss", change.impact)}
+    ${paragraph("assessment", change.assessment)} ${change.notes.map((note) => paragraph("note", note))} ${root}`;
+}
+
+function adviceView({ context }: PlanController, advice: AdviceView): View {
+  const { kind, text, steps, snippets } = advice;
   const snippetView = ({ language, code }: Snippet) => html`<div class="snippet">
     ${showIf(snippets.length > 1, html`<small>${textFor(LANGUAGE, language)}</small>`)}
     <pre tabindex="0" aria-label=${textFor(LANGUAGE, language)}><code>${userText(code)}</code></pre>
@@ -96,22 +108,7 @@ function adviceView({ context }: PlanController, { kind, label, text, steps, sni
     steps.length > 0,
     html`<ol>${steps.map((step) => html`<li>${richText(step)}</li>`)}</ol>`,
   );
-  return html`<div class="fix" data-kind=${kind}><p><b>${label}:</b> ${richText(text)}</p>${list}${snippets.map(snippetView)}</div>`;
-}
-
-function affectedView(plan: PlanController, { resource: { address, affects } }: ResourceDetail): View {
-  if (affects.total === 0) return null;
-  const tree = (nodes: CascadeNode[]): View => showIf(nodes.length > 0, html`<ul>${nodes.map(node)}</ul>`);
-  const node = ({ item, similar, children }: CascadeNode): View => html`<li>
-    <span class="badge action ${TONE[item.action]}">${textFor(FILTERS, item.action).toLowerCase()}</span> ${link(plan, item.address)}
-    ${showIf(similar.length > 0, `and ${number(similar.length)} more`)}
-    <small>through ${userText(item.via.at(-1)?.property ?? "a dependency")}</small> ${tree(children)}
-  </li>`;
-  return html`<section role="group" class="panel" aria-label="Affected resources">
-    <h3>Affected resources <small>${showIf(affects.hasMore, "at least ")}${number(affects.total)}</small></h3>
-    <div class="cascade">${tree(cascadeOf(address, affects.listed))}</div>
-    ${omitted(affects.total - affects.listed.length, "resource")}
-  </section>`;
+  return html`<div class="fix" data-kind=${kind}><h3>${richText(adviceLabel(advice))}</h3><p>${richText(text)}</p>${list}${snippets.map(snippetView)}</div>`;
 }
 
 function factsView({ resource, section }: ResourceDetail): View {

@@ -1,17 +1,20 @@
 // The result for a plan: the headline and alerts, then the resource list next to the selected resource.
 
 import { html } from "lit";
+import { live } from "lit/directives/live.js";
+import { repeat } from "lit/directives/repeat.js";
+import type { Filter, ListPage } from "#package/view/list-page.js";
 import type { PlanAlert, PlanSummary } from "#package/view/types.js";
 import type { PlanResult, Result } from "../report/types.js";
 import type { RulesController } from "../rules/controller.js";
 import { region } from "../ui/fields.js";
 import { number, omitted, paragraph, richText, showIf, type View } from "../ui/text.js";
-import type { PlanController } from "./controller.js";
+import { FILTERS, type PlanController } from "./controller.js";
 import { detailView } from "./detail.js";
 import { listView } from "./list.js";
-import { FILTERS, type Filter, hasChange } from "./listing.js";
 
-const CHARTED_ACTIONS = ["delete", "replace", "update", "create"] as const;
+/** The filters that stand for the alerts of the same name. */
+const ALERT_FILTERS: readonly string[] = ["data-loss", "possible-data-loss", "avoidable"];
 
 export const headline = (summary: PlanSummary): string => `${summary.subject}: ${summary.headline}`;
 
@@ -21,7 +24,8 @@ export function planView(
   result: Result & { plan: PlanResult },
   warnings: View,
 ): View {
-  const { summary, items, hasSeveralStacks } = result.plan;
+  const { summary, causes, size } = result.plan;
+  const { list } = plan;
   const { sincePrevious, detail } = result;
   const previous =
     sincePrevious &&
@@ -30,16 +34,21 @@ export function planView(
     ${sincePrevious.lines.items.map((line) => paragraph("", line))} ${omitted(sincePrevious.lines.omitted, "resource")}
     ${sincePrevious.summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
   </div>`;
-  const content = html`<h2>${headline(summary)}</h2> ${summary.alerts.map(alertView)} ${previous}`;
-  const resources = html`${filtersView(plan)}
+  const alerts = summary.alerts.filter(({ kind }) => !ALERT_FILTERS.includes(kind));
+  const content = html`<h2>${causes || headline(summary)}</h2> ${causes && html`<p class="note totals">${headline(summary)}</p>`}
+    ${alerts.map(alertView)} ${previous}`;
+  const resources =
+    list &&
+    html`${showIf(size > 1, filtersView(plan, list, summary))}
     <div class="plan-container">
-      <div class="plan">${listView(plan, hasSeveralStacks)} ${detail && detailView(plan, rules, detail)}</div>
+      <div class="plan">
+        ${listView(plan, list, size > 1)} ${detail && list.group && detailView(plan, rules, detail, list.group)}
+      </div>
     </div>`;
-
   return [
     region("Summary", "plan-summary", content, "verdict"),
     warnings,
-    showIf(items.some(hasChange), resources),
+    showIf(size > 0, resources),
     summary.remarks.map((remark) => paragraph("note", remark)),
   ];
 }
@@ -51,23 +60,27 @@ function alertView({ kind, level, text, details }: PlanAlert): View {
   </div>`;
 }
 
-/** A bar chart of the actions, and a radio button for each filter that matches something. */
-function filtersView(plan: PlanController): View {
-  const { counts, state } = plan.listing;
-  const bars = CHARTED_ACTIONS.map((action) =>
-    showIf(
-      action in counts,
-      html`<span data-filter=${action} .style=${`flex-grow: ${counts[action]}`}></span>`,
-    ),
-  );
+/** A radio button for each filter that matches something. */
+function filtersView(
+  plan: PlanController,
+  { counts, filter: applied }: ListPage,
+  { alerts, dataLoss }: PlanSummary,
+): View {
+  const lost = alerts.find(({ kind }) => kind === "data-loss" && dataLoss.yes === 1)?.details[0]?.slice(0, 1);
   const radio = (filter: Filter) => html`<label class="filter" data-filter=${filter}>
-    <input type="radio" name="filter" .checked=${filter === state.filter} @change=${() => plan.update({ filter })}>
-    ${FILTERS[filter]} <b>${number(counts[filter] ?? 0)}</b>
+    <input type="radio" name="filter" .checked=${live(filter === plan.request.filter)} @change=${() => plan.update({ filter })}>
+    ${FILTERS[filter]}${filter === "data-loss" && lost ? html`: ${richText(lost)}` : html` <b>${number(counts[filter] ?? 0)}</b>`}
   </label>`;
-  const filters = Object.keys(FILTERS) as Filter[];
-  return html`<div class="chart" aria-hidden="true">${bars}</div>
-    <fieldset class="filters">
-      <legend class="visually-hidden">Filter resources</legend>
-      ${filters.map((filter) => showIf(filter in counts || filter === state.filter, radio(filter)))}
-    </fieldset>`;
+  const filters = (Object.keys(FILTERS) as Filter[]).filter(
+    (filter) => filter in counts || filter === applied,
+  );
+  const radios = (areAlerts: boolean) =>
+    repeat(
+      filters.filter((filter) => ALERT_FILTERS.includes(filter) === areAlerts),
+      (filter) => filter,
+      radio,
+    );
+  return html`<fieldset class="filters">
+    <legend class="visually-hidden">Filter resources</legend> <div>${radios(false)}</div> ${radios(true)}
+  </fieldset>`;
 }

@@ -1,36 +1,31 @@
 // Builds the data that the page displays from the view model. Runs in the worker, or in the page for a saved report.
 
 import type { Finding, PlainPlan, PlainReport, Resource, UnlistedKey, UnlistedKind } from "whyreplace";
-import { isAvoidable, isQuestion, modifiesObject } from "#package/actions.js";
+import { isQuestion } from "#package/actions.js";
 import type { Report } from "#package/report.js";
 import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/resources.js";
 import { type Difference, differenceOf, differencesOf, isServerSet } from "#package/text/differences.js";
-import { isLess } from "#package/text/verdict.js";
 import { adviceFor } from "#package/view/advice.js";
+import { valueRow } from "#package/view/attribute.js";
 import { isShownByDefault } from "#package/view/attributes.js";
-import { causeText } from "#package/view/cause.js";
-import { changeView, driftView } from "#package/view/change.js";
+import { changeView } from "#package/view/change.js";
 import { shownDiagnostics } from "#package/view/fragment.js";
-import { resourceHeading } from "#package/view/heading.js";
-import { dataRisk } from "#package/view/impact.js";
-import { orderedResources } from "#package/view/outline.js";
+import { displayPath } from "#package/view/json-format.js";
+import type { Section } from "#package/view/list-page.js";
+import { Listing, sideView } from "#package/view/listing.js";
+import { groupOf, isListed } from "#package/view/outline.js";
 import { pairDifferences, possiblyComputed } from "#package/view/pair.js";
 import { pairVerdict } from "#package/view/pair-verdict.js";
-import { code, enumerate } from "#package/view/rich-text.js";
 import { planSummary } from "#package/view/summary.js";
-import { actionTotals } from "#package/view/totals.js";
 import { traceLines } from "#package/view/trace.js";
 import { rowDetail } from "./row-detail.js";
 import { differenceRow, findingRow, keepOrder, truncateValue } from "./rows.js";
 import {
-  type ItemCause,
-  type ListItem,
   PAGE_SIZE,
   type PairResult,
   type ResourceDetail,
   type Result,
   type Row,
-  type Section,
   type Selection,
 } from "./types.js";
 
@@ -56,21 +51,18 @@ interface OpenEntry extends Entry {
 }
 
 export class Presenter {
-  /** By ID, in display order. */
   readonly #entries: Map<number, Entry>;
+  readonly listing: Listing | undefined;
   #opened: OpenEntry | undefined;
 
-  /** `previous` presents the same input under other rules. Its order of resources and rows is kept. */
+  /** `previous` presents the same input under other rules. Its order of rows is kept. */
   constructor(
     private readonly report: PlainReport,
     private readonly live?: LiveReport,
     previous?: Presenter,
   ) {
-    const entries = new Map(
-      entriesOf(report, previous === undefined).map((entry) => [entry.resource.id, entry]),
-    );
-    const order = previous === undefined ? [] : [...previous.#entries].filter(([id]) => entries.has(id));
-    this.#entries = new Map([...order, ...entries]);
+    this.#entries = new Map(entriesOf(report).map((entry) => [entry.resource.id, entry]));
+    this.listing = isPlan(report) ? new Listing(report) : undefined;
     if (previous !== undefined) this.#opened = previous.#opened;
   }
 
@@ -81,20 +73,15 @@ export class Presenter {
     if (report.format === "refused") return result;
     if (!isPlan(report))
       return { ...result, pair: this.#opened ? this.#pair(this.#opened, report.identical) : null };
-    const items = [...this.#entries.values()].map(listItem);
-    const hasSeveralStacks = report.stacks.length > 1;
-    return {
-      ...result,
-      problems: shownDiagnostics(report),
-      plan: { summary: planSummary(report), counts: report.summary, items, hasSeveralStacks },
+    const all = withOthers(report);
+    const plan = {
+      summary: planSummary(report),
+      causes: this.listing?.causes ?? "",
+      counts: report.summary,
+      size: report.resources.filter(isListed).length + report.drift.length + report.outputs.length,
+      names: all.flatMap(({ type, address }) => [type, address]),
     };
-  }
-
-  /** This analyzes the findings of each resource, so request only the visible ones. */
-  causes(ids: readonly number[]): [number, ItemCause][] {
-    return ids
-      .flatMap((id) => this.#entries.get(id) ?? [])
-      .map((entry) => [entry.resource.id, causeOf(entry)]);
+    return { ...result, problems: shownDiagnostics(report), plan };
   }
 
   detail(selection: Selection): ResourceDetail | null {
@@ -102,13 +89,14 @@ export class Presenter {
     if (entry === undefined) return null;
     const opened = this.#opened?.resource === entry.resource ? this.#opened : this.#open(entry);
     this.#opened = opened;
-    const { findings, groups: _groups, ...resource } = entry.resource;
+    const { findings, groups: _groups, values: _values, ...resource } = entry.resource;
     const removed = removedKeys(opened).map(({ path }) => path);
     return {
-      resource: { ...resource, affects: opened.planned.affects },
+      resource,
       section: entry.section,
       change: opened.change,
       rows: this.#rows(opened, selection),
+      values: valuesOf(opened),
       isThreeWay: findings.some(({ action }) => action !== null),
       onlyInOld: { removed, computed: this.live?.computed.map(({ finding }) => finding.path) ?? [] },
       unlisted: this.#unlisted(entry.resource, selection),
@@ -218,68 +206,29 @@ const removedKeys = ({ resource, differences, change }: OpenEntry): Difference[]
 const oldOffset = ({ finding }: Difference): number => finding?.old?.range?.start.offset ?? 0;
 const byOldOffset = (a: Difference, b: Difference): number => oldOffset(a) - oldOffset(b);
 
-function entriesOf(report: PlainReport, isSorted: boolean): Entry[] {
-  const entries = (section: Section, all: readonly Resource[]) =>
-    all.map((resource) => ({ section, resource }));
-  if (!isPlan(report)) return entries("resources", resourcesOf(report));
-  const resources = isSorted ? orderedResources(report) : report.resources;
-  return [
-    ...entries("resources", resources),
-    ...entries("drift", report.drift),
-    ...entries("outputs", report.outputs),
-  ];
+function entriesOf(report: PlainReport): Entry[] {
+  const sections = isPlan(report) ? report : { resources: resourcesOf(report), drift: [], outputs: [] };
+  return (["resources", "drift", "outputs"] as const).flatMap((section) =>
+    sections[section].map((resource) => ({ section, resource })),
+  );
 }
 
-function listItem({ section, resource }: Entry): ListItem {
-  const { address, type, stack, plain, happens, verdict, causedBy } = resource;
-  const heading = headingOf({ section, resource });
-  // The cause of an ordinary update is unknown until its findings are read.
-  const hasOwnRow = dataRisk(resource) > 0 || (heading.action === "update" && causedBy === null);
-  const key = [
-    section,
-    stack,
-    type,
-    heading.label,
-    heading.dataLoss,
-    plain.replaces,
-    happens?.reasons,
-    causedBy?.address,
-  ];
-  const groupKey = hasOwnRow ? null : JSON.stringify(key);
-  return {
-    ...heading,
-    section,
-    address,
-    type,
-    groupKey,
-    totals: actionTotals([resource]).map(({ kind }) => kind),
-    equalByRules: isLess(verdict.action, heading.action),
-  };
-}
-
-/** Drift and outputs destroy nothing. */
-function headingOf({ section, resource }: Entry) {
-  const heading = resourceHeading(resource);
-  if (section === "resources") return heading;
-  const label = section === "outputs" ? "output" : heading.action === "delete" ? "deleted" : "drifted";
-  return { ...heading, label, destructive: false, dataLoss: "no" as const };
-}
-
-function causeOf({ section, resource }: Entry): ItemCause {
-  if (section === "resources")
-    return { cause: causeText(resource), avoidable: modifiesObject(resource) && isAvoidable(resource) };
-  const paths = resource.because.flatMap(({ path }) => path || []);
-  return { cause: enumerate(paths, code), avoidable: false };
+function valuesOf({ resource, change }: OpenEntry): ResourceDetail["values"] {
+  const shown = resource.values.length > 0 ? (change?.attributes ?? []) : [];
+  const paths = new Set(shown.map(({ path }) => path));
+  const rest = resource.values.filter(({ path }) => !paths.has(displayPath(path))).slice(0, PAGE_SIZE);
+  const items = shown.slice(0, PAGE_SIZE);
+  const folded = rest.map((value) => valueRow(value, change?.action === "create", {}));
+  return { items, folded, omitted: resource.values.length - items.length - folded.length };
 }
 
 /** The page has room for the code of every fix. It collapses the fixes that the other outputs omit. */
 function changeOf(entry: Entry, plan: PlainPlan): ResourceDetail["change"] {
   const { section, resource } = entry;
-  if (section !== "resources")
-    return { ...driftView(resource), ...headingOf(entry), otherAdvice: [], trace: [] };
+  if (section !== "resources") return { ...sideView(section, resource), otherAdvice: [], trace: [] };
   const tool = plan.stacks.find(({ name }) => name === resource.stack)?.tool;
   const change = changeView(resource, { tool, isQuestion: isQuestion(plan) });
-  const all = adviceFor([{ root: resource, dependents: [] }], { verbose: true });
+  const all = adviceFor(groupOf(resource), { verbose: true });
   const advice = change.advice.map(
     (fix) => all.find(({ kind, label }) => kind === fix.kind && label === fix.label) ?? fix,
   );

@@ -15,14 +15,14 @@ import type {
   ValueChange,
 } from "whyreplace";
 import type { TextStart } from "#package/text/strings.js";
+import type { Section } from "#package/view/list-page.js";
 import type {
-  ActionTotal,
   AdviceView,
+  AttributeView,
   ChangeView,
   DiffLine,
   PairVerdict,
   PlanSummary,
-  ResourceHeading,
   RichText,
   Truncated,
 } from "#package/view/types.js";
@@ -31,7 +31,6 @@ import type { Excerpt } from "./excerpt.js";
 export const SIDES = ["old", "new"] as const;
 export type Side = (typeof SIDES)[number];
 export type Column = Side | "remote";
-export type Section = "resources" | "drift" | "outputs";
 
 /** The number of rows or keys that are loaded at a time. */
 export const PAGE_SIZE = 500;
@@ -90,11 +89,13 @@ export interface RowDetail {
 
 /** The selected resource of a plan, or the two documents. */
 export interface ResourceDetail {
-  resource: Omit<Resource, "findings" | "groups">;
+  resource: Omit<Resource, "findings" | "groups" | "values">;
   section: Section;
   /** Null for two documents. */
   change: (ChangeView & { otherAdvice: AdviceView[]; trace: RichText[] }) | null;
   rows: Truncated<Row>;
+  /** For a created or destroyed resource. */
+  values: Truncated<AttributeView> & { folded: AttributeView[] };
   isThreeWay: boolean;
   /** The paths of all keys that only Old has, including those beyond the loaded rows. */
   onlyInOld: Record<"removed" | "computed", string[]>;
@@ -102,26 +103,16 @@ export interface ResourceDetail {
   unlisted: (UnlistedKeys & { kind: UnlistedKind })[];
 }
 
-export interface ListItem extends ResourceHeading {
-  section: Section;
-  address: string;
-  type: string;
-  /** The totals of the headline that count this resource. */
-  totals: ActionTotal["kind"][];
-  /** Resources with the same key may share a list row. Null if the resource needs its own. */
-  groupKey: string | null;
-  /** Whether the user's rules call for a weaker action than the plan does. */
-  equalByRules: boolean;
-}
-
-export type ItemCause = Pick<ChangeView, "cause" | "avoidable">;
-
 export interface PlanResult {
   summary: PlanSummary;
+  /** For example "3 causes explain 27 replacements". May be empty. */
+  causes: string;
   /** The `summary` field of the report, for the verdict event. */
   counts: Summary;
-  items: ListItem[];
-  hasSeveralStacks: boolean;
+  /** The number of changes, drift entries and outputs. */
+  size: number;
+  /** The types and addresses that rules can name. */
+  names: string[];
 }
 
 export interface PairResult extends PairVerdict {

@@ -89,7 +89,7 @@ export class RulesController implements ReactiveController {
   async loadFiles(files: readonly File[]): Promise<void> {
     const { host, analysis, announcer } = this.context;
     const { version, result } = analysis;
-    const names = result?.plan?.items.flatMap(({ type, address }) => [type, address]);
+    const names = result?.plan?.names;
     const types = names || host.type ? [...new Set(["*", ...(names ?? [host.type])])] : undefined;
     try {
       const loaded = await Promise.all(files.map((file) => this.#worker.call("loadRuleFile", file, types)));

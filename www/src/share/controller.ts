@@ -121,7 +121,7 @@ export class ShareController {
 
   async #redactedReport(): Promise<PlainReport | undefined> {
     const { analysis } = this.context;
-    if ((analysis.result?.plan?.items.length ?? 0) > MAX_RESOURCES) return undefined;
+    if ((analysis.result?.plan?.counts.resources ?? 0) > MAX_RESOURCES) return undefined;
     const text = await analysis.query("export", "report").catch(() => undefined);
     if (text === undefined || text.blob.size > MAX_SHARED_BYTES) return undefined;
     return withoutRanges(JSON.parse(await text.blob.text()));

@@ -38,7 +38,7 @@ export const lineDiff = (lines: readonly DiffLine[]): View =>
     ({ op, spans }) => html`<code class="value diff-line ${op}">${LINE_PREFIX[op]}${spansView(spans)}</code>`,
   );
 
-const spansView = (spans: readonly ValueSpan[]): View =>
+export const spansView = (spans: readonly ValueSpan[]): View =>
   spans.map(({ text, changed }) => (changed ? html`<mark>${userText(text)}</mark>` : userText(text)));
 
 /** Marks the part between the common prefix and suffix, unless most of the text differs. */

@@ -1,0 +1,73 @@
+// Splits the values of a group into those that all its resources share, and those that differ.
+
+import type { Resource } from "../report.js";
+import { shortAddress } from "../tools/names.js";
+import type { AttributeOptions } from "./attribute.js";
+import { diffOf } from "./attributes.js";
+import { causeText } from "./cause.js";
+import { collapse, resourceSet } from "./collapse.js";
+import { emptyList, groupBy, type NonEmpty, sumBy } from "./collections.js";
+import { byGroupingKey } from "./grouping.js";
+import { limitOf } from "./limits.js";
+import { code, joinRich, plainText, rich } from "./rich-text.js";
+import type { AttributeView, ChangeView, MemberView, RichText } from "./types.js";
+import { countBy, unusualFirst } from "./unusual.js";
+
+/** The part of a change that can differ within its group. Equal variants have equal keys. */
+interface Variant extends Pick<ChangeView, "attributes" | "hidden"> {
+  key: string;
+  note: RichText;
+}
+
+export const moveNote = ({ previousAddress }: Resource): RichText =>
+  previousAddress === null ? [] : rich`Moved from ${code(shortAddress(previousAddress))}.`;
+
+export function variantReader(options: AttributeOptions): (resource: Resource) => Variant {
+  const read = byGroupingKey("edit", (resource): Variant => {
+    const diff = diffOf(resource, options);
+    return { ...diff, key: JSON.stringify(diff.attributes), note: [] };
+  });
+  return (resource) => {
+    const isRenamed = resource.because[0]?.event === "renamed";
+    if (!isRenamed && resource.previousAddress === null) return read(resource);
+    const note = joinRich([isRenamed ? rich`${causeText(resource)}.` : [], moveNote(resource)]);
+    const variant = read(resource);
+    return { ...variant, key: variant.key + plainText(note), note };
+  };
+}
+
+export function groupValues(
+  roots: NonEmpty<Resource>,
+  options: AttributeOptions & { qualified?: boolean },
+): Pick<ChangeView, "attributes" | "hidden" | "members" | "variants"> {
+  if (roots.length === 1) return { ...diffOf(roots[0], options), members: emptyList(), variants: 1 };
+  const variantOf = variantReader(options);
+  const entries = roots.map((resource) => ({ resource, variant: variantOf(resource) }));
+  const variants = [...groupBy(entries, ({ variant }) => variant.key).values()].map((all) => ({
+    ...all[0].variant,
+    resources: all.map(({ resource }) => resource),
+  }));
+  const uses = countBy(variants.flatMap(({ attributes }) => [...new Set(attributes.map(rowKey))]));
+  const isShared = (row: AttributeView) => uses.get(rowKey(row)) === variants.length;
+  const differing = variants.map((each) => ({
+    ...each,
+    attributes: each.attributes.filter((row) => !isShared(row)),
+  }));
+  const items: MemberView[] = [];
+  for (const { resources, attributes, hidden, note } of unusualFirst(differing)) {
+    const overflow = hidden.flatMap(({ reason, text }) => (reason === "overflow" ? [[`(${text})`]] : []));
+    const room = limitOf("members", options) - items.length;
+    if (room <= 0) break;
+    for (const all of collapse(resources).slice(0, room))
+      items.push({ ...resourceSet(all, options.qualified), attributes, note: joinRich([note, ...overflow]) });
+  }
+  const { attributes, hidden } = variantOf(roots[0]);
+  return {
+    attributes: attributes.filter(isShared),
+    hidden,
+    members: { items, omitted: roots.length - sumBy(items, ({ count }) => count) },
+    variants: variants.length,
+  };
+}
+
+const rowKey = (row: AttributeView): string => JSON.stringify(row);

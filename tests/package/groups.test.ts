@@ -1,0 +1,105 @@
+// Similar changes share a row, and those that differ stay visible.
+
+import { expect, test } from "vitest";
+import { planView } from "#package/view/report.js";
+import { plainText } from "#package/view/rich-text.js";
+import { spanText } from "#package/view/values.js";
+import { readPlan } from "../support/corpus.js";
+import { loadedPackage } from "../support/packed.js";
+import { type Planned, planOf, replaced, updated } from "../support/plans.js";
+
+const { review, toText } = await loadedPackage();
+
+const range = <Item>(length: number, make: (index: number) => Item) =>
+  Array.from({ length }, (_, index) => make(index));
+
+const rowsOf = (plan: Planned[] | Uint8Array, verbose = false) =>
+  planView(review(Array.isArray(plan) ? planOf(plan) : plan), { verbose }).sections.flatMap(
+    ({ destructive, updates, others }) => [destructive, updates, others].flatMap(({ items }) => items),
+  );
+
+test("one edit is one row across types, with a pattern for each", () => {
+  const tag = (address: string) => updated(address, '{"tags": {"v": "1"}}', '{"tags": {"v": "2"}}');
+  const [row, ...others] = rowsOf([
+    ...range(4, (index) => tag(`a.svc${index}`)),
+    tag("b.x[0]"),
+    tag("b.x[1]"),
+    tag("c.y"),
+  ]);
+  expect([others, plainText(row?.title ?? [])]).toEqual([[], "7 resources of 3 types"]);
+  expect(row?.members.items).toMatchObject([
+    { name: "a.svc*", count: 4, keys: ["0", "1", "2", "3"] },
+    { name: "b.x[*]", count: 2 },
+    { name: "c.y", count: 1 },
+  ]);
+});
+
+test.each([40, 2000])("an unusual value among %d different ones comes first", (count) => {
+  const cidr = (index: number) => (index === count - 3 ? "0.0.0.0/0" : `10.${index}.7.0/24`);
+  const [row] = rowsOf(
+    range(count, (index) => updated(`t.r${index}`, '{"a": "x", "b": 1}', `{"a": "${cidr(index)}", "b": 2}`)),
+  );
+  expect(row).toMatchObject({ count, variants: count, attributes: [{ path: "b" }] });
+  expect(row?.members.items[0]?.attributes.map((each) => spanText(each.new?.spans ?? []))).toEqual([
+    '"0.0.0.0/0"',
+  ]);
+  expect(row?.members.omitted).toBe(Math.max(0, count - 50));
+});
+
+test("an outlier comes first, even if no value has a majority", () => {
+  const policy = (index: number) => (index === 97 ? "PowerUser" : index % 2 ? "ReadOnly" : `Custom${index}`);
+  const after = (index: number) => JSON.stringify({ role: `role-${index}`, policy: policy(index) });
+  const [row] = rowsOf(
+    range(100, (index) => ({ address: `t.r${index}`, actions: ["create"], after: after(index) })),
+  );
+  expect(row?.members.items[0]?.name).toBe("t.r97");
+});
+
+test("a create with an extra attribute comes first", () => {
+  const after = (index: number) =>
+    JSON.stringify({ name: `n${index}`, ...(index === 90 && { public: true }) });
+  const [row] = rowsOf(
+    range(100, (index) => ({ address: `t.r${index}`, actions: ["create"], after: after(index) })),
+  );
+  expect(row?.members.items[0]).toMatchObject({
+    name: "t.r90",
+    attributes: [{ path: "name" }, { path: "public" }],
+  });
+});
+
+test("advice that quotes one of several values names its resource", () => {
+  const [row] = rowsOf(range(5, (index) => replaced(`t.r${index}`, "name", `"a${index}"`, '"b"')));
+  expect(row?.advice).toMatchObject([{ kind: "keep", subject: "t.r0" }]);
+});
+
+test("a renamed module is one cause with one block", () => {
+  const [cause] = rowsOf(readPlan("terraform-aws/d-module-renamed.json"));
+  expect([cause?.count, cause?.advice.flatMap(({ snippets }) => snippets)]).toMatchObject([
+    2,
+    [{ language: "hcl" }],
+  ]);
+});
+
+test("the verbose report repeats shared code for each resource", () => {
+  const rows = rowsOf(readPlan("terraform-aws/d-subnet-removed-from-middle.json"), true);
+  expect(rows.map(({ advice: [first] }) => [first?.repeated, first?.snippets.length])).toEqual(
+    range(3, () => [false, 1]),
+  );
+});
+
+test.each([
+  ["scalars", range(12, (index) => `subnet-${index}`)],
+  ["keyed items", range(12, (index) => ({ name: `K${index}`, value: `v${index}` }))],
+])("a reordered list of %s is one line, unless verbose", (_, list) => {
+  const plan = [updated("t.a", JSON.stringify({ list }), JSON.stringify({ list: [...list].reverse() }))];
+  expect(rowsOf(plan)[0]?.attributes).toMatchObject([{ summary: "12 items, reordered", lines: null }]);
+  expect(rowsOf(plan, true)[0]?.attributes[0]?.lines).not.toBeNull();
+});
+
+test("only a long report repeats its totals at the end", () => {
+  const lines = (count: number) =>
+    toText(review(planOf(range(count, (index) => updated(`t.r${index}`, `{"a${index}": 1}`, "{}")))))
+      .trimEnd()
+      .split("\n");
+  expect([2, 20].map((count) => lines(count).at(-1) === lines(count)[0])).toEqual([false, true]);
+});
