@@ -11,7 +11,7 @@ inputs:
   baseline:
     description: An earlier plan, template or cdk.out directory to compare a single `plan` with.
   fail-on:
-    description: Changes that fail the job, separated by commas (replace, delete, update, data-loss, any).
+    description: Changes that fail the job, separated by commas (replace, delete, destroy, update, data-loss, any).
   only:
     description: Type or address patterns that the gate applies to, one per line.
   allow:

@@ -24,7 +24,7 @@ const STATES = {
   "8-three-sides": (page) => example(page, "databricks"),
   "9-invalid": (page) => example(page, "invalid"),
   "10-refused": (page) => give(page, { plan: "not a plan" }),
-  "11-replaces": (page) => give(page, { plan: generated() }),
+  "11-replaces": (page) => give(page, { plan: cascade() }),
   "12-empty": (page) => page.getByRole("button", { name: "Clear" }).click(),
   "13-type": (page) => page.locator("#type").fill("db inst"),
   "14-facts": (page) => example(page, "database"),
@@ -105,6 +105,6 @@ async function lookInside(page) {
   await page.locator("tbody.row button.class").first().click();
 }
 
-function generated() {
-  return readFileSync(join(root, "tests", "plans", "generated", "spurious-replaces.json"), "utf8");
+function cascade() {
+  return readFileSync(join(root, "examples", "cascade.json"), "utf8");
 }
