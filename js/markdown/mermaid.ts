@@ -42,12 +42,17 @@ const nodeLabel = (node: CascadeNode): string =>
 const arrow = ({ via, isDirect }: CascadeEdge): string =>
   (isDirect ? "-->" : "-.->") + (via === "" ? "" : `|"${text(via)}"|`);
 
+/** Mermaid finds math (`$$`) and icons (`fa:fa-`) even after it has decoded entities. A zero-width space breaks them up. */
+const DECODED_MARKUP = /(?<=\$)(?=\$)|(?<=:)(?=fa-)/g;
+
 /**
- * Labels may contain HTML, Markdown, math, icons and directives. Everything that could start one becomes an entity code:
- * all but ASCII letters and digits, and the separators inside a word. The dot of `www.` would start a link.
+ * Labels may contain HTML, Markdown and directives. Everything that could start one becomes an entity code: all but ASCII
+ * letters and digits, and the separators inside a word. The dot of `www.` would start a link.
  */
 const text = (name: string): string =>
-  withNamedCharacters(elide(name, NAME_CONTEXT)).replace(
-    /(?<=www)\.|(?!(?<=[a-z\d])[./_-][a-z\d])[^a-z\d]/giu,
-    (character) => `#${character.codePointAt(0)};`,
-  );
+  withNamedCharacters(elide(name, NAME_CONTEXT))
+    .replace(DECODED_MARKUP, "\u200b")
+    .replace(
+      /(?<=www)\.|(?!(?<=[a-z\d])[./_-][a-z\d])[^a-z\d]/giu,
+      (character) => `#${character.codePointAt(0)};`,
+    );

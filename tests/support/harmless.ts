@@ -60,6 +60,8 @@ export function expectHarmless(markdown: string) {
   expect(markdown).not.toMatch(/[^\n\P{C}]|\p{Zl}|\p{Zp}|(?! )\p{Zs}|\p{Default_Ignorable_Code_Point}/u);
   const charts = [...markdown.matchAll(/^```mermaid\n([^`]*)\n```$/gm)].map(([, chart = ""]) => chart);
   expect(charts.flatMap((chart) => chart.split("\n")).filter((line) => !MERMAID_LINE.test(line))).toEqual([]);
+  // Mermaid decodes entities before it looks for math and icons.
+  expect(charts.join()).not.toMatch(/#36;#36;|#58;fa-/);
   const paragraphs = markdown.replace(MARKER, "").replace(CODE_BLOCK, "").split("\n\n");
   const harmful = paragraphs.flatMap((paragraph) => {
     const columns = /^\|(?: --- \|)+$/m.exec(paragraph)?.[0].match(/---/g)?.length ?? 0;
