@@ -3,6 +3,7 @@
 import { unlessEmpty } from "../text/strings.js";
 import {
   actionCaption,
+  briefMembers,
   cascadeCaption,
   diagnosisCaption,
   edgesCaption,
@@ -82,8 +83,8 @@ export function changeDiff(change: ChangeView, alerted: ReadonlySet<number>): st
   return [
     ...remarksOf(change, alerted).map((remark) => `# ${plainText(remark)}`),
     ...change.attributes.flatMap(attributeDiff),
-    ...(hidden === "" ? [] : [`# ${hidden}`]),
     ...membersDiff(change),
+    ...(hidden === "" ? [] : [`# ${hidden}`]),
     ...(change.cascade ? treeDiff(change.cascade) : []),
   ];
 }
@@ -97,7 +98,7 @@ function membersDiff(change: ChangeView): string[] {
   const { items, omitted } = change.members;
   if (isNamedByTitle(change)) return items.flatMap((member) => keysDiff(member));
   const sole = soleDifference(change);
-  const lines = items.flatMap((member) => {
+  const lines = briefMembers(change).flatMap((member) => {
     const { attributes, note } = member;
     const name = plainText(setName(member));
     const values = [attributes[0]?.old, attributes[0]?.new].flatMap((value) =>

@@ -4,6 +4,7 @@ import type { Action } from "../generated/types.js";
 import {
   actionCaption,
   adviceLabel,
+  briefMembers,
   cascadeCaption,
   edgesCaption,
   hiddenCaption,
@@ -49,8 +50,8 @@ export function changeLines(
   const body = [
     ...remarksOf(change, alerted).flatMap((remark) => wrap(richLine(remark), width)),
     ...attributeLines(change.attributes, width),
-    ...(hidden === "" ? [] : wrap([styled("dim", `# ${hidden}`)], width)),
     ...memberLines(change, width),
+    ...(hidden === "" ? [] : wrap([styled("dim", `# ${hidden}`)], width)),
     ...(change.cascade ? treeLines(change.cascade, width) : []),
     ...change.advice.flatMap((advice) => adviceLines(advice, width)),
   ];
@@ -80,7 +81,7 @@ function memberLines(change: ChangeView, columns: number): Line[] {
   const { items, omitted } = change.members;
   if (isNamedByTitle(change)) return items.flatMap((member) => keyLines(member, columns));
   const sole = soleDifference(change);
-  const lines = items.flatMap((member) => {
+  const lines = briefMembers(change).flatMap((member) => {
     const name = plainText(setName(member));
     const keys = indent(keyLines(member, columns - 6), 2);
     const [row] = member.attributes;

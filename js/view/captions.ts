@@ -81,6 +81,18 @@ export function soleDifference({ members: { items } }: ChangeView): AttributeVie
   return new Set(rows.map((row) => JSON.stringify(row))).size === 1 ? (rows[0] ?? null) : null;
 }
 
+/** The members of a group, in which each diagnosis appears only the first time. */
+export function briefMembers({ members }: ChangeView): MemberView[] {
+  const seen = new Set<string>();
+  const brief = (row: AttributeView): AttributeView => {
+    const key = JSON.stringify([row.path, row.label, row.note]);
+    if (seen.has(key)) return { ...row, notable: false, note: [] };
+    seen.add(key);
+    return row;
+  };
+  return members.items.map((member) => ({ ...member, attributes: member.attributes.map(brief) }));
+}
+
 export const cascadeCaption = ({ total, totals }: CascadeView): string =>
   `Affects ${pluralize(total, "resource")}${totals.length > 1 ? ` (${totals.join(", ")})` : ""}`;
 

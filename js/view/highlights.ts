@@ -22,7 +22,9 @@ export function highlights(
   const main = all.filter(
     (row) => row.forcesReplacement || (action === "delete" && IDENTIFYING.test(row.path)),
   );
-  const rows = main.length > 0 ? main : all;
+  const isMinor = (row: AttributeView) =>
+    Number(row.new?.type === "unknown" || (action === "create" && row.path.includes("[")));
+  const rows = (main.length > 0 ? main : all).sort((a, b) => isMinor(a) - isMinor(b));
   const more = rows.length > limit ? rich`${rows.length - limit} more` : [];
   const text = joinRich(
     [...rows.slice(0, limit).map((row) => rowText(row, action === "create" || action === "delete")), more],

@@ -9,6 +9,8 @@ const LIMITS = {
   listed: 200,
   /** Lines that name the resources of one group. */
   members: 50,
+  /** Rows of their values. The last resource keeps all of its rows. */
+  memberRows: 90,
   /** Nodes of a cascade. */
   nodes: 40,
   /** Keys named for a wildcard, snippets of one fix, and resources named for a gate. */

@@ -168,7 +168,7 @@ export class Listing {
       "data loss": has("data-loss"),
       "possible data loss": !has("data-loss") && has("possible-data-loss"),
       "type mismatch": view.avoidable && root.findings.some(isTypeMismatch),
-      avoidable: view.avoidable,
+      avoidable: view.avoidable && looksAvoidable(root),
       "equivalent by your rules": entry.section === "resources" && isLess(root.verdict.action, action),
     };
     return {

@@ -29,10 +29,16 @@ export function variantReader(options: AttributeOptions): (resource: Resource) =
   });
   return (resource) => {
     const isRenamed = resource.because[0]?.event === "renamed";
-    if (!isRenamed && resource.previousAddress === null) return read(resource);
-    const note = joinRich([isRenamed ? rich`${causeText(resource)}.` : [], moveNote(resource)]);
     const variant = read(resource);
-    return { ...variant, key: variant.key + plainText(note), note };
+    // Changes over the limit may differ although the rows are equal.
+    const overflow = variant.hidden.find(({ reason }) => reason === "overflow");
+    if (!isRenamed && resource.previousAddress === null && !overflow) return variant;
+    const note = joinRich([
+      isRenamed ? rich`${causeText(resource)}.` : [],
+      moveNote(resource),
+      overflow ? [`(${overflow.text})`] : [],
+    ]);
+    return { ...variant, key: variant.key + plainText(note) + (overflow ? resource.id : ""), note };
   };
 }
 
@@ -54,12 +60,12 @@ export function groupValues(
     attributes: each.attributes.filter((row) => !isShared(row)),
   }));
   const items: MemberView[] = [];
-  for (const { resources, attributes, hidden, note } of unusualFirst(differing)) {
-    const overflow = hidden.flatMap(({ reason, text }) => (reason === "overflow" ? [[`(${text})`]] : []));
+  for (const { resources, attributes, note } of unusualFirst(differing)) {
     const room = limitOf("members", options) - items.length;
-    if (room <= 0) break;
+    const rows = sumBy(items, (item) => item.attributes.length);
+    if (room <= 0 || rows >= limitOf("memberRows", options)) break;
     for (const all of collapse(resources).slice(0, room))
-      items.push({ ...resourceSet(all, options.qualified), attributes, note: joinRich([note, ...overflow]) });
+      items.push({ ...resourceSet(all, options.qualified), attributes, note });
   }
   const { attributes, hidden } = variantOf(roots[0]);
   return {

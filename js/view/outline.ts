@@ -13,7 +13,6 @@ import { groupBy, type NonEmpty } from "./collections.js";
 import { causesOf, isChanging, type Lookup } from "./dependents.js";
 import { byGroupingKey } from "./grouping.js";
 import { dataRisk, impactKey } from "./impact.js";
-import { limitOf } from "./limits.js";
 import { variantReader } from "./members.js";
 
 /** Similar changes, and the resources that change because of them. A resource with several roots is in several groups. */
@@ -163,7 +162,8 @@ function movedModule(resource: Resource): string | undefined {
 
 /** Separates changes to different attributes, and the values of a group that has only a few. */
 function split(similar: NonEmpty<Resource>): NonEmpty<Resource>[] {
-  if (similar.length === 1 || movedModule(similar[0]) !== undefined) return [similar];
+  const hasOneFix = hasEvent(similar[0], "shifted") || movedModule(similar[0]) !== undefined;
+  if (similar.length === 1 || hasOneFix) return [similar];
   const shapeOf = byGroupingKey("shape", (resource) =>
     JSON.stringify(
       diffOf(resource, {}).attributes.map(({ symbol, path, label, note }) => [
@@ -174,11 +174,9 @@ function split(similar: NonEmpty<Resource>): NonEmpty<Resource>[] {
       ]),
     ),
   );
-  // The rows of a resource with many changes may not show all of them.
-  const keyOf = (each: Resource) => (each.counts.real > limitOf("attributes", {}) ? each.id : shapeOf(each));
   const hasDiff = ["update", "replace"].includes(happensTo(similar[0]).action);
   const variantOf = variantReader({});
-  return (hasDiff ? [...groupBy(similar, keyOf).values()] : [similar]).flatMap((roots) => {
+  return (hasDiff ? [...groupBy(similar, shapeOf).values()] : [similar]).flatMap((roots) => {
     const seen = new Set<string>();
     const isVaried =
       roots.length === 1 || roots.some((root) => seen.add(variantOf(root).key).size > MAX_SEPARATE);

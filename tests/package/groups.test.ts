@@ -67,6 +67,14 @@ test("a create with an extra attribute comes first", () => {
   });
 });
 
+test("resources with many changes are grouped, and their rows are limited", () => {
+  const values = (offset: number) =>
+    JSON.stringify(Object.fromEntries(range(40, (key) => [`k${key}`, key + offset])));
+  const rows = rowsOf(range(20, (index) => updated(`t.r${index}`, values(100), values(200 + index))));
+  expect(rows).toMatchObject([{ count: 20, members: { omitted: 17 } }]);
+  expect(rows[0]?.members.items[0]?.note).toEqual(["(10 over the limit)"]);
+});
+
 test("advice that quotes one of several values names its resource", () => {
   const [row] = rowsOf(range(5, (index) => replaced(`t.r${index}`, "name", `"a${index}"`, '"b"')));
   expect(row?.advice).toMatchObject([{ kind: "keep", subject: "t.r0" }]);

@@ -133,7 +133,7 @@ export class Presenter {
     const { resource, planned, differences, change } = opened;
     const inPlan = planned === resource ? [] : [...planned.findings, ...planned.groups];
     const forces = new Map(inPlan.map(({ path, forcesReplace }) => [path, forcesReplace]));
-    const lines = new Map(change?.attributes.map(({ path, lines }) => [path, lines]));
+    const views = new Map(change?.attributes.map((view) => [view.path, view]));
     const computed = (this.live?.computed ?? []).map(({ finding }) =>
       differenceOf({ ...finding, class: "ignored", forcesReplace: false }),
     );
@@ -155,7 +155,8 @@ export class Presenter {
         onlyInOld: onlyInOld.has(difference) ? answer : undefined,
         forcesReplace: forces.get(row.path) ?? row.forcesReplace,
         collapsed: change === null ? isServerSet(difference) : !isShownByDefault(difference, resource),
-        lines: lines.get(row.path),
+        lines: views.get(row.path)?.lines,
+        summary: views.get(row.path)?.summary,
         detail: openRows.includes(row.path) ? this.#rowDetail(opened, row) : undefined,
       };
     });

@@ -72,6 +72,7 @@ export interface Row extends Omit<Finding, Column>, Record<Column, Value | null>
   /** For two documents, how a key that only Old has is treated. */
   onlyInOld?: "removed" | "computed" | undefined;
   lines?: DiffLine[] | null | undefined;
+  summary?: string | undefined;
   /** Set if the row is open; null if there is nothing to add to its values. */
   detail?: RowDetail | null | undefined;
 }

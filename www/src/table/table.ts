@@ -171,6 +171,7 @@ function valueCells({ rules, columns, detail }: Table, row: Row, isOpen: boolean
   const needsValues = isOpen || detail.isThreeWay || rules.context.analysis.revealed.includes(row.path);
   if (!needsValues || row.positions !== undefined) {
     if (row.lines) return cell("Differences", lineDiff(row.lines), columns.length);
+    if (row.summary) return cell("Differences", row.summary, columns.length);
     if (isSummarized(row)) return cell("Differences", message(row.message, row.path), columns.length);
   }
   return columns.map(({ id, name }) => cell(name, valueView(rules.context.analysis, row, id)));
@@ -206,7 +207,7 @@ function evidence({ rules, isInteractive }: Table, row: Row): View {
   const isUndecided = row.reallyChanges === "unknown" && suggestion !== null && !row.onlyInOld;
   const condition = `Harmless only if ${suggestion?.sameIf ?? "the type does not matter here"}.`;
   const note = evidence?.reason ?? (isUndecided ? condition : undefined);
-  const hasRoom = Boolean(row.lines) || !isSummarized(row);
+  const hasRoom = Boolean(row.lines ?? row.summary) || !isSummarized(row);
   return [
     showIf(isUndecided && evidence === null, controls),
     note && showIf(hasRoom, html`<small class="condition">${message(note)}</small>`),
