@@ -295,6 +295,12 @@ describe("a cascade", () => {
     await shown.page.getByRole("checkbox", { name: "Show as a list" }).uncheck();
   });
 
+  test("leads to another root through its node", async () => {
+    await open(cascadePlan([root("t.a"), root("t.b", '"82"')], { "t.c": ["t.a", "t.b"] }), "t.a");
+    await shown.page.locator(".node[data-external]").click();
+    await expect.poll(chosen).toBe("t.b");
+  });
+
   test("of 1,000 resources does not make the page slow", async () => {
     const name = (index: number) => `t${wordOf(index)}.x`;
     const parents = Array.from({ length: 1000 }, (_, index) => [
@@ -397,6 +403,10 @@ describe("a resource", () => {
     expect(await detail.innerText()).not.toMatch(/horse|staple/);
     await shown.row("password").getByRole("button", { name: "Show" }).first().click();
     await expect.poll(() => detail.innerText()).toMatch(/correct horse[\s\S]*battery staple/);
+    await shown.page.getByRole("searchbox").fill("days");
+    await expect.poll(addresses).toEqual(["store_bucket.logs"]);
+    expect((await listed()).join()).not.toMatch(/horse|staple/);
+    await shown.page.getByRole("searchbox").fill("");
     await choose("store_key.gone");
     await expect.poll(detailed).toBe("store_key.gone");
     await choose("store_bucket.logs");

@@ -21,6 +21,8 @@ export class Session {
   readonly diagnostics: Diagnostic[];
   readonly fallbackRules: Result["fallbackRules"];
   readonly #validRules: string | undefined;
+  /** Values that are revealed for one resource stay redacted in exports and in the list. */
+  readonly #redacted: Report;
   #withoutRules: Report | undefined;
 
   /** Takes ownership of the report. If its rules are invalid, those of `previous` apply instead. */
@@ -45,10 +47,11 @@ export class Session {
       this.#withoutRules ??= this.report.decide({ ...planOptions(settings), rules: NO_RULES, reveal: [] });
       return this.#withoutRules;
     };
+    this.#redacted = settings.reveal.length === 0 ? this.report : this.#decide(this.#redactedSettings);
     const computed = isPlan(this.report) ? [] : this.#computedKeys(this.report);
     this.presenter = new Presenter(
       this.report,
-      { report: this.report, withoutRules, computed },
+      { report: this.report, redacted: this.#redacted, withoutRules, computed },
       previous?.presenter,
     );
   }
@@ -56,27 +59,21 @@ export class Session {
   /** Returns the session that replaces this one, without parsing the documents again. */
   withSettings(settings: Settings): Session {
     const next = new Session(this.#decide(settings), settings, this);
-    this.report.dispose();
+    for (const report of [this.report, this.#redacted]) report.dispose();
     return next;
   }
 
   dispose(): void {
-    this.report.dispose();
-    this.#withoutRules?.dispose();
+    for (const report of [this.report, this.#redacted, this.#withoutRules]) report?.dispose();
   }
 
-  /** Values that are revealed on screen stay redacted in exports. */
   export(kind: ExportKind, withSuggestions: boolean): string {
-    const report = this.settings.reveal.length === 0 ? this.report : this.#decide(this.#redactedSettings);
-    try {
-      if (kind === "markdown") return toMarkdown(report);
-      if (kind === "report") return prettyJson(report);
-      const rules = withSuggestions ? this.#suggestedRules(report) : this.settings.rules;
-      if (kind === "rules" || isPlan(report)) return rules;
-      return (kind === "python" ? toPython : toTypeScript)(rules, report);
-    } finally {
-      if (report !== this.report) report.dispose();
-    }
+    const report = this.#redacted;
+    if (kind === "markdown") return toMarkdown(report);
+    if (kind === "report") return prettyJson(report);
+    const rules = withSuggestions ? this.#suggestedRules(report) : this.settings.rules;
+    if (kind === "rules" || isPlan(report)) return rules;
+    return (kind === "python" ? toPython : toTypeScript)(rules, report);
   }
 
   /** Compares again without what makes these keys computed. All other rules stay, because they may mask values. */

@@ -55,11 +55,9 @@ export class PlanController {
     (await this.context.navigation.find("#list [aria-selected=true]"))?.scrollIntoView({ block: "nearest" });
   }
 
-  /** Selects a resource of the current group by its ID, or any resource by its address. */
-  goTo(resource: number | string): void {
-    void this.#load(
-      typeof resource === "number" ? { resource, row: this.list?.selected } : { resource, reveals: true },
-    );
+  /** Selects a resource by its ID or address. One outside the current row may need another filter. */
+  goTo(resource: number | string, isInRow = true): void {
+    void this.#load(isInRow ? { resource, row: this.list?.selected } : { resource, reveals: true });
   }
 
   step(distance: number): void {

@@ -86,7 +86,7 @@ function headingView(plan: PlanController, { resource }: ResourceDetail, change:
   const root =
     causedBy &&
     html`<p class="root-cause">Root cause: <button class="link"
-      @click=${() => plan.goTo(qualifiedName(stack, causedBy.address))}>${code(shortAddress(causedBy.address))}</button></p>`;
+      @click=${() => plan.goTo(qualifiedName(stack, causedBy.address), false)}>${code(shortAddress(causedBy.address))}</button></p>`;
   return html`${showIf(scope.length > 0, html`<p class="note" dir="auto">${userText(scope.join(" · "))}</p>`)}
     <h2 class="address" title=${address} data-id=${change.id}>
       <span class="sign" aria-hidden="true">${change.symbol}</span> <code dir="auto">${breakable(change.name)}</code>

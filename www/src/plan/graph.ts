@@ -71,7 +71,7 @@ export function graphView(plan: PlanController, cascade: CascadeView, selected: 
     return html`<li .style="--x: ${x}px; --y: ${y}px; --width: ${width}px; --depth: ${Math.min(node.depth, 6)}">
       <button class="node ${TONE[node.action]}" data-loss=${node.dataLoss} ?data-external=${node.isExternal}
         aria-current=${node.id === selected} title="${node.name} (${actionCaption(node)})"
-        @click=${() => plan.goTo(node.isExternal ? node.name : node.id)}>${userText(labelOf(node))}</button>
+        @click=${() => plan.goTo(node.id, !node.isExternal)}>${userText(labelOf(node))}</button>
       <small>${actionCaption(node)}${edges.length > 0 ? ", " : ""}${richText(edges)}</small>
     </li>`;
   });

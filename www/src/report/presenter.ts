@@ -32,6 +32,8 @@ import {
 /** Access to the core, which a saved report lacks. */
 interface LiveReport {
   report: Report;
+  /** The same without revealed values. */
+  redacted: Report;
   withoutRules(): Report;
   /** The keys that only Old has and that the user treats as computed. The report has no findings for them. */
   computed: { kind: UnlistedKind; finding: Finding }[];
@@ -62,7 +64,8 @@ export class Presenter {
     previous?: Presenter,
   ) {
     this.#entries = new Map(entriesOf(report).map((entry) => [entry.resource.id, entry]));
-    this.listing = isPlan(report) ? new Listing(report) : undefined;
+    const listed = live?.redacted ?? report;
+    this.listing = isPlan(listed) ? new Listing(listed) : undefined;
     if (previous !== undefined) this.#opened = previous.#opened;
   }
 
