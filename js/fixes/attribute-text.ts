@@ -38,7 +38,7 @@ export function keepText(fix: FixFields, tool: SnippetTable, hasCode: boolean): 
     fix.when !== "recommended" &&
     fix.properties[0]?.recorded?.includes("\\r\\n")
   ) {
-    return `The current value has CRLF line endings, which break Linux scripts. Only if it works as it is, ${clause}`;
+    return `The old value has CRLF line endings, which break Linux scripts. Only if it works as it is, ${clause}`;
   }
   switch (fix.diagnosis) {
     case "equivalent":

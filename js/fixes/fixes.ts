@@ -80,7 +80,7 @@ const replacesText = (fix: FixFields): string =>
 function externalModuleText({ kind, target, module }: FixFields): string {
   if (target !== "external-module" || !EDITS.includes(kind)) return "";
   return kind === "ignore"
-    ? `Only the external module ${code(module)} can declare this: use an input or a version that does, or pass it the current value.`
+    ? `Only the external module ${code(module)} can declare this: use an input or a version that does, or pass it the value in state.`
     : `The resource is in the external module ${code(module)}: use one of its inputs, or pin a version that does this.`;
 }
 

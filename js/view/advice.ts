@@ -35,7 +35,7 @@ const SUMMARY = {
   pin: "keep the logical IDs",
   renumber: "move the shifted instances",
   adopt: "import it as the new type",
-  keep: "restore the previous value",
+  keep: "keep the old value",
   "in-place": "allow an in-place update",
   "read-early": "remove `depends_on`",
   rename: "use the other attribute",

@@ -115,9 +115,9 @@ export function edgesCaption(
 
 /** For example "Gate failed (`--fail-on delete`)". */
 export function gateCaption({ result, conditions }: GateView): RichText {
-  const flags = conditions.map((condition) => `--fail-on ${condition}`).join(" ");
+  const flag = conditions.length === 0 ? "" : rich` (${code(`--fail-on ${conditions.join(",")}`)})`;
   const state = result === "undecided" ? "inconclusive" : result;
-  return rich`Gate ${state}${flags === "" ? "" : rich` (${code(flags)})`}`;
+  return rich`Gate ${state}${flag}`;
 }
 
 export const adviceLabel = ({ label, subject }: AdviceView): RichText =>
