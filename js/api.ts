@@ -20,6 +20,7 @@ export type {
   Affected,
   Affects,
   AlignedElements,
+  AttributeOrigin,
   AttributeValue,
   Because,
   CallEnd,
@@ -92,7 +93,6 @@ export type {
   UnlistedKind,
   UpdateBody,
   ValueChange,
-  ValueOrigin,
   ValueType,
   WordDescription,
 } from "./generated/types.js";

@@ -36,7 +36,10 @@ export type SectionRows = [resources: InstanceRow[], drift: InstanceRow[], outpu
 export type InstanceRow = [id: number, address: string, unchanged: number, template: number];
 
 /** Resources with the same `shape` change the same attributes in the same way. With the same `edit`, their values are equal too. */
-export type GroupingKeys = Record<"shape" | "edit", string>;
+export type GroupingKeys = Record<"shape" | "edit", string> & { values: ValueSketch[] };
+
+/** One difference. `key` is equal if both displayed values are, and `text` is the start of one of them. */
+export type ValueSketch = Record<"path" | "key" | "text", string>;
 
 export type AnalysisRow = [
   because: Because[],

@@ -362,12 +362,12 @@ export type AttributeValue = {
 /**
  * The property path. Empty if the whole resource is sensitive.
  */
-path: string, value: ShownValue, origin: ValueOrigin, };
+path: string, value: ShownValue, origin: AttributeOrigin, };
 
 /**
  * Where the value of an attribute comes from.
  */
-export type ValueOrigin = "set" | "default" | "computed";
+export type AttributeOrigin = "set" | "default" | "computed";
 
 /**
  * The cause of a resource's action: a changed property or an event.

@@ -5,7 +5,7 @@ import { happensTo, hasEvent, isPast, modifiesObject } from "../actions.js";
 import type { AddressMove, FixFields, Stack } from "../generated/types.js";
 import { fixFieldsOf } from "../lazy-report.js";
 import type { Plan, Resource } from "../report.js";
-import { groupBy } from "../view/collections.js";
+import { countBy, groupBy } from "../view/collections.js";
 import { addressParts } from "./names.js";
 import { movedBlock, supports } from "./terraform.js";
 import { addressAsHcl, addressPrefixes, INSTANCE_KEY, withoutLastKey } from "./terraform-address.js";
@@ -100,9 +100,6 @@ const actionOf = (resource: Resource) => happensTo(resource).action;
 const byOldAddress = (a: AddressMove, b: AddressMove): number =>
   Number(a.from > b.from) - Number(a.from < b.from);
 
-const tally = (keys: readonly string[]): Map<string, number> =>
-  new Map([...groupBy(keys, (key) => key)].map(([key, { length }]) => [key, length]));
-
 function renameOf(resource: Resource): Rename[] {
   if (actionOf(resource) !== "delete") return [];
   const [fix] = fixFieldsOf(resource);
@@ -129,10 +126,10 @@ function contextOf({ resources, drift }: Plan, stack: Stack, renames: readonly R
   return {
     stack,
     existing: new Set(addresses),
-    arrivals: tally(renames.flatMap(({ to }) => addressPrefixes(to))),
+    arrivals: countBy(renames.flatMap(({ to }) => addressPrefixes(to))),
     occupied: new Set(addresses.flatMap(addressPrefixes)),
     tiedTypes: new Set(renames.filter(({ fix }) => fix.grade === "ask").map(({ fix }) => fix.type)),
-    rivals: tally(keys),
+    rivals: countBy(keys),
   };
 }
 

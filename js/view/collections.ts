@@ -30,6 +30,12 @@ export function groupRunsBy<Element, Key>(
   });
 }
 
+export function countBy(keys: readonly string[]): Map<string, number> {
+  const counts = new Map<string, number>();
+  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return counts;
+}
+
 /** Builds views for the first `limit` items only, and counts the rest. */
 export function truncate<Element, Result>(
   all: readonly Element[],

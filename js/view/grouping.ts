@@ -2,11 +2,10 @@
 
 import { groupingKeys } from "../lazy-report.js";
 import type { Resource } from "../report.js";
-import type { GroupingKeys } from "../rows.js";
 
 /** Memoizes a function of a resource's diff by its grouping key. */
 export function byGroupingKey<Result>(
-  kind: keyof GroupingKeys,
+  kind: "shape" | "edit",
   read: (resource: Resource) => Result,
 ): (resource: Resource) => Result {
   const results = new Map<string | Resource, Result>();

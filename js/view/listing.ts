@@ -7,6 +7,7 @@ import { isTypeMismatch } from "../text/labels.js";
 import { isLess } from "../text/verdict.js";
 import { driftView, groupView } from "./change.js";
 import { resourceHeading } from "./heading.js";
+import { causesHeadline } from "./headline.js";
 import { highlights } from "./highlights.js";
 import {
   type Filter,
@@ -16,7 +17,7 @@ import {
   type ListRow,
   type Section,
 } from "./list-page.js";
-import { type ChangeGroup, causesHeadline, groupOf, membersOf, stackOutlines } from "./outline.js";
+import { type ChangeGroup, groupOf, membersOf, stackOutlines } from "./outline.js";
 import { joinRich } from "./rich-text.js";
 import { looksAvoidable } from "./summary.js";
 import { actionTotals } from "./totals.js";

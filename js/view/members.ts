@@ -6,12 +6,14 @@ import type { AttributeOptions } from "./attribute.js";
 import { diffOf } from "./attributes.js";
 import { causeText } from "./cause.js";
 import { collapse, resourceSet } from "./collapse.js";
-import { emptyList, groupBy, type NonEmpty, sumBy } from "./collections.js";
+import { countBy, emptyList, groupBy, type NonEmpty, sumBy } from "./collections.js";
 import { byGroupingKey } from "./grouping.js";
 import { limitOf } from "./limits.js";
 import { code, joinRich, plainText, rich } from "./rich-text.js";
+import { candidatesOf } from "./sketch.js";
 import type { AttributeView, ChangeView, MemberView, RichText } from "./types.js";
-import { countBy, unusualFirst } from "./unusual.js";
+import { unusualFirst } from "./unusual.js";
+import { spanText } from "./values.js";
 
 /** The part of a change that can differ within its group. Equal variants have equal keys. */
 interface Variant extends Pick<ChangeView, "attributes" | "hidden"> {
@@ -48,19 +50,26 @@ export function groupValues(
 ): Pick<ChangeView, "attributes" | "hidden" | "members" | "variants"> {
   if (roots.length === 1) return { ...diffOf(roots[0], options), members: emptyList(), variants: 1 };
   const variantOf = variantReader(options);
-  const entries = roots.map((resource) => ({ resource, variant: variantOf(resource) }));
+  const candidates = candidatesOf(roots);
+  const entries = (candidates?.resources ?? roots).map((resource) => ({
+    resource,
+    variant: variantOf(resource),
+  }));
   const variants = [...groupBy(entries, ({ variant }) => variant.key).values()].map((all) => ({
     ...all[0].variant,
     resources: all.map(({ resource }) => resource),
   }));
   const uses = countBy(variants.flatMap(({ attributes }) => [...new Set(attributes.map(rowKey))]));
-  const isShared = (row: AttributeView) => uses.get(rowKey(row)) === variants.length;
+  const isShared = (row: AttributeView) =>
+    uses.get(rowKey(row)) === variants.length && !candidates?.varies(row.path);
   const differing = variants.map((each) => ({
     ...each,
     attributes: each.attributes.filter((row) => !isShared(row)),
   }));
   const items: MemberView[] = [];
-  for (const { resources, attributes, note } of unusualFirst(differing)) {
+  for (const { resources, attributes, note } of unusualFirst(differing, ({ attributes }) =>
+    attributes.map(rankedValue),
+  )) {
     const room = limitOf("members", options) - items.length;
     const rows = sumBy(items, (item) => item.attributes.length);
     if (room <= 0 || rows >= limitOf("memberRows", options)) break;
@@ -72,8 +81,13 @@ export function groupValues(
     attributes: attributes.filter(isShared),
     hidden,
     members: { items, omitted: roots.length - sumBy(items, ({ count }) => count) },
-    variants: variants.length,
+    variants: candidates?.variants ?? variants.length,
   };
 }
+
+const rankedValue = ({ path, old, new: now }: AttributeView) => ({
+  path,
+  text: spanText((now ?? old)?.spans ?? []),
+});
 
 const rowKey = (row: AttributeView): string => JSON.stringify(row);

@@ -1,10 +1,8 @@
 // Groups and orders the resources of a plan. The terminal, the comment and the page all show these groups.
 
-import { happensTo, hasAction, hasEvent, isPast } from "../actions.js";
-import type { Because } from "../generated/types.js";
+import { happensTo, hasAction, hasEvent } from "../actions.js";
 import { isLost } from "../impact.js";
 import type { PlainPlan, Resource } from "../report.js";
-import { pluralize } from "../text/strings.js";
 import { actionRank } from "../text/verdict.js";
 import { addressParts, configuredPath } from "../tools/names.js";
 import { diffOf } from "./attributes.js";
@@ -83,41 +81,6 @@ export function outlineOf(resources: readonly Resource[]): Outline {
   };
 }
 
-/** For example "3 causes explain 27 replacements". Empty unless there are fewer causes than replacements. */
-export function causesHeadline(outlines: readonly Outline[]): string {
-  const groups = outlines.flatMap(({ destructive }) => destructive);
-  const replacedIn = (all: ChangeGroup[]) => [...new Set(all.flatMap(membersOf))].filter(isReplaced);
-  const causes = groups.filter((group) => isKnownCause(group) && membersOf(group).some(isReplaced));
-  const keys = new Set(causes.flatMap(causeKeys));
-  const [count, explained, all] = [keys.size, replacedIn(causes), replacedIn(groups)];
-  if (count >= explained.length) return "";
-  const limit = explained.some((each) => happensTo(each).certainty === "possible") ? "up to " : "";
-  const share = explained.length < all.length ? `${explained.length} of ` : "";
-  return `${pluralize(count, "cause explains", "causes explain")} ${limit}${share}${all.length} replacements`;
-}
-
-const isReplaced = (resource: Resource): boolean =>
-  happensTo(resource).action === "replace" && !isPast(resource);
-
-/** One removed element shifts all later ones. Different values in different resources are separate edits. */
-function causeKeys({ roots }: ChangeGroup): unknown[] {
-  const [root] = roots;
-  if (hasEvent(root, "shifted")) return [root.stack + root.type];
-  const variantOf = variantReader({});
-  return roots.some((each) => each !== root && variantOf(each).key !== variantOf(root).key)
-    ? collapse(roots)
-    : [root];
-}
-
-/** An unknown value is only a symptom of a cause that the input does not show. */
-function isKnownCause({ isCause, roots: [root] }: ChangeGroup): boolean {
-  const isUnknown = ({ path, event }: Because) =>
-    event === null &&
-    root.reallyChanges === "unknown" &&
-    root.findings.some((finding) => finding.path === path && finding.class === "unknown");
-  return isCause && !root.because.some(({ probable }) => probable) && !root.because.every(isUnknown);
-}
-
 /** Whether a report lists the resource as a change. */
 export const isListed = (resource: Resource): boolean =>
   resource.deferred !== null || hasAction(resource) || resource.previousAddress !== null;
@@ -126,7 +89,7 @@ export const isListed = (resource: Resource): boolean =>
 const hasOwnEdits = ({ findings }: Resource): boolean =>
   findings.some(
     ({ class: classification, reallyChanges, forcesReplace, consequence, old, new: now }) =>
-      classification === "real" &&
+      (classification === "real" || (classification === "masked" && reallyChanges === "yes")) &&
       !forcesReplace &&
       !consequence &&
       (reallyChanges === "yes" ||

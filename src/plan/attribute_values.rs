@@ -7,7 +7,7 @@ use crate::knowledge::fold_name;
 use crate::model::{ATTRIBUTES, ResourceChange, Section};
 use crate::normalize::is_empty;
 use crate::report::ReviewedResource;
-use crate::schema::{Action, AttributeValue, MaskReason, ValueOrigin, ValueType};
+use crate::schema::{Action, AttributeOrigin, AttributeValue, MaskReason, ValueType};
 use indexmap::IndexMap;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
@@ -67,9 +67,12 @@ impl ValueLister<'_> {
         }
         // A block without arguments, such as a firewall's `allow {}`, is a setting too.
         let inside = &mut self.values[start..];
-        if self.is_created && is_element(path) && inside.iter().all(|each| each.origin != ValueOrigin::Set) {
+        if self.is_created
+            && is_element(path)
+            && inside.iter().all(|each| each.origin != AttributeOrigin::Set)
+        {
             match inside.first_mut() {
-                Some(first) => first.origin = ValueOrigin::Set,
+                Some(first) => first.origin = AttributeOrigin::Set,
                 None => self.push(node, path, false),
             }
         }
@@ -114,9 +117,9 @@ impl ValueLister<'_> {
         };
         let value = shown_value(self.document, node, false, masked);
         let origin = match value.r#type {
-            ValueType::Unknown => ValueOrigin::Computed,
+            ValueType::Unknown => AttributeOrigin::Computed,
             // Any other origin would reveal something about the value.
-            _ if masked == Some(MaskReason::Declared) => ValueOrigin::Set,
+            _ if masked == Some(MaskReason::Declared) => AttributeOrigin::Set,
             _ => self.origin(node, path),
         };
         self.values.push(AttributeValue { path: path.to_string(), value, origin });
@@ -130,22 +133,26 @@ impl ValueLister<'_> {
         source.is_some_and(|source| secrets.meet(&Path(vec![Step::Key(source.clone())])))
     }
 
-    fn origin(&self, node: NodeId, path: &Path) -> ValueOrigin {
+    fn origin(&self, node: NodeId, path: &Path) -> AttributeOrigin {
         let construct_path = self.change.construct_path.as_deref();
         if construct_path.is_some_and(|construct_path| self.document.is(node, construct_path)) {
-            return ValueOrigin::Computed;
+            return AttributeOrigin::Computed;
         }
         // Other tools list only the inputs.
         if !self.change.tool.plans_state {
-            return ValueOrigin::Set;
+            return AttributeOrigin::Set;
         }
         let (document, facts, name) = (self.document, self.reviewed.type_facts.as_ref(), path.first_name());
         if is_empty(document, node) {
-            return if is_element(path) && self.is_created { ValueOrigin::Set } else { ValueOrigin::Default };
+            return if is_element(path) && self.is_created {
+                AttributeOrigin::Set
+            } else {
+                AttributeOrigin::Default
+            };
         }
         // The ID identifies the object that is destroyed.
         if name != "id" && (is_derived(&name) || facts.is_some_and(|facts| facts.is_read_only(path))) {
-            return ValueOrigin::Computed;
+            return AttributeOrigin::Computed;
         }
         // The configuration in a plan omits dynamic blocks, so it decides only for top-level attributes.
         let written = self.change.written.as_ref().filter(|_| self.is_created && path.0.len() == 1);
@@ -159,7 +166,7 @@ impl ValueLister<'_> {
                 facts.is_default(path, json) || !self.is_created && facts.has_zero_values && json == "false"
             }),
         };
-        if is_default { ValueOrigin::Default } else { ValueOrigin::Set }
+        if is_default { AttributeOrigin::Default } else { AttributeOrigin::Set }
     }
 
     fn is_security_setting(&self, path: &Path) -> bool {

@@ -1,8 +1,13 @@
 //! Keys that let a report group similar changes without building their findings.
 
+use crate::decide::SiteContext;
+use crate::explain::shown_values;
 use crate::report::{AssessedDifference, ReviewedResource};
-use crate::schema::{Classification, GroupingKeys};
+use crate::schema::{Classification, GroupingKeys, ValueSketch};
 use sha2::{Digest, Sha256};
+
+/// The characters of a value that its sketch has. `js/view/sketch.ts` uses the same number.
+const SKETCH_LENGTH: usize = 200;
 
 /// Resources with equal keys have equal diffs. Computed values are left out, because their prior values differ between objects.
 pub fn grouping_keys(
@@ -12,12 +17,16 @@ pub fn grouping_keys(
 ) -> Option<GroupingKeys> {
     let decision = reviewed.decision();
     let (mut shape, mut values) = (String::new(), Sha256::new());
+    let mut sketches = Vec::new();
     for difference in differences {
         let is_computed = difference.class == Classification::Unknown && !difference.forces_replace;
         if is_computed && !is_cause(difference) {
             continue;
         }
         let context = decision.context(difference.site?);
+        if difference.class != Classification::Unknown {
+            sketches.push(sketch(reviewed, difference, &context));
+        }
         let flags = [
             difference.forces_replace,
             difference.consequence.is_some(),
@@ -45,7 +54,22 @@ pub fn grouping_keys(
             }
         }
     }
-    Some(GroupingKeys { edit: digest(values.chain_update(&shape)), shape })
+    Some(GroupingKeys { edit: digest(values.chain_update(&shape)), shape, values: sketches })
+}
+
+fn sketch(
+    reviewed: &ReviewedResource,
+    difference: &AssessedDifference,
+    context: &SiteContext,
+) -> ValueSketch {
+    let masked = reviewed.explained.masking.unrevealed_reason(context);
+    let [old, new] =
+        shown_values(context, masked).map(|side| side.and_then(|side| side.text).unwrap_or_default());
+    ValueSketch {
+        path: difference.path.to_string(),
+        key: digest(Sha256::new_with_prefix(&old).chain_update([0]).chain_update(&new)),
+        text: (if new.is_empty() { old } else { new }).chars().take(SKETCH_LENGTH).collect(),
+    }
 }
 
 /// The first 128 bits, as letters.

@@ -4,14 +4,14 @@
 use crate::explain::SecretTexts;
 use crate::rules::WrittenRule;
 use crate::schema::{
-    Action, AddressMove, Affected, Affects, AlignedElements, AttributeValue, Because, CallEnd,
-    CanonicalValues, Cause, CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty, Classification,
-    Counts, Coverage, Diagnosis, Diagnostic, DiffKind, Embedded, Event, Evidence, FieldAction, Finding,
-    FindingDetail, Fix, FixKind, FixTarget, FixWhen, FixedProperty, Format, Grade, Group, GroupingKeys,
-    Happens, Impact, InnerRule, Input, Link, LinkKind, MovedElement, Outcome, PathStep, PropertyDiff,
-    ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder, Report, Resource, SettledBy,
-    Settlement, Severity, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary, TextPart, Tool,
-    UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueOrigin, ValueType, Verdict,
+    Action, AddressMove, Affected, Affects, AlignedElements, AttributeOrigin, AttributeValue, Because,
+    CallEnd, CanonicalValues, Cause, CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty,
+    Classification, Counts, Coverage, Diagnosis, Diagnostic, DiffKind, Embedded, Event, Evidence,
+    FieldAction, Finding, FindingDetail, Fix, FixKind, FixTarget, FixWhen, FixedProperty, Format, Grade,
+    Group, GroupingKeys, Happens, Impact, InnerRule, Input, Link, LinkKind, MovedElement, Outcome, PathStep,
+    PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder, Report, Resource,
+    SettledBy, Settlement, Severity, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary,
+    TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueSketch, ValueType, Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -88,7 +88,7 @@ macro_rules! without_names {
 without_names! {
     () bool u32 &'static str
     Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind FixWhen FixTarget Diagnosis Format Grade Input LinkKind ProviderMethod Range
-    ReallyChanges ReplaceOrder SettledBy Severity Summary Tool ValueOrigin ValueType
+    ReallyChanges ReplaceOrder SettledBy Severity Summary Tool AttributeOrigin ValueType
     CanonicalValues Evidence ShownValue TextPart
 }
 
@@ -195,7 +195,7 @@ structs! {
     FindingDetail: canonical text inner alignment;
     Fix: kind when recurring action diagnosis cause advice steps target ignorable remaining address r#type name module other grade properties moves;
     Group: id path cause message findings total forces_replace moved keys suggestion really_changes evidence old new;
-    GroupingKeys: shape edit;
+    GroupingKeys: shape edit values;
     Link: from property kind;
     MovedElement: from to matched_by;
     Outcome: action at_least certainty replaces;
@@ -212,5 +212,6 @@ structs! {
     UnlistedKeys: total keys;
     UpdateBody: set unset withheld;
     ValueChange: path kind old new;
+    ValueSketch: path key text;
     Verdict: action at_least certainty replaces changes delete_before_replace stables reasons changes_id;
 }

@@ -159,4 +159,16 @@ pub struct GroupingKeys {
     pub shape: String,
     /// Equal if the old and new values are equal too.
     pub edit: String,
+    /// One for each known value that differs.
+    pub values: Vec<ValueSketch>,
+}
+
+/// Enough of a difference to compare it with those of other resources, without building its finding.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ValueSketch {
+    pub path: String,
+    /// Equal if both displayed values are.
+    pub key: String,
+    /// The start of the new value, or else of the old one. Empty if it is redacted.
+    pub text: String,
 }

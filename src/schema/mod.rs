@@ -19,7 +19,7 @@ mod suggestion;
 mod value;
 mod words;
 
-pub use cascade::{Affected, Affects, Because, CausedBy, Event, GroupingKeys, Link, LinkKind};
+pub use cascade::{Affected, Affects, Because, CausedBy, Event, GroupingKeys, Link, LinkKind, ValueSketch};
 pub use conversation::{CallEnd, ProviderCall, ProviderMethod};
 pub use coverage::Coverage;
 pub use detail::{AlignedElements, CanonicalValues, FindingDetail, TextOp, TextPart};
@@ -40,8 +40,8 @@ pub use report::{ActionCounts, Report, Resource, Summary};
 pub use stack::{Stack, Tool};
 pub use suggestion::{Grade, InnerRule, Suggestion};
 pub use value::{
-    AttributeValue, MaskReason, PathStep, ShownValue, UnlistedKey, UnlistedKeys, UnlistedKind, ValueChange,
-    ValueOrigin, steps,
+    AttributeOrigin, AttributeValue, MaskReason, PathStep, ShownValue, UnlistedKey, UnlistedKeys,
+    UnlistedKind, ValueChange, steps,
 };
 pub use words::{EqualityKind, Family, WordDescription};
 
@@ -102,7 +102,7 @@ mod tests {
         let config = Config::default();
         let results = declarations!(&config;
             Action FieldAction Certainty Format Stack Tool Report Summary ActionCounts Outcome Verdict PropertyDiff DiffKind
-            Resource Happens ProviderMethod CallEnd ProviderCall ValueChange AttributeValue ValueOrigin Because Event Fix FixKind FixWhen FixTarget Diagnosis PropertyForm FixedProperty AddressMove ReallyChanges ReplaceOrder SuggestedOutcomes Coverage Counts Affects Affected Link LinkKind CausedBy UpdateBody ChangedProperty PropertyAction PathStep Finding ChangeKind ChangedBy Classification
+            Resource Happens ProviderMethod CallEnd ProviderCall ValueChange AttributeValue AttributeOrigin Because Event Fix FixKind FixWhen FixTarget Diagnosis PropertyForm FixedProperty AddressMove ReallyChanges ReplaceOrder SuggestedOutcomes Coverage Counts Affects Affected Link LinkKind CausedBy UpdateBody ChangedProperty PropertyAction PathStep Finding ChangeKind ChangedBy Classification
             Cause Evidence Settlement SettledBy Embedded MovedElement Group FindingDetail CanonicalValues TextPart TextOp AlignedElements Suggestion InnerRule Grade UnlistedKind UnlistedKeys UnlistedKey ShownValue ValueType MaskReason Diagnostic Severity Input
             Impact Destruction DataLoss Stake HoldsData Ending
             Range Position

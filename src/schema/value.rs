@@ -25,13 +25,13 @@ pub struct AttributeValue {
     /// The property path. Empty if the whole resource is sensitive.
     pub path: String,
     pub value: ShownValue,
-    pub origin: ValueOrigin,
+    pub origin: AttributeOrigin,
 }
 
 words! { (test)
     /// Where the value of an attribute comes from.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum ValueOrigin {
+    pub enum AttributeOrigin {
         /// The configuration sets it, or nothing shows otherwise.
         Set = "set",
         /// It is empty, or the provider's default.

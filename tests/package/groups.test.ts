@@ -46,6 +46,22 @@ test.each([40, 2000])("an unusual value among %d different ones comes first", (c
   expect(row?.members.omitted).toBe(Math.max(0, count - 50));
 });
 
+test("a value that only the last of many resources lacks is not called shared, live or stored", () => {
+  const after = (index: number) =>
+    JSON.stringify({ name: `n${index}`, size: index === 499 ? 3 : 2, zone: "b" });
+  const plan = review(
+    planOf(
+      range(500, (index) => updated(`t.r${index}`, '{"name": "", "size": 1, "zone": "a"}', after(index))),
+    ),
+  );
+  const [row] = planView(plan).sections[0]?.updates.items ?? [];
+  expect([row?.attributes.map(({ path }) => path), row?.members.items[0]?.name]).toEqual([
+    ["zone"],
+    "t.r499",
+  ]);
+  expect(toText(JSON.parse(JSON.stringify(plan)))).toBe(toText(plan));
+});
+
 test("an outlier comes first, even if no value has a majority", () => {
   const policy = (index: number) => (index === 97 ? "PowerUser" : index % 2 ? "ReadOnly" : `Custom${index}`);
   const after = (index: number) => JSON.stringify({ role: `role-${index}`, policy: policy(index) });

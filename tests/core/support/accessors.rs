@@ -6,7 +6,7 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 25] = [
+pub const ACCESSORS: [(&str, Accessor); 27] = [
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),
     ("report", |comparison, _| format!("{:?}", comparison.report())),
     ("overview", |comparison, _| format!("{:?}", comparison.overview())),
@@ -31,6 +31,8 @@ pub const ACCESSORS: [(&str, Accessor); 25] = [
     ("affects", |comparison, id| format!("{:?}", comparison.affects(id))),
     ("dependents", |comparison, id| format!("{:?}", comparison.dependents(id))),
     ("because", |comparison, id| format!("{:?}", comparison.because(id))),
+    ("parents", |comparison, id| format!("{:?}", comparison.parents(id))),
+    ("values", |comparison, id| format!("{:?}", comparison.values(id))),
     ("really_changes", |comparison, id| format!("{:?}", comparison.really_changes(id))),
     ("grouping", |comparison, id| format!("{:?}", comparison.grouping(id))),
     ("conversation", |comparison, id| format!("{:?}", comparison.conversation(id))),
