@@ -4,6 +4,7 @@ import { pluralize, withNamedCharacters } from "../text/strings.js";
 import { compactName } from "../tools/names.js";
 import { actionCaption } from "../view/captions.js";
 import { abridge } from "../view/cascade.js";
+import { mayLoseData } from "../view/heading.js";
 import { elide } from "../view/text-diff.js";
 import type { CascadeEdge, CascadeNode, CascadeView } from "../view/types.js";
 import { codeBlock } from "./escape.js";
@@ -31,9 +32,9 @@ export function mermaidBlock(whole: CascadeView): string {
   return codeBlock(["flowchart LR", ...lines.map((line) => `  ${line}`)], "mermaid");
 }
 
-function classOf({ isExternal, dataLoss, destructive }: CascadeNode): keyof typeof CLASSES | undefined {
-  if (isExternal) return "external";
-  return dataLoss === "yes" || dataLoss === "possible" ? "loss" : destructive ? "destroyed" : undefined;
+function classOf(node: CascadeNode): keyof typeof CLASSES | undefined {
+  if (node.isExternal) return "external";
+  return mayLoseData(node) ? "loss" : node.destructive ? "destroyed" : undefined;
 }
 
 const nodeLabel = (node: CascadeNode): string =>

@@ -3,6 +3,7 @@
 import { capitalize, pluralize } from "../text/strings.js";
 import { actionCaption, cascadeCaption, setName } from "../view/captions.js";
 import { sumBy } from "../view/collections.js";
+import { mayLoseData } from "../view/heading.js";
 import { highlights } from "../view/highlights.js";
 import { joinRich, plainText, rich } from "../view/rich-text.js";
 import type { AdviceView, ChangeView, ResourceHeading, RichText } from "../view/types.js";
@@ -57,9 +58,7 @@ function causeRows(change: ChangeView): string[] {
   const first = advice.filter(
     ({ label }, index) => advice.findIndex((other) => other.label === label) === index,
   );
-  const stateful = cascade?.nodes.filter(
-    ({ depth, dataLoss }) => depth > 0 && ["yes", "possible"].includes(dataLoss),
-  );
+  const stateful = cascade?.nodes.filter((node) => node.depth > 0 && mayLoseData(node));
   return [
     [
       actionCell(change),

@@ -1,6 +1,6 @@
 // Selects the attributes of a resource that a report shows, and counts the others.
 
-import { happensTo, hasEvent, isAvoidable } from "../actions.js";
+import { happensTo } from "../actions.js";
 import type { AttributeValue } from "../generated/types.js";
 import type { Resource } from "../report.js";
 import { type Difference, diagnosisOf, differencesOf } from "../text/differences.js";
@@ -15,7 +15,6 @@ const HIDDEN_TEXT = {
   overflow: "over the limit",
   computed: "known after apply",
   default: "default or read-only",
-  renamed: "shown at the new address",
   empty: "empty or unset",
   equivalent: "likely equivalent",
   ignored: "ignored by rule",
@@ -34,11 +33,10 @@ export function diffOf(
 
 function valuesOf(resource: Resource, options: AttributeOptions): Pick<ChangeView, "attributes" | "hidden"> {
   const isCreated = happensTo(resource).action === "create";
-  const isRenamed = !isCreated && hasEvent(resource, "renamed") && isAvoidable(resource);
   const reasonOf = ({ value, origin }: AttributeValue): HiddenCount["reason"] | null => {
     if (options.verbose) return null;
     if (value.type === "unknown") return "computed";
-    return origin !== "set" ? "default" : isRenamed ? "renamed" : null;
+    return origin === "set" ? null : "default";
   };
   const byReason = groupBy(resource.values, reasonOf);
   const wanted = byReason.get(null) ?? [];

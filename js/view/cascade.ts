@@ -6,7 +6,7 @@ import type { Resource } from "../report.js";
 import { collapse, MIN_COLLAPSED, resourceSet } from "./collapse.js";
 import { groupBy, type NonEmpty, sumBy } from "./collections.js";
 import type { Lookup } from "./dependents.js";
-import { resourceHeading } from "./heading.js";
+import { mayLoseData, resourceHeading } from "./heading.js";
 import { limitOf } from "./limits.js";
 import type { ChangeGroup } from "./outline.js";
 import { actionTotals } from "./totals.js";
@@ -23,7 +23,7 @@ const LINK_TEXT: Partial<Record<Link["kind"], string>> = {
   provider: "provider",
 };
 
-/** `root` stands for all roots of the group. Returns null if they affect nothing. */
+/** `root` represents all roots of the group. Returns null if they affect nothing. */
 export function cascadeView(group: ChangeGroup, root: ResourceSet, qualified = false): CascadeView | null {
   const { roots, dependents } = group;
   if (dependents.length === 0) return null;
@@ -57,7 +57,7 @@ export function cascadeView(group: ChangeGroup, root: ResourceSet, qualified = f
   return abridge({ nodes, total: dependents.length, totals, omitted: 0 }, limitOf("nodes", {}));
 }
 
-/** Reports from earlier releases have no parents, so their dependents hang on the root. */
+/** Reports from earlier releases have no parents, so their dependents are attached to the root. */
 function parentsIn(
   { roots, lookup }: ChangeGroup,
   members: ReadonlySet<Resource>,
@@ -96,11 +96,11 @@ function collapseDependents(parents: ReadonlyMap<Resource, Parent[]>, qualified:
     return isChain ? all.map((each): NonEmpty<Resource> => [each]) : [all];
   });
   const siblings = groupBy(sets, ([resource, ...others]) => {
-    const { label, dataLoss } = resourceHeading(resource);
-    if (others.length > 0 || inner.has(resource) || ["yes", "possible"].includes(dataLoss)) return resource;
+    const heading = resourceHeading(resource);
+    if (others.length > 0 || inner.has(resource) || mayLoseData(heading)) return resource;
     return JSON.stringify([
       resource.type,
-      label,
+      heading.label,
       parents.get(resource)?.map((each) => [each.resource.id, each.via]),
     ]);
   });
@@ -128,7 +128,7 @@ function collapseDependents(parents: ReadonlyMap<Resource, Parent[]>, qualified:
 export function abridge(cascade: CascadeView, limit: number): CascadeView {
   const { nodes } = cascade;
   const parentOf = breadthFirst(nodes);
-  const losesData = (node: number) => Number(["yes", "possible"].includes(nodes[node]?.dataLoss ?? ""));
+  const losesData = (node: number) => Number(mayLoseData(nodes[node] as CascadeNode));
   const inTree = [...parentOf.keys()].sort((a, b) => losesData(b) - losesData(a)).slice(0, limit - 1);
   const kept = new Set([0, ...inTree]);
   const keptParentOf = (node: number): number => {
@@ -167,7 +167,7 @@ export function abridge(cascade: CascadeView, limit: number): CascadeView {
   };
 }
 
-/** Maps each dependent to its parent on a shortest path from the root, nearest first. A cycle hangs on the root. */
+/** Maps each dependent to its parent on a shortest path from the root, nearest first. A cycle is attached to the root. */
 function breadthFirst(nodes: readonly CascadeNode[]): Map<number, number> {
   const edges = nodes.flatMap((node, to) => node.edges.map(({ from }) => ({ from, to })));
   const outgoing = groupBy(edges, ({ from }) => from);

@@ -47,6 +47,9 @@ export function resourceHeading(resource: Resource, qualified = false): Resource
   };
 }
 
+export const mayLoseData = ({ dataLoss }: ResourceHeading): boolean =>
+  dataLoss === "yes" || dataLoss === "possible";
+
 /** An action from a newer release is shown by its name. */
 export const actionTerms = (action: Action | "move") =>
   ACTION_TERMS[action] ?? { symbol: "?", verb: action, past: action };

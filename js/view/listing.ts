@@ -35,6 +35,7 @@ interface ListEntry {
 export class Listing {
   readonly causes: string;
   readonly #entries: ListEntry[];
+  readonly #isQuestion: boolean;
   readonly #filters = new Map<Resource, Filter[]>();
   readonly #texts = new Map<Resource, string>();
   #last: { key: string; counts: ListPage["counts"]; entries: ListEntry[] } | undefined;
@@ -43,6 +44,7 @@ export class Listing {
     const outlines = stackOutlines(plan);
     const entries = (section: Section, heading: string, groups: ChangeGroup[]) =>
       groups.map((group): ListEntry => ({ section, heading, group }));
+    this.#isQuestion = isQuestion(plan);
     this.causes = causesHeadline([...outlines.values()]);
     this.#entries = [
       ...[...outlines].flatMap(([stack, { destructive, updates, others, unchanged }]) => {
@@ -152,7 +154,7 @@ export class Listing {
     const tool = this.plan.stacks.find(({ name }) => name === root.stack)?.tool;
     entry.view ??=
       section === "resources"
-        ? groupView(group, { tool, isQuestion: isQuestion(this.plan) })
+        ? groupView(group, { tool, isQuestion: this.#isQuestion })
         : sideView(section, root);
     return entry.view;
   }
@@ -198,7 +200,7 @@ function filtersOf(resource: Resource): Filter[] {
   );
 }
 
-/** Drift and outputs destroy nothing. */
+/** Describes a drift entry or an output. Neither destroys anything. */
 export const sideView = (section: Section, resource: Resource): ChangeView => ({
   ...driftView(resource),
   ...(section === "outputs" && { label: "output" }),

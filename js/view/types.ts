@@ -163,16 +163,7 @@ export interface ChangeView extends ResourceHeading {
 }
 
 export interface HiddenCount {
-  reason:
-    | "computed"
-    | "default"
-    | "renamed"
-    | "empty"
-    | "equivalent"
-    | "ignored"
-    | "sensitive"
-    | "mirrored"
-    | "overflow";
+  reason: "computed" | "default" | "empty" | "equivalent" | "ignored" | "sensitive" | "mirrored" | "overflow";
   count: number;
   /** For example "5 known after apply". */
   text: string;
@@ -207,7 +198,7 @@ export interface AttributeView {
   new: ValueView | null;
   /** A line diff to show instead of `old` and `new`, for scripts, policies and large collections. */
   lines: DiffLine[] | null;
-  /** Stands for both values, for example "12 items, reordered". */
+  /** Replaces both values, for example "12 items, reordered". */
   summary?: string;
   forcesReplacement: boolean;
   /** Set if the replacement that the attribute forces is only possible. */

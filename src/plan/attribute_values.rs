@@ -102,7 +102,9 @@ impl ValueLister<'_> {
     }
 
     fn push(&mut self, node: NodeId, path: &Path, is_variable: bool) {
-        if path.0.iter().any(|step| matches!(step, Step::Key(key) if ENGINE_KEYS.contains(&key.as_str()))) {
+        let is_engine_key =
+            |step: &Step| matches!(step, Step::Key(key) if ENGINE_KEYS.contains(&key.as_str()));
+        if !self.change.tool.plans_state && path.0.iter().any(is_engine_key) {
             return;
         }
         let (masking, rules) =

@@ -38,6 +38,7 @@ describe("the report", () => {
       ["a[0].b=1", 'tags["x.y"]="z"'],
     ],
     ["a list of scalars whole", created({ a: [1, 2] }), ["a=[1,2]"]],
+    ["a key that only Pulumi reserves", created({ a: { __meta: 1 } }), ["a.__meta=1"]],
     ["nothing for null", created({ a: null }), []],
     [
       "empty values as defaults",

@@ -108,7 +108,7 @@ describe("the graph", () => {
     ).toEqual(["t.a", "t.b"]);
   });
 
-  test("of a stored report without parents hangs on the root", () => {
+  test("of a stored report without parents is attached to the root", () => {
     const stored = JSON.parse(
       JSON.stringify(review(DIAMOND), (key, value) => (key === "parents" ? undefined : value)),
     );

@@ -104,6 +104,12 @@ test("a renamed module is one cause with one block", () => {
   ]);
 });
 
+test("a likely rename shows the old value of an attribute that also changes", () => {
+  const rows = rowsOf(readPlan("terraform-aws/d-renamed-and-changed-without-moved.json"));
+  const retention = rows.map(({ attributes }) => attributes.find(({ path }) => path === "retention_in_days"));
+  expect(retention.map((row) => row?.symbol)).toEqual(["-", "+"]);
+});
+
 test("the verbose report repeats shared code for each resource", () => {
   const rows = rowsOf(readPlan("terraform-aws/d-subnet-removed-from-middle.json"), true);
   expect(rows.map(({ advice: [first] }) => [first?.repeated, first?.snippets.length])).toEqual(

@@ -125,9 +125,12 @@ describe("grouping", () => {
     ]);
   });
 
-  test("the findings of a large group are read once for each distinct edit", () => {
+  test.each([
+    [4, 4],
+    [1000, 204],
+  ])("a large group with %d distinct edits reads the findings of at most %d resources", (edits, limit) => {
     const report = review(
-      planOf(range(300, (index) => replaced(`db.a${index}`, "name", `"a${index % 4}"`, '"b"'))),
+      planOf(range(1000, (index) => replaced(`db.a${index}`, "name", `"a${index % edits}"`, '"b"'))),
     );
     const analyzed = new Set<number>();
     const resources = report.resources.map(
@@ -140,7 +143,7 @@ describe("grouping", () => {
         }),
     );
     toText({ ...report, resources });
-    expect(analyzed.size).toBe(4);
+    expect(analyzed.size).toBeLessThanOrEqual(limit);
   });
 });
 
