@@ -114,7 +114,12 @@ impl Path {
 
     /// The value at this path, if any. Supports only keys and indexes.
     pub fn find(&self, document: &Document) -> Option<NodeId> {
-        self.0.iter().try_fold(document.root(), |node, step| match (step, document.kind(node)) {
+        self.find_in(document, document.root())
+    }
+
+    /// Like [`Path::find`], starting at `parent`.
+    pub fn find_in(&self, document: &Document, parent: NodeId) -> Option<NodeId> {
+        self.0.iter().try_fold(parent, |node, step| match (step, document.kind(node)) {
             (Step::Key(key), NodeKind::Map) => document.member(node, key),
             (Step::Index(index), NodeKind::List) => {
                 document.elements(node).nth(usize::try_from(*index).ok()?)

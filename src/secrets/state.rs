@@ -1,9 +1,10 @@
 //! Finds the values that a Terraform state marks as sensitive, when it is compared as a plain document.
 //!
 //! Covers `.tfstate` files, `terraform show -json`, `terraform output -json`, and resources or changes cut out of these or of a plan.
-//! Also finds the data of Kubernetes Secrets, and secrets in the output of `pulumi config --json`.
+//! Also finds the data of Kubernetes Secrets, secrets in the output of `pulumi config --json`, and the inputs of Pulumi's secret outputs.
 
 use crate::providers::quirks::UNMARKED_SECRETS;
+use crate::tools::pulumi::secret_outputs::marked_outputs;
 use json_diff::json::{self, Document, Needles, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 
@@ -11,14 +12,16 @@ const TYPE_KEY: &str = "\"type\"";
 const SECRET_KEY: &str = "\"secret\"";
 const ESCAPE: &str = "\\u00";
 
-/// Text that accompanies every secret: part of each mark's key, the start of the kinds `Secret` and `SecretList`, a
-/// parameter's flag, the key of a resource type, or an escape that hides one of these. Most documents have none of it and are not walked.
+/// Text that accompanies every secret: part of each mark's key, the start of the kinds `Secret` and `SecretList`, a parameter's flag,
+/// the key of a resource type, the end of the keys for Pulumi's outputs, or an escape that hides one of these.
+/// Most documents have none of it and are not walked.
 const HINTS: Needles = Needles::new(&[
     ("sensitiv", 5),
     ("\"Secret", 1),
     ("NoEcho", 0),
     (TYPE_KEY, 2),
     (SECRET_KEY, 4),
+    ("utputs\"", 0),
     (ESCAPE, 0),
 ]);
 
@@ -97,6 +100,7 @@ impl SecretSearch<'_> {
             self.add_kubernetes_secrets(node);
             self.add_no_echo_default(node);
             self.add_pulumi_config(node);
+            self.add_pulumi_resource(node);
             for member in document.members(node) {
                 self.within(Step::Key(document.text(member.key)), |search| search.visit(member.value));
             }
@@ -189,6 +193,32 @@ impl SecretSearch<'_> {
         if document.member(entry, "secret").is_some_and(|flag| document.kind(flag) == NodeKind::True) {
             self.add_if_present(entry, &["value"]);
             self.add_if_present(entry, &["objectValue"]);
+        }
+    }
+
+    /// Reads `{"inputs": {...}, "outputs": {...}, "additionalSecretOutputs": [...]}`.
+    fn add_pulumi_resource(&mut self, resource: NodeId) {
+        let document = self.document;
+        let Some(inputs) = document.member(resource, "inputs") else { return };
+        let outputs = document.member(resource, "outputs");
+        let mut paths = outputs
+            .map(|outputs| marked_outputs(Some((document, inputs)), (document, outputs)))
+            .unwrap_or_default();
+        let names = document.member(resource, "additionalSecretOutputs").into_iter();
+        for name in names.flat_map(|names| elements(document, names)) {
+            if document.kind(name) == NodeKind::String {
+                self.add_if_present(resource, &["outputs", &document.str(name)]);
+                paths.push(Path(vec![Step::Key(document.text(name))]));
+            }
+        }
+        for path in paths {
+            // Only the other document may have the input.
+            let found = path.find_in(document, inputs).or_else(|| path.find_in(document, outputs?));
+            let Some(node) = found else { continue };
+            let inner =
+                path.0.into_iter().map(|step| if let Step::Key(_) = step { step } else { Step::AnyElement });
+            let steps = self.steps.iter().cloned().chain([Step::Key("inputs".to_owned())]).chain(inner);
+            self.found.push(StateSecret { pattern: Path(steps.collect()), node, hides_keys: true });
         }
     }
 

@@ -1,7 +1,8 @@
 // Redaction of Pulumi's secret outputs, and display of its special values.
 
 import { expect, test } from "vitest";
-import { review, reviewExports, toMarkdown, toText } from "whyreplace";
+import { compare, review, reviewExports, toMarkdown, toText } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
 
 const SIGNATURE = "4dabf18193072939515e22adb298388d";
 const ENCRYPTED = { [SIGNATURE]: "1b47061264138c4ac30d75fd1eb44270", ciphertext: "v1:AAAA" };
@@ -67,6 +68,18 @@ test.each([
         exported({ ...OLD, outputs: { phrase: ENCRYPTED } }),
         exported({ ...NEW, outputs: { phrase: ENCRYPTED } }),
       ),
+  ],
+  ...Object.entries({
+    "an encrypted output": { outputs: { phrase: ENCRYPTED } },
+    additionalSecretOutputs: { ...DECLARED, outputs: OLD.inputs },
+    "an encrypted output that was no input": { inputs: {}, outputs: { phrase: ENCRYPTED } },
+  }).map(([name, fields]): [string, () => ReturnType<typeof compare>] => [
+    `two entries with ${name}`,
+    () => compare(state({ ...OLD, ...fields }), state(NEW)),
+  ]),
+  [
+    "an entry compared with its new inputs",
+    () => compare(state({ ...OLD, outputs: { phrase: ENCRYPTED } }), NEW.inputs, { facts }),
   ],
 ])("an input is hidden in %s", (_, read) => {
   const report = read();

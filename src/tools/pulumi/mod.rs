@@ -12,6 +12,7 @@ pub mod profile;
 pub mod reasons;
 pub mod replace_paths;
 pub mod rule_file;
+pub mod secret_outputs;
 pub mod stack_export;
 mod stacks;
 pub mod state;

@@ -1,6 +1,7 @@
 //! Reads and pairs resource states from exports, steps and events.
 
 use super::profile::PROFILE;
+use super::secret_outputs::marked_outputs;
 use super::stacks::stack_of;
 use super::urn::{provider_change, provider_in, type_in};
 use crate::input::common::builder::PlanBuilder;
@@ -10,7 +11,7 @@ use crate::model::{
 };
 use crate::schema::LinkKind;
 use json_diff::diagnostic::Span;
-use json_diff::json::{self, NodeKind};
+use json_diff::json;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::pulumi_value::{self, signature};
 use json_diff::sort::Gather;
@@ -18,9 +19,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Part of every unknown sentinel, because all are version 4 UUIDs.
 const UUID_VERSION: &str = "-4";
-
-/// A value at this depth counts as secret if any part of it is.
-const MAX_DEPTH: usize = 16;
 
 /// A resource on one side.
 #[derive(Clone, Debug)]
@@ -110,7 +108,7 @@ impl ResourceState {
             marks: MARKS.iter().filter(|(_, is_set)| is_set(state)).map(|(mark, _)| *mark).collect(),
         };
         collect_secrets(builder, &read);
-        read.marked_outputs = marked_outputs(builder, &read);
+        read.marked_outputs = read_marked_outputs(builder, &read);
         read
     }
 }
@@ -131,36 +129,17 @@ fn collect_secrets(builder: &mut PlanBuilder, state: &ResourceState) {
     }
 }
 
-/// The paths of the secrets in the outputs. An input with a secret part is left out, because that part alone makes the whole
-/// output secret.
-fn marked_outputs(builder: &PlanBuilder, state: &ResourceState) -> Vec<Path> {
-    let has_secret =
-        |text: &str| [signature::SECRET, pulumi_value::MASK].iter().any(|mark| json::contains(text, mark));
-    let read = |span| pulumi_value::read_part(builder.source, span, builder.limits).ok();
-    let Some(outputs) = state.outputs.filter(|span| has_secret(builder.source.slice(*span))).and_then(read)
-    else {
-        return Vec::new();
+/// Most outputs have no secret, and are not parsed.
+fn read_marked_outputs(builder: &PlanBuilder, state: &ResourceState) -> Vec<Path> {
+    let has_mark = |span: &Span| {
+        [signature::SECRET, pulumi_value::MASK]
+            .iter()
+            .any(|mark| json::contains(builder.source.slice(*span), mark))
     };
+    let read = |span| pulumi_value::read_part(builder.source, span, builder.limits).ok();
+    let Some(outputs) = state.outputs.filter(has_mark).and_then(read) else { return Vec::new() };
     let inputs = state.inputs.and_then(read);
-    let (mut paths, mut pending) = (Vec::new(), vec![(outputs.root(), Path::default())]);
-    while let Some((node, path)) = pending.pop() {
-        if pulumi_value::is_declared_secret(&outputs, node) || path.0.len() == MAX_DEPTH {
-            let input = inputs.as_ref().and_then(|inputs| Some(inputs.raw(path.find(inputs)?)));
-            paths.extend((!input.is_some_and(has_secret)).then_some(path));
-            continue;
-        }
-        let children: Vec<_> = match outputs.kind(node) {
-            NodeKind::Map => {
-                outputs.members(node).map(|each| (Step::Key(outputs.text(each.key)), each.value)).collect()
-            }
-            NodeKind::List => (0..).map(Step::Index).zip(outputs.elements(node)).collect(),
-            _ => Vec::new(),
-        };
-        for (step, child) in children.into_iter().filter(|(_, child)| has_secret(outputs.raw(*child))) {
-            pending.push((child, Path([&path.0[..], &[step]].concat())));
-        }
-    }
-    paths
+    marked_outputs(inputs.as_ref().map(|inputs| (inputs, inputs.root())), (&outputs, outputs.root()))
 }
 
 /// Dependencies, by property where known.
