@@ -44,6 +44,9 @@ describe("securityChanges", () => {
   const weakens = (path: string, ...grants: string[]) => [{ path, mayWeaken: true, grants }];
   const touches = (path: string) => [{ path, mayWeaken: false, grants: [] }];
   const versioning = (status: string) => ({ versioning_configuration: [{ status }] });
+  const withMfa = { ...allow("s3:Get"), Condition: { Bool: { "aws:MultiFactorAuthPresent": "true" } } };
+  const ports = (from_port: number, to_port: number) => ({ from_port, to_port });
+  const INGRESS = "aws_vpc_security_group_ingress_rule";
 
   test.each<[string, object | null, object | null, object[]]>([
     [
@@ -111,6 +114,13 @@ describe("securityChanges", () => {
     ],
     ["aws_iam_policy", policy(...reads(1)), policy(...reads(1), deny("s3:*")), touches("policy")],
     ["aws_iam_policy", policy(...reads(1), deny("s3:Get")), policy(...reads(1)), weakens("policy")],
+    ["aws_iam_policy", policy(withMfa), policy(allow("s3:Get")), weakens("policy")],
+    ["aws_iam_policy", policy(allow("s3:Get")), policy(withMfa), touches("policy")],
+    ["aws_iam_policy", policy(...reads(1), withMfa), policy(...reads(1)), touches("policy")],
+    [INGRESS, ports(443, 443), ports(443, 65535), weakens("to_port")],
+    [INGRESS, ports(443, 65535), ports(443, 443), touches("to_port")],
+    [INGRESS, ports(80, 80), ports(443, 443), [...touches("from_port"), ...touches("to_port")]],
+    ["aws_vpc_security_group_egress_rule", ports(443, 443), ports(443, 65535), touches("to_port")],
     ["aws_iam_policy", policy(deny("iam:*")), policy(allow("iam:*")), weakens("policy", "iam:*")],
     [
       "aws_lambda_function_url",

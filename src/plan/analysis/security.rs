@@ -7,7 +7,7 @@ use crate::plan::ReviewedPlan;
 use crate::providers::quirks::{attribute_names, fold_name, matches_glob};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, AttributeOrigin, Classification, SecurityChange, ShownValue};
-use json_diff::json::{self, Limits, NodeKind};
+use json_diff::json::{self, Document, Limits, NodeKind};
 use json_diff::path::{Path, PathSyntax};
 use json_diff::sort::Order;
 
@@ -16,6 +16,8 @@ const MAX_LISTED: usize = 20;
 
 /// Parts of the names of types and attributes in which an address range grants no access.
 const OUTBOUND_WORDS: [&str; 4] = ["destination", "egress", "outbound", "route"];
+
+const PORT_BOUNDS: [&str; 2] = ["fromport", "toport"];
 
 const OFF: [&str; 12] = [
     "",
@@ -118,7 +120,8 @@ impl SecurityFinder<'_> {
             !ATTRIBUTES.is_protection(&name) && ["disable", "skip"].iter().any(|word| name.contains(word));
         let is_weaker = old.zip(new).is_some_and(|(old, new)| match (is_on(&old), is_on(&new)) {
             _ if is_reset => false,
-            _ if is_setting && after.denials < before.denials => true,
+            _ if is_setting && after.lifts_restriction(&before) => true,
+            _ if PORT_BOUNDS.contains(&&*name) => self.opens_more_ports() && !self.is_outbound(&name),
             (true, false) if is_negated => is_exposure,
             (true, false) => is_safeguard,
             (false, true) if is_created => is_exposure && is_setting && new == "true",
@@ -140,6 +143,19 @@ impl SecurityFinder<'_> {
             self.found.insert(position, change);
             self.found.truncate(MAX_LISTED);
         }
+    }
+
+    fn opens_more_ports(&self) -> bool {
+        let width = |side: &Document| {
+            let [from, to] = PORT_BOUNDS.map(|bound| {
+                let member =
+                    side.members(side.root()).find(|each| fold_name(&side.text(each.key)) == bound)?;
+                side.raw(member.value).trim_matches('"').parse::<i32>().ok()
+            });
+            to?.checked_sub(from?)
+        };
+        let documents = &self.reviewed.documents;
+        width(&documents.old).zip(width(&documents.new)).is_some_and(|(old, new)| new > old)
     }
 
     /// A rule states its direction in its type, in the attribute's name, or in an attribute such as `type = "egress"`.
@@ -164,6 +180,9 @@ struct Permissions {
     /// The broad grants outside of denying statements, sorted.
     grants: Vec<String>,
     denials: usize,
+    /// The numbers of allowing statements with and without a condition.
+    conditional: usize,
+    unconditional: usize,
 }
 
 impl Permissions {
@@ -184,6 +203,10 @@ impl Permissions {
                     self.denials += 1;
                 }
                 NodeKind::Map => {
+                    if document.members(node).any(|each| is_word(each.value, "allow")) {
+                        let has_condition = document.members(node).any(|each| is_word(each.key, "condition"));
+                        *(if has_condition { &mut self.conditional } else { &mut self.unconditional }) += 1;
+                    }
                     pending.extend(
                         document.members(node).map(|each| (each.value, is_word(each.key, "resource"))),
                     );
@@ -200,6 +223,12 @@ impl Permissions {
                 _ => {}
             }
         }
+    }
+
+    /// Whether a denial is gone, or a statement has lost its condition.
+    fn lifts_restriction(&self, old: &Permissions) -> bool {
+        self.denials < old.denials
+            || self.conditional < old.conditional && self.unconditional > old.unconditional
     }
 
     /// The grants that it has more often than `old`.
