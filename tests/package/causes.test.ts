@@ -146,6 +146,13 @@ test("without a configuration, one substitution is one cause", () => {
   ]);
 });
 
+test("one fix undoes a substitution in several address ranges", () => {
+  const ranges = [named(A, "10.0.0.0/17", "10.1.0.0/17"), named(B, "10.0.128.0/17", "10.1.128.0/17")];
+  const [cause] = review(planOf(ranges)).causes;
+  expect(cause).toMatchObject({ old: '"10.0"', new: '"10.1"', fixes: [{ kind: "keep" }] });
+  expect(cause?.fixes[0]?.text).toMatchInlineSnapshot(`"Change \`"10.1"\` back to \`"10.0"\`."`);
+});
+
 test("a cause shows no part of a sensitive value", () => {
   const sensitive = { before_sensitive: '{"name": true}', after_sensitive: '{"name": true}' };
   const plan = review(

@@ -10,8 +10,11 @@ const MAX_WORDS_LENGTH: usize = 80;
 /// The words that a cause replaces and their replacement, as JSON.
 pub fn replaced_words(cause: &PlanCause) -> Option<[String; 2]> {
     let [old, new] = [&cause.old, &cause.new].map(|json| json.as_ref()?.strip_prefix('"')?.strip_suffix('"'));
-    let words = substitution(old?, new?).filter(|words| words.iter().all(|text| !text.contains('\\')))?;
-    Some(words.map(|text| format!("\"{text}\"")))
+    let (old, new) = (old?, new?);
+    // Without a path, the values may be words already, such as the start of an IP address.
+    let is_words = cause.path.is_none() && old != new && old.len().max(new.len()) <= MAX_WORDS_LENGTH;
+    let words = substitution(old, new).or_else(|| is_words.then(|| [old, new].map(str::to_owned)))?;
+    words.iter().all(|text| !text.contains('\\')).then(|| words.map(|text| format!("\"{text}\"")))
 }
 
 /// The replaced text and its replacement. Neither is empty, a Boolean or a bare number.
