@@ -5,12 +5,10 @@ use crate::diff::decide::SiteContext;
 use crate::model::ATTRIBUTES;
 use crate::providers::facts::AppliedFacts;
 use crate::providers::quirks::attribute_names;
-use crate::rules::Rule;
-use crate::schema::{Action, Classification, Coverage, Family};
+use crate::schema::{Action, Classification, Coverage};
 use json_diff::json::NodeKind;
 use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
-use std::rc::Rc;
 
 pub fn coverage(
     reviewed: &ReviewedResource,
@@ -18,11 +16,9 @@ pub fn coverage(
     applied: Option<&AppliedFacts>,
 ) -> Coverage {
     let decision = reviewed.decision();
-    let has_cost = |rule: &Rc<Rule>| rule.source.is_none() && rule.of(Family::Cost).next().is_some();
     let mut coverage = Coverage {
         r#type: decision.options.r#type.as_deref().or(stated_type).unwrap_or_default().to_owned(),
-        has_cost_rules: decision.differences.rules().rules().iter().any(has_cost)
-            || !decision.options.replace_on_changes.is_empty(),
+        has_cost_rules: decision.has_cost_rules(),
         source: applied.map(|applied| applied.facts.source.to_string()),
         is_manifest: applied.is_some_and(|applied| applied.facts.is_manifest),
         ..Coverage::default()

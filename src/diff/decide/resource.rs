@@ -11,7 +11,8 @@ use super::plan_mismatch::plan_mismatch;
 use crate::diff::compare::{Difference, Differences, OptionPaths};
 use crate::rules::{Flag, Rules, Word};
 use crate::schema::{
-    Action, Certainty, Classification, Counts, OldIs, Options, Outcome, PropertyDiff, Resource, Verdict,
+    Action, Certainty, Classification, Counts, Family, OldIs, Options, Outcome, PropertyDiff, Resource,
+    Verdict,
 };
 use crate::tools::pulumi::engine::diff_kind;
 use json_diff::diagnostic::Problem;
@@ -245,6 +246,13 @@ impl ResourceDecision {
         *self
             .is_replaced
             .get_or_init(|| self.contexts(SiteDecision::definitely_forces_replace).next().is_some())
+    }
+
+    /// Whether the user says which changes force replacement.
+    pub fn has_cost_rules(&self) -> bool {
+        let mut rules = self.differences.rules().rules().iter();
+        rules.any(|rule| rule.source.is_none() && rule.of(Family::Cost).next().is_some())
+            || !self.options.replace_on_changes.is_empty()
     }
 
     /// The decisions for which `is_wanted` holds, each with its context.

@@ -47,6 +47,7 @@ pub struct FindingReader<'d> {
     documents: Option<&'d Documents>,
     /// The plan's replace paths that have a real difference. Computed on first use.
     explained_replace_paths: OnceCell<PatternSet>,
+    has_cost_rules: OnceCell<bool>,
     /// The plan's replace paths that gain or lose an element. Computed on first use.
     resized_replace_paths: OnceCell<PatternSet>,
     assessor: OnceCell<Assessor>,
@@ -116,6 +117,7 @@ impl ExplainedDecision {
             inherited: None,
             resized_replace_paths: OnceCell::new(),
             explained_replace_paths: OnceCell::new(),
+            has_cost_rules: OnceCell::new(),
         }
     }
 }
@@ -170,6 +172,11 @@ impl<'d> FindingReader<'d> {
         let SiteExplanation { suggestion, group, nested } = &explanation.sites[index];
         let [old, new] = self.shown(context);
         let is_incidental = decision.forces_replace() && !assessed.forces_replace;
+        let action = self.reported_action(path, decision);
+        // An update is only the default if neither a plan nor a rule gives the action.
+        let is_undetermined = action == Action::Update
+            && plan_facts.stated.is_none()
+            && !self.has_cost_rules.get_or_init(|| explained.decision.has_cost_rules());
         let message = explain::message(&explain::MessageFacts {
             context: *context,
             path: &path.to_string(),
@@ -177,7 +184,7 @@ impl<'d> FindingReader<'d> {
             cause: *cause,
             assessment,
             shown: [old.as_ref(), new.as_ref()],
-            worst_action: if is_incidental { Action::NoOp } else { self.reported_action(path, decision) },
+            worst_action: if is_incidental || is_undetermined { Action::NoOp } else { action },
             consequence: *consequence,
             labels: explained.display.labels,
             is_in_place: plan_facts.is_in_place(),
