@@ -137,6 +137,7 @@ async function evaluate(
   const messages = [
     ...idle.map((pattern) => `warning: --only ${pattern} matches no resource.`),
     ...unused,
+    ...assumedUpdate(report, gate),
     ...(failing.length === 0 || isOnlyLikely(report, gate)
       ? []
       : [`error: --fail-on ${matched.join(", ")} matched: ${listed(failing)}.`]),
@@ -163,6 +164,14 @@ function unknownCosts(report: Report, gate: Gate): string[] {
     return ["error: --fail-on replace cannot decide, because the replacement is only likely."];
   return resourcesOf(report).some((resource) => actionOf(resource) === "update")
     ? ["error: --fail-on replace requires --rules for this input, to identify the immutable properties."]
+    : [];
+}
+
+/** The user's rules decide the gate, even if they leave the verdict open. */
+function assumedUpdate(report: Report, { failOn, knowsCosts }: Gate): string[] {
+  const isOpen = !isPlan(report) && report.conclusion.expected.verdict === "update-or-replace";
+  return isOpen && knowsCosts && failOn.includes("replace")
+    ? ["warning: --fail-on replace assumes an update, because no rule marks a changed key as immutable."]
     : [];
 }
 

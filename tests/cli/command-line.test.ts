@@ -436,6 +436,16 @@ describe("--fail-on", () => {
     expect(run(["old.json", "new.json", "--fail-on", "any"]).code).toBe(1);
   });
 
+  test("a gate that passes on rules without a cost keyword warns", () => {
+    const gate = (keyword: string) => {
+      writeFileSync(join(folder, "costs.json"), JSON.stringify({ "*": { other: keyword } }));
+      const { code, error } = run(["old.json", "new.json", "--fail-on", "replace", "--rules", "costs.json"]);
+      return { code, warns: error.includes("assumes an update") };
+    };
+    expect(gate("integer")).toEqual({ code: 0, warns: true });
+    expect(gate("immutable")).toEqual({ code: 0, warns: false });
+  });
+
   test("an unknown plan version fails the gate", () => {
     const input = planOf([]).replace('"1.2"', '"2.0"');
     expect(run(["-"], { input }).code).toBe(0);
