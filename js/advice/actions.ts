@@ -35,6 +35,11 @@ export const ACTIONS = {
     return removal({ text, more: KEEP_OBJECT, snippets }, mayBeRenamed, context);
   },
   AccessRemoved: () => ({ text: "Restore the resource in the configuration." }),
+  NewVersion: () => ({
+    reading: "A new version takes its place, because the logical ID has a hash of the function or API.",
+    text: "Undo the change to that function or API.",
+    more: "If you changed nothing, look for a library upgrade or a bundle that differs in every build.",
+  }),
   Disabled: () => ({ text: "Make `lifecycle.enabled` true again." }),
   Deposed: () => ({
     reading: "This deletes an object left over from an earlier replacement.",

@@ -43,6 +43,7 @@ situations! {
     Removed { state_address: String, may_be_renamed: bool } => Forget,
     InstanceRemoved { state_address: String, may_be_renamed: bool } => ForgetInstance,
     AccessRemoved {} => Restore,
+    NewVersion {} => Restore,
     Disabled {} => Enable,
     Deposed {} => Finish,
     Requested {} => PlanAgain,

@@ -22,6 +22,23 @@ const values = (text: string, id: string) =>
     resource(text, id)?.findings.map((each) => [each.path, [each.old?.text, each.new?.text]]) ?? [],
   );
 
+test("a Lambda version that has a successor is not restored", () => {
+  const advice = (successor: string) => {
+    const text = stack(
+      "Shop",
+      "[-] AWS::Lambda::Version FnCurrentVersion624EBF8B1f87c52f destroy",
+      `[+] AWS::Lambda::Version ${successor}CurrentVersion624EBF8Ba609e2f1`,
+    );
+    return review(text).resources.flatMap(({ fixes }) => fixes);
+  };
+  expect(advice("Fn").map(({ text }) => text)).toMatchInlineSnapshot(`
+    [
+      "A new version takes its place, because the logical ID has a hash of the function or API. Undo the change to that function or API. If you changed nothing, look for a library upgrade or a bundle that differs in every build.",
+    ]
+  `);
+  expect(advice("Other").map(({ kind }) => kind)).toEqual(["forget"]);
+});
+
 describe("recorded output", () => {
   test.each([
     ["same", 0, 0],

@@ -3,8 +3,27 @@
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
 use crate::diff::decide::SiteDecision;
+use crate::model::ResourceChange;
 use crate::schema::{Action, Event};
+use crate::tools::cloudformation::facts::TypeBehavior;
 use json_diff::path::Path;
+
+/// A version is deleted, and the stack creates one whose logical ID differs only in its hash.
+pub fn new_version(subject: &Subject) -> Option<Advice> {
+    let Subject { plan, change, action, .. } = *subject;
+    let is_successor = |(index, other): (usize, &ResourceChange)| {
+        (other.stack, &other.r#type) == (change.stack, &change.r#type)
+            && without_hash(&other.address) == without_hash(&change.address)
+            && plan.happens(index) == Action::Create
+    };
+    let is_version = action == Action::Delete && TypeBehavior::of(&change.r#type).is_version();
+    (is_version && plan.changes().iter().enumerate().any(is_successor))
+        .then(|| subject.advice(Situation::NewVersion {}))
+}
+
+fn without_hash(id: &str) -> &str {
+    id.trim_end_matches(|each: char| each.is_ascii_hexdigit())
+}
 
 /// The block, or one of its instances, is no longer in the configuration.
 pub fn removed(subject: &Subject) -> Option<Advice> {

@@ -15,7 +15,7 @@ mod edits;
 mod emit;
 mod evaluate;
 mod externals;
-mod facts;
+pub mod facts;
 pub mod formats;
 mod functions;
 mod parameters;
