@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
-use whyreplace::schema::{EqualityKind, Family, WordDescription};
+use whyreplace::schema::{Family, WordDescription};
 
 /// The files generated from the catalog, with their expected contents.
 fn made() -> [(&'static str, String); 3] {
@@ -203,13 +203,8 @@ fn describe(text: &mut String, word: &WordDescription) {
     let value =
         |value: &str| if value.is_empty() { "a missing value".to_owned() } else { format!("`{value}`") };
     let pair = |(a, b): (&str, &str)| format!("{} and {}", value(a), value(b));
-    let kind = word.kind.map(|kind| match kind {
-        EqualityKind::Canonical => "converts each value to a canonical form".to_owned(),
-        EqualityKind::Relation => "compares the two values as a pair".to_owned(),
-    });
     let rows = [
         ("Arguments", Some(word.arguments.clone())),
-        ("Kind", kind),
         ("Use when", Some(word.safe.to_owned())),
         ("Avoid when", Some(word.unsafe_when.to_owned())),
         ("Example", word.equal.map(|equal| format!("with `{}`, {} are equal", word.written, pair(equal)))),
