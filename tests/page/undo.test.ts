@@ -5,6 +5,7 @@ import { toFragment } from "whyreplace";
 import { FIELD_LIMIT } from "../../www/src/engine/source.js";
 import { Site, violations } from "../browser/page.js";
 import { alikePlan, terraformPlan } from "../browser/plan.js";
+import { planOf, updated } from "../support/plans.js";
 
 const site = await Site.open();
 const shown = await site.tab();
@@ -181,6 +182,30 @@ describe("undo", () => {
     await shown.after(() => button("Undo").click());
     expect(await button("Undo").boundingBox()).toEqual(before);
     expect(await violations(shown)).toEqual([]);
+  });
+});
+
+describe("a value that only the previous plan marks as sensitive", () => {
+  const change = updated("store_db.main", '{"id": "d", "note": "a"}', '{"id": "d", "note": "correct horse"}');
+  const marked = planOf([{ ...change, change: { after_sensitive: '{"note": true}' } }]);
+  const undo = () => shown.after(() => press("Control+z"));
+  const DETOURS = {
+    "undo and redo": () => undo().then(() => shown.after(() => button("Redo").click())),
+    "undoing an unrelated plan": () => shown.after(() => pasteOnPage(PLAN)).then(undo),
+    "undoing a pair": () => shown.after(() => drop(PAIR.old, PAIR.new)).then(undo),
+    "a visit to the other tab": async () => {
+      await shown.after(() => button("Old and new").click());
+      await shown.after(() => button("Plan").click());
+    },
+  };
+
+  test.each(Object.entries(DETOURS))("stays redacted after %s", async (_, detour) => {
+    await shown.compare(PAIR.old, PAIR.new);
+    for (const plan of [marked, planOf([change])]) await shown.after(() => pasteOnPage(plan));
+    await detour();
+    await shown.row("note").waitFor();
+    expect((await inputs()).plan).toBe(planOf([change]));
+    expect(await page.locator(".plan").innerHTML()).not.toContain("horse");
   });
 });
 

@@ -28,8 +28,8 @@ export class Analysis implements ReactiveController {
   rules: ParsedRules = { text: NO_RULES, types: [], section: "", keywords: new Map() };
   /** Increases whenever the documents change. */
   version = 0;
-  /** Whether the next plan must not be compared with the current one. */
-  forgetsPrevious = false;
+  /** Whether the documents come from undo or redo, and have not been analyzed since. */
+  isRestored = false;
   /** Work that has run long enough to show progress. */
   readonly slowTasks = new Set<{ label: string }>();
 
@@ -224,11 +224,13 @@ export class Analysis implements ReactiveController {
       plan: host.plan instanceof StackFiles ? host.plan.files : host.plan,
     };
     this.#workerVersion = -1;
-    const { needsSchemas } = await this.#worker.call("read", sources, this.forgetsPrevious);
-    this.forgetsPrevious = false;
+    const { needsSchemas } = await this.#worker.call("read", sources);
     const schemas = needsSchemas ? await loadSchemas() : undefined;
     if (!isLatest()) throw new Superseded();
-    const outcome = await withFacts(() => this.#worker.call("analyze", settings, selection, schemas));
+    const outcome = await withFacts(() =>
+      this.#worker.call("analyze", settings, selection, this.isRestored, schemas),
+    );
+    if (isLatest()) this.isRestored = false;
     this.#workerVersion = version;
     return outcome;
   }

@@ -13,7 +13,6 @@ import {
   reviewTemplates,
 } from "whyreplace";
 import { isOfTool } from "#package/api/compare-plans.js";
-import { withSecretsOf } from "#package/lazy/reports.js";
 import { areComparable } from "#package/model/compared-plans.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan } from "#package/model/resources.js";
@@ -25,6 +24,7 @@ import { rich } from "#package/view/rich-text.js";
 import { excerpt } from "../report/excerpt.js";
 import type { Problem, Result, Side } from "../report/types.js";
 import { pairOptions, planOptions, type Settings } from "./inputs.js";
+import { inheritSecrets, keepSecrets, withKeptSecrets } from "./kept-secrets.js";
 import { type Content, isEmpty, readSource, type Source, textOf } from "./source.js";
 
 export type Sources = Record<Side, Source> & { plan: Source | File[] };
@@ -76,10 +76,12 @@ export function analyze(
   const options = planOptions(settings);
   if ("stacks" in documents) return { report: reviewStacks(documents.stacks, options) };
   if ("plan" in documents) {
-    const report = review(documents.plan, options);
+    const report = withKeptSecrets(review(documents.plan, options));
     if (!previous || !isPlan(previous) || previous.resources.length > MAX_PREVIOUS_RESOURCES)
       return { report };
-    return areComparable(comparePlans(previous, report)) ? compareWithPrevious(report, previous) : { report };
+    if (!areComparable(comparePlans(previous, report))) return { report };
+    keepSecrets(report, previous);
+    return compareWithPrevious(report, previous);
   }
   const { old, new: now } = documents;
   if (schemas !== undefined) return { report: reviewTemplates(old, now, { ...options, schemas }) };
@@ -108,8 +110,7 @@ function analyzePlans(old: Plan, now: Plan): Analyzed | undefined {
 
 /** A value that is sensitive in the previous plan is redacted in the new one too. */
 function compareWithPrevious(plan: Plan, previous: Plan): Analyzed {
-  const report = withSecretsOf(plan, previous);
-  if (report !== plan) plan.dispose();
+  const report = inheritSecrets(plan, previous);
   const plans = comparePlans(previous, report);
   const { summary, resolved } = comparedPlansView(plans);
   const items = resolved.items.map((line) => rich`No longer planned: ${line}`);

@@ -38,8 +38,7 @@ const METHODS = {
     await start(() => instantiateFrom(module));
   },
   isPlan: async (source: Source) => isPlanInput(await readSource(source)),
-  async read(sources: Sources, forgetsPrevious: boolean): Promise<{ needsSchemas: boolean }> {
-    if (forgetsPrevious) closeSession();
+  async read(sources: Sources): Promise<{ needsSchemas: boolean }> {
     documents = await readDocuments(sources);
     return { needsSchemas: needsSchemas(documents) };
   },
@@ -47,7 +46,12 @@ const METHODS = {
     facts = loaded;
   },
   /** Analyzes the documents that were read last. Returns null if it needs `setFacts` first. */
-  analyze(given: Settings, selection: Selection, schemas?: string): AnalysisReply | null {
+  analyze(
+    given: Settings,
+    selection: Selection,
+    isRestored: boolean,
+    schemas?: string,
+  ): AnalysisReply | null {
     const settings = withFacts(given);
     // Only small documents are analyzed twice to find out whether they need the facts.
     if (facts === undefined && !("old" in documents && documents.old.length <= FIELD_LIMIT)) return null;
@@ -60,7 +64,8 @@ const METHODS = {
       return null;
     }
     session = new Session(analyzed.report, settings);
-    sincePrevious = analyzed.sincePrevious;
+    // A restored plan inherits the secrets of the one that it replaces, but is not a revision of it.
+    sincePrevious = isRestored && "plan" in documents ? undefined : analyzed.sincePrevious;
     return outcome(selection);
   },
   decide(given: Settings, selection: Selection): AnalysisReply | null {

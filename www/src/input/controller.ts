@@ -367,8 +367,7 @@ export class InputController {
   #restore({ example, parkedPlan, isPlanTab, isFromLink, ...inputs }: Snapshot): void {
     const { host, analysis, navigation } = this.context;
     const isOtherResult = inputs.plan !== host.plan || inputs.report !== host.report;
-    // A restored plan is not a revision of the one that it replaces.
-    analysis.forgetsPrevious ||= isOtherResult;
+    analysis.isRestored ||= isOtherResult;
     if (isOtherResult) this.#clearResult();
     else if (inputs.rules !== host.rules) this.rules.expectEffect();
     if (inputs.type !== host.type) this.#pairType.reset();
