@@ -198,6 +198,22 @@ describe("isolation from the host page", () => {
       await expect.poll(() => editorText(field)).toBe('{"partitions": 7}');
     }));
 
+  test("Reset keeps a setting that a script has changed since the edit", () =>
+    within({ body: slotted(TOPIC, 'type="topic" compact') }, async (host) => {
+      const reset = host.page.getByRole("button", { name: "Reset" });
+      const settings = () =>
+        host.element().evaluate((element) => ["rules", "type"].map((name) => Reflect.get(element, name)));
+      await host.title().waitFor();
+      const [rules] = await settings();
+      await host.page.getByRole("checkbox", { name: "Immutable: policy" }).click();
+      await reset.waitFor();
+      await host.set({ type: "queue" });
+      await reset.click();
+      expect(await settings()).toEqual([rules, "queue"]);
+      await host.set({ type: "topic" });
+      expect(await reset.count()).toBe(0);
+    }));
+
   test("removed and put back", () =>
     within({ body: `<main>${SPURIOUS}</main><aside></aside>` }, async (host) => {
       await host.title().waitFor();

@@ -51,6 +51,16 @@ const drop = (...texts: string[]) =>
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   }, texts);
 
+/** Presses Ctrl+Z before the worker can say whether the pasted text is a plan. */
+const pasteAndUndoAtOnce = (selector: string, text: string) =>
+  page.locator(selector).evaluate((target, text) => {
+    const init = { bubbles: true, cancelable: true, composed: true };
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    target.dispatchEvent(new ClipboardEvent("paste", { ...init, clipboardData }));
+    target.dispatchEvent(new KeyboardEvent("keydown", { ...init, key: "z", ctrlKey: true }));
+  }, text);
+
 const openLink = async () => page.evaluate((hash) => location.assign(hash), await toFragment(PAIR));
 
 async function chooseExample() {
@@ -151,6 +161,30 @@ describe("undo", () => {
     expect(await page.locator(".previous-plan").count()).toBe(0);
   });
 
+  test.each([
+    ["the page", "h1", PLAN],
+    ["an editor", "#old-field", PAIR.old],
+  ])("waits for a paste into %s that is still being read", async (_, selector, first) => {
+    await shown.after(() => pasteOnPage(PLAN));
+    if (first !== PLAN) await pasteOnPage(first).then(() => shown.field("old").focus());
+    const before = await inputs();
+    await pasteAndUndoAtOnce(selector, alikePlan(2));
+    await button("Redo").waitFor();
+    expect(await inputs()).toEqual(before);
+    await shown.after(() => button("Redo").click());
+    expect(await inputs()).toEqual({ ...before, plan: alikePlan(2) });
+  });
+
+  test("of typing keeps a plan that was pasted into the same editor", async () => {
+    await shown.clear();
+    await shown.after(() => pasteInto("old", PLAN));
+    await button("Old and new").click();
+    await shown.field("old").press("x");
+    await press("Control+z");
+    await button("Plan").click();
+    expect(await inputs()).toMatchObject({ old: "", plan: PLAN });
+  });
+
   test("in an editor puts the cursor at the change", async () => {
     await shown.compare('{"a": 1, "b": 1}', PAIR.new);
     await shown.field("old").press("Control+Home");
@@ -209,6 +243,16 @@ describe("a value that only the previous plan marks as sensitive", () => {
   });
 });
 
+test("the Plan tab does not bring back a plan that a later one replaced", async () => {
+  await shown.after(() => pasteOnPage(PLAN));
+  await button("Old and new").click();
+  await shown.after(() => pasteOnPage(alikePlan(2)));
+  await pasteOnPage(PAIR.old);
+  await shown.field("new").waitFor();
+  await button("Plan").click();
+  expect((await inputs()).plan).toBe("");
+});
+
 describe("leaving the page", () => {
   const warns = () => page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
 
@@ -244,6 +288,13 @@ describe("leaving the page", () => {
     expect(await warns()).toBe(false);
     await shown.openOptions();
     await shown.field("rules").fill('{"*": {"a": "immutable"}}');
+    expect(await warns()).toBe(true);
+  });
+
+  test("asks for a live state alone", async () => {
+    await shown.clear();
+    await shown.openOptions();
+    await page.locator("#remote-field").fill(PAIR.old);
     expect(await warns()).toBe(true);
   });
 

@@ -116,13 +116,12 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
     const example = changed.has("example") && this.examples.find(({ id }) => id === this.example);
     if (example) input.load(example);
     if (changed.has("report")) analysis.clear();
-    const haveDocumentsChanged = DOCUMENTS.some((name) => changed.has(name));
-    if (haveDocumentsChanged) {
+    if (DOCUMENTS.some((name) => changed.has(name))) {
       analysis.documentsChanged();
       rules.documentsChanged();
     }
     if ([...DOCUMENTS, ...SETTINGS].some((name) => changed.has(name))) analysis.schedule(input.debounceMs);
-    input.beforeRender(haveDocumentsChanged);
+    input.beforeRender(changed);
   }
 
   protected override render(): View {
@@ -153,11 +152,11 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
   }
 
   #onPaste(event: ClipboardEvent): void {
-    if (!this.readonly && this.#accepts(event)) handlePaste(this.#app.input, event);
+    if (!this.readonly && this.#accepts(event)) handlePaste(this.#app.input.opener, event);
   }
 
   #onDrag(event: DragEvent): void {
-    const isDragging = !this.readonly && this.handles(event) && handleDrag(this.#app.input, event);
+    const isDragging = !this.readonly && this.handles(event) && handleDrag(this.#app.input.opener, event);
     if (isDragging !== this.#isDragging) this.requestUpdate();
     this.#isDragging = isDragging;
   }

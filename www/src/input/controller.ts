@@ -1,19 +1,26 @@
-// Writes typed, pasted and opened input into the element's properties.
+// Writes the user's input into the element's properties, with undo.
 
+import type { PropertyValues } from "lit";
 import type { Input } from "whyreplace";
-import type { Direction, TextField } from "../editor/types.js";
-import { DEFAULT_INPUTS, DOCUMENTS, hasInput, type Inputs, inputsOf, NO_RULES } from "../engine/inputs.js";
-import { editableSource, FIELD_LIMIT, isEmpty, type Source, StackFiles } from "../engine/source.js";
+import type { Direction } from "../editor/types.js";
+import {
+  DEFAULT_INPUTS,
+  DOCUMENTS,
+  hasInput,
+  type Inputs,
+  inputsOf,
+  NO_RULES,
+  SETTINGS,
+} from "../engine/inputs.js";
+import { isEmpty, type Source } from "../engine/source.js";
 import type { Example } from "../examples/examples.js";
 import { type Problem, type Result, SIDES, type Side } from "../report/types.js";
 import type { RulesController } from "../rules/controller.js";
 import type { ShareController } from "../share/controller.js";
 import type { Context } from "../ui/context.js";
-import { INPUT_NAME } from "../ui/diagnostics.js";
-import { oldThenNew, sideNamed } from "./file-names.js";
 import { History } from "./history.js";
+import { Opener } from "./opener.js";
 import { PairType } from "./pair-type.js";
-import { isDocument, isInsertion, replacesField } from "./paste.js";
 import { TypeField } from "./type-field.js";
 
 /** The pause in typing after which the input is analyzed, and after which its errors are shown and an undo step ends. */
@@ -34,6 +41,7 @@ export class InputController {
   /** The example, until its documents are edited. */
   example: Example | undefined;
   readonly typeField: TypeField;
+  readonly opener: Opener;
 
   readonly #pairType: PairType;
   readonly #history = new History(() => this.#snapshot());
@@ -48,9 +56,6 @@ export class InputController {
   #typingTimer: ReturnType<typeof setTimeout> | undefined;
   #mayLoseFocus = false;
   #seenProblems: readonly Problem[] = [];
-  #lastPaste: string | undefined;
-  /** The two files that were opened together, until another input replaces them. */
-  #fileNames: string[] = [];
 
   constructor(
     readonly context: Context,
@@ -58,8 +63,18 @@ export class InputController {
     private readonly share: ShareController,
   ) {
     this.typeField = new TypeField(context);
-    this.#pairType = new PairType(context.host);
-    rules.beforeEdit = () => this.#record();
+    this.#pairType = new PairType(context.host, () => this.#set({ type: "" }));
+    this.opener = new Opener(context, this.#pairType, {
+      hasExample: () => this.example !== undefined,
+      leaveExample: (inputs) => this.#leaveExample(inputs),
+      record: () => this.#record(),
+      set: (inputs) => this.#set(inputs),
+      setPlan: (plan) => this.#setPlan(plan),
+    });
+    rules.beforeEdit = () => {
+      this.#record();
+      this.#isUserChange = true;
+    };
   }
 
   /** Whether the Plan tab is shown without a plan. */
@@ -77,8 +92,8 @@ export class InputController {
     const { host } = this.context;
     const plan = this.isPlan ? host.plan : this.#parkedPlan;
     const inputs = { ...inputsOf(host), plan };
-    const hasRules = ![NO_RULES, ""].includes(host.rules.trim());
-    return this.example === undefined && (hasInput(inputs) || hasRules) && !this.share.isLinked(inputs);
+    const hasSettings = ![NO_RULES, ""].includes(host.rules.trim()) || Object.keys(host.options).length > 0;
+    return this.example === undefined && (hasInput(inputs) || hasSettings) && !this.share.isLinked(inputs);
   }
 
   get isPlan(): boolean {
@@ -98,11 +113,15 @@ export class InputController {
     return this.#typingIn === field ? undefined : this.context.analysis.errorIn(field);
   }
 
-  /** Notices documents that a script has set, and expands panels that have new errors. */
-  beforeRender(haveDocumentsChanged: boolean): void {
+  /** Notices inputs that a script has set, and expands panels that have new errors. */
+  beforeRender(changed: PropertyValues): void {
     const { host, analysis } = this.context;
+    const haveDocumentsChanged = DOCUMENTS.some((name) => changed.has(name));
     if (haveDocumentsChanged && hasInput(host)) this.#isPlanTab = false;
     if (haveDocumentsChanged && !this.#isUserChange) this.#forgetEdits();
+    if (this.#original && !this.#isUserChange)
+      for (const name of SETTINGS)
+        if (changed.has(name)) Object.assign(this.#original, { [name]: host[name] });
     this.#isUserChange = false;
     if (host.compact && !host.hasUpdated)
       this.panels.rules = host.rules !== NO_RULES || Object.keys(host.options).length > 0;
@@ -116,8 +135,8 @@ export class InputController {
 
   /** Reopens two unrelated plan files as stacks, so that neither is hidden. Returns whether it did. */
   separatesPlans({ sincePrevious }: Result): boolean {
-    const areUnrelated = this.#fileNames.length > 0 && sincePrevious?.isComparable === false;
-    if (areUnrelated) this.#openSidesAsStacks();
+    const areUnrelated = this.opener.fileNames.length > 0 && sincePrevious?.isComparable === false;
+    if (areUnrelated) this.opener.openSidesAsStacks();
     return areUnrelated;
   }
 
@@ -188,6 +207,12 @@ export class InputController {
 
   /** Undoes or redoes the last change to the documents, rules or settings. */
   step(direction: Direction): void {
+    const { pending } = this.opener;
+    // A paste that is still being read is the last change.
+    if (pending.size > 0) {
+      void Promise.allSettled(pending).then(() => this.step(direction));
+      return;
+    }
     const snapshot = this.canStep(direction) && this.#history.step(direction);
     if (!snapshot) return;
     this.#restore(snapshot);
@@ -222,97 +247,21 @@ export class InputController {
   }
 
   stopTyping(): void {
-    if (this.#typingIn !== undefined) this.#history.endRun();
+    this.#history.endRun();
     this.#typingIn = undefined;
     this.context.host.requestUpdate();
   }
 
-  /** Returns true if the text must stay out of the field, because it is the second document or too long. */
-  interceptPaste(side: Side, field: TextField, text: string): boolean {
-    const { host } = this.context;
-    const previous = this.example ? "" : host[side];
-    const areBothWhole = field.value === this.#lastPaste || (isDocument(field.value) && isDocument(text));
-    const isSecond =
-      areBothWhole &&
-      field.selectionStart === field.value.length &&
-      isEmpty(host[side === "old" ? "new" : "old"]);
-    this.#lastPaste = text.replaceAll("\r\n", "\n");
-    if (isSecond || text.length > FIELD_LIMIT) {
-      void this.open(text, isSecond ? undefined : side);
-      return true;
-    }
-    if (this.example !== undefined) {
-      // The field keeps the example until the editor pastes over it.
-      this.#leaveExample({ [side]: host[side] });
-      field.select();
-    }
-    if (isInsertion(field, text)) return false;
-    const isWhole = replacesField(field, text);
-    void this.context.analysis.isPlan(text).then((isPlan) => {
-      if (isPlan) {
-        this.#setPlan(text);
-        this.#set({ [side]: previous });
-      } else if (isWhole) this.#pairType.onReplaced(side);
-    });
-    return false;
-  }
-
-  /** Opens a plan, or one of two documents. */
-  async open(source: Source, side?: Side): Promise<void> {
-    const isPlan = await this.context.analysis.isPlan(source);
-    if (isPlan) this.#openPlan(source);
-    else if (isPlan === false) await this.#openDocument(source, side);
-  }
-
-  /** Two related files are before and after. Three or more are the plans of separate stacks. */
-  async openFiles(files: File[], side?: Side): Promise<void> {
-    const [first, second] = files;
-    if (first === undefined) return;
-    if (second === undefined) return this.open(first, side);
-    if (files.length > 2) return this.#openPlan(new StackFiles(files));
-    const ordered = oldThenNew(first, second);
-    const [old = "", now = ""] = await Promise.all(ordered.map(editableSource));
-    this.#openPlan("");
-    this.#set({ old, new: now });
-    this.#pairType.onReplaced(...SIDES);
-    this.#fileNames = ordered.map(({ name }) => name);
-  }
-
   treatSidesAsStacks(): void {
     this.#record();
-    this.#openSidesAsStacks();
-  }
-
-  #openSidesAsStacks(): void {
-    const { host } = this.context;
-    const files = SIDES.map((side, index) => new File([host[side]], this.#fileNames[index] ?? side));
-    this.#setPlan(new StackFiles(files));
-  }
-
-  #openPlan(plan: Source): void {
-    this.#record();
-    this.#setPlan(plan);
-  }
-
-  /** Without a side, uses the one that the file name indicates, else a free or invalid one, else starts a new pair. */
-  async #openDocument(source: Source, side?: Side): Promise<void> {
-    const { host, analysis, announcer } = this.context;
-    const document = await editableSource(source);
-    const followsPlan = this.isPlan;
-    this.#record();
-    if (followsPlan) this.#set({ old: "", new: "" });
-    this.#setPlan("");
-    const named = source instanceof File ? sideNamed(source.name) : undefined;
-    const free = SIDES.find((side) => isEmpty(host[side])) ?? SIDES.find((side) => analysis.errorIn(side));
-    const target = side ?? named ?? free;
-    this.#set(target === undefined ? { old: document, new: "" } : { [target]: document });
-    this.#pairType.onReplaced(...(target === undefined || followsPlan ? SIDES : [target]));
-    if (side === undefined) announcer.announce(`Opened as ${INPUT_NAME[target ?? "old"]}`);
+    this.opener.openSidesAsStacks();
   }
 
   #setPlan(plan: Source): void {
     if (this.example !== undefined || this.context.analysis.isSaved) this.#leaveExample();
     if (plan === this.context.host.plan) return;
+    this.#history.endRun();
+    this.#parkedPlan = "";
     this.#clearResult();
     this.#set({ plan });
   }
@@ -338,7 +287,7 @@ export class InputController {
   #set(inputs: Partial<Inputs>): void {
     const { host } = this.context;
     this.#typingIn = undefined;
-    this.#fileNames = [];
+    this.opener.fileNames = [];
     this.#isUserChange = true;
     Object.assign(host, inputs);
     host.requestUpdate();

@@ -2,25 +2,26 @@
 
 import { focusOf, isWithin } from "../keyboard/shortcuts.js";
 import { SIDES } from "../report/types.js";
-import type { InputController } from "./controller.js";
+import type { Opener } from "./opener.js";
 
-export function handlePaste(input: InputController, event: ClipboardEvent): void {
+export function handlePaste(opener: Opener, event: ClipboardEvent): void {
   const files = [...(event.clipboardData?.files ?? [])];
   const text = event.clipboardData?.getData("text") ?? "";
   const isDocument =
     isWithin(event, "textarea#plan-field") || (isWithin(event, "input#type") && /[{\n]/.test(text.trim()));
   if ((focusOf(event) === "text" && !isDocument) || (files.length === 0 && text.trim() === "")) return;
   event.preventDefault();
-  void (files.length > 0 ? input.openFiles(files) : input.open(text));
+  if (files.length > 0) opener.openFiles(files);
+  else opener.open(text);
 }
 
 /** Handles `dragover`, `dragleave` and `drop`. Returns whether files are still being dragged over the page. */
-export function handleDrag(input: InputController, event: DragEvent): boolean {
+export function handleDrag(opener: Opener, event: DragEvent): boolean {
   if (!event.dataTransfer?.types.includes("Files")) return false;
   if (event.type === "dragleave") return event.relatedTarget !== null;
   event.preventDefault();
   if (event.type === "dragover") return true;
   const side = SIDES.find((side) => isWithin(event, `.pane[data-side=${side}]`));
-  void input.openFiles([...event.dataTransfer.files], side);
+  opener.openFiles([...event.dataTransfer.files], side);
   return false;
 }

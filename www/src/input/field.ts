@@ -37,8 +37,8 @@ export function textField(input: InputController, id: Input, { toInputs, ...fiel
     onPaste(target, data) {
       const text = data.getData("text");
       if (text !== "") input.beforePaste(id);
-      if (side && data.files.length > 0) void input.openFiles([...data.files], side);
-      if (text === "" || (side && input.interceptPaste(side, target, text))) return true;
+      if (side && data.files.length > 0) input.opener.openFiles([...data.files], side);
+      if (text === "" || (side && input.opener.interceptPaste(side, target, text))) return true;
       if (replacesField(target, text)) target.select();
       return false;
     },

@@ -10,7 +10,10 @@ export class PairType {
   /** The type of the last comparison, and the sides that have not been replaced since it was first used. */
   #used: { type: string; sides: Set<Side> } | undefined;
 
-  constructor(private readonly host: Pick<Inputs, "type">) {}
+  constructor(
+    private readonly host: Pick<Inputs, "type">,
+    private readonly clear: () => void,
+  ) {}
 
   /** Treats the current type as a new choice, which belongs to the next pair that is compared. */
   reset(): void {
@@ -29,6 +32,6 @@ export class PairType {
     if (used.sides.size > 0) return;
     this.#used = undefined;
     this.cleared = used.type;
-    this.host.type = "";
+    this.clear();
   }
 }

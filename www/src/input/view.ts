@@ -25,7 +25,7 @@ cdk diff
 aws cloudformation describe-change-set`;
 
 const planPicker = (input: InputController): View =>
-  filePicker("open-files", "Plans", "Open files", (files) => input.openFiles(files));
+  filePicker("open-files", "Plans", "Open files", (files) => input.opener.openFiles(files));
 
 /** Redo comes first, so that Undo stays under the pointer when it appears. */
 function historyButtons(input: InputController, keepsUndo: boolean): View {
@@ -48,7 +48,7 @@ export function planStart(input: InputController): View {
       <h2 class="gap">Paste a plan anywhere</h2> ${historyButtons(input, false)} ${planPicker(input)}
     </div>
     <textarea id="plan-field" rows="5" aria-label="Plan" spellcheck="false" autocomplete="off" data-gramm="false"
-      placeholder=${COMMANDS} @change=${(event: Event) => input.open(inputValue(event))}></textarea>`;
+      placeholder=${COMMANDS} @change=${(event: Event) => input.opener.open(inputValue(event))}></textarea>`;
 }
 
 export function inputView(input: InputController): View {
@@ -135,7 +135,7 @@ function paneView(input: InputController, side: Side): View {
     <div class="bar">
       <h2 class="gap">${INPUT_NAME[side]}</h2>
       ${showIf(isMinified(text ?? ""), button("Format", format, "plain"))}
-      ${host.compact ? null : filePicker(`${side}-file`, INPUT_NAME[side], "Open file", (files) => input.openFiles(files, side))}
+      ${host.compact ? null : filePicker(`${side}-file`, INPUT_NAME[side], "Open file", (files) => input.opener.openFiles(files, side))}
     </div>
     ${text === undefined ? fileChip(input, side) : textField(input, side, { ...field, text })}
   </section>`;

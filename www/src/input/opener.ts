@@ -1,0 +1,127 @@
+// Decides where pasted text and opened files go: to the plan, to one side, or to both.
+
+import type { TextField } from "../editor/types.js";
+import type { Inputs } from "../engine/inputs.js";
+import { editableSource, FIELD_LIMIT, isEmpty, type Source, StackFiles } from "../engine/source.js";
+import { SIDES, type Side } from "../report/types.js";
+import type { Context } from "../ui/context.js";
+import { INPUT_NAME } from "../ui/diagnostics.js";
+import { oldThenNew, sideNamed } from "./file-names.js";
+import type { PairType } from "./pair-type.js";
+import { isDocument, isInsertion, replacesField } from "./paste.js";
+
+/** The owner of the inputs and their history. */
+interface Target {
+  hasExample(): boolean;
+  /** Keeps only the given inputs of the example. */
+  leaveExample(inputs: Partial<Inputs>): void;
+  /** Starts an undo step. */
+  record(): void;
+  set(inputs: Partial<Inputs>): void;
+  setPlan(plan: Source): void;
+}
+
+export class Opener {
+  /** The two files that were opened together, until another input replaces them. */
+  fileNames: string[] = [];
+  /** One promise for each input that is still being read. */
+  readonly pending = new Set<Promise<void>>();
+
+  #lastPaste: string | undefined;
+
+  constructor(
+    private readonly context: Context,
+    private readonly pairType: PairType,
+    private readonly target: Target,
+  ) {}
+
+  /** Returns true if the text must stay out of the field, because it is the second document or too long. */
+  interceptPaste(side: Side, field: TextField, text: string): boolean {
+    const { context, target } = this;
+    const { host, analysis } = context;
+    const previous = target.hasExample() ? "" : host[side];
+    const areBothWhole = field.value === this.#lastPaste || (isDocument(field.value) && isDocument(text));
+    const isSecond =
+      areBothWhole &&
+      field.selectionStart === field.value.length &&
+      isEmpty(host[side === "old" ? "new" : "old"]);
+    this.#lastPaste = text.replaceAll("\r\n", "\n");
+    if (isSecond || text.length > FIELD_LIMIT) {
+      this.open(text, isSecond ? undefined : side);
+      return true;
+    }
+    if (target.hasExample()) {
+      // The field keeps the example until the editor pastes over it.
+      target.leaveExample({ [side]: host[side] });
+      field.select();
+    }
+    if (isInsertion(field, text)) return false;
+    const isWhole = replacesField(field, text);
+    this.#track(async () => {
+      if (await analysis.isPlan(text)) {
+        target.setPlan(text);
+        target.set({ [side]: previous });
+      } else if (isWhole) this.pairType.onReplaced(side);
+    });
+    return false;
+  }
+
+  /** Opens a plan, or one of two documents. */
+  open(source: Source, side?: Side): void {
+    this.#track(async () => {
+      const isPlan = await this.context.analysis.isPlan(source);
+      if (isPlan) this.#openPlan(source);
+      else if (isPlan === false) await this.#openDocument(source, side);
+    });
+  }
+
+  /** Two related files are before and after. Three or more are the plans of separate stacks. */
+  openFiles(files: File[], side?: Side): void {
+    const [first, second] = files;
+    if (files.length > 2) this.#openPlan(new StackFiles(files));
+    else if (first && second) this.#track(() => this.#openPair(oldThenNew(first, second)));
+    else if (first) this.open(first, side);
+  }
+
+  /** Starts no undo step. */
+  openSidesAsStacks(): void {
+    const { host } = this.context;
+    const files = SIDES.map((side, index) => new File([host[side]], this.fileNames[index] ?? side));
+    this.target.setPlan(new StackFiles(files));
+  }
+
+  #track(open: () => Promise<void>): void {
+    const opened = open().finally(() => this.pending.delete(opened));
+    this.pending.add(opened);
+  }
+
+  #openPlan(plan: Source): void {
+    this.target.record();
+    this.target.setPlan(plan);
+  }
+
+  async #openPair(files: readonly File[]): Promise<void> {
+    const [old = "", now = ""] = await Promise.all(files.map(editableSource));
+    this.#openPlan("");
+    this.target.set({ old, new: now });
+    this.pairType.onReplaced(...SIDES);
+    this.fileNames = files.map(({ name }) => name);
+  }
+
+  /** Without a side, uses the one that the file name indicates, else a free or invalid one, else starts a new pair. */
+  async #openDocument(source: Source, side?: Side): Promise<void> {
+    const { context, target } = this;
+    const { host, analysis, announcer } = context;
+    const document = await editableSource(source);
+    const followsPlan = !isEmpty(host.plan);
+    target.record();
+    if (followsPlan) target.set({ old: "", new: "" });
+    target.setPlan("");
+    const named = source instanceof File ? sideNamed(source.name) : undefined;
+    const free = SIDES.find((side) => isEmpty(host[side])) ?? SIDES.find((side) => analysis.errorIn(side));
+    const chosen = side ?? named ?? free;
+    target.set(chosen === undefined ? { old: document, new: "" } : { [chosen]: document });
+    this.pairType.onReplaced(...(chosen === undefined || followsPlan ? SIDES : [chosen]));
+    if (side === undefined) announcer.announce(`Opened as ${INPUT_NAME[chosen ?? "old"]}`);
+  }
+}
