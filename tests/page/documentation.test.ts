@@ -181,6 +181,24 @@ describe("the site", () => {
     await last.locator(".verdict h2").waitFor();
   });
 
+  test("Reset returns an edited plan to its first text and report", async () => {
+    const { page } = await site.tab();
+    await page.goto(`${site.url}renames.html`);
+    const example = page.locator(".example:has(textarea)").first();
+    const [field, reset] = [example.locator("textarea"), example.getByRole("button", { name: "Reset" })];
+    const report = () => example.locator(".plan-summary, #list, .detail").allInnerTexts();
+    await example.scrollIntoViewIfNeeded();
+    await example.locator("#list li").first().waitFor();
+    const [text, first] = [await field.inputValue(), await report()];
+    expect(await reset.count()).toBe(0);
+    await field.fill(text.replace("shop-orders", "shop-archive"));
+    await example.locator(".previous-plan").waitFor();
+    await reset.click();
+    await expect.poll(report).toEqual(first);
+    expect(await example.locator(".previous-plan").count()).toBe(0);
+    expect([await example.locator("textarea:focus").inputValue(), await reset.count()]).toEqual([text, 0]);
+  });
+
   test("a live example is a table beside its editors on a wide screen", async () => {
     const { page } = await site.tab();
     await page.setViewportSize({ width: 1440, height: 900 });
