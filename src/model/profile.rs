@@ -36,6 +36,8 @@ pub struct ToolProfile {
     pub provider_type: Option<&'static str>,
     /// Whether the tool, rather than the user, created the provider with this name.
     pub is_default_provider: fn(&str) -> bool,
+    /// Whether the addresses of this type end in a hash of what they publish.
+    pub is_version: fn(&str) -> bool,
     /// The provider settings that select where its resources are, such as the region.
     pub provider_targets: &'static [&'static str],
     /// The start of a reference to a value that the cloud updates.
@@ -68,6 +70,7 @@ impl ToolProfile {
         prints_state_changes: false,
         provider_type: None,
         is_default_provider: |_| false,
+        is_version: |_| false,
         provider_targets: &[],
         public_parameter: None,
     };

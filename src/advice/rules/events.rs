@@ -5,7 +5,6 @@ use crate::advice::subject::{Subject, properties_at};
 use crate::diff::decide::SiteDecision;
 use crate::model::ResourceChange;
 use crate::schema::{Action, Event};
-use crate::tools::cloudformation::facts::TypeBehavior;
 use json_diff::path::Path;
 
 /// A version is deleted, and the stack creates one whose logical ID differs only in its hash.
@@ -16,7 +15,7 @@ pub fn new_version(subject: &Subject) -> Option<Advice> {
             && without_hash(&other.address) == without_hash(&change.address)
             && plan.happens(index) == Action::Create
     };
-    let is_version = action == Action::Delete && TypeBehavior::of(&change.r#type).is_version();
+    let is_version = action == Action::Delete && (change.tool.is_version)(&change.r#type);
     (is_version && plan.changes().iter().enumerate().any(is_successor))
         .then(|| subject.advice(Situation::NewVersion {}))
 }

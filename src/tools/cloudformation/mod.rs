@@ -15,7 +15,7 @@ mod edits;
 mod emit;
 mod evaluate;
 mod externals;
-pub mod facts;
+mod facts;
 pub mod formats;
 mod functions;
 mod parameters;
