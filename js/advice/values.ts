@@ -111,6 +111,10 @@ export const VALUES = {
       text: `${set}.`,
     })),
   Unknown: ({ edit, source }, context) => unknownWording(edit.properties, source, context),
+  NewSource: ({ edit: { properties }, source }) => ({
+    reading: `The value of ${namesIn(properties)} now comes from the new ${code(source)}.`,
+    text: `Restore the previous expression of ${namesIn(properties)}.`,
+  }),
   CollectionType: ({ edit }, context) =>
     editing(edit, context, ({ names }) => ({
       text: `Restore the previous type of ${names}.`,

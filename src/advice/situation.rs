@@ -119,6 +119,7 @@ situations! {
     EachRun { edit: Edit } => Keep,
     GeneratedName { edit: Edit, is_timestamp: bool } => Keep,
     Unknown { edit: Edit, source: Option<ValueSource> } => Keep,
+    NewSource { edit: Edit, source: String } => Keep,
     CollectionType { edit: Edit } => Keep,
     Lookup { edit: Edit } => Keep,
     ContentHash { properties: Vec<FixedProperty> } => Keep,

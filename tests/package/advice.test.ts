@@ -302,6 +302,35 @@ describe("Terraform", () => {
     ]);
   });
 
+  test("a value from a new resource is restored, because applying its source first cannot help", () => {
+    const { resources } = review({
+      format_version: "1.2",
+      resource_changes: [
+        { address: "acme_key.main", change: { actions: ["create"], after: {}, after_unknown: { id: true } } },
+        {
+          address: "acme_app.main",
+          change: {
+            actions: ["delete", "create"],
+            before: { key: "static" },
+            after: {},
+            after_unknown: { key: true },
+            replace_paths: [["key"]],
+          },
+        },
+      ],
+      configuration: {
+        root_module: {
+          resources: [
+            { address: "acme_app.main", expressions: { key: { references: ["acme_key.main.id"] } } },
+          ],
+        },
+      },
+    });
+    expect(
+      resources.find(({ address }) => address === "acme_app.main")?.fixes[0]?.text,
+    ).toMatchInlineSnapshot(`"The value of \`key\` now comes from the new \`acme_key.main\`. Restore the previous expression of \`key\`."`);
+  });
+
   test("one instance's value is not written into a shared definition", () => {
     const instances = [1, 2].map((port) => replaced(`acme_app.main[${port}]`, "port", `${port}`, `${port}0`));
     expect(review(planOf(instances)).resources[0]?.fixes[0]).toMatchObject({ kind: "keep", snippets: [] });

@@ -115,6 +115,7 @@ export const SITUATIONS = [
   },
   {
     name: "one that takes the id of a new one",
+    manual: { advice: /Restore the previous expression/, from: "terraform_data.key.id", to: '"static"' },
     before: trigger('{ key = "static" }'),
     after: `resource "terraform_data" "key" {}\n${trigger("{ key = terraform_data.key.id }")}`,
   },

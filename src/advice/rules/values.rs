@@ -3,7 +3,7 @@
 use crate::advice::attributes::{ChangedAttributes, Selection, push_new};
 use crate::advice::edit::restore;
 use crate::advice::situation::{Advice, Edit, Situation, ValueSource};
-use crate::advice::subject::properties_at;
+use crate::advice::subject::{Subject, properties_at};
 use crate::diff::decide::Documents;
 use crate::model::{ATTRIBUTES, is_mangled};
 use crate::plan::{ChangeCause, Diagnosis};
@@ -178,11 +178,18 @@ pub fn generated_name(changed: &ChangedAttributes) -> Option<Advice> {
 pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
     let selected = select(changed, &[Diagnosis::Unknown])?;
     let linked =
-        selected.causes.iter().find_map(|cause| Some(&changed.plan.changes()[*cause.sources.first()?]));
-    let source = linked.or_else(|| match changed.plan.deferred_reads(changed.index)[..] {
-        [read] if changed.change.has_elided_values() => Some(read),
-        _ => None,
-    });
+        selected.causes.iter().find_map(|cause| Some(Subject::new(changed.plan, *cause.sources.first()?)));
+    // Applying a new resource first would only confirm the change.
+    if let Some(source) = linked.as_ref().filter(|source| source.has_event(&[Event::New])) {
+        return keep(&selected, &|edit| {
+            Some(Situation::NewSource { edit, source: source.change.address.clone() })
+        });
+    }
+    let source =
+        linked.map(|source| source.change).or_else(|| match changed.plan.deferred_reads(changed.index)[..] {
+            [read] if changed.change.has_elided_values() => Some(read),
+            _ => None,
+        });
     keep(&selected, &|edit| {
         let source = source.map(|source| ValueSource::new(&source.address)).or_else(|| edit.source.clone());
         Some(Situation::Unknown {
