@@ -1,16 +1,17 @@
 //! Warns about valid rules that probably do not do what their author meant.
 
-use crate::diff::decide::{ResourceDecision, SiteDecision};
+use crate::diff::decide::{ResourceDecision, SiteContext, SiteDecision};
 use crate::rules::{Cost, Rule, Term};
 use json_diff::diagnostic::{Code, Problem};
+use json_diff::json::{Document, NodeId};
 use json_diff::kinds::ValueType;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value::type_of;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// Shorter keys, such as `min` and `max`, resemble each other by chance.
+/// Shorter keys, such as `min` and `max`, resemble each other by chance, so only their transpositions count.
 const KEY_LENGTHS: RangeInclusive<usize> = 4..=64;
 
 impl ResourceDecision {
@@ -27,8 +28,11 @@ impl ResourceDecision {
             matches!(term.word.cost(), Some(Cost::Immutable | Cost::IncreaseOnly | Cost::DecreaseOnly))
         };
         let mut by_variant: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        let mut max_depth = 0;
         for (index, rule) in unused.iter().enumerate().filter(|(_, rule)| rule.words.iter().any(can_replace))
         {
+            // A rule may lack a `[*]` after each key.
+            max_depth = max_depth.max(2 * rule.pattern.0.len());
             for variant in rule.pattern.0.iter().flat_map(variants) {
                 by_variant.entry(variant).or_default().push(index);
             }
@@ -38,35 +42,33 @@ impl ResourceDecision {
             return problems;
         }
         let mut is_reported = vec![false; unused.len()];
-        for (_, context) in self.contexts(SiteDecision::has_effect) {
-            let path = context.path();
-            let cost = self.differences.rule_state(context.site.path).resolved.cost.as_ref();
-            // A key with a cost rule of its own is a different property, however similar.
-            let named = cost.map_or(&[][..], |(_, rule)| &rule.pattern.0);
-            for (depth, step) in
-                path.0.iter().enumerate().filter(|(depth, step)| named.get(*depth) != Some(step))
-            {
+        let sites = self.contexts(SiteDecision::has_effect);
+        for path in sites.flat_map(|(_, context)| changed_paths(&context, max_depth)) {
+            for (depth, step) in path.0.iter().enumerate() {
                 for &index in variants(step).iter().filter_map(|variant| by_variant.get(variant)).flatten() {
                     let Rule { pattern, span, .. } = &*unused[index];
-                    if !is_reported[index] && has_typo_at(pattern, &path, depth) {
-                        is_reported[index] = true;
-                        let mut meant = pattern.clone();
-                        meant.0[depth] = step.clone();
-                        let message = format!(
-                            "`{pattern}` forces replacement but matches nothing; did you mean `{meant}`?"
-                        );
-                        let note = format!(
-                            "If `{meant}` is a different property, give it a cost such as `mutable`."
-                        );
-                        problems.push(Problem::new(Code::RuleMisspelled, message, *span).with_note(note));
-                    }
+                    let meant = if is_reported[index] { None } else { corrected(pattern, &path, depth) };
+                    let Some(meant) = meant.filter(|_| !self.names_cost(&path, depth)) else { continue };
+                    is_reported[index] = true;
+                    let message = format!(
+                        "`{pattern}` forces replacement but matches nothing; did you mean `{meant}`?"
+                    );
+                    let note =
+                        format!("If `{meant}` is a different property, give it a cost such as `mutable`.");
+                    problems.push(Problem::new(Code::RuleMisspelled, message, *span).with_note(note));
                 }
             }
         }
         problems
     }
 
-    /// Finds `ref` rules that meet a differing object without their key.
+    /// Whether the cost rule of a path names its key at `depth`. That key is then a property of its own, however similar.
+    fn names_cost(&self, path: &Path, depth: usize) -> bool {
+        let cost = self.differences.rules().at(path).resolved.cost.clone();
+        cost.is_some_and(|(_, rule)| rule.pattern.0.get(depth) == path.0.get(depth))
+    }
+
+    /// Finds `ref` rules that meet a differing object without their key, or a list of objects.
     fn missing_reference_keys(&self) -> Vec<Problem> {
         let differences = &self.differences;
         let mut problems: Vec<Problem> = Vec::new();
@@ -74,21 +76,71 @@ impl ResourceDecision {
             let Some(rule) = &differences.rule_state(path).resolved.equality else { continue };
             let Some(key) = rule.equalities.iter().find_map(Term::reference_key) else { continue };
             let (pair, values) = (differences.pair_at(path), differences.paths.values(path));
-            let lacks_key =
-                [(&pair.old, values.old), (&pair.new, values.new)].iter().any(|(document, node)| {
-                    node.is_some_and(|node| {
-                        type_of(document, node) == ValueType::Map && document.member(node, key).is_none()
-                    })
-                });
-            if lacks_key && problems.iter().all(|problem| problem.span != Some(rule.span)) {
-                let message =
-                    format!("an object at `{}` has no `{key}`, so `ref` compares all of it", rule.pattern);
-                let note = "Name the key that holds its ID, as in `ref(tunnelId)`.";
-                problems.push(Problem::new(Code::RefKeyMissing, message, rule.span).with_note(note));
-            }
+            let mut sides = [(&pair.old, values.old), (&pair.new, values.new)].into_iter();
+            let problem = sides.find_map(|(document, node)| reference_mistake(rule, key, document, node?));
+            problems.extend(problem.filter(|_| problems.iter().all(|other| other.span != Some(rule.span))));
         }
         problems
     }
+}
+
+fn reference_mistake(rule: &Rule, key: &str, document: &Document, node: NodeId) -> Option<Problem> {
+    let Rule { pattern, span, equalities, .. } = rule;
+    let is_map = |node| type_of(document, node) == ValueType::Map;
+    let has_id = document.member(node, key).is_some_and(|id| type_of(document, id) != ValueType::Null);
+    let (message, note) = match type_of(document, node) {
+        ValueType::Map if !has_id => (
+            format!("an object at `{pattern}` has no `{key}`, so `ref` compares all of it"),
+            "Name the key that holds its ID, as in `ref(tunnelId)`.".to_owned(),
+        ),
+        // A list keyword passes `ref` on to the elements.
+        ValueType::List if equalities.len() == 1 && document.elements(node).any(is_map) => (
+            format!("`{pattern}` is a list, so `ref` compares all of it"),
+            format!("Write the rule for `{pattern}[*]`."),
+        ),
+        _ => return None,
+    };
+    Some(Problem::new(Code::RefKeyMissing, message, *span).with_note(note))
+}
+
+/// The path of a difference, and those inside its values: a block that is added or removed is one difference.
+fn changed_paths(context: &SiteContext, max_depth: usize) -> BTreeSet<Path> {
+    let sides = [(context.documents.old, context.old), (context.documents.new, context.new)];
+    let mut paths = BTreeSet::from([context.path()]);
+    for (document, node) in sides {
+        let mut pending: Vec<_> = node.map(|node| (node, context.path())).into_iter().collect();
+        while let Some((node, path)) = pending.pop() {
+            let below = |step| Path([&path.0[..], &[step]].concat());
+            match type_of(document, node) {
+                _ if path.0.len() >= max_depth => {}
+                ValueType::Map => pending.extend(
+                    document
+                        .members(node)
+                        .map(|each| (each.value, below(Step::Key(document.text(each.key))))),
+                ),
+                ValueType::List => {
+                    pending.extend(document.elements(node).map(|each| (each, below(Step::Index(0)))));
+                }
+                _ => {}
+            }
+            paths.insert(path);
+        }
+    }
+    paths
+}
+
+/// The pattern that would match `path`, if `pattern` has a typo in the key at `depth`, or ends with that key and has a wrong `[*]`.
+fn corrected(pattern: &Path, path: &Path, depth: usize) -> Option<Path> {
+    if has_typo_at(pattern, path, depth) {
+        let mut meant = pattern.clone();
+        meant.0[depth] = path.0[depth].clone();
+        return Some(meant);
+    }
+    let as_pattern =
+        |step: &Step| if Step::AnyElement.covers(step) { Step::AnyElement } else { step.clone() };
+    let meant = Path(path.0[..=depth].iter().map(as_pattern).collect());
+    let is_key = |step: &&Step| **step != Step::AnyElement;
+    (meant != *pattern && meant.0.iter().filter(is_key).eq(pattern.0.iter().filter(is_key))).then_some(meant)
 }
 
 /// Returns a key without case and separators, and each way to drop one character from that. Two keys share a variant if they differ by
@@ -103,6 +155,8 @@ fn variants(step: &Step) -> Vec<String> {
             shorter.remove(at);
             shorter
         }));
+    } else if let [a, b, c] = folded.chars().collect::<Vec<_>>()[..] {
+        all.extend([[b, a, c], [a, c, b]].map(String::from_iter));
     }
     all
 }
