@@ -1,6 +1,6 @@
 // Serializes objects as JSON.
 
-import { contentOf, isSecret } from "../model/secret.js";
+import { contentOf, isSecret, secret } from "../model/secret.js";
 import { hiddenStateWarning, hidingMember, type LiveValues, SECRET_START } from "./live-values.js";
 
 /** Literal output, or a value to serialize. */
@@ -47,7 +47,9 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
   if (replacer === undefined && isPlainData(root)) return JSON.stringify(root);
   /** Undefined omits a member. */
   const replaced = (holder: object, key: MemberKey, value: unknown) => {
-    const result = replacer === undefined ? value : replacer.call(holder, String(key), value);
+    const replace = (each: unknown) => (replacer ? replacer.call(holder, String(key), each) : each);
+    const first = replace(value);
+    const result = first === value && isSecret(value) ? secret(replace(contentOf(value))) : first;
     return contentOf(result) === undefined ? undefined : result;
   };
   const warnedClasses = new Set<string>();
@@ -113,9 +115,12 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
     const chain = [...around, current];
     if (warnedClasses.has(what) || firstIgnored(chain, ({ data }) => idKeys(data)) !== undefined) return;
     warnedClasses.add(what);
-    // The keys inside a secret are sensitive too.
-    const { path } = chain.find((each) => isSecret(each.value)) ?? current;
-    live?.warnings.push(hiddenStateWarning(what, member, path, name));
+    live?.warnings.push(hiddenStateWarning(what, member, publicPath(current.path), name));
+  }
+
+  /** Stops at a secret, because the keys inside it are sensitive too. */
+  function publicPath(path: string): string {
+    return around.find(({ value }) => isSecret(value))?.path ?? path;
   }
 
   function rewrite({ written, tasks: before }: OpenValue, text: string) {
@@ -126,13 +131,19 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
 
   function writeValue(current: OpenValue) {
     const { path, key } = current;
+    let content = contentOf(current.value);
+    let value = plain(content, String(key));
+    // A wrapper's `toJSON` may return a secret.
+    if (isSecret(value)) {
+      current.value = value;
+      content = contentOf(value);
+      value = plain(content, String(key));
+    }
     if (isSecret(current.value)) {
       if (live !== undefined) live.hasSecrets = true;
       out.push(SECRET_START);
       tasks.push({ text: "}" });
     }
-    const content = contentOf(current.value);
-    const value = plain(content, String(key));
     current.data = value;
     if (typeof value === "object" && value !== null) writeContainer(value, path);
     else out.push(scalar(value, path));
@@ -172,9 +183,9 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
   }
 
   function refusal(what: string, path: string, remedy = "it cannot be represented in JSON"): TypeError {
-    return new TypeError(
-      `${path === "" ? `${name} is ${what}` : `${name} contains ${what} at ${path}`}: ${remedy}`,
-    );
+    const place = publicPath(path);
+    const subject = path === "" ? `${name} is ${what}` : `${name} contains ${what}${place && ` at ${place}`}`;
+    return new TypeError(`${subject}: ${remedy}`);
   }
 }
 

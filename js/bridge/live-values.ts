@@ -32,6 +32,9 @@ export function hidingMember(value: unknown): string | undefined {
   if (typeof value !== "object" || value === null) return undefined;
   if (typeof Reflect.get(value, "toJSON") === "function")
     return TRANSPARENT.test(Object.prototype.toString.call(value)) ? undefined : "toJSON";
+  const own = Array.isArray(value) ? [] : getterNames(value);
+  const hidden = own.find((name) => !Object.prototype.propertyIsEnumerable.call(value, name));
+  if (hidden !== undefined) return hidden;
   // The last prototype is some realm's Object.prototype.
   for (
     let owner = Object.getPrototypeOf(value);
@@ -47,14 +50,13 @@ export function hidingMember(value: unknown): string | undefined {
 const getters = /* @__PURE__ */ new WeakMap<object, string[]>();
 
 function gettersOf(prototype: object): string[] {
-  const names =
-    getters.get(prototype) ??
-    Object.getOwnPropertyNames(prototype).filter(
-      (name) => Object.getOwnPropertyDescriptor(prototype, name)?.get,
-    );
+  const names = getters.get(prototype) ?? getterNames(prototype);
   getters.set(prototype, names);
   return names;
 }
+
+const getterNames = (owner: object): string[] =>
+  Object.getOwnPropertyNames(owner).filter((name) => Object.getOwnPropertyDescriptor(owner, name)?.get);
 
 const INPUTS: Readonly<Record<string, Input>> = {
   old: "old",

@@ -9,24 +9,6 @@ export interface Secret {
   toJSON(): string;
 }
 
-class SecretValue implements Secret {
-  readonly #value: unknown;
-
-  constructor(value: unknown) {
-    this.#value = value;
-  }
-
-  toJSON(): string {
-    return "[secret]";
-  }
-
-  static {
-    Reflect.set(SecretValue.prototype, CONTENT, function (this: SecretValue) {
-      return this.#value;
-    });
-  }
-}
-
 /**
  * Marks a value inside an object as sensitive. It is compared like any other value, and redacted in the report unless `reveal` names it.
  * Return it from a `replacer` to unwrap another library's secrets.
@@ -36,7 +18,9 @@ class SecretValue implements Secret {
  * ```
  */
 export function secret(value: unknown): Secret {
-  return new SecretValue(value);
+  // As own properties, both functions survive a spread, and make `structuredClone` throw instead of losing the value.
+  const marker = { toJSON: () => "[secret]", [CONTENT]: () => value };
+  return marker;
 }
 
 /** @internal */
@@ -45,5 +29,5 @@ export const isSecret = (value: unknown): value is Secret =>
 
 /** @internal */
 export function contentOf(value: unknown): unknown {
-  return isSecret(value) ? contentOf(Reflect.get(value, CONTENT).call(value)) : value;
+  return isSecret(value) ? contentOf(Reflect.get(value, CONTENT)()) : value;
 }

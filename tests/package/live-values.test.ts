@@ -51,6 +51,18 @@ describe("hidden state", () => {
     ["the toJSON of a literal", { toJSON: () => 1 }, "immutable", true],
     ["a getter", new Disk(), "immutable", true],
     ["an inherited getter", new (class extends Disk {})(), "immutable", true],
+    [
+      "an own getter",
+      Object.defineProperty(
+        new (class {
+          id = 1;
+        })(),
+        "size",
+        { get: () => 1 },
+      ),
+      "immutable",
+      true,
+    ],
     ["many instances", [new Disk(), new Disk()], "immutable", true],
     ["a secret's content", secret(new Redacted("a")), "immutable", true],
     ["a reference by a key that is not in its JSON", new Disk(), "ref(size)", true],
@@ -135,6 +147,19 @@ describe("secret", () => {
     ["another value without the marker", "CANARY-1", secret("CANARY-2"), "replace"],
     ["objects", secret({ CANARY: 1 }), secret({ CANARY: 2 }), "replace"],
     ["nested secrets", secret(secret("CANARY-1")), secret("CANARY-1"), "no-op"],
+    ["spread markers", { ...secret("CANARY-1") }, { ...secret("CANARY-2") }, "replace"],
+    [
+      "markers around wrappers",
+      secret(new Redacted("CANARY-1")),
+      secret(new Redacted("CANARY-2")),
+      "replace",
+    ],
+    [
+      "markers from toJSON",
+      { toJSON: () => secret("CANARY-1") },
+      { toJSON: () => secret("CANARY-2") },
+      "replace",
+    ],
     ["an unset value", undefined, secret(undefined), "no-op"],
   ])("is compared and not printed: %s", (_, old, now, action) => {
     const comparison = pair(old, now, "immutable", { replacer });
@@ -148,6 +173,14 @@ describe("secret", () => {
     expect(`${JSON.stringify(value)} ${inspect(value, { showHidden: true })} ${value}`).not.toContain(
       "CANARY",
     );
+  });
+
+  test("cannot be cloned into an empty object", () => {
+    expect(() => structuredClone(secret("a"))).toThrow();
+  });
+
+  test("an error does not name the keys inside it", () => {
+    expect(() => pair(1, secret({ CANARY: new Map() }))).toThrow(/^new contains a Map at value: /);
   });
 
   test("is unwrapped in the changed properties that `reveal` names", () => {
@@ -174,6 +207,15 @@ describe("ref", () => {
     expect(changedProperties).toMatchObject([{ oldValue: "t-1", newValue: "t-2" }]);
   });
 
+  test.each<[name: string, make: (name: string) => unknown, words: Words, warns: boolean]>([
+    ["a null ID", (name) => ({ id: null, name }), "ref", true],
+    ["a list of objects", (name) => [{ id: "1", name }], "ref", true],
+    ["a list of IDs", (name) => [name], "ref", false],
+    ["a set of objects", (name) => [{ id: "1", name }], ["set", "ref"], false],
+  ])("%s", (_, make, words, warns) => {
+    expect(warnings(pair(make("a"), make("b"), words))).toEqual(warns ? ["ref-key-missing rules"] : []);
+  });
+
   test("warns once if its key is missing", () => {
     const [old, now] = [{ value: tunnel("t-1", "a") }, { value: tunnel("t-1", "b") }];
     const options = { rules: { "*": { value: "ref" } } };
@@ -189,6 +231,9 @@ test.each<[rules: Record<string, string>, changed: string, warns: boolean]>([
   [{ subnet_id: "immutable" }, "subnetId", true],
   [{ "netwrok[*].size": "immutable" }, "network", true],
   [{ "network[*].siez": "immutable" }, "network", true],
+  [{ "network.size": "immutable" }, "network", true],
+  [{ vcp: "immutable" }, "vpc", true],
+  [{ min: "immutable" }, "max", false],
   [{ netwrok: "immutable", "*": "mutable" }, "network", true],
   [{ netwrok: "immutable", network: "mutable" }, "network", false],
   [{ netwrok: "immutable", network: "ignore" }, "network", false],
@@ -202,4 +247,16 @@ test.each<[rules: Record<string, string>, changed: string, warns: boolean]>([
   const options = { rules: { "*": ofType } };
   for (const report of [compare(old, now, options), review([{ address: "a", old, new: now }], options)])
     expect(warnings(report).includes("rule-misspelled rules")).toBe(warns);
+});
+
+test.each<[old: object, now: object, rules: Record<string, string>, warns: boolean]>([
+  [{}, { disk: { zone: "a" } }, { "disk.zoen": "immutable" }, true],
+  [{ disk: { zone: "a" } }, {}, { "disk.zoen": "immutable" }, true],
+  [{ disks: [] }, { disks: [{ zone: "a" }] }, { "disks[*].zoen": "immutable" }, true],
+  [{}, { disk: { zone: "a" } }, { "disk.zoen": "immutable", "disk.zone": "mutable" }, false],
+  [{}, { disk: { zone: "a" } }, { "disk.size": "immutable" }, false],
+])("a rule inside a block that goes from %j to %j, %j: warns is %s", (old, now, ofType, warns) => {
+  expect(warnings(compare(old, now, { rules: { "*": ofType } })).includes("rule-misspelled rules")).toBe(
+    warns,
+  );
 });
