@@ -135,6 +135,8 @@ export const gateCauses = ({ causes: { items, omitted } }: GateView): RichText[]
   omitted === 0 ? items : [...items, [pluralize(omitted, "more resource")]];
 
 export function allowCaption({ allowEntries: { items, omitted } }: GateView): RichText {
+  if (items.length === 0)
+    return rich`To approve, write an entry with the real address in a file for ${code("--allow")}. An address that has a secret is not shown.`;
   const rest =
     omitted === 0
       ? ""

@@ -100,6 +100,22 @@ describe("allow entries", () => {
     expect(JSON.parse(entriesIn(output))).toEqual([
       { address: "aws_route.b", action: "replace", reason: "", until: "" },
     ]);
+    expect(run("--fail-on replace", "", planOf([named]))).not.toContain("copy");
+  });
+
+  test("an address that fails in several stacks is named for each", () => {
+    const plan = planOf(CHANGES.slice(0, 1));
+    const { stdout } = runCliWith({ dev: plan, prod: plan }, [
+      "dev",
+      "prod",
+      "--stacks",
+      "--fail-on",
+      "replace",
+    ]);
+    expect(stdout.slice(stdout.indexOf("Gate failed")).match(/\[\w+\] aws_route\.a/g)).toEqual([
+      "[dev] aws_route.a",
+      "[prod] aws_route.a",
+    ]);
   });
 
   test("the entry for a deposed object does not approve deleting the current one", () => {
