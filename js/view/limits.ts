@@ -21,9 +21,11 @@ const LIMITS = {
   attributes: 30,
   /** Values of a destroyed resource. */
   values: 30,
-  /** Values of a created resource, and lines of one value. Security settings are always shown. */
+  /** Values of a created resource, and lines of one value. What may weaken security is always shown. */
   createdValues: 100,
   valueLines: 200,
+  /** Lines of a security setting: enough for a whole policy. */
+  securityLines: 1_000,
   /** Modified keys of two documents. */
   pairAttributes: 500,
   /** Notes with the same code. */

@@ -49,6 +49,9 @@ pub struct AttributeConventions {
     safeguard_words: Vec<String>,
     /// The same for settings that do so when they are turned on.
     pub exposure_words: Vec<String>,
+    /// Lowercase patterns of values that restrict access, and of those that lift the restriction.
+    pub restricted_values: Vec<String>,
+    pub open_values: Vec<String>,
     /// Patterns of values that grant everything, or grant something to everyone.
     pub broad_grants: Vec<String>,
     /// Attributes that the state records only as a hash.

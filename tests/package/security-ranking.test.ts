@@ -117,6 +117,19 @@ describe("securityChanges", () => {
     ["aws_iam_policy", policy(withMfa), policy(allow("s3:Get")), weakens("policy")],
     ["aws_iam_policy", policy(allow("s3:Get")), policy(withMfa), touches("policy")],
     ["aws_iam_policy", policy(...reads(1), withMfa), policy(...reads(1)), touches("policy")],
+    ["aws_iam_policy", policy(allow("s3:Get", "arn:aws:s3:::a")), policy(allow("s3:Get")), weakens("policy")],
+    ["aws_iam_policy", policy(...reads(1)), policy(...reads(1), allow("s3:List")), touches("policy")],
+    ["github_repository", { visibility: "private" }, { visibility: "public" }, weakens("visibility")],
+    ["aws_lb_listener", { protocol: "HTTPS" }, { protocol: "HTTP" }, weakens("protocol")],
+    ["acme_probe", { protocol: "TCP" }, { protocol: "HTTP" }, []],
+    ["acme_app", { script: "open 10.0.0.0/8" }, { script: "open 0.0.0.0/0" }, weakens("script", "0.0.0.0/0")],
+    ["acme_app", { script: "open 0.0.0.0/0" }, { script: "open 0.0.0.0/0 now" }, []],
+    [
+      "acme_task",
+      { containers: json([{ privileged: false }]) },
+      { containers: json([{ privileged: true }]) },
+      weakens("containers", "privileged"),
+    ],
     [INGRESS, ports(443, 443), ports(443, 65535), weakens("to_port")],
     [INGRESS, ports(443, 65535), ports(443, 443), touches("to_port")],
     [INGRESS, ports(80, 80), ports(443, 443), [...touches("from_port"), ...touches("to_port")]],
@@ -223,7 +236,7 @@ describe("ranking", () => {
     expect(cells(changes)[0]).toMatch(/^`acme_db.main`: .*`deletion_protection` `true` → `false`/);
   });
 
-  test("a created resource has limits, except for its security settings", () => {
+  test("the limits on a created resource leave room for its policy", () => {
     const values = {
       ...Object.fromEntries(range(150, (index) => [`a${index}`, 1])),
       a0: "line\n".repeat(250),
@@ -236,9 +249,24 @@ describe("ranking", () => {
     expect(toText(report).match(/sts:AssumeRole|\d+ more lines hidden|\d+ over the limit/g)).toEqual([
       "50 more lines hidden",
       "sts:AssumeRole",
-      "50 over the limit",
+      "51 over the limit",
     ]);
     expect(toText(report, { verbose: true })).not.toMatch(/hidden|over the limit/);
+  });
+
+  test("a very long security setting shows its broad grant, and counts the other members", () => {
+    const addresses = range(3000, (index) => (index === 2000 ? "0.0.0.0/0" : `host-${index}`));
+    const changes = [change("aws_wafv2_ip_set.main", null, { addresses })];
+    expect(toText(review(planOf(changes))).match(/0\.0\.0\.0\/0|\d+ more lines hidden/g)).toEqual([
+      "993 more lines hidden",
+      "0.0.0.0/0",
+      "992 more lines hidden",
+    ]);
+    const [cell = ""] = cells(changes);
+    expect([
+      cell.includes("0.0.0.0/0"),
+      cell.split('", ').length - 1 + Number(/(\d+) more/.exec(cell)?.[1]),
+    ]).toEqual([true, 3000]);
   });
 });
 
@@ -297,6 +325,28 @@ test.each<[string, Planned]>([
       "aws_iam_policy.main",
       null,
       policy(allow([...range(30, (index) => `ec2:Describe${index}`), "kms:*"])),
+    ),
+  ],
+  [
+    "the last of several open rules",
+    change("aws_security_group.web", null, {
+      ingress: [80, 443, 80, 443, 22].map((port) => rule(port, "0.0.0.0/0")),
+    }),
+  ],
+  [
+    "a range in a long delimited list",
+    change(
+      "acme_firewall.main",
+      { allowed: "" },
+      { allowed: range(30, (index) => (index === 15 ? "0.0.0.0/0" : `10.${index}.0.0/16`)).join() },
+    ),
+  ],
+  [
+    "a range among other changed lines",
+    change(
+      "helm_release.main",
+      { values: "replicas: 1\nallow: 10.0.0.0/8\n" },
+      { values: "replicas: 2\nallow: 0.0.0.0/0\n" },
     ),
   ],
   [

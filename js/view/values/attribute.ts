@@ -18,6 +18,7 @@ import { limitOf } from "../limits.js";
 import { code, fromMarkup, rich } from "../rich-text.js";
 import type { AttributeView, DiffLine, RichText, ViewOptions } from "../types.js";
 import { spanText, valueDiff } from "./display.js";
+import { hasGrant } from "./grants.js";
 import { displayPath } from "./json-format.js";
 
 export interface AttributeOptions extends ViewOptions {
@@ -99,7 +100,7 @@ export function valueRow(
     ...sides,
     lines:
       lines &&
-      firstLines(lines, limitOf("valueLines", { verbose: options.verbose || security !== undefined })),
+      firstLines(lines, limitOf(security ? "securityLines" : "valueLines", options), security?.grants ?? []),
     forcesReplacement: false,
     ...(security && { security }),
     label: "",
@@ -108,12 +109,29 @@ export function valueRow(
   };
 }
 
+/** The lines around a grant that are shown beyond the limit. */
+const GRANT_CONTEXT = 8;
+
 /** A final line break starts no line. */
-function firstLines(all: DiffLine[], limit: number): DiffLine[] {
+function firstLines(all: DiffLine[], limit: number, grants: readonly string[]): DiffLine[] {
   const lines = spanText(all.at(-1)?.spans ?? []) === "" ? all.slice(0, -1) : all;
   if (lines.length <= limit) return lines;
-  const text = `(${pluralize(lines.length - limit, "more line")} hidden)`;
-  return [...lines.slice(0, limit), { op: "skip", spans: [{ text, changed: false }] }];
+  const granting = lines.flatMap(({ spans }, index) => (hasGrant(spanText(spans), grants) ? index : []));
+  const shown = lines.slice(0, limit);
+  let end = limit;
+  const skipTo = (start: number) => {
+    const hidden = lines.slice(end, start);
+    const text = `(${pluralize(hidden.length, "more line")} hidden)`;
+    if (hidden.length > 0) shown.push({ op: "skip", spans: [{ text, changed: false }], hidden });
+  };
+  for (const index of granting.filter((index) => index >= limit).slice(0, limitOf("related", {}))) {
+    const start = Math.max(end, index - GRANT_CONTEXT);
+    skipTo(start);
+    end = index + GRANT_CONTEXT + 1;
+    shown.push(...lines.slice(start, end));
+  }
+  skipTo(lines.length);
+  return shown;
 }
 
 const CONDITIONAL = "conditional:";

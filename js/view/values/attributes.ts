@@ -18,6 +18,7 @@ import {
   symbolOf,
   valueRow,
 } from "./attribute.js";
+import { blockOf } from "./grants.js";
 
 const HIDDEN_TEXT = {
   overflow: "over the limit",
@@ -49,10 +50,14 @@ function valuesOf(resource: Resource, options: AttributeOptions): Pick<ChangeVie
   };
   const byReason = groupBy(resource.values, reasonOf);
   const wanted = byReason.get(null) ?? [];
-  const optional = wanted.filter(({ path }) => !isCreated || securityAt(resource, path) === undefined);
-  const dropped = new Set(
-    topLevelFirst(optional).slice(limitOf(isCreated ? "createdValues" : "values", options)),
-  );
+  const securityOf = ({ path }: AttributeValue) => (isCreated ? securityAt(resource, path) : undefined);
+  const weakening = new Set(wanted.filter((each) => securityOf(each)?.mayWeaken));
+  // A rule's ports and protocol are beside its address range.
+  const blocks = new Set([...weakening].map(({ path }) => blockOf(path)).filter((block) => block !== ""));
+  const optional = topLevelFirst(wanted)
+    .filter((each) => !weakening.has(each) && !blocks.has(blockOf(each.path)))
+    .sort((a, b) => Number(!securityOf(a)) - Number(!securityOf(b)));
+  const dropped = new Set(optional.slice(limitOf(isCreated ? "createdValues" : "values", options)));
   const shown = wanted.filter((value) => !dropped.has(value));
   return {
     attributes: shown.map((each) => valueRow(each, isCreated, options, isCreated ? resource : undefined)),

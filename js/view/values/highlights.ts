@@ -4,6 +4,7 @@ import { pluralize } from "../../text/strings.js";
 import { code, joinRich, rich } from "../rich-text.js";
 import type { AttributeView, ChangeView, DiffLine, RichText, ValueSpan } from "../types.js";
 import { spanText } from "./display.js";
+import { blockOf, elideAround, hasGrant } from "./grants.js";
 import { abbreviateMembers, abbreviateText, isMember, rankOf } from "./members.js";
 import { elide } from "./text-diff.js";
 
@@ -12,12 +13,14 @@ const MAX_WHOLE = 80;
 /** The changed and unchanged parts of a longer one that are shown. */
 const MAX_SPANS = 7;
 /** The rows that weaken security, which are shown beyond the limit. */
-const MAX_DECIDING = 6;
+const MAX_DECIDING = 12;
+/** A rule that opens only these ports is usually intended. */
+const WEB_PORT = /^"?(?:80|443)"?$/;
 export const IDENTIFYING = /^(?:id|identifier|name|bucket)$/i;
 
 /** For example "`port` `80` → `8080`". A replacement shows only what forces it or weakens security, and a destroy only its names. */
 export function highlights(
-  { action, attributes, members, variants, causeIsInDiff }: ChangeView,
+  { action, attributes, hidden, members, variants, causeIsInDiff }: ChangeView,
   limit: number,
 ): RichText {
   const [unusual] = members.items;
@@ -30,16 +33,21 @@ export function highlights(
   );
   const isMinor = (row: AttributeView) =>
     Number(row.new?.type === "unknown" || (action === "create" && row.path.includes("[")));
-  const deciding = all.filter(
-    (row) => !main.includes(row) && (row.security?.mayWeaken || isOpenedPort(row, all)),
-  );
+  const ports = openedPorts(all);
+  const notWeb = ports.filter(({ new: now }) => !WEB_PORT.test(spanText(now?.spans ?? [])));
+  const isUrgent = ({ path }: AttributeView) =>
+    Number(notWeb.some((port) => blockOf(port.path) === blockOf(path)));
+  const deciding = all
+    .filter((row) => !main.includes(row) && (row.security?.mayWeaken || ports.includes(row)))
+    .sort((a, b) => isUrgent(b) - isUrgent(a));
   const others = (main.length > 0 ? main : all.filter((row) => !deciding.includes(row))).sort(
     (a, b) => Number(a.security === undefined) - Number(b.security === undefined) || isMinor(a) - isMinor(b),
   );
   const lead = others.slice(0, main.length > 0 ? limit : 0);
   const rows = [...lead, ...deciding, ...others.slice(lead.length)];
   const count = Math.max(limit, lead.length + Math.min(deciding.length, MAX_DECIDING));
-  const more = rows.length > count ? rich`${rows.length - count} more` : [];
+  const overflow = main.length > 0 ? 0 : (hidden.find(({ reason }) => reason === "overflow")?.count ?? 0);
+  const more = rows.length > count ? rich`${rows.length - count + overflow} more` : [];
   const text = joinRich(
     [...rows.slice(0, count).map((row) => rowText(row, action === "create" || action === "delete")), more],
     ", ",
@@ -47,12 +55,13 @@ export function highlights(
   return variants > 1 && rows.length > 0 ? rich`${text} (1 of ${variants} variants)` : text;
 }
 
-/** Whether a row is a port of a rule that another row opens. */
-function isOpenedPort({ path }: AttributeView, rows: readonly AttributeView[]): boolean {
-  const block = (of: string) => of.replace(/[^.]*$/, "");
-  return (
-    /(?:^|\.)(?:(?:from|to|destination)_?)?port[^.]*$/i.test(path) &&
-    rows.some((row) => (row.security?.grants.length ?? 0) > 0 && block(row.path) === block(path))
+/** The ports of the rules that other rows open. */
+function openedPorts(rows: readonly AttributeView[]): AttributeView[] {
+  const opened = new Set(
+    rows.flatMap(({ path, security }) => (security?.grants.length ? blockOf(path) : [])),
+  );
+  return rows.filter(
+    ({ path }) => /(?:^|\.)(?:(?:from|to|destination)_?)?port[^.]*$/i.test(path) && opened.has(blockOf(path)),
   );
 }
 
@@ -62,8 +71,11 @@ function rowText(row: AttributeView, isValue: boolean): RichText {
   if (old === null && now === null) return rich`${name}: ${summary ?? label.toLowerCase()}`;
   // Changed lines say more than the start of two long documents.
   const { sides, omitted } = row.lines
-    ? changedLines(row, row.lines)
-    : { sides: [old, now].map((side) => side && excerpt(side.spans)), omitted: 0 };
+    ? changedLines(
+        row,
+        row.lines.flatMap((line) => line.hidden ?? line),
+      )
+    : { sides: [old, now].map((side) => side && excerpt(side.spans, row.security?.grants)), omitted: 0 };
   const [before, after] = sides.map((text) => (text === null ? null : code(text)));
   const rest = omitted === 0 ? "" : ` (and ${pluralize(omitted, "more changed line")})`;
   if (isValue) return rich`${name} = ${before ?? after ?? []}`;
@@ -83,7 +95,7 @@ function changedLines(
   const grants = security?.grants ?? [];
   const isCollection = /^"?[[{]/.test(spanText((symbol === "-" ? old : now)?.spans ?? []));
   const abbreviate = (op: "insert" | "delete") =>
-    isCollection ? abbreviateMembers(lines, op, grants) : abbreviateText(lines, op);
+    isCollection ? abbreviateMembers(lines, op, grants) : abbreviateText(lines, op, grants);
   if (symbol === "-" || inserted.length === 0) return { sides: [abbreviate("delete"), null], omitted: 0 };
   if (symbol === "+") return { sides: [null, abbreviate("insert")], omitted: 0 };
   const rank = (spans: ValueSpan[]) => rankOf(spanText(spans).trim(), grants);
@@ -97,16 +109,17 @@ function changedLines(
   const counterpart = before.length === after.length ? before[after.indexOf(edited)] : byPosition;
   return counterpart
     ? {
-        sides: [excerpt(counterpart), excerpt(edited)],
+        sides: [excerpt(counterpart), excerpt(edited, grants)],
         omitted: Math.max(deleted.length, inserted.length) - 1,
       }
     : { sides: [null, abbreviate("insert")], omitted: deleted.length };
 }
 
 /** Shortens the unchanged parts of a long value before the changed ones. */
-function excerpt(spans: readonly ValueSpan[]): string {
+function excerpt(spans: readonly ValueSpan[], grants: readonly string[] = []): string {
   const whole = spanText(spans).trim();
   if (whole.length <= MAX_WHOLE) return whole;
+  if (hasGrant(whole, grants)) return elideAround(whole, MAX_WHOLE / 2, grants);
   const isDiff = spans.some(({ changed }) => changed);
   const parts = spans
     .slice(0, MAX_SPANS)

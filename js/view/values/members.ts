@@ -4,7 +4,7 @@ import { groupBy } from "../../text/collections.js";
 import { pluralize } from "../../text/strings.js";
 import type { DiffLine } from "../types.js";
 import { spanText } from "./display.js";
-import { elide } from "./text-diff.js";
+import { elideAround, hasGrant } from "./grants.js";
 
 /** The characters of the members that are shown. */
 const MAX_LENGTH = 120;
@@ -15,11 +15,8 @@ const EMPTY = /(?:^| = )(?:""|\[\]|\{\}|null|\(known after apply\))$/;
 /** Members that say what a rule or statement does, and those that only describe it. */
 const DECIDING =
   /^[^=]*(?:effect|action|principal|access|protocol|condition|(?<!source_?|sup|im|ex|re)port)[^=]* = /i;
-const MINOR = /^(?:sid|description|name) = | = (?:false$|\[… )/i;
+const MINOR = /^(?:sid|description|name) = | = (?:false|\[.*, …\])$/is;
 const KEYED = /^(?:[\w.-]|"(?:[^"\\]|\\.)*")+ = /;
-
-const hasGrant = (text: string, grants: readonly string[]): boolean =>
-  grants.some((grant) => text.includes(`"${grant}"`));
 
 /** Lower ranks are shown first. */
 export function rankOf(member: string, grants: readonly string[]): number {
@@ -32,6 +29,8 @@ interface Member {
   text: string;
   /** Identifies the list element that has it. */
   element: number;
+  /** The key of the list that has it as an item. */
+  list?: string;
 }
 
 /**
@@ -50,7 +49,11 @@ export function abbreviateMembers(
   const having = (wanted: readonly string[]) =>
     elements.find((all) => all.some(({ text }) => hasGrant(text, wanted)));
   const shown = having(grants) ?? having(["*"]) ?? elements[0] ?? [];
-  const filled = shown.filter(({ text }) => !EMPTY.test(text));
+  const granting = new Set(shown.flatMap(({ text, list }) => (list && hasGrant(text, grants) ? list : [])));
+  // Beside a broad grant, the other items of its list add nothing.
+  const filled = shown.filter(
+    ({ text, list = "" }) => !EMPTY.test(text) && (!granting.has(list) || hasGrant(text, grants)),
+  );
   const kept = new Set<Member>();
   let room = MAX_LENGTH;
   for (const member of (filled.length > 0 ? filled : shown).sort(
@@ -60,19 +63,30 @@ export function abbreviateMembers(
     kept.add(member);
     room -= member.text.length;
   }
-  const texts = members.flatMap((member) => (kept.has(member) ? elide(member.text, MAX_LENGTH / 2) : []));
+  const byList = groupBy(
+    members.filter((member) => kept.has(member)),
+    (member) => member.list ?? member,
+  );
+  const texts = [...byList.values()].map((all) => {
+    const items = all.map(({ text }) => elideAround(text, MAX_LENGTH / 2, grants));
+    return items.join().replaceAll(`…],${all[0].list} = [`, "");
+  });
+  const more = members.length - kept.size;
   if (members.length === 1) return texts.join();
-  const list = [
-    ...texts,
-    ...(kept.size < members.length ? [`…${members.length - kept.size} more`] : []),
-  ].join(", ");
+  const list = [...texts, ...(more > 0 ? [`…${more} more`] : [])].join(", ");
   return texts.some((text) => KEYED.test(text)) ? `{${list}}` : `[${list}]`;
 }
 
-/** Shows the first changed line of a text, and counts the others. */
-export function abbreviateText(lines: readonly DiffLine[], op: "insert" | "delete"): string {
-  const [first = "", ...rest] = lines.flatMap((line) => (line.op === op ? spanText(line.spans).trim() : []));
-  return elide(first, MAX_LENGTH / 2) + (rest.length > 0 ? ` …${pluralize(rest.length, "more line")}` : "");
+/** Shows the changed line of a text that has a grant, or else the first, and counts the others. */
+export function abbreviateText(
+  lines: readonly DiffLine[],
+  op: "insert" | "delete",
+  grants: readonly string[],
+): string {
+  const texts = lines.flatMap((line) => (line.op === op ? spanText(line.spans).trim() : []));
+  const shown = texts.find((text) => hasGrant(text, grants)) ?? texts[0] ?? "";
+  const more = texts.length - 1;
+  return elideAround(shown, MAX_LENGTH / 2, grants) + (more > 0 ? ` …${pluralize(more, "more line")}` : "");
 }
 
 /** The scalars and short lists on the lines, with the keys around them in their list element: `NotPrincipal.AWS = "*"`. */
@@ -89,9 +103,9 @@ function membersOf(lines: readonly DiffLine[], op: DiffLine["op"]): Member[] {
     else if (text === "{") open.push({ keys: [], element: index, isList: false });
     else if (bracket) open.push({ keys: key ? [...keys, key] : keys, element, isList: text.endsWith("[") });
     else if (line.op === op) {
-      const member =
-        isList && keys.length > 0 ? `${keys.join(".")} = [… ${text}]` : [...keys, text].join(".");
-      return { text: member, element };
+      if (!isList || keys.length === 0) return { text: [...keys, text].join("."), element };
+      const list = keys.join(".");
+      return { text: `${list} = [${text}, …]`, element, list };
     }
     return [];
   });

@@ -17,6 +17,9 @@ const MAX_LISTED: usize = 20;
 /// Parts of the names of types and attributes in which an address range grants no access.
 const OUTBOUND_WORDS: [&str; 4] = ["destination", "egress", "outbound", "route"];
 
+/// The flag that gives a container all rights on its host.
+const PRIVILEGED: &str = "privileged";
+
 const PORT_BOUNDS: [&str; 2] = ["fromport", "toport"];
 
 const OFF: [&str; 12] = [
@@ -33,6 +36,9 @@ const OFF: [&str; 12] = [
     "optional",
     "suspended",
 ];
+
+/// A longer string is no value of an enumeration.
+const MAX_WORD_LENGTH: usize = 60;
 
 /// The nesting limit for embedded documents.
 const MAX_EMBEDDED: u32 = 2;
@@ -104,15 +110,19 @@ impl SecurityFinder<'_> {
         let is_safeguard = ATTRIBUTES.is_safeguard(if is_switch { &self.resource_type } else { &name });
         let is_exposure = !is_safeguard && ATTRIBUTES.exposure_words.iter().any(|word| name.contains(word));
         let is_setting = self.reviewed.knowledge().security_sensitive(path).is_some();
-        let has_range = new_json.is_some_and(|json| json.contains("/0"));
-        if !(is_setting || is_safeguard || is_exposure || has_range) {
+        let may_grant = new_json.is_some_and(|json| {
+            json.contains("/0") || json.contains(PRIVILEGED) || is_one_of(&ATTRIBUTES.open_values, json)
+        });
+        if !(is_setting || is_safeguard || is_exposure || may_grant) {
             return;
         }
         let [old, new] =
             values().map(|side| side.map_or(Some(String::new()), |side| side.text.or(side.redacted_text)));
         let [before, after] = [&old, &new].map(|json| Permissions::of(json.as_deref().unwrap_or_default()));
         let mut grants = after.added(&before);
-        grants.retain(|grant| if grant.ends_with("/0") { !self.is_outbound(&name) } else { is_setting });
+        grants.retain(|grant| {
+            if grant.ends_with("/0") { !self.is_outbound(&name) } else { is_setting || grant == PRIVILEGED }
+        });
         // A replacement resets what the configuration does not set.
         let is_reset =
             self.action == Some(Action::Replace) && matches!(new.as_deref(), Some("" | "null" | "[]"));
@@ -126,7 +136,10 @@ impl SecurityFinder<'_> {
             (true, false) => is_safeguard,
             (false, true) if is_created => is_exposure && is_setting && new == "true",
             (false, true) => is_exposure && (is_setting || new == "true") || is_negated && is_safeguard,
-            (true, true) => name.ends_with("tlsversion") && new < old,
+            (true, true) if name.ends_with("tlsversion") => new < old,
+            (true, true) => {
+                is_one_of(&ATTRIBUTES.restricted_values, &old) && is_one_of(&ATTRIBUTES.open_values, &new)
+            }
             (false, false) => false,
         });
         if is_weaker || !grants.is_empty() {
@@ -169,6 +182,13 @@ impl SecurityFinder<'_> {
     }
 }
 
+fn is_one_of(patterns: &[String], json: &str) -> bool {
+    json.len() <= MAX_WORD_LENGTH && {
+        let word = json.trim_matches('"').to_ascii_lowercase();
+        patterns.iter().any(|pattern| matches_glob(pattern, &word))
+    }
+}
+
 /// Whether a JSON value turns a setting on, as `true`, `7`, a block and most strings do.
 fn is_on(json: &str) -> bool {
     !OFF.iter().any(|word| json.trim_matches('"').eq_ignore_ascii_case(word))
@@ -183,6 +203,8 @@ struct Permissions {
     /// The numbers of allowing statements with and without a condition.
     conditional: usize,
     unconditional: usize,
+    /// The number of statements that apply to every resource.
+    unscoped: usize,
 }
 
 impl Permissions {
@@ -207,6 +229,9 @@ impl Permissions {
                         let has_condition = document.members(node).any(|each| is_word(each.key, "condition"));
                         *(if has_condition { &mut self.conditional } else { &mut self.unconditional }) += 1;
                     }
+                    if document.member(node, PRIVILEGED).is_some_and(|flag| is_word(flag, "true")) {
+                        self.grants.push(PRIVILEGED.to_owned());
+                    }
                     pending.extend(
                         document.members(node).map(|each| (each.value, is_word(each.key, "resource"))),
                     );
@@ -217,18 +242,24 @@ impl Permissions {
                         self.read(&text, embedded - 1);
                     }
                     // Many harmless actions require `"Resource": "*"`.
-                    text if is_broad(&text) && !is_resource => self.grants.push(text),
-                    _ => self.denials += usize::from(is_word(node, "deny")),
+                    text if is_resource => self.unscoped += usize::from(text == "*"),
+                    text if is_broad(&text) => self.grants.push(text),
+                    text => {
+                        self.denials += usize::from(is_word(node, "deny"));
+                        self.grants.extend(open_ranges(&text).map(str::to_owned));
+                    }
                 },
                 _ => {}
             }
         }
     }
 
-    /// Whether a denial is gone, or a statement has lost its condition.
+    /// Whether a denial is gone, or a statement has lost its condition or its scope.
     fn lifts_restriction(&self, old: &Permissions) -> bool {
+        let has_new_statement = self.conditional + self.unconditional > old.conditional + old.unconditional;
         self.denials < old.denials
             || self.conditional < old.conditional && self.unconditional > old.unconditional
+            || self.unscoped > old.unscoped && !has_new_statement
     }
 
     /// The grants that it has more often than `old`.
@@ -245,4 +276,10 @@ fn is_broad(text: &str) -> bool {
     text == "*"
         || text.strip_suffix(":*").is_some_and(|service| !service.contains([':', '/']))
         || ATTRIBUTES.broad_grants.iter().any(|pattern| matches_glob(pattern, text))
+}
+
+/// The ranges of all addresses in a script, a configuration file or a delimited list.
+fn open_ranges(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|each: char| !each.is_ascii_alphanumeric() && !".:/".contains(each));
+    words.filter(|word| matches!(*word, "0.0.0.0/0" | "::/0"))
 }
