@@ -2,8 +2,8 @@
 
 import { elide } from "./text-diff.js";
 
-/** The characters that are kept before and after a grant. */
-const CONTEXT = 24;
+/** The most characters that are kept before and after a grant. */
+const CONTEXT = 32;
 
 /** The offset of the first grant, or -1. It is a whole string, a flag that is on, or an address range among other words. */
 function offsetOf(text: string, grants: readonly string[]): number {
@@ -19,14 +19,17 @@ function offsetOf(text: string, grants: readonly string[]): number {
 
 export const hasGrant = (text: string, grants: readonly string[]): boolean => offsetOf(text, grants) >= 0;
 
-/** Like `elide`, but keeps the words around a grant. */
+/** Like `elide`, but keeps a grant and the whole words around it. */
 export function elideAround(text: string, context: number, grants: readonly string[]): string {
   const [offset, elided] = [offsetOf(text, grants), elide(text, context)];
   if (offset < 0 || hasGrant(elided, grants)) return elided;
-  const before = text.slice(0, Math.max(0, offset - CONTEXT)).search(/[^\s,]*$/);
-  const rest = text.slice(offset + 2 * CONTEXT).search(/[\s,]/);
-  const after = rest < 0 ? text.length : offset + 2 * CONTEXT + rest;
-  return `${before > 0 ? "…" : ""}${text.slice(before, after)}${after < text.length ? "…" : ""}`;
+  const start = Math.max(0, offset - CONTEXT);
+  const end = offset + Math.max(...grants.map(({ length }) => length)) + CONTEXT;
+  const [before, rest] = [text.slice(start, offset), text.slice(offset, end)];
+  return (
+    (start > 0 ? before.replace(/^[^\s,]*[\s,]?/, "…") : before) +
+    (end < text.length ? `${rest.replace(/[\s,][^\s,]*$/, "")}…` : rest)
+  );
 }
 
 /** The path of the block that has an attribute. */

@@ -35,8 +35,8 @@ export function highlights(
     Number(row.new?.type === "unknown" || (action === "create" && row.path.includes("[")));
   const ports = openedPorts(all);
   const notWeb = ports.filter(({ new: now }) => !WEB_PORT.test(spanText(now?.spans ?? [])));
-  const isUrgent = ({ path }: AttributeView) =>
-    Number(notWeb.some((port) => blockOf(port.path) === blockOf(path)));
+  const urgent = new Set(notWeb.map(({ path }) => blockOf(path)));
+  const isUrgent = ({ path }: AttributeView) => Number(urgent.has(blockOf(path)));
   const deciding = all
     .filter((row) => !main.includes(row) && (row.security?.mayWeaken || ports.includes(row)))
     .sort((a, b) => isUrgent(b) - isUrgent(a));
