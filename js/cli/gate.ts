@@ -137,7 +137,7 @@ async function evaluate(
   const messages = [
     ...idle.map((pattern) => `warning: --only ${pattern} matches no resource.`),
     ...unused,
-    ...assumedUpdate(report, gate),
+    ...(failing.length + unread.length === 0 ? assumedUpdate(report, gate) : []),
     ...(failing.length === 0 || isOnlyLikely(report, gate)
       ? []
       : [`error: --fail-on ${matched.join(", ")} matched: ${listed(failing)}.`]),

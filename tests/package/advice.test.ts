@@ -328,7 +328,9 @@ describe("Terraform", () => {
     });
     expect(
       resources.find(({ address }) => address === "acme_app.main")?.fixes[0]?.text,
-    ).toMatchInlineSnapshot(`"The value of \`key\` now comes from the new \`acme_key.main\`. Restore the previous expression of \`key\`."`);
+    ).toMatchInlineSnapshot(
+      `"The value of \`key\` now comes from the new \`acme_key.main\`. Restore the previous expression of \`key\`."`,
+    );
   });
 
   test("one instance's value is not written into a shared definition", () => {
