@@ -328,6 +328,26 @@ test.each<[string, Planned]>([
     ),
   ],
   [
+    "a rule with other wildcards",
+    change(
+      "azurerm_network_security_group.main",
+      { security_rule: [] },
+      {
+        security_rule: [
+          {
+            access: "Allow",
+            destination_address_prefix: "*",
+            destination_port_range: "3389",
+            priority: 110,
+            protocol: "Tcp",
+            source_address_prefix: "Internet",
+            source_port_range: "*",
+          },
+        ],
+      },
+    ),
+  ],
+  [
     "the last of several open rules",
     change("aws_security_group.web", null, {
       ingress: [80, 443, 80, 443, 22].map((port) => rule(port, "0.0.0.0/0")),

@@ -16,10 +16,13 @@ const EMPTY = /(?:^| = )(?:""|\[\]|\{\}|null|\(known after apply\))$/;
 const DECIDING =
   /^[^=]*(?:effect|action|principal|access|protocol|condition|(?<!source_?|sup|im|ex|re)port)[^=]* = /i;
 const MINOR = /^(?:sid|description|name) = | = (?:false|\[.*, …\])$/is;
+/** The usual wildcards of an inbound rule, which must not displace its port. */
+const USUAL = /^(?:source_?port|destination_?address)\w* = "\*"$/i;
 const KEYED = /^(?:[\w.-]|"(?:[^"\\]|\\.)*")+ = /;
 
 /** Lower ranks are shown first. */
 export function rankOf(member: string, grants: readonly string[]): number {
+  if (USUAL.test(member)) return 4;
   if (hasGrant(member, grants) || /^effect = /i.test(member)) return 0;
   if (MINOR.test(member)) return 4;
   return DECIDING.test(member) ? 1 : member.endsWith('"*"') ? 2 : 3;
