@@ -2,7 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from "node:fs";
-import { constants, setPriority } from "node:os";
+import { setPriority } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildPackage, buildPage, packPackage } from "../build/build.mjs";
@@ -10,7 +10,7 @@ import { cargoClippyWasm, cargoDocWasm } from "../build/toolchain.mjs";
 import { root, run, runAsScript, runTool } from "../process.mjs";
 import { checkSizes } from "./sizes.mjs";
 
-/** Two queues that run side by side. The first has a low priority, because the second is longer and starts on a single core. */
+/** Two queues that run side by side. The first has a lower priority, because the second is longer and starts on a single core. */
 const QUEUES = [
   [
     { name: "rust format", run: () => run("cargo", ["fmt", "--all", "--check"]) },
@@ -32,6 +32,9 @@ const QUEUES = [
   ],
 ];
 
+/** About a third of a normal process's share. The lowest priority would starve the queue on a busy machine. */
+const FIRST_QUEUE_NICENESS = 5;
+
 /** Lints while compiling, because `cargo clippy` would process every crate again. A one-time build gains nothing from being incremental. */
 const WITH_CLIPPY = {
   RUSTC_WORKSPACE_WRAPPER: "clippy-driver",
@@ -50,7 +53,7 @@ await runAsScript(import.meta.url, async ([wanted = "", name]) => {
   const steps = QUEUES.flat();
   if (wanted === STEP) {
     const step = steps.find((step) => step.name === name);
-    if (QUEUES[0].includes(step)) setPriority(constants.priority.PRIORITY_LOW);
+    if (QUEUES[0].includes(step)) setPriority(FIRST_QUEUE_NICENESS);
     return step.run();
   }
   const withNeeds = (step) =>
