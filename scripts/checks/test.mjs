@@ -2,7 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from "node:fs";
-import { setPriority } from "node:os";
+import { getPriority, setPriority } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildPackage, buildPage, packPackage } from "../build/build.mjs";
@@ -53,7 +53,8 @@ await runAsScript(import.meta.url, async ([wanted = "", name]) => {
   const steps = QUEUES.flat();
   if (wanted === STEP) {
     const step = steps.find((step) => step.name === name);
-    if (QUEUES[0].includes(step)) setPriority(FIRST_QUEUE_NICENESS);
+    // Under `nice`, the priority may be lower already, and raising it requires privileges.
+    if (QUEUES[0].includes(step)) setPriority(Math.max(getPriority(), FIRST_QUEUE_NICENESS));
     return step.run();
   }
   const withNeeds = (step) =>
