@@ -3,7 +3,7 @@
 use json_diff::kinds::Dialect;
 use proptest::prelude::*;
 use serde_json::{Map, Value};
-use whyreplace::schema::{OldIs, Options};
+use whyreplace::schema::{Action, OldIs, Options};
 
 use crate::support::laws::{Pair, Rules, SECRET, UNKNOWN, joined};
 
@@ -122,6 +122,16 @@ fn shifted() -> impl Strategy<Value = (Value, Value)> {
             if grows { (old, new) } else { (new, old) }
         },
     )
+}
+
+#[test]
+fn a_list_that_loses_an_unknown_element_is_predicted_to_change() {
+    let old = serde_json::json!({ "a": [UNKNOWN, 0, 0, 0, 0], "b": "1" });
+    let new = serde_json::json!({ "a": [0, 0, 0, 0], "b": 1 });
+    let pair = Pair { old, new, options: Options::default() };
+    let suggested = pair.compare(&Rules::new()).suggested(0).unwrap();
+    assert_eq!([suggested.certain.at_least, suggested.likely.at_least], [Action::Update; 2]);
+    pair.suggestions_keep_their_promise(&Rules::new());
 }
 
 proptest! {

@@ -119,11 +119,16 @@ impl ResourceDecision {
                 plan_mismatch(&decision.plan_facts, &decision.differences, &decision.decisions, documents);
             decision.minimum = decision.plan_facts.minimum_action(&decision.mismatch);
         }
-        if !decision.differences.shifts.iter().all(|list| decision.has_positional_outcome(*list)) {
+        if decision.is_decided_by_position() {
             let ResourceDecision { plain, combined, mismatch, minimum, .. } = decision.by_position(documents);
             return ResourceDecision { mismatch, minimum, plain, combined, ..decision };
         }
         decision
+    }
+
+    /// Whether the outcome comes from a second comparison, by position, so that it cannot be derived from the differences.
+    pub fn is_decided_by_position(&self) -> bool {
+        !self.differences.shifts.iter().all(|list| self.has_positional_outcome(*list))
     }
 
     /// Whether a shifted list is sure to have the same outcome by position: its length changes, and all of it is known.

@@ -127,10 +127,13 @@ impl ExplainedDecision {
         let (owners, patterns): (Vec<usize>, Vec<Path>) = rules.unzip();
         let patterns = PatternSet::from_iter(patterns);
         let mut is_tied = vec![false; suggestions.len()];
+        let is_by_position = self.decision.is_decided_by_position();
         for ((decision, site), sites) in self.decision.site_decisions().zip(sites) {
             let nested = sites.group.map(|group| &groups[group].nested).or(sites.nested.as_ref());
             if let Some(index) = sites.suggestion {
                 is_tied[index] |= nested.is_some_and(|nested| nested.remaining > 0) || self.is_in_set(site);
+                is_tied[index] |=
+                    is_by_position && self.decision.differences.shifted_list(site.path).is_some();
             }
             if decision.has_effect() {
                 let near = patterns.meeting(&self.decision.context(site).path());
@@ -163,7 +166,7 @@ impl ExplainedDecision {
         let rules = rules_of(tied.map(|index| &suggestions[*index]));
         let mut outcome = OutcomeBuilder::default();
         let sites = || self.decision.site_decisions().zip(&ties.settled_by);
-        if rules.is_empty() {
+        if rules.is_empty() && !self.decision.is_decided_by_position() {
             for ((decision, site), _) in sites().filter(|(_, by)| by.is_none()) {
                 self.decision.add_to(&mut outcome, *decision, site);
             }
