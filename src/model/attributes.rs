@@ -48,7 +48,7 @@ pub struct AttributeConventions {
     /// The same for other settings whose removal weakens security or recovery.
     safeguard_words: Vec<String>,
     /// The same for settings that do so when they are turned on.
-    pub exposure_words: Vec<String>,
+    exposure_words: Vec<String>,
     /// Lowercase patterns of values that restrict access, and of those that lift the restriction.
     pub restricted_values: Vec<String>,
     pub open_values: Vec<String>,
@@ -161,6 +161,10 @@ impl AttributeConventions {
     pub fn is_safeguard(&self, folded_name: &str) -> bool {
         let words = [&self.safeguard_words, &self.protection_words, &self.encryption_words];
         words.into_iter().flatten().any(|word| folded_name.contains(word))
+    }
+
+    pub fn is_exposure(&self, folded_name: &str) -> bool {
+        self.exposure_words.iter().any(|word| folded_name.contains(word))
     }
 
     /// Matches `source_code_hash`, `codeSha256` and `checksum`.

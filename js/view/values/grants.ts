@@ -11,7 +11,7 @@ function offsetOf(text: string, grants: readonly string[]): number {
     Math.max(
       text.indexOf(`"${grant}"`),
       text.indexOf(`${grant} = true`),
-      grant.endsWith("/0") ? text.indexOf(grant) : -1,
+      /\/\d$/.test(grant) ? text.indexOf(grant) : -1,
     ),
   );
   return offsets.find((offset) => offset >= 0) ?? -1;

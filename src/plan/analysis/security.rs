@@ -10,6 +10,7 @@ use crate::schema::{Action, AttributeOrigin, Classification, SecurityChange, Sho
 use json_diff::json::{self, Document, Limits, NodeKind};
 use json_diff::path::{Path, PathSyntax};
 use json_diff::sort::Order;
+use std::net::IpAddr;
 
 /// The maximum numbers of changes for a resource, and of grants for a change.
 const MAX_LISTED: usize = 20;
@@ -108,10 +109,12 @@ impl SecurityFinder<'_> {
         let (name, is_created) = (attribute_names(path).join("."), self.action == Some(Action::Create));
         let is_switch = matches!(&*name, "enable" | "enabled");
         let is_safeguard = ATTRIBUTES.is_safeguard(if is_switch { &self.resource_type } else { &name });
-        let is_exposure = !is_safeguard && ATTRIBUTES.exposure_words.iter().any(|word| name.contains(word));
+        let is_exposure = !is_safeguard && ATTRIBUTES.is_exposure(&name);
         let is_setting = self.reviewed.knowledge().security_sensitive(path).is_some();
         let may_grant = new_json.is_some_and(|json| {
-            json.contains("/0") || json.contains(PRIVILEGED) || is_one_of(&ATTRIBUTES.open_values, json)
+            json.split('/').skip(1).any(starts_with_short_prefix)
+                || json.contains(PRIVILEGED)
+                || is_one_of(&ATTRIBUTES.open_values, json)
         });
         if !(is_setting || is_safeguard || is_exposure || may_grant) {
             return;
@@ -121,21 +124,21 @@ impl SecurityFinder<'_> {
         let [before, after] = [&old, &new].map(|json| Permissions::of(json.as_deref().unwrap_or_default()));
         let mut grants = after.added(&before);
         grants.retain(|grant| {
-            if grant.ends_with("/0") { !self.is_outbound(&name) } else { is_setting || grant == PRIVILEGED }
+            if is_open_range(grant) { !self.is_outbound(&name) } else { is_setting || grant == PRIVILEGED }
         });
         // A replacement resets what the configuration does not set.
         let is_reset =
             self.action == Some(Action::Replace) && matches!(new.as_deref(), Some("" | "null" | "[]"));
-        let is_negated =
-            !ATTRIBUTES.is_protection(&name) && ["disable", "skip"].iter().any(|word| name.contains(word));
+        let is_negated = is_negated(&name);
         let is_weaker = old.zip(new).is_some_and(|(old, new)| match (is_on(&old), is_on(&new)) {
             _ if is_reset => false,
             _ if is_setting && after.lifts_restriction(&before) => true,
             _ if PORT_BOUNDS.contains(&&*name) => self.opens_more_ports() && !self.is_outbound(&name),
             (true, false) if is_negated => is_exposure,
             (true, false) => is_safeguard,
+            (false, true) if is_negated => is_safeguard && !is_created,
             (false, true) if is_created => is_exposure && is_setting && new == "true",
-            (false, true) => is_exposure && (is_setting || new == "true") || is_negated && is_safeguard,
+            (false, true) => is_exposure && (is_setting || new == "true"),
             (true, true) if name.ends_with("tlsversion") => new < old,
             (true, true) => {
                 is_one_of(&ATTRIBUTES.restricted_values, &old) && is_one_of(&ATTRIBUTES.open_values, &new)
@@ -180,6 +183,14 @@ impl SecurityFinder<'_> {
         let texts = [name, &self.resource_type, &stated[0], &stated[1]];
         OUTBOUND_WORDS.iter().any(|word| texts.iter().any(|text| text.contains(word)))
     }
+}
+
+/// Whether a flag turns another setting off, as `disable_encryption` does, but not `skip_destroy` or `insecure_skip_verify`.
+fn is_negated(name: &str) -> bool {
+    let mut negated = ["disable", "skip"].into_iter().filter_map(|word| Some(name.split_once(word)?.1));
+    name.ends_with("disable")
+        || name.ends_with("disabled")
+        || negated.any(|rest| ATTRIBUTES.is_safeguard(rest) || ATTRIBUTES.is_exposure(rest))
 }
 
 fn is_one_of(patterns: &[String], json: &str) -> bool {
@@ -278,8 +289,20 @@ fn is_broad(text: &str) -> bool {
         || ATTRIBUTES.broad_grants.iter().any(|pattern| matches_glob(pattern, text))
 }
 
-/// The ranges of all addresses in a script, a configuration file or a delimited list.
+/// The open ranges in a script, a configuration file or a delimited list.
 fn open_ranges(text: &str) -> impl Iterator<Item = &str> {
     let words = text.split(|each: char| !each.is_ascii_alphanumeric() && !".:/".contains(each));
-    words.filter(|word| matches!(*word, "0.0.0.0/0" | "::/0"))
+    words.filter(|word| is_open_range(word))
+}
+
+/// Whether a range has at least an eighth of all addresses, as `0.0.0.0/1` and IPv6's global `2000::/3` do.
+fn is_open_range(text: &str) -> bool {
+    text.split_once('/').is_some_and(|(address, length)| {
+        length.len() == 1 && starts_with_short_prefix(length) && address.parse::<IpAddr>().is_ok()
+    })
+}
+
+/// Whether the text after a slash starts with a prefix length of at most 3.
+fn starts_with_short_prefix(text: &str) -> bool {
+    matches!(text.split(|each: char| !each.is_ascii_digit()).next(), Some("0" | "1" | "2" | "3"))
 }
