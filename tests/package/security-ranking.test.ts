@@ -257,6 +257,12 @@ describe("ranking", () => {
     expect(toText(review(planOf(edits)))).toContain("wipe");
   });
 
+  test.each(["0.0.0.0/0", "128.0.0.0/1"])("the range %s is shown inside a long value", (open) => {
+    const words = (prefix: string) => range(80, (index) => `${prefix}${index}`).join(" ");
+    const script = `${words("b")} allow ${open} ${words("c")}`;
+    expect(cells([change("acme_app.main", { script: words("a") }, { script })])[0]).toContain(open);
+  });
+
   test("a security setting is shown beyond the limit on attributes", () => {
     const values = (number: number, isProtected: boolean) => ({
       ...Object.fromEntries(range(40, (index) => [`a${index}`, number])),
