@@ -50,7 +50,7 @@ mod wasm;
 
 pub use advice::Advice;
 pub use api::rule_sets::{RulesRead, catalogue, check_rules, check_type, read_rules};
-pub use api::{Comparison, compare, detect, review};
+pub use api::{BothSides, Comparison, compare, detect, review, split_sides};
 pub use report::ExtraInputs;
 pub use rules::{WrittenRule, WrittenType, merged, with_words, written_rules};
 pub use secrets::may_hold_secret;

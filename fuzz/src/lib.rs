@@ -164,7 +164,16 @@ fn shapes(text: &str) {
         r#""conditions":{"rule.to_port":{"when":"it decreases","cases":[{"change":"decrease","where":{"/name":["a*"]}}]}}}"#,
     );
     let Some((old, new)) = text.split_once('\0') else { return };
-    let facts = FactLookup { entry: Rc::new(|_| Some(FACTS.to_owned())), infer_type: Rc::new(|_| None) };
+    if let Some(sides) = whyreplace::split_sides(format!(r#"{{"olds": {old}, "news": {new}}}"#).into()) {
+        whyreplace::compare(sides.old.into(), sides.new.into(), None, Options::default()).conclusion(0);
+    }
+    let change = format!(r#"{{"actions": ["update"], "before": {old}, "after": {new}}}"#);
+    whyreplace::review(change.into(), None, Options::default()).findings(0);
+    let facts = FactLookup {
+        entry: Rc::new(|_| Some(FACTS.to_owned())),
+        infer_type: Rc::new(|_| None),
+        fitting_types: None,
+    };
     let options = Options { r#type: Some("a_b".to_owned()), facts: Some(facts), ..Options::default() };
     let compared = |new: &str| whyreplace::compare(old.into(), new.into(), None, options.clone());
     let comparison = compared(new);

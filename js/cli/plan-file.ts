@@ -1,25 +1,21 @@
-// Reviews a plan file. A large one is read straight into WebAssembly memory, so that the process holds it only once.
+// Reviews a large plan file. It is read straight into WebAssembly memory, so that the process holds it only once.
 
 import { closeSync, openSync, readSync, statSync } from "node:fs";
-import { review } from "../api/index.js";
 import { reviewOnce } from "../api/review.js";
 import { SHORT } from "../bridge/documents.js";
 import { filledBuffer, type Pointer } from "../bridge/module.js";
 import type { PlanOptions } from "../model/options.js";
 import type { Plan } from "../model/report.js";
 import { isGzip } from "../text/decode.js";
-import { mayBeSavedPlan, readPlan, SIGNATURE_BYTES } from "./binary-plan.js";
+import { mayBeSavedPlan, SIGNATURE_BYTES } from "./binary-plan.js";
 import { readError } from "./documents.js";
 import { MAX_BYTES } from "./limits.js";
 import { startProgress } from "./progress.js";
 
-export async function reviewFile(
-  file: string,
-  executable: string | undefined,
-  options: PlanOptions,
-): Promise<Plan> {
+/** Returns undefined for any other input, which the caller reads itself. */
+export function reviewLargeFile(file: string, options: PlanOptions): Plan | undefined {
   const size = file === "-" ? 0 : plainFileSize(file);
-  if (size <= SHORT || size > MAX_BYTES) return review(await readPlan(file, executable), options);
+  if (size <= SHORT || size > MAX_BYTES) return undefined;
   startProgress();
   const load = (): Pointer =>
     // The spare byte detects a file that is still being written.

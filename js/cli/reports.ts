@@ -2,8 +2,10 @@
 
 import { comparePlans, isOfTool } from "../api/compare-plans.js";
 import { compare, review, reviewExports, reviewStacks, type StackInput } from "../api/index.js";
+import { splitSides } from "../bridge/sides.js";
+import { withInference } from "../facts/fitting-types.js";
 import { withSecretsOf } from "../lazy/reports.js";
-import type { PlanOptions } from "../model/options.js";
+import type { Options, PlanOptions } from "../model/options.js";
 import type { Report } from "../model/report.js";
 import { joined } from "../text/strings.js";
 import { readPlan } from "./binary-plan.js";
@@ -11,8 +13,8 @@ import { assemblyReport, templateReport } from "./cloudformation.js";
 import { readInput } from "./documents.js";
 import { UserError } from "./exit.js";
 import type { Reports } from "./gate.js";
-import { reviewFile } from "./plan-file.js";
-import type { Request } from "./request.js";
+import { reviewLargeFile } from "./plan-file.js";
+import { type Request, requiresPair } from "./request.js";
 import type { CombinedRules } from "./rule-files.js";
 import { ruleOptions } from "./rule-options.js";
 import { isDirectory, stackFiles } from "./stack-files.js";
@@ -27,7 +29,7 @@ export async function reportsOf(request: Request, combined: CombinedRules): Prom
     for (const { name, file } of stackFiles(documents.stacks)) inputs.push({ name, input: await load(file) });
     return alone(reviewStacks(inputs, rules));
   }
-  if ("plan" in documents) return alone(await reviewFile(documents.plan, terraformBin, rules));
+  if ("plan" in documents) return alone(await reportOfOne(documents.plan, request, rules));
   const ofMany = (what: string, reports: Reports): Reports => {
     const foreign = Object.keys({ ...pair, ...extra }).map(optionName);
     if (foreign.length === 0) return reports;
@@ -41,8 +43,7 @@ export async function reportsOf(request: Request, combined: CombinedRules): Prom
   const [old, now] = [await load(documents.old), await load(documents.now)];
   const prediction = templateReport(old, now, parameters, rules);
   if (prediction !== undefined) return ofMany("templates", alone(prediction));
-  const read = Object.entries(extra).map(async ([option, file]) => [option, await readInput(file)] as const);
-  const options = { ...pair, ...Object.fromEntries(await Promise.all(read)) };
+  const options = await pairOptions(request, rules);
   const many = reportsOfMany(old, now, rules);
   if (many !== undefined) {
     const reports = ofMany(many.what, many.reports);
@@ -51,7 +52,30 @@ export async function reportsOf(request: Request, combined: CombinedRules): Prom
       printMessages(["note: to review these plans as separate stacks, add --stacks."]);
     return reports;
   }
-  return alone(compare(old, now, { ...options, ...rules }));
+  return alone(compare(old, now, options));
+}
+
+/** Reads a plan, or a document that holds both sides of one resource. */
+async function reportOfOne(file: string, request: Request, rules: PlanOptions): Promise<Report> {
+  let plan = reviewLargeFile(file, rules);
+  if (plan === undefined || plan.format === "refused") {
+    const input = await readPlan(file, request.terraformBin);
+    plan ??= review(input, rules);
+    const sides = plan.format === "refused" ? splitSides(input) : null;
+    if (sides !== null)
+      return compare(sides.old, sides.new, {
+        ...(sides.type && { type: sides.type }),
+        ...(await pairOptions(request, rules)),
+      });
+  }
+  if (request.pairOption !== undefined) throw requiresPair(request.pairOption);
+  return plan;
+}
+
+async function pairOptions({ pair, extra }: Request, { rules, facts }: PlanOptions): Promise<Options> {
+  const read = Object.entries(extra).map(async ([option, file]) => [option, await readInput(file)] as const);
+  const files = Object.fromEntries(await Promise.all(read));
+  return { ...pair, ...files, rules, facts: facts && rules === undefined ? withInference(facts) : facts };
 }
 
 /** Returns the flag for an option of `compare`. */

@@ -29,6 +29,8 @@ export interface Request {
   parameters: ParameterFlags;
   gate: GateFlags;
   expectedStacks: number | undefined;
+  /** The first flag that applies only to two documents. */
+  pairOption: string | undefined;
   /** Options of `compare`. */
   pair: Pick<Options, "type" | "oldIs" | "dialect" | "ignoreChanges">;
   /** Options of `compare` that are read from files. */
@@ -43,7 +45,11 @@ export function parseRequest(args: readonly string[], isPiped: boolean): Request
   if (flags.version) return "version";
   const documents = parseDocuments(positionals, flags, isPiped);
   const pairOption = Object.keys({ ...PAIR_OPTIONS, ...TEMPLATE_OPTIONS }).find((name) => name in flags);
-  if (pairOption && !("old" in documents)) throw usage(`--${pairOption} requires OLD and NEW`);
+  // One document may hold both sides.
+  const mayBePair =
+    "old" in documents ||
+    ("plan" in documents && !Object.keys(TEMPLATE_OPTIONS).some((name) => name in flags));
+  if (pairOption && !mayBePair) throw requiresPair(pairOption);
   if (flags.json && flags.markdown) throw usage("--json cannot be used with --markdown");
   if (flags.title !== undefined && !flags.markdown) throw usage("--title requires --markdown");
   const { rules = [], allow = [], remote } = flags;
@@ -68,6 +74,7 @@ export function parseRequest(args: readonly string[], isPiped: boolean): Request
     parameters: [flags["old-parameter"] ?? [], flags.parameter ?? []],
     gate: parseGate(flags),
     expectedStacks: positiveInteger("expect-stacks", flags["expect-stacks"]),
+    pairOption,
     pair: parsePairOptions(flags),
     extra,
   };
@@ -156,6 +163,8 @@ function notEmpty<Value>(name: string, value: Value): Value {
   if (value === "") throw usage(`--${name} must not be empty`);
   return value;
 }
+
+export const requiresPair = (flag: string): UserError => usage(`--${flag} requires OLD and NEW`);
 
 const usage = (message: string): UserError =>
   new UserError(`${message}.\nRun \`whyreplace --help\` for usage.`);

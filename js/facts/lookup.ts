@@ -1,6 +1,7 @@
 // Finds the entry for a resource type in the provider facts. The core decodes it.
 
 import { typeInference } from "./infer.js";
+import { schemaLine } from "./schema-line.js";
 
 /**
  * What providers' schemas say about their resource types: which attributes force replacement, which are computed or sensitive, their
@@ -11,6 +12,12 @@ export interface ProviderFacts {
   readonly tables: Readonly<Record<string, string>>;
   /** The table from `whyreplace/cloudformation-schemas`. */
   readonly schemas: string;
+  /**
+   * Set by `withInference`.
+   *
+   * @internal
+   */
+  readonly fittingTypes?: (keys: string) => string | undefined;
 }
 
 /** A table's entry for an attribute. */
@@ -46,6 +53,7 @@ export function resourceTypes({ tables, schemas }: ProviderFacts): string[] {
  */
 export const factLookup = (facts: ProviderFacts) => ({
   entry: (type: string): string | undefined => cachedEntry(facts, type),
+  fittingTypes: facts.fittingTypes,
   inferType(names: string): string | undefined {
     const infer = inferences.get(facts) ?? typeInference(Object.values(facts.tables).flatMap(linesOf));
     inferences.set(facts, infer);
@@ -83,11 +91,12 @@ const linesOf = (table: string): string[] => table.split("\n").filter(Boolean);
 
 /** Converts a line such as `AWS::IAM::Role|Path RoleName|Rules/Id||` to the format of the other tables. The reader of `cdk diff` uses the line itself. */
 function schemaEntry(line: string): string {
-  const [, createOnly = "", conditional = ""] = line.split("|");
+  const { createOnly, conditional, required, optional } = schemaLine(line);
   const root: FactNode = { is: "" };
-  for (const path of createOnly.split(" ")) nodeAt(root, path).is += "!";
-  for (const path of conditional.split(" ")) nodeAt(root, path).is += "?";
-  return JSON.stringify({ partial: true, attributes: root.in ?? {}, line });
+  for (const path of createOnly) nodeAt(root, path).is += "!";
+  for (const path of conditional) nodeAt(root, path).is += "?";
+  const others = optional && [...required, ...optional].join(" ");
+  return JSON.stringify({ partial: true, attributes: root.in ?? {}, others, line });
 }
 
 function nodeAt(root: FactNode, path: string): FactNode {

@@ -12,6 +12,7 @@ import {
   type GateRequest,
   isOnlyLikely,
   reason,
+  skippedWrapper,
   uncheckedUpdates,
   unknownCosts,
   unlistedDependents,
@@ -91,7 +92,11 @@ function evaluate(report: Report, request: GateRequest): GateResult {
   const obstacles = [...unreadParts(report, request), ...unknownCosts(report, request)];
   // These can only hide further failures.
   if (resources.length === 0)
-    obstacles.push(...unlistedDependents(report, request), ...uncheckedUpdates(report, gated, request));
+    obstacles.push(
+      ...unlistedDependents(report, request),
+      ...uncheckedUpdates(report, gated, request),
+      ...skippedWrapper(report, request),
+    );
   const reasons = [...failures, ...obstacles];
   return {
     result: obstacles.length > 0 ? "undecided" : failures.length > 0 ? "failed" : "passed",

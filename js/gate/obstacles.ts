@@ -60,6 +60,7 @@ export function unreadParts(report: Report, { failOn, name }: GateRequest): Gate
       severity === "error" ||
       code === "plan-version" ||
       code === "many-resources" ||
+      (code === "shapes-differ" && aboutReplacements(failOn) !== undefined) ||
       (code === "type-without-rules" && isByRules(report)) ||
       (code === "rule-misspelled" && aboutReplacements(failOn) !== undefined),
   );
@@ -72,6 +73,7 @@ export const isOnlyLikely = (report: Report, failOn: readonly GateCondition[]): 
   aboutReplacements(failOn) !== undefined &&
   !hasRules(report) &&
   !isPlan(report) &&
+  report.conclusion.inferred === undefined &&
   report.conclusion.expected.verdict === "likely-replace";
 
 const isUpdate = (resource: Resource): boolean => happensTo(resource).action === "update";
@@ -94,6 +96,19 @@ export function unlistedDependents({ diagnostics }: Report, { failOn, name }: Ga
   if (note === undefined || failOn.every((condition) => condition === "delete")) return [];
   const message = `${name("failOn")} cannot decide, because a change may have other effects.`;
   return [reason("unlisted-dependents", message, [note])];
+}
+
+/** The parts of a wrapper that were not compared may hold a change. */
+export function skippedWrapper({ diagnostics }: Report, { name }: GateRequest): GateReason[] {
+  const notes = diagnostics.filter(({ code }) => code === "wrapper-skipped");
+  if (notes.length === 0) return [];
+  return [
+    reason(
+      "incomplete",
+      `${name("failOn")} cannot decide, because only part of a document was compared.`,
+      notes,
+    ),
+  ];
 }
 
 /** An update that was not checked against its type's schema may be a replacement. `gated` are the resources in scope. */

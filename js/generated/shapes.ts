@@ -18,7 +18,7 @@ export const SHAPES = {
   ChangedBy: "enum",
   ChangedPropertyFields: { property: "string", oldValue: "string | null", newValue: "string | null", action: "PropertyAction", masked: "boolean" },
   Classification: "enum",
-  Conclusion: { tool: "PairTool | null", expected: "Prediction", normalized: "Prediction", withRules: "Prediction | null", reasons: "Array<KeyReason>", fix: "PairFix | null" },
+  Conclusion: { tool: "PairTool | null", expected: "Prediction", normalized: "Prediction", withRules: "Prediction | null", reasons: "Array<KeyReason>", fix: "PairFix | null", inferred: "Coverage | undefined", candidates: "Array<string> | undefined" },
   Counts: { real: "number", spurious: "number", unknown: "number", masked: "number", ignored: "number", unmanaged: "number", unchanged: "number", spelling: "number" },
   Coverage: { type: "string", hasCostRules: "boolean", source: "string | null", isManifest: "boolean", forcing: "Array<string>", conditional: "Array<string>", unlisted: "Array<string>", resolvedForcing: "Array<string>", security: "Array<string>", removed: "Array<string>", unset: "Array<string>" },
   DataLoss: "enum",

@@ -238,13 +238,21 @@ normalized: Prediction,
  */
 withRules: Prediction | null, 
 /**
- * The provider facts that depend on the values.
+ * The provider facts that depend on the values, and other observations that qualify the verdict.
  */
 reasons: Array<KeyReason>, 
 /**
  * Null if there is nothing to edit or to migrate.
  */
-fix: PairFix | null, };
+fix: PairFix | null, 
+/**
+ * The type that the CLI or the page has inferred from the keys, and its facts. Only this conclusion assumes it.
+ */
+inferred?: Coverage, 
+/**
+ * Up to three types that fit the keys, if several do.
+ */
+candidates?: Array<string>, };
 
 /**
  * The confidence of format detection.
@@ -767,14 +775,14 @@ export type Input = "old" | "new" | "remote" | "plan" | "rules" | "provider-diff
  */
 export type KeyReason = { path: string, kind: KeyReasonKind, 
 /**
- * The type that the tool expects, or a condition such as "it decreases". Never quotes the input.
+ * The type that the tool expects, a condition such as "it decreases", or both types of a mismatch. Never quotes the input.
  */
 detail: string, };
 
 /**
  * How a provider fact applies to a key.
  */
-export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded";
+export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded" | "live-only" | "zero-value" | "omitted-from-set" | "other-format" | "unmatched" | "unaligned" | "embedded-mismatch";
 
 /**
  * Limits of a comparison.

@@ -110,6 +110,10 @@ codes! {
     ServerFields "server-fields" Note;
     /// The documents have different shapes or key spellings, and were aligned before they were compared.
     ShapesAligned "shapes-aligned" Note;
+    /// Only the nested object that fits the other document is compared.
+    WrapperSkipped "wrapper-skipped" Note;
+    /// The documents have different shapes, and cannot be aligned.
+    ShapesDiffer "shapes-differ" Warning;
     /// An unpaired surrogate escape.
     LoneSurrogate "lone-surrogate" Warning;
     /// A duplicate key. The last value is used.

@@ -150,17 +150,18 @@ function schemaSources() {
 function providerSources() {
   const folder = join(root, "data", "providers");
   const sources = Object.values(JSON.parse(readFileSync(join(folder, "sources.json"), "utf8")));
-  return [...sources, ...sources.flatMap(({ pulumi }) => pulumi ?? [])].map(
-    ({ package: name, version, license }) => ({
-      name,
-      version,
-      licence: license,
-      purl: name.startsWith("@")
-        ? `pkg:npm/${name.replace("@", "%40")}@${version}`
-        : `pkg:github/${name.includes("/") ? "" : "hashicorp/"}${name}@v${version}`,
-      folder,
-    }),
-  );
+  return [
+    ...sources.filter((source) => source.package),
+    ...sources.flatMap(({ pulumi }) => pulumi ?? []),
+  ].map(({ package: name, version, license }) => ({
+    name,
+    version,
+    licence: license,
+    purl: name.startsWith("@")
+      ? `pkg:npm/${name.replace("@", "%40")}@${version}`
+      : `pkg:github/${name.includes("/") ? "" : "hashicorp/"}${name}@v${version}`,
+    folder,
+  }));
 }
 
 function cargo(command, ...args) {

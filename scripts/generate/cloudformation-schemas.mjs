@@ -9,8 +9,8 @@ import { gunzipSync } from "node:zlib";
 import { npm, root } from "../process.mjs";
 
 /**
- * @typedef {"createOnlyProperties" | "conditionalCreateOnlyProperties" | "primaryIdentifier"} PointerList
- * @typedef {Partial<Record<PointerList, string[]>> & { replacementStrategy?: string } & Shape} RegistrySchema
+ * @typedef {"createOnlyProperties" | "conditionalCreateOnlyProperties" | "primaryIdentifier" | "readOnlyProperties"} PointerList
+ * @typedef {Partial<Record<PointerList, string[]>> & { replacementStrategy?: string, required?: string[] } & Shape} RegistrySchema
  * @typedef {Record<string, { causesReplacement?: "yes" | "no" | "maybe" }>} SpecifiedProperties
  * @typedef {{ properties?: SpecifiedProperties, attributes?: object }} SpecifiedType
  * @typedef {"createOnly" | "conditional" | "mutable"} Mutability
@@ -119,7 +119,16 @@ function row(type, schema = {}, { properties = {}, attributes = {} } = {}) {
   ];
   const roots = new Set(Object.keys(attributes).map((name) => name.replace(/\..*/, "")));
   const readable = [...roots].filter((name) => name in properties && !merged.has(name)).sort();
-  return [...columns, ...(readable.length > 0 ? [readable.join(" ")] : [])].join("|");
+  const required = [...(schema.required ?? [])].sort();
+  const omitted = [
+    ...list("createOnly"),
+    ...list("conditional"),
+    ...required,
+    ...paths(schema.readOnlyProperties),
+  ];
+  const others = Object.keys(schema.properties ?? {}).filter((name) => !omitted.includes(name));
+  const names = schema.properties ? [required.join(" "), others.sort().join(" ")] : [];
+  return [...columns, readable.join(" "), ...names].join("|");
 }
 
 /**

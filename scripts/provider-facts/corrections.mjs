@@ -26,6 +26,8 @@ export function correctionsFor(type, schema, inspected) {
     }
     if (name.startsWith("local_authentication_") && type === "azurerm_log_analytics_workspace")
       return { presence: "d" };
+    // The provider adds `domain_name` to the names.
+    if (name === "subject_alternative_names" && type === "aws_acm_certificate") return { isLenient: true };
     if (name === "version" && type === "helm_release") return { presence: "d" };
     if (name === "spec" && /^kubernetes_persistent_volume(_v1)?$/.test(type)) {
       const withSource = children.map((child) =>

@@ -29,6 +29,10 @@ const readJson = (...path) => JSON.parse(readFileSync(join(...path), "utf8"));
 
 /** @type {Record<string, () => [string, import("./table.mjs").TypeRow][]>} The tables that need no provider binary. */
 const EXPANDED = {
+  null: () => [["null_resource", { attributes: { id: "x", triggers: "!M" } }]],
+  terraform: () => [
+    ["terraform_data", { attributes: { id: "x", input: "y", output: "x", triggers_replace: "!y" } }],
+  ],
   "kubernetes-api": () => expandKinds(readJson(data, "kubernetes-api.json")),
   "pulumi-kubernetes": () =>
     pulumiKinds(readJson(data, "kubernetes-api.json"), readJson(data, "pulumi-kubernetes.json")),

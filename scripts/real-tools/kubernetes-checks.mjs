@@ -7,7 +7,7 @@
  * @typedef {{ path: string[], value: unknown, answer: Answer }} Edit
  * @typedef {{ manifest: Manifest, live: Manifest, edits?: Edit[], redundant?: string[] }} Observation
  *   `redundant` has the dotted paths whose removal leaves the stored object unchanged.
- * @typedef {(old: Manifest, now: Manifest) => "no-op" | "update" | "replace" | "undecided"} Judge
+ * @typedef {(old: Manifest, now: Manifest) => "no-op" | "update" | "replace" | "rejected" | "undecided"} Judge
  */
 
 /** @param {Manifest} manifest */
@@ -47,11 +47,12 @@ export const removablePaths = (manifest) =>
   pathsIn(manifest).filter((path) => !/^(apiVersion|kind|metadata(\.name(space)?)?)$/.test(path.join(".")));
 
 /**
- * @param {(old: Manifest, now: Manifest) => { verdict: { action: string }, coverage?: { conditional: string[], unlisted: string[] } }} compare
+ * @param {(old: Manifest, now: Manifest) => { verdict: { action: string }, conclusion: { expected: { verdict: string } }, coverage?: { conditional: string[], unlisted: string[] } }} compare
  * @returns {Judge}
  */
 export const judgeWith = (compare) => (old, now) => {
-  const { verdict, coverage } = compare(old, now);
+  const { verdict, coverage, conclusion } = compare(old, now);
+  if (conclusion.expected.verdict === "rejected") return "rejected";
   if (verdict.action === "no-op" || verdict.action === "replace") return verdict.action;
   return coverage?.conditional.length || coverage?.unlisted.length ? "undecided" : "update";
 };
@@ -61,7 +62,7 @@ const ACCEPTABLE = {
   unchanged: ["no-op"],
   changed: ["update", "undecided"],
   immutable: ["replace", "undecided"],
-  invalid: [],
+  invalid: ["rejected"],
 };
 
 /**

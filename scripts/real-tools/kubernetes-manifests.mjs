@@ -306,7 +306,36 @@ const volume = kindOf("v1", "PersistentVolume");
 const volumeClaim = kindOf("v1", "PersistentVolumeClaim");
 const disk = { capacity: { storage: "1024Mi" }, accessModes: ["ReadWriteOnce"] };
 
+const volumeSources = {
+  nfs: { server: "files", path: "/" },
+  iscsi: { targetPortal: "10.0.0.1:3260", iqn: "iqn.2001-04.com.example:disk", lun: 1 },
+  azureDisk: { diskName: "data", diskURI: "https://example.blob.core.windows.net/vhds/data.vhd" },
+  azureFile: { secretName: "rich", shareName: "data" },
+  awsElasticBlockStore: { volumeID: "vol-1" },
+  gcePersistentDisk: { pdName: "data" },
+  fc: { wwids: ["3600508b400105e210000900000490000"] },
+};
+
 const storage = [
+  ...Object.entries(volumeSources).map(([name, source]) =>
+    volume(name.toLowerCase(), { spec: { ...disk, storageClassName: "unclaimed", [name]: source } }),
+  ),
+  deployment("stopped", {
+    spec: {
+      ...workload("d9", {
+        automountServiceAccountToken: false,
+        containers: [{ ...container, securityContext: { allowPrivilegeEscalation: false, runAsUser: 0 } }],
+        volumes: Object.entries(volumeSources).map(([name, source]) => ({
+          name: name.toLowerCase(),
+          [name]: source,
+        })),
+      }),
+      replicas: 0,
+    },
+  }),
+  volumeClaim("clone", {
+    spec: { ...claim, storageClassName: "none", dataSource: { kind: "PersistentVolumeClaim", name: "rich" } },
+  }),
   volume("min", { spec: { ...disk, hostPath: { path: "/data" } } }),
   volume("rich", {
     spec: {
@@ -555,6 +584,7 @@ export const edits = {
   },
   "Service/rich": {
     "spec.clusterIP": "10.96.0.77",
+    "spec.ports.0.targetPort": "8080",
     "spec.ports.0.nodePort": 30081,
     "spec.selector.app": "api",
   },
@@ -572,6 +602,8 @@ export const edits = {
     "spec.template.spec.containers.0.env": [],
   },
   "Deployment/rich": {
+    "spec.strategy.rollingUpdate.maxSurge": "1",
+    "spec.template.spec.containers.0.readinessProbe.httpGet.port": "8080",
     "spec.selector.matchExpressions": [{ key: "app", operator: "Exists" }],
     "spec.template.spec.serviceAccountName": "min",
   },

@@ -16,6 +16,7 @@ import { root, run, runAsScript } from "../process.mjs";
 import { check, edited, judgeWith, nameOf, removablePaths } from "./kubernetes-checks.mjs";
 import { waitFor, withCluster } from "./kubernetes-cluster.mjs";
 import { edits, manifests, NAMESPACE, toolPatches, withLastApplied } from "./kubernetes-manifests.mjs";
+import { zeroEdits } from "./kubernetes-zeros.mjs";
 
 /**
  * @typedef {import("./kubernetes-cluster.mjs").Send} Send
@@ -86,8 +87,11 @@ function configurationOf({ status, metadata, ...fields }) {
   return { ...fields, metadata: { ...rest, annotations: others } };
 }
 
-/** @type {(send: Send, manifest: Manifest) => Promise<Observation>} */
-async function observe(send, manifest) {
+/** The fields whose zero value has been tried, each once for a kind. */
+const triedZeros = new Set();
+
+/** @type {(send: Send, manifest: Manifest, definitions: Parameters<typeof zeroEdits>[0]) => Promise<Observation>} */
+async function observe(send, manifest, definitions) {
   const url = await urlOf(send, manifest);
   const live = edited(await bodyOf(send("GET", url)), ["metadata", "managedFields"]);
   /** @type {(path: string[], value?: unknown) => Promise<import("./kubernetes-checks.mjs").Answer>} */
@@ -106,6 +110,13 @@ async function observe(send, manifest) {
   const answers = [];
   for (const [dotted, value] of Object.entries(edits[nameOf(manifest)] ?? {}))
     answers.push({ path: dotted.split("."), value, answer: await ask(dotted.split("."), value) });
+  for (const { path, value } of zeroEdits(definitions, manifest, live)) {
+    const field = [manifest.kind, ...path.filter((key) => !/^\d+$/.test(key))].join(".");
+    if (triedZeros.has(field)) continue;
+    triedZeros.add(field);
+    const answer = await ask(path, value);
+    if (answer === "unchanged" || answer === "changed") answers.push({ path, value, answer });
+  }
   const redundant = [];
   for (const path of removablePaths(manifest))
     if ((await ask(path)) === "unchanged") redundant.push(path.join("."));
@@ -159,8 +170,10 @@ async function main(args) {
   const observations = await withCluster(positionals[0] ?? "", async (send) => {
     console.log(`Kubernetes ${(await bodyOf(send("GET", "/version"))).gitVersion}`);
     await createAll(send);
+    const { definitions } = await bodyOf(send("GET", "/openapi/v2"));
     const all = [];
-    for (const manifest of manifests) all.push(await observe(send, JSON.parse(JSON.stringify(manifest))));
+    for (const manifest of manifests)
+      all.push(await observe(send, JSON.parse(JSON.stringify(manifest)), definitions));
     return all;
   });
   if (values.record)

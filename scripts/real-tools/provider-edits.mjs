@@ -2,6 +2,7 @@
 // Generates edits to every settable attribute of a resource, from its schema and the provider's validation.
 
 import { valueAt, withValues } from "./provider-cases.mjs";
+import { ZERO } from "./provider-state.mjs";
 
 /**
  * @typedef {import("../provider-facts/schema.mjs").Declared} Declared
@@ -146,7 +147,8 @@ function variantsOf(declared, current, elements) {
 }
 
 /**
- * Every change between two variants of each attribute. Missing parent blocks are added to both documents.
+ * Every change between two variants of each attribute, and between its zero value and none. Missing parent blocks are added to both
+ * documents.
  *
  * @param {Schema} root
  * @param {Fields} base
@@ -171,11 +173,14 @@ export async function generateEdits(root, base, validateRoot) {
       const current = valueAt(document, path.split("."));
       const elements = await elementsFor(declared, validate);
       const variants = variantsOf(declared, current, elements);
+      const common = { ...(Object.keys(parents).length > 0 && { with: parents }), path };
       for (const old of variants) {
-        for (const now of variants.filter((variant) => variant !== old)) {
-          edits.push({ ...(Object.keys(parents).length > 0 && { with: parents }), path, old, new: now });
-        }
+        for (const now of variants.filter((variant) => variant !== old))
+          edits.push({ ...common, old, new: now });
       }
+      const zero = declared.nesting === "single" ? ZERO[declared.primitive ?? ""] : undefined;
+      if (zero !== undefined && !declared.required && !variants.includes(zero))
+        edits.push({ ...common, old: zero, new: null }, { ...common, old: null, new: zero });
       if (!declared.children || declared.nesting === "map") continue;
       const withBlock = current ? parents : { ...parents, [path]: collect(declared, elements.slice(0, 1)) };
       const inside = declared.nesting === "single" ? `${path}.` : `${path}.0.`;

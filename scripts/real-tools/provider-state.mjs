@@ -12,7 +12,7 @@ import { valueAt } from "./provider-cases.mjs";
  */
 
 /** @type {Record<string, Value>} */
-const ZERO = { string: "", number: 0, bool: false };
+export const ZERO = { string: "", number: 0, bool: false };
 
 /**
  * Builds an object with every attribute of a schema.

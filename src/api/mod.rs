@@ -8,5 +8,6 @@ pub mod rule_sets;
 #[cfg(test)]
 mod typescript;
 
+pub use crate::input::sides::{BothSides, split_sides};
 pub use comparison::Comparison;
 pub use read::{compare, detect, review};

@@ -2,7 +2,7 @@
 
 use super::comparison::{Comparison, ReviewedContent};
 use crate::advice::{Advice, PlanAdvice, pair};
-use crate::conclusion::{differences_of, predict};
+use crate::conclusion::{TypeInference, differences_of, infer_type, predict, under_inferred_type};
 use crate::impact::assess;
 use crate::model::Section;
 use crate::plan::ReviewedPlan;
@@ -35,7 +35,7 @@ impl Comparison {
     /// Returns the verdict on two documents, or on a resource in a diff log, with its reasons and a fix.
     pub fn conclusion(&self, resource: u32) -> Conclusion {
         self.content.read(|content| match content {
-            ReviewedContent::Pair(pair) => conclude(&pair.resource(), pair.outcome(), Some(pair)),
+            ReviewedContent::Pair(pair) => conclude_pair(pair),
             ReviewedContent::Refused(..) => Conclusion::unread(),
             ReviewedContent::Plan(_) => content
                 .resource(resource)
@@ -47,7 +47,10 @@ impl Comparison {
     /// Returns the new document with the conclusion's fix applied. It has the new document's own secrets, but none from the old one.
     pub fn corrected_new(&self) -> Option<String> {
         self.content.read_own_input(|content| match content {
-            ReviewedContent::Pair(pair) => pair::corrected_new(pair),
+            ReviewedContent::Pair(pair) => match infer_type(pair) {
+                TypeInference::One(typed) => pair::corrected_new(&typed),
+                _ => pair::corrected_new(pair),
+            },
             _ => None,
         })
     }
@@ -296,6 +299,15 @@ impl Comparison {
     /// Queries a resource. Returns the default for an unknown ID.
     fn read<T: Redact + Default>(&self, resource: u32, say: impl FnOnce(&ReviewedResource) -> T) -> T {
         self.content.read(|content| content.resource(resource).map(|item| say(&item)).unwrap_or_default())
+    }
+}
+
+fn conclude_pair(pair: &ReviewedPair) -> Conclusion {
+    let of = |pair: &ReviewedPair| conclude(&pair.resource(), pair.outcome(), Some(pair));
+    match infer_type(pair) {
+        TypeInference::None => of(pair),
+        TypeInference::One(typed) => under_inferred_type(of(&typed), &typed),
+        TypeInference::Several(types) => Conclusion { candidates: Some(types), ..of(pair) },
     }
 }
 

@@ -1,11 +1,13 @@
 //! The differences of two documents, each with what the rules and provider facts say about it.
 
 use crate::diff::decide::SiteContext;
+use crate::providers::facts::kubernetes::is_live_object;
 use crate::providers::facts::{AppliedFacts, Mistyped};
-use crate::report::{AssessedDifference, ReviewedResource};
+use crate::report::{AssessedDifference, ReviewedPair, ReviewedResource};
 use crate::rules::Scope;
 use crate::schema::{Classification, Coverage, KeyReasonKind, Resource, SettledBy};
-use crate::syntax;
+use crate::syntax::{self, cursor::Cursor};
+use json_diff::diagnostic::Code;
 use json_diff::diff::{DiffSite, PathId, PathPart};
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
@@ -19,6 +21,9 @@ pub struct PairDifferences<'r> {
     pub facts: Option<&'r AppliedFacts>,
     /// Whether the user's rules or the provider's own response say which keys force replacement.
     pub knows_costs: bool,
+    pub is_unaligned: bool,
+    /// Whether only the part of a document that seems to be the resource is compared.
+    pub is_wrapper_skipped: bool,
     /// All but the ignored ones, in document order.
     pub all: Vec<PairDifference<'r>>,
     /// The new values that the API server rejects.
@@ -39,6 +44,8 @@ pub struct PairDifference<'r> {
     /// Whether it forces replacement under a condition that cannot be evaluated.
     pub is_undecided: bool,
     pub is_unlisted: bool,
+    /// Whether one document lacks the key, but may have its value under another name.
+    pub is_unmatched: bool,
     /// Why the values may be equal, although they would force replacement.
     pub doubt: Option<KeyReasonKind>,
     /// Whether reverting it could weaken security.
@@ -50,8 +57,9 @@ impl<'r> PairDifferences<'r> {
         reviewed: &'r ReviewedResource,
         resource: &'r Resource,
         coverage: &Coverage,
-        facts: Option<&'r AppliedFacts>,
+        pair: Option<&'r ReviewedPair>,
     ) -> PairDifferences<'r> {
+        let facts = pair.and_then(ReviewedPair::facts);
         let Coverage { forcing, conditional, unlisted, resolved_forcing, security, .. } = coverage;
         let lists = [forcing, conditional, unlisted, resolved_forcing, security];
         let lists = lists.map(|paths| paths.iter().map(String::as_str).collect::<BTreeSet<_>>());
@@ -75,6 +83,8 @@ impl<'r> PairDifferences<'r> {
                 forces_as_written: !is_settled_by_facts && (assessed.forces_replace || forces_strictly),
                 is_undecided,
                 is_unlisted,
+                is_unmatched: facts.is_some_and(|facts| facts.is_unmatched(&assessed.path))
+                    && !context.is_some_and(|context| context.has_users_cost()),
                 doubt: facts
                     .zip(context)
                     .filter(|_| is_by_facts)
@@ -91,7 +101,18 @@ impl<'r> PairDifferences<'r> {
             !mistyped_in_old.contains(&value.path) && (value.converted.is_some() || !is_ambiguous)
         });
         let knows_costs = coverage.has_cost_rules || resource.happens.is_some();
-        PairDifferences { reviewed, resource, facts, knows_costs, all, mistyped, mistyped_in_old }
+        let has_note = |code| pair.is_some_and(|pair| pair.aligned().has_note(code));
+        PairDifferences {
+            reviewed,
+            resource,
+            facts,
+            knows_costs,
+            is_unaligned: has_note(Code::ShapesDiffer),
+            is_wrapper_skipped: has_note(Code::WrapperSkipped),
+            all,
+            mistyped,
+            mistyped_in_old,
+        }
     }
 
     /// The differences that the tool sees.
@@ -133,13 +154,36 @@ fn located(reviewed: &ReviewedResource) -> Vec<(&AssessedDifference, Option<Site
 fn doubt(facts: &AppliedFacts, context: &SiteContext, members: &[Path]) -> Option<KeyReasonKind> {
     let is_unset = context.old.is_none_or(|old| context.documents.old.kind(old) == NodeKind::Null);
     let is_computed = context.has_scope_from_facts() && context.resolved().scope(Scope::Computed).is_some();
-    if facts.facts.is_partial && has_intrinsic(context) {
+    let is_manifest = facts.facts.is_manifest;
+    let is_zero =
+        context.new.is_some_and(|new| matches!(context.documents.new.raw(new), "false" | "0" | r#""""#));
+    if facts.is_old_foreign {
+        Some(KeyReasonKind::OtherFormat)
+    } else if is_manifest && context.new.is_none() && is_live_object(Cursor::root(context.documents.old)) {
+        Some(KeyReasonKind::LiveOnly)
+    } else if is_manifest && is_unset && is_zero && facts.may_drop_zero(&context.path()) {
+        Some(KeyReasonKind::ZeroValue)
+    } else if facts.facts.is_partial && has_intrinsic(context) {
         Some(KeyReasonKind::Unevaluated)
     } else if is_unset && is_computed {
         Some(KeyReasonKind::Unrecorded)
     } else {
-        members.iter().all(|path| facts.is_suppressed(path)).then_some(KeyReasonKind::Suppressed)
+        let may_be_equal =
+            members.iter().all(|path| facts.is_suppressed(path)) || is_repeated_in_set(facts, context);
+        may_be_equal.then_some(KeyReasonKind::Suppressed)
     }
+}
+
+/// Whether two sets differ only in how often they list an element. The `set` keyword counts that, but Terraform does not.
+fn is_repeated_in_set(facts: &AppliedFacts, context: &SiteContext) -> bool {
+    let host = host_of(context);
+    let elements = |document: &Document, list: Option<NodeId>| {
+        let list = list.filter(|list| document.kind(*list) == NodeKind::List)?;
+        Some(document.elements(list).map(|each| document.raw(each).to_owned()).collect::<BTreeSet<_>>())
+    };
+    facts.is_set(&host.path())
+        && elements(host.documents.old, host.old)
+            .is_some_and(|old| Some(old) == elements(host.documents.new, host.new))
 }
 
 /// Whether a difference is at or inside a `CloudFormation` function such as `Ref`.

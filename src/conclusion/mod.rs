@@ -2,9 +2,12 @@
 //! facts say about it, and `verdict` predicts the outcomes.
 
 mod differences;
+mod embedded;
+mod inferred;
 mod verdict;
 
 pub use differences::{PairDifference, PairDifferences, host_of};
+pub use inferred::{TypeInference, infer_type, under_inferred_type};
 pub use verdict::predict;
 
 use crate::report::{ReviewedPair, ReviewedResource, coverage};
@@ -17,5 +20,5 @@ pub fn differences_of<'r>(
     pair: Option<&'r ReviewedPair>,
 ) -> PairDifferences<'r> {
     let coverage = pair.map_or_else(|| coverage(reviewed, None, None), ReviewedPair::coverage);
-    PairDifferences::new(reviewed, resource, &coverage, pair.and_then(ReviewedPair::facts))
+    PairDifferences::new(reviewed, resource, &coverage, pair)
 }

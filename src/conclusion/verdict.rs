@@ -1,6 +1,7 @@
 //! Predicts the outcomes for two documents, and qualifies each by its evidence.
 
 use super::differences::{PairDifference, PairDifferences};
+use super::embedded::embedded_mismatches;
 use crate::input::dispatch::manifest_type;
 use crate::providers::facts::converted_type;
 use crate::schema::{
@@ -12,6 +13,9 @@ type DifferenceList<'d, 'r> = Vec<&'d PairDifference<'r>>;
 
 /// The conclusion without its fix.
 pub fn predict(differences: &PairDifferences) -> Conclusion {
+    if differences.is_unaligned {
+        return unaligned();
+    }
     let effective = differences.effective();
     let unresolved: DifferenceList =
         effective.iter().copied().filter(|each| !each.assessed.class.is_same()).collect();
@@ -20,7 +24,8 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     let mut normalized = normalized(differences, &effective, &unresolved);
     // Pulumi's bridge has converted differently over its versions, and a provider can override it.
     let is_bridged = differences.facts.is_some_and(|applied| applied.facts.is_bridged);
-    if is_bridged && differences.all.iter().any(|each| conversion(each).is_some()) {
+    let is_partly_compared = differences.is_wrapper_skipped && normalized.action == Action::NoOp;
+    if is_partly_compared || is_bridged && differences.all.iter().any(|each| conversion(each).is_some()) {
         assume(&mut expected);
         assume(&mut normalized);
     }
@@ -31,14 +36,27 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     let documents = &differences.reviewed.documents;
     let of_manifest = || manifest_type([&documents.old, &documents.new]).map(|_| PairTool::Kubernetes);
     let is_third = ![expected.action, normalized.action].contains(&with_rules.action);
+    let mut reasons = reasons(differences);
+    reasons.extend(effective.iter().flat_map(|each| embedded_mismatches(differences, each)));
     Conclusion {
         tool: differences.facts.map(|applied| applied.facts.tool).or_else(of_manifest),
         with_rules: is_third.then(|| prediction(differences, &with_rules, &unresolved, false)),
         expected,
         normalized,
-        reasons: reasons(differences),
-        fix: None,
+        reasons,
+        ..Conclusion::default()
     }
+}
+
+fn unaligned() -> Conclusion {
+    let open = Prediction {
+        verdict: PredictedVerdict::UpdateOrReplace,
+        action: Action::Update,
+        at_least: Action::Update,
+        ..Prediction::default()
+    };
+    let reason = KeyReason { path: String::new(), kind: KeyReasonKind::Unaligned, detail: String::new() };
+    Conclusion { expected: open.clone(), normalized: open, reasons: vec![reason], ..Conclusion::default() }
 }
 
 /// The outcome with provider facts, but without the user's equality rules.
@@ -80,7 +98,7 @@ fn normalized(
     prediction
 }
 
-fn assume(prediction: &mut Prediction) {
+pub(super) fn assume(prediction: &mut Prediction) {
     prediction.is_assumed = true;
     if prediction.verdict == PredictedVerdict::NoChange {
         prediction.verdict = PredictedVerdict::LikelyNoChange;
@@ -119,7 +137,9 @@ fn prediction(
             PredictedVerdict::LikelyReplace
         }
         Action::Replace => PredictedVerdict::Replace,
-        Action::Update if causes.iter().any(|each| each.is_undecided) => PredictedVerdict::UpdateOrReplace,
+        Action::Update if causes.iter().any(|each| each.is_undecided || each.is_unmatched) => {
+            PredictedVerdict::UpdateOrReplace
+        }
         Action::Update if differences.knows_costs => PredictedVerdict::Update,
         Action::Update if differences.facts.is_some() && !causes.iter().any(|each| each.is_unlisted) => {
             PredictedVerdict::LikelyUpdate
@@ -155,7 +175,15 @@ fn reasons(differences: &PairDifferences) -> Vec<KeyReason> {
         reasons.extend(each.doubt.filter(|_| is_by_facts).map(|kind| reason(path.to_string(), kind, "")));
         let found = [
             (KeyReasonKind::Converted, conversion(each)),
-            (KeyReasonKind::Conditional, facts.condition_at(path).filter(|_| is_by_facts)),
+            (
+                KeyReasonKind::Conditional,
+                facts.condition_at(path).filter(|_| is_by_facts && !each.is_unmatched),
+            ),
+            (KeyReasonKind::Unmatched, (each.is_unmatched && !each.is_unlisted).then_some("")),
+            (
+                KeyReasonKind::OmittedFromSet,
+                (each.is_undecided && facts.is_omitted_from_set(path)).then_some(""),
+            ),
         ];
         reasons.extend(
             found.into_iter().filter_map(|(kind, detail)| Some(reason(path.to_string(), kind, detail?))),

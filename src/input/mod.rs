@@ -1,5 +1,6 @@
-//! Prepares input for the diff engine. `dispatch` chooses and runs one of the readers in `tools`, and `align` gives two documents
-//! the same shape.
+//! Prepares input for the diff engine. `dispatch` chooses and runs one of the readers in `tools`, `sides` splits a document that
+//! holds two, and `align` gives two documents the same shape.
 
 pub mod align;
 pub mod dispatch;
+pub mod sides;

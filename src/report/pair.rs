@@ -85,7 +85,12 @@ impl ReviewedPair {
         if let Some(applied) = &mut facts {
             let all: Vec<&Document> =
                 [&*documents.old, &documents.new].into_iter().chain(remote.as_deref()).collect();
-            let of_facts = applied.apply(&all);
+            let mut of_facts = applied.apply(&all);
+            if aligned.has_note(Code::ShapesDiffer) {
+                for (_, words) in &mut of_facts {
+                    words.retain(|term| term.word == Word::Scope(Scope::Secret));
+                }
+            }
             in_force = Rc::new(in_force.with_facts(&applied.facts.source, of_facts));
         }
         let hidden = marked.iter().filter(|secret| secret.hides_keys && remote.is_none());
@@ -149,6 +154,19 @@ impl ReviewedPair {
 
     pub fn facts(&self) -> Option<&AppliedFacts> {
         self.facts.as_ref()
+    }
+
+    pub fn aligned(&self) -> &AlignedPair {
+        &self.aligned
+    }
+
+    /// Whether the user has supplied only two documents: no type, no rules and no other input.
+    pub fn is_bare(&self) -> bool {
+        self.resource.decision().options.r#type.is_none()
+            && self.aligned.stated.is_none()
+            && self.rules.rules.rules().is_empty()
+            && self.outcome.happens.is_none()
+            && !self.resource.has_three_sides()
     }
 
     /// The path in the new input for the path of a finding.

@@ -206,7 +206,7 @@ redact_fields! {
     AlignedElements: old new matched_by;
     AttributeValue: path value origin;
     CausedBy: address property;
-    Conclusion: tool expected normalized with_rules reasons fix;
+    Conclusion: tool expected normalized with_rules reasons fix inferred candidates;
     Coverage: r#type has_cost_rules source is_manifest forcing conditional unlisted resolved_forcing security removed unset;
     Diagnostic: code severity message document source range notes;
     EditSource: kind block name;

@@ -1,5 +1,6 @@
 //! The conclusion about two documents: what their tool would do, and how to avoid it.
 
+use super::coverage::Coverage;
 use super::fix::FixWhen;
 use super::outcome::{Action, Certainty};
 use json_diff::kinds::ValueType;
@@ -21,10 +22,18 @@ pub struct Conclusion {
     pub normalized: Prediction,
     /// The outcome with the user's rules alone; null unless that is a third action.
     pub with_rules: Option<Prediction>,
-    /// The provider facts that depend on the values.
+    /// The provider facts that depend on the values, and other observations that qualify the verdict.
     pub reasons: Vec<KeyReason>,
     /// Null if there is nothing to edit or to migrate.
     pub fix: Option<PairFix>,
+    /// The type that the CLI or the page has inferred from the keys, and its facts. Only this conclusion assumes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub inferred: Option<Coverage>,
+    /// Up to three types that fit the keys, if several do.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub candidates: Option<Vec<String>>,
 }
 
 impl Conclusion {
@@ -95,6 +104,20 @@ words! { (test)
         Unevaluated = "unevaluated",
         /// The old document omits a value that the service has chosen, which may be the new one.
         Unrecorded = "unrecorded",
+        /// Only the live object has the key, so the cluster may have set it.
+        LiveOnly = "live-only",
+        /// The new value is zero or empty, which the tool may treat as omitted.
+        ZeroValue = "zero-value",
+        /// The new document omits a computed value from an element of a set, which may make it another element.
+        OmittedFromSet = "omitted-from-set",
+        /// Many of the old document's keys are not attributes of the type, so it may write the same value differently.
+        OtherFormat = "other-format",
+        /// One document lacks the key, but may have its value under another name.
+        Unmatched = "unmatched",
+        /// The documents cannot be aligned. The path is empty.
+        Unaligned = "unaligned",
+        /// A type mismatch inside a JSON string. The path continues into that document.
+        EmbeddedMismatch = "embedded-mismatch",
     }
 
     /// The change to one key of the new document.
@@ -149,7 +172,7 @@ impl Default for Prediction {
 pub struct KeyReason {
     pub path: String,
     pub kind: KeyReasonKind,
-    /// The type that the tool expects, or a condition such as "it decreases". Never quotes the input.
+    /// The type that the tool expects, a condition such as "it decreases", or both types of a mismatch. Never quotes the input.
     pub detail: String,
 }
 

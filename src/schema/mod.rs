@@ -39,7 +39,7 @@ pub use fix::{AddressMove, FixKind, FixWhen, FixedProperty, MoveDoubt, PropertyF
 pub use impact::{DataLoss, Destruction, Ending, HoldsData, Impact, Stake};
 pub use input::{Confidence, DetectedFormat, Diagnostic, Format, Input};
 pub use json_diff::kinds::{ChangeKind, Dialect, Embedded, Position, Range, Severity, ValueType};
-pub use options::{FactLookup, LimitOptions, OldIs, Options, Override, ThreeWayPolicy};
+pub use options::{FactLookup, LimitOptions, LookupFunction, OldIs, Options, Override, ThreeWayPolicy};
 pub use outcome::{
     Action, Certainty, ChangedProperty, DiffKind, FieldAction, Happens, Outcome, PropertyAction,
     PropertyDiff, ReplaceOrder, Stated, SuggestedOutcomes, UpdateBody, Verdict,

@@ -86,9 +86,12 @@ pub struct FactLookup {
     pub entry: Rc<LookupFunction>,
     /// Returns the only Terraform type that has the given attributes, which are one per line.
     pub infer_type: Rc<LookupFunction>,
+    /// Returns the types of any tool that a whole document with the given keys can have. Without it, two documents get no inferred type.
+    pub fitting_types: Option<Rc<LookupFunction>>,
 }
 
-type LookupFunction = dyn Fn(&str) -> Option<String>;
+/// Answers one query. Lists have one item per line.
+pub type LookupFunction = dyn Fn(&str) -> Option<String>;
 
 impl fmt::Debug for FactLookup {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -41,8 +41,22 @@ impl<'d> Cursor<'d> {
 
     /// Whether it is or contains a value that cannot be read as written: an unknown, a secret or an asset.
     pub fn is_opaque(self) -> bool {
-        pulumi_value::has_opaque(self.document, self.node)
-            || pulumi_value::is_special(self.document, self.node)
+        pulumi_value::has_opaque(self.document, self.node) || self.is_special()
+    }
+
+    /// Whether it is itself an unknown, a secret or an asset.
+    pub fn is_special(self) -> bool {
+        pulumi_value::is_special(self.document, self.node)
+    }
+
+    pub fn is_container(self) -> bool {
+        matches!(self.kind(), NodeKind::Map | NodeKind::List)
+    }
+
+    /// Whether it is null, `false`, `0` or empty.
+    pub fn is_zero(self) -> bool {
+        matches!(self.json(), "null" | "false" | "0" | r#""""#)
+            || self.is_container() && self.document.len(self.node) == 0
     }
 
     /// Whether it is an object.

@@ -313,6 +313,12 @@ pub fn detect(text: u32) -> Answer {
     to_js(&api::detect(take(text)))
 }
 
+/// See [`api::split_sides`].
+#[wasm_bindgen(js_name = splitSides)]
+pub fn split_sides(text: u32) -> Answer {
+    to_js(&api::split_sides(take(text)))
+}
+
 /// See [`crate::may_hold_secret`].
 #[wasm_bindgen(js_name = mayHoldSecret)]
 pub fn may_hold_secret(input: &str) -> bool {
@@ -389,11 +395,15 @@ fn options(given: Option<Object>) -> Options {
 
 /// Wraps the functions that `js/facts/lookup.ts` creates.
 fn fact_lookup(facts: &JsValue) -> Option<FactLookup> {
-    let wrap = |name: &str| {
+    let wrap = |name: &str| -> Option<Rc<crate::schema::LookupFunction>> {
         let function: Function = Reflect::get(facts, &name.into()).ok()?.dyn_into().ok()?;
         Some(Rc::new(move |text: &str| function.call1(&JsValue::NULL, &text.into()).ok()?.as_string()))
     };
-    Some(FactLookup { entry: wrap("entry")?, infer_type: wrap("inferType")? })
+    Some(FactLookup {
+        entry: wrap("entry")?,
+        infer_type: wrap("inferType")?,
+        fitting_types: wrap("fittingTypes"),
+    })
 }
 
 /// Serializes to plain objects and arrays, with `null` for absent values.

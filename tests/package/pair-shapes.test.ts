@@ -1,7 +1,7 @@
 // Two documents in different shapes or spellings are aligned if provider facts are given.
 
 import { describe, expect, test } from "vitest";
-import { compare, type Options, toMarkdown, toText } from "whyreplace";
+import { compare, gate, type Options, toMarkdown, toText } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 
 type Document = Record<string, unknown>;
@@ -213,4 +213,82 @@ test("a Pulumi state without outputs yet does not remove the immutable ones", ()
   const type = "gcp:compute/disk:Disk";
   const old = { type, inputs: disk(10), outputs: disk(10) };
   expect(compare(old, { type, inputs: disk(20) }, { facts }).verdict.replaces).toEqual([]);
+});
+
+describe("a wrapper that no list names", () => {
+  const type = "aws_ebs_volume";
+  const volume = (zone: string) => ({ availability_zone: zone, size: 10, encrypted: true });
+  const outcome = (old: object, now: object) => {
+    const report = compare(JSON.stringify(old), JSON.stringify(now), { facts, type });
+    const { expected, fix } = report.conclusion;
+    return [expected.verdict, fix !== null, gate(report, { failOn: ["replace"] }).result];
+  };
+
+  test.each<[string, (attributes: Document) => object]>([
+    ["an envelope", (props) => ({ status: "created", props })],
+    ["a list of one", (each) => [each]],
+    ["a deep wrapper", (each) => ({ data: { items: [{ spec: each }] } })],
+    ["copies that agree", (props) => ({ props, output: { ...props } })],
+    [
+      "a wrapper with one of the attributes",
+      ({ size, ...config }) => ({ config: { ...config, iops: null }, size }),
+    ],
+  ])("%s is aligned on either side", (_, wrap) => {
+    const bare = (zone: string) => ({ ...volume(zone), iops: null });
+    expect(outcome(wrap(bare("a")), bare("a"))).toEqual(["likely-no-change", false, "undecided"]);
+    expect(outcome(wrap(bare("a")), bare("b"))).toEqual(["replace", true, "failed"]);
+    const report = compare(bare("a"), JSON.stringify(wrap(bare("b"))), { facts, type });
+    expect(report.correctedNew()).toContain('"availability_zone":"a"');
+  });
+
+  test.each<[string, object]>([
+    ["copies that disagree", { desired: volume("a"), observed: volume("b") }],
+    ["several resources", { Volumes: [volume("a"), volume("b")] }],
+    ["a tainted instance", { status: "tainted", attributes: volume("a") }],
+    ["an unrelated document", { topic: "a", partitions: 3 }],
+    ["an empty result", { Volumes: [] }],
+  ])("%s gets no verdict and no fix", (_, old) => {
+    expect(outcome(old, volume("a"))).toEqual(["update-or-replace", false, "undecided"]);
+  });
+
+  test("a key that describe output lacks is undecided, and a changed one only likely", () => {
+    const old = { Volumes: [{ AvailabilityZone: "a", Size: 10, State: "in-use", VolumeId: "vol-1" }] };
+    expect(outcome(old, volume("a"))).toEqual(["update-or-replace", false, "undecided"]);
+    expect(outcome(old, volume("b"))).toEqual(["likely-replace", false, "undecided"]);
+  });
+
+  test("a key elsewhere in the wrapper is not added", () => {
+    const old = { placement: { availability_zone: "a" }, spec: { size: 10, encrypted: true } };
+    expect(outcome(old, volume("a"))).toEqual(["update-or-replace", false, "undecided"]);
+  });
+
+  test("a key that moves into a block is a change", () => {
+    expect(paths({ name: "a", port: 1 }, { name: "a", listener: { port: 1 } })).toEqual(["port", "listener"]);
+  });
+
+  const attributes = { host: "CANARY-1", user: "app", port: 1 };
+  const secret = {
+    "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+    value: attributes,
+  };
+  test.each<[string, Document, Options]>([
+    ["a mark inside", { values: attributes, sensitive_values: { host: true } }, {}],
+    ["a mark on it", { db: { value: attributes, sensitive: true } }, {}],
+    ["a mark above it", { value: { db: attributes }, sensitive: true }, {}],
+    ["a rule above it", { a: { b: attributes } }, { rules: { "*": { a: "secret" } } }],
+    ["a Pulumi secret around it", { db: secret }, {}],
+  ])("%s keeps its values masked", (_, old, options) => {
+    const report = compare(JSON.stringify(old), { ...attributes, host: "other" }, { facts, ...options });
+    expect(JSON.stringify(report) + toText(report)).not.toContain("CANARY");
+    expect(report.verdict.action).toBe("update");
+  });
+});
+
+test("a state's untyped value is compared without its type", () => {
+  const attributes = { id: "1", triggers_replace: { value: "80", type: "string" } };
+  const old = { type: "terraform_data", instances: [{ attributes }] };
+  expect([paths(old, { triggers_replace: "80" }), paths(old, { triggers_replace: 80 })]).toEqual([
+    [],
+    ["triggers_replace"],
+  ]);
 });

@@ -62,7 +62,7 @@ describe("inputs", () => {
     [
       "the deprecated oldIs: guess",
       { old: '{"a": "1", "b": 2}', new: '{"a": 1}', oldIs: "guess" },
-      "1 type mismatch can cause a spurious replacement",
+      "1 type mismatch can cause a spurious update or replacement",
     ],
     ["a plan", { plan: terraformPlan() }, "Plan: 1 to create, 1 to update, 4 to replace, 1 to destroy"],
   ])("properties: %s", (_, set, title) =>

@@ -204,7 +204,7 @@ describe("slow work", () => {
       };
     }, method);
 
-  test.each(["isPlan", "read", "analyze", "select"])(
+  test.each(["classify", "read", "analyze", "select"])(
     "in %s shows progress, and can be canceled and retried",
     async (method) => {
       await shown.compare("1", "2");

@@ -59,6 +59,9 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
   /** The ID of the example to load. */
   declare example: string | undefined;
 
+  /** Whether two documents without a type get an inferred one. Only the standalone page sets it. */
+  infersType = false;
+
   readonly #app: App = createApp(this);
   readonly #shortcuts = shortcutsOf(this.#app);
   #listeners: AbortController | undefined;

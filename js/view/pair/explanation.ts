@@ -1,7 +1,8 @@
 // Says where a verdict on two documents comes from, and how to get a more definite one.
 
 import type { Conclusion, Coverage, KeyReasonKind, Prediction } from "../../generated/types.js";
-import { type Difference, listedIn } from "../../model/differences.js";
+import { type Difference, diagnosisOf, listedIn } from "../../model/differences.js";
+import { isCleared, isTypeMismatch } from "../../model/labels.js";
 import { isLess } from "../../model/verdict.js";
 import { groupBy } from "../../text/collections.js";
 import { textFor } from "../../text/strings.js";
@@ -9,6 +10,7 @@ import { PAIR_TOOL_NAMES } from "../../tools/index.js";
 import { previewFor } from "../../tools/predictions.js";
 import { code, enumerate, fromMarkup, joinRich, MAX_NAMED, rich } from "../rich-text.js";
 import type { RichText, VerdictOptions } from "../types.js";
+import { causesOf, isKnownChange, isUnaligned } from "./conclusion.js";
 import { keysText } from "./fix.js";
 
 /** The facts about the keys that cause a verdict. */
@@ -25,19 +27,24 @@ interface Basis {
 
 export function explanationText(
   conclusion: Conclusion,
-  coverage: Coverage | undefined,
+  stated: Coverage | undefined,
   differences: readonly Difference[],
   options: VerdictOptions,
 ): RichText {
-  const { tool, expected, normalized, reasons } = conclusion;
+  const { tool, expected, normalized, reasons, inferred, candidates } = conclusion;
+  if (isUnaligned(conclusion))
+    return ["Compare only the resource's attributes on both sides to get a verdict."];
+  const coverage = inferred ?? stated;
   const isLowered = normalized.action === "no-op" || isLess(normalized.action, expected.action);
   const shown = isLowered || expected.verdict === "rejected" ? expected : normalized;
   const paths = new Set(shown.paths);
-  const causes = differences.filter(({ path }) => paths.has(path));
+  const causes = causesOf(shown, differences);
   const relevant = reasons.filter(({ kind, path }) => kind === "converted" || paths.has(path));
   const basis: Basis = {
     source: coverage?.source ?? "The provider",
-    listed: (name) => listedIn(coverage?.[name] ?? [], causes).map(({ path }) => path),
+    listed: (name) =>
+      inferred?.[name].filter((path) => paths.has(path)) ??
+      listedIn(coverage?.[name] ?? [], causes).map(({ path }) => path),
     reasons: (wanted, word) =>
       joinRich(
         [
@@ -49,10 +56,19 @@ export function explanationText(
           .slice(0, MAX_NAMED)
           .map(([detail, same]) => word(keysText(same.map(({ path }) => path)), detail, same.length)),
       ),
-    explained: new Set(relevant.flatMap(({ kind, path }) => (kind === "conditional" ? path : []))),
+    explained: new Set(
+      relevant.flatMap(({ kind, path }) =>
+        kind === "conditional" || kind === "omitted-from-set" ? path : [],
+      ),
+    ),
   };
-  const converts = `${tool === null ? "" : textFor(PAIR_TOOL_NAMES, tool)} ${expected.isAssumed ? "usually " : ""}converts`;
+  const converts = `${tool === null ? "" : textFor(PAIR_TOOL_NAMES, tool)} ${tool === "pulumi" ? "usually " : ""}converts`;
   return joinRich([
+    inferred && options.surface !== "page"
+      ? rich`Assuming ${code(inferred.type)}, inferred from the keys.`
+      : [],
+    mismatchText(conclusion, differences),
+    candidates ? rich`The keys fit several types, such as ${enumerate(candidates, code)}.` : [],
     verdictText(shown, basis, coverage, options),
     basis.reasons(
       "converted",
@@ -60,6 +76,25 @@ export function explanationText(
     ),
     unsetText(coverage?.unset ?? [], basis.source, options),
   ]);
+}
+
+/** Names the type mismatches that no other sentence explains. */
+function mismatchText({ expected, reasons }: Conclusion, differences: readonly Difference[]): RichText {
+  const pathsOf = (...kinds: KeyReasonKind[]) =>
+    reasons.flatMap(({ kind, path }) => (kinds.includes(kind) ? path : []));
+  const explained = new Set(pathsOf("converted", "mistyped"));
+  const mismatches = differences.filter(
+    (each) => isTypeMismatch(diagnosisOf(each)) && !explained.has(each.path),
+  );
+  const paths = [...mismatches.map(({ path }) => path), ...pathsOf("embedded-mismatch")];
+  if (paths.length === 0) return [];
+  const isOpen = expected.verdict === "update-or-replace";
+  const cleared = mismatches.filter((each) => isCleared(diagnosisOf(each)));
+  // Without a real change, the headline says what a mismatch can cause.
+  if (isOpen && cleared.length === differences.length) return [];
+  const lacksEffect = isOpen && cleared.length > 0 && differences.some(isKnownChange);
+  const effect = lacksEffect ? ", which can cause a spurious update or replacement" : "";
+  return rich`${keysText(paths)} ${paths.length === 1 ? "has a type mismatch" : "have type mismatches"}${effect}.`;
 }
 
 function verdictText(
@@ -86,6 +121,14 @@ function verdictText(
         "unrecorded",
         (keys) => rich`Old omits ${keys}, so the service may have chosen the same value.`,
       ),
+      basis.reasons(
+        "live-only",
+        (keys) => rich`Only the live object has ${keys}, which the cluster may have set.`,
+      ),
+      basis.reasons("zero-value", (keys) => rich`The zero value of ${keys} may count as omitted.`),
+      basis.reasons("other-format", () => [
+        "Old has another format, which may write the same value differently.",
+      ]),
       basis.reasons("unevaluated", () => [
         "Intrinsic functions are not evaluated, so the values may be equal.",
       ]),
@@ -119,6 +162,14 @@ function verdictText(
         sentence(
           unexplained(basis.listed("conditional")),
           (keys) => rich`According to ${source}, ${keys} can force replacement, depending on the values.`,
+        ),
+        basis.reasons(
+          "omitted-from-set",
+          (keys) => rich`New omits ${keys} from an element of a set, which can force replacement.`,
+        ),
+        basis.reasons(
+          "unmatched",
+          (keys) => rich`The documents have different formats, so ${keys} cannot be compared.`,
         ),
         sentence(
           basis.listed("unlisted"),

@@ -1,11 +1,12 @@
 // States the conclusion about two documents in one line. It never contains user input.
 
 import type { Conclusion, Prediction } from "../../generated/types.js";
-import { type Difference, diagnosisOf, isOnlyInOld } from "../../model/differences.js";
+import { type Difference, diagnosisOf } from "../../model/differences.js";
 import { isCleared, isTypeMismatch } from "../../model/labels.js";
 import type { ComparedResource } from "../../model/report.js";
 import { actionRank } from "../../model/verdict.js";
 import { pluralize } from "../../text/strings.js";
+import { causesOf, isKnownChange, isUnaligned } from "./conclusion.js";
 
 /** The headline if no compared key differs. */
 export function unchangedHeadline({ verdict, counts }: ComparedResource, isIdentical: boolean): string {
@@ -19,16 +20,11 @@ export function unchangedHeadline({ verdict, counts }: ComparedResource, isIdent
     : "No changes";
 }
 
-export function changedHeadline(
-  { expected, normalized, reasons }: Conclusion,
-  differences: readonly Difference[],
-): string {
-  const causesOf = (prediction: Prediction) => {
-    const paths = new Set(prediction.paths);
-    return differences.filter(({ path }) => paths.has(path));
-  };
+export function changedHeadline(conclusion: Conclusion, differences: readonly Difference[]): string {
+  if (isUnaligned(conclusion)) return "No verdict: the documents have different shapes";
+  const { expected, normalized, reasons } = conclusion;
   const { action, verdict, certainty, isAssumed } = normalized;
-  const remaining = causesOf(normalized);
+  const remaining = causesOf(normalized, differences);
   if (actionRank(action) < 0) return `Unknown action: ${action}`;
   if (expected.verdict === "rejected")
     return `Rejected: ${pluralize(expected.paths.length, "value")} of the wrong type`;
@@ -46,8 +42,10 @@ export function changedHeadline(
       : "the provider treats the values as equal";
     return `${expected.isAssumed ? "Likely no changes" : "No changes"}: ${why}`;
   }
+  if (verdict === "update-or-replace" && reasons.some(({ kind }) => kind === "unmatched"))
+    return "Undecided: the documents have different formats";
   if ((action === "no-op" ? expected : normalized).verdict === "update-or-replace")
-    return openHeadline(causesOf(expected), remaining);
+    return openHeadline(causesOf(expected, differences), remaining);
   if (action === "no-op") return `${spurious} update: ${nothing}`;
   const update =
     certainty === "possible" ? "Possible update" : verdict === "update" ? "Update" : "Likely an update";
@@ -69,13 +67,12 @@ function replacementHeadline({ verdict, certainty }: Prediction, forcing: readon
 /** Nothing says which keys are immutable. */
 function openHeadline(differences: readonly Difference[], remaining: readonly Difference[]): string {
   const cleared = differences.map(diagnosisOf).filter(isCleared);
-  // Keys that only Old has are an open question, not a known change.
-  if (cleared.length === 0 || remaining.some((each) => isReal(each) && !isOnlyInOld(each)))
+  if (cleared.length === 0 || remaining.some(isKnownChange))
     return `Update or replacement: ${changeCount(remaining)}`;
   const noise = cleared.every(isTypeMismatch)
     ? pluralize(cleared.length, "type mismatch", "type mismatches")
     : pluralize(cleared.length, "equivalent value");
-  return `${noise} can cause a spurious replacement`;
+  return `${noise} can cause a spurious update or replacement`;
 }
 
 const isReal = (difference: Difference): boolean => diagnosisOf(difference).reallyChanges === "yes";

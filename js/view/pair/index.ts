@@ -1,7 +1,7 @@
 // Builds the view of two documents.
 
 import { conclusionOf } from "../../compat/conclusion.js";
-import type { Finding, InnerRule, ValueChange } from "../../generated/types.js";
+import type { Finding, InnerRule, KeyReason, ValueChange } from "../../generated/types.js";
 import {
   type Difference,
   diagnosisOf,
@@ -21,6 +21,7 @@ import type { ComparisonView, PairAttribute, PairView, RichText, ViewOptions } f
 import { attributeView, expandGroup } from "../values/attribute.js";
 import { withinLimit } from "../values/attributes.js";
 import { valueDiff, valueView } from "../values/display.js";
+import { embeddedMismatches, isUnaligned } from "./conclusion.js";
 import { pairVerdict } from "./verdict.js";
 
 export function pairView(report: PlainReport, options: ViewOptions): PairView {
@@ -43,8 +44,22 @@ export function possiblyComputed(
   resource: ComparedResource,
   differences: readonly Difference[],
 ): Difference[] {
-  const removed = new Set(resource.coverage?.removed);
+  if (isUnaligned(conclusionOf(resource))) return [];
+  const removed = settledRemovals(resource);
   return differences.filter((difference) => isOnlyInOld(difference) && !removed.has(difference.path));
+}
+
+/** The keys that New omits, and whose absence the facts explain. */
+function settledRemovals(resource: ComparedResource): Set<string> {
+  const coverage = resource.conclusion?.inferred ?? resource.coverage;
+  return new Set([...(coverage?.removed ?? []), ...(coverage?.unset ?? [])]);
+}
+
+function embeddedNote(mismatches: readonly KeyReason[]): Partial<PairAttribute> {
+  if (mismatches.length === 0) return {};
+  return {
+    note: joinRich(mismatches.map(({ path, detail }) => rich`Type mismatch at ${code(path)}: ${detail}.`)),
+  };
 }
 
 function comparisonView(resource: Resource, report: PlainReport, options: ViewOptions): ComparisonView {
@@ -63,15 +78,21 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
     ),
   );
   const printed = new Set<string>();
-  const removed = new Set(resource.coverage?.removed);
-  const { expected } = conclusionOf(resource);
+  const removed = settledRemovals(resource);
+  const conclusion = conclusionOf(resource);
+  const { expected, inferred } = conclusion;
   const rejected = new Set(expected.verdict === "rejected" ? expected.paths : []);
   const rowOf = (row: Difference): PairAttribute => ({
     ...attributeView(row, options, resource),
+    ...embeddedNote(embeddedMismatches(conclusion, row.path)),
     threeWay: threeWayOf(row.finding, options),
     // The facts, or the question above the row, make a suggested `computed` redundant. No rule helps a rejected value.
     suggestion:
-      removed.has(row.path) || rejected.has(row.path) || (onlyInOld.has(row) && isTopLevel(row))
+      inferred ||
+      isUnaligned(conclusion) ||
+      removed.has(row.path) ||
+      rejected.has(row.path) ||
+      (onlyInOld.has(row) && isTopLevel(row))
         ? []
         : once(suggestionText(origins.get(row)), printed),
   });

@@ -87,8 +87,14 @@ pub fn corrected_new(pair: &ReviewedPair) -> Option<String> {
 fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
     // No edit to the new document alone reconciles it with both the state and the live resource.
     let is_local = differences.all.iter().all(|each| each.assessed.side == ChangedBy::Local);
-    (is_local && matches!(differences.resource.plain.action, Action::Update | Action::Replace))
-        .then_some(())?;
+    (is_local
+        && !differences.is_unaligned
+        && matches!(differences.resource.plain.action, Action::Update | Action::Replace))
+    .then_some(())?;
+    // A value in another format, such as a URL for a zone, may not be valid in the new document.
+    if differences.facts.is_some_and(|facts| facts.is_old_foreign) {
+        return None;
+    }
     let values = edited_values(differences)?;
     let mut uses: Vec<Option<FixWhen>> = values.values().map(|value| value.usage(differences)).collect();
     revert_coupled(differences, &values, &mut uses);
@@ -138,6 +144,9 @@ impl EditedValue<'_, '_> {
 
     /// When to restore the old value; `None` if the fix leaves it.
     fn usage(&self, differences: &PairDifferences) -> Option<FixWhen> {
+        if self.parts.iter().any(|part| part.is_unmatched) {
+            return None;
+        }
         if self.parts.iter().all(|part| is_noise(differences, part)) || self.is_blank_computed() {
             return Some(FixWhen::Recommended);
         }
@@ -206,6 +215,10 @@ fn is_noise(differences: &PairDifferences, difference: &PairDifference) -> bool 
     }
     let Some(context) = difference.context.filter(|_| !really_changes.is_spurious()) else { return true };
     let SiteContext { documents, old: Some(old), new: Some(new), .. } = context else { return false };
+    let mistyped = differences.mistyped.iter().find(|wrong| wrong.path == difference.assessed.path);
+    if mistyped.is_some_and(|wrong| wrong.converted.as_deref() == Some(documents.old.raw(old))) {
+        return true;
+    }
     let types = [pulumi_value::type_of(documents.old, old), pulumi_value::type_of(documents.new, new)];
     let is_data = |each: &ValueType| {
         matches!(

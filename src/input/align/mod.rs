@@ -2,6 +2,7 @@
 //!
 //! Each step edits the JSON and keeps a source map, so positions still refer to the input. The new document keeps its spelling.
 
+mod nested;
 mod spellings;
 mod string_data;
 mod wrappers;
@@ -15,6 +16,7 @@ use json_diff::json::{Document, Limits, Origin, Source};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use json_diff::sort::Order;
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -35,6 +37,8 @@ pub struct AlignedPair {
     new_root: Path,
     /// If those were merged into the object around them, the keys that belong to that object.
     outer_keys: Vec<String>,
+    /// The folded names of the shared keys in the parts of a wrapper that are not compared.
+    skipped_names: BTreeSet<String>,
     pub notes: Vec<(Input, Problem)>,
     limits: Limits,
 }
@@ -42,8 +46,16 @@ pub struct AlignedPair {
 impl AlignedPair {
     /// The documents as they are.
     pub fn unchanged(documents: [Rc<Document>; 2], limits: Limits) -> AlignedPair {
-        let (moves, outer_keys, notes) = (Vec::new(), Vec::new(), Vec::new());
-        AlignedPair { documents, stated: None, moves, new_root: Path::default(), outer_keys, notes, limits }
+        AlignedPair {
+            documents,
+            stated: None,
+            moves: Vec::new(),
+            new_root: Path::default(),
+            outer_keys: Vec::new(),
+            skipped_names: BTreeSet::new(),
+            notes: Vec::new(),
+            limits,
+        }
     }
 
     /// Aligns the documents if `may_edit` allows it, and returns the facts for their type.
@@ -53,18 +65,37 @@ impl AlignedPair {
         given: Option<&str>,
         may_edit: bool,
     ) -> Option<AppliedFacts> {
-        let may_edit = may_edit && self.roots().iter().all(|root| root.is_map());
+        let [old, new] = self.roots();
+        let may_edit = may_edit && old.is_container() && new.is_container() && (old.is_map() || new.is_map());
         self.stated = stated_type([&self.documents[OLD], &self.documents[NEW]]);
         if may_edit {
             self.unwrap();
         }
-        let applied = AppliedFacts::find(lookup, self.stated.as_ref(), given);
-        if may_edit {
-            self.merge_nested(applied.as_ref());
-            self.match_string_data();
-            applied.as_ref().and_then(|applied| self.respell(applied));
+        let mut applied = AppliedFacts::find(lookup, self.stated.as_ref(), given);
+        if !may_edit {
+            return applied;
         }
-        applied
+        let is_wrapped_alike = self.stated.is_some() && self.moves.is_empty();
+        if !is_wrapped_alike && self.merge_nested(applied.as_ref()).is_none() {
+            self.descend(applied.as_ref().map(|applied| &applied.facts));
+        }
+        // The wrapper may have held a manifest.
+        if self.stated.is_none() && self.has_note(Code::WrapperSkipped) {
+            self.stated = stated_type([&self.documents[OLD], &self.documents[NEW]]);
+            applied = AppliedFacts::find(lookup, self.stated.as_ref(), given);
+        }
+        self.match_string_data();
+        let mut applied = applied?;
+        self.unwrap_untyped(&applied.facts);
+        self.respell(&applied);
+        if !is_wrapped_alike {
+            applied.find_unmatched(self.roots(), &self.skipped_names);
+        }
+        Some(applied)
+    }
+
+    pub fn has_note(&self, code: Code) -> bool {
+        self.notes.iter().any(|(_, note)| note.code == code)
     }
 
     pub fn is_changed(&self) -> bool {
@@ -76,13 +107,15 @@ impl AlignedPair {
         let mut patterns = vec![pattern.clone()];
         for (Path(from), Path(to)) in &self.moves {
             let shared = from.iter().zip(to).take_while(|(from, to)| from == to).count();
+            // A pattern that ends above an unwrapped object covers all of it.
             let meets = |steps: &[Step]| {
-                steps.len() >= from.len() && steps.iter().zip(from).all(|(a, b)| a.covers(b) || b.covers(a))
+                (steps.len() >= from.len() || to.is_empty())
+                    && steps.iter().zip(from).all(|(a, b)| a.covers(b) || b.covers(a))
             };
             for index in 0..patterns.len() {
                 let Path(steps) = &patterns[index];
-                let moved = meets(steps)
-                    .then(|| Path([&steps[..shared], &to[shared..], &steps[from.len()..]].concat()));
+                let below = steps.get(from.len()..).unwrap_or_default();
+                let moved = meets(steps).then(|| Path([&steps[..shared], &to[shared..], below].concat()));
                 patterns.extend(moved.filter(|moved| !patterns.contains(moved)));
             }
         }
@@ -122,7 +155,11 @@ impl AlignedPair {
     }
 
     fn note(&mut self, side: usize, message: impl Into<String>) {
+        self.report(side, Code::ShapesAligned, message.into());
+    }
+
+    fn report(&mut self, side: usize, code: Code, message: String) {
         let input = if side == OLD { Input::Old } else { Input::New };
-        self.notes.push((input, Problem::new(Code::ShapesAligned, message.into(), None)));
+        self.notes.push((input, Problem::new(code, message, None)));
     }
 }

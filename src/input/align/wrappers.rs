@@ -1,7 +1,8 @@
-//! Takes a resource's attributes out of the object around them, if the other document has none.
+//! Unwraps the entries that state their own type, and merges the two levels on which Azure and Databricks keep attributes.
 
+use super::nested::wraps;
 use super::{AlignedPair, NEW, OLD};
-use crate::providers::facts::{AppliedFacts, StatedType, of_wrapper, table_key};
+use crate::providers::facts::{AppliedFacts, StatedType, Trait, TypeFacts, of_wrapper, table_key};
 use crate::providers::quirks::fold_name;
 use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
@@ -32,11 +33,11 @@ impl Wrapper {
 }
 
 /// Whether the wrapper records that the resource is replaced, whatever its attributes are.
-fn is_tainted(root: Cursor) -> bool {
+pub(super) fn is_tainted(root: Cursor) -> bool {
+    let has_status = |instance: Cursor| instance.text_of("status").as_deref() == Some("tainted");
     ["tainted", "taint", "pendingReplacement"].iter().any(|flag| root.flag(flag))
-        || root
-            .elements_of("instances")
-            .any(|instance| instance.text_of("status").as_deref() == Some("tainted"))
+        || has_status(root)
+        || root.elements_of("instances").any(has_status)
 }
 
 fn value_at<'d>(root: Cursor<'d>, path: &Path) -> Option<Cursor<'d>> {
@@ -67,7 +68,8 @@ impl AlignedPair {
             }
             attributes[side] = value_at(roots[side], &wrapper.path)?;
         }
-        share_key(attributes[OLD], attributes[NEW]).then_some(())?;
+        let [old, new] = attributes;
+        (share_key(old, new) || wraps(old, new) || wraps(new, old)).then_some(())?;
         let ranges = [OLD, NEW].map(|side| (roots[side].range(), attributes[side].range()));
         for (side, (wrapper, (outer, inner))) in wrappers.into_iter().zip(ranges).enumerate() {
             let Some(Wrapper { path, .. }) = wrapper else { continue };
@@ -86,6 +88,30 @@ impl AlignedPair {
         }
         self.stated = Some(StatedType { roots: vec![Path::default()], ..stated });
         Some(())
+    }
+
+    /// A state file records an untyped attribute as `{"value": …, "type": …}`. This unwraps those that the new document has bare.
+    pub(super) fn unwrap_untyped(&mut self, facts: &TypeFacts) {
+        let recorded = |value: Cursor| {
+            let is_pair = value.entries().len() == 2 && value.has("type");
+            value.get("value").filter(|_| is_pair).map(Cursor::range)
+        };
+        let is_from_state =
+            self.moves.iter().any(|(from, _)| from.0.last() == Some(&Step::Key("attributes".to_owned())));
+        let [old, new] = self.roots();
+        let mut edits = Vec::new();
+        for (key, value) in old.members() {
+            if facts.root.child(&key).is_some_and(|attribute| attribute.is(Trait::Untyped))
+                && new.get(&key).and_then(recorded).is_none()
+                && let Some(inner) = recorded(value)
+            {
+                edits.push((value.range().start..inner.start, String::new()));
+                edits.push((inner.end..value.range().end, String::new()));
+            }
+        }
+        if is_from_state && !edits.is_empty() {
+            self.edit(OLD, edits);
+        }
     }
 
     /// Merges a nested object into the top level, if that is where the other document has its keys.

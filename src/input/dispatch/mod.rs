@@ -28,8 +28,8 @@ use crate::tools::common::extract::ExtractedDocuments;
 use crate::tools::common::reader::DocumentUnit;
 use crate::tools::common::text_plan::TextPlan;
 use crate::tools::terraform::formats::binary_hint;
-use crate::tools::terraform::run_summary;
 use crate::tools::terraform::state_file::is_state;
+use crate::tools::terraform::{lone_change, run_summary};
 use choose::{ChosenPlan, choose, first_hint, has_plan};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
@@ -159,7 +159,11 @@ pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
     if let Some(plan) = read_obvious_text(&text, ReadOptions::default()) {
         return known(plan.format, Confidence::Certain);
     }
-    let ExtractedDocuments { source, documents, .. } = extract_documents(text, Limits::default());
+    let extracted = extract_documents(text, Limits::default());
+    if let Some(plan) = lone_change::read(&extracted, Limits::default()) {
+        return known(plan.format, Confidence::Likely);
+    }
+    let ExtractedDocuments { source, documents, .. } = extracted;
     if let Some(chosen) = choose(&source, &documents) {
         known(chosen.reader.format, Confidence::Certain)
     } else if let Some(plan) = read_any_text(source.text(), ReadOptions::default()) {
@@ -187,6 +191,9 @@ fn decoded(bytes: Vec<u8>, limits: Limits) -> Result<DecodedInput, ParseFailure>
 
 /// Tries the text readers, or explains why the input is unsupported.
 fn without_documents(extracted: ExtractedDocuments, options: ReadOptions) -> Result<Plan, ParseFailure> {
+    if let Some(plan) = lone_change::read(&extracted, options.limits) {
+        return Ok(plan);
+    }
     let hint = first_hint(&extracted.documents);
     if let (None, Some(mut plan)) = (hint, read_text(extracted.source.text())) {
         let (_, unread) = unread::scan(&extracted, None, &plan.changes);

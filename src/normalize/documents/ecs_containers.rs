@@ -15,6 +15,10 @@ pub fn canonical_in_awsvpc(document: &Document, containers: NodeId) -> Option<St
     container_list(document, containers, true)
 }
 
+/// Parameters of the task that are often written in a container, where the provider discards them.
+const TASK_PARAMETERS: [&str; 6] =
+    ["executionRoleArn", "family", "networkMode", "requiresCompatibilities", "taskRoleArn", "volumes"];
+
 const HEALTH_CHECK_DEFAULTS: [(&str, &str); 3] = [("interval", "30"), ("retries", "3"), ("timeout", "5")];
 
 fn container_list(document: &Document, containers: NodeId, is_awsvpc: bool) -> Option<String> {
@@ -27,7 +31,7 @@ fn container(document: &Document, container: NodeId, is_awsvpc: bool) -> String 
     form::map(document, container, &|key, value| {
         let is_list = document.kind(value) == NodeKind::List;
         match key {
-            _ if is_unset(document, value) => None,
+            _ if is_unset(document, value) || TASK_PARAMETERS.contains(&key) => None,
             "cpu" if is_zero(document, value) => None,
             "essential" if document.kind(value) == NodeKind::True => None,
             "environment" | "secrets" if is_list => Some(form::by_name(document, value, &set_members)),

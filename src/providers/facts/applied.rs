@@ -7,10 +7,13 @@ use super::kubernetes;
 use super::rules::{schema_rules, values_at};
 use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
+use crate::providers::quirks::fold_name;
 use crate::rules::{Cost, Term, Word};
 use crate::schema::FactLookup;
+use crate::syntax::cursor::Cursor;
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
+use std::collections::BTreeSet;
 
 /// The facts for two documents.
 pub struct AppliedFacts {
@@ -18,6 +21,12 @@ pub struct AppliedFacts {
     /// The paths at which the documents have the resource's attributes.
     roots: Vec<Path>,
     conditions: Vec<EvaluatedCondition>,
+    /// Whether many of Old's keys are not attributes of the type, as in the output of a describe command.
+    pub is_old_foreign: bool,
+    /// The top-level keys that one document lacks, but may have under another name or in another shape.
+    unmatched: BTreeSet<String>,
+    /// The patterns of the computed values that New omits from the elements of a forcing set.
+    omitted_from_sets: Vec<Path>,
 }
 
 impl AppliedFacts {
@@ -29,7 +38,14 @@ impl AppliedFacts {
     ) -> Option<AppliedFacts> {
         let find = |name: &str, roots: &[Path]| {
             let facts = TypeFacts::find(lookup, name)?;
-            Some(AppliedFacts { facts, roots: roots.to_vec(), conditions: Vec::new() })
+            Some(AppliedFacts {
+                facts,
+                roots: roots.to_vec(),
+                conditions: Vec::new(),
+                is_old_foreign: false,
+                unmatched: BTreeSet::new(),
+                omitted_from_sets: Vec::new(),
+            })
         };
         stated
             .and_then(|stated| find(&kubernetes::entry_for(stated), &stated.roots))
@@ -41,19 +57,48 @@ impl AppliedFacts {
         &self.roots
     }
 
+    /// Finds the keys whose absence proves nothing. `skipped_names` are the folded keys that alignment has left out.
+    pub fn find_unmatched(&mut self, [old, new]: [Cursor; 2], skipped_names: &BTreeSet<String>) {
+        let foreign =
+            old.members().filter(|(key, _)| !self.facts.has_attribute(key) && !new.has(key)).count();
+        self.is_old_foreign = !self.facts.is_manifest && foreign >= 2 && 5 * foreign >= old.entries().len();
+        for (key, _) in old.members().chain(new.members()) {
+            let is_in_doubt = self.is_old_foreign || skipped_names.contains(&fold_name(&key));
+            if is_in_doubt
+                && old.get(&key).map(Cursor::is_container) != new.get(&key).map(Cursor::is_container)
+            {
+                self.unmatched.insert(key);
+            }
+        }
+    }
+
+    pub fn is_unmatched(&self, path: &Path) -> bool {
+        self.unmatched.contains(&path.first_name())
+    }
+
+    pub fn is_omitted_from_set(&self, path: &Path) -> bool {
+        self.omitted_from_sets.iter().any(|pattern| pattern.contains(path))
+    }
+
     /// Evaluates the type's conditions and returns its rules. `documents` are the old one, the new one and any remote one.
     pub fn apply(&mut self, documents: &[&Document]) -> Vec<(Path, Vec<Term>)> {
         let mut rules = Vec::new();
         for root in &self.roots {
             rules.extend(kubernetes::rules(&self.facts, root, documents));
-            rules.extend(schema_rules(&self.facts, root, documents));
+            let of_schema = schema_rules(&self.facts, root, documents);
+            rules.extend(of_schema.rules);
+            self.omitted_from_sets.extend(of_schema.omitted_from_sets);
             let new = values_at(&documents[1..2], root);
             for prior in [documents.first(), documents.get(2)].into_iter().flatten() {
                 self.conditions.extend(evaluate(&self.facts, root, &values_at(&[prior], root), &new));
             }
         }
         let immutable = |path: &Path| (path.clone(), vec![Term::new(Word::Cost(Cost::Immutable), "")]);
-        self.forced_by_condition().map(immutable).chain(rules).collect()
+        rules.splice(0..0, self.forced_by_condition().map(immutable));
+        for (_, words) in rules.iter_mut().filter(|(path, _)| self.is_unmatched(path)) {
+            words.retain(|term| term.word.cost().is_none());
+        }
+        rules
     }
 
     /// The attributes whose condition holds for these values.
@@ -70,7 +115,9 @@ impl AppliedFacts {
 
     /// Whether a change at a path forces replacement under a condition that the facts cannot evaluate.
     pub fn is_undecided(&self, path: &Path) -> bool {
-        if self.conditions_at(path).any(|condition| condition.result == ConditionResult::Unknown) {
+        if self.is_omitted_from_set(path)
+            || self.conditions_at(path).any(|condition| condition.result == ConditionResult::Unknown)
+        {
             return true;
         }
         let Some(path) = self.relative(path).filter(|_| !has_known_condition(&self.facts)) else {
@@ -105,10 +152,16 @@ impl AppliedFacts {
             // `Condition` is the only CloudFormation resource attribute that can delete the resource.
             return self.facts.is_partial && path.first_name() != "Condition";
         };
-        // Pulumi's own keys, such as `__defaults`, never force replacement.
-        self.facts.is_partial
-            || path.first_name().starts_with("__")
-            || self.facts.root.along(&path).next().flatten().is_some()
+        self.facts.has_attribute(&path.first_name())
+    }
+
+    pub fn is_set(&self, path: &Path) -> bool {
+        self.relative(path).is_some_and(|path| self.facts.is_set(&path))
+    }
+
+    /// Whether the table does not say if the API server stores a zero value at a path.
+    pub fn may_drop_zero(&self, path: &Path) -> bool {
+        self.facts.root.along(path).last().flatten().is_none()
     }
 
     /// The scalars of a new manifest that the API server rejects for their type.

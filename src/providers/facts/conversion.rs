@@ -73,6 +73,11 @@ pub fn mistyped(attribute: &Attribute, path: &Path, value: Cursor) -> Vec<Mistyp
 }
 
 fn mistyped_scalar(attribute: &Attribute, path: Path, value: Cursor) -> Option<Mistyped> {
+    // In a field that takes an integer or a string, the string must be a port's name or a percentage.
+    let is_integer_or_string = attribute.is(Trait::Untyped) && attribute.normalizer.is_none();
+    if is_integer_or_string && let Some(number) = value.text().and_then(|text| text.parse::<u32>().ok()) {
+        return Some(Mistyped { path, wanted: ValueType::Number, converted: Some(number.to_string()) });
+    }
     let of_default = || match attribute.default.as_deref()? {
         "true" | "false" => Some(ValueType::Boolean),
         json => Some(if json.starts_with('"') { ValueType::String } else { ValueType::Number }),

@@ -1,15 +1,27 @@
-//! Infers the type of a resource whose heading is missing from Terraform text.
+//! Infers the type of a resource from the names of its attributes.
 
 use crate::model::{ChangeValues, Plan, ResourceChange, Section};
-use crate::schema::{Format, Options};
+use crate::schema::{FactLookup, Format, Options};
 use json_diff::diagnostic::{Code, Problem};
-use json_diff::json::Source;
+use json_diff::json::{Document, Source};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// Sets each missing type that the attribute names identify, and notes that it is inferred.
+/// The types that have the keys of both documents, or else those of the new one, best first. Empty unless the caller wants inference.
+pub fn fitting_types(lookup: &FactLookup, old: &Document, new: &Document) -> Vec<String> {
+    let Some(find) = &lookup.fitting_types else { return Vec::new() };
+    let in_new = new.property_names();
+    let mut in_both = old.property_names();
+    in_both.extend(in_new.iter().cloned());
+    let find = |names: BTreeSet<String>| find(&Vec::from_iter(names).join("\n"));
+    let types = find(in_both).or_else(|| find(in_new)).unwrap_or_default();
+    types.lines().map(str::to_owned).collect()
+}
+
+/// In an excerpt of a Terraform plan, sets each missing type that the attribute names identify, and notes that it is inferred.
 pub fn with_inferred_types(mut plan: Plan, options: &Options) -> Plan {
-    let Some(lookup) = options.facts.as_ref().filter(|_| plan.format == Format::TerraformText) else {
+    let is_terraform = matches!(plan.format, Format::TerraformText | Format::TerraformPlan);
+    let Some(lookup) = options.facts.as_ref().filter(|_| is_terraform) else {
         return plan;
     };
     let is_untyped =

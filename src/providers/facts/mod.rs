@@ -6,6 +6,7 @@
 mod applied;
 mod conditions;
 mod conversion;
+mod ecs;
 mod exceptions;
 mod google;
 mod inferred_type;
@@ -17,7 +18,7 @@ mod table;
 
 pub use applied::AppliedFacts;
 pub use conversion::{Mistyped, converted_type};
-pub use inferred_type::with_inferred_types;
+pub use inferred_type::{fitting_types, with_inferred_types};
 pub use rules::values_at;
 pub use stated_type::{StatedType, of_wrapper, stated_type};
 pub use table::{Attribute, Forcing, Trait, TypeFacts, table_key};

@@ -4,6 +4,7 @@
 //! rule uses the spelling of the documents, or else that of the type's tool.
 
 use super::conversion::conversion;
+use super::ecs::container_normalizer;
 use super::exceptions::{default_in, is_forced_by_sibling, is_reset_if_omitted};
 use super::google::provider_normalizer;
 use super::table::{Attribute, Trait, TypeFacts};
@@ -17,11 +18,20 @@ use std::collections::BTreeMap;
 const PULUMI_DEFAULTS: &str = "__defaults";
 const ZERO_VALUES: &str = r#""", false, 0"#;
 
+#[derive(Default)]
+pub struct SchemaRules {
+    pub rules: Vec<(Path, Vec<Term>)>,
+    /// The computed values that the new document omits from the elements of a forcing set. The provider keeps them, unless they are
+    /// part of the element's hash, which the table does not record.
+    pub omitted_from_sets: Vec<Path>,
+}
+
 /// Writes the rules for the attributes at `root`. `documents` starts with the old one.
-pub fn schema_rules(facts: &TypeFacts, root: &Path, documents: &[&Document]) -> Vec<(Path, Vec<Term>)> {
-    let mut writer = RuleWriter { facts, old: documents[0], rules: Vec::new() };
+pub fn schema_rules(facts: &TypeFacts, root: &Path, documents: &[&Document]) -> SchemaRules {
+    let mut writer =
+        RuleWriter { facts, old: documents[0], depth: root.0.len(), written: SchemaRules::default() };
     writer.block(&facts.root, &root.0, &values_at(documents, root));
-    writer.rules
+    writer.written
 }
 
 /// The values that a pattern matches in any of the documents.
@@ -52,7 +62,9 @@ fn members<'d>(values: &[Cursor<'d>]) -> BTreeMap<String, Vec<Cursor<'d>>> {
 struct RuleWriter<'f> {
     facts: &'f TypeFacts,
     old: &'f Document,
-    rules: Vec<(Path, Vec<Term>)>,
+    /// The length of the path to the resource's attributes.
+    depth: usize,
+    written: SchemaRules,
 }
 
 impl RuleWriter<'_> {
@@ -85,12 +97,15 @@ impl RuleWriter<'_> {
     /// Writes the conversions for a member that the table omits: a string or a list of strings, or anything in a partial table.
     fn unlisted(&mut self, key: &str, parent: &[Step], values: &[Cursor]) {
         let steps = below(parent, Step::Key(key.to_owned()));
-        self.add(steps.clone(), Vec::from_iter(conversion(self.facts, &Attribute::default(), values)));
+        let plain = Attribute::default();
+        let words =
+            conversion(self.facts, &plain, values).into_iter().chain(self.normalizers(&plain, values));
+        self.add(steps.clone(), words.collect());
         if self.facts.is_partial && may_hold_json(key) {
             return;
         }
         let (each, elements) = (below(&steps, Step::AnyElement), descend(values.to_vec(), &Step::AnyElement));
-        self.add(each.clone(), Vec::from_iter(conversion(self.facts, &Attribute::default(), &elements)));
+        self.add(each.clone(), Vec::from_iter(conversion(self.facts, &plain, &elements)));
         if self.facts.is_partial && steps.len() < STEPS {
             for (steps, values) in [(&steps, values), (&each, &elements)] {
                 for (key, values) in members(values) {
@@ -103,6 +118,12 @@ impl RuleWriter<'_> {
     fn attribute(&mut self, attribute: &Attribute, blocks: &[Cursor], steps: &[Step], values: &[Cursor]) {
         let default = default_in(self.facts, attribute, blocks);
         let secret = attribute.is(Trait::Sensitive).then(|| term(Word::Scope(Scope::Secret)));
+        if self.is_omitted_from_set(attribute, blocks, steps, values) {
+            self.written.omitted_from_sets.push(Path(steps.to_vec()));
+            let words = [term(Word::Cost(Cost::Mutable)), optional(ZERO_VALUES)];
+            // This precedes the attribute's usual rule, and so overrides its cost and scope.
+            self.add(steps.to_vec(), words.into_iter().chain(secret.clone()).collect());
+        }
         let scope = if self.is_defaulted(blocks, steps) {
             computed()
         } else {
@@ -112,8 +133,11 @@ impl RuleWriter<'_> {
             self.cost(attribute, blocks).into_iter().chain(scope).chain(secret).collect();
         let elements = self.element_step(attribute, values);
         let leaves = elements.as_ref().map_or_else(|| values.to_vec(), |step| descend(values.to_vec(), step));
-        let (conversion, normalizer) =
-            (conversion(self.facts, attribute, &leaves), provider_normalizer(attribute, &leaves, self.old));
+        let (conversion, normalizer) = (
+            conversion(self.facts, attribute, &leaves),
+            container_normalizer(attribute, blocks, &leaves)
+                .or_else(|| provider_normalizer(attribute, &leaves, self.old)),
+        );
         let is_set = |term: &Term| term.word == Word::Equality(EqualityWord::Set);
         let (of_list, of_leaves): (Vec<Term>, Vec<Term>) = normalizer.into_iter().partition(is_set);
         let is_zero_flag =
@@ -147,7 +171,7 @@ impl RuleWriter<'_> {
 
     fn add(&mut self, steps: Vec<Step>, words: Vec<Term>) {
         if !words.is_empty() {
-            self.rules.push((Path(steps), words));
+            self.written.rules.push((Path(steps), words));
         }
     }
 
@@ -161,6 +185,32 @@ impl RuleWriter<'_> {
             attribute.is(Trait::Updatable).then_some(Cost::Mutable)
         };
         cost.map(Word::Cost).map(term)
+    }
+
+    /// Whether fewer elements of a forcing set have a computed attribute in the new document than in the old one.
+    fn is_omitted_from_set(
+        &self,
+        attribute: &Attribute,
+        blocks: &[Cursor],
+        steps: &[Step],
+        values: &[Cursor],
+    ) -> bool {
+        if !attribute.is(Trait::Computed) {
+            return false;
+        }
+        let in_old = values.iter().filter(|value| value.is_in(self.old) && !value.is_zero()).count();
+        let in_new =
+            values.iter().filter(|value| !value.is_in(self.old) && value.kind() != NodeKind::Null).count();
+        let new_blocks = blocks.iter().filter(|block| !block.is_in(self.old)).count();
+        if in_new >= in_old.min(new_blocks) {
+            return false;
+        }
+        let parent = Path(steps[self.depth..steps.len() - 1].to_vec());
+        let mut can_force = false;
+        self.facts.root.along(&parent).flatten().any(|block| {
+            can_force |= block.can_force();
+            block.is(Trait::Set) && (can_force || block.has_forcing_child())
+        })
     }
 
     /// Whether Pulumi records that the provider supplied the old value, as it does for a generated name.

@@ -10,6 +10,8 @@ use std::rc::Rc;
 #[derive(Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct TypeFacts {
+    /// The type's name in the table.
+    pub name: String,
     /// The provider and its version, such as `aws 6.46.0`.
     pub source: Rc<str>,
     /// Whether the provider uses Terraform's SDK, whose state records unset values as `""`, `false` or `0`.
@@ -21,6 +23,8 @@ pub struct TypeFacts {
     pub is_manifest: bool,
     pub tool: PairTool,
     pub root: Attribute,
+    /// If the table is partial, the folded names of the type's other attributes. `None` if they are not known.
+    other_names: Option<Vec<String>>,
 }
 
 /// An attribute or a block.
@@ -118,7 +122,17 @@ impl TypeFacts {
             is_bridged: target.is_some(),
             is_manifest,
             root: Attribute::default().with_children(&attributes, &own["names"]),
+            other_names: facts["others"].as_str().map(|names| names.split(' ').map(fold_name).collect()),
+            name: key,
         })
+    }
+
+    /// Whether a top-level key is, or may be, an attribute of the type. That includes Pulumi's own keys, such as `__defaults`.
+    pub fn has_attribute(&self, key: &str) -> bool {
+        self.root.child(key).is_some()
+            || key.starts_with("__")
+            || self.is_partial
+                && self.other_names.as_ref().is_none_or(|names| names.contains(&fold_name(key)))
     }
 
     /// Whether the configuration cannot set the value at a path.
@@ -239,12 +253,12 @@ impl Attribute {
         self.flags.as_bytes().contains(&(flag as u8))
     }
 
-    fn can_force(&self) -> bool {
+    pub(super) fn can_force(&self) -> bool {
         [Trait::Forcing, Trait::ForcingLength, Trait::Conditional].into_iter().any(|flag| self.is(flag))
             || self.condition.is_some()
     }
 
-    fn has_forcing_child(&self) -> bool {
+    pub(super) fn has_forcing_child(&self) -> bool {
         self.children.iter().flatten().any(|child| child.can_force() || child.has_forcing_child())
     }
 

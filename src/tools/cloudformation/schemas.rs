@@ -1,6 +1,7 @@
 //! Reads the table that `scripts/generate/cloudformation-schemas.mjs` generates. The caller supplies it, to keep it out of the module.
 //!
-//! It has one line per type, sorted by type: `AWS::IAM::Role|Path RoleName||RoleName|`. The columns are those of [`TypeSchema`].
+//! It has one line per type, sorted by type: `AWS::IAM::Role|Path RoleName||RoleName|`. The columns are those of [`TypeSchema`],
+//! followed by the required and the remaining properties, which only `js/facts/` reads.
 
 use crate::schema::FactLookup;
 use serde_json::Value;
@@ -13,7 +14,7 @@ pub struct TypeSchema<'t> {
     /// The properties that together name the resource uniquely. The first one is the custom name.
     pub identity: &'t str,
     pub deletes_first: bool,
-    /// The mutable properties that `Fn::GetAtt` can read. Most lines omit this column.
+    /// The mutable properties that `Fn::GetAtt` can read.
     pub readable: &'t str,
 }
 

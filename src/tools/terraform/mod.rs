@@ -6,6 +6,7 @@
 
 pub mod formats;
 mod locals;
+pub mod lone_change;
 mod module;
 mod origins;
 pub mod plan;

@@ -186,7 +186,11 @@ fn version(builder: &mut PlanBuilder, top: Cursor) {
     }
 }
 
-fn resource(builder: &mut PlanBuilder, resource: Cursor, section: Section) -> Option<ResourceChange> {
+pub(super) fn resource(
+    builder: &mut PlanBuilder,
+    resource: Cursor,
+    section: Section,
+) -> Option<ResourceChange> {
     let address = resource.text_of("address");
     let Some(address) = address else {
         builder.report(Code::PlanEntry, "skipping a resource without an address", resource.span());
@@ -232,7 +236,7 @@ fn resource(builder: &mut PlanBuilder, resource: Cursor, section: Section) -> Op
 }
 
 /// Reads a `change` object.
-fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> ResourceChange {
+pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> ResourceChange {
     let actions: Vec<_> =
         change.elements_of("actions").map(|action| action.str().unwrap_or_default()).collect();
     let known = ACTIONS.iter().find(|(names, ..)| *names == actions);

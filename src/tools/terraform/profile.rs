@@ -22,3 +22,6 @@ pub static PROFILE: ToolProfile = ToolProfile {
     triggers_by_resource: true,
     ..ToolProfile::DEFAULT
 };
+
+/// The address of a fragment that names no resource.
+pub const UNKNOWN_ADDRESS: &str = "(unknown resource)";

@@ -10,7 +10,7 @@ import type { ParsedRules } from "./rule-edits.js";
 import { openSavedReport, type Queries } from "./saved-report.js";
 import { isEmpty, type Source, StackFiles } from "./source.js";
 import { loadFacts, loadSchemas } from "./tables.js";
-import type { AnalysisReply } from "./worker.js";
+import type { AnalysisReply, InputKind } from "./worker.js";
 
 const PROGRESS_DELAY_MS = 500;
 
@@ -30,6 +30,8 @@ export class Analysis implements ReactiveController {
   version = 0;
   /** Whether the documents come from undo or redo, and have not been analyzed since. */
   isRestored = false;
+  /** Whether the user has rejected the inferred type of these documents. */
+  isInferenceDismissed = false;
   /** Work that has run long enough to show progress. */
   readonly slowTasks = new Set<{ label: string }>();
 
@@ -42,7 +44,7 @@ export class Analysis implements ReactiveController {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
-    private readonly host: ReactiveControllerHost & Inputs,
+    private readonly host: ReactiveControllerHost & Inputs & { infersType: boolean },
     private readonly onResult: (result: Result) => void,
   ) {
     host.addController(this);
@@ -85,6 +87,7 @@ export class Analysis implements ReactiveController {
   clear(): void {
     this.result = this.failure = undefined;
     this.problems = [];
+    this.isInferenceDismissed = false;
   }
 
   /** Runs after a delay. A later call restarts the delay. */
@@ -100,13 +103,15 @@ export class Analysis implements ReactiveController {
     this.host.requestUpdate();
   }
 
-  /** Whether a source is a plan rather than one of two documents. Undefined if the user cancels. */
-  isPlan(source: Source): Promise<boolean | undefined> {
-    const detected = this.#track("Reading the input…", this.#worker.call("isPlan", source)).catch((error) => {
-      if (error instanceof Superseded) return this.isPlan(source);
-      // The analysis reports the error of an unreadable source.
-      return error instanceof Canceled ? undefined : false;
-    });
+  /** Undefined if the user cancels. */
+  classify(source: Source): Promise<InputKind | undefined> {
+    const detected = this.#track("Reading the input…", this.#worker.call("classify", source)).catch(
+      (error) => {
+        if (error instanceof Superseded) return this.classify(source);
+        // The analysis reports the error of an unreadable source.
+        return error instanceof Canceled ? undefined : ("document" as const);
+      },
+    );
     this.#detecting = detected;
     return detected;
   }
@@ -195,7 +200,11 @@ export class Analysis implements ReactiveController {
 
   async #analyze(isLatest: () => boolean): Promise<AnalysisReply> {
     const { host, version, selection } = this;
-    const settings = { ...settingsOf(host), reveal: this.revealed };
+    const settings = {
+      ...settingsOf(host),
+      reveal: this.revealed,
+      infersType: host.infersType && !this.isInferenceDismissed,
+    };
     this.#saved = this.isSaved ? openSavedReport(host.report) : undefined;
     if (this.#saved !== undefined) return this.#saved.result(selection);
     // An empty element may yet get a saved report, under a policy that allows no worker.

@@ -1,6 +1,7 @@
 // The element's properties that determine the result.
 
 import type { Options } from "whyreplace";
+import { withInference } from "#package/facts/fitting-types.js";
 import type { WhyReplaceElement } from "../public.js";
 import { isEmpty, sizeOf } from "./source.js";
 
@@ -44,11 +45,12 @@ export function settingsOf({ options, type, rules, oldIs, dialect }: Inputs) {
   };
 }
 
-export type Settings = ReturnType<typeof settingsOf> & Pick<Options, "facts"> & { reveal: readonly string[] };
+export type Settings = ReturnType<typeof settingsOf> &
+  Pick<Options, "facts"> & { reveal: readonly string[]; infersType?: boolean };
 
-export const pairOptions = ({ providerFacts, facts, ...options }: Settings) => ({
+export const pairOptions = ({ providerFacts, facts, infersType, ...options }: Settings) => ({
   ...options,
-  ...(providerFacts !== false && facts && { facts }),
+  ...(providerFacts !== false && facts && { facts: infersType ? withInference(facts) : facts }),
 });
 
 /** The facts cannot be turned off for a plan, where they mask secrets. */

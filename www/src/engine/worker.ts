@@ -1,6 +1,7 @@
 // The worker holds the documents and the report. The page requests only the parts that it displays.
 
 import { call, instantiateFrom, start } from "#package/bridge/module.js";
+import { type BothSides, splitSides } from "#package/bridge/sides.js";
 import type { Comparison, Report } from "#package/model/report.js";
 import { isPlan } from "#package/model/resources.js";
 import { DisplayError } from "../report/errors.js";
@@ -16,7 +17,7 @@ import {
   type Sources,
   withExcerpts,
 } from "./documents.js";
-import type { Settings } from "./inputs.js";
+import { NO_RULES, type Settings } from "./inputs.js";
 import { editRules, type ParsedRules, parseRules, type RuleEdit, type RuleTarget } from "./rule-edits.js";
 import { loadRuleFile } from "./rule-file.js";
 import { type ExportKind, Session } from "./session.js";
@@ -24,6 +25,8 @@ import { FIELD_LIMIT, readSource, type Source } from "./source.js";
 
 export type Methods = typeof METHODS;
 export type Reply = { id: number } & ({ result: unknown } | { error: string; isForUser: boolean });
+/** A plan, one of two documents, or a document that holds both. */
+export type InputKind = "plan" | "document" | BothSides;
 /** A saved report has no `rules`. */
 export type AnalysisReply = Result & { rules: ParsedRules | null };
 
@@ -37,7 +40,10 @@ const METHODS = {
   async start(module: WebAssembly.Module): Promise<void> {
     await start(() => instantiateFrom(module));
   },
-  isPlan: async (source: Source) => isPlanInput(await readSource(source)),
+  async classify(source: Source): Promise<InputKind> {
+    const content = await readSource(source);
+    return isPlanInput(content) ? "plan" : (splitSides(content) ?? "document");
+  },
   async read(sources: Sources): Promise<{ needsSchemas: boolean }> {
     documents = await readDocuments(sources);
     return { needsSchemas: needsSchemas(documents) };
@@ -101,17 +107,20 @@ function closeSession(): void {
   session = undefined;
 }
 
-const needsFacts = (report: Report, { providerFacts }: Settings): boolean =>
+const needsFacts = (report: Report, { providerFacts, infersType, rules }: Settings): boolean =>
   isPlan(report)
     ? report.format !== "refused"
-    : providerFacts !== false && (Boolean(report.coverage?.type) || mayDifferInShape(report));
+    : providerFacts !== false &&
+      ((infersType === true && rules === NO_RULES) ||
+        Boolean(report.coverage?.type) ||
+        mayDifferInShape(report));
 
 /** The core aligns shapes only if it has the facts. One side then has an object or list that the other lacks. */
 const mayDifferInShape = ({ counts, findings }: Comparison): boolean =>
   counts.unmanaged + counts.ignored > 0 ||
   findings.some(
     ({ steps, kind, old, new: now }) =>
-      steps.length === 1 && kind !== "update" && ["map", "list"].includes((old ?? now)?.type ?? ""),
+      steps.length === (kind === "update" ? 0 : 1) && ["map", "list"].includes((old ?? now)?.type ?? ""),
   );
 
 const withFacts = (settings: Settings): Settings => (facts ? { ...settings, facts } : settings);

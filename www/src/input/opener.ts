@@ -1,5 +1,6 @@
 // Decides where pasted text and opened files go: to the plan, to one side, or to both.
 
+import type { BothSides } from "#package/bridge/sides.js";
 import type { TextField } from "../editor/types.js";
 import type { Inputs } from "../engine/inputs.js";
 import { editableSource, FIELD_LIMIT, isEmpty, type Source, StackFiles } from "../engine/source.js";
@@ -8,7 +9,7 @@ import type { Context } from "../ui/context.js";
 import { INPUT_NAME } from "../ui/diagnostics.js";
 import { oldThenNew, sideNamed } from "./file-names.js";
 import type { PairType } from "./pair-type.js";
-import { isDocument, isInsertion, replacesField } from "./paste.js";
+import { formatted, isDocument, isInsertion, replacesField } from "./paste.js";
 
 /** The owner of the inputs and their history. */
 interface Target {
@@ -58,20 +59,26 @@ export class Opener {
     if (isInsertion(field, text)) return false;
     const isWhole = replacesField(field, text);
     this.#track(async () => {
-      if (await analysis.isPlan(text)) {
+      const kind = await analysis.classify(text);
+      if (kind === "plan") {
         target.setPlan(text);
         target.set({ [side]: previous });
-      } else if (isWhole) this.pairType.onReplaced(side);
+      } else if (isWhole && typeof kind === "object") this.#setSides(kind);
+      else if (isWhole) this.#onReplaced(side);
     });
     return false;
   }
 
-  /** Opens a plan, or one of two documents. */
+  /** Opens a plan, one of two documents, or a document that holds both. */
   open(source: Source, side?: Side): void {
     this.#track(async () => {
-      const isPlan = await this.context.analysis.isPlan(source);
-      if (isPlan) this.#openPlan(source);
-      else if (isPlan === false) await this.#openDocument(source, side);
+      const kind = await this.context.analysis.classify(source);
+      if (kind === "plan") this.#openPlan(source);
+      else if (kind === "document") await this.#openDocument(source, side);
+      else if (kind !== undefined) {
+        this.#openPlan("");
+        this.#setSides(kind);
+      }
     });
   }
 
@@ -95,6 +102,16 @@ export class Opener {
     this.pending.add(opened);
   }
 
+  #onReplaced(...sides: Side[]): void {
+    this.context.analysis.isInferenceDismissed = false;
+    this.pairType.onReplaced(...sides);
+  }
+
+  #setSides({ old, new: now, type }: BothSides): void {
+    this.#onReplaced(...SIDES);
+    this.target.set({ old: formatted(old), new: formatted(now), ...(type && { type }) });
+  }
+
   #openPlan(plan: Source): void {
     this.target.record();
     this.target.setPlan(plan);
@@ -104,7 +121,7 @@ export class Opener {
     const [old = "", now = ""] = await Promise.all(files.map(editableSource));
     this.#openPlan("");
     this.target.set({ old, new: now });
-    this.pairType.onReplaced(...SIDES);
+    this.#onReplaced(...SIDES);
     this.fileNames = files.map(({ name }) => name);
   }
 
@@ -121,7 +138,7 @@ export class Opener {
     const free = SIDES.find((side) => isEmpty(host[side])) ?? SIDES.find((side) => analysis.errorIn(side));
     const chosen = side ?? named ?? free;
     target.set(chosen === undefined ? { old: document, new: "" } : { [chosen]: document });
-    this.pairType.onReplaced(...(chosen === undefined || followsPlan ? SIDES : [chosen]));
+    this.#onReplaced(...(chosen === undefined || followsPlan ? SIDES : [chosen]));
     if (side === undefined) announcer.announce(`Opened as ${INPUT_NAME[chosen ?? "old"]}`);
   }
 }

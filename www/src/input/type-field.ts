@@ -4,13 +4,15 @@ import { html, nothing } from "lit";
 import { resourceTypes } from "whyreplace";
 import { loadFacts } from "../engine/tables.js";
 import type { Context } from "../ui/context.js";
-import { inputValue } from "../ui/fields.js";
-import { showIf, type View } from "../ui/text.js";
+import { button, inputValue } from "../ui/fields.js";
+import { code, showIf, type View } from "../ui/text.js";
 import { searchTypes, type TypeMatches } from "./type-search.js";
 
 export class TypeField {
   #known: readonly string[] | undefined;
   #isOpen = false;
+  #hasFocus = false;
+  #fitting: readonly string[] = [];
   #active = -1;
   #last: { key: string; matches: TypeMatches } | undefined;
 
@@ -25,6 +27,10 @@ export class TypeField {
 
   render(onType: (type: string) => void): View {
     const { host, analysis, navigation } = this.context;
+    const pair = analysis.result?.pair;
+    // Once the user types, the documents have a type, and so no candidates.
+    if (!pair?.coverage?.type) this.#fitting = pair?.candidates ?? [];
+    if (pair?.inferred && host.type === "" && !this.#hasFocus) return this.#inferredView(pair.inferred.type);
     const matches = this.#isOpen ? this.#matches() : undefined;
     const options = matches?.types ?? [];
     const choose = (type = host.type, isOpen = false) => {
@@ -50,7 +56,8 @@ export class TypeField {
           aria-activedescendant=${options[this.#active] ? `type-${this.#active}` : nothing} aria-describedby="type-hint"
           placeholder=${stated || "aws_db_instance, AWS::RDS::DBInstance…"} .value=${host.type}
           spellcheck="false" autocomplete="off" autocapitalize="off" data-gramm="false" @keydown=${onKey}
-          @input=${(event: Event) => choose(inputValue(event).trimStart(), true)} @blur=${() => this.#show(false)}>
+          @input=${(event: Event) => choose(inputValue(event).trimStart(), true)} 
+          @focus=${() => this.#onFocus(true)} @blur=${() => this.#onFocus(false)}>
         ${showIf(
           options.length > 0,
           html`<ul id="types" class="popup" role="listbox" tabindex="-1" aria-label=${matches?.isCorrected ? "Did you mean" : "Resource types"}
@@ -61,12 +68,34 @@ export class TypeField {
     </div>`;
   }
 
+  #inferredView(type: string): View {
+    const { analysis, navigation } = this.context;
+    const change = () => {
+      this.#onFocus(true);
+      void navigation.to("#type");
+    };
+    const dismiss = () => {
+      analysis.isInferenceDismissed = true;
+      analysis.schedule();
+      void navigation.to("#options");
+    };
+    return html`<div class="type-field" role="group" aria-labelledby="type-label">
+      <span id="type-label">Resource type</span>
+      <p class="inferred"><span>Looks like ${code(type)}</span> ${button("Change", change, "plain")} ${button("Dismiss", dismiss, "plain")}</p>
+    </div>`;
+  }
+
+  #onFocus(hasFocus: boolean): void {
+    this.#hasFocus = hasFocus;
+    this.#show(hasFocus && this.context.host.type === "" && this.#fitting.length > 0);
+  }
+
   #matches(): TypeMatches {
     const { host, analysis } = this.context;
-    const key = JSON.stringify([host.type, analysis.rules.types, this.#known?.length]);
+    const key = JSON.stringify([host.type, analysis.rules.types, this.#known?.length, this.#fitting]);
     if (this.#last?.key !== key) {
       const types = [...analysis.rules.types, ...((host.type && this.#known) || [])];
-      this.#last = { key, matches: searchTypes(types, host.type) };
+      this.#last = { key, matches: searchTypes(types, host.type, this.#fitting) };
     }
     return this.#last.matches;
   }

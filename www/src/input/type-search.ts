@@ -113,8 +113,14 @@ function ranked(types: readonly string[], query: string, allowsTypo: boolean): s
   return [...new Set(matches.map(({ type }) => type))].slice(0, MAX_MATCHES);
 }
 
-export function searchTypes(types: readonly string[], query: string): TypeMatches {
-  const exact = ranked(types, query, false);
+/** `fitting` are the types that have the keys of the documents. Those that match come first. */
+export function searchTypes(
+  types: readonly string[],
+  query: string,
+  fitting: readonly string[] = [],
+): TypeMatches {
+  const preferred = fitting.filter((type) => ranked([type], query, false).length > 0);
+  const exact = [...new Set([...preferred, ...ranked(types, query, false)])];
   const corrected = exact.length === 0 ? ranked(types, query, true) : [];
   return { types: [...exact, ...corrected], isCorrected: corrected.length > 0 };
 }

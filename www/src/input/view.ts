@@ -103,6 +103,7 @@ function typeOffer(input: InputController): View {
 function hint({ context: { host, analysis }, example }: InputController): View {
   const source = host.options.providerFacts === false ? "off" : analysis.result?.pair?.coverage?.source;
   return [
+    analysis.result?.pair?.inferred && "Inferred from the keys. ",
     source && html`Provider facts: <b class="facts-source">${source}</b>. `,
     example && html`<span class="example">Example: ${example.name}. Paste your own anywhere.</span>`,
   ];

@@ -127,11 +127,11 @@ export class Presenter {
       new: truncateValue(row.new),
     }));
     const coverage = "coverage" in this.report ? this.report.coverage : undefined;
-    const { tool, fix } = conclusionOf(resource);
+    const { tool, fix, inferred, candidates = inferred ? [inferred.type] : [] } = conclusionOf(resource);
     const canCorrect =
       this.live !== undefined && (fix?.edits.some(({ kind }) => kind !== "restore-secret") ?? false);
     const verdict = pairVerdict(resource, differences, identical, { surface: "page" });
-    return { ...verdict, coverage, spellings, isCustom: tool === null, canCorrect };
+    return { ...verdict, coverage, inferred, candidates, spellings, isCustom: tool === null, canCorrect };
   }
 
   #rows(opened: OpenEntry, selection: Selection): ResourceDetail["rows"] {

@@ -119,6 +119,10 @@ export interface PlanResult {
 export interface PairResult extends PairVerdict {
   /** Older saved reports lack it. */
   coverage: Coverage | undefined;
+  /** The inferred type and its facts. */
+  inferred: Coverage | undefined;
+  /** The types that fit the keys, best first. */
+  candidates: string[];
   spellings: readonly ValueChange[];
   /** Whether the user could write the provider. */
   isCustom: boolean;

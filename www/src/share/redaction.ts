@@ -254,7 +254,7 @@ function bareResource(resource: ComparedResource, names: Names): ComparedResourc
 }
 
 function bareConclusion(conclusion: Conclusion, path: (path: string) => string): Conclusion {
-  const { tool, expected, normalized, withRules, reasons, fix } = conclusion;
+  const { tool, expected, normalized, withRules, reasons, fix, inferred, candidates } = conclusion;
   const bare = (prediction: Prediction) => ({ ...prediction, paths: prediction.paths.map(path) });
   return {
     tool,
@@ -268,6 +268,19 @@ function bareConclusion(conclusion: Conclusion, path: (path: string) => string):
       remaining: fix.remaining.map(path),
       action: fix.action,
     },
+    ...(inferred && {
+      inferred: {
+        ...inferred,
+        forcing: [],
+        conditional: [],
+        unlisted: [],
+        resolvedForcing: [],
+        security: [],
+        removed: [],
+        unset: [],
+      },
+    }),
+    ...(candidates && { candidates }),
   };
 }
 

@@ -6,7 +6,7 @@ import type { Navigation } from "./navigation.js";
 
 /** The element and the services that all features use. */
 export interface Context {
-  host: LitElement & WhyReplaceElement;
+  host: LitElement & WhyReplaceElement & { infersType: boolean };
   analysis: Analysis;
   navigation: Navigation;
   announcer: Announcer;

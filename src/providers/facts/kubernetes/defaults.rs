@@ -2,6 +2,7 @@
 //! defaults are in `data/providers/kubernetes-api.json`.
 
 use super::field::{AddedValues, Field};
+use super::is_live_object;
 use crate::syntax::cursor::Cursor;
 
 const CPU_METRIC: &str = r#"[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":80}}}]"#;
@@ -72,6 +73,10 @@ fn binding(added: &mut AddedValues, object: Field) {
     added.add_if(spec.key("volumeName"), is_bound_for_user);
     added.add_if(spec.key("claimRef"), is_bound_for_user);
     added.chosen(spec, "storageClassName");
+    // The server mirrors each of these fields in the other.
+    for (copy, source) in [("dataSource", "dataSourceRef"), ("dataSourceRef", "dataSource")] {
+        added.add_if(spec.key(copy), spec.key(source).is_set() && spec.key(source).is_live());
+    }
 }
 
 fn job(added: &mut AddedValues, object: Field) {
@@ -118,7 +123,7 @@ fn limit_range(added: &mut AddedValues, spec: Field) {
 
 fn pod(added: &mut AddedValues, object: Field) {
     let spec = object.key("spec");
-    let is_scheduled = object.at("metadata.uid").is_live() && added.was_applied("nodeName") != Some(true);
+    let is_scheduled = object.live.is_some_and(is_live_object) && added.was_applied("nodeName") != Some(true);
     added.add_if(spec.key("nodeName"), is_scheduled);
     added.add_if(spec.key("preemptionPolicy"), !spec.key("priorityClassName").text().is_empty());
     added.chosen(spec, "imagePullSecrets");

@@ -45,6 +45,13 @@ pub fn built_in_kind(manifest: Cursor) -> Option<String> {
     manifest.text_of("kind")
 }
 
+/// Whether an object was read from a cluster.
+pub fn is_live_object(object: Cursor) -> bool {
+    let has_metadata = |name: &str| object.get("metadata").and_then(|metadata| metadata.get(name)).is_some();
+    ["uid", "resourceVersion", "creationTimestamp", "managedFields"].into_iter().any(has_metadata)
+        || object.get("status").is_some_and(|status| !status.is_zero())
+}
+
 /// Returns the rules for the objects at `root` of Old, New and any live state. They must precede those of the table.
 pub fn rules(facts: &TypeFacts, root: &Path, documents: &[&Document]) -> Vec<(Path, Vec<Term>)> {
     if !facts.is_manifest && !facts.source.starts_with(PULUMI) {
@@ -87,17 +94,27 @@ struct ObjectRules {
 
 impl ObjectRules {
     fn object(&mut self, facts: &TypeFacts, object: Field) {
-        let Some(manifest) = object.manifest.filter(|_| object.is_live()) else { return };
+        if object.manifest.is_none() || !object.is_live() {
+            return;
+        }
         let mut added = AddedValues::new(object);
         metadata::add_generated_name(&mut added, object.key("metadata"));
         // Pulumi compares inputs, so an explicit default differs from an omitted one.
         if facts.is_manifest {
             metadata::add_metadata(&mut added, object);
-            let kind = built_in_kind(manifest).unwrap_or_default();
-            if !kind.is_empty() {
-                defaults::add_defaults(&mut added, &kind, object);
+            let kind = facts.name.rsplit(':').next().unwrap_or_default();
+            let is_built_in =
+                facts.name != CUSTOM_RESOURCE || object.manifest.and_then(built_in_kind).is_some();
+            if is_built_in {
+                defaults::add_defaults(&mut added, kind, object);
             }
-            self.allocated(&kind, object);
+            // The type says what these would.
+            for name in ["apiVersion", "kind"] {
+                if object.key(name).is_live() != object.key(name).is_set() {
+                    self.add_at(name, &["computed", "write-only"]);
+                }
+            }
+            self.allocated(kind, object);
             self.dropped(Some(&facts.root), object);
             if facts.root.child("metadata").is_some_and(|metadata| metadata.child("namespace").is_none()) {
                 self.add_at("metadata.namespace", &["write-only"]);
@@ -152,10 +169,22 @@ impl ObjectRules {
         if is_empty && !field.is_live() {
             return self.add(&["empty-is-missing"]);
         }
+        // A zero leaves the choice to the server, which has chosen nothing.
+        let is_chosen = |attribute: &Attribute| {
+            attribute.is(Trait::Computed)
+                || attribute.default.is_some() && manifest.kind() == NodeKind::String
+        };
+        if !field.is_live() && manifest.is_zero() && attribute.is_some_and(is_chosen) {
+            return self.add(&[&format!("default({})", manifest.json())]);
+        }
         if is_map || !field.is_live() {
             return;
         }
         let is_root = attribute.is_some_and(|attribute| attribute.name.is_empty());
+        // The server prints some unset fields as null.
+        for key in field.keys().into_iter().filter(|key| !field.key(key).is_live() && !manifest.has(key)) {
+            self.below(Step::Key(key), &mut |writer| writer.add(&["optional"]));
+        }
         for (key, value) in manifest.members() {
             let child = attribute.and_then(|attribute| attribute.child(&key));
             // Custom resources and their schemas are stored as written.

@@ -10,13 +10,10 @@ use crate::model::{OldObject, ResourceChange, Section, unmarked_copies};
 use crate::schema::{Action, Stated};
 use crate::tools::common::text_plan::TextPlan;
 use crate::tools::terraform::plan::OTHER_REASONS;
-use crate::tools::terraform::profile::PROFILE;
+use crate::tools::terraform::profile::{PROFILE, UNKNOWN_ADDRESS};
 use crate::tools::terraform::secrets;
 use json_diff::path::Path;
 use std::rc::Rc;
-
-/// The address of a fragment that names no resource.
-const UNKNOWN_ADDRESS: &str = "(unknown resource)";
 
 /// A change without values.
 pub fn from_header(plan: &mut TextPlan, header: &ResourceHeader, action: Action) -> ResourceChange {

@@ -1,0 +1,11 @@
+import { buffer, call } from "./module.js";
+
+export interface BothSides {
+  old: string;
+  new: string;
+  type: string | null;
+}
+
+/** Returns the two documents in a custom resource event, or in an object with `before` and `after`, or `olds` and `news`. */
+export const splitSides = (input: string | Uint8Array): BothSides | null =>
+  call((module) => module.splitSides(buffer(input)) as BothSides | null);

@@ -1,0 +1,132 @@
+// Finds the types that a whole document can have. The spelling of its keys selects the tool: `function_name` is Terraform's,
+// `memorySize` Pulumi's and `MemorySize` CloudFormation's.
+
+import type { ProviderFacts } from "./lookup.js";
+import { schemaLine } from "./schema-line.js";
+
+interface Attribute {
+  /** Its folded spellings. */
+  names: string[];
+  isRequired: boolean;
+  isReadOnly: boolean;
+}
+
+interface Candidate {
+  type: string;
+  attributes: Attribute[];
+}
+
+const MIN_KEYS = 3;
+
+/** Keys that fit more types than this say nothing about any of them. */
+const MAX_TYPES = 12;
+
+/** Any resource can have these, whatever its schema is. */
+const META_KEY = /^(?:id|timeouts|lifecycle|depends_on|count|for_each|__defaults|__meta)$/;
+
+/** Custom providers use these too, so they identify no type by themselves. */
+const GENERIC_KEY =
+  /^(?:name|displayname|description|tags|labels|region|location|zone|project|type|value|key|size|port|enabled|version)$/;
+
+const fold = (name: string): string => name.replaceAll("_", "").toLowerCase();
+
+/** Returns facts with which the core infers the type of two documents. */
+export const withInference = (facts: ProviderFacts): ProviderFacts => ({
+  ...facts,
+  fittingTypes: (keys) => fittingTypes(facts, keys.split("\n")).join("\n") || undefined,
+});
+
+/** Returns the types that have all of the keys and require no other, best first. */
+export function fittingTypes(facts: ProviderFacts, given: readonly string[]): string[] {
+  const keys = given.filter((key) => !META_KEY.test(key));
+  if (keys.length < MIN_KEYS || !keys.every((key) => /^[a-z]\w{0,99}$/i.test(key))) return [];
+  const names = new Set(keys.map(fold));
+  if ([...names].every((name) => GENERIC_KEY.test(name))) return [];
+  const isPresent = (attribute: Attribute) => attribute.names.some((name) => names.has(name));
+  const fitting = candidatesFor(facts, keys).filter(
+    ({ attributes }) =>
+      [...names].every((name) => attributes.some((attribute) => attribute.names.includes(name))) &&
+      attributes.every((attribute) => !attribute.isRequired || isPresent(attribute)),
+  );
+  // A configuration sets nothing that is read-only. Only a state has such keys, and it has an ID.
+  const possible = given.includes("id")
+    ? fitting
+    : fitting.filter(({ attributes }) => !attributes.some((each) => each.isReadOnly && isPresent(each)));
+  possible.sort((a, b) => requiredCount(b) - requiredCount(a) || a.type.length - b.type.length);
+  // The `alb` types are other names for the `lb` types.
+  const types = new Set(possible.map(({ type }) => type.replace(/^(aws.)alb/, "$1lb")));
+  return types.size > MAX_TYPES ? [] : [...types];
+}
+
+const requiredCount = ({ attributes }: Candidate): number =>
+  attributes.filter((each) => each.isRequired).length;
+
+/** Parses only the lines that mention every key. */
+function candidatesFor({ tables, schemas }: ProviderFacts, keys: readonly string[]): Candidate[] {
+  if (keys.every((key) => /^[A-Z]/.test(key))) {
+    const lines = schemas.split("\n").filter((line) => keys.every((key) => line.includes(key)));
+    return lines.map(cloudFormationCandidate);
+  }
+  const lines = Object.values(tables).flatMap((table) => table.split("\n"));
+  const entries = new Map(lines.map((line) => line.split("\t") as [string, string | undefined]));
+  // Single words are spelled alike in Pulumi, which only adds its renamed attributes.
+  const ofTerraform = terraformCandidates(entries, keys);
+  if (ofTerraform.length > 0) return ofTerraform;
+  return keys.every((key) => /^[a-z][^_]*$/.test(key)) ? pulumiCandidates(entries, keys) : [];
+}
+
+function cloudFormationCandidate(line: string): Candidate {
+  const { type, createOnly, conditional, required, optional = [] } = schemaLine(line);
+  const names = new Set([...createOnly, ...conditional, ...required, ...optional]);
+  const attributes = [...names].map((name) => ({
+    names: [fold(name)],
+    isRequired: required.includes(name),
+    isReadOnly: false,
+  }));
+  return { type, attributes };
+}
+
+type Entries = ReadonlyMap<string, string | undefined>;
+
+function terraformCandidates(entries: Entries, keys: readonly string[]): Candidate[] {
+  const candidates: Candidate[] = [];
+  for (const [type, definition = ""] of entries) {
+    if (type.includes(":") || !keys.every((key) => definition.includes(`"${key}":`))) continue;
+    const attributes = flagsIn(definition).map(([name, flags]) => ({
+      names: [fold(name)],
+      isRequired: flags.includes("r"),
+      isReadOnly: flags.includes("x"),
+    }));
+    candidates.push({ type, attributes });
+  }
+  return candidates;
+}
+
+function pulumiCandidates(entries: Entries, keys: readonly string[]): Candidate[] {
+  const stems = keys.map((key) => new RegExp([...key.replace(/(?:ie|e)?s$/, "")].join("_?"), "i"));
+  const candidates: Candidate[] = [];
+  for (const [type, alias = ""] of entries) {
+    const definition = alias.startsWith('{"as"') ? entries.get(alias.split('"')[3] ?? "") : undefined;
+    if (definition === undefined || !stems.every((stem) => stem.test(definition) || stem.test(alias)))
+      continue;
+    const renames: Record<string, string> = JSON.parse(alias).names ?? {};
+    const attributes = flagsIn(definition).map(([original, flags]) => {
+      const name = fold(renames[original] ?? original);
+      const plurals = /[LS]/.test(flags) ? [`${name}s`, `${name}es`, name.replace(/y$/, "ies")] : [];
+      // Pulumi generates the name, and takes Azure's location from the resource group.
+      const isSupplied = name === "name" || (name === "location" && type.startsWith("azure:"));
+      return {
+        names: [name, ...plurals],
+        isRequired: flags.includes("r") && !isSupplied,
+        isReadOnly: flags.includes("x"),
+      };
+    });
+    candidates.push({ type, attributes });
+  }
+  return candidates;
+}
+
+function flagsIn(definition: string): [name: string, flags: string][] {
+  const attributes: Record<string, string | { is: string }> = JSON.parse(definition).attributes;
+  return Object.entries(attributes).map(([name, node]) => [name, typeof node === "string" ? node : node.is]);
+}

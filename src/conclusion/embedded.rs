@@ -1,0 +1,40 @@
+//! Finds the type mismatches inside strings that hold JSON.
+
+use super::differences::{PairDifference, PairDifferences};
+use crate::diff::decide::SiteContext;
+use crate::rules::{EqualityWord, Term, Word};
+use crate::schema::{Classification, KeyReason, KeyReasonKind};
+use json_diff::json::{NodeKind, quoted};
+use json_diff::pulumi_value;
+
+pub fn embedded_mismatches(differences: &PairDifferences, difference: &PairDifference) -> Vec<KeyReason> {
+    let Some(context) = difference.context else { return Vec::new() };
+    let is_string = context.new.is_some_and(|new| context.documents.new.kind(new) == NodeKind::String);
+    if !is_string || difference.assessed.class != Classification::Different {
+        return Vec::new();
+    }
+    let as_json = [Term::new(Word::Equality(EqualityWord::Json), "")];
+    let Some(inner) = context.differences.retry(context.site, &as_json).nested else { return Vec::new() };
+    if differences.reviewed.explained.masking.hides_whole(&context) {
+        return Vec::new();
+    }
+    inner
+        .all
+        .iter()
+        .filter_map(|each| mismatch(&SiteContext::new(&inner, context.old_is, each.site)))
+        .collect()
+}
+
+fn mismatch(context: &SiteContext) -> Option<KeyReason> {
+    let sides = [(context.documents.old, context.old?), (context.documents.new, context.new?)];
+    let [old, new] = sides.map(|(document, node)| document.raw(node));
+    if old != quoted(new) && new != quoted(old) {
+        return None;
+    }
+    let [old, new] = sides.map(|(document, node)| pulumi_value::type_of(document, node).as_str());
+    Some(KeyReason {
+        path: context.path().to_string(),
+        kind: KeyReasonKind::EmbeddedMismatch,
+        detail: format!("{old} to {new}"),
+    })
+}

@@ -1,0 +1,215 @@
+//! Finds a resource inside a wrapper of any shape.
+//!
+//! `{"DBInstances": [{"Engine": …, "Port": …}]}` and `{"engine": …, "port": …}` have no top-level key in common, so the nested object
+//! that shares the most keys with the other document, `DBInstances[0]`, takes the wrapper's place.
+
+use super::wrappers::is_tainted;
+use super::{AlignedPair, JsonEdit, NEW, OLD};
+use crate::providers::facts::TypeFacts;
+use crate::providers::quirks::fold_name;
+use crate::syntax::cursor::Cursor;
+use json_diff::diagnostic::Code;
+use json_diff::json::NodeKind;
+use json_diff::path::{Path, Step};
+use json_diff::sort::{Gather, Order};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::ops::Range;
+
+/// The deepest object that can be the resource.
+const MAX_WRAPPER_DEPTH: usize = 6;
+
+/// Values that are nested more deeply count as different. The limit bounds recursion.
+const MAX_VALUE_DEPTH: usize = 50;
+
+/// Two smaller documents can have no key in common because of an ordinary edit.
+const MIN_UNRELATED_KEYS: usize = 3;
+
+/// The members of an object, by a name that is the same in every spelling.
+type FoldedMembers<'d> = BTreeMap<String, Cursor<'d>>;
+
+struct NestedObject<'d> {
+    side: usize,
+    path: Path,
+    value: Cursor<'d>,
+    /// The members that the other document also has.
+    shared: FoldedMembers<'d>,
+    /// Whether it or an object around it is tainted.
+    is_tainted: bool,
+}
+
+impl NestedObject<'_> {
+    /// Whether it has clearly more in common with the other document than the top level has, and a third of the keys of one of them.
+    fn fits(&self, other_keys: usize, shared_at_top: usize) -> bool {
+        let (shared, own_keys) = (self.shared.len(), self.value.entries().len());
+        shared > 2 * shared_at_top && shared >= other_keys.min(2) && 3 * shared >= own_keys.min(other_keys)
+    }
+
+    fn contradicts(&self, best: &NestedObject) -> bool {
+        let differs = |(name, value): (&String, &Cursor)| {
+            best.shared.get(name).is_some_and(|other| !are_equal(*value, *other, MAX_VALUE_DEPTH))
+        };
+        // An object inside the resource is one of its values.
+        self.side == best.side
+            && !best.path.contains(&self.path)
+            && 2 * self.shared.len() >= best.shared.len()
+            && self.shared.iter().any(differs)
+    }
+}
+
+impl AlignedPair {
+    /// Replaces a wrapper with the object that fits the other document, or records why the documents cannot be aligned.
+    pub(super) fn descend(&mut self, facts: Option<&TypeFacts>) {
+        let documents = self.documents.clone();
+        let roots = documents.each_ref().map(|document| Cursor::root(document));
+        let members = roots.map(folded_members);
+        let shared_at_top = members[OLD].keys().filter(|name| members[NEW].contains_key(*name)).count();
+        let mut objects = nested_objects(OLD, roots[OLD], &members[NEW], facts);
+        objects.extend(nested_objects(NEW, roots[NEW], &members[OLD], facts));
+        let fitting: Vec<&NestedObject> =
+            objects.iter().filter(|each| each.fits(members[1 - each.side].len(), shared_at_top)).collect();
+        // Of equally good objects, the outermost wins.
+        let Some(best) = fitting.iter().rev().max_by_key(|each| each.shared.len()) else {
+            if are_unrelated(roots, shared_at_top, facts) {
+                self.give_up(OLD, "they have almost no keys in common");
+            }
+            return;
+        };
+        if best.is_tainted {
+            self.give_up(best.side, "this resource is marked for replacement, whatever its attributes are");
+        } else if let Some(rival) = fitting.iter().find(|each| each.contradicts(best)) {
+            let (first, second) = (&best.path, &rival.path);
+            self.give_up(
+                best.side,
+                &format!("both `{first}` and `{second}` fit the other document, and their values differ"),
+            );
+        } else {
+            let around =
+                objects.iter().filter(|each| each.side == best.side && !best.path.contains(&each.path));
+            self.skipped_names = around.flat_map(|each| each.shared.keys().cloned()).gather();
+            self.lift(roots[best.side], best, &members[1 - best.side]);
+        }
+    }
+
+    /// Reduces a document to a nested object, and to the top-level keys that the other document has and that object lacks.
+    fn lift(&mut self, root: Cursor, object: &NestedObject, other: &FoldedMembers) -> Option<()> {
+        let NestedObject { side, path, value, shared, .. } = object;
+        let mut kept = Vec::new();
+        let mut outer_keys = Vec::new();
+        for (key, member) in root.entries() {
+            let name = fold_name(&key.str()?);
+            if other.contains_key(&name) && !shared.contains_key(&name) {
+                kept.push(key.range().start..member.range().end);
+                outer_keys.push(key.text()?);
+            }
+        }
+        kept.push(value.range().start + 1..value.range().end - 1);
+        self.edit(*side, keeping_members(root.range(), kept))?;
+        let compared = if outer_keys.is_empty() { "is" } else { "and the shared top-level keys are" };
+        let message =
+            format!("only `{path}` {compared} compared, because the documents have different shapes");
+        self.report(*side, Code::WrapperSkipped, message);
+        if *side == NEW {
+            self.new_root.0.extend(path.0.iter().cloned());
+            self.outer_keys = outer_keys;
+        }
+        self.moves.push((path.clone(), Path::default()));
+        Some(())
+    }
+
+    fn give_up(&mut self, side: usize, reason: &str) {
+        self.report(side, Code::ShapesDiffer, format!("the documents cannot be aligned: {reason}"));
+    }
+}
+
+/// Whether an object inside `wrapper` fits `other`.
+pub(super) fn wraps(wrapper: Cursor, other: Cursor) -> bool {
+    let other = folded_members(other);
+    nested_objects(OLD, wrapper, &other, None).iter().any(|each| each.fits(other.len(), 0))
+}
+
+fn folded_members(object: Cursor) -> FoldedMembers {
+    object.members().map(|(key, value)| (fold_name(&key), value)).gather()
+}
+
+/// The objects that share a key with the other document, outermost first. A key that both documents or the type have is no wrapper.
+fn nested_objects<'d>(
+    side: usize,
+    root: Cursor<'d>,
+    other: &FoldedMembers,
+    facts: Option<&TypeFacts>,
+) -> Vec<NestedObject<'d>> {
+    let is_attribute = |key: &str| {
+        other.contains_key(&fold_name(key)) || facts.is_some_and(|facts| facts.root.child(key).is_some())
+    };
+    let mut found = Vec::new();
+    let top = NestedObject {
+        side,
+        path: Path::default(),
+        value: root,
+        shared: BTreeMap::new(),
+        is_tainted: is_tainted(root),
+    };
+    let mut open = VecDeque::from([top]);
+    while let Some(parent) = open.pop_front() {
+        let depth = parent.path.0.len();
+        let members = parent.value.members().filter(|(key, _)| depth > 0 || !is_attribute(key));
+        let elements = (0..).map(Step::Index).zip(parent.value.elements());
+        for (step, value) in members.map(|(key, value)| (Step::Key(key), value)).chain(elements) {
+            // Taking an object out of a Pulumi secret would reveal it.
+            if depth < MAX_WRAPPER_DEPTH && value.is_container() && !parent.value.is_special() {
+                let mut shared = folded_members(value);
+                shared.retain(|name, _| other.contains_key(name));
+                let path = Path([&parent.path.0[..], &[step]].concat());
+                open.push_back(NestedObject {
+                    side,
+                    path,
+                    value,
+                    shared,
+                    is_tainted: parent.is_tainted || is_tainted(value),
+                });
+            }
+        }
+        if !parent.shared.is_empty() {
+            found.push(parent);
+        }
+    }
+    found
+}
+
+fn are_unrelated(roots: [Cursor; 2], shared: usize, facts: Option<&TypeFacts>) -> bool {
+    let Some(facts) = facts else {
+        let [old, new] = roots.map(|root| root.entries().len());
+        return shared == 0 && old.min(new) > 0 && old.max(new) >= MIN_UNRELATED_KEYS;
+    };
+    roots.into_iter().any(|root| {
+        let keys: BTreeSet<String> = root.members().map(|(key, _)| key).gather();
+        let attributes = keys.iter().filter(|key| facts.has_attribute(key)).count();
+        root.kind() == NodeKind::List || shared <= 1 && 2 * shared.max(attributes) < keys.len()
+    })
+}
+
+/// The edits that turn a container into an object with only the members at `kept`.
+fn keeping_members(container: Range<usize>, mut kept: Vec<Range<usize>>) -> Vec<JsonEdit> {
+    kept.order_by_key(|range| range.start);
+    let mut edits = Vec::new();
+    let mut end = container.start;
+    for range in kept {
+        let separator = if edits.is_empty() { "{" } else { "," };
+        edits.push((end..range.start, separator.to_owned()));
+        end = range.end;
+    }
+    edits.push((end..container.end, "}".to_owned()));
+    edits
+}
+
+/// Disregards whitespace and the order of keys.
+fn are_equal(a: Cursor, b: Cursor, depth: usize) -> bool {
+    if depth == 0 || !a.is_container() || a.kind() != b.kind() {
+        return a.json() == b.json();
+    }
+    let of_b: BTreeMap<String, Cursor> = b.members().gather();
+    a.elements().len() == b.elements().len()
+        && a.elements().zip(b.elements()).all(|(a, b)| are_equal(a, b, depth - 1))
+        && a.members().len() == of_b.len()
+        && a.members().all(|(key, a)| of_b.get(&key).is_some_and(|b| are_equal(a, *b, depth - 1)))
+}

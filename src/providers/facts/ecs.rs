@@ -1,0 +1,48 @@
+//! Selects the normalizer with which the AWS provider compares the containers of a task definition.
+
+use super::table::{Attribute, Trait};
+use crate::rules::{EqualityWord, Term, Word};
+use crate::syntax::cursor::Cursor;
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+/// `tasks` are the task definition in each document, and `values` its containers.
+pub fn container_normalizer(attribute: &Attribute, tasks: &[Cursor], values: &[Cursor]) -> Option<Term> {
+    if attribute.name != "container_definitions" || !attribute.is(Trait::Suppressed) {
+        return None;
+    }
+    // The keyword disregards every empty list, but the provider only those of the container itself.
+    let lists: Vec<_> = values.iter().map(|value| nested_empty_lists(*value)).collect();
+    if lists.iter().any(|each| *each != lists[0]) {
+        return None;
+    }
+    let is_awsvpc = |task: &Cursor| {
+        task.text_of("network_mode").or_else(|| task.text_of("networkMode")).as_deref() == Some("awsvpc")
+    };
+    let mode = if tasks.iter().all(is_awsvpc) { "awsvpc" } else { "" };
+    Some(Term::new(Word::Equality(EqualityWord::EcsContainers), mode))
+}
+
+/// Returns paths such as `"web".logConfiguration.secretOptions`.
+fn nested_empty_lists(containers: Cursor) -> BTreeSet<String> {
+    let containers: Value =
+        containers.str().and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default();
+    let mut paths = BTreeSet::new();
+    for container in containers.as_array().into_iter().flatten() {
+        for (key, value) in container.as_object().into_iter().flatten() {
+            add_empty_lists(&format!("{}.{key}", container["name"]), value, &mut paths);
+        }
+    }
+    paths
+}
+
+fn add_empty_lists(path: &str, object: &Value, paths: &mut BTreeSet<String>) {
+    for (key, value) in object.as_object().into_iter().flatten() {
+        let path = format!("{path}.{key}");
+        match value.as_array() {
+            Some(elements) if elements.is_empty() => _ = paths.insert(path),
+            Some(elements) => elements.iter().for_each(|element| add_empty_lists(&path, element, paths)),
+            None => add_empty_lists(&path, value, paths),
+        }
+    }
+}
