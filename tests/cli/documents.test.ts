@@ -32,8 +32,9 @@ describe("an inferred type", () => {
     [{ timeout: "5" }, "likely-no-change"],
   ])("makes %j a %s, and changes nothing else", (edit, verdict) => {
     const pair = [old, { ...old, ...edit }];
-    const { conclusion, ...rest } = reportOf(...pair);
-    const { conclusion: plain, ...plainRest } = reportOf(...pair, "--no-facts");
+    // The deprecated `resources` repeats the conclusion.
+    const { conclusion, resources: _, ...rest } = reportOf(...pair);
+    const { conclusion: plain, resources: __, ...plainRest } = reportOf(...pair, "--no-facts");
     expect(conclusion).toMatchObject({ expected: { verdict }, inferred: { type: "aws_lambda_function" } });
     expect([plain.inferred, rest]).toEqual([undefined, plainRest]);
     const exits = ["replace", "any"].map((condition) => runCli(...pair, "--fail-on", condition).status);
