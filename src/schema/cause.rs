@@ -73,7 +73,7 @@ words! { (test)
 }
 
 /// A place in the configuration that the user can edit.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct EditSource {
     pub kind: EditSourceKind,
@@ -85,7 +85,7 @@ pub struct EditSource {
 
 words! { (test)
     /// What a source of an edit is.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
     pub enum EditSourceKind {
         /// A variable or local value.
         Value = "value",
@@ -101,10 +101,5 @@ words! { (test)
 impl EditSource {
     pub fn new(kind: EditSourceKind, block: &str, name: &str) -> EditSource {
         EditSource { kind, block: block.to_owned(), name: name.to_owned() }
-    }
-
-    /// A text that is equal for equal sources.
-    pub fn key(&self) -> String {
-        format!("{} {}", self.block, self.name)
     }
 }

@@ -1,21 +1,75 @@
 //! Merges the reasons of single resources into causes.
 
-use super::stack::KeyIndex;
-use crate::schema::{PlanCause, PlanCauseKind};
+use super::deferrals::DeferralNumber;
+use super::stack::Position;
+use crate::schema::{EditSource, PlanCause, PlanCauseKind};
+use std::collections::BTreeMap;
+
+/// An index into the causes of one stack.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct CauseNumber(pub usize);
+
+/// What makes two claims one cause. A `block` is an address without instance keys.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ClaimKey {
+    /// Instances of one resource with the same edits or event.
+    Instances {
+        block: String,
+        reasons: Vec<String>,
+    },
+    /// The renames of one set of moves, which its first member identifies.
+    Renames(Position),
+    /// The same for shifted indexes.
+    Shifts(Position),
+    Deferral(DeferralNumber),
+    /// The instances of one changed list.
+    List {
+        block: String,
+    },
+    /// Lists in which the same strings move.
+    Elements(Vec<Vec<String>>),
+    /// One place in the configuration. `entry` is an instance key if the source may be a map, and otherwise empty.
+    Source {
+        sources: Vec<EditSource>,
+        entry: String,
+    },
+    /// Entries of one map that change alike.
+    SourceChange {
+        sources: Vec<EditSource>,
+        change: [String; 2],
+    },
+    Words {
+        scope: WordScope,
+        words: [String; 2],
+    },
+    /// One attribute whose trail ends inside a downloaded module.
+    ModuleAttribute {
+        module: String,
+        path: String,
+    },
+}
+
+/// The edits that one substitution relates.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum WordScope {
+    Attribute { block: String, path: String },
+    Module(String),
+    Stack,
+}
 
 /// One reason of one resource.
 pub struct Claim {
     /// The cause as this resource shows it.
     pub cause: PlanCause,
     /// Claims that share a key, directly or through others, are one cause.
-    pub keys: Vec<String>,
+    pub keys: Vec<ClaimKey>,
     /// The replaced words and their replacement, as JSON. They describe the cause if its whole values differ.
     pub words: Option<[String; 2]>,
 }
 
 impl Claim {
-    pub fn new(resource: usize, kind: PlanCauseKind) -> Claim {
-        let cause = PlanCause { kind, forces: vec![resource as u32], ..PlanCause::default() };
+    pub fn new(resource: Position, kind: PlanCauseKind) -> Claim {
+        let cause = PlanCause { kind, forces: vec![resource.0], ..PlanCause::default() };
         Claim { cause, keys: Vec::new(), words: None }
     }
 }
@@ -23,10 +77,10 @@ impl Claim {
 /// The connected components of the claims, by union-find. `claims` of one kind must be in the order of their resources.
 pub fn merge(claims: &[Claim]) -> Vec<PlanCause> {
     let mut leaders: Vec<usize> = (0..claims.len()).collect();
-    let mut by_key = KeyIndex::new();
+    let mut by_key = BTreeMap::new();
     for (number, claim) in claims.iter().enumerate() {
         for key in &claim.keys {
-            let first = by_key.entry(key.clone()).or_insert_with(|| vec![number])[0];
+            let first = *by_key.entry(key.clone()).or_insert(number);
             let [one, other] = [first, number].map(|number| leader(&mut leaders, number));
             leaders[one.max(other)] = one.min(other);
         }
@@ -49,12 +103,20 @@ fn leader(leaders: &mut [usize], mut number: usize) -> usize {
 /// The most sources named for one cause.
 pub const MAX_SOURCES: usize = 20;
 
+/// The claim with the highest rank describes the cause.
+fn rank(claim: &Claim) -> u8 {
+    match claim.cause.kind {
+        PlanCauseKind::Resource | PlanCauseKind::Substitution => 1,
+        PlanCauseKind::Value => 2,
+        PlanCauseKind::Shift => 3,
+        PlanCauseKind::Reorder => 4,
+        PlanCauseKind::Insertion => 5,
+        PlanCauseKind::Removal => 6,
+        PlanCauseKind::Rename | PlanCauseKind::DeferredRead => 7,
+    }
+}
+
 fn combined(claims: &[&Claim]) -> PlanCause {
-    // The kinds are declared from the least to the most specific, except that a traced value outranks a substitution.
-    let rank = |claim: &Claim| match claim.cause.kind {
-        PlanCauseKind::Substitution => 0,
-        kind => kind as u8,
-    };
     let lead =
         claims.iter().fold(claims[0], |lead, claim| if rank(claim) > rank(lead) { claim } else { lead });
     let mut cause =

@@ -3,40 +3,52 @@
 //! Terraform defers a read if a target of its `depends_on`, or of an enclosing module's, has a pending change. A direct reference to a
 //! changing resource has the same effect, so `depends_on` is the cause only if there is none.
 
-use super::claim::{Claim, MAX_SOURCES};
-use super::stack::{KeyIndex, StackChanges};
+use super::claim::{Claim, ClaimKey, MAX_SOURCES};
+use super::links::Links;
+use super::stack::{Position, PositionIndex, StackChanges};
 use crate::model::ResourceChange;
 use crate::model::address::{is_around, module_of, modules};
 use crate::plan::analysis::because::is_read_late;
 use crate::plan::{CausalAttribute, is_change};
 use crate::schema::{Action, Because, EditSource, EditSourceKind, PlanCause, PlanCauseKind};
+use std::collections::BTreeMap;
 
 const MAX_PENDING: usize = 20;
+
+/// An index into the deferrals of one stack.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct DeferralNumber(usize);
+
+/// The deferral behind an unknown value.
+pub struct DeferralLink {
+    number: DeferralNumber,
+    is_inferred: bool,
+}
 
 #[derive(Default)]
 pub struct Deferrals {
     /// The causes, without the resources that they force.
     all: Vec<PlanCause>,
     /// The deferral of each data source, by address.
-    by_read: KeyIndex,
+    by_read: BTreeMap<String, DeferralNumber>,
     /// The deferrals of the data sources in each module instance.
-    by_module: KeyIndex,
+    by_module: BTreeMap<String, Vec<DeferralNumber>>,
 }
 
 impl Deferrals {
     pub fn new(stack: &StackChanges) -> Deferrals {
         let mut deferrals = Deferrals::default();
-        let reads: Vec<usize> = stack.positions().filter(|at| stack.action(*at) == Action::Read).collect();
+        let reads: Vec<Position> = stack.with_action(Action::Read).collect();
         if reads.is_empty() {
             return deferrals;
         }
-        let mut changing = KeyIndex::new();
+        let mut changing = PositionIndex::new();
         for at in
             stack.positions().filter(|at| is_change(stack.action(*at)) || stack.action(*at) == Action::Create)
         {
             changing.entry(stack.change(at).name.clone()).or_default().push(at);
         }
-        let mut by_key = KeyIndex::new();
+        let mut by_key = BTreeMap::new();
         for at in reads {
             // Another resource supplies an unknown argument, and is the cause.
             let root = stack.plan.roots[stack.order[at]];
@@ -46,48 +58,53 @@ impl Deferrals {
             let Some(Deferral { key, cause }) = Deferral::of(&stack.plan.changes()[root], &changing) else {
                 continue;
             };
-            let number = by_key.entry(key).or_insert_with(|| vec![deferrals.all.len()])[0];
+            let number = *by_key.entry(key).or_insert(deferrals.all.len());
             if number == deferrals.all.len() {
                 deferrals.all.push(PlanCause { sources: Vec::new(), ..cause.clone() });
             }
             let all = &mut deferrals.all[number];
-            all.reads.push(at as u32);
+            all.reads.push(at.0);
             for source in cause.sources {
                 if all.sources.len() < MAX_SOURCES && !all.sources.contains(&source) {
                     all.sources.push(source);
                 }
             }
         }
-        for (number, cause) in deferrals.all.iter().enumerate() {
-            let reads = || cause.reads.iter().map(|at| stack.change(*at as usize));
+        for (number, cause) in (0..).map(DeferralNumber).zip(&deferrals.all) {
+            let reads = || cause.reads.iter().map(|at| stack.change(Position(*at)));
             // Data sources with unknown arguments wait in any case.
             if !reads().any(is_read_late) {
                 continue;
             }
             for read in reads() {
-                deferrals.by_read.insert(read.address.clone(), vec![number]);
+                deferrals.by_read.insert(read.address.clone(), number);
                 if !cause.sources.is_empty() {
                     let numbers = deferrals.by_module.entry(module_of(&read.address)).or_default();
-                    numbers.extend((numbers.last() != Some(&number)).then_some(number));
+                    if numbers.last() != Some(&number) {
+                        numbers.push(number);
+                    }
                 }
             }
         }
         deferrals
     }
 
-    /// The deferral behind one reason for a change, and whether it is only inferred. Local values and plan text hide the reference,
+    /// The deferral behind one reason for a change. Local values and plan text hide the reference,
     /// so a value without a source is attributed to the only deferral in the nearest enclosing module that has one.
     pub fn behind(
         &self,
         stack: &StackChanges,
-        at: usize,
+        at: Position,
         reason: &Because,
         attribute: Option<&CausalAttribute>,
-    ) -> Option<(usize, bool)> {
+    ) -> Option<DeferralLink> {
         if let Some(address) = &reason.of {
-            let number = self.by_read.get(address)?[0];
+            let number = *self.by_read.get(address)?;
             // A local value hides why an argument of the data source is unknown.
-            return Some((number, !is_read_late(stack.change(stack.find(address)?))));
+            return Some(DeferralLink {
+                number,
+                is_inferred: !is_read_late(stack.change(stack.find(address)?)),
+            });
         }
         let attribute = attribute.filter(|attribute| {
             attribute.is_unknown() && reason.event.is_none() && !self.by_module.is_empty()
@@ -107,23 +124,22 @@ impl Deferrals {
             around.remove(0);
         }
         let nearest = around.iter().rev().find_map(|module| self.by_module.get(module))?;
-        (is_hidden && nearest.len() == 1).then(|| (nearest[0], true))
+        (is_hidden && nearest.len() == 1).then(|| DeferralLink { number: nearest[0], is_inferred: true })
     }
 
-    /// `found` has the results of [`Self::behind`] for each resource.
-    pub fn claims(&self, found: &mut dyn Iterator<Item = &[(usize, bool)]>) -> Vec<Claim> {
+    pub fn claims(&self, stack: &StackChanges, links: &[Links]) -> Vec<Claim> {
         let mut is_described = vec![false; self.all.len()];
         let mut claims = Vec::new();
-        for (at, found) in found.enumerate() {
-            for (number, is_inferred) in found {
-                let (mut claim, cause) = (Claim::new(at, PlanCauseKind::DeferredRead), &self.all[*number]);
+        for at in stack.positions() {
+            for DeferralLink { number, is_inferred } in &links[at].deferrals {
+                let (mut claim, cause) = (Claim::new(at, PlanCauseKind::DeferredRead), &self.all[number.0]);
                 // The first claim leads its cause, so it alone needs the lists.
-                if !std::mem::replace(&mut is_described[*number], true) {
+                if !std::mem::replace(&mut is_described[number.0], true) {
                     claim.cause = PlanCause { forces: claim.cause.forces, ..cause.clone() };
                 }
                 claim.cause.sources.clone_from(&cause.sources);
                 claim.cause.probable = cause.probable || *is_inferred;
-                claim.keys.push(format!("deferral {number}"));
+                claim.keys.push(ClaimKey::Deferral(*number));
                 claims.push(claim);
             }
         }
@@ -131,16 +147,22 @@ impl Deferrals {
     }
 }
 
+/// Equal for the data sources of one cause.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum DeferralKey {
+    DependsOn(EditSource),
+    Pending(Vec<u32>),
+}
+
 /// The cause of one deferred data source read.
 struct Deferral {
-    /// Equal for the data sources of one cause.
-    key: String,
+    key: DeferralKey,
     /// Its sources are the `depends_on` arguments to remove. It has none if that would not help.
     cause: PlanCause,
 }
 
 impl Deferral {
-    fn of(read: &ResourceChange, changing: &KeyIndex) -> Option<Deferral> {
+    fn of(read: &ResourceChange, changing: &PositionIndex) -> Option<Deferral> {
         let argument = |block: &str| EditSource::new(EditSourceKind::Argument, block, "depends_on");
         let Some(written) = &read.written else {
             // Plan text does not show `depends_on`. The outermost module call is its likeliest place.
@@ -161,23 +183,21 @@ impl Deferral {
     }
 
     fn new(sources: Vec<EditSource>, pending: Vec<u32>) -> Deferral {
-        let key = sources.first().map_or_else(|| format!("{pending:?}"), EditSource::key);
+        let key = match sources.first() {
+            Some(source) => DeferralKey::DependsOn(source.clone()),
+            None => DeferralKey::Pending(pending.clone()),
+        };
         let (kind, probable) = (PlanCauseKind::DeferredRead, pending.is_empty());
         Deferral { key, cause: PlanCause { kind, sources, probable, pending, ..PlanCause::default() } }
     }
 }
 
 /// The positions of the changes at or inside some addresses.
-fn pending(targets: &[String], changing: &KeyIndex) -> Vec<u32> {
+fn pending(targets: &[String], changing: &PositionIndex) -> Vec<u32> {
     let within = |target: &String| {
         let exact = changing.get(target).into_iter();
         let inner = changing.range(format!("{target}.")..).take_while(|(name, _)| is_around(target, name));
-        exact
-            .chain(inner.map(|(_, all)| all))
-            .flatten()
-            .take(MAX_PENDING)
-            .map(|at| *at as u32)
-            .collect::<Vec<_>>()
+        exact.chain(inner.map(|(_, all)| all)).flatten().take(MAX_PENDING).map(|at| at.0).collect::<Vec<_>>()
     };
     let mut found = Vec::new();
     for at in targets.iter().flat_map(within) {

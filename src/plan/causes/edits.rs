@@ -1,7 +1,7 @@
 //! The attributes that a resource changes on its own, with their values.
 
 use super::links::Links;
-use super::stack::StackChanges;
+use super::stack::{Position, StackChanges};
 use super::substitution::substitution;
 use crate::diff::decide::Documents;
 use crate::plan::analysis::grouping::digest;
@@ -13,8 +13,7 @@ use sha2::{Digest, Sha256};
 use std::cell::Cell;
 
 pub struct OwnEdit {
-    /// The position of the resource.
-    pub resource: usize,
+    pub resource: Position,
     pub path: Path,
     /// The old and the new value as JSON. They may be sensitive.
     pub values: [String; 2],
@@ -32,7 +31,7 @@ pub struct OwnEdit {
 
 impl OwnEdit {
     /// The edits among a resource's own reasons. An event such as a taint explains the action without them.
-    pub fn all(stack: &StackChanges, at: usize, links: &Links) -> Vec<OwnEdit> {
+    pub fn all(stack: &StackChanges, at: Position, links: &Links) -> Vec<OwnEdit> {
         let id = stack.order[at] as u32;
         if links.own_paths.is_empty() || !stack.change(at).other_reasons.is_empty() {
             return Vec::new();
@@ -54,7 +53,7 @@ impl OwnEdit {
         edits
     }
 
-    pub fn new(resource: usize, documents: &Documents, attribute: &CausalAttribute) -> Option<OwnEdit> {
+    pub fn new(resource: Position, documents: &Documents, attribute: &CausalAttribute) -> Option<OwnEdit> {
         // A three-way change has no documents.
         attribute.difference.site?;
         let sides = [(&documents.old, ChangeKind::Add), (&documents.new, ChangeKind::Delete)].map(

@@ -1,16 +1,16 @@
 //! Splits the reasons for a change into the changes that it follows and those of its own.
 
-use super::deferrals::Deferrals;
-use super::stack::StackChanges;
+use super::deferrals::{DeferralLink, Deferrals};
+use super::stack::{Position, StackChanges};
 use crate::plan::{CausalAttribute, is_change};
 use crate::schema::{Action, Because, Event};
 
 #[derive(Default)]
 pub struct Links {
-    /// The positions of the changes that it follows.
-    pub parents: Vec<usize>,
-    /// The deferrals that make its values unknown, and whether each is only inferred.
-    pub deferrals: Vec<(usize, bool)>,
+    /// The changes that it follows.
+    pub parents: Vec<Position>,
+    /// The deferrals that make its values unknown.
+    pub deferrals: Vec<DeferralLink>,
     pub has_own: bool,
     /// The changed attributes among its own reasons.
     pub own_paths: Vec<String>,
@@ -19,7 +19,7 @@ pub struct Links {
 }
 
 impl Links {
-    pub fn new(stack: &StackChanges, deferrals: &Deferrals, at: usize) -> Links {
+    pub fn new(stack: &StackChanges, deferrals: &Deferrals, at: Position) -> Links {
         let mut links = Links::default();
         if !is_change(stack.action(at)) {
             return links;
@@ -57,7 +57,7 @@ impl Links {
     }
 
     /// The first parent, unless the resource has a reason of its own.
-    pub fn follows(&self) -> Option<usize> {
+    pub fn follows(&self) -> Option<Position> {
         self.parents.first().copied().filter(|_| !self.has_own && self.deferrals.is_empty())
     }
 }
@@ -65,10 +65,10 @@ impl Links {
 /// The changes behind one reason: the root of its cascade, or else the objects whose IDs the attribute held.
 fn parents(
     stack: &StackChanges,
-    at: usize,
+    at: Position,
     reason: &Because,
     attribute: Option<&CausalAttribute>,
-) -> Vec<usize> {
+) -> Vec<Position> {
     let (plan, index) = (stack.plan, stack.order[at]);
     if !matches!(reason.event, None | Some(Event::Dependency | Event::Trigger | Event::Provider)) {
         return Vec::new();
@@ -77,11 +77,12 @@ fn parents(
         let held = attribute.map(|attribute| plan.held_owners(index, attribute)).unwrap_or_default();
         return held.into_iter().filter_map(|owner| stack.position(owner)).collect();
     };
-    let root = stack.find(address).map(|root| super::renames::former(stack, root).unwrap_or(root));
+    let Some(root) = stack.find(address) else { return Vec::new() };
+    let root = super::renames::former(stack, root).unwrap_or(root);
     // Updating that resource first may cancel the replacement, which is advice for this one.
-    let is_awaited =
-        |root: usize| stack.action(root) == Action::Update && plan.awaited_update(index).is_some();
-    root.filter(|root| *root != at && is_change(stack.action(*root)) && !is_awaited(*root))
-        .into_iter()
-        .collect()
+    let is_awaited = stack.action(root) == Action::Update && plan.awaited_update(index).is_some();
+    if root == at || !is_change(stack.action(root)) || is_awaited {
+        return Vec::new();
+    }
+    vec![root]
 }

@@ -1,11 +1,12 @@
 //! Recognizes a changed list by its values, which appear at other indexes of a resource's instances.
 
+use super::claim::ClaimKey;
 use super::edits::OwnEdit;
 use super::links::Links;
-use super::stack::{KeyIndex, StackChanges};
+use super::stack::{Position, PositionIndex, StackChanges};
 use crate::model::address::has_index;
 use crate::schema::{Action, PlanCauseKind};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The attributes of one resource that are tried as the list's elements.
 const MAX_PATHS: usize = 10;
@@ -13,17 +14,18 @@ const MAX_PATHS: usize = 10;
 /// The instances of one resource that a list's edit changes.
 pub struct List<'e> {
     pub kind: PlanCauseKind,
-    pub members: Vec<usize>,
+    pub members: Vec<Position>,
     /// An edit of the attribute that tells the elements apart best. Its value is the inserted or removed element, if `has_element`.
     pub edit: Option<&'e OwnEdit>,
     pub has_element: bool,
     /// Equal for lists in which the same strings move.
-    pub key: Option<String>,
+    pub key: Option<ClaimKey>,
 }
 
 /// Also links each deleted instance that only followed the end of such a list.
 pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links]) -> Vec<List<'e>> {
-    let (mut instances, mut edited) = (KeyIndex::new(), KeyIndex::new());
+    let mut instances = PositionIndex::new();
+    let mut edited: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for at in stack
         .positions()
         .filter(|at| has_index(&stack.change(*at).address) && stack.action(*at) != Action::NoOp)
@@ -34,7 +36,7 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
         edited.entry(stack.change(edit.resource).name.clone()).or_default().push(number);
     }
     let mut lists = Vec::new();
-    let mut is_member = vec![false; links.len()];
+    let mut is_member = stack.table::<bool>();
     for (name, instances) in &instances {
         let own: Vec<&OwnEdit> =
             edited.get(name).into_iter().flatten().map(|number| &edits[*number]).collect();
@@ -52,7 +54,7 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
     {
         let owners =
             stack.plan.held_ids(stack.order[*at]).iter().filter_map(|held| stack.position(held.owner));
-        let parents: Vec<usize> =
+        let parents: Vec<Position> =
             owners.filter(|owner| is_member[*owner] && stack.action(*owner) == Action::Delete).collect();
         if !parents.is_empty() && !super::renames::is_renamed(stack, *at) {
             links[*at] = Links { parents, ..Links::default() };
@@ -63,13 +65,13 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
 
 fn list<'e>(
     stack: &StackChanges,
-    instances: &[usize],
+    instances: &[Position],
     edits: &[&'e OwnEdit],
     links: &[Links],
 ) -> Option<List<'e>> {
     let with_action = |action| instances.iter().copied().filter(move |at| stack.action(*at) == action);
     let is_dropped =
-        |at: &usize| stack.change(*at).deposed.is_none() && !super::renames::is_renamed(stack, *at);
+        |at: &Position| stack.change(*at).deposed.is_none() && !super::renames::is_renamed(stack, *at);
     let ends = [
         with_action(Action::Delete).filter(is_dropped).collect::<Vec<_>>(),
         with_action(Action::Create).collect(),
@@ -80,13 +82,14 @@ fn list<'e>(
         if tried.len() < MAX_PATHS && !tried.contains(&&edit.path) {
             tried.push(&edit.path);
             let same: Vec<&OwnEdit> = edits.iter().copied().filter(|other| other.path == edit.path).collect();
-            let shift = Shift::new(stack, same, &ends);
-            best = shift
-                .filter(|shift| best.as_ref().is_none_or(|best| shift.moved.len() > best.moved.len()))
-                .or(best);
+            if let Some(shift) = Shift::new(stack, same, &ends)
+                && best.as_ref().is_none_or(|best| shift.moved.len() > best.moved.len())
+            {
+                best = Some(shift);
+            }
         }
     }
-    let is_shifted = |at: &usize| links[*at].is_shifted && stack.action(*at) != Action::Delete;
+    let is_shifted = |at: &Position| links[*at].is_shifted && stack.action(*at) != Action::Delete;
     if best.is_none() && !instances.iter().any(is_shifted) {
         return None;
     }
@@ -99,7 +102,7 @@ fn list<'e>(
         std::cmp::Ordering::Equal => (PlanCauseKind::Reorder, None),
     };
     let moved = best.as_ref().map_or(&[][..], |shift| &shift.edits);
-    let is_member = |at: &usize| {
+    let is_member = |at: &Position| {
         is_shifted(at)
             || ends[0].binary_search(at).is_ok()
             || moved.binary_search_by_key(at, |edit| edit.resource).is_ok()
@@ -108,15 +111,16 @@ fn list<'e>(
         let [element] = &shift.only[side][..] else { return None };
         shift.edits.iter().copied().find(|edit| edit.values[side] == *element)
     });
-    let key = best.as_ref().map(|shift| {
-        [&shift.moved[..], &shift.only[0], &shift.only[1]].map(|values| values.join(",")).join(" ")
+    let of_strings = best.as_ref().filter(|shift| shift.moved[0].starts_with('"'));
+    let key = of_strings.map(|Shift { moved, only: [left, arrived], .. }| {
+        ClaimKey::Elements(vec![moved.clone(), left.clone(), arrived.clone()])
     });
     Some(List {
         kind,
         members: instances.iter().copied().filter(is_member).collect(),
         edit: element.or(moved.first().copied()).or(edits.first().copied()),
         has_element: element.is_some(),
-        key: key.filter(|key| key.starts_with('"')),
+        key,
     })
 }
 
@@ -131,7 +135,7 @@ struct Shift<'e> {
 
 impl<'e> Shift<'e> {
     /// `ends` are the deleted and the created instances. They must account for every value that leaves or arrives.
-    fn new(stack: &StackChanges, edits: Vec<&'e OwnEdit>, ends: &[Vec<usize>; 2]) -> Option<Shift<'e>> {
+    fn new(stack: &StackChanges, edits: Vec<&'e OwnEdit>, ends: &[Vec<Position>; 2]) -> Option<Shift<'e>> {
         let path = &edits[0].path;
         let [old, new] = [0, 1].map(|side| {
             let mut values: BTreeSet<String> = BTreeSet::new();

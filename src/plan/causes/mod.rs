@@ -3,10 +3,21 @@
 //! Each change either follows other changes or has reasons of its own ([`links`]). Each such reason makes a [`Claim`], and claims that
 //! share a key are one cause. When in doubt, they get different keys. Resources are visited in the order of their addresses, so the
 //! result does not depend on the order of the plan.
+//!
+//! For example, `var.app` goes from `"shop"` to `"store"`. That replaces a bucket, a queue and the bucket's policy:
+//!
+//! 1. [`links`]: The policy's `bucket` is unknown because of the bucket, which is its parent. The other two have reasons of their own.
+//! 2. [`edits`]: Those are `"shop-logs"` to `"store-logs"`, and `"shop-jobs"` to `"store-jobs"`.
+//! 3. [`sources`]: Both expressions refer to `var.app`, whose value has the new word.
+//! 4. [`values`]: Each edit makes a claim with a [`ClaimKey::Source`] for `var.app`.
+//! 5. [`claim`]: The two claims merge into one cause that forces both. Their whole values differ, so the words describe it.
+//! 6. The policy follows its parent into that cause's `affects`.
 
+mod candidates;
 mod claim;
 mod deferrals;
 mod edits;
+mod followers;
 mod links;
 mod lists;
 mod renames;
@@ -17,37 +28,23 @@ mod values;
 
 use super::graph::cascade::roots;
 use super::{ReviewedPlan, is_change};
-use crate::model::Section;
 use crate::schema::{Action, Event, PlanCause, PlanCauseKind};
-use claim::{Claim, merge};
+use claim::{CauseNumber, Claim, ClaimKey, merge};
 use deferrals::Deferrals;
 use edits::OwnEdit;
 use links::Links;
-use stack::{KeyIndex, StackChanges};
+use stack::{Position, StackChanges};
 
-pub use sources::{is_written_in, traced_argument};
+pub use candidates::{is_written_in, traced_argument};
 pub use substitution::replaced_words;
 
 impl ReviewedPlan {
     /// The causes of all updates, replacements and deletions.
     pub fn causes(&self) -> Vec<PlanCause> {
-        let mut stacks = vec![KeyIndex::new(); self.inputs.plan.stacks.len()];
-        for (index, change) in self.changes().iter().enumerate() {
-            if change.section == Section::Planned && change.deferred.is_none() {
-                let all = stacks[change.stack].entry(change.address.clone()).or_default();
-                all.insert(if change.deposed.is_none() { 0 } else { all.len() }, index);
-            }
-        }
         let mut causes = Vec::new();
-        for mut by_address in stacks {
-            let mut order = Vec::new();
-            for slot in by_address.values_mut().flatten() {
-                order.push(std::mem::replace(slot, order.len()));
-            }
-            let stack = StackChanges { plan: self, order, by_address };
-            causes.extend(
-                stack.causes().into_iter().map(|cause| cause.with_ids(&|at| stack.order[at as usize] as u32)),
-            );
+        for stack in StackChanges::all(self) {
+            let id_at = |at| stack.order[Position(at)] as u32;
+            causes.extend(stack.causes().into_iter().map(|cause| cause.with_ids(&id_at)));
         }
         causes
     }
@@ -57,28 +54,24 @@ impl StackChanges<'_> {
     /// The causes, with positions in place of IDs.
     fn causes(&self) -> Vec<PlanCause> {
         let deferrals = Deferrals::new(self);
-        let mut links: Vec<Links> = self.positions().map(|at| Links::new(self, &deferrals, at)).collect();
+        let mut links: Box<[Links]> = self.positions().map(|at| Links::new(self, &deferrals, at)).collect();
         // An update is part of a larger edit only if it replaces something.
-        let mut is_forcing: Vec<bool> =
-            self.positions().map(|at| self.action(at) == Action::Replace).collect();
-        for at in self.positions().filter(|at| self.action(*at) == Action::Replace) {
+        let mut is_forcing = self.table::<bool>();
+        for at in self.with_action(Action::Replace) {
+            is_forcing[at] = true;
             for parent in &links[at].parents {
                 is_forcing[*parent] = true;
             }
         }
-        let is_wanted = |at: &usize| is_forcing[*at] || links[*at].is_shifted;
+        let is_wanted = |at: &Position| is_forcing[*at] || links[*at].is_shifted;
         let edits: Vec<OwnEdit> =
             self.positions().filter(is_wanted).flat_map(|at| OwnEdit::all(self, at, &links[at])).collect();
         let mut claims = renames::claims(self);
-        claims.extend(deferrals.claims(&mut links.iter().map(|links| &links.deferrals[..])));
+        claims.extend(deferrals.claims(self, &links));
         let lists = lists::find(self, &edits, &mut links);
         claims.extend(values::claims(self, &edits, &lists));
         let mut causes = merge(&claims);
-        let followers = values::followers(self, &causes, &links, &is_forcing);
-        let mut causes_of = vec![Vec::new(); links.len()];
-        for (at, cause) in &followers {
-            causes_of[*at].push(*cause);
-        }
+        let causes_of = followers::find(self, &causes, &links, &is_forcing);
         causes.extend(self.other_causes(&causes, &causes_of, &edits, &mut links));
         self.add_dependents(&mut causes, causes_of, &links);
         causes
@@ -88,78 +81,93 @@ impl StackChanges<'_> {
     fn other_causes(
         &self,
         causes: &[PlanCause],
-        followed: &[Vec<usize>],
+        followed: &[Vec<CauseNumber>],
         edits: &[OwnEdit],
         links: &mut [Links],
     ) -> Vec<PlanCause> {
-        let mut is_covered: Vec<bool> = followed.iter().map(|causes| !causes.is_empty()).collect();
+        let mut is_covered: Box<[bool]> = followed.iter().map(|causes| !causes.is_empty()).collect();
         for cause in causes.iter().filter(|cause| cause.kind != PlanCauseKind::DeferredRead) {
             for at in &cause.forces {
-                is_covered[*at as usize] = true;
+                is_covered[Position(*at)] = true;
             }
         }
-        let mut keys = vec![String::new(); links.len()];
+        let mut reasons = self.table::<Vec<String>>();
         for edit in edits {
-            keys[edit.resource].push_str(&edit.digest());
+            reasons[edit.resource].push(edit.digest());
             is_covered[edit.resource] &= !edit.is_separate.get();
         }
         // Removing a block, or its `count` or `for_each`, deletes all its instances.
-        for at in self.positions().filter(|at| self.action(*at) == Action::Delete) {
+        for at in self.with_action(Action::Delete) {
             let event = self.plan.because(self.order[at] as u32).first().and_then(|because| because.event);
             if let Some(event @ (Event::Removed | Event::Repetition)) = event {
-                keys[at].push_str(event.as_str());
+                reasons[at].push(event.as_str().to_owned());
             }
         }
-        break_cycles(links);
-        let claims = self.positions().filter(|at| links[*at].has_own && !is_covered[*at]).map(|at| {
-            let key = (!keys[at].is_empty()).then(|| format!("{} {}", self.change(at).name, keys[at]));
-            Claim { keys: key.into_iter().collect(), ..Claim::new(at, PlanCauseKind::Resource) }
-        });
-        merge(&claims.collect::<Vec<_>>())
+        self.break_cycles(links);
+        let mut claims = Vec::new();
+        for at in self.positions().filter(|at| links[*at].has_own && !is_covered[*at]) {
+            let mut claim = Claim::new(at, PlanCauseKind::Resource);
+            if !reasons[at].is_empty() {
+                claim.keys.push(ClaimKey::Instances {
+                    block: self.change(at).name.clone(),
+                    reasons: reasons[at].clone(),
+                });
+            }
+            claims.push(claim);
+        }
+        merge(&claims)
     }
 
     /// `causes_of` has the causes that each resource follows without depending on another.
-    fn add_dependents(&self, causes: &mut [PlanCause], mut causes_of: Vec<Vec<usize>>, links: &[Links]) {
+    fn add_dependents(
+        &self,
+        causes: &mut [PlanCause],
+        mut causes_of: Box<[Vec<CauseNumber>]>,
+        links: &[Links],
+    ) {
         for (number, cause) in causes.iter_mut().enumerate() {
             for at in &cause.forces {
-                causes_of[*at as usize].push(number);
+                causes_of[Position(*at)].push(CauseNumber(number));
             }
-            let is_replaced = |at: &u32| self.action(*at as usize) == Action::Replace;
+            let is_replaced = |at: &u32| self.action(Position(*at)) == Action::Replace;
             if cause.kind == PlanCauseKind::DeferredRead && cause.forces.iter().any(is_replaced) {
                 cause.forces.retain(is_replaced);
             }
         }
         let tops = tops(links);
         for at in self.positions().filter(|at| is_change(self.action(*at))) {
-            let id = at as u32;
             for top in links[at].parents.iter().map(|parent| tops[*parent]).chain([at]) {
-                for number in &causes_of[top] {
+                for CauseNumber(number) in &causes_of[top] {
                     let PlanCause { forces, affects, .. } = &mut causes[*number];
-                    if forces.binary_search(&id).is_err() && affects.last() != Some(&id) {
-                        affects.push(id);
+                    if forces.binary_search(&at.0).is_err() && affects.last() != Some(&at.0) {
+                        affects.push(at.0);
                     }
                 }
             }
         }
     }
-}
 
-/// For each resource, the nearest one up its cascade that has a reason of its own.
-fn tops(links: &[Links]) -> Vec<usize> {
-    roots(&links.iter().map(Links::follows).collect::<Vec<_>>())
-}
-
-/// Makes the first resource of each cycle its root.
-fn break_cycles(links: &mut [Links]) {
-    let mut is_visited = vec![false; links.len()];
-    for (start, top) in tops(links).into_iter().enumerate() {
-        if top == start && !is_visited[start] && links[start].follows().is_some() {
+    /// Makes the first resource of each cycle its root.
+    fn break_cycles(&self, links: &mut [Links]) {
+        let (tops, mut is_visited) = (tops(links), self.table::<bool>());
+        for start in self.positions() {
+            if tops[start] != start || is_visited[start] || links[start].follows().is_none() {
+                continue;
+            }
             let mut next = Some(start);
-            while let Some(at) = next.filter(|at| !is_visited[*at]) {
+            while let Some(at) = next
+                && !is_visited[at]
+            {
                 is_visited[at] = true;
                 next = links[at].follows();
             }
             links[start].has_own = true;
         }
     }
+}
+
+/// For each resource, the nearest one up its cascade that has a reason of its own.
+fn tops(links: &[Links]) -> Box<[Position]> {
+    let parents: Vec<Option<usize>> = links.iter().map(|links| Some(links.follows()?.0 as usize)).collect();
+    roots(&parents).into_iter().map(|top| Position(top as u32)).collect()
 }

@@ -1,7 +1,7 @@
 //! Groups the resources that one change of address destroys.
 
-use super::claim::Claim;
-use super::stack::StackChanges;
+use super::claim::{Claim, ClaimKey};
+use super::stack::{Position, StackChanges};
 use crate::model::ResourceChange;
 use crate::model::address::{modules, of_parts, parts, without_instances};
 use crate::schema::{Action, EditSource, EditSourceKind, Event, PlanCauseKind};
@@ -9,14 +9,19 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 /// The destroyed resource that a created one continues.
-pub fn former(stack: &StackChanges, at: usize) -> Option<usize> {
+pub fn former(stack: &StackChanges, at: Position) -> Option<Position> {
     counterpart(stack, at, Action::Create)
 }
 
-fn counterpart(stack: &StackChanges, at: usize, action: Action) -> Option<usize> {
-    let because =
-        (stack.action(at) == action).then(|| stack.plan.by_counterpart(stack.order[at], action))??;
-    stack.find(&because.of.filter(|_| because.event == Some(Event::Renamed))?)
+fn counterpart(stack: &StackChanges, at: Position, action: Action) -> Option<Position> {
+    if stack.action(at) != action {
+        return None;
+    }
+    let because = stack.plan.by_counterpart(stack.order[at], action)?;
+    if because.event != Some(Event::Renamed) {
+        return None;
+    }
+    stack.find(&because.of?)
 }
 
 pub fn claims(stack: &StackChanges) -> Vec<Claim> {
@@ -53,11 +58,11 @@ impl RemainingModules {
     }
 }
 
-fn claim(stack: &StackChanges, at: usize, created: usize, remaining: &RemainingModules) -> Claim {
+fn claim(stack: &StackChanges, at: Position, created: Position, remaining: &RemainingModules) -> Claim {
     let (before, after) = (stack.change(at), stack.change(created));
     let [mut old, mut new] = differing_parts(&before.address, &after.address);
     let mut claim = Claim::new(at, PlanCauseKind::Rename);
-    let key = moves_key(stack, at);
+    let key = first_moved(stack, at);
     // Addresses inside a downloaded module follow from its version and inputs.
     let external = after.written.as_ref().and_then(|written| written.external_module.as_ref());
     if let Some(module) = external.filter(|module| without_instances(&old).starts_with(&format!("{module}.")))
@@ -70,7 +75,7 @@ fn claim(stack: &StackChanges, at: usize, created: usize, remaining: &RemainingM
     let is_rekeyed = before.name == after.name && old == before.address;
     if is_rekeyed
         && key.is_some()
-        && owners.any(|owner| is_renamed(stack, owner) && moves_key(stack, owner) == key)
+        && owners.any(|owner| is_renamed(stack, owner) && first_moved(stack, owner) == key)
     {
         claim.cause.kind = PlanCauseKind::Resource;
         claim.cause.sources.clear();
@@ -82,10 +87,10 @@ fn claim(stack: &StackChanges, at: usize, created: usize, remaining: &RemainingM
         }
         (old, new) = (before.address.clone(), after.address.clone());
     }
-    claim.keys.extend(key);
+    claim.keys.extend(key.map(ClaimKey::Renames));
     claim.words = Some([&old, &new].map(|address| without_instances(address)));
     (claim.cause.old, claim.cause.new) = (Some(old), Some(new));
-    claim.cause.creates.push(created as u32);
+    claim.cause.creates.push(created.0);
     claim
 }
 
@@ -99,11 +104,11 @@ fn differing_parts(before: &str, after: &str) -> [String; 2] {
     [of_parts(&old), of_parts(&new)]
 }
 
-pub fn is_renamed(stack: &StackChanges, at: usize) -> bool {
+pub fn is_renamed(stack: &StackChanges, at: Position) -> bool {
     counterpart(stack, at, Action::Delete).is_some()
 }
 
 /// Equal for the resources that one set of moves covers.
-pub fn moves_key(stack: &StackChanges, at: usize) -> Option<String> {
-    Some(format!("moves {}", stack.plan.moves().set_of(stack.order[at])?.members.first()?))
+pub fn first_moved(stack: &StackChanges, at: Position) -> Option<Position> {
+    stack.position(*stack.plan.moves().set_of(stack.order[at])?.members.first()?)
 }

@@ -1,41 +1,93 @@
 //! The resources of one stack, in the order of their addresses.
 
-use crate::model::ResourceChange;
-use crate::plan::ReviewedPlan;
+use crate::model::{ResourceChange, Section};
+use crate::plan::{CausalAttribute, ReviewedPlan};
 use crate::schema::Action;
 use std::collections::BTreeMap;
+use std::ops::{Index, IndexMut};
 
-/// Indexes by a text key.
-pub type KeyIndex = BTreeMap<String, Vec<usize>>;
+/// The place of a resource in [`StackChanges`]. It indexes any list that has one item for each resource.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Position(pub u32);
 
-/// The planned resources of one stack, sorted by address. Other modules of this stage refer to them by their position.
+impl<T> Index<Position> for [T] {
+    type Output = T;
+
+    fn index(&self, at: Position) -> &T {
+        &self[at.0 as usize]
+    }
+}
+
+impl<T> IndexMut<Position> for [T] {
+    fn index_mut(&mut self, at: Position) -> &mut T {
+        &mut self[at.0 as usize]
+    }
+}
+
+/// Resources by an address, or by a part of one.
+pub type PositionIndex = BTreeMap<String, Vec<Position>>;
+
+/// The planned resources of one stack, sorted by address.
 pub struct StackChanges<'p> {
     pub plan: &'p ReviewedPlan,
     /// The change index at each position.
-    pub order: Vec<usize>,
-    /// The positions at each address, deposed objects last.
-    pub by_address: KeyIndex,
+    pub order: Box<[usize]>,
+    /// Deposed objects come last.
+    by_address: PositionIndex,
 }
 
-impl StackChanges<'_> {
-    pub fn positions(&self) -> std::ops::Range<usize> {
-        0..self.order.len()
+impl<'p> StackChanges<'p> {
+    pub fn all(plan: &'p ReviewedPlan) -> Vec<StackChanges<'p>> {
+        let mut stacks = vec![BTreeMap::<String, Vec<usize>>::new(); plan.inputs.plan.stacks.len()];
+        for (index, change) in plan.changes().iter().enumerate() {
+            if change.section == Section::Planned && change.deferred.is_none() {
+                let all = stacks[change.stack].entry(change.address.clone()).or_default();
+                all.insert(if change.deposed.is_none() { 0 } else { all.len() }, index);
+            }
+        }
+        stacks.into_iter().map(|indexes| StackChanges::new(plan, indexes)).collect()
     }
 
-    pub fn change(&self, at: usize) -> &ResourceChange {
+    fn new(plan: &'p ReviewedPlan, indexes: BTreeMap<String, Vec<usize>>) -> StackChanges<'p> {
+        let (mut order, mut by_address) = (Vec::new(), PositionIndex::new());
+        for (address, indexes) in indexes {
+            by_address.insert(address, (order.len() as u32..).take(indexes.len()).map(Position).collect());
+            order.extend(indexes);
+        }
+        StackChanges { plan, order: order.into(), by_address }
+    }
+
+    pub fn positions(&self) -> impl Iterator<Item = Position> + use<> {
+        (0..self.order.len() as u32).map(Position)
+    }
+
+    pub fn with_action(&self, action: Action) -> impl Iterator<Item = Position> {
+        self.positions().filter(move |at| self.action(*at) == action)
+    }
+
+    /// A list with a default value for each resource.
+    pub fn table<T: Default>(&self) -> Box<[T]> {
+        self.positions().map(|_| T::default()).collect()
+    }
+
+    pub fn change(&self, at: Position) -> &'p ResourceChange {
         &self.plan.changes()[self.order[at]]
     }
 
-    pub fn action(&self, at: usize) -> Action {
+    pub fn action(&self, at: Position) -> Action {
         self.plan.happens(self.order[at])
     }
 
-    pub fn find(&self, address: &str) -> Option<usize> {
+    pub fn causal_attributes(&self, at: Position) -> &[CausalAttribute] {
+        self.plan.causal_attributes(self.order[at] as u32)
+    }
+
+    pub fn find(&self, address: &str) -> Option<Position> {
         self.by_address.get(address)?.first().copied()
     }
 
     /// The position of a change, or of the current object at its address.
-    pub fn position(&self, index: usize) -> Option<usize> {
+    pub fn position(&self, index: usize) -> Option<Position> {
         self.find(&self.plan.changes()[index].address)
     }
 }

@@ -23,9 +23,35 @@ const MAX_ROUNDS: usize = 10;
 /// The rounds in which a dependent waits for its parent before addresses break its ties.
 const PATIENT_ROUNDS: usize = 6;
 
-/// The leading entries of a rank come from values and references, the others from addresses.
-const RANKS_BY_VALUE: usize = 7;
-type Rank = [usize; 11];
+/// The quality of a pair. Fields compare in order, and greater is better.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    by_values: ValueRank,
+    by_address: AddressRank,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::struct_excessive_bools, reason = "a sort key")]
+struct ValueRank {
+    is_possible: bool,
+    has_same_identity: bool,
+    forces_nothing: bool,
+    moves_with_parent: bool,
+    is_followed: bool,
+    has_siblings: bool,
+    differences: Reverse<usize>,
+    weight: usize,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::struct_excessive_bools, reason = "a sort key")]
+struct AddressRank {
+    has_same_module: bool,
+    has_same_name: bool,
+    has_same_keys: bool,
+    /// Whether the new `for_each` key is one of the object's values.
+    is_keyed_by_value: bool,
+}
 
 struct Pair<'o> {
     object: &'o Object<'o>,
@@ -246,21 +272,25 @@ impl<'o> MoveSearch<'o> {
             doubt = Some(MoveDoubt::DestroysOther);
         }
         let (old, new) = (&object.place, &slot.place);
-        let rank = [
-            usize::from(evidence.is_same_identity == Some(true)),
-            usize::from(evidence.comparison.forcing() == Forcing::Never),
-            usize::from(around.parent == Some(ParentChoice::Confirmed)),
-            usize::from(around.is_followed),
-            usize::from(has_siblings),
-            usize::MAX - evidence.comparison.known.len(),
-            evidence.weight,
-            usize::from(old.module == new.module),
-            usize::from(old.name == new.name),
-            usize::from(object.keys == slot.keys),
-            usize::from(
-                changed_key(object, slot).is_some_and(|(_, new)| is_text(new) && object.old.has(bare(new))),
-            ),
-        ];
+        let rank = Rank {
+            by_values: ValueRank {
+                is_possible: true,
+                has_same_identity: evidence.is_same_identity == Some(true),
+                forces_nothing: evidence.comparison.forcing() == Forcing::Never,
+                moves_with_parent: around.parent == Some(ParentChoice::Confirmed),
+                is_followed: around.is_followed,
+                has_siblings,
+                differences: Reverse(evidence.comparison.known.len()),
+                weight: evidence.weight,
+            },
+            by_address: AddressRank {
+                has_same_module: old.module == new.module,
+                has_same_name: old.name == new.name,
+                has_same_keys: object.keys == slot.keys,
+                is_keyed_by_value: changed_key(object, slot)
+                    .is_some_and(|(_, new)| is_text(new) && object.old.has(bare(new))),
+            },
+        };
         Some(Graded {
             object: object.index,
             slot: counterpart((grade, doubt)),
@@ -283,9 +313,10 @@ impl<'o> MoveSearch<'o> {
         }
         let mut has_accepted = false;
         for pair in graded.iter().filter(|pair| !pair.is_conflict && pair.slot.grade != Grade::Ask) {
-            let length = if is_patient && pair.is_waiting { RANKS_BY_VALUE } else { pair.rank.len() };
-            let is_best = |[_, second]: [Option<&Rank>; 2]| {
-                second.is_none_or(|second| second[..length] < pair.rank[..length])
+            let is_best = |[_, second]: [Option<&Rank>; 2]| match second {
+                Some(second) if is_patient && pair.is_waiting => second.by_values < pair.rank.by_values,
+                Some(second) => *second < pair.rank,
+                None => true,
             };
             if is_best(best[0][pair.object]) && is_best(best[1][pair.slot.change]) {
                 self.matching.pair(pair.object, pair.slot);

@@ -1,0 +1,159 @@
+//! Lists the places in the configuration that may have supplied an attribute's new value.
+
+use super::edits::OwnEdit;
+use super::stack::Position;
+use crate::model::{ResourceChange, TracedOrigin, WrittenResource};
+use crate::plan::CausalAttribute;
+use crate::plan::renames::MIN_NAME_LENGTH;
+use crate::report::ReviewedResource;
+use crate::schema::EditSource;
+
+/// The origins of an attribute that fit its old and new value.
+pub struct Candidates<'c> {
+    pub origins: Vec<&'c TracedOrigin>,
+    /// Whether their constants have the new value.
+    pub is_confirmed: bool,
+    /// Whether they are inputs of an enclosing module that no reference leads to.
+    pub is_inferred: bool,
+    /// Whether the plan hides some of the attribute's inputs.
+    pub is_open: bool,
+}
+
+impl<'c> Candidates<'c> {
+    /// Returns `None` without a configuration.
+    pub fn new(change: &'c ResourceChange, edit: &OwnEdit) -> Option<Candidates<'c>> {
+        let written = change.written.as_ref()?;
+        let trace = written.trace(&edit.path.0);
+        let is_dynamic = !(1..=edit.path.0.len()).any(|length| written.has_attribute(&edit.path.0[..length]));
+        let mut origins: Vec<&TracedOrigin> = Vec::new();
+        for origin in trace.iter().flat_map(|trace| &trace.origins) {
+            if !origins.contains(&origin) {
+                origins.push(origin);
+            }
+        }
+        let [old, new] = edit.values.each_ref().map(|json| json.trim_matches('"'));
+        let gained = edit.words.as_ref().map_or(new, |[_, words]| words);
+        let has_new = |origin: &&TracedOrigin| {
+            origin.constant.as_ref().is_some_and(|constant| has_words(constant, gained))
+        };
+        let is_confirmed = origins.iter().any(has_new);
+        let is_flag = |text: &str| ["true", "false", "null"].contains(&text);
+        // A switch does not supply a string, and a constant that both values contain is not what changed.
+        let is_unrelated = |constant: &str| {
+            is_flag(constant) && !is_flag(old) && !is_flag(new)
+                || has_words(old, constant) && has_words(new, constant)
+        };
+        // One that is seen to change may select or extend the string, as `fifo_queue` appends `.fifo`.
+        let is_switched = |origin: &TracedOrigin| {
+            let mut traces = edit.switches.iter().filter_map(|path| written.trace(&path.0));
+            traces.any(|trace| matches!(&trace.origins[..], [only] if only.source() == origin.source()))
+        };
+        origins.retain(|origin| match &origin.constant {
+            _ if is_confirmed => has_new(origin),
+            _ if is_switched(origin) => true,
+            Some(constant) => !is_unrelated(constant.trim_matches('"')),
+            None => true,
+        });
+        let is_open = is_dynamic || trace.is_some_and(|trace| trace.is_open);
+        let hidden = if is_confirmed { Vec::new() } else { hidden_origins(written, edit, &origins, is_open) };
+        let is_inferred = !hidden.is_empty();
+        Some(Candidates {
+            origins: if is_inferred { hidden } else { origins },
+            is_confirmed,
+            is_inferred,
+            is_open,
+        })
+    }
+
+    /// Whether the attribute refers to one of these sources, or to something that may be derived from them.
+    pub fn may_come_from(&self, sources: &[EditSource]) -> bool {
+        let is_local = |origin: &&TracedOrigin| origin.value.is_some() && origin.constant.is_none();
+        let mut own = self.origins.iter().flat_map(|origin| origin.value.iter().chain(&origin.argument));
+        self.is_open || self.origins.iter().any(is_local) || own.any(|source| sources.contains(source))
+    }
+}
+
+/// Plans omit local values and dynamic blocks, which are often computed from the inputs of their module. Returns the only such input
+/// whose literal has the attribute's new words. Failing that, a trail that leads nowhere takes the input with the attribute's name.
+fn hidden_origins<'c>(
+    written: &'c WrittenResource,
+    edit: &OwnEdit,
+    origins: &[&TracedOrigin],
+    is_open: bool,
+) -> Vec<&'c TracedOrigin> {
+    let has_local = |module: &str| {
+        let mut values = origins.iter().filter_map(|origin| origin.value.as_ref());
+        is_open || values.any(|value| value.block == module && value.name.starts_with("local."))
+    };
+    let [old, new] = edit.values.each_ref().map(|json| json.trim_matches('"'));
+    let is_new = |constant: &String| match constant.strip_prefix('"').and_then(|text| text.strip_suffix('"'))
+    {
+        Some(text) => {
+            let has_gain = edit.words.as_ref().is_some_and(|[_, gained]| has_words(text, gained));
+            (has_gain || text == new) && has_words(new, text) && !has_words(old, text)
+        }
+        None => {
+            new.len() >= MIN_NAME_LENGTH
+                && edit.values[1].starts_with('"')
+                && constant.contains(&edit.values[1])
+        }
+    };
+    let mut found: Vec<&TracedOrigin> = Vec::new();
+    for (_, origin) in
+        written.inputs.iter().filter(|inputs| has_local(&inputs.module)).flat_map(|inputs| &inputs.origins)
+    {
+        let is_known = found.iter().any(|other| other.source() == origin.source());
+        if !is_known && origin.constant.as_ref().is_some_and(is_new) {
+            found.push(origin);
+        }
+    }
+    let own =
+        written.inputs.last().filter(|inputs| origins.is_empty() && is_open && !inputs.module.is_empty());
+    if found.len() != 1 {
+        let (inputs, property) = (own.into_iter().flat_map(|inputs| &inputs.origins), edit.path.first_name());
+        found = inputs.filter(|(name, _)| *name == property).map(|(_, origin)| origin).collect();
+        let is_kept = |text: &str| text != new && has_words(old, text) && has_words(new, text);
+        found.retain(|origin| !origin.constant.as_ref().is_some_and(|json| is_kept(json.trim_matches('"'))));
+    }
+    found
+}
+
+/// The one module argument through which an attribute's change can be undone, and its JSON if it is a literal.
+pub fn traced_argument(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    attribute: &CausalAttribute,
+) -> Option<(EditSource, Option<String>)> {
+    let trace = change.written.as_ref()?.trace(&attribute.path().0)?;
+    if let ([], [unset], false) = (&trace.origins[..], &trace.unset[..], trace.is_open) {
+        return Some((unset.clone(), None));
+    }
+    let origins =
+        Candidates::new(change, &OwnEdit::new(Position::default(), &reviewed.documents, attribute)?)?.origins;
+    let first =
+        origins.first().filter(|first| origins.iter().all(|other| other.argument == first.argument))?;
+    Some((first.argument.clone()?, first.constant.clone().filter(|_| first.value.is_none())))
+}
+
+/// Whether the plan shows the value of a variable or argument, and it has these words, which are given as JSON.
+pub fn is_written_in(change: &ResourceChange, source: &EditSource, words: &str) -> bool {
+    let Some(written) = &change.written else { return false };
+    let traced = written.traces.iter().flat_map(|trace| &trace.origins);
+    let inputs = written.inputs.iter().flat_map(|inputs| &inputs.origins).map(|(_, origin)| origin);
+    let origins = traced.chain(inputs).filter(|origin| origin.source() == Some(source));
+    origins.filter_map(|origin| origin.constant.as_ref()).any(|json| has_words(json, words.trim_matches('"')))
+}
+
+/// Whether `part` occurs in `text`, and not inside a word.
+pub fn has_words(text: &str, part: &str) -> bool {
+    !part.is_empty()
+        && text.match_indices(part).any(|(at, _)| {
+            let joins = |inner: Option<char>, outer: Option<char>| {
+                inner
+                    .zip(outer)
+                    .is_some_and(|(inner, outer)| inner.is_alphanumeric() && outer.is_alphanumeric())
+            };
+            !joins(part.chars().next(), text[..at].chars().next_back())
+                && !joins(part.chars().next_back(), text[at + part.len()..].chars().next())
+        })
+}
