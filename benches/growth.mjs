@@ -59,6 +59,17 @@ const SHAPES = {
   ],
 };
 
+/** An element is inserted and the last one removed, and every second one has a type mismatch under a key of its own. */
+const SUGGESTIONS = {
+  "shifted list, a suggestion for every second element": (keys) => {
+    const item = (isQuoted) => (key) => `{"v${key}":${isQuoted && key % 2 ? `"${key}"` : key}}`;
+    return [
+      `{"rules":${list(keys, item(true))}}`,
+      `{"rules":${list([-1, ...keys.slice(0, -1)], item(false))}}`,
+    ];
+  },
+};
+
 /** A rule for the whole document. */
 function rules(word) {
   return { "*": { "": word } };
@@ -194,6 +205,7 @@ const REPORTS = [
 
 await init();
 if (!process.argv.includes("--plans")) printTimes(SIZES, SHAPES, comparePair);
+if (!process.argv.includes("--plans")) printTimes([750, 1_500, 3_000, 6_000], SUGGESTIONS, readSuggestions);
 printTimes(SIZES_OF_PLANS, PLANS, readPlan);
 for (const [sizes, shapes] of REPORTS) printTimes(sizes, shapes, renderPlan);
 
@@ -211,6 +223,12 @@ function printTimes(sizes, shapes, run) {
 function comparePair([old, now, rules]) {
   const report = compare(old, now, rules && { rules });
   assert.equal(report.format, "pair");
+  report.dispose();
+}
+
+function readSuggestions([old, now]) {
+  const report = compare(old, now);
+  assert.ok(report.findings.filter(({ suggestion }) => suggestion).length > 300);
   report.dispose();
 }
 

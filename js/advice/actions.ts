@@ -10,10 +10,13 @@ export const ACTIONS = {
   NewLogicalIds: ({ moves, overrides, isGenerated }, { when }) => ({
     text: `If this is a rename, keep the deployed logical ${moves.length === 1 ? "ID" : "IDs"}.`,
     more: isGenerated && when !== "recommended" && "Call `overrideLogicalId` on the L1 resource.",
-    cost:
-      moves.length === 1
-        ? ""
-        : "Keep all IDs of a construct: a partial fix can still replace a database or empty a bucket.",
+    cost: sentences(
+      moves.length > 1 &&
+        "Keep all IDs of a construct: a partial fix can still replace a database or empty a bucket.",
+      isGenerated &&
+        overrides.length === 0 &&
+        "Or run `cdk refactor --unstable=refactor`, which rejects any other change.",
+    ),
     snippets: pinSnippets(moves, overrides, isGenerated),
     mayReplace: true,
   }),

@@ -40,6 +40,11 @@ export const CAUSES = {
       text: `Restore what was removed from ${list}. Only elements at the end can be removed without changing the others.`,
     };
   },
+  KeyChanged: ({ old, new: now }) => ({
+    text: `Change ${code(now)} back to ${code(old)}.`,
+    cost: "A `moved` block alone does not help, because names derive from the key.",
+  }),
+  ModuleRemoved: ({ module }) => ({ text: `Restore ${code(module)} in the configuration.` }),
   SourceChanged: ({ sources, value, words: [old, now], hasWords, restored: [path, previous] }) => {
     const place = joined(sources.map(nameOf));
     if (value !== null) return { text: `Set ${place} back to ${code(valueIn(HCL, value))}.` };

@@ -9,6 +9,7 @@ const DOUBTS: Record<MoveDoubt, string> = {
   ambiguous: "The plan does not show which object belongs at which address: check each pair.",
   "values-differ": "Some values differ, so they may be different objects.",
   generated: "Only their settings are equal, so the new resource may be meant to get a new value.",
+  rotation: "If this is a rotation, do not move it: the old value would stay in use.",
   "may-replace": "",
   "parent-in-doubt": "This helps only if the resource that it depends on is moved too.",
   "destroys-other": "",
@@ -32,6 +33,10 @@ export const MOVES = {
       snippets: (outcome.doubt === "source-declared" ? tool.moveInState : tool.move)?.(target, moves),
     });
   },
+  Refactored: ({ to }) => ({
+    text: `Before you deploy, run \`cdk refactor --unstable=refactor\` to move it to ${code(to)}.`,
+    cost: "That command rejects any other change, so deploy those separately.",
+  }),
   Retyped: ({ to, id, outcome }, { tool, target }) =>
     withOutcome(outcome, {
       text: "The resource type changed. Remove the object from the state and import it under the new type.",

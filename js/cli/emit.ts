@@ -8,6 +8,7 @@ import { type DocumentNames, diagnosticText } from "../render/text/diagnostics.j
 import { groupBy } from "../text/collections.js";
 import { escapeBracketedCommands } from "../text/log-commands.js";
 import { firstOf, joined, pluralize } from "../text/strings.js";
+import { addressAsHcl } from "../tools/terraform-address.js";
 import {
   canSelectMoves,
   type MoveSelection,
@@ -33,6 +34,8 @@ const REASONS: Record<OmissionReason, string> = {
   ambiguous: "the match is ambiguous",
   "values-differ": "some values differ, so they may be different objects",
   generated: "only the settings of a generated value are equal",
+  rotation: "the move may cancel a rotation",
+  "needs-other": "another move that it needs is left out",
   "may-replace": "the object may be replaced at its new address too",
   "parent-in-doubt": "the move of a resource that it depends on is in doubt",
   "destroys-other": "the moves avoid no destruction",
@@ -46,7 +49,19 @@ export function emitMoves(report: Report, names: DocumentNames, verbose: boolean
   const listed = (lines: string[]) =>
     firstOf(lines, verbose ? Infinity : MAX_LISTED).map((line) => `  ${line}`);
   printMessages([...omissions(selection, listed), ...caveats(selection, listed), summary(selection, plan)]);
-  return escapeBracketedCommands(movesAsHcl(selection.moves));
+  return escapeBracketedCommands(movesAsHcl(selection.moves) + withheldComment(selection));
+}
+
+/** If one omission takes other moves with it, the file says so too. */
+function withheldComment({ omitted }: MoveSelection): string {
+  if (!omitted.some(({ reason }) => reason === "needs-other")) return "";
+  // Only a well-formed address is certain to stay on its line.
+  const name = (address: string) => addressAsHcl(address) ?? "(unreadable address)";
+  const lines = [...groupBy(omitted, ({ reason }) => reason)].flatMap(([reason, moves]) => [
+    `# Left out because ${REASONS[reason]}:`,
+    ...moves.map(({ from, to }) => `#   ${name(from)}${to === null ? "" : ` -> ${name(to)}`}`),
+  ]);
+  return `\n${lines.join("\n")}\n`;
 }
 
 /** A missing part of a plan may have a better candidate for any match. */

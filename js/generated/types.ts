@@ -771,6 +771,11 @@ sameIf: string | null, };
 export type Input = "old" | "new" | "remote" | "plan" | "rules" | "provider-diff" | "update-outputs";
 
 /**
+ * A new element of a list, described as if it were created. The plan shows it as a change to the element that had its index.
+ */
+export type InsertedElement = { resource: number, values: Array<AttributeValue>, securityChanges: Array<SecurityChange>, };
+
+/**
  * A provider fact that explains the verdict on one key.
  */
 export type KeyReason = { path: string, kind: KeyReasonKind, 
@@ -823,7 +828,7 @@ export type MaskReason = "declared" | "guessed";
 /**
  * Why a move is only a candidate.
  */
-export type MoveDoubt = "ambiguous" | "values-differ" | "generated" | "may-replace" | "parent-in-doubt" | "destroys-other" | "masked-values" | "already-moved" | "target-exists" | "source-declared";
+export type MoveDoubt = "ambiguous" | "values-differ" | "generated" | "rotation" | "may-replace" | "parent-in-doubt" | "destroys-other" | "masked-values" | "already-moved" | "target-exists" | "source-declared";
 
 /**
  * The predicted effect of some moves.
@@ -976,7 +981,7 @@ probable: boolean,
  */
 path: string | null, 
 /**
- * The previous value, the replaced text or the removed element, as JSON; for a rename, the address. Null if there is no single
+ * The previous value, the replaced text or the removed element, as JSON; for a rename or a removed module, the address. Null if there is no single
  * one, or if it is sensitive.
  */
 old: string | null, 
@@ -993,7 +998,7 @@ forces: Array<number>,
  */
 affects: Array<number>, 
 /**
- * For a rename, the resource that is created for each of `forces`.
+ * For a rename or a changed key, the resource that is created for each deleted one in `forces`.
  */
 creates: Array<number>, 
 /**
@@ -1003,12 +1008,20 @@ reads: Array<number>,
 /**
  * The first 20 changes that those data sources wait for.
  */
-pending: Array<number>, };
+pending: Array<number>, 
+/**
+ * For an insertion, the new elements.
+ */
+inserted?: Array<InsertedElement>, 
+/**
+ * For an insertion, the elements that only get another index.
+ */
+shifted?: Array<ShiftedElement>, };
 
 /**
  * The evidence that makes changes one cause.
  */
-export type PlanCauseKind = "resource" | "value" | "substitution" | "shift" | "reorder" | "insertion" | "removal" | "rename" | "deferred-read";
+export type PlanCauseKind = "resource" | "value" | "substitution" | "shift" | "reorder" | "insertion" | "removal" | "rename" | "key" | "module-removal" | "deferred-read";
 
 /**
  * The fields of a plan's resource that are computed on first access.
@@ -1319,6 +1332,11 @@ serverSet?: boolean, };
 export type Severity = "error" | "warning" | "note";
 
 /**
+ * The resource that had an element's values, and the one that gets them.
+ */
+export type ShiftedElement = { from: number, to: number, };
+
+/**
  * A value prepared for display.
  */
 export type ShownValue = { 
@@ -1345,7 +1363,7 @@ masked: MaskReason | null,
  */
 range: Range | null, };
 
-export type Situation = { "name": "Renamed", moves: Array<AddressMove>, own: Array<AddressMove>, to: string, isExternal: boolean, isUnconfirmed: boolean, outcome: MoveOutcome, } | { "name": "Retyped", to: string, id: Array<FixedProperty>, outcome: MoveOutcome, } | { "name": "ShiftedWithKeys", attribute: string, moves: Array<AddressMove>, outcome: MoveOutcome, } | { "name": "Shifted", moves: Array<AddressMove>, destroyed: Array<string>, isInsertion: boolean, outcome: MoveOutcome, } | { "name": "NewLogicalIds", moves: Array<AddressMove>, overrides: Array<FixedProperty>, isGenerated: boolean, } | { "name": "Removed", stateAddress: string, mayBeRenamed: boolean, } | { "name": "InstanceRemoved", stateAddress: string, mayBeRenamed: boolean, } | { "name": "NewVersion", } | { "name": "Disabled", } | { "name": "Deposed", } | { "name": "Requested", } | { "name": "Tainted", stateAddress: string, } | { "name": "Triggered", } | { "name": "EqualInputs", properties: Array<FixedProperty>, isProvider: boolean, } | { "name": "AwaitsUpdate", source: string, } | { "name": "ProviderUpgraded", hasOtherChanges: boolean, } | { "name": "ProviderReconfigured", } | { "name": "ProviderSwapped", providers: AddressMove | null, } | { "name": "ProviderReplaced", properties: Array<FixedProperty>, hasValues: boolean, } | { "name": "DefaultProviderUpgrade", providers: AddressMove, properties: Array<FixedProperty>, isMoved: boolean, } | { "name": "OtherProvider", providers: AddressMove | null, } | { "name": "Respelled", keys: Array<AddressMove>, } | { "name": "ProviderCode", } | { "name": "HiddenUpdate", properties: Array<FixedProperty>, } | { "name": "HiddenCause", } | { "name": "HiddenValues", properties: Array<FixedProperty>, } | { "name": "OtherOwner", owner: string, properties: Array<FixedProperty>, remedy: string | null, canIgnore: boolean, } | { "name": "OtherName", properties: Array<FixedProperty>, attribute: string, } | { "name": "Unreturned", properties: Array<FixedProperty>, } | { "name": "LostReference", properties: Array<FixedProperty>, } | { "name": "KnownIssue", reason: string, remedy: string, } | { "name": "KnownNoise", properties: Array<FixedProperty>, reason: string, remedy: string, } | { "name": "NotReadBack", properties: Array<FixedProperty>, reason: string | null, } | { "name": "Imported", properties: Array<FixedProperty>, isStated: boolean, } | { "name": "MaybeManaged", properties: Array<FixedProperty>, manager: string, } | { "name": "Ignorable", properties: Array<FixedProperty>, reason: string | null, } | { "name": "KeyAlias", properties: Array<FixedProperty>, } | { "name": "MaskedByService", properties: Array<FixedProperty>, } | { "name": "SecretChanged", properties: Array<FixedProperty>, source: ValueSource | null, } | { "name": "SecurityDrift", properties: Array<FixedProperty>, conflict: string | null, forcesReplace: boolean, } | { "name": "SecondOwner", properties: Array<FixedProperty>, conflict: string, } | { "name": "SecurityDefault", properties: Array<FixedProperty>, } | { "name": "SecurityUnknown", properties: Array<FixedProperty>, source: ValueSource | null, mayBeDeferred: boolean, } | { "name": "SecurityAdded", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "MovedValue", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "BecomesUnknown", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "ProviderSetting", properties: Array<FixedProperty>, } | { "name": "NewDefault", properties: Array<FixedProperty>, canIgnore: boolean, isImported: boolean, } | { "name": "ProbableDefault", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "ReadsEmpty", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "EqualValues", } | { "name": "ReplaceSwitch", edit: Edit, } | { "name": "PublicParameter", edit: Edit, } | { "name": "YamlBoolean", properties: Array<FixedProperty>, word: string, } | { "name": "LostCharacters", properties: Array<FixedProperty>, } | { "name": "WindowsLineEndings", edit: Edit, } | { "name": "Notation", edit: Edit, cause: Cause | null, hasProvider: boolean, } | { "name": "Reformatted", properties: Array<FixedProperty>, } | { "name": "ServiceAdded", edit: Edit, reason: string | null, } | { "name": "Managed", edit: Edit, reason: string | null, } | { "name": "Drift", edit: Edit, } | { "name": "AddedOutside", edit: Edit, conflict: string | null, } | { "name": "ChangedDefault", edit: Edit, } | { "name": "Added", edit: Edit, } | { "name": "Unset", edit: Edit, conflict: string | null, } | { "name": "EachRun", edit: Edit, } | { "name": "GeneratedName", edit: Edit, isTimestamp: boolean, } | { "name": "Unknown", edit: Edit, source: ValueSource | null, mayBeDeferred: boolean, } | { "name": "NewSource", edit: Edit, source: string, } | { "name": "CollectionType", edit: Edit, } | { "name": "Lookup", edit: Edit, } | { "name": "ContentHash", properties: Array<FixedProperty>, } | { "name": "Edited", edit: Edit, cause: Cause | null, hasProvider: boolean, } | { "name": "DependsOn", blocks: Array<string>, isShown: boolean, isOnCall: boolean, } | { "name": "PendingChanges", module: string | null, } | { "name": "ListChanged", change: PlanCauseKind, source: EditSource | null, } | { "name": "SourceChanged", sources: Array<EditSource>, value: string | null, words: Array<string>, hasWords: boolean, restored: Array<string>, } | { "name": "UnmarkedCause", } | { "name": "NoLongerForced", properties: Array<FixedProperty>, version: string, } | { "name": "UpdatableOutside", reason: string, steps: string, } | { "name": "SameName", } | { "name": "HoldsData", steps: Array<string>, isEncryption: boolean, } | { "name": "Unprotected", };
+export type Situation = { "name": "Renamed", moves: Array<AddressMove>, own: Array<AddressMove>, to: string, isExternal: boolean, isUnconfirmed: boolean, needs: Array<string>, outcome: MoveOutcome, } | { "name": "Retyped", to: string, id: Array<FixedProperty>, outcome: MoveOutcome, } | { "name": "ShiftedWithKeys", attribute: string, moves: Array<AddressMove>, outcome: MoveOutcome, } | { "name": "Shifted", moves: Array<AddressMove>, destroyed: Array<string>, isInsertion: boolean, outcome: MoveOutcome, } | { "name": "NewLogicalIds", moves: Array<AddressMove>, overrides: Array<FixedProperty>, isGenerated: boolean, } | { "name": "Refactored", to: string, } | { "name": "Removed", stateAddress: string, mayBeRenamed: boolean, } | { "name": "InstanceRemoved", stateAddress: string, mayBeRenamed: boolean, } | { "name": "NewVersion", } | { "name": "Disabled", } | { "name": "Deposed", } | { "name": "Requested", } | { "name": "Tainted", stateAddress: string, } | { "name": "Triggered", } | { "name": "EqualInputs", properties: Array<FixedProperty>, isProvider: boolean, } | { "name": "AwaitsUpdate", source: string, } | { "name": "ProviderUpgraded", hasOtherChanges: boolean, } | { "name": "ProviderReconfigured", } | { "name": "ProviderSwapped", providers: AddressMove | null, } | { "name": "ProviderReplaced", properties: Array<FixedProperty>, hasValues: boolean, } | { "name": "DefaultProviderUpgrade", providers: AddressMove, properties: Array<FixedProperty>, isMoved: boolean, } | { "name": "OtherProvider", providers: AddressMove | null, } | { "name": "Respelled", keys: Array<AddressMove>, } | { "name": "ProviderCode", } | { "name": "HiddenUpdate", properties: Array<FixedProperty>, } | { "name": "HiddenCause", } | { "name": "HiddenValues", properties: Array<FixedProperty>, } | { "name": "OtherOwner", owner: string, properties: Array<FixedProperty>, remedy: string | null, canIgnore: boolean, } | { "name": "OtherName", properties: Array<FixedProperty>, attribute: string, } | { "name": "Unreturned", properties: Array<FixedProperty>, } | { "name": "LostReference", properties: Array<FixedProperty>, } | { "name": "KnownIssue", reason: string, remedy: string, } | { "name": "KnownNoise", properties: Array<FixedProperty>, reason: string, remedy: string, } | { "name": "NotReadBack", properties: Array<FixedProperty>, reason: string | null, } | { "name": "Imported", properties: Array<FixedProperty>, isStated: boolean, } | { "name": "MaybeManaged", properties: Array<FixedProperty>, manager: string, } | { "name": "Ignorable", properties: Array<FixedProperty>, reason: string | null, } | { "name": "KeyAlias", properties: Array<FixedProperty>, } | { "name": "MaskedByService", properties: Array<FixedProperty>, } | { "name": "SecretChanged", properties: Array<FixedProperty>, source: ValueSource | null, } | { "name": "SecurityDrift", properties: Array<FixedProperty>, conflict: string | null, forcesReplace: boolean, } | { "name": "SecondOwner", properties: Array<FixedProperty>, conflict: string, } | { "name": "SecurityDefault", properties: Array<FixedProperty>, } | { "name": "SecurityUnknown", properties: Array<FixedProperty>, source: ValueSource | null, mayBeDeferred: boolean, } | { "name": "SecurityAdded", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "MovedValue", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "BecomesUnknown", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "ProviderSetting", properties: Array<FixedProperty>, } | { "name": "NewDefault", properties: Array<FixedProperty>, canIgnore: boolean, isImported: boolean, } | { "name": "ProbableDefault", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "ReadsEmpty", properties: Array<FixedProperty>, canIgnore: boolean, } | { "name": "EqualValues", } | { "name": "ReplaceSwitch", edit: Edit, } | { "name": "PublicParameter", edit: Edit, } | { "name": "YamlBoolean", properties: Array<FixedProperty>, word: string, } | { "name": "LostCharacters", properties: Array<FixedProperty>, } | { "name": "WindowsLineEndings", edit: Edit, } | { "name": "Notation", edit: Edit, cause: Cause | null, hasProvider: boolean, } | { "name": "Reformatted", properties: Array<FixedProperty>, } | { "name": "ServiceAdded", edit: Edit, reason: string | null, } | { "name": "Managed", edit: Edit, reason: string | null, } | { "name": "Drift", edit: Edit, } | { "name": "AddedOutside", edit: Edit, conflict: string | null, } | { "name": "ChangedDefault", edit: Edit, } | { "name": "Added", edit: Edit, } | { "name": "Unset", edit: Edit, conflict: string | null, } | { "name": "EachRun", edit: Edit, } | { "name": "GeneratedName", edit: Edit, isTimestamp: boolean, } | { "name": "Unknown", edit: Edit, source: ValueSource | null, mayBeDeferred: boolean, } | { "name": "NewSource", edit: Edit, source: string, } | { "name": "CollectionType", edit: Edit, } | { "name": "Lookup", edit: Edit, } | { "name": "ContentHash", properties: Array<FixedProperty>, } | { "name": "Edited", edit: Edit, cause: Cause | null, hasProvider: boolean, } | { "name": "DependsOn", blocks: Array<string>, isShown: boolean, isOnCall: boolean, } | { "name": "PendingChanges", module: string | null, } | { "name": "ListChanged", change: PlanCauseKind, source: EditSource | null, } | { "name": "KeyChanged", old: string, new: string, } | { "name": "ModuleRemoved", module: string, } | { "name": "SourceChanged", sources: Array<EditSource>, value: string | null, words: Array<string>, hasWords: boolean, restored: Array<string>, } | { "name": "UnmarkedCause", } | { "name": "NoLongerForced", properties: Array<FixedProperty>, version: string, } | { "name": "UpdatableOutside", reason: string, steps: string, } | { "name": "SameName", } | { "name": "HoldsData", steps: Array<string>, isEncryption: boolean, } | { "name": "Unprotected", };
 
 /**
  * One state with its own address space. Renames, drift and cascades never cross stacks.

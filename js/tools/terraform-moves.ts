@@ -16,7 +16,8 @@ export type OmissionReason =
   | "old-version"
   | "remote-module"
   | "unreadable-address"
-  | "stateful";
+  | "stateful"
+  | "needs-other";
 
 export interface OmittedMove {
   reason: OmissionReason;
@@ -30,6 +31,8 @@ export interface Rename extends AddressMove {
   fix: Advice;
   /** The blocks that declare it, which may move its whole module or resource. */
   blocks: AddressMove[];
+  /** The old addresses of the objects that must move too. */
+  needs: string[];
   reason: OmissionReason | null;
 }
 
@@ -49,7 +52,9 @@ export const canSelectMoves = ({ format, resources }: Plan): boolean =>
 export function selectMoves(plan: Plan, stack: Stack): MoveSelection {
   const renames = plan.resources.flatMap((resource) => renameOf(resource, stack)).sort(byOldAddress);
   const [declared, omitted]: [Rename[], OmittedMove[]] = [[], shiftedLists(plan)];
-  for (const group of groupBy(renames, ({ blocks, from }) => blocks[0]?.from ?? from).values()) {
+  const groups = [...groupBy(renames, ({ blocks, from }) => blocks[0]?.from ?? from).values()];
+  withholdDependents(groups);
+  for (const group of groups) {
     // A block moves all its objects, so an obstacle for one holds for all.
     const reasons = group.flatMap(({ reason }) => reason ?? []);
     const reason = reasons.find((each) => each !== "stateful") ?? reasons[0] ?? null;
@@ -60,6 +65,31 @@ export function selectMoves(plan: Plan, stack: Stack): MoveSelection {
   }
   const moves = new Map(declared.flatMap(({ blocks }) => blocks).map((move) => [move.from, move]));
   return { moves: [...moves.values()].sort(byOldAddress), declared, omitted };
+}
+
+/** Marks each block that needs a move that is not printed. Each group has the renames of one block. */
+function withholdDependents(groups: readonly Rename[][]): void {
+  const printed = new Set(
+    groups
+      .filter((group) => group.every(({ reason }) => reason === null))
+      .flatMap((group) => group.map(({ from }) => from)),
+  );
+  const uses = groups.flatMap((group) =>
+    group.flatMap(({ needs }) => needs.map((needed) => ({ needed, group }))),
+  );
+  const users = groupBy(uses, ({ needed }) => needed);
+  // The loop also visits the addresses that it appends.
+  const withheld = [...users.keys()].filter((address) => !printed.has(address));
+  for (const address of withheld) {
+    for (const { group } of users.get(address) ?? []) {
+      if (!printed.has(group[0]?.from ?? "")) continue;
+      for (const rename of group) {
+        rename.reason = "needs-other";
+        printed.delete(rename.from);
+        withheld.push(rename.from);
+      }
+    }
+  }
 }
 
 /** Starts with a line break, so that it can be appended to a file that does not end with one. */
@@ -77,7 +107,7 @@ function renameOf(resource: Resource, { tool, version }: Stack): Rename[] {
   if (fix?.situation.name !== "Renamed" && fix?.situation.name !== "Retyped") return [];
   const { situation } = fix;
   const rename = { from: resource.address, to: situation.to, fix };
-  if (situation.name === "Retyped") return [{ ...rename, blocks: [], reason: "type-change" }];
+  if (situation.name === "Retyped") return [{ ...rename, blocks: [], needs: [], reason: "type-change" }];
   const executable = { cli: tool.cli ?? "", version };
   const obstacles: [OmissionReason, boolean][] = [
     ["old-version", !supports("moved", executable)],
@@ -88,7 +118,7 @@ function renameOf(resource: Resource, { tool, version }: Stack): Rename[] {
     obstacles.find(([, holds]) => holds)?.[0] ??
     situation.outcome.doubt ??
     (situation.isUnconfirmed ? "stateful" : null);
-  return [{ ...rename, blocks: situation.own, reason }];
+  return [{ ...rename, blocks: situation.own, needs: situation.needs, reason }];
 }
 
 function shiftedLists({ resources }: Plan): OmittedMove[] {

@@ -7,6 +7,7 @@ import type {
   Diagnostic,
   FixKind,
   FixWhen,
+  PlanCauseKind,
   PredictedVerdict,
   SecurityChange,
   ValueType,
@@ -184,7 +185,15 @@ export interface ChangeView extends ResourceHeading {
   variants: number;
   cascade: CascadeView | null;
   /** Set if `cause` is the heading, because one edit changes the members. The caption says how, as in "Forces replacement of 3 resources". */
-  edit: { caption: string } | null;
+  edit: { kind: PlanCauseKind; caption: string; shifts: Truncated<ShiftView> } | null;
+}
+
+/** A list element that keeps its values at another index. */
+export interface ShiftView {
+  from: string;
+  to: string;
+  /** An attribute that identifies it, as `name = "web"`. May be empty. */
+  value: string;
 }
 
 export interface HiddenCount {
@@ -197,6 +206,7 @@ export interface HiddenCount {
     | "sensitive"
     | "mirrored"
     | "repeated"
+    | "destroyed"
     | "overflow";
   count: number;
   /** For example "5 known after apply". */

@@ -20,12 +20,12 @@ pub fn rank(subject: &Subject, found: Vec<Advice>) -> Vec<Advice> {
 
 /// A tool without state commands and lifecycle options supports few kinds. Nothing says to apply a plan that destroys something.
 fn is_supported(subject: &Subject, kind: FixKind) -> bool {
-    use FixKind::{Accept, Forget, Keep, Migrate, Pin, Protect, Restore, Review};
+    use FixKind::{Accept, Forget, Keep, Migrate, Move, Pin, Protect, Restore, Review};
     match kind {
         Accept => !subject.plan.is_destructive(),
         _ if !subject.is_template() => true,
         Keep | Review => subject.change.other_reasons.is_empty(),
-        _ => matches!(kind, Pin | Forget | Restore | Migrate | Protect),
+        _ => matches!(kind, Pin | Move | Forget | Restore | Migrate | Protect),
     }
 }
 
@@ -118,7 +118,8 @@ impl Supersession {
         let is_avoided = self.overall[index] == Some(Superseded::Everything);
         for advice in ranked {
             let extent = self.as_root[advice.change].or(self.overall[advice.change]);
-            let is_undoing = matches!(advice.kind, Keep | Review | Ignore | ReadEarly);
+            let is_undoing = matches!(advice.kind, Keep | Review | Ignore | ReadEarly)
+                || matches!(advice.situation, Situation::Removed { .. } | Situation::InstanceRemoved { .. });
             if is_avoided || is_undoing && extent >= Some(Superseded::Undoing) {
                 advice.primary = false;
             }

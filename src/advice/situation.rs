@@ -34,11 +34,12 @@ macro_rules! situations {
 
 situations! {
     // rules/moves.rs and rules/pins.rs
-    Renamed { moves: Vec<AddressMove>, own: Vec<AddressMove>, to: String, is_external: bool, is_unconfirmed: bool, outcome: MoveOutcome } => Move,
+    Renamed { moves: Vec<AddressMove>, own: Vec<AddressMove>, to: String, is_external: bool, is_unconfirmed: bool, needs: Vec<String>, outcome: MoveOutcome } => Move,
     Retyped { to: String, id: Vec<FixedProperty>, outcome: MoveOutcome } => Adopt,
     ShiftedWithKeys { attribute: String, moves: Vec<AddressMove>, outcome: MoveOutcome } => ForEach,
     Shifted { moves: Vec<AddressMove>, destroyed: Vec<String>, is_insertion: bool, outcome: MoveOutcome } => Renumber,
     NewLogicalIds { moves: Vec<AddressMove>, overrides: Vec<FixedProperty>, is_generated: bool } => Pin,
+    Refactored { to: String } => Move,
 
     // rules/events.rs
     Removed { state_address: String, may_be_renamed: bool } => Forget,
@@ -126,6 +127,8 @@ situations! {
     DependsOn { blocks: Vec<String>, is_shown: bool, is_on_call: bool } => ReadEarly,
     PendingChanges { module: Option<String> } => ReadEarly,
     ListChanged { change: PlanCauseKind, source: Option<EditSource> } => Keep,
+    KeyChanged { old: String, new: String } => Keep,
+    ModuleRemoved { module: String } => Keep,
     SourceChanged { sources: Vec<EditSource>, value: Option<String>, words: Vec<String>, has_words: bool, restored: Vec<String> } => Keep,
 
     // rules/intended.rs

@@ -80,6 +80,12 @@ pub fn refers_to_data_source(reference: &str) -> bool {
     reference.starts_with("data.")
 }
 
+/// Whether the resource or one of its modules has an index, or a key that may contain one.
+pub fn has_numbered_key(address: &str) -> bool {
+    address.contains('[')
+        && parts(address).iter().any(|part| part.instance.contains(|mark: char| mark.is_ascii_digit()))
+}
+
 /// Whether the resource or one of its modules has a `count` index.
 pub fn has_index(address: &str) -> bool {
     let is_index = |part: &AddressPart| part.instance.as_bytes().get(1).is_some_and(u8::is_ascii_digit);

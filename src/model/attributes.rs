@@ -28,6 +28,8 @@ pub struct AttributeConventions {
     updatable: Vec<String>,
     /// Prefixes of the types that generate a value, such as a password.
     generated: Vec<String>,
+    /// The types whose objects are secrets that get rotated.
+    credentials: Vec<String>,
     successors: Vec<Successor>,
     /// Read-only attributes, and the attribute that each merges with provider defaults.
     pub derived: BTreeMap<String, String>,
@@ -98,6 +100,12 @@ pub struct Successor {
     /// The old name of an attribute by its new one.
     #[serde(default)]
     pub renamed: BTreeMap<String, String>,
+    /// Whether the two types share only some attributes, although they manage the same object.
+    #[serde(default)]
+    pub has_other_schema: bool,
+    /// The new type's attribute that holds the ID of the object's parent.
+    #[serde(default)]
+    pub parent: Option<String>,
     /// By executable, the first 1.x release that moves such an object. If empty, it must be imported.
     #[serde(default)]
     pub moved_since: BTreeMap<String, usize>,
@@ -117,12 +125,14 @@ impl AttributeConventions {
         self.successors.iter().find(|each| each.types.get(old_type).is_some_and(|new| new == new_type))
     }
 
-    /// The type's successor, or else the type itself.
-    pub fn latest_type<'t>(&'t self, resource_type: &'t str) -> &'t str {
-        self.successors
-            .iter()
-            .find_map(|each| each.types.get(resource_type))
-            .map_or(resource_type, String::as_str)
+    /// Equal for a type and all its successors.
+    pub fn type_family<'t>(&'t self, resource_type: &'t str) -> &'t str {
+        let mut pairs = self.successors.iter().flat_map(|each| &each.types);
+        pairs.find(|(_, new)| *new == resource_type).map_or(resource_type, |(old, _)| old)
+    }
+
+    pub fn is_credential(&self, resource_type: &str) -> bool {
+        self.credentials.iter().any(|each| each == resource_type)
     }
 
     pub fn is_updatable(&self, resource_type: &str, attribute: &str) -> bool {

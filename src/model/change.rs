@@ -47,6 +47,8 @@ pub struct ResourceChange {
     pub r#type: String,
     /// Whether the type was inferred from attribute names, so that it cannot rule out data loss.
     pub is_type_inferred: bool,
+    /// Where the tool says that a deleted resource could be moved instead, as `Stack.LogicalId`.
+    pub stated_move: Option<String>,
     pub construct_path: Option<String>,
     /// Set on the removed half of a rename that the reader found.
     pub rename: Option<Rename>,
@@ -310,6 +312,7 @@ impl ResourceChange {
             address,
             r#type,
             is_type_inferred: false,
+            stated_move: None,
             construct_path: None,
             rename: None,
             certainty: None,

@@ -10,6 +10,8 @@ pub struct AttributeTrace {
     pub origins: Vec<TracedOrigin>,
     /// The inputs that the user could set, but does not.
     pub unset: Vec<EditSource>,
+    /// The modules whose outputs it reads.
+    pub suppliers: Vec<String>,
     /// Whether a trail also ends where the plan shows no more, such as at a downloaded module's local value.
     pub is_open: bool,
 }
@@ -43,6 +45,14 @@ pub struct ModuleInputs {
     pub module: String,
     /// Each with the name of its input.
     pub origins: Vec<(String, TracedOrigin)>,
+    /// The origins of its `for_each`.
+    pub repetition: Vec<TracedOrigin>,
+    /// The modules whose outputs those inputs read.
+    pub suppliers: Vec<String>,
+    /// The inputs of the modules that it calls, if the user can edit them. These have no `calls` of their own.
+    pub calls: Vec<ModuleInputs>,
+    /// Stands for the call as a whole.
+    pub call: Option<TracedOrigin>,
 }
 
 /// A `depends_on` argument.

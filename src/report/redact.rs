@@ -8,12 +8,12 @@ use crate::schema::{
     CallEnd, CanonicalValues, Cause, CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty,
     Classification, Conclusion, Counts, Coverage, Diagnostic, DiffKind, EditSource, EditSourceKind, Embedded,
     Event, Evidence, FieldAction, Finding, FindingDetail, FixKind, FixWhen, FixedProperty, Format, Grade,
-    Group, GroupingKeys, Happens, Impact, InnerRule, Input, KeyReason, KeyReasonKind, Link, LinkKind,
-    MoveDoubt, MovedElement, Outcome, PairEdit, PairEditKind, PairFix, PairTool, PathStep, PlanCause,
-    PlanCauseKind, PredictedVerdict, Prediction, PropertyDiff, ProviderCall, ProviderMethod, Range,
-    ReallyChanges, ReplaceOrder, Report, Resource, SecurityChange, SettledBy, Settlement, Severity,
-    ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary, TextPart, Tool, UnlistedKey,
-    UnlistedKeys, UpdateBody, ValueChange, ValueSketch, ValueType, Verdict,
+    Group, GroupingKeys, Happens, Impact, InnerRule, Input, InsertedElement, KeyReason, KeyReasonKind, Link,
+    LinkKind, MoveDoubt, MovedElement, Outcome, PairEdit, PairEditKind, PairFix, PairTool, PathStep,
+    PlanCause, PlanCauseKind, PredictedVerdict, Prediction, PropertyDiff, ProviderCall, ProviderMethod,
+    Range, ReallyChanges, ReplaceOrder, Report, Resource, SecurityChange, SettledBy, Settlement, Severity,
+    ShiftedElement, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary, TextPart, Tool,
+    UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueSketch, ValueType, Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -220,7 +220,9 @@ redact_fields! {
     Outcome: action at_least certainty replaces;
     PairEdit: path kind when forces_replace r#type value;
     PairFix: edits unavoidable remaining action;
-    PlanCause: kind sources probable path old new forces affects creates reads pending;
+    PlanCause: kind sources probable path old new forces affects creates reads pending inserted shifted;
+    InsertedElement: resource values security_changes;
+    ShiftedElement: from to;
     Prediction: verdict action at_least certainty paths is_assumed;
     PropertyDiff: path kind input_diff;
     ProviderCall: method end preview has_old refused ignore_changes happens disagreements changes;

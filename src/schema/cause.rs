@@ -1,5 +1,7 @@
 //! The edits behind a plan's changes.
 
+use super::AttributeValue;
+use super::security::SecurityChange;
 use json_diff::words;
 use serde::Serialize;
 #[cfg(test)]
@@ -17,7 +19,7 @@ pub struct PlanCause {
     pub probable: bool,
     /// The attribute that has `old` and `new`, if they are its whole values.
     pub path: Option<String>,
-    /// The previous value, the replaced text or the removed element, as JSON; for a rename, the address. Null if there is no single
+    /// The previous value, the replaced text or the removed element, as JSON; for a rename or a removed module, the address. Null if there is no single
     /// one, or if it is sensitive.
     pub old: Option<String>,
     /// The counterpart of `old`, or the inserted element.
@@ -26,12 +28,38 @@ pub struct PlanCause {
     pub forces: Vec<u32>,
     /// The resources that change as a result. Another cause may list them too.
     pub affects: Vec<u32>,
-    /// For a rename, the resource that is created for each of `forces`.
+    /// For a rename or a changed key, the resource that is created for each deleted one in `forces`.
     pub creates: Vec<u32>,
     /// The data sources whose read is deferred.
     pub reads: Vec<u32>,
     /// The first 20 changes that those data sources wait for.
     pub pending: Vec<u32>,
+    /// For an insertion, the new elements.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<InsertedElement>>", optional))]
+    pub inserted: Vec<InsertedElement>,
+    /// For an insertion, the elements that only get another index.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<ShiftedElement>>", optional))]
+    pub shifted: Vec<ShiftedElement>,
+}
+
+/// A new element of a list, described as if it were created. The plan shows it as a change to the element that had its index.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
+pub struct InsertedElement {
+    pub resource: u32,
+    pub values: Vec<AttributeValue>,
+    pub security_changes: Vec<SecurityChange>,
+}
+
+/// The resource that had an element's values, and the one that gets them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct ShiftedElement {
+    pub from: u32,
+    pub to: u32,
 }
 
 impl PlanCause {
@@ -41,6 +69,12 @@ impl PlanCause {
         let PlanCause { forces, affects, creates, reads, pending, .. } = &mut self;
         for id in [forces, affects, creates, reads, pending].into_iter().flatten() {
             *id = map(*id);
+        }
+        for element in &mut self.inserted {
+            element.resource = map(element.resource);
+        }
+        for element in &mut self.shifted {
+            *element = ShiftedElement { from: map(element.from), to: map(element.to) };
         }
         self
     }
@@ -67,6 +101,10 @@ words! { (test)
         Removal = "removal",
         /// A module, resource or set of instances has a new address.
         Rename = "rename",
+        /// A `for_each` key changed, and so did the names that derive from it. Its sources include that `for_each`.
+        Key = "key",
+        /// A module, or one of its instances, is no longer in the configuration.
+        ModuleRemoval = "module-removal",
         /// Data sources wait for a pending change. The sources are the `depends_on` arguments that make them wait; with none, a reference does.
         DeferredRead = "deferred-read",
     }

@@ -167,6 +167,8 @@ words! { (test)
         ValuesDiffer = "values-differ",
         /// Only the settings of a generated value are equal.
         Generated = "generated",
+        /// A credential has another name or key, so the move may cancel its rotation.
+        Rotation = "rotation",
         /// The object may be replaced at its new address too.
         MayReplace = "may-replace",
         /// The object is replaced unless its parent moves too, which is only a candidate.

@@ -23,7 +23,7 @@ mod value;
 mod words;
 
 pub use cascade::{Affected, Affects, Because, CausedBy, Event, GroupingKeys, Link, LinkKind, ValueSketch};
-pub use cause::{EditSource, EditSourceKind, PlanCause, PlanCauseKind};
+pub use cause::{EditSource, EditSourceKind, InsertedElement, PlanCause, PlanCauseKind, ShiftedElement};
 pub use conclusion::{
     Conclusion, KeyReason, KeyReasonKind, PairEdit, PairEditKind, PairFix, PairTool, PredictedVerdict,
     Prediction,

@@ -2,11 +2,26 @@
 
 import { describe, expect, test } from "vitest";
 import { type Plan, review, toText } from "whyreplace";
+import { readPlan } from "../support/corpus.js";
 import { RECORDED_EDITS, recordedEdit } from "../support/recorded-edits.js";
 import { testRules } from "../support/rule-cases.js";
 import { SCENARIOS } from "../terraform/edits.mjs";
 
+const recorded = (name: string) => () => review(readPlan(`moves/${name}.json`));
+
 testRules({
+  "causes::changed_key": {
+    situation: "KeyChanged",
+    source: "Terraform 1.11, in tests/corpus/moves/",
+    right: recorded("key-in-names"),
+    nearMiss: recorded("removed-module"),
+  },
+  "causes::removed_module": {
+    situation: "ModuleRemoved",
+    source: "Terraform 1.11, in tests/corpus/moves/",
+    right: recorded("removed-module"),
+    nearMiss: recorded("key-in-names"),
+  },
   "causes::deferred_reads": {
     situation: "DependsOn",
     source: RECORDED_EDITS,

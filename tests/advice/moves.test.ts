@@ -21,7 +21,18 @@ function awsPlan(name: string, edit: (after: Values, index: number) => Values = 
 
 const shiftedSubnets = () => awsPlan("d-subnet-removed-from-middle");
 
+const cdkDiff = (ending: string) => () =>
+  review(
+    `Stack Shop\nResources\n[-] AWS::DynamoDB::Table Orders OrdersA9B65338 destroy${ending}\n\n✨  Number of stacks with differences: 1\n`,
+  );
+
 testRules({
+  "moves::refactored": {
+    situation: "Refactored",
+    source: "The CDK's formatter, with --include-moves",
+    right: cdkDiff(" (OR move to Data.OrdersA9B65338 via refactoring)"),
+    nearMiss: cdkDiff(""),
+  },
   "moves::renamed": {
     situation: "Renamed",
     source: RECORDED_EDITS,

@@ -97,7 +97,10 @@ function outcome(text: string, allow: object[], args: string[]) {
     .filter((line) => /^\S/.test(line));
   return {
     status,
-    headings: headings.map((line) => line.replace(/\["[^\]]*"\]/g, "[]").replace(/ --only .*\)/, ")")),
+    // Keys of different lengths wrap at different words.
+    headings: headings
+      .map((line) => line.replace(/\["[^\]]*"\]/g, "[]").replace(/ --only .*\)/, ")"))
+      .join(" "),
   };
 }
 

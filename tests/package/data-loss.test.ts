@@ -282,7 +282,7 @@ describe("in a plan with more", () => {
       { address: "aws_db_instance.old", actions: ["delete"], before: settings },
       { address: "aws_db_instance.made", actions: ["create"], after: settings },
     ];
-    expect(destructiveOf(old, made)[0]?.assessment).toEqual(["Avoidable if this is a rename."]);
+    expect(destructiveOf(old, made)[0]?.cause).toContain(" was likely renamed to ");
   });
 
   test("the steps that preserve data appear once for similar resources", () => {

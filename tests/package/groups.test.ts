@@ -105,7 +105,7 @@ test("a renamed module is one cause with one block", () => {
 test("a likely rename shows the old value of an attribute that also changes", () => {
   const rows = rowsOf(readPlan("terraform-aws/d-renamed-and-changed-without-moved.json"));
   const retention = rows.map(({ attributes }) => attributes.find(({ path }) => path === "retention_in_days"));
-  expect(retention.map((row) => row?.symbol)).toEqual(["-", "+"]);
+  expect(retention).toMatchObject([{ symbol: "~", old: { type: "number" }, new: { type: "number" } }]);
 });
 
 test("the verbose report repeats shared code for each resource", () => {

@@ -47,7 +47,7 @@ export function changeLines(
   columns: number,
   alerted: ReadonlySet<number> = new Set(),
 ): Line[] {
-  if (change.edit) return editLines(change, change.edit.caption, columns);
+  if (change.edit) return editLines(change, change.edit, columns);
   const width = columns - BODY_INDENT;
   const body = [
     ...remarksOf(change, alerted).flatMap((remark) => wrap(richLine(remark), width)),
@@ -60,7 +60,11 @@ export function changeLines(
   return [headingLine(change, change.title, 3), ...indent(body, BODY_INDENT)];
 }
 
-function editLines(change: ChangeView, caption: string, columns: number): Line[] {
+function editLines(
+  change: ChangeView,
+  { caption, shifts }: NonNullable<ChangeView["edit"]>,
+  columns: number,
+): Line[] {
   const { cause, notes, members, attributes, cascade, advice } = change;
   const width = columns - 2;
   const rows = briefMembers(change).flatMap((member) => {
@@ -77,11 +81,14 @@ function editLines(change: ChangeView, caption: string, columns: number): Line[]
     ...(rows.length === 0 ? [] : moreLines(members.omitted)),
     ...(shared.length > 0 && members.items.length > 1 ? [["In each:"]] : []),
     ...shared,
+    ...listLines("Same values, new index:", shifts, ({ from, to, value }) => [
+      [`${from} -> ${to}  ${value}`.trimEnd()],
+    ]),
     ...hiddenLines(change, width - 2),
   ];
   const body = [
     ...notes.flatMap((note) => wrap(richLine(note), width)),
-    [`${caption}${list.length > 0 ? ":" : "."}`],
+    ...wrap([`${caption}${list.length > 0 ? ":" : "."}`], width),
     ...indent(list, 2),
     ...(cascade ? treeLines(cascade, width) : []),
     ...advice.flatMap((each) => adviceLines(each, width)),

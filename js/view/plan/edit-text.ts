@@ -19,17 +19,19 @@ const HEADINGS = {
   value: valueHeading,
   substitution: valueHeading,
   shift: (cause) => rich`${listName(cause)} changed${SHIFTS}`,
-  reorder: (cause) => rich`${listName(cause)} has a new order`,
+  reorder: (cause) => rich`${listName(cause)} was reordered`,
   // A cause has a path only if there is a single element.
   insertion: (cause) =>
     cause.path === null
       ? rich`${listName(cause)} is longer${SHIFTS}`
-      : rich`${listName(cause)} has a new element before its end${element(cause, cause.new)}`,
+      : rich`An element${element(cause, cause.new)} was inserted into ${listName(cause, "the")}`,
   removal: (cause) =>
     cause.path === null
       ? rich`${listName(cause)} is shorter${SHIFTS}`
-      : rich`${listName(cause)} lost an element before its end${element(cause, cause.old)}`,
+      : rich`An element${element(cause, cause.old)} was removed from ${listName(cause, "the")}`,
   rename: renameHeading,
+  key: keyHeading,
+  "module-removal": ({ old }) => rich`${old === null ? "A module" : code(old)} was removed`,
   "deferred-read": deferralHeading,
 } satisfies Record<PlanCauseKind, (cause: PlanCause) => RichText>;
 
@@ -51,13 +53,13 @@ function outermost({ sources }: PlanCause): EditSource[] {
   return values.length > 0 ? values : sources;
 }
 
-function listName(cause: PlanCause): RichText {
+function listName(cause: PlanCause, article = "The"): RichText {
   const [source] = outermost(cause);
-  return source ? sourceName(source, "The") : ["A list"];
+  return source ? sourceName(source, article) : [article === "The" ? "A list" : "a list"];
 }
 
 const element = ({ path }: PlanCause, value: string | null): RichText =>
-  path === null || value === null ? [] : rich`, with ${code(`${path} = ${value}`)}`;
+  path === null || value === null ? [] : rich` with ${code(`${path} = ${value}`)}`;
 
 function valueHeading(cause: PlanCause): RichText {
   const { old, new: now, path, probable } = cause;
@@ -74,6 +76,17 @@ function valueHeading(cause: PlanCause): RichText {
   // Whole values are in the diff.
   const detail = became && path === null ? rich`: ${became}` : "";
   return rich`${subject} ${probable ? "likely " : ""}changed${argument ? rich`, through ${sourceName(argument)}` : ""}${detail}`;
+}
+
+function keyHeading({ old, new: now, sources }: PlanCause): RichText {
+  const blocks = sources.filter(({ name }) => name === "for_each");
+  const values = sources.filter((source) => !blocks.includes(source));
+  const place =
+    values.length > 0
+      ? enumerate(values, (each) => sourceName(each))
+      : enumerate(blocks, ({ block }) => code(block));
+  if (old === null || now === null) return rich`A key of ${place} changed`;
+  return rich`The key ${code(old)} became ${code(now)} in ${place}`;
 }
 
 function deferralHeading({ sources, reads, pending }: PlanCause): RichText {

@@ -3,23 +3,27 @@
 import { happensTo } from "../../model/actions.js";
 import type { PlanCause, Resource } from "../../model/report.js";
 import { groupBy, type NonEmpty, sumBy } from "../../text/collections.js";
-import { joined, pluralize } from "../../text/strings.js";
+import { firstOf, joined, pluralize } from "../../text/strings.js";
 import { joinRich } from "../rich-text.js";
 import type { AttributeView, ChangeView, HiddenCount, MemberView, RichText } from "../types.js";
-import { valueRow } from "../values/attribute.js";
 import { hiddenCount } from "../values/attributes.js";
-import { IDENTIFYING } from "../values/highlights.js";
 import { editAdvice } from "./edit-advice.js";
 import { editDetails, editHeading } from "./edit-text.js";
 import { actionLabel, mayLoseData, resourceHeading } from "./heading.js";
 import { impactText } from "./impact.js";
+import { insertedVariant, shiftViews } from "./insertion.js";
 import { groupValues, type Variant, variantReader, withoutRepeats } from "./members.js";
 import type { ChangeOptions } from "./options.js";
 import type { ChangeGroup } from "./outline.js";
+import { mayWeaken } from "./security.js";
+import { identifyingRows, successorRows, successorsOf } from "./successors.js";
 import { actionTotals } from "./totals.js";
 
 /** A larger rename lists only the resources that can lose data or whose values differ. */
 const MAX_RENAMED = 6;
+
+/** The resource types that are named for a removed module. */
+const MAX_TYPES = 8;
 
 type EditFields = Omit<ChangeView, "title" | "count" | "cascade">;
 
@@ -31,11 +35,17 @@ export function editView(
   options: ChangeOptions,
 ): EditFields {
   const { roots } = group;
-  const isRename = cause.kind === "rename";
-  const variantOf = isRename ? renameReader(group, cause, options) : editReader(cause, options);
+  const variantOf = editReader(group, cause, options);
+  const shifted = new Set(cause.shifted?.map(({ to }) => to));
+  const unfolded = rows.filter(({ id }) => !shifted.has(id));
   const isNotable = (resource: Resource) =>
-    mayLoseData(resourceHeading(resource)) || variantOf(resource).attributes.length > 0;
-  const listed = isRename && rows.length > MAX_RENAMED && !options.listsAll ? rows.filter(isNotable) : rows;
+    mayLoseData(resourceHeading(resource)) ||
+    mayWeaken(resource) ||
+    (cause.kind === "rename" && variantOf(resource).attributes.length > 0);
+  const isSummarized =
+    cause.kind === "module-removal" || (cause.kind === "rename" && rows.length > MAX_RENAMED);
+  const listed = options.listsAll ? rows : unfolded.filter((each) => !isSummarized || isNotable(each));
+  const folded = options.listsAll ? 0 : rows.length - unfolded.length;
   const values =
     listed.length > 0 ? groupValues(listed as NonEmpty<Resource>, options, variantOf) : undefined;
   const items = values?.members.items ?? [];
@@ -48,7 +58,7 @@ export function editView(
     dataLoss: isUniform ? heading.dataLoss : "no",
     attributes: values?.attributes ?? [],
     hidden: hiddenIn(items, (id) => variantOf(group.resourceOf(id) ?? roots[0]).hidden),
-    members: { items, omitted: roots.length - sumBy(items, ({ count }) => count) },
+    members: { items, omitted: roots.length - folded - sumBy(items, ({ count }) => count) },
     variants: values?.variants ?? 1,
     cause: editHeading(cause),
     causeIsInDiff: false,
@@ -58,7 +68,7 @@ export function editView(
     assessment: [],
     notes: editDetails(cause, group.resourceOf),
     advice,
-    edit: { caption: caption(cause, roots) },
+    edit: { kind: cause.kind, caption: caption(cause, group), shifts: shiftViews(cause, group, options) },
   };
 }
 
@@ -75,29 +85,51 @@ function hiddenIn(members: readonly MemberView[], hiddenOf: (id: number) => Hidd
   );
 }
 
-function caption({ kind, probable }: PlanCause, roots: NonEmpty<Resource>): string {
+function caption({ kind, probable }: PlanCause, { roots, created }: ChangeGroup): string {
   const resources = pluralize(roots.length, "resource");
-  if (kind === "rename") return `Destroys ${resources}, and creates them again`;
+  const them = roots.length === 1 ? "it" : "them";
+  if (kind === "rename" || kind === "key") return `Destroys ${resources}, and creates ${them} again`;
+  if (kind === "module-removal")
+    return `Destroys ${resources} (${firstOf([...new Set(roots.map(({ type }) => type))], MAX_TYPES).join(", ")})`;
+  const creations = created.length > 0 ? `, and creates ${created.length}` : "";
   const isReplaced = (resource: Resource) => {
     const { action, certainty } = happensTo(resource);
     return action === "replace" && certainty === "definite";
   };
   if (roots.every(isReplaced))
-    return `${kind === "deferred-read" && probable ? "Likely forces" : "Forces"} replacement of ${resources}`;
+    return `${kind === "deferred-read" && probable ? "Likely forces" : "Forces"} replacement of ${resources}${creations}`;
   return `Changes ${resources} (${actionTotals(roots)
     .map(({ text }) => text)
-    .join(", ")})`;
+    .join(", ")})${creations}`;
 }
 
 /** An alert describes the effect on data, but not that on an identity. */
 const impactNote = (resource: Resource): RichText =>
   resource.atStake?.holdsData === "no" ? impactText(resource) : [];
 
-function editReader(cause: PlanCause, options: ChangeOptions): (resource: Resource) => Variant {
+function editReader(
+  group: ChangeGroup,
+  cause: PlanCause,
+  options: ChangeOptions,
+): (resource: Resource) => Variant {
   const read = variantReader(options);
+  const successors = successorsOf(cause, group);
+  const newIds = new Map(
+    group.roots.map(({ id, address }) => [address, successors.get(id)?.address ?? address]),
+  );
+  const inserted = new Map(cause.inserted?.map((element) => [element.resource, element]));
   return (resource) => {
+    const element = inserted.get(resource.id);
+    if (element !== undefined) return insertedVariant(element, options);
+    if (successors.has(resource.id)) {
+      const successor = successors.get(resource.id);
+      const changed = successor ? successorRows(resource, successor, cause, options, newIds) : [];
+      return destroyedVariant(resource, changed, cause, options);
+    }
     const variant = read(resource);
-    const attributes = mainRows(resource, variant.attributes, cause);
+    const attributes = variant.attributes.some((row) => row.forcesReplacement)
+      ? withoutRepeats(variant.attributes, [cause])
+      : variant.attributes;
     const repeated = variant.attributes.length - attributes.length;
     const hidden = [...variant.hidden, ...(repeated > 0 ? [hiddenCount("repeated", repeated)] : [])];
     const note = joinRich([variant.note, impactNote(resource)]);
@@ -111,34 +143,18 @@ function editReader(cause: PlanCause, options: ChangeOptions): (resource: Resour
   };
 }
 
-function mainRows(resource: Resource, rows: AttributeView[], cause: PlanCause): AttributeView[] {
-  // The last index of a shorter list is destroyed, but its values continue at another one.
-  if (happensTo(resource).action === "delete")
-    return rows.filter(({ path }) => path === cause.path || IDENTIFYING.test(path));
-  return rows.some((row) => row.forcesReplacement) ? withoutRepeats(rows, [cause]) : rows;
-}
-
-/** Shows the values that the new resource sets and the old object does not have. */
-function renameReader(
-  { resourceOf }: ChangeGroup,
+/** The address identifies a renamed object. */
+function destroyedVariant(
+  resource: Resource,
+  changed: AttributeView[],
   cause: PlanCause,
   options: ChangeOptions,
-): (resource: Resource) => Variant {
-  const created = new Map(cause.forces.map((id, index) => [id, resourceOf(cause.creates[index] ?? -1)]));
-  return (resource) => {
-    const before = new Map(resource.values.map((each) => [each.path, each]));
-    const attributes = (created.get(resource.id)?.values ?? []).flatMap((after): AttributeView[] => {
-      const old = before.get(after.path);
-      const isSame = old
-        ? old.value.text === after.value.text && old.value.redactedText === after.value.redactedText
-        : after.origin !== "set";
-      if (isSame || after.origin === "computed" || (after.origin === "default" && old?.origin !== "set"))
-        return [];
-      const row = valueRow(after, true, options);
-      return [
-        old && row.lines === null ? { ...row, symbol: "~", old: valueRow(old, false, options).old } : row,
-      ];
-    });
-    return { attributes, hidden: [], note: [], key: JSON.stringify(attributes) };
-  };
+): Variant {
+  const isRename = cause.kind === "rename";
+  const names = isRename ? [] : identifyingRows(resource, options, cause.path);
+  const attributes = [...names.filter(({ path }) => !changed.some((row) => row.path === path)), ...changed];
+  const omitted = resource.values.length - attributes.filter(({ symbol }) => symbol !== "+").length;
+  const hidden = isRename || omitted === 0 ? [] : [hiddenCount("destroyed", omitted)];
+  const note = isRename ? [] : impactNote(resource);
+  return { attributes, hidden, note, key: JSON.stringify([attributes, note, resource.impact.dataLoss]) };
 }

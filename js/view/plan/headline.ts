@@ -1,4 +1,4 @@
-// States how many causes explain the replacements of a plan.
+// States how many causes explain the replacements and deletions of a plan.
 
 import type { Because } from "../../generated/types.js";
 import { happensTo, isPast } from "../../model/actions.js";
@@ -12,10 +12,8 @@ import { type ChangeGroup, membersOf, type Outline } from "./outline.js";
 export function causesHeadline(outlines: readonly Outline[]): string {
   const groups = outlines.flatMap(({ destructive }) => destructive);
   const causes = groups.filter(
-    (group) => group.isEdit || (isKnownCause(group) && membersOf(group).some(isReplaced)),
+    (group) => group.isEdit || (isKnownCause(group) && membersOf(group).some(isCounted)),
   );
-  const hasDeletions = causes.some((group) => group.isEdit && group.roots.some(isDeleted));
-  const isCounted = (resource: Resource) => isReplaced(resource) || (hasDeletions && isDeleted(resource));
   const countedIn = (all: ChangeGroup[]) => [...new Set(all.flatMap(membersOf))].filter(isCounted);
   const [count, explained, all] = [
     new Set(causes.flatMap(causeKeys)).size,
@@ -25,8 +23,10 @@ export function causesHeadline(outlines: readonly Outline[]): string {
   if (count >= explained.length) return "";
   const limit = explained.some((each) => happensTo(each).certainty === "possible") ? "up to " : "";
   const share = explained.length < all.length ? `${explained.length} of ` : "";
-  return `${pluralize(count, "cause explains", "causes explain")} ${limit}${share}${all.length} ${hasDeletions ? "destructive changes" : "replacements"}`;
+  return `${pluralize(count, "cause explains", "causes explain")} ${limit}${share}${all.length} ${all.some(isDeleted) ? "destructive changes" : "replacements"}`;
 }
+
+const isCounted = (resource: Resource): boolean => isReplaced(resource) || isDeleted(resource);
 
 const isDeleted = (resource: Resource): boolean =>
   happensTo(resource).action === "delete" && !isPast(resource);
@@ -38,6 +38,7 @@ const isReplaced = (resource: Resource): boolean =>
 function causeKeys({ roots, causes }: ChangeGroup): unknown[] {
   const [root] = roots;
   if (causes.some(({ kind }) => kind !== "resource")) return causes;
+  if (isDeleted(root)) return causes;
   const variantOf = variantReader({});
   return roots.some((each) => each !== root && variantOf(each).key !== variantOf(root).key)
     ? collapse(roots)

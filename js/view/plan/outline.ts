@@ -18,7 +18,7 @@ import { mayWeaken, securityKey, securityRank } from "./security.js";
 export interface ChangeGroup {
   roots: NonEmpty<Resource>;
   dependents: Resource[];
-  /** The resources that continue renamed roots, if they have no row of their own. */
+  /** The resources that continue renamed or shifted roots, if they have no row of their own. */
   created: Resource[];
   /** The causes of the roots. Empty for dependents that have a group only to show their own edits. */
   causes: PlanCause[];
@@ -73,7 +73,7 @@ export function stackOutlines({ resources, causes }: PlainPlan): Map<string, Out
 
 /** A cause of one resource adds a line to that resource's row, unless the row would not show the edit. */
 const isEdit = ({ kind, forces }: PlanCause): boolean =>
-  kind !== "resource" && (forces.length > 1 || !["value", "rename"].includes(kind));
+  kind !== "resource" && (forces.length > 1 || kind !== "value");
 
 /** The causes may refer to further resources, which are left out. */
 export function outlineOf(resources: readonly Resource[], causes: readonly PlanCause[]): Outline {
@@ -100,7 +100,9 @@ export function outlineOf(resources: readonly Resource[], causes: readonly PlanC
       ...context,
       roots,
       dependents: find(own.flatMap(({ affects }) => affects)).filter((each) => !isRoot.has(each)),
-      created: find(edit?.creates ?? []),
+      created: find([...(edit?.creates ?? []), ...(edit?.shifted ?? []).map(({ to }) => to)]).filter(
+        (each) => happensTo(each).action === "create",
+      ),
       causes: own,
       isEdit: edit !== undefined,
       narrowed: (some) => group(some, edit),

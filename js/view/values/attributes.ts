@@ -29,6 +29,7 @@ const HIDDEN_TEXT = {
   ignored: "ignored by rule",
   sensitive: "not comparable",
   mirrored: "mirroring tags",
+  destroyed: "of destroyed resources",
   repeated: "following from the edit",
 } satisfies Record<HiddenCount["reason"], string>;
 

@@ -5,7 +5,7 @@
 
 import { runAsScript } from "../../process.mjs";
 import { configuration } from "./configuration.mjs";
-import { scenarioOf } from "./scenarios.mjs";
+import { preparationOf, scenarioOf } from "./scenarios.mjs";
 import { applied, installedTools, planned } from "./workspace.mjs";
 
 const MIN_SINGLE = 0.9;
@@ -19,7 +19,9 @@ await runAsScript(import.meta.url, async (/** @type {string[]} */ args) => {
   const areGood = installedTools().map((tool) => {
     const results = Array.from({ length: count }, (_, offset) => {
       const { seed, before, after, edits } = scenarioOf(first + offset);
-      const report = review(planned(tool, configuration(after), applied(tool, configuration(before))));
+      const report = review(
+        planned(tool, configuration(after), applied(tool, configuration(before)), preparationOf(after)),
+      );
       const result = judgeCauses(report, edits);
       report.dispose();
       if (result.isMerged || (edits.length === 1 && !result.isExact))

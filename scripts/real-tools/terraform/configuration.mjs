@@ -1,5 +1,5 @@
 // @ts-check
-// Writes the configuration of a scenario. It uses only `terraform_data`: `triggers_replace` forces replacement, and `input` does not.
+// Writes the configuration of a scenario. Most use only `terraform_data`: `triggers_replace` forces replacement, and `input` does not.
 
 /**
  * The fields that edits change.
@@ -26,6 +26,14 @@
  * @property {Record<string, number>} sizes Updated in place.
  * @property {string} job A block whose name is also its forcing value.
  * @property {boolean} areTokensKeyed Whether three identical objects have `for_each` instead of `count`.
+ * @property {string[]} [workers] The keys of a module whose objects are named after them.
+ * @property {string} [label] The input of a naming module, whose output names two objects.
+ * @property {string} [rotation] The key of a password that another object uses. Needs the `random` provider.
+ * @property {string | number} [port] A trigger of the store.
+ * @property {string} [tainted] An address to taint before planning.
+ * @property {string[]} [members] One list for two blocks with `count`, which refer to each other by name.
+ * @property {boolean} [areMembersKeyed]
+ * @property {string[]} [seats] A list whose indexes are part of `for_each` keys.
  */
 
 /** @type {(head: string, members: Record<string, string | number | undefined>) => string} */
@@ -61,8 +69,71 @@ export function configuration(shape) {
       }) +
       object("disk", { triggers_replace: "{ host = terraform_data.host.id }" }),
     "store/main.tf": variables("prefix", "network") + store(shape, "var.prefix", "var.network"),
+    ...(shape.workers && workers(shape.workers)),
+    ...(shape.label && labeled(shape.label)),
+    ...(shape.rotation && rotated(shape.rotation)),
+    ...(shape.members && members(shape.members, shape.areMembersKeyed)),
+    ...(shape.seats && seats(shape.seats)),
   };
 }
+
+/** @param {string[]} keys */
+const workers = (keys) => ({
+  "workers.tf":
+    block("locals", { workers: quoted(keys) }) +
+    block('module "worker"', { source: '"./worker"', for_each: "toset(local.workers)", name: "each.key" }),
+  "worker/main.tf":
+    variables("name") +
+    object("role", { triggers_replace: `{ name = ${template("var.name", "role")} }` }) +
+    object("task", {
+      triggers_replace: `{ name = ${template("var.name", "task")}, role = terraform_data.role.id }`,
+    }),
+});
+
+/** @param {string} name */
+const labeled = (name) => ({
+  "labeled.tf":
+    block('module "label"', { source: '"./label"', team: '"payments"', name: quoted(name) }) +
+    object("topic", { triggers_replace: `{ name = ${template("module.label.id", "topic")} }` }) +
+    object("archive", { triggers_replace: `{ name = ${template("module.label.id", "archive")} }` }),
+  "label/main.tf":
+    variables("team", "name") +
+    block("locals", { id: template("var.team", "var.name") }) +
+    output("id", "local.id"),
+});
+
+/** @param {string} key */
+const rotated = (key) => ({
+  "providers.tf": `terraform {\n${block("required_providers", { random: '{ source = "registry.terraform.io/hashicorp/random" }' })}}\n`,
+  "rotated.tf":
+    block('resource "random_password" "secret"', { for_each: `toset([${quoted(key)}])`, length: 20 }) +
+    object("client", { input: `random_password.secret[${quoted(key)}].result` }),
+});
+
+/** @type {(names: string[], isKeyed?: boolean) => Record<string, string>} */
+function members(names, isKeyed) {
+  const repeated = isKeyed ? { for_each: "toset(local.members)" } : { count: "length(local.members)" };
+  const [key, name] = isKeyed ? ["each.key", "each.key"] : ["count.index", "local.members[count.index]"];
+  return {
+    "members.tf":
+      block("locals", { members: quoted(names) }) +
+      object("member", { ...repeated, triggers_replace: `{ name = ${name} }` }) +
+      object("grant", {
+        ...repeated,
+        triggers_replace: `{ member = terraform_data.member[${key}].triggers_replace.name }`,
+      }),
+  };
+}
+
+/** @param {string[]} names */
+const seats = (names) => ({
+  "seats.tf":
+    block("locals", { seats: quoted(names) }) +
+    object("seat", {
+      for_each: '{ for index, name in local.seats : format("team-%d", index) => name }',
+      triggers_replace: "{ user = each.value }",
+    }),
+});
 
 /** @param {Shape} shape */
 function root(shape) {
@@ -120,7 +191,9 @@ function root(shape) {
 
 /** @type {(shape: Shape, prefix: string, network: string) => string} */
 const store = (shape, prefix, network) =>
-  object(shape.store, { triggers_replace: `{ name = ${template(prefix, "store")}, network = ${network} }` }) +
+  object(shape.store, {
+    triggers_replace: `{ name = ${template(prefix, "store")}, network = ${network}, port = ${quoted(shape.port ?? 80)} }`,
+  }) +
   object("policy", { triggers_replace: `{ store = terraform_data.${shape.store}.id, effect = "deny" }` });
 
 /** @param {Shape} shape */

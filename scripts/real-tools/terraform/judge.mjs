@@ -45,7 +45,12 @@ export const predictedBy = ({ resources }) => resources.filter(({ avoidedByMoves
 export function converted(shape, { blocks }) {
   /** @param {string} name */
   const has = (name) => blocks.some((block) => block.includes(`terraform_data.${name}["`));
-  return { ...shape, areZonesKeyed: has("subnet"), areQueuesKeyed: shape.areQueuesKeyed || has("queue") };
+  return {
+    ...shape,
+    areZonesKeyed: has("subnet"),
+    areMembersKeyed: has("member"),
+    areQueuesKeyed: shape.areQueuesKeyed || has("queue"),
+  };
 }
 
 /**
@@ -86,4 +91,4 @@ const TOKENS = ["write", "read", "admin"];
 const isOtherObject = (old, now) =>
   old.name === "token"
     ? TOKENS[Number(old.index)] !== now.index
-    : old.name === "home" || old.name === "volume";
+    : ["home", "volume", "secret"].includes(old.name);

@@ -9,12 +9,12 @@ import { gzipSync } from "node:zlib";
 import { root, runAsScript } from "../../process.mjs";
 import { configuration } from "./configuration.mjs";
 import { converted, outcomeOf, predictedBy, stepsOf } from "./judge.mjs";
-import { scenarioOf } from "./scenarios.mjs";
+import { preparationOf, scenarioOf } from "./scenarios.mjs";
 import { applied, installedTools, planned } from "./workspace.mjs";
 
 const SAMPLE = join(root, "tests/corpus/moves/replans.json.gz");
 const SAMPLE_SIZE = 36;
-const MIN_EXACT = 0.95;
+const MIN_EXACT = 0.98;
 
 /** @typedef {(plan: string) => import("./judge.mjs").Plan} Review */
 
@@ -39,7 +39,7 @@ await runAsScript(import.meta.url, async (/** @type {string[]} */ args) => {
 function replan(tool, seed, review) {
   const { before, after, edits } = scenarioOf(seed);
   const state = applied(tool, configuration(before));
-  const plan = planned(tool, configuration(after), state);
+  const plan = planned(tool, configuration(after), state, preparationOf(after));
   const report = review(plan);
   const [steps, predicted] = [stepsOf(report), predictedBy(report)];
   const destroyed = report.resources.filter(({ happens }) =>
@@ -50,7 +50,10 @@ function replan(tool, seed, review) {
   let outcome;
   try {
     const hasSteps = steps.blocks.length + steps.commands.length > 0;
-    outcome = outcomeOf(plan, hasSteps ? planned(tool, files, state, steps.commands) : plan);
+    outcome = outcomeOf(
+      plan,
+      hasSteps ? planned(tool, files, state, [...preparationOf(after), ...steps.commands]) : plan,
+    );
     if (hasSteps && outcome.avoided === 0) outcome.harm.push("the moves avoid nothing");
   } catch (error) {
     outcome = {

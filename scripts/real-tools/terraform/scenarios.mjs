@@ -20,8 +20,8 @@ const WORDS =
   );
 
 /**
- * A plan has at most one edit of each `part`.
- * @type {{ kind: string, part: string, isRefactoring?: true, make(shape: Shape, random: Random): [Partial<Shape>, ...string[]] }[]}
+ * A plan has at most one edit of each `part`. `needs` adds blocks to the configuration before the edit.
+ * @type {{ kind: string, part: string, isRefactoring?: true, needs?: Partial<Shape>, make(shape: Shape, random: Random): [Partial<Shape>, ...string[]] }[]}
  */
 const EDITS = [
   { kind: "rename a module", part: "net", isRefactoring: true, make: renaming("net", "module.") },
@@ -117,6 +117,58 @@ const EDITS = [
       "terraform_data.volume",
     ],
   },
+  {
+    kind: "change a key that names objects",
+    part: "workers",
+    needs: { workers: ["mailer", "scanner"] },
+    make(_, { word }) {
+      const key = word();
+      return [{ workers: ["mailer", key] }, "local.workers", "scanner", key];
+    },
+  },
+  {
+    kind: "remove a module instance",
+    part: "workers",
+    needs: { workers: ["mailer", "scanner"] },
+    make: () => [{ workers: ["mailer"] }, 'module.worker["scanner"]'],
+  },
+  {
+    kind: "change the input of a naming module",
+    part: "label",
+    needs: { label: "ledger" },
+    make: (_, { word }) => [{ label: word() }, "module.label name", "ledger"],
+  },
+  {
+    kind: "rename a tainted resource",
+    part: "store",
+    make: ({ store }, { word }) => [
+      { store: word(), tainted: `terraform_data.${store}` },
+      `terraform_data.${store}`,
+    ],
+  },
+  {
+    kind: "rename a resource and quote its trigger",
+    part: "store",
+    make: ({ store }, { word }) => [{ store: word(), port: "80" }, `terraform_data.${store}`],
+  },
+  {
+    kind: "rotate a password",
+    part: "rotation",
+    needs: { rotation: "2025" },
+    make: () => [{ rotation: "2026" }, "random_password.secret"],
+  },
+  {
+    kind: "shorten a list that drives two blocks",
+    part: "members",
+    needs: { members: ["reader", "writer", "auditor", "operator"] },
+    make: () => [{ members: ["reader", "auditor", "operator"] }, "local.members"],
+  },
+  {
+    kind: "shift the indexes inside keys",
+    part: "seats",
+    needs: { seats: ["billing", "support", "research", "finance"] },
+    make: () => [{ seats: ["support", "research", "finance"] }, "local.seats"],
+  },
 ];
 
 /**
@@ -176,17 +228,24 @@ const SEEDS_PER_SHAPE = 10;
 /** @type {(seed: number) => Scenario} */
 export function scenarioOf(seed) {
   const random = randomOf(Math.floor(seed / SEEDS_PER_SHAPE) + 1);
-  const before = shapeOf(random);
+  let before = shapeOf(random);
   const { below } = randomOf(-seed);
   const drawn = [seed % EDITS.length, ...Array.from({ length: below(3) }, () => below(EDITS.length))];
   const chosen = drawn.flatMap((number) => EDITS[number] ?? []);
   let after = before;
   const edits = chosen
     .filter((edit, number) => chosen.findIndex(({ part }) => part === edit.part) === number)
-    .map(({ kind, make, isRefactoring = false }) => {
+    .map(({ kind, make, needs, isRefactoring = false }) => {
+      before = { ...before, ...needs };
       const [changed, ...names] = make(before, { below, word: random.word });
       after = { ...after, ...changed };
       return { kind, names, isRefactoring };
     });
   return { seed, before, after, edits };
 }
+
+/**
+ * The commands to run before a plan.
+ * @type {(shape: Shape) => string[][]}
+ */
+export const preparationOf = ({ tainted }) => (tainted === undefined ? [] : [["taint", tainted]]);

@@ -64,7 +64,7 @@ function cached({ binary, title }, files, commands, read) {
       mkdirSync(dirname(join(cwd, name)), { recursive: true });
       writeFileSync(join(cwd, name), text);
     }
-    const outputs = [["get"], ...commands].map((args) =>
+    const outputs = [["providers.tf" in files ? "init" : "get"], ...commands].map((args) =>
       execFileSync(binary, args, { cwd, env, encoding: "utf8", stdio: "pipe", maxBuffer: 2 ** 28 }),
     );
     const result = read(cwd, outputs.at(-1) ?? "");

@@ -8,6 +8,7 @@ use crate::model::ATTRIBUTES;
 use crate::model::address::is_data_source;
 use crate::plan::{CausalAttribute, ReviewedPlan, is_written_in, replaced_words};
 use crate::schema::{Action, EditSourceKind, PlanCause, PlanCauseKind};
+use json_diff::path::Path;
 
 /// The resources of a cause whose values are examined.
 const MAX_EXAMINED: usize = 20;
@@ -20,6 +21,8 @@ pub fn advise(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
             changed_list(subject, cause)
         }
         PlanCauseKind::Value | PlanCauseKind::Substitution => changed_source(subject, cause),
+        PlanCauseKind::Key => changed_key(subject, cause),
+        PlanCauseKind::ModuleRemoval => removed_module(subject, cause),
         PlanCauseKind::Resource | PlanCauseKind::Shift | PlanCauseKind::Rename => None,
     };
     advice.map(|advice| Advice { primary: true, external_module: None, ..advice })
@@ -107,6 +110,32 @@ fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
             .all(|source| examined(subject, cause).any(|each| is_written_in(each.change, source, new)))
     });
     Some(subject.advice(Situation::SourceChanged { sources, value, words, has_words, restored }))
+}
+
+/// A key changed, and names derive from it.
+fn changed_key(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
+    if is_looked_up(cause) || is_revocation(subject, cause) {
+        return None;
+    }
+    Some(subject.advice(Situation::KeyChanged { old: cause.old.clone()?, new: cause.new.clone()? }))
+}
+
+/// A whole module is destroyed.
+fn removed_module(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
+    if is_revocation(subject, cause) {
+        return None;
+    }
+    Some(subject.advice(Situation::ModuleRemoved { module: cause.old.clone()? }))
+}
+
+/// Whether a cause deletes nothing but grants, firewall rules and credentials, which no advice restores.
+fn is_revocation(subject: &Subject, cause: &PlanCause) -> bool {
+    examined(subject, cause).all(|each| {
+        ATTRIBUTES.is_credential(&each.change.r#type)
+            || each
+                .reviewed()
+                .is_some_and(|each| each.knowledge().security_sensitive(&Path::default()).is_some())
+    })
 }
 
 /// A data source's result is not the user's to restore.

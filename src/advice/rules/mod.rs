@@ -27,6 +27,7 @@ const ACTIONS: &[&[ResourceRule]] = &[
     &[providers::updated, providers::replaced, providers::swapped, providers::followed],
     &[events::new_version],
     &[
+        moves::refactored,
         moves::renamed,
         moves::retyped,
         moves::shifted_with_keys,

@@ -62,7 +62,23 @@ pub fn renamed(subject: &Subject) -> Option<Advice> {
     let outcome = moved.outcome(moves.len() == moved.set.moves.len());
     // `PlanAdvice` decides `is_unconfirmed`, which depends on all the objects that a block moves.
     let to = moved.target();
-    Some(moved.advice(Situation::Renamed { moves, own, to, is_external, is_unconfirmed: false, outcome }))
+    let needs =
+        plan.moves().effect(index)?.needs.iter().map(|each| plan.changes()[*each].address.clone()).collect();
+    Some(moved.advice(Situation::Renamed {
+        moves,
+        own,
+        to,
+        is_external,
+        is_unconfirmed: false,
+        needs,
+        outcome,
+    }))
+}
+
+/// `cdk diff` says that a refactoring can move the resource.
+pub fn refactored(subject: &Subject) -> Option<Advice> {
+    let to = subject.change.stated_move.clone()?;
+    Some(subject.advice(Situation::Refactored { to }).recommended_if(true))
 }
 
 /// A deleted object has the settings of a created one of a successor type.

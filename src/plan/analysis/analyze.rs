@@ -90,7 +90,7 @@ impl ReviewedPlan {
         }
         let is_cause = |each: &AssessedDifference| revisions.contains_key(&(&each.path, each.kind as u8));
         let grouping = grouping_keys(reviewed, &differences, is_cause);
-        let security = self.security_changes(index, reviewed, &differences);
+        let security = self.security_changes(index, self.happens(index), reviewed, &differences);
         ResourceAnalysis { differences, attributes, grouping, security }
     }
 

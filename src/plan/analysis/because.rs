@@ -141,7 +141,10 @@ impl ReviewedPlan {
             }
             // An item was inserted before it.
             (Action::Replace | Action::Update, None, Some(_)) => Some(self.event(index, Event::Shifted)),
-            _ => None,
+            _ => {
+                let of = Some(self.changes()[index].stated_move.clone()?);
+                Some(Because { of, ..self.event(index, Event::Renamed) })
+            }
         }
     }
 

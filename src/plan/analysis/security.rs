@@ -51,19 +51,20 @@ const MAX_EMBEDDED: u32 = 2;
 
 impl ReviewedPlan {
     /// Those that may weaken security come first.
-    pub(super) fn security_changes(
+    pub(in crate::plan) fn security_changes(
         &self,
         index: usize,
+        action: Action,
         reviewed: &ReviewedResource,
         differences: &[AssessedDifference],
     ) -> Vec<SecurityChange> {
         let change = &self.changes()[index];
-        let action = Some(self.happens(index)).filter(|_| change.section == Section::Planned);
+        let action = Some(action).filter(|_| change.section == Section::Planned);
         let mut finder =
             SecurityFinder { reviewed, resource_type: fold_name(&change.r#type), action, found: Vec::new() };
         match action {
             Some(Action::Create) => {
-                for each in self.attribute_values(index as u32) {
+                for each in self.values_as(index as u32, Action::Create) {
                     let path = Path::parse(&each.path, PathSyntax::Own).ok();
                     if let Some(path) = path.filter(|_| each.origin == AttributeOrigin::Set) {
                         let json = unredacted(reviewed, &reviewed.documents.new, &path, &each);

@@ -2,11 +2,16 @@
 
 use super::edits::OwnEdit;
 use super::stack::Position;
-use crate::model::{ResourceChange, TracedOrigin, WrittenResource};
+use crate::model::{ModuleInputs, ResourceChange, TracedOrigin, WrittenResource};
 use crate::plan::CausalAttribute;
 use crate::plan::renames::MIN_NAME_LENGTH;
 use crate::report::ReviewedResource;
 use crate::schema::EditSource;
+use json_diff::json::is_number;
+use std::rc::Rc;
+
+/// The most modules through which one value is traced.
+const MAX_SUPPLIERS: usize = 10;
 
 /// The origins of an attribute that fit its old and new value.
 pub struct Candidates<'c> {
@@ -74,7 +79,8 @@ impl<'c> Candidates<'c> {
 }
 
 /// Plans omit local values and dynamic blocks, which are often computed from the inputs of their module. Returns the only such input
-/// whose literal has the attribute's new words. Failing that, a trail that leads nowhere takes the input with the attribute's name.
+/// whose literal has the attribute's new words. Failing that, a trail that leads nowhere takes the module whose output it
+/// reads, or the input with the attribute's name.
 fn hidden_origins<'c>(
     written: &'c WrittenResource,
     edit: &OwnEdit,
@@ -85,37 +91,96 @@ fn hidden_origins<'c>(
         let mut values = origins.iter().filter_map(|origin| origin.value.as_ref());
         is_open || values.any(|value| value.block == module && value.name.starts_with("local."))
     };
-    let [old, new] = edit.values.each_ref().map(|json| json.trim_matches('"'));
-    let is_new = |constant: &String| match constant.strip_prefix('"').and_then(|text| text.strip_suffix('"'))
+    let enclosing = written.inputs.iter().map(Rc::as_ref).filter(|inputs| has_local(&inputs.module));
+    let suppliers = suppliers(written, edit, is_open);
+    if let Some(only) =
+        only_input(enclosing.chain(suppliers.iter().copied()), &|json| has_new_value(json, edit))
     {
-        Some(text) => {
-            let has_gain = edit.words.as_ref().is_some_and(|[_, gained]| has_words(text, gained));
-            (has_gain || text == new) && has_words(new, text) && !has_words(old, text)
-        }
-        None => {
-            new.len() >= MIN_NAME_LENGTH
-                && edit.values[1].starts_with('"')
-                && constant.contains(&edit.values[1])
-        }
-    };
-    let mut found: Vec<&TracedOrigin> = Vec::new();
-    for (_, origin) in
-        written.inputs.iter().filter(|inputs| has_local(&inputs.module)).flat_map(|inputs| &inputs.origins)
-    {
-        let is_known = found.iter().any(|other| other.source() == origin.source());
-        if !is_known && origin.constant.as_ref().is_some_and(is_new) {
-            found.push(origin);
-        }
+        return vec![only];
     }
-    let own =
-        written.inputs.last().filter(|inputs| origins.is_empty() && is_open && !inputs.module.is_empty());
-    if found.len() != 1 {
-        let (inputs, property) = (own.into_iter().flat_map(|inputs| &inputs.origins), edit.path.first_name());
-        found = inputs.filter(|(name, _)| *name == property).map(|(_, origin)| origin).collect();
-        let is_kept = |text: &str| text != new && has_words(old, text) && has_words(new, text);
-        found.retain(|origin| !origin.constant.as_ref().is_some_and(|json| is_kept(json.trim_matches('"'))));
+    if !origins.is_empty() || !is_open {
+        return Vec::new();
+    }
+    if edit.words.is_some() && written.trace(&edit.path.0).is_some_and(|trace| !trace.suppliers.is_empty()) {
+        return suppliers.iter().flat_map(|supplier| &supplier.call).collect();
+    }
+    let Some(own) = written.inputs.last().filter(|inputs| !inputs.module.is_empty()) else {
+        return Vec::new();
+    };
+    let [old, new] = edit.values.each_ref().map(|json| json.trim_matches('"'));
+    let is_kept = |text: &str| text != new && has_words(old, text) && has_words(new, text);
+    let property = edit.path.first_name();
+    let named = own.origins.iter().filter(|(name, _)| *name == property).map(|(_, origin)| origin);
+    named
+        .filter(|origin| !origin.constant.as_ref().is_some_and(|json| is_kept(json.trim_matches('"'))))
+        .collect()
+}
+
+/// The modules whose outputs may reach an attribute, as those of a naming module do, directly or through other modules.
+fn suppliers<'c>(written: &'c WrittenResource, edit: &OwnEdit, is_open: bool) -> Vec<&'c ModuleInputs> {
+    let mut open: Vec<&String> =
+        written.trace(&edit.path.0).into_iter().flat_map(|trace| &trace.suppliers).collect();
+    if open.is_empty() && is_open {
+        open.extend(written.inputs.iter().flat_map(|inputs| &inputs.suppliers));
+    }
+    let mut found: Vec<&ModuleInputs> = Vec::new();
+    while let Some(module) = open.pop()
+        && found.len() < MAX_SUPPLIERS
+    {
+        let mut calls = written.inputs.iter().flat_map(|inputs| &inputs.calls);
+        if !found.iter().any(|known| known.module == *module)
+            && let Some(call) = calls.find(|call| call.module == *module)
+        {
+            found.push(call);
+            open.extend(&call.suppliers);
+        }
     }
     found
+}
+
+/// The only input of these modules whose literal or variable passes a test.
+fn only_input<'c>(
+    modules: impl Iterator<Item = &'c ModuleInputs>,
+    test: &dyn Fn(&str) -> bool,
+) -> Option<&'c TracedOrigin> {
+    let origins = modules.flat_map(|inputs| &inputs.origins).map(|(_, origin)| origin);
+    let mut passing = origins.filter(|origin| origin.constant.as_deref().is_some_and(test));
+    let first = passing.next()?;
+    passing.all(|other| other.source() == first.source()).then_some(first)
+}
+
+/// Whether a constant, as JSON, has the words or the number that an edit gains.
+fn has_new_value(constant: &str, edit: &OwnEdit) -> bool {
+    let [old, new] = edit.values.each_ref().map(|json| json.trim_matches('"'));
+    let is_gained = |text: &str| has_words(new, text) && !has_words(old, text);
+    if let Some(text) = constant.strip_prefix('"').and_then(|text| text.strip_suffix('"')) {
+        let has_gain = edit.words.as_ref().is_some_and(|[_, gained]| has_words(text, gained));
+        return (has_gain || text == new) && is_gained(text);
+    }
+    // A single digit occurs by coincidence, and so does a number in an IP address.
+    if is_number(constant) {
+        return constant.len() > 1 && edit.words.is_none() && is_gained(constant);
+    }
+    new.len() >= MIN_NAME_LENGTH && edit.values[1].starts_with('"') && constant.contains(&edit.values[1])
+}
+
+/// The value that holds a new `for_each` key of `block`, which is the created resource or a module around it.
+pub fn key_source(created: &ResourceChange, block: &str, key: &str) -> Option<EditSource> {
+    let written = created.written.as_ref()?;
+    let origins = match written.inputs.iter().find(|inputs| inputs.module == block) {
+        Some(inputs) => &inputs.repetition[..],
+        None => written
+            .traces
+            .iter()
+            .find(|trace| trace.attribute == "for_each")
+            .map_or(&[][..], |trace| &trace.origins),
+    };
+    let has_key = |json: &str| json.contains(&format!("\"{key}\""));
+    let origin = match origins {
+        [only] if only.constant.as_deref().is_none_or(has_key) => only,
+        _ => only_input(written.inputs.iter().map(Rc::as_ref), &has_key)?,
+    };
+    origin.source().cloned()
 }
 
 /// The one module argument through which an attribute's change can be undone, and its JSON if it is a literal.
@@ -139,7 +204,8 @@ pub fn traced_argument(
 pub fn is_written_in(change: &ResourceChange, source: &EditSource, words: &str) -> bool {
     let Some(written) = &change.written else { return false };
     let traced = written.traces.iter().flat_map(|trace| &trace.origins);
-    let inputs = written.inputs.iter().flat_map(|inputs| &inputs.origins).map(|(_, origin)| origin);
+    let modules = written.inputs.iter().flat_map(|inputs| inputs.calls.iter().chain([inputs.as_ref()]));
+    let inputs = modules.flat_map(|inputs| &inputs.origins).map(|(_, origin)| origin);
     let origins = traced.chain(inputs).filter(|origin| origin.source() == Some(source));
     origins.filter_map(|origin| origin.constant.as_ref()).any(|json| has_words(json, words.trim_matches('"')))
 }

@@ -3,6 +3,7 @@
 use super::deferrals::DeferralNumber;
 use super::stack::Position;
 use crate::schema::{EditSource, PlanCause, PlanCauseKind};
+use json_diff::sort::Order;
 use std::collections::BTreeMap;
 
 /// An index into the causes of one stack.
@@ -21,6 +22,10 @@ pub enum ClaimKey {
     Renames(Position),
     /// The same for shifted indexes.
     Shifts(Position),
+    /// The resources that move from one CDK construct to another.
+    Construct([String; 2]),
+    /// The `for_each` keys that change by these words, and the first value that does.
+    Keys([String; 2]),
     Deferral(DeferralNumber),
     /// The instances of one changed list.
     List {
@@ -74,7 +79,7 @@ impl Claim {
     }
 }
 
-/// The connected components of the claims, by union-find. `claims` of one kind must be in the order of their resources.
+/// The connected components of the claims, by union-find.
 pub fn merge(claims: &[Claim]) -> Vec<PlanCause> {
     let mut leaders: Vec<usize> = (0..claims.len()).collect();
     let mut by_key = BTreeMap::new();
@@ -88,6 +93,9 @@ pub fn merge(claims: &[Claim]) -> Vec<PlanCause> {
     let mut groups: Vec<Vec<&Claim>> = vec![Vec::new(); claims.len()];
     for (number, claim) in claims.iter().enumerate() {
         groups[leader(&mut leaders, number)].push(claim);
+    }
+    for group in &mut groups {
+        group.order_by_key(|claim| claim.cause.forces[0]);
     }
     groups.iter().filter(|group| !group.is_empty()).map(|group| combined(group)).collect()
 }
@@ -106,13 +114,14 @@ pub const MAX_SOURCES: usize = 20;
 /// The claim with the highest rank describes the cause.
 fn rank(claim: &Claim) -> u8 {
     match claim.cause.kind {
+        PlanCauseKind::Key => 0,
         PlanCauseKind::Resource | PlanCauseKind::Substitution => 1,
         PlanCauseKind::Value => 2,
         PlanCauseKind::Shift => 3,
         PlanCauseKind::Reorder => 4,
         PlanCauseKind::Insertion => 5,
         PlanCauseKind::Removal => 6,
-        PlanCauseKind::Rename | PlanCauseKind::DeferredRead => 7,
+        PlanCauseKind::Rename | PlanCauseKind::ModuleRemoval | PlanCauseKind::DeferredRead => 7,
     }
 }
 
@@ -125,6 +134,10 @@ fn combined(claims: &[&Claim]) -> PlanCause {
         if cause.forces.last() != own.forces.first() {
             cause.forces.extend(&own.forces);
             cause.creates.extend(&own.creates);
+        }
+        // A key only follows the value that it derives from.
+        if own.kind == PlanCauseKind::Key && cause.kind != PlanCauseKind::Key {
+            continue;
         }
         for source in &own.sources {
             if cause.sources.len() < MAX_SOURCES && !cause.sources.contains(source) {

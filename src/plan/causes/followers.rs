@@ -20,7 +20,7 @@ pub fn find(
 ) -> Box<[Vec<CauseNumber>]> {
     let mut by_words = CausesByWords::new();
     for (number, cause) in causes.iter().enumerate() {
-        if matches!(cause.kind, PlanCauseKind::Value | PlanCauseKind::Substitution)
+        if matches!(cause.kind, PlanCauseKind::Value | PlanCauseKind::Substitution | PlanCauseKind::Key)
             && let Some(words) = replaced_words(cause)
         {
             by_words.entry(words).or_default().push(CauseNumber(number));

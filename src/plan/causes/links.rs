@@ -1,9 +1,13 @@
 //! Splits the reasons for a change into the changes that it follows and those of its own.
 
 use super::deferrals::{DeferralLink, Deferrals};
+use super::edits::OwnEdit;
 use super::stack::{Position, StackChanges};
 use crate::plan::{CausalAttribute, is_change};
 use crate::schema::{Action, Because, Event};
+
+/// The references of one attribute that are examined.
+const MAX_REFERENCES: usize = 20;
 
 #[derive(Default)]
 pub struct Links {
@@ -74,15 +78,58 @@ fn parents(
         return Vec::new();
     }
     let Some(address) = &reason.of else {
-        let held = attribute.map(|attribute| plan.held_owners(index, attribute)).unwrap_or_default();
+        let Some(attribute) = attribute else { return Vec::new() };
+        let mut held = plan.held_owners(index, attribute);
+        if held.is_empty() {
+            held.extend(copied_from(stack, at, attribute));
+        }
         return held.into_iter().filter_map(|owner| stack.position(owner)).collect();
     };
     let Some(root) = stack.find(address) else { return Vec::new() };
-    let root = super::renames::former(stack, root).unwrap_or(root);
+    let root = predecessor(stack, at, root, attribute).unwrap_or(root);
     // Updating that resource first may cancel the replacement, which is advice for this one.
     let is_awaited = stack.action(root) == Action::Update && plan.awaited_update(index).is_some();
     if root == at || !is_change(stack.action(root)) || is_awaited {
         return Vec::new();
     }
     vec![root]
+}
+
+/// The deleted resource that an attribute referred to before it referred to a created one.
+fn predecessor(
+    stack: &StackChanges,
+    at: Position,
+    created: Position,
+    attribute: Option<&CausalAttribute>,
+) -> Option<Position> {
+    let plan = stack.plan;
+    if stack.action(created) != Action::Create {
+        return None;
+    }
+    let former = plan.matching().former[stack.order[created]].map(|former| former.change);
+    let held = attribute.map(|attribute| plan.held_owners(stack.order[at], attribute)).unwrap_or_default();
+    stack.position(former.into_iter().chain(held).find(|index| plan.happens(*index) == Action::Delete)?)
+}
+
+/// The replaced resource that an attribute refers to as a whole, as in `join("", role[*].name)`, and whose changed value it repeats.
+fn copied_from(stack: &StackChanges, at: Position, attribute: &CausalAttribute) -> Option<usize> {
+    let (plan, property) = (stack.plan, attribute.difference.property());
+    let values = |index: usize, attribute: &CausalAttribute| {
+        let edit = OwnEdit::new(at, &plan.documents(index)?, attribute)?;
+        (edit.is_edited && edit.values[0].starts_with('"')).then_some(edit.values)
+    };
+    let references = plan.inputs.graph.used(stack.order[at]).take(MAX_REFERENCES);
+    for (used, number) in references.filter(|(used, _)| plan.happens(*used) == Action::Replace) {
+        if stack.change(at).dependencies[number].property.as_ref() == Some(&property) {
+            let own = values(stack.order[at], attribute)?;
+            if plan
+                .causal_attributes(used as u32)
+                .iter()
+                .any(|other| values(used, other).as_ref() == Some(&own))
+            {
+                return Some(used);
+            }
+        }
+    }
+    None
 }

@@ -26,10 +26,15 @@ pub struct List<'e> {
 pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links]) -> Vec<List<'e>> {
     let mut instances = PositionIndex::new();
     let mut edited: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for at in stack
-        .positions()
-        .filter(|at| has_index(&stack.change(*at).address) && stack.action(*at) != Action::NoOp)
-    {
+    // Keys that contain an index shift too, which only their moves show.
+    let mut shifted = BTreeSet::new();
+    shifted.extend(
+        stack.positions().filter(|at| links[*at].is_shifted).map(|at| stack.change(at).name.as_str()),
+    );
+    let is_listed = |at: Position| {
+        has_index(&stack.change(at).address) || shifted.contains(stack.change(at).name.as_str())
+    };
+    for at in stack.positions().filter(|at| stack.action(*at) != Action::NoOp && is_listed(*at)) {
         instances.entry(stack.change(at).name.clone()).or_default().push(at);
     }
     for (number, edit) in edits.iter().enumerate().filter(|(_, edit)| edit.is_edited) {
@@ -54,8 +59,15 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
     {
         let owners =
             stack.plan.held_ids(stack.order[*at]).iter().filter_map(|held| stack.position(held.owner));
-        let parents: Vec<Position> =
-            owners.filter(|owner| is_member[*owner] && stack.action(*owner) == Action::Delete).collect();
+        // An instance can also refer to the one with its own index by name.
+        let change = stack.change(*at);
+        let index = change.address.strip_prefix(&change.name).unwrap_or_default();
+        let referenced =
+            change.dependencies.iter().filter_map(|used| stack.find(&format!("{}{index}", used.address)));
+        let parents: Vec<Position> = owners
+            .chain(referenced)
+            .filter(|owner| is_member[*owner] && stack.action(*owner) == Action::Delete)
+            .collect();
         if !parents.is_empty() && !super::renames::is_renamed(stack, *at) {
             links[*at] = Links { parents, ..Links::default() };
         }

@@ -18,8 +18,11 @@ mod claim;
 mod deferrals;
 mod edits;
 mod followers;
+mod insertions;
+mod keys;
 mod links;
 mod lists;
+mod removals;
 mod renames;
 mod sources;
 mod stack;
@@ -69,8 +72,15 @@ impl StackChanges<'_> {
         let mut claims = renames::claims(self);
         claims.extend(deferrals.claims(self, &links));
         let lists = lists::find(self, &edits, &mut links);
-        claims.extend(values::claims(self, &edits, &lists));
+        let mut of_values = values::claims(self, &edits, &lists);
+        let of_keys = keys::claims(self, &mut links);
+        keys::join(&of_keys, &mut of_values);
+        claims.extend(of_values.into_iter().chain(of_keys));
+        claims.extend(removals::claims(self, &links, &claims));
         let mut causes = merge(&claims);
+        for cause in causes.iter_mut().filter(|cause| cause.kind == PlanCauseKind::Insertion) {
+            insertions::describe(self, cause);
+        }
         let causes_of = followers::find(self, &causes, &links, &is_forcing);
         causes.extend(self.other_causes(&causes, &causes_of, &edits, &mut links));
         self.add_dependents(&mut causes, causes_of, &links);

@@ -8,16 +8,12 @@ use crate::schema::{Action, EditSource, EditSourceKind, Event, PlanCauseKind};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-/// The destroyed resource that a created one continues.
-pub fn former(stack: &StackChanges, at: Position) -> Option<Position> {
-    counterpart(stack, at, Action::Create)
-}
-
-fn counterpart(stack: &StackChanges, at: Position, action: Action) -> Option<Position> {
-    if stack.action(at) != action {
+/// The created resource that continues a deleted one.
+fn counterpart(stack: &StackChanges, at: Position) -> Option<Position> {
+    if stack.action(at) != Action::Delete {
         return None;
     }
-    let because = stack.plan.by_counterpart(stack.order[at], action)?;
+    let because = stack.plan.by_counterpart(stack.order[at], Action::Delete)?;
     if because.event != Some(Event::Renamed) {
         return None;
     }
@@ -25,7 +21,7 @@ fn counterpart(stack: &StackChanges, at: Position, action: Action) -> Option<Pos
 }
 
 pub fn claims(stack: &StackChanges) -> Vec<Claim> {
-    let renamed = stack.positions().filter_map(|at| Some((at, counterpart(stack, at, Action::Delete)?)));
+    let renamed = stack.positions().filter_map(|at| Some((at, counterpart(stack, at)?)));
     let remaining = LazyCell::new(|| RemainingModules::new(stack));
     renamed.map(|(at, created)| claim(stack, at, created, &remaining)).collect()
 }
@@ -87,6 +83,12 @@ fn claim(stack: &StackChanges, at: Position, created: Position, remaining: &Rema
         }
         (old, new) = (before.address.clone(), after.address.clone());
     }
+    if let (Some(from), Some(to)) = (&before.construct_path, &after.construct_path)
+        && from != to
+    {
+        [old, new] = moved_construct(from, to);
+        claim.keys.push(ClaimKey::Construct([old.clone(), new.clone()]));
+    }
     claim.keys.extend(key.map(ClaimKey::Renames));
     claim.words = Some([&old, &new].map(|address| without_instances(address)));
     (claim.cause.old, claim.cause.new) = (Some(old), Some(new));
@@ -104,8 +106,16 @@ fn differing_parts(before: &str, after: &str) -> [String; 2] {
     [of_parts(&old), of_parts(&new)]
 }
 
+/// `Shop/Db/Secret` and `Shop/Data/Db/Secret` give `Shop/Db` and `Shop/Data/Db`. Deeper IDs may contain the path, and so differ too.
+fn moved_construct(before: &str, after: &str) -> [String; 2] {
+    let [old, new] = [before, after].map(|path| path.split('/').collect::<Vec<_>>());
+    let shared = old.iter().zip(&new).take_while(|(old, new)| old == new).count();
+    let inner = old.len().min(new.len()).saturating_sub(shared + 1);
+    [old, new].map(|path| path[..path.len() - inner].join("/"))
+}
+
 pub fn is_renamed(stack: &StackChanges, at: Position) -> bool {
-    counterpart(stack, at, Action::Delete).is_some()
+    counterpart(stack, at).is_some()
 }
 
 /// Equal for the resources that one set of moves covers.

@@ -92,8 +92,9 @@ impl ChangedValues {
                 let site = site(origin, change, &edit.path.first_name());
                 let is_alone = origins.len() == 1;
                 evidence.is_needed |= is_confirmed || is_only_list || is_alone && origin.is_sole;
-                let is_compared =
-                    is_alone && !is_confirmed && evidence.substitutions.len() < MAX_SUBSTITUTIONS;
+                let is_compared = (is_alone || value.kind == EditSourceKind::Module)
+                    && !is_confirmed
+                    && evidence.substitutions.len() < MAX_SUBSTITUTIONS;
                 if evidence.sites.insert(site.clone())
                     && is_compared
                     && let Some(words) = &edit.words

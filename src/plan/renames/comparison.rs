@@ -1,13 +1,23 @@
 //! Compares an old object with the values planned for a slot, as the provider would after a move.
+//!
+//! The diff engine finds the differences. A slot is planned as a creation, so this drops those that exist only because the service
+//! has not supplied its values yet, and says what each of the others forces.
 
 use super::objects::Object;
-use super::values::{KnownValue, default_test};
+use super::values::KnownValue;
+use crate::diff::compare::Differences;
+use crate::diff::decide::{Documents, ResourceDecision, SiteContext};
 use crate::model::ATTRIBUTES;
 use crate::providers::facts::Forcing;
-use crate::schema::Action;
-use json_diff::json::{Document, NodeId, NodeKind};
+use crate::rules::{EqualityWord, Term, Word};
+use crate::schema::{Action, OldIs, Options};
+use json_diff::diff::{DiffSite, ListMode, PathId};
+use json_diff::json::{Document, Limits, NodeId, NodeKind};
+use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
+use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// Deeper values are compared as a whole.
 const MAX_DEPTH: usize = 8;
@@ -28,27 +38,41 @@ pub struct SlotDifference {
 pub struct SlotComparison {
     pub known: Vec<SlotDifference>,
     pub unknown: Vec<SlotDifference>,
-    /// Whether a name that forces replacement is equal, such as `metadata.name`.
+    /// Whether a name that forces replacement is equal.
     pub has_same_name: bool,
 }
 
 impl SlotComparison {
     pub fn new(object: &Object, slot: &Object) -> SlotComparison {
-        let mut walk = SlotWalk { object, slot, path: Path::default(), found: SlotComparison::default() };
-        let (old, new) = (&*object.documents.old, &*slot.documents.new);
-        let [is_old_default, is_new_default] = [old, new].map(|side| default_test(side, side.root()));
+        let mut walk = SlotWalk { object, slot, found: SlotComparison::default() };
+        let (old, new) = (&object.documents.old, &slot.documents.new);
         let successor = ATTRIBUTES.successor(&object.change.r#type, &slot.change.r#type);
-        let former_name = |name: &str| successor.and_then(|each| each.renamed.get(name).cloned());
-        for name in keys(old, Some(old.root()), new, Some(new.root())) {
-            let before = old.member(old.root(), &former_name(&name).unwrap_or_else(|| name.clone()));
-            let after = new.member(new.root(), &name);
-            let is_default = is_new_default(&name) || after.is_none() && is_old_default(&name);
-            let is_renamed = successor.is_some_and(|each| each.renamed.values().any(|old| *old == name));
-            if !is_default && !is_renamed && walk.is_compared(&name, before, after) {
-                walk.enter(Step::Key(name), before, after);
+        let renamed = || successor.into_iter().flat_map(|each| &each.renamed);
+        let is_compared = |name: &str| {
+            let is_renamed = renamed().any(|(new, old)| name == new || name == old);
+            // Two schemas can be compared only in the strings that both have.
+            let is_string = |side: &Document| {
+                side.member(side.root(), name).is_some_and(|node| side.kind(node) == NodeKind::String)
+            };
+            !is_renamed
+                && (!successor.is_some_and(|each| each.has_other_schema) || is_string(old) && is_string(new))
+        };
+        walk.compare(Rc::clone(old), Rc::clone(new), &Path::default(), &is_compared);
+        for (name, former) in renamed() {
+            if let (Some(old), Some(new)) = (part_of(old, former), part_of(new, name)) {
+                walk.compare(old, new, &property_path(name), &|_| true);
             }
         }
+        if let Some(parent) = successor.and_then(|each| each.parent.as_ref()) {
+            walk.compare_parent(parent);
+        }
         walk.add_hidden();
+        walk.found.has_same_name = ATTRIBUTES.names.iter().any(|name| {
+            slot.new.first(name).is_some()
+                && slot.new.get(name) == object.old.get(name)
+                && walk.is_compared(name)
+                && walk.forcing(&property_path(name)) == Forcing::Always
+        });
         walk.found
     }
 
@@ -65,7 +89,6 @@ impl SlotComparison {
 struct SlotWalk<'o> {
     object: &'o Object<'o>,
     slot: &'o Object<'o>,
-    path: Path,
     found: SlotComparison,
 }
 
@@ -75,9 +98,14 @@ impl SlotWalk<'_> {
     }
 
     /// Excludes the top-level properties that the provider computes, and those that the input does not show.
-    fn is_compared(&self, name: &str, before: Option<NodeId>, after: Option<NodeId>) -> bool {
+    fn is_compared(&self, name: &str) -> bool {
         let (object, slot) = (self.object, self.slot);
-        let path = Path(vec![Step::Key(name.to_owned())]);
+        let path = property_path(name);
+        let (before, after) = (path.find(&object.documents.old), path.find(&slot.documents.new));
+        // The known values leave out what a Pulumi provider has filled in.
+        if slot.new.get(name).is_none() && (after.is_some() || object.old.get(name).is_none()) {
+            return false;
+        }
         if !self.is_moved() && slot.change.replace_paths.iter().any(|forced| forced.first_name() == name) {
             return true;
         }
@@ -99,74 +127,113 @@ impl SlotWalk<'_> {
             is_unset || slot.action == Action::Update
         };
         let is_removed = is_unset && !value.is_some_and(|value| value.is_open);
+        // Providers often suppress the removal of other values, which the service has reported.
+        let is_tracked = self.forcing(&path) == Forcing::Always
+            || ATTRIBUTES.is_descriptive(name)
+            || ATTRIBUTES.is_updatable(&slot.change.r#type, name);
         !is_output
             && !is_hidden(object, before)
             && !is_hidden(slot, after)
-            && (!is_provider_value || is_removed && self.forcing(&path) == Forcing::Always)
+            && (!is_provider_value || is_removed && is_tracked)
     }
 
-    fn enter(&mut self, step: Step, before: Option<NodeId>, after: Option<NodeId>) {
-        self.path.0.push(step);
-        self.compare(before, after);
-        self.path.0.pop();
-    }
-
-    fn compare(&mut self, before: Option<NodeId>, after: Option<NodeId>) {
-        let (old, new) = (&*self.object.documents.old, &*self.slot.documents.new);
-        let kind = |side: &Document, node: Option<NodeId>| {
-            node.filter(|node| !pulumi_value::is_special(side, *node)).map(|node| side.kind(node))
-        };
-        let value =
-            |side, node: Option<NodeId>| node.map(|node| KnownValue::at(side, node)).unwrap_or_default();
-        let is_deep = self.path.0.len() >= MAX_DEPTH;
-        match (kind(old, before), kind(new, after), before, after) {
-            (_, Some(NodeKind::Map), ..) if self.is_placeholder(after) => {}
-            (Some(NodeKind::Map) | None, Some(NodeKind::Map), ..) if !is_deep => {
-                for key in keys(old, before, new, after).into_iter().filter(|key| key != "__defaults") {
-                    let member = |side: &Document, node: Option<NodeId>| side.member(node?, &key);
-                    let (before, after) = (member(old, before), member(new, after));
-                    self.enter(Step::Key(key), before, after);
-                }
-            }
-            (Some(NodeKind::List), Some(NodeKind::List), Some(list), Some(other))
-                if !is_deep && old.len(list) == new.len(other) && !self.is_set(old.len(list)) =>
+    /// Records the differences of two documents, which are the values at `base`.
+    fn compare(
+        &mut self,
+        old: Rc<Document>,
+        new: Rc<Document>,
+        base: &Path,
+        is_wanted: &dyn Fn(&str) -> bool,
+    ) {
+        let documents = Documents::new(old, new);
+        let decision = ResourceDecision::with_lists(
+            &documents,
+            Rc::default(),
+            Options::default(),
+            Rc::default(),
+            ListMode::Positions,
+        );
+        let mut recorded = BTreeSet::new();
+        for (_, context) in decision.contexts(|site| site.has_effect()) {
+            let name = base.name().map_or_else(|| context.path().first_name(), str::to_owned);
+            if is_wanted(&name)
+                && self.is_compared(&name)
+                && let Some((whole, path)) = self.whole_value(&context, base)
+                && recorded.insert(path.clone())
             {
-                for (at, (before, after)) in (0..).zip(old.elements(list).zip(new.elements(other))) {
-                    self.enter(Step::Index(at), Some(before), Some(after));
-                }
-            }
-            _ => {
-                let (old, new) = (value(old, before), value(new, after));
-                if old == new && self.is_respelled_trigger(before, after) {
-                    self.add_possible_replacement(self.path.first_name());
-                }
-                self.compare_whole(old, new);
+                self.record(&whole, &path);
             }
         }
     }
 
-    /// Triggers are compared exactly, so `"5432"` differs from `5432`, and an empty entry from none.
-    fn is_respelled_trigger(&self, before: Option<NodeId>, after: Option<NodeId>) -> bool {
-        if !self.is_moved() || !ATTRIBUTES.triggers.contains(&self.path.first_name()) {
-            return false;
-        }
-        let scalars = |side: &Document, node: Option<NodeId>| -> Vec<(NodeKind, String)> {
-            let inner = node.into_iter().flat_map(|node| side.descendants(node));
-            let scalar = |node| match side.kind(node) {
-                NodeKind::Null | NodeKind::Map | NodeKind::List => None,
-                NodeKind::String => Some((NodeKind::String, side.text(node))),
-                kind => Some((kind, side.raw(node).to_owned())),
+    /// The outermost value around a difference whose elements have no stable position: a set, or a list of another length. `None` if
+    /// the difference is inside a placeholder.
+    fn whole_value<'d>(&self, context: &SiteContext<'d>, base: &Path) -> Option<(SiteContext<'d>, Path)> {
+        let (differences, old, new) = (context.differences, context.documents.old, context.documents.new);
+        let parent = |path: &PathId| (*path != PathId::ROOT).then(|| differences.paths.parent(*path));
+        let inward: Vec<PathId> = std::iter::successors(Some(context.site.path), parent).collect();
+        for id in inward.into_iter().rev() {
+            let value =
+                SiteContext::new(differences, OldIs::Inputs, DiffSite { path: id, kind: ChangeKind::Update });
+            let path = Path([&base.0[..], &value.path().0].concat());
+            if self.is_placeholder(&value, &path) {
+                return None;
+            }
+            let is_whole = match (value.old, value.new) {
+                (Some(before), Some(after))
+                    if old.kind(before) == NodeKind::List && new.kind(after) == NodeKind::List =>
+                {
+                    old.len(before) != new.len(after) || old.len(before) > 1 && self.is_set(&path)
+                }
+                _ => false,
             };
-            inner.filter_map(scalar).collect()
-        };
-        scalars(&self.object.documents.old, before) != scalars(&self.slot.documents.new, after)
+            if is_whole || id == context.site.path || path.0.len() >= MAX_DEPTH {
+                return Some((value, path));
+            }
+        }
+        None
     }
 
-    /// Records a difference that leaves the two objects alike, but makes their move only a candidate.
-    fn add_possible_replacement(&mut self, property: String) {
+    /// Whether the provider takes two values for equal that have the same scalars, apart from their types and the empty ones.
+    fn is_equivalent(&self, value: &SiteContext, path: &Path) -> bool {
+        let (old, new) = (value.documents.old, value.documents.new);
+        let (name, r#type) = (path.first_name(), &self.slot.change.r#type);
+        // Nothing converts an untyped value, and an empty trigger differs from none.
+        if ATTRIBUTES.is_untyped(r#type, &name)
+            || ATTRIBUTES.triggers.contains(&name) && value.old.xor(value.new).is_some()
+        {
+            return path.0.len() == 1
+                && [(old, value.old), (new, value.new)]
+                    .iter()
+                    .all(|(side, node)| node.is_none_or(|node| side.kind(node) == NodeKind::Null));
+        }
+        is_rearranged(value.differences, value.site, MAX_DEPTH)
+    }
+
+    /// An object belongs to the parent whose ID its own starts with: `…/servers/shop/databases/orders`.
+    fn compare_parent(&mut self, property: &str) {
+        let Some(new) = self.slot.new.get(property) else { return };
+        let id = self.object.old.first("id").unwrap_or_default();
+        let parent = id.rsplitn(3, '/').last().unwrap_or_default();
+        if new.texts.iter().any(|text| text.eq_ignore_ascii_case(parent)) {
+            return;
+        }
+        let all = if new.is_open { &mut self.found.unknown } else { &mut self.found.known };
+        all.push(SlotDifference {
+            property: property.to_owned(),
+            forcing: Forcing::Always,
+            old: vec![parent.to_owned()],
+            new: new.texts.clone(),
+            is_computed: false,
+            is_distinguishing: true,
+        });
+    }
+
+    /// Records a difference that leaves the two objects alike.
+    fn add_subtle(&mut self, property: String, forcing: Forcing) {
         self.found.known.push(SlotDifference {
             property,
-            forcing: Forcing::Maybe,
+            forcing,
             old: Vec::new(),
             new: Vec::new(),
             is_computed: false,
@@ -175,61 +242,63 @@ impl SlotWalk<'_> {
     }
 
     /// Whether a value is a block without arguments, which modules write for unset inputs. The service keeps its own values there.
-    fn is_placeholder(&self, block: Option<NodeId>) -> bool {
-        let new = &self.slot.documents.new;
-        let is_null = |node| new.kind(node) == NodeKind::Null;
-        matches!(self.path.0.last(), Some(Step::Index(_)))
+    fn is_placeholder(&self, value: &SiteContext, path: &Path) -> bool {
+        let new = value.documents.new;
+        let is_empty = |block| {
+            new.kind(block) == NodeKind::Map
+                && new.members(block).all(|member| new.kind(member.value) == NodeKind::Null)
+        };
+        matches!(path.0.last(), Some(Step::Index(_)))
             && self.slot.facts.as_ref().is_some_and(|facts| facts.has_zero_values)
-            && block.is_some_and(|block| new.members(block).all(|member| is_null(member.value)))
-            && self.forcing(&self.path) == Forcing::Never
+            && value.new.is_some_and(is_empty)
+            && self.forcing(path) == Forcing::Never
     }
 
     /// Without facts, any list may be a set, except in a value that never reaches a service.
-    fn is_set(&self, length: u32) -> bool {
-        let facts = self.slot.facts.as_ref();
-        length > 1
-            && facts.map_or(!ATTRIBUTES.is_local(&self.slot.change.r#type), |facts| facts.is_set(&self.path))
+    fn is_set(&self, path: &Path) -> bool {
+        match &self.slot.facts {
+            Some(facts) => facts.is_set(path),
+            None => !ATTRIBUTES.is_local(&self.slot.change.r#type),
+        }
     }
 
-    fn compare_whole(&mut self, old: KnownValue, new: KnownValue) {
+    fn record(&mut self, value: &SiteContext, path: &Path) {
+        let [old, new] = known_values(value);
         let is_equal = new.fits(Some(&old));
         if is_equal && !new.is_open {
-            let is_name =
-                self.path.name().is_some_and(|name| ATTRIBUTES.names.iter().any(|each| each == name));
-            self.found.has_same_name |=
-                is_name && !new.texts.is_empty() && self.forcing(&self.path) == Forcing::Always;
+            if !self.is_equivalent(value, path) {
+                // The objects are still alike, so the move remains a candidate.
+                self.add_subtle(path.first_name(), self.forcing(path).min(Forcing::Maybe));
+            }
             return;
         }
         let facts = self.slot.facts.as_ref();
-        let is_computed = facts.is_some_and(|facts| facts.is_computed(&self.path));
+        let is_computed = facts.is_some_and(|facts| facts.is_computed(path));
         let is_default = |value: &KnownValue| match (&value.texts[..], facts) {
             ([text], Some(facts)) => {
-                facts.is_default(&self.path, text) || facts.is_default(&self.path, &format!("\"{text}\""))
+                facts.is_default(path, text) || facts.is_default(path, &format!("\"{text}\""))
             }
             _ => false,
         };
         let is_unset = new.texts.is_empty() && !new.is_open;
         // Unlike `null`, a written `false` or `0` overrides a default.
         let is_omitted = is_unset
-            && self.path.find(&self.slot.documents.new).is_none_or(|node| {
-                !matches!(self.slot.documents.new.kind(node), NodeKind::False | NodeKind::Number)
+            && value.new.is_none_or(|node| {
+                !matches!(value.documents.new.kind(node), NodeKind::False | NodeKind::Number)
             });
-        let was_omitted = self
-            .path
-            .find(&self.object.documents.old)
-            .is_none_or(|node| self.object.documents.old.kind(node) == NodeKind::Null);
+        let was_omitted = value.old.is_none_or(|node| value.documents.old.kind(node) == NodeKind::Null);
         let is_supplied = is_omitted && (is_computed || is_default(&old)) || was_omitted && is_default(&new);
-        let forcing = self.forcing(&self.path);
+        let forcing = self.forcing(path);
         // For an object that stays, the plan has already said what forces its replacement.
         if is_supplied && (self.is_moved() || forcing == Forcing::Never) {
             return;
         }
         let KnownValue { texts: mut old, .. } = old;
-        let is_distinguishing = !old.is_empty() && (!is_unset || self.path.0.len() > 1);
+        let is_distinguishing = !old.is_empty() && (!is_unset || path.0.len() > 1);
         let all = if is_equal { &mut self.found.unknown } else { &mut self.found.known };
         old.retain(|text| !is_equal || !new.has(text));
         all.push(SlotDifference {
-            property: self.path.first_name(),
+            property: path.first_name(),
             forcing,
             old,
             new: new.texts,
@@ -266,9 +335,9 @@ impl SlotWalk<'_> {
             return;
         }
         for name in ATTRIBUTES.exclusive.iter().filter(|name| old.get(name).is_none()) {
-            let path = Path(vec![Step::Key(name.clone())]);
+            let path = property_path(name);
             if facts.as_ref().is_some_and(|facts| facts.can_force(&path) == Some(true)) {
-                self.add_possible_replacement(name.clone());
+                self.add_subtle(name.clone(), Forcing::Maybe);
             }
         }
     }
@@ -280,17 +349,37 @@ fn overlaps(one: &Path, other: &Path) -> bool {
     one.0.iter().filter(is_key).zip(other.0.iter().filter(is_key)).all(|(one, other)| one == other)
 }
 
-/// The keys of two objects: the new ones, then those that only the old one has.
-fn keys(old: &Document, before: Option<NodeId>, new: &Document, after: Option<NodeId>) -> Vec<String> {
-    let mut keys = indexmap::IndexSet::new();
-    for (side, node) in [(new, after), (old, before)] {
-        let members = node
-            .filter(|node| side.kind(*node) == NodeKind::Map)
-            .into_iter()
-            .flat_map(|node| side.members(node));
-        for member in members {
-            keys.insert(side.text(member.key));
-        }
+fn property_path(name: &str) -> Path {
+    Path(vec![Step::Key(name.to_owned())])
+}
+
+/// One property as a document, which is null if the property is absent.
+fn part_of(document: &Document, name: &str) -> Option<Rc<Document>> {
+    let json = document.member(document.root(), name).map_or("null", |node| document.raw(node));
+    pulumi_value::read(json.into(), Limits::default()).ok().map(Rc::new)
+}
+
+fn known_values(value: &SiteContext) -> [KnownValue; 2] {
+    let known = |side, node: Option<NodeId>| node.map(|node| KnownValue::at(side, node)).unwrap_or_default();
+    [known(value.documents.old, value.old), known(value.documents.new, value.new)]
+}
+
+/// Whether two values differ only in the order of lists, the layout of JSON, the types of scalars and empty values.
+fn is_rearranged(differences: &Differences, site: DiffSite, depth: usize) -> bool {
+    let value = SiteContext::new(differences, OldIs::Inputs, site);
+    let [old, new] = known_values(&value);
+    if old != new || depth == 0 {
+        return false;
     }
-    keys.into_iter().collect()
+    let words = match value.new.map(|node| value.documents.new.kind(node)) {
+        _ if old.texts.len() <= 1 => return true,
+        Some(NodeKind::String) => &[EqualityWord::IamPolicy, EqualityWord::Json][..],
+        _ => &[EqualityWord::Set],
+    };
+    words.iter().any(|word| {
+        let retried = differences.retry(site, &[Term::new(Word::Equality(*word), "")]);
+        let Some(inner) = retried.nested else { return retried.classification.is_same() };
+        let mut remaining = inner.all.iter().filter(|each| each.classification.has_effect());
+        remaining.all(|each| is_rearranged(&inner, each.site, depth - 1))
+    })
 }

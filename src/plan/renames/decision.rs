@@ -70,4 +70,6 @@ pub struct MoveEffect {
     pub(super) verdict: Option<ReallyChanges>,
     /// For a dependent, the slot that supplies each unknown property.
     pub sources: Vec<(String, usize)>,
+    /// The other objects that must move for this one to be kept.
+    pub needs: Vec<usize>,
 }

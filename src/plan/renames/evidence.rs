@@ -142,6 +142,10 @@ impl MoveEvidence {
         // The first matching row wins.
         let table = [
             (self.is_conflict(), None),
+            (
+                may_be_rotation(object, slot) && (is_linked || is_near || self.weight > 0),
+                ask(MoveDoubt::Rotation),
+            ),
             (self.is_same_identity == Some(true), Some((Grade::Certain, None))),
             (around.siblings == Siblings::Disagree && !is_identified, ask(MoveDoubt::ValuesDiffer)),
             (is_linked, Some((Grade::Likely, None))),
@@ -214,6 +218,17 @@ impl Surroundings {
         }
         Some(around)
     }
+}
+
+/// Whether a credential changes its name, or any generated value its key or that of its module. Its consumers follow in a rotation too.
+fn may_be_rotation(object: &Object, slot: &Object) -> bool {
+    let r#type = &object.change.r#type;
+    let has_new_key = object.keys.iter().any(|key| is_text(key) && !slot.keys.contains(key))
+        && slot.keys.iter().any(|key| is_text(key) && !object.keys.contains(key));
+    if ATTRIBUTES.is_credential(r#type) {
+        return has_new_key || object.place.name != slot.place.name;
+    }
+    has_new_key && ATTRIBUTES.is_generated(r#type)
 }
 
 /// Whether a dependent of the slot held a value that only the object can have supplied.

@@ -20,13 +20,14 @@ mod shifts;
 mod simulation;
 mod values;
 
+pub use comparison::SlotComparison;
 pub use decision::{MoveKind, MoveSet, Moves};
 pub use evidence::MIN_NAME_LENGTH;
 pub use matching::{Counterpart, Matching};
+pub use objects::Objects;
 pub use values::{KnownValue, Values};
 
 use crate::plan::ReviewedPlan;
-use objects::Objects;
 
 impl ReviewedPlan {
     /// The moves and their predicted effect, decided on first use.

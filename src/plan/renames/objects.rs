@@ -105,14 +105,19 @@ impl<'p> Objects<'p> {
         let mut keys = instances(&place.module);
         keys.push(place.key.clone());
         keys.retain(|key| !key.is_empty());
+        let [mut old, mut new] = [&documents.old, &documents.new].map(|side| Values::of(side));
+        if !change.tool.plans_state {
+            old.drop_auto_name(&place.name);
+            new.drop_auto_name(&place.name);
+        }
         Some(Object {
             index,
             change,
             action,
             place,
             keys,
-            old: Values::of(&documents.old),
-            new: Values::of(&documents.new),
+            old,
+            new,
             documents,
             identities,
             exported,
@@ -177,6 +182,12 @@ pub fn add(index: &mut Index, key: String, change: usize) {
 /// Whether an instance key, with its brackets, is a `count` index.
 pub fn is_index(key: &str) -> bool {
     !key.is_empty() && !is_text(key)
+}
+
+/// Whether two instance keys are positions in one list: `[0]` and `[1]`, or `["admins-0"]` and `["admins-1"]`.
+pub fn differ_in_index(old: &str, new: &str) -> bool {
+    let letters = |key: &str| key.replace(|mark: char| mark.is_ascii_digit(), "");
+    !old.is_empty() && letters(old) == letters(new)
 }
 
 /// Whether an instance key is a `for_each` key.

@@ -8,10 +8,11 @@ use super::evidence::{MoveEvidence, Siblings, Surroundings};
 use super::lineage::{ParentChoice, Placement};
 use super::matching::{Counterpart, Matching};
 use super::objects::{
-    FEW, Index, Object, Objects, add, bare, changed_key, has_other_key, in_stack, is_index, is_text,
+    FEW, Index, Object, Objects, add, bare, changed_key, differ_in_index, has_other_key, in_stack, is_index,
+    is_text,
 };
 use crate::model::ATTRIBUTES;
-use crate::model::address::has_index;
+use crate::model::address::has_numbered_key;
 use crate::providers::facts::Forcing;
 use crate::schema::{Action, Grade, MoveDoubt};
 use json_diff::sort::Order;
@@ -362,9 +363,9 @@ fn involved<'o>(objects: &'o Objects<'o>) -> Vec<&'o Object<'o>> {
             continue;
         };
         if matches!(action, Action::Create | Action::Delete) {
-            add(&mut by_type, in_stack(change, ATTRIBUTES.latest_type(&change.r#type)), index);
+            add(&mut by_type, in_stack(change, ATTRIBUTES.type_family(&change.r#type)), index);
         }
-        if has_index(&change.address) {
+        if has_numbered_key(&change.address) {
             add(&mut by_list, in_stack(change, &change.name), index);
         }
     }
@@ -402,7 +403,9 @@ fn can_move(objects: &Objects, object: &Object, slot: &Object) -> bool {
             old.name == new.name
                 && old.other_reasons.is_empty()
                 && object.keys.len() == slot.keys.len()
-                && keys.next().is_some_and(|(old, new)| is_index(old) && is_index(new))
+                && keys.next().is_some_and(|(old, new)| differ_in_index(old, new))
+                && (object.keys.iter().any(|key| is_index(key))
+                    || ![object.action, slot.action].contains(&Action::Update))
                 && keys.next().is_none()
         }
         _ => false,
@@ -410,7 +413,7 @@ fn can_move(objects: &Objects, object: &Object, slot: &Object) -> bool {
 }
 
 fn key_of(object: &Object, text: &str) -> String {
-    in_stack(object.change, &format!("{}\n{text}", ATTRIBUTES.latest_type(&object.change.r#type)))
+    in_stack(object.change, &format!("{}\n{text}", ATTRIBUTES.type_family(&object.change.r#type)))
 }
 
 /// Lookup keys for the type alone, and for the parts of an address that a rename may keep.

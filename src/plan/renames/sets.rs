@@ -85,7 +85,11 @@ impl Decider<'_> {
             let is_open = is_kept(object)
                 && self.wholes[object].is_none()
                 && self.kind(object, slot.change) == MoveKind::Rename;
-            if is_open && let Some((whole, covered)) = self.blocks.widest(&self.matching, object, slot.change)
+            if is_open
+                && let Some((whole, covered)) = self.blocks.widest(&self.matching, object, slot.change)
+                && !covered.iter().any(|each| {
+                    self.matching.later[*each].is_some_and(|slot| slot.doubt == Some(MoveDoubt::Rotation))
+                })
             {
                 for object in covered {
                     self.wholes[*object] = Some(whole.clone());
@@ -145,6 +149,23 @@ impl Decider<'_> {
         )
     }
 
+    /// The slots with the same index that a shifted slot refers to. Their values may be known, so that the simulation needs none of them.
+    fn shifted_references(&self, object: usize, slot: usize) -> Vec<usize> {
+        if self.kind(object, slot) != MoveKind::Shift {
+            return Vec::new();
+        }
+        let change = &self.objects.changes()[slot];
+        let index = change.address.strip_prefix(&change.name).unwrap_or_default();
+        let referenced = change
+            .dependencies
+            .iter()
+            .flat_map(|used| self.objects.at(change, &format!("{}{index}", used.address)));
+        referenced
+            .copied()
+            .filter(|other| self.matching.former[*other].is_some_and(|former| former.doubt.is_none()))
+            .collect()
+    }
+
     /// The members of each set.
     fn groups(&self, predicted: &NextPlan) -> Vec<Vec<usize>> {
         let mut pairs = self.matching.pairs();
@@ -156,7 +177,9 @@ impl Decider<'_> {
         let mut leaders = vec![None; edits.len()];
         for (object, slot) in pairs.iter().filter(|(_, slot)| slot.doubt.is_none()) {
             let parents = predicted.kept[slot.change].iter().flat_map(|kept| &kept.parents);
-            for parent in parents.filter_map(|(_, parent)| Some(self.matching.former[*parent]?.change)) {
+            let parents =
+                parents.map(|(_, parent)| *parent).chain(self.shifted_references(*object, slot.change));
+            for parent in parents.filter_map(|parent| Some(self.matching.former[parent]?.change)) {
                 if edit_of[parent] != edit_of[*object] && self.follows(*object, parent) == Some(true) {
                     leaders[edit_of[*object]].get_or_insert(edit_of[parent]);
                 }
@@ -202,7 +225,9 @@ impl Decider<'_> {
             let moves =
                 effects[object].take().filter(|_| object != slot).map(|own| own.moves).unwrap_or_default();
             let sources = if object == slot { kept.parents.clone() } else { Vec::new() };
-            effects[object] = Some(MoveEffect { set: number, member, moves, is_avoided, verdict, sources });
+            let needs = needed_moves(kept, recommended, &effects);
+            effects[object] =
+                Some(MoveEffect { set: number, member, moves, is_avoided, verdict, sources, needs });
             if set.kind != MoveKind::Shift
                 && let Some(created) = &mut effects[slot]
             {
@@ -259,6 +284,20 @@ impl Decider<'_> {
     }
 }
 
+/// The nearest moved objects on which a kept slot depends. The effects of its parents are complete.
+fn needed_moves(kept: &Kept, recommended: &Matching, effects: &[Option<MoveEffect>]) -> Vec<usize> {
+    let mut needs = Vec::new();
+    for (_, parent) in &kept.parents {
+        match recommended.former[*parent] {
+            Some(moved) => needs.push(moved.change),
+            None => needs.extend(effects[*parent].iter().flat_map(|effect| &effect.needs)),
+        }
+    }
+    needs.order();
+    needs.dedup();
+    needs
+}
+
 fn add_remaining(set: &mut MoveSet, kept: &Kept) {
     for property in &kept.remaining {
         if set.remaining.len() < MAX_REMAINING && !set.remaining.contains(property) {
@@ -268,5 +307,13 @@ fn add_remaining(set: &mut MoveSet, kept: &Kept) {
 }
 
 fn effect(set: usize, member: usize, moves: Vec<AddressMove>) -> MoveEffect {
-    MoveEffect { set, member, moves, is_avoided: false, verdict: None, sources: Vec::new() }
+    MoveEffect {
+        set,
+        member,
+        moves,
+        is_avoided: false,
+        verdict: None,
+        sources: Vec::new(),
+        needs: Vec::new(),
+    }
 }

@@ -50,6 +50,17 @@ impl Values {
         self.0.retain(|name, _| keep(name));
     }
 
+    /// Drops a name that Pulumi has made from the logical name and seven or eight random hexadecimal digits.
+    pub(super) fn drop_auto_name(&mut self, logical_name: &str) {
+        let is_generated = |text: &str| {
+            let suffix = text.strip_prefix(logical_name).unwrap_or_default().trim_start_matches(['-', '_']);
+            // Eight decimal digits may be a date.
+            let has_length = suffix.len() == 7 || suffix.len() == 8 && suffix.contains(char::is_alphabetic);
+            has_length && suffix.bytes().all(|byte| byte.is_ascii_hexdigit())
+        };
+        self.0.retain(|_, value| !matches!(&value.texts[..], [only] if is_generated(only)));
+    }
+
     pub fn iter(&self) -> impl Iterator<Item = (&str, &KnownValue)> {
         self.0.iter().map(|(name, value)| (name.as_str(), value))
     }
@@ -66,7 +77,7 @@ impl Values {
 }
 
 /// Returns a test for the properties of an object that a Pulumi provider filled in.
-pub fn default_test(document: &Document, object: NodeId) -> impl Fn(&str) -> bool {
+fn default_test(document: &Document, object: NodeId) -> impl Fn(&str) -> bool {
     let defaults = document.member(object, "__defaults").map(|names| KnownValue::at(document, names));
     move |name| name == "__defaults" || defaults.as_ref().is_some_and(|names| names.has(name))
 }

@@ -26,8 +26,15 @@ const EXPOSURE_WORDS: [&str; 7] = ["access", "auth", "password", "public", "rete
 impl ReviewedPlan {
     /// The attributes that are not null, in input order. Lists of scalars are one value.
     pub fn attribute_values(&self, id: u32) -> Vec<AttributeValue> {
-        let Some(change) = self.changes().get(id as usize) else { return Vec::new() };
-        let action = self.happens(id as usize);
+        if id as usize >= self.changes().len() {
+            return Vec::new();
+        }
+        self.values_as(id, self.happens(id as usize))
+    }
+
+    /// The attributes that a resource would list if this were its action.
+    pub(in crate::plan) fn values_as(&self, id: u32, action: Action) -> Vec<AttributeValue> {
+        let change = &self.changes()[id as usize];
         let is_listed =
             change.section == Section::Planned && matches!(action, Action::Create | Action::Delete);
         let Some(reviewed) = is_listed.then(|| self.resource(id)).flatten() else { return Vec::new() };

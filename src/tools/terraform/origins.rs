@@ -5,7 +5,7 @@
 
 use super::module::{Module, references, references_of};
 use super::written::expressions;
-use crate::model::address::{parts, without_instances};
+use crate::model::address::{WantedInstance, parts, without_instances};
 use crate::model::{AttributeTrace, DependsOn, ModuleInputs, TracedOrigin};
 use crate::schema::{EditSource, EditSourceKind};
 use crate::syntax::cursor::Cursor;
@@ -33,19 +33,62 @@ pub fn traces(module: &Module, resource: Cursor, variables: Option<Cursor>) -> V
         tracer.expression(module, &references_of(expression, resource), None, true);
         traces.push(tracer.trace);
     }
+    let origins = repetition(module, resource, variables);
+    if !origins.is_empty() {
+        traces.push(AttributeTrace {
+            attribute: "for_each".to_owned(),
+            origins,
+            ..AttributeTrace::default()
+        });
+    }
     traces
 }
 
-/// Traces every input that a module is given.
+/// Traces the `for_each` of a block in `module`.
+fn repetition(module: &Module, block: Cursor, variables: Option<Cursor>) -> Vec<TracedOrigin> {
+    let mut tracer = Tracer { trace: AttributeTrace::default(), variables, followed: 0 };
+    tracer.expression(
+        module,
+        &block.get("for_each_expression").map(references).unwrap_or_default(),
+        None,
+        true,
+    );
+    tracer.trace.origins
+}
+
+/// Traces every input that a module is given, and those that it gives to the modules that it calls.
 pub fn inputs(module: &Module, variables: Option<Cursor>) -> ModuleInputs {
+    let mut inputs = own_inputs(module, variables);
+    if module.external().is_none() {
+        for (name, call) in module.cursor.members_of("module_calls") {
+            let inner = module.inner(&name, WantedInstance::Any, call, call.get("module").unwrap_or(call));
+            inputs.calls.push(own_inputs(&inner, variables));
+        }
+    }
+    inputs
+}
+
+fn own_inputs(module: &Module, variables: Option<Cursor>) -> ModuleInputs {
     let given = module.calls.map_or(variables, |(_, call)| call.get("expressions"));
-    let mut origins = Vec::new();
+    let mut inputs = ModuleInputs { module: module.address(), ..ModuleInputs::default() };
     for (name, _) in given.map(Cursor::members).unwrap_or_default().take(MAX_INPUTS) {
         let mut tracer = Tracer { trace: AttributeTrace::default(), variables, followed: 0 };
         tracer.expression(module, &[format!("var.{name}")], None, true);
-        origins.extend(tracer.trace.origins.into_iter().map(|origin| (name.clone(), origin)));
+        inputs.suppliers.extend(tracer.trace.suppliers);
+        inputs.origins.extend(tracer.trace.origins.into_iter().map(|origin| (name.clone(), origin)));
     }
-    ModuleInputs { module: module.address(), origins }
+    if let Some((caller, call)) = module.calls {
+        inputs.repetition = repetition(caller, call, variables);
+        let value = Some(EditSource::new(EditSourceKind::Module, &inputs.module, ""));
+        inputs.call = Some(TracedOrigin {
+            value,
+            argument: None,
+            constant: None,
+            is_sole: false,
+            is_per_instance: false,
+        });
+    }
+    inputs
 }
 
 struct Tracer<'c> {
@@ -93,6 +136,10 @@ impl Tracer<'_> {
                 }
                 ("local", ..) if is_editable => self.push(origin(EditSourceKind::Value, None)),
                 ("data", ..) if is_editable => self.push(origin(EditSourceKind::Data, None)),
+                ("module", Some(name), _) if is_editable => {
+                    self.trace.is_open = true;
+                    self.trace.suppliers.push(format!("{}module.{name}", module.prefix));
+                }
                 ("local" | "data" | "module", ..) => self.trace.is_open = true,
                 _ => {}
             }

@@ -89,7 +89,7 @@ export function typesOnly(report: PlainReport): PlainReport {
 function bareCause(cause: PlanCause, names: Names): PlanCause {
   const { kind, probable, forces, affects, creates, reads, pending } = cause;
   const address = (value: string | null) =>
-    kind === "rename" && value !== null ? names.address(value) : null;
+    (kind === "rename" || kind === "module-removal") && value !== null ? names.address(value) : null;
   return {
     ...{ kind, probable, forces, affects, creates, reads, pending },
     sources: cause.sources.map(({ kind, block, name }) => ({ kind, block, name: names.address(name) })),

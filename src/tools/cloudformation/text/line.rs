@@ -125,6 +125,8 @@ pub struct DiffHeader<'t> {
     pub id: &'t str,
     pub action: Action,
     pub chance: Chance,
+    /// The target in `(OR move to Stack.Id via refactoring)`.
+    pub move_to: Option<&'t str>,
 }
 
 impl<'t> DiffHeader<'t> {
@@ -135,6 +137,7 @@ impl<'t> DiffHeader<'t> {
         id: "(unknown resource)",
         action: Action::Update,
         chance: Chance::Yes,
+        move_to: None,
     };
 
     fn parse(mark: char, entry: &'t str) -> Option<Self> {
@@ -154,7 +157,10 @@ impl<'t> DiffHeader<'t> {
             .find_map(|(impact, action)| Some((rest.strip_suffix(impact)?, impact, *action)))?;
         let (path, id) = names.rsplit_once(' ').unwrap_or(("", names));
         let chance = if impact.starts_with(" may") { Chance::Maybe } else { Chance::Yes };
-        (!id.is_empty()).then_some(DiffHeader { r#type, path: path.trim(), id, action, chance })
+        let move_to = entry
+            .split_once(" (OR move to ")
+            .and_then(|(_, rest)| rest.trim_end().strip_suffix(" via refactoring)"));
+        (!id.is_empty()).then_some(DiffHeader { r#type, path: path.trim(), id, action, chance, move_to })
     }
 }
 

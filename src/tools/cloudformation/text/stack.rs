@@ -71,7 +71,8 @@ impl<'t> PrintedStack<'t> {
         let emitter = StackEmitter { stack: self.index, differ: Differ(&changes), parameters };
         let first = builder.changes.len();
         emitter.resources(builder, &transitions);
-        for (change, (_, tree)) in builder.changes[first..].iter_mut().zip(self.resources) {
+        for (change, (header, tree)) in builder.changes[first..].iter_mut().zip(self.resources) {
+            change.stated_move = header.move_to.map(str::to_owned);
             tree.annotate(change);
         }
         for (name, [old, new]) in &self.outputs {
