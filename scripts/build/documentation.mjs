@@ -10,40 +10,59 @@ import { highlight } from "./highlight.mjs";
 
 /** The menu's groups, each with its pages: the file and its label. */
 const MENU = {
-  "Getting started": {
+  Start: {
     "index.md": "Quick start",
     "installation.md": "Installation",
-    "reports.md": "Reading a report",
   },
-  "Fixing a plan": {
+  "Review a plan": {
+    "reports.md": "Reading a report",
     "replacements.md": "Replacements",
-    "spurious-changes.md": "Spurious changes",
     "renames.md": "Renames",
+    "spurious-changes.md": "Spurious changes",
     "data-loss.md": "Data loss",
   },
-  Integrating: {
-    "pipeline.md": "CI and monorepos",
+  CI: {
+    "pipeline.md": "Setup recipes",
+    "gates.md": "Gates and approvals",
+  },
+  "Compare two documents": {
+    "old-and-new.md": "Old and new JSON",
+  },
+  "Build on it": {
     "javascript.md": "Using JavaScript",
     "providers.md": "Writing a provider",
     "element.md": "Embedding",
   },
-  Inputs: {
-    "old-and-new.md": "Getting old and new JSON",
-    "input-formats.md": "Input formats",
-    "plan-text.md": "Plan text",
-    "cloudformation.md": "CloudFormation and CDK",
-  },
   Reference: {
     "command-line.md": "CLI",
+    "input-formats.md": "Input formats",
+    "cloudformation.md": "CloudFormation and CDK",
     "api.md": "API",
     "rules.md": "Rules",
-    "causes.md": "Causes of differences",
-    "provider-facts.md": "Provider facts",
-  },
-  Project: {
+    "causes.md": "Kinds of differences",
+    "benchmarks.md": "Accuracy and speed",
     "upgrading.md": "Upgrading",
-    "benchmarks.md": "Benchmarks",
   },
+};
+
+/** Former pages and sections, with their addresses now. A section that is not listed follows its page. */
+const MOVED = {
+  "plan-text.md": "input-formats.md#terraform-plan-text",
+  "plan-text.md#gates": "gates.md#exit-codes",
+  "plan-text.md#what-json-adds": "input-formats.md#what-json-adds",
+  "provider-facts.md": "old-and-new.md#provider-facts",
+  "provider-facts.md#types": "old-and-new.md#types",
+  "provider-facts.md#limits": "old-and-new.md#limits",
+  "command-line.md#gates": "gates.md",
+  "command-line.md#allow-files": "gates.md#allow-files",
+  "command-line.md#missing-plans": "gates.md#missing-plans",
+  "command-line.md#exit-codes": "gates.md#exit-codes",
+  "index.md#package": "javascript.md",
+  "index.md#playground": "element.md",
+  "reports.md#comparing-two-documents": "old-and-new.md#verdicts",
+  "cloudformation.md#javascript": "api.md#options",
+  "upgrading.md#upgrading-from-040": "upgrading.md#upgrading-to-050",
+  "upgrading.md#early-builds-of-010": "upgrading.md#versions-without-compareplans",
 };
 
 export const PAGES = Object.fromEntries(Object.values(MENU).flatMap(Object.entries));
@@ -56,9 +75,10 @@ export function buildDocumentation() {
   const folder = join(pageFolder, "docs");
   const template = readFileSync(join(source, "page.html"), "utf8");
   const pages = Object.keys(PAGES).map((file) => pageOf(file));
-  checkLinks(pages);
+  checkLinks([...pages, ...Object.entries(MOVED).map(redirectAsPage)]);
   mkdirSync(folder, { recursive: true });
   for (const page of pages) writeFileSync(join(folder, page.file), filled(template, page));
+  writeRedirects(folder);
   const sections = pages.flatMap(({ file, headings }) =>
     headings.map(({ id, title, text }) => ({
       href: `${file}#${id}`,
@@ -68,7 +88,7 @@ export function buildDocumentation() {
     })),
   );
   writeFileSync(join(folder, "sections.js"), `export const sections = ${JSON.stringify(sections)};\n`);
-  const own = ["documentation.css", "examples.js"].map((name) => join(source, name));
+  const own = ["documentation.css", "examples.js", "redirect.js"].map((name) => join(source, name));
   const onDemand = ["module-text.js", "provider-facts.js", "cloudformation-schemas.js"];
   const shared = [
     elementFile,
@@ -78,6 +98,22 @@ export function buildDocumentation() {
   const pictures = readdirSync(documents).filter((name) => /\.(png|svg)$/.test(name));
   for (const file of [...own, ...shared, ...pictures.map((name) => join(documents, name))])
     copyFileSync(file, join(folder, basename(file)));
+}
+
+/** Lets `checkLinks` check a redirect's target, without making its old address a valid link. */
+function redirectAsPage([from, to]) {
+  const [path, anchor] = to.split("#");
+  return { source: `${from} (moved)`, headings: [], links: [{ path, anchor }] };
+}
+
+/** Writes the table that redirect.js reads, and a stub for each former page. */
+function writeRedirects(folder) {
+  const moved = Object.entries(MOVED).map((pair) => pair.map((address) => address.replace(".md", ".html")));
+  writeFileSync(join(folder, "moved.js"), `export const moved = new Map(${JSON.stringify(moved)});\n`);
+  const stub = readFileSync(join(source, "moved.html"), "utf8");
+  for (const [from, to] of moved) {
+    if (!from.includes("#")) writeFileSync(join(folder, from), stub.replaceAll("TARGET", to));
+  }
 }
 
 const searchText = (markdown) => markdown.replace(/\]\([^)]*\)|[`[]/g, "");
@@ -135,7 +171,7 @@ const anchorOf = (heading) =>
     .replace(/\s/g, "-");
 
 /** The parts of an example by what the comment line above each says; none where nothing is compared. */
-export function partsOf({ info, content }) {
+function partsOf({ info, content }) {
   if (info !== "jsonc") return undefined;
   const parts = Object.fromEntries(
     [...content.matchAll(/^\/\/ (\w+) ?(.*)\n((?:(?!\/\/ ).*\n)*)/gm)].map(([, name, said, text]) => [

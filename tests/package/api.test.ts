@@ -830,7 +830,7 @@ describe("with memory for 16 MB", () => {
   });
 });
 
-const EXAMPLES = ["README.md", "docs/index.md", "docs/javascript.md", "docs/providers.md"].flatMap((file) => {
+const EXAMPLES = ["README.md", "docs/javascript.md", "docs/providers.md"].flatMap((file) => {
   const text = readFileSync(join(import.meta.dirname, "..", "..", file), "utf8");
   return [...text.matchAll(/```js\n([\s\S]*?)```/g)].map(([, code = ""], at) => ({ file, at, code }));
 });

@@ -6,7 +6,7 @@ import { basename, join } from "node:path";
 import { describe, expect, inject, test } from "vitest";
 import { compare, init, type Options } from "whyreplace";
 import { pageFolder } from "../../scripts/build/built.mjs";
-import { PAGES, partsOf } from "../../scripts/build/documentation.mjs";
+import { PAGES } from "../../scripts/build/documentation.mjs";
 import { toolPath } from "../../scripts/process.mjs";
 import { Site, violations } from "../browser/page.js";
 import { packed } from "../support/packed.js";
@@ -16,16 +16,16 @@ const site = await Site.open(join(pageFolder, "docs"));
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, "..", "..", path), "utf8");
 
-/** Each cause in docs/causes.md: its heading, name and example. */
-const CAUSES = read("docs/causes.md")
-  .split(/^### /m)
-  .slice(1)
-  .map((section) => {
-    const [title = ""] = section.split("\n");
-    const [, cause = ""] = /^`([^`]+)`\./m.exec(section) ?? [];
-    const [, content = ""] = /```jsonc\n([\s\S]*?)```/.exec(section) ?? [];
-    return { title, cause, parts: partsOf({ info: "jsonc", content }) ?? {} };
-  });
+/** Examples of the causes that docs/causes.md describes in words. */
+const EXAMPLES: Record<string, Record<string, string>> = JSON.parse(read("tests/page/cause-examples.json"));
+
+/** Each row of docs/causes.md: its cause and example. */
+const CAUSES = [...read("docs/causes.md").matchAll(/^\| `(?!cause`)(.+?)` \|(?: `(.+?)` → `(.+?)`)?/gm)].map(
+  ([, cause = "", old, now]) => ({
+    cause,
+    parts: EXAMPLES[cause] ?? { old: `{"value": ${old}}`, new: `{"value": ${now}}` },
+  }),
+);
 
 test("each cause is explained once", () => {
   const [, words = ""] = /export type Cause =([^;]+);/.exec(read("js/generated/types.ts")) ?? [];
@@ -34,7 +34,7 @@ test("each cause is explained once", () => {
   expect(CAUSES.map(({ cause }) => cause).sort()).toEqual(all.sort());
 });
 
-test.each(CAUSES)("the example shows it: $title", ({ cause, parts }) => {
+test.each(CAUSES)("the example shows it: $cause", ({ cause, parts }) => {
   const { old, state, new: now = "", rules, type, returned } = parts;
   const options: Options = {
     ...(rules === undefined ? {} : { rules }),
@@ -104,6 +104,19 @@ describe("the site", () => {
   test(first, () => showsPage(first));
   test.each(others)("%s", { tags: "slow" }, showsPage);
 
+  test.each([
+    ["plan-text.html", "input-formats.html#terraform-plan-text"],
+    ["plan-text.html#gates", "gates.html#exit-codes"],
+    ["provider-facts.html#effects", "old-and-new.html#provider-facts"],
+    ["command-line.html#allow-files", "gates.html#allow-files"],
+    ["#playground", "element.html"],
+  ])("%s redirects to %s", async (from, to) => {
+    const { page } = await site.tab();
+    await page.goto(site.url + from, { waitUntil: "commit" });
+    await expect.poll(() => page.url()).toBe(site.url + to);
+    await page.locator(to.includes("#") ? ":target" : "main h1").waitFor();
+  });
+
   test("search finds a section without sending the query", async () => {
     const { page } = await site.tab();
     await page.goto(`${site.url}installation.html`);
@@ -125,6 +138,8 @@ describe("the site", () => {
     ["for_each", "renames.html#from-count-to-for_each"],
     ["import", "replacements.html#imports"],
     ["ignore_changes", "spurious-changes.html#ignore_changes"],
+    ["exit codes", "gates.html#exit-codes"],
+    ["azure devops pipelines", "pipeline.html#other-runners"],
     ["ForceNew", "replacements.html#forcenew-attributes"],
     ["old and new json", "old-and-new.html#getting-old-and-new-json"],
   ])("the first search result for %s is its guide", async (query, href) => {
@@ -146,7 +161,7 @@ describe("the site", () => {
     const { page } = await site.tab();
     await page.setViewportSize({ width: 1440, height: 900 });
     await page.goto(`${site.url}installation.html`);
-    const link = page.getByRole("list", { name: "Fixing a plan" }).getByRole("link", { name: "Renames" });
+    const link = page.getByRole("list", { name: "Review a plan" }).getByRole("link", { name: "Renames" });
     expect(await link.isVisible()).toBe(true);
     await page.setViewportSize({ width: 390, height: 844 });
     expect(await link.isVisible()).toBe(false);

@@ -488,8 +488,7 @@ describe("the manifest", () => {
   );
 
   test("and the example of the documentation works", () => {
-    const quickStart = readFileSync("docs/index.md", "utf8");
-    const [, example = ""] = /```html\n[\s\S]*?(<why-replace[\s\S]*?)```/.exec(quickStart) ?? [];
+    const [, example = ""] = /```html\n[\s\S]*?(<why-replace[\s\S]*?)```/.exec(documented) ?? [];
     return within({ body: example }, async (host) => {
       await host.title().waitFor();
       expect(await actionsIn(host.element())).toEqual(["replace", "no-op"]);

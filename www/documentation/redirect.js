@@ -1,0 +1,9 @@
+// Follows a moved page or section. A static host cannot, because it never sees the fragment.
+
+import { moved } from "./moved.js";
+
+// Some hosts serve pages without their extension.
+const name = location.pathname.split("/").at(-1) || "index";
+const page = name.endsWith(".html") ? name : `${name}.html`;
+const target = moved.get(page + location.hash) ?? moved.get(page);
+if (target !== undefined) location.replace(target);
