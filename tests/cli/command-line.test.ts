@@ -119,10 +119,12 @@ describe("as text", () => {
   });
 
   test("the documentation shows the actual output", () => {
-    const shown = ["README.md", "docs/command-line.md"].flatMap((file) => [
-      ...readFileSync(join(home, file), "utf8").matchAll(/^\$ npx whyreplace (.+)\n([\s\S]*?)^```$/gm),
+    const shown = ["README.md", "docs/reports.md", "docs/command-line.md"].flatMap((file) => [
+      ...readFileSync(join(home, file), "utf8").matchAll(
+        /^\$ (?:whyreplace|node dist\/package\/cli\.js) (.+)\n([\s\S]*?)^```$/gm,
+      ),
     ]);
-    expect(shown).toHaveLength(2);
+    expect(shown).toHaveLength(3);
     for (const [, files = "", printed] of shown) expect(run(files.split(" "), {}, home).out).toBe(printed);
   });
 
@@ -548,7 +550,7 @@ describe("--allow", () => {
   });
 
   test("the documented allow file approves the documented gate", () => {
-    const page = readFileSync(join(home, "docs", "command-line.md"), "utf8");
+    const page = readFileSync(join(home, "docs", "gates.md"), "utf8");
     const [, command = "", allowed = ""] =
       /^whyreplace (.+ --allow .+)\n[\s\S]*?```json\n(.+)/m.exec(page) ?? [];
     const [entry] = JSON.parse(allowed);
