@@ -222,6 +222,10 @@ impl Comparison {
         self.content.read(|content| {
             let ReviewedContent::Plan(plans) = content else { return };
             for (plan, first_id) in plans.plans() {
+                // An empty plan has the same first ID as the next one.
+                if plan.changes().is_empty() {
+                    continue;
+                }
                 let mut by_plan = self.advice.borrow_mut();
                 for (cause, fixes) in &by_plan.entry(first_id).or_insert_with(|| PlanAdvice::new(plan)).causes
                 {

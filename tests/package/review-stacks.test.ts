@@ -79,3 +79,10 @@ test("names are required and unique", () => {
   for (const inputs of [[], [input, input], [{ ...input, name: "" }]])
     expect(() => reviewStacks(inputs)).toThrow(TypeError);
 });
+
+test("an empty plan does not take the causes of the next one", () => {
+  const report = stacks({ empty: terraformPlan({}), next: change("one", "two") });
+  const alone = review(change("one", "two"));
+  expect(report.causes).toEqual(alone.causes);
+  expect(report.resources[0]?.fixes).toEqual(alone.resources[0]?.fixes);
+});
