@@ -59,7 +59,7 @@ function printed(
   const options = { verbose, gated: gate.failOn.length > 0 };
   const view = () => (isAboutPlans ? comparedPlansView(shown, options) : reportView(shown, options));
   const result = outcome && gateView(outcome, { verbose, isComment: output === "markdown" });
-  if (output === "markdown") return [renderMarkdown(view(), { title }, result)];
+  if (output === "markdown") return [renderMarkdown(view(), { title, verbose }, result)];
   if ((isAboutPlans ? shown.obstacle : shown.format) !== "refused") {
     const { columns = COLUMNS } = io.stdout;
     const color = !noColor && supportsColor(io.stdout, io.env);

@@ -56,7 +56,7 @@ export function diagnosisCaption({ notable, label, old, new: now }: AttributeVie
   return label.charAt(0).toLowerCase() + label.slice(1) + (hasTypes ? `: ${old.type} -> ${now.type}` : "");
 }
 
-export const hiddenCaption = ({ hidden }: ChangeView): string =>
+export const hiddenCaption = ({ hidden }: Pick<ChangeView, "hidden">): string =>
   hidden.length === 0 ? "" : `(hidden attributes: ${hidden.map(({ text }) => text).join(", ")})`;
 
 /** For example "`aws_subnet.private[*]` ×2". */
@@ -157,18 +157,23 @@ export const allowFileLines = ({ allowEntries: { items } }: GateView): string[] 
 export const adviceLabel = ({ label, subject }: AdviceView): RichText =>
   subject === null ? [label] : rich`${label}, for ${code(subject)}`;
 
-/** Counts everything in a section that has no row. Empty if there is nothing. */
+/** Counts everything in the sections that has no row. */
+export function omissionCounts(sections: readonly SectionView[]): string[] {
+  const counts = {
+    "destructive or dependent change": sumBy(sections, ({ destructive }) => destructive.omitted),
+    update: sumBy(sections, ({ updates }) => updates.omitted),
+    "other change": sumBy(sections, ({ others }) => others.omitted),
+    "changed output": sumBy(sections, ({ outputs }) => outputs.omitted),
+    "drifted resource": sumBy(sections, ({ drift }) => drift.omitted),
+    "provider trace": sumBy(sections, ({ traces }) => traces.omitted),
+    "unchanged resource": sumBy(sections, ({ unchanged }) => unchanged),
+  };
+  return Object.entries(counts).flatMap(([noun, count]) => (count === 0 ? [] : pluralize(count, noun)));
+}
+
+/** Empty if nothing is omitted. */
 export function omissionCaption(section: SectionView): string {
-  const counts: [number, string, string?][] = [
-    [section.destructive.omitted, "destructive or dependent change"],
-    [section.updates.omitted, "update"],
-    [section.others.omitted, "other change"],
-    [section.outputs.omitted, "changed output"],
-    [section.drift.omitted, "drifted resource", "drifted resources"],
-    [section.traces.omitted, "provider trace"],
-    [section.unchanged, "unchanged resource"],
-  ];
-  const parts = counts.filter(([count]) => count > 0).map((entry) => pluralize(...entry));
+  const parts = omissionCounts([section]);
   return parts.length === 0 ? "" : `Not shown: ${parts.join(", ")}.`;
 }
 

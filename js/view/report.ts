@@ -9,9 +9,10 @@ import { pairView } from "./pair/index.js";
 import { shownDiagnostics } from "./plan/fragment.js";
 import { causesHeadline } from "./plan/headline.js";
 import { type Outline, outlineOf, stackOutlines } from "./plan/outline.js";
+import { riskView } from "./plan/risk.js";
 import { sectionRows } from "./plan/section.js";
-import { planSummary } from "./plan/summary.js";
-import { actionTotals, headlineOf } from "./plan/totals.js";
+import { isCompletePlan, planSummary } from "./plan/summary.js";
+import { actionTotals, headlineOf, NO_CHANGES } from "./plan/totals.js";
 import { code } from "./rich-text.js";
 import type { PlanView, ReportView, SectionView, ViewOptions } from "./types.js";
 
@@ -28,7 +29,9 @@ export function planView(report: PlainPlan, options: ViewOptions = {}): PlanView
     kind: "plan",
     causes: causesHeadline([...outlines.values()]),
     isQuestion: isQuestion(report),
+    isIncomplete: !isCompletePlan(report),
     summary,
+    risk: riskView(report.resources, isCompletePlan(report)),
     sections: stackSections(report, outlines, summary.isFragment, options),
     resolved: emptyList(),
     diagnostics: diagnosticRows(shownDiagnostics(report, options), options),
@@ -59,13 +62,24 @@ function stackSections(
       drift: drift.get(name) ?? [],
       outputs: outputs.get(name) ?? [],
     };
+    const isComplete = complete && !hasStrayError;
+    const headline = headlineOf(
+      actionTotals(contents.resources),
+      { ...contents, diagnostics: [] },
+      { isComplete, isFragment },
+    );
     return {
       title: names.size > 1 ? code(name) : [],
-      headline: headlineOf(
-        actionTotals(contents.resources),
-        { ...contents, diagnostics: [] },
-        { isComplete: complete && !hasStrayError, isFragment },
-      ),
+      stack:
+        names.size > 1
+          ? {
+              name,
+              isUnchanged: headline === NO_CHANGES,
+              isComplete,
+              risk: riskView(contents.resources, isComplete),
+            }
+          : null,
+      headline,
       ...sectionRows(contents, outlines.get(name) ?? outlineOf([], []), {
         verbose,
         report,

@@ -31,7 +31,7 @@ export interface ViewOptions {
 export interface ActionTotal {
   kind: Exclude<Action, "no-op" | "read"> | "move" | "defer";
   count: number;
-  /** For example "2 to replace" or "may replace 2". */
+  /** For example "2 to replace" or "2 possible replacements". */
   text: string;
 }
 
@@ -155,7 +155,7 @@ export interface CascadeView {
 
 /** The explanation of one resource or a group of similar ones. The heading is that of the first. */
 export interface ChangeView extends ResourceHeading {
-  /** The name, a pattern such as `aws_subnet.private[*]` ×2, or a count such as "200 resources of 5 types". */
+  /** The name, a pattern such as `aws_subnet.private[*]` ×2, or a count such as "200 resources". */
   title: RichText;
   /** The number of resources, without dependents. */
   count: number;
@@ -184,8 +184,45 @@ export interface ChangeView extends ResourceHeading {
   /** The number of distinct sets of values among them. */
   variants: number;
   cascade: CascadeView | null;
-  /** Set if `cause` is the heading, because one edit changes the members. The caption says how, as in "Forces replacement of 3 resources". */
-  edit: { kind: PlanCauseKind; caption: string; shifts: Truncated<ShiftView> } | null;
+  /** Set if `cause` is the heading, because one edit changes the members. */
+  edit: EditView | null;
+  effects: EffectsView;
+}
+
+export interface EditView {
+  kind: PlanCauseKind;
+  /** For example "Forces replacement of 3 resources". */
+  caption: string;
+  shifts: Truncated<ShiftView>;
+  /** The old and new addresses of a rename. Empty if the heading implies them. */
+  moves: Truncated<{ from: string; to: string }>;
+}
+
+/** What a group does to its resources, including those that have no row. */
+export interface EffectsView {
+  /** The IDs of its resources and their dependents. */
+  resources: number[];
+  /** For example "replaces" and "`aws_vpc.main`". Many resources are counted instead of named. */
+  actions: { verb: string; subject: RichText }[];
+  /** Whether `actions` is sure to name every resource. */
+  namesAll: boolean;
+  destroyedTypes: string[];
+  /** What happens to stored data, worst first. `names` is empty if that applies to exactly the group's resources. */
+  data: { names: RichText; text: RichText }[];
+  mayWeaken: boolean;
+}
+
+/** The worst consequences of a plan or stack. */
+export interface RiskView {
+  worst: "data-loss" | "not-copied" | "possible-data-loss" | "destruction" | "security" | "none";
+  /** For example "Data loss: `aws_db_instance.main` will be replaced". Empty if the totals say it all. */
+  headline: RichText;
+  /** A sentence on security settings. May be empty. */
+  security: RichText;
+  /** The sentences on data loss that the headline lacks. May be empty. */
+  data: RichText;
+  /** A few words for a table of stacks. */
+  label: string;
 }
 
 /** A list element that keeps its values at another index. */
@@ -269,7 +306,7 @@ export interface AdviceView {
   recommended: boolean;
   /** Whether the report has already shown this code for another resource. */
   repeated: boolean;
-  /** A few words for a table cell. */
+  /** The advice in a few words. */
   summary: RichText;
   text: RichText;
   /** A numbered list that follows the text. */
@@ -287,6 +324,8 @@ export interface TraceView {
 export interface SectionView {
   /** Empty if the report has a single stack. */
   title: RichText;
+  /** Null for a category, and for a single stack. */
+  stack: { name: string; isUnchanged: boolean; isComplete: boolean; risk: RiskView } | null;
   headline: string;
   /** Changes that destroy an object or delete data, directly or through dependents. Most dangerous first. */
   destructive: Truncated<ChangeView>;
@@ -305,6 +344,10 @@ export interface GateView {
   result: "passed" | "failed" | "undecided";
   /** The conditions and patterns, as they were typed. Empty if there is no gate. */
   flags: string;
+  /** The IDs of the resources that fail the gate, and the names of the first three. */
+  failing: { resources: number[]; names: RichText };
+  /** The stacks that fail the gate, and those that have an approved or exempted change. */
+  stacks: { failed: string[]; excepted: string[] };
   /** Exempted resources, unused patterns, and expired or unused approvals. */
   notes: RichText[];
   /** One line for each cause, with the resources that fail the gate because of it. `omitted` counts resources. */
@@ -321,7 +364,10 @@ export interface PlanView {
   causes: string;
   /** Whether the input is a fragment or has few changes, so that the report is a short answer. */
   isQuestion: boolean;
+  /** Whether the input may omit changes. */
+  isIncomplete: boolean;
   summary: PlanSummary;
+  risk: RiskView;
   sections: SectionView[];
   /** In a comparison of two plans, the destructive changes that the new plan no longer has. */
   resolved: Truncated<RichText>;

@@ -621,7 +621,7 @@ describe("errors exit with code 2 and contain no value", () => {
   test("JSON and Markdown report the error", () => {
     const [json, markdown] = [run(["state.json", "--json"]), run(["state.json", "--markdown"])];
     expect((JSON.parse(json.out) as PlainReport).format).toBe("refused");
-    expect(markdown.out).toMatch(/^### The input could not be read$/m);
+    expect(markdown.out).toMatch(/^## The input could not be read$/m);
     expect([json.code, markdown.code]).toEqual([2, 2]);
     expect(json.out + markdown.out).not.toMatch(/hunter/);
   });

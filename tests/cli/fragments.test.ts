@@ -20,11 +20,14 @@ test("a fragment is an error only for a gate", () => {
   });
 });
 
-test.each([[[]], [["--markdown"]]])("an unknown type is an alert only for a gate %j", (flags) => {
+test.each([
+  [[], "Possible data loss in 1 resource."],
+  [["--markdown"], "(replace). It is unknown whether"],
+])("an unknown type is an alert only for a gate %j", (flags, alert) => {
   const plan = planText("replace", [FORCING]);
   expect(run(plan, ...flags).stdout).not.toMatch(/data loss|No known stateful/i);
   const { status, stdout } = run(plan, ...flags, "--fail-on", "data-loss");
-  expect([status, stdout]).toEqual([1, expect.stringContaining("Possible data loss in 1 resource.")]);
+  expect([status, stdout]).toEqual([1, expect.stringContaining(alert)]);
 });
 
 describe("without a heading, the type", () => {

@@ -107,7 +107,7 @@ describe("the graph", () => {
     const stored = JSON.parse(
       JSON.stringify(review(DIAMOND), (key, value) => (key === "parents" ? undefined : value)),
     );
-    expect(toMarkdown(stored).match(/n0 -\.->/g)).toHaveLength(3);
+    expect(toMarkdown(stored).match(/^- replace t\./gm)).toHaveLength(3);
   });
 
   test("of 1,000 resources keeps the farthest data loss, and all outputs agree on the counts", () => {
@@ -121,7 +121,7 @@ describe("the graph", () => {
     expect(cascade?.nodes.at(-1)).toMatchObject({ dataLoss: "yes", edges: [{ isDirect: false }] });
     const [text, comment] = [toText(report), toMarkdown(report)];
     for (const output of [text, comment])
-      expect(output).toMatch(/Affects 1000 resources:[\s\S]*and 961 more/);
+      expect(output).toMatch(/Affects 1000 resources[\s\S]*and 961 more/i);
     expect([comment.match(/^ {2}n\d+\[/gm)?.length, /rest\["(\d+)/.exec(comment)?.[1]]).toEqual([12, "989"]);
     expect(comment).toMatch(/aws_dynamodb_table\.last<br>replace, data loss/);
   });
@@ -137,9 +137,11 @@ describe("the graph", () => {
   ])("keeps %j as text in Mermaid", (text) => {
     const address = `t.b[${JSON.stringify(text)}]`;
     const input = `in${text}`;
-    const configuration = configurationOf({ "t.b": ["t.a"] }, input);
+    const configuration = configurationOf({ "t.c": ["t.a"], "t.b": ["t.c"] }, input);
     const comment = toMarkdown(
-      review(planOf([root("t.a"), follower(address, "", input)], { configuration })),
+      review(
+        planOf([root("t.a"), follower("t.c", "", input), follower(address, "", input)], { configuration }),
+      ),
     );
     expect(comment).toContain("```mermaid");
     expectHarmless(comment);

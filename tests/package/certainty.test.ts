@@ -16,7 +16,7 @@ const template = (name: string) => ({
 test("possible actions have their own totals", () => {
   expect(planView(reviewTemplates(template("a"), template("b"), { schemas }), {}).summary.totals).toEqual([
     { kind: "replace", count: 1, text: "1 to replace" },
-    { kind: "replace", count: 1, text: "may replace 1" },
+    { kind: "replace", count: 1, text: "1 possible replacement" },
   ]);
 });
 
@@ -28,7 +28,7 @@ test("a fix from a newer release is labeled by its name", () => {
     Object.assign(fixes[0] ?? {}, { kind: "constructor", when: "if-<b>urgent" });
   const [advice] = planView(plan, {}).sections[0]?.destructive.items[0]?.advice ?? [];
   expect(advice).toMatchObject({ label: "If- b urgent", kind: "constructor" });
-  for (const output of [toText(plan), toMarkdown(plan)]) expect(output).toContain("If- b urgent");
+  for (const output of [toText(plan), toMarkdown(plan)]) expect(output).toMatch(/If-`? b urgent/);
 });
 
 test("a large rename prints its fix once, in full", () => {

@@ -24,7 +24,7 @@ test("one edit is one row across types, with a pattern for each", () => {
     tag("b.x[1]"),
     tag("c.y"),
   ]);
-  expect([others, plainText(row?.title ?? [])]).toEqual([[], "7 resources of 3 types"]);
+  expect([others, plainText(row?.title ?? [])]).toEqual([[], "7 resources"]);
   expect(row?.members.items).toMatchObject([
     { name: "a.svc*", count: 4, keys: ["0", "1", "2", "3"] },
     { name: "b.x[*]", count: 2 },

@@ -79,18 +79,19 @@ function pageOf(report: PlainPlan) {
 
 /** Reads the numbers back from rendered output. */
 function printedCounts(output: string) {
-  const headline = /^(?:### )?(?:Plan|Changes|Prediction): (.*)$/m.exec(output)?.[1] ?? "";
+  const headline = /(?:^|^## |[.*·] )(?:Plan|Changes|Prediction): (.*)$/m.exec(output)?.[1] ?? "";
   const number = (pattern: RegExp, text: string) => Number(pattern.exec(text)?.[1] ?? 0);
-  const total = (verb: string, past = verb) =>
+  const total = (verb: string, noun: string, past = verb) =>
     number(RegExp(`(\\d+) (?:to ${verb}|${past})`), headline) +
-    number(RegExp(`may ${verb} (\\d+)`), headline);
+    number(RegExp(`(\\d+) possible ${noun}`), headline);
   return {
-    create: total("create"),
-    update: total("update"),
-    replace: total("replace"),
-    delete: total("destroy", "removed"),
-    yes: number(/^(?:> \*\*)?Data loss in (\d+)/m, output),
-    possible: number(/^(?:> \*\*)?Possible data loss in (\d+)/m, output),
+    create: total("create", "creation"),
+    update: total("update", "update"),
+    replace: total("replace", "replacement"),
+    delete: total("destroy", "deletion", "removed"),
+    yes: number(/Data loss in (\d+)/, output) || Number(/^## .*Data loss: /m.test(output)),
+    possible:
+      number(/Possible data loss in (\d+)/, output) || Number(/^## .*Possible data loss: /m.test(output)),
   };
 }
 
@@ -108,7 +109,11 @@ function expectAgreement(report: PlainPlan) {
   const { possible = 0 } = expected;
   const alerted = { ...expected, possible: possible - remarked };
   expect(printedCounts(toText(report))).toEqual(alerted);
-  expect(printedCounts(markdown)).toEqual(alerted);
+  // A table has the totals of several stacks.
+  const { yes } = expected;
+  expect(printedCounts(markdown)).toMatchObject(
+    markdown.includes("| Stack |") ? { yes, possible: alerted.possible } : alerted,
+  );
   expect({ ...printedCounts(`Plan: ${summary.headline}`), ...summary.dataLoss }).toEqual(expected);
   expect(markdown.length).toBeLessThanOrEqual(60_000);
   expectHarmless(markdown);

@@ -2,6 +2,10 @@
 
 import { describe, expect, test } from "vitest";
 import { review, reviewStacks, toMarkdown, toText } from "whyreplace";
+import { inline } from "#package/render/markdown/escape.js";
+import { changesOf } from "#package/render/markdown/omissions.js";
+import { planView } from "#package/view/report.js";
+import { highlights } from "#package/view/values/highlights.js";
 import { type Planned, planOf, REPLACE } from "../support/plans.js";
 
 const json = JSON.stringify;
@@ -30,15 +34,19 @@ const rule = (port: number, source: string) => ({
   to_port: port,
 });
 
-/** The resource and its values in each row of the comment's tables. Without a destructive change, a short comment has no table. */
-const cells = (changes: Planned[]) =>
-  toMarkdown(review(planOf([...changes, change("acme_app.gone", { a: 1 }, null)])))
-    .split("\n")
-    .flatMap((line) =>
-      /^\| (?!Action|---|.*acme_app.gone)/.test(line)
-        ? line.slice(2, -2).split(" | ").slice(1, 3).join(": ")
-        : [],
-    );
+/** The one-line summary of each change, as the page lists it. Also checks that the comment shows every broad grant. */
+function cells(changes: Planned[]) {
+  const report = review(planOf(changes));
+  const visible = toMarkdown(report).replace(/<details>.*?<\/details>/gs, "");
+  const diffs = visible.slice(visible.indexOf("```diff"));
+  const grants = report.resources.flatMap(({ securityChanges }) =>
+    securityChanges.flatMap((each) => each.grants),
+  );
+  expect(grants.filter((grant) => !diffs.includes(grant))).toEqual([]);
+  return planView(report)
+    .sections.flatMap(changesOf)
+    .map((each) => `${inline(each.title)}: ${inline(highlights(each, 3))}`);
+}
 
 describe("securityChanges", () => {
   const weakens = (path: string, ...grants: string[]) => [{ path, mayWeaken: true, grants }];

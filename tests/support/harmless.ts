@@ -56,7 +56,8 @@ export const HOSTILE = [
 ];
 
 /** Parses Markdown into lines, cells and code spans. Text outside code spans must be plain words. */
-export function expectHarmless(markdown: string) {
+export function expectHarmless(comment: string) {
+  const markdown = comment.replace(/^## ⚠️ /m, "## ");
   expect(markdown).not.toMatch(/[^\n\P{C}]|\p{Zl}|\p{Zp}|(?! )\p{Zs}|\p{Default_Ignorable_Code_Point}/u);
   const charts = [...markdown.matchAll(/^```mermaid\n([^`]*)\n```$/gm)].map(([, chart = ""]) => chart);
   expect(charts.flatMap((chart) => chart.split("\n")).filter((line) => !MERMAID_LINE.test(line))).toEqual([]);
@@ -87,7 +88,10 @@ const CODE_BLOCK = /^( *)(`{3,})[a-z]+\n(?:\1(?! *\2).*\n)*\1\2$/gm;
 
 function isHarmless(line: string, columns: number): boolean {
   if (STRUCTURE.test(line)) return true;
-  if (!line.startsWith("|")) return isPlain(outsideOfCode(line).replace(ALERT_LINE, "$1"));
+  const [, summary] = SUMMARY.exec(line) ?? [];
+  if (summary !== undefined)
+    return isPlain(summary.replace(CODE_ELEMENT, " ").replace(/^<b>(.*?)<\/b>/, "$1"));
+  if (!line.startsWith("|")) return isPlain(outsideOfCode(line.replace(FOOTNOTE, "$1")));
   // Bars by both rules that there are: escaped by any backslash before them, or by an odd number.
   const bars = [/(?<!\\)\|/g, /(?<!(?<!\\)(?:\\\\)*\\)\|/g].map((bar) => line.match(bar)?.length);
   const cells = line.split(/(?<!\\)\|/).map((cell) => outsideOfCode(cell.replaceAll("\\|", "|")));
@@ -97,14 +101,15 @@ function isHarmless(line: string, columns: number): boolean {
 const MARKER = /^<!-- whyreplace(?::(?:[\w%.!~*'()]|-(?!-))+)? -->\n/;
 
 /** Whole lines of the comment's own markup. */
-const STRUCTURE =
-  /^(?:>|> \[!(?:CAUTION|WARNING)\]|<details(?: open)?><summary>[A-Za-z\d ]+<\/summary>|<\/details>|_Truncated\._|_Omitted to fit the size limit: [a-z\d, ]+\._)$/;
+const STRUCTURE = /^(?:<\/details>|_Truncated\._|_Omitted to fit the size limit: [a-z\d, ]+\._)$/;
 
-const ALERT_LINE = /^> (?:\*\*(.*)\*\*$|- )/;
+const FOOTNOTE = /^<sub>(.*)<\/sub>$/;
+const SUMMARY = /^<details><summary>(.*)<\/summary>$/;
+const CODE_ELEMENT = /<code>(?:[^<>&`]|&#\d+;)+<\/code>/g;
 
 /** The comment's own inline markup, plain words and short numbers. */
 const HARMLESS_TOKEN =
-  /\*\*[A-Za-z\d (,)-]{2,}[:.]?\*\*|^#{3,4} |^- |---|[ ·×→↳…=();:,.?'"&]|\b[A-Z][A-Za-z]{0,3}\d{1,2}\b|[A-Za-z]+(?:[-'][A-Za-z]+)*|\b\d{1,6}(?:-bit)?/g;
+  /\*\*[A-Za-z][A-Za-z\d (,).:;'-]+\*\*|🛑|^#{2,3} |^- |---|[ ·×→…=();:,.?'"&]|\b[A-Z][A-Za-z]{0,3}\d{1,2}\b|[A-Za-z]+(?:[-'][A-Za-z]+)*|\b\d{1,6}(?:-bit)?/g;
 
 const isPlain = (text: string): boolean => text.replace(HARMLESS_TOKEN, "") === "";
 

@@ -23,10 +23,19 @@ export function codeSpan(text: string): string {
   return fence + padding + shown + padding + fence;
 }
 
+/** One code block, whose rows can be left out separately. Each row has several lines. */
+export function codeRows(
+  groups: readonly (readonly string[])[],
+  language: string,
+): { open: string; rows: string[]; close: string } {
+  const rows = groups.map((lines) => `${escapeLogCommands(lines.map(withNamedCharacters).join("\n"))}\n`);
+  const fence = fenceFor(rows.join(""), 3);
+  return { open: `${fence}${language.replace(/\W/g, "")}\n`, rows, close: `${fence}\n` };
+}
+
 export function codeBlock(lines: readonly string[], language: string): string {
-  const content = escapeLogCommands(lines.map(withNamedCharacters).join("\n"));
-  const fence = fenceFor(content, 3);
-  return `${fence}${language.replace(/\W/g, "")}\n${content}\n${fence}\n`;
+  const { open, rows, close } = codeRows([lines], language);
+  return open + rows.join("") + close;
 }
 
 /** Returns a run of backticks longer than any in the text. */
@@ -35,7 +44,24 @@ const fenceFor = (text: string, minimum: number): string =>
     [...text.matchAll(/`+/g)].reduce((longest, [run]) => Math.max(longest, run.length + 1), minimum),
   );
 
-export function inline(text: RichText): string {
+export const inline = (text: RichText): string => format(text, codeSpan);
+
+export const bold = (text: RichText): string => (text.length === 0 ? "" : `**${inline(text)}**`);
+
+export const listItem = (text: RichText): string => `- ${inline(text)}\n`;
+
+/** For the content of `<summary>`, where Markdown is not parsed. */
+export const inlineHtml = (text: RichText): string => format(text, codeElement);
+
+function codeElement(text: string): string {
+  const shown = withNamedCharacters(text).replace(
+    /[&<>`#$\\]/g,
+    (character) => `&#${character.charCodeAt(0)};`,
+  );
+  return shown === "" ? "(empty)" : `<code>${shown}</code>`;
+}
+
+function format(text: RichText, formatCode: (code: string) => string): string {
   const parts: RichText[number][] = [];
   for (const part of text.flatMap((each) =>
     typeof each === "string" ? each.split(WORD).flatMap(quoteWord) : each,
@@ -47,7 +73,7 @@ export function inline(text: RichText): string {
     else if (part !== "") parts.push(part);
   }
   return parts
-    .map((part) => (typeof part === "string" ? part : codeSpan(elide(part.code, CODE_CONTEXT))))
+    .map((part) => (typeof part === "string" ? part : formatCode(elide(part.code, CODE_CONTEXT))))
     .join("");
 }
 

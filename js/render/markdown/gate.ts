@@ -1,42 +1,37 @@
 // The result of the gate in a comment: the resources that fail it, the entries that would approve them, and the approved ones.
 
 import { totalOf } from "../../text/collections.js";
-import {
-  actionCaption,
-  allowCaption,
-  allowFileLines,
-  gateCaption,
-  gateDetails,
-} from "../../view/captions.js";
+import { actionCaption, allowCaption, allowFileLines, gateCaption } from "../../view/captions.js";
 import { code, rich } from "../../view/rich-text.js";
-import type { GateView, ResourceHeading, RichText, Truncated } from "../../view/types.js";
-import { codeBlock, inline } from "./escape.js";
-import { collapsible, type MarkdownBlock } from "./layout.js";
+import type { GateView } from "../../view/types.js";
+import { bold, codeBlock, inline, listItem } from "./escape.js";
+import { details, type MarkdownBlock, paragraph } from "./layout.js";
 
-export function gateBlocks(gate: GateView): MarkdownBlock[] {
-  const { result, approved, allowEntries } = gate;
+/** For example "**Gate failed** (`--fail-on destroy`): `aws_vpc.main` (replace)." */
+export function gateText(gate: GateView): string {
+  const { result, flags, failing } = gate;
+  const conditions = flags === "" ? [] : rich` (${code(flags)})`;
+  const names = failing.names.length === 0 ? [] : rich`: ${failing.names}`;
   const hint = result === "undecided" ? " The log has the cause." : "";
-  const approvals = listItems(
-    approved,
-    (each) => rich`${subjectOf(each)}, until ${code(each.until)}: ${each.reason}`,
+  return bold(gateCaption({ ...gate, flags: "" })) + inline(rich`${conditions}${names}.${hint}`);
+}
+
+export function gateNotes({ notes, approved: { items, omitted } }: GateView): MarkdownBlock[] {
+  const approvals = items.map(
+    (each) => rich`${code(each.name)} (${actionCaption(each)}), until ${code(each.until)}: ${each.reason}`,
   );
+  if (omitted > 0) approvals.push(rich`${omitted} more`);
   return [
-    { kind: "gate line", rows: [`**${inline(gateCaption(gate))}.**${hint}\n`] },
-    { kind: "summary line", rows: gateDetails(gate).map((text) => `- ${inline(text)}\n`) },
-    collapsible("Allow entries", "suggestion", totalOf(allowEntries) === 0 ? [] : [allowText(gate)]),
-    { kind: "summary line", open: "**Approved:**\n\n", rows: approvals },
+    { kind: "summary line", rows: notes.map(listItem) },
+    { kind: "summary line", open: "**Approved:**\n\n", rows: approvals.map(listItem) },
   ];
 }
 
-function allowText(gate: GateView): string {
+export function allowBlock(gate: GateView): MarkdownBlock {
+  const count = totalOf(gate.allowEntries);
+  if (count === 0) return paragraph("suggestion", "");
   const lines = allowFileLines(gate);
-  return `${inline(allowCaption(gate))}\n\n${lines.length === 0 ? "" : `${codeBlock(lines, "json")}\n`}`;
+  const summary = `<b>To pass the gate:</b> Approve the ${count === 1 ? "change" : "changes"} with <code>--allow</code>.`;
+  const entries = lines.length === 0 ? "" : `\n${codeBlock(lines, "json")}`;
+  return paragraph("suggestion", details(summary, `${inline(allowCaption(gate))}\n${entries}`));
 }
-
-const subjectOf = (heading: ResourceHeading): RichText =>
-  rich`${code(heading.name)} (${actionCaption(heading)})`;
-
-const listItems = <Item>({ items, omitted }: Truncated<Item>, textOf: (item: Item) => RichText): string[] =>
-  [...items.map(textOf), ...(omitted === 0 ? [] : [rich`${omitted} more`])].map(
-    (text) => `- ${inline(text)}\n`,
-  );

@@ -9,12 +9,14 @@ const ROW_KINDS = [
   "alert",
   "summary line",
   "error",
-  "section",
   "table row",
+  "heading",
+  "impact note",
+  "diff",
   "note",
   "suggestion",
   "graph",
-  "diff",
+  "routine change",
 ] as const;
 
 export interface MarkdownBlock {
@@ -23,6 +25,8 @@ export interface MarkdownBlock {
   /** Printed before and after the rows, unless none fits. */
   open?: string;
   close?: string;
+  /** Whether the block shows a risk to data or security. */
+  isCritical?: boolean;
   /** The heading without which the block would appear to belong to the previous section. */
   parent?: MarkdownBlock | undefined;
 }
@@ -45,10 +49,13 @@ export function fitBlocks(header: string, blocks: readonly MarkdownBlock[], limi
 const blockText = ({ open = "", close = "" }: MarkdownBlock, rows: readonly string[]): string =>
   rows.length === 0 ? "" : `\n${open}${rows.join("")}${close}`;
 
-/** The end of a long block ranks below the start of every other block. */
-function rankOf({ kind }: MarkdownBlock, index: number): number {
-  const leadingRows = kind === "diff" ? 3 : kind === "table row" ? 100 : 20;
-  return ROW_KINDS.indexOf(kind) + (index < leadingRows ? 0 : ROW_KINDS.length);
+/** Summaries and critical rows come first. The end of a long block follows the start of all others, and routine changes come last. */
+function rankOf({ kind, isCritical }: MarkdownBlock, index: number): number {
+  // A heading says little without its diff and impact, so they rank together.
+  const rank = ROW_KINDS.indexOf(kind === "diff" || kind === "impact note" ? "heading" : kind);
+  const isLeading = index < (kind === "table row" ? 100 : 20);
+  if (isCritical || (isLeading && rank < ROW_KINDS.indexOf("heading"))) return rank;
+  return rank + ROW_KINDS.length * (isLeading && kind !== "routine change" ? 1 : 2);
 }
 
 /** Blocks of one kind take turns, so that one large stack does not crowd out the others. */
@@ -77,15 +84,12 @@ function omissionNote(blocks: readonly MarkdownBlock[], kept: ReadonlyMap<Markdo
   return `\n_Omitted to fit the size limit: ${counts.join(", ")}._\n`;
 }
 
-/** A collapsible block. `summary` must not contain user input. */
-export const collapsible = (
-  summary: string,
-  kind: MarkdownBlock["kind"],
-  rows: readonly string[],
-  isOpen = false,
-): MarkdownBlock => ({
+/** A block of one line, unless the line is empty. */
+export const paragraph = (kind: MarkdownBlock["kind"], line: string): MarkdownBlock => ({
   kind,
-  rows,
-  open: `<details${isOpen ? " open" : ""}><summary>${summary}</summary>\n\n`,
-  close: "</details>\n",
+  rows: line === "" ? [] : [`${line}\n`],
 });
+
+/** Collapsed content. `summary` is HTML. */
+export const details = (summary: string, content: string): string =>
+  `<details><summary>${summary}</summary>\n\n${content}\n</details>`;

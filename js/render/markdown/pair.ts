@@ -3,19 +3,33 @@
 import { forcingCaption, unlistedCaption } from "../../view/captions.js";
 import { editLines } from "../../view/pair/fix.js";
 import { code, joinRich, nonEmpty, rich } from "../../view/rich-text.js";
-import type { ComparisonView, OutcomeView, PairAttribute, RichText, ValueView } from "../../view/types.js";
+import type {
+  ComparisonView,
+  GateView,
+  OutcomeView,
+  PairAttribute,
+  PairView,
+  RichText,
+  ValueView,
+} from "../../view/types.js";
 import { spanText } from "../../view/values/display.js";
-import { attributeDiff, diffBlocks } from "./diff.js";
+import { attributesDiff, diffBlock } from "./diff.js";
 import { codeSpan, inline, tableHeader, tableRow } from "./escape.js";
-import { collapsible, type MarkdownBlock } from "./layout.js";
+import { gateNotes, gateText } from "./gate.js";
+import { type MarkdownBlock, paragraph } from "./layout.js";
 
-export function comparisonBlocks(view: ComparisonView): MarkdownBlock[] {
+export const pairBlocks = ({ comparisons }: PairView, gate?: GateView): MarkdownBlock[] => [
+  ...(gate ? [paragraph("gate line", gateText(gate)), ...gateNotes(gate)] : []),
+  ...comparisons.flatMap(comparisonBlocks),
+];
+
+function comparisonBlocks(view: ComparisonView): MarkdownBlock[] {
   const { explanation, outcomes, note, fix, onlyInOld } = view;
   const rows = [...view.attributes.items, ...onlyInOld.rows];
   const isThreeWay = rows.some(({ threeWay }) => threeWay !== null);
   const unlisted = unlistedCaption(view);
   const diffs = rows.flatMap((row) =>
-    row.lines === null ? [] : diffBlocks(attributeDiff({ ...row, note: [] })),
+    row.lines === null ? [] : { title: "", lines: attributesDiff([{ ...row, note: [] }]) },
   );
   return [
     { kind: "summary line", rows: nonEmpty(explanation).map((text) => `${inline(text)}\n`) },
@@ -34,7 +48,7 @@ export function comparisonBlocks(view: ComparisonView): MarkdownBlock[] {
     },
     { kind: "summary line", rows: nonEmpty(onlyInOld.question).map((text) => `${inline(text)}\n`) },
     { kind: "summary line", rows: unlisted === "" ? [] : [`${unlisted}\n`] },
-    collapsible("Diffs", "diff", diffs, true),
+    diffBlock("diff", diffs),
     { kind: "suggestion", rows: rows.flatMap(noteItem) },
   ];
 }

@@ -8,11 +8,11 @@ import { reportView } from "../../view/report.js";
 import { fromMarkup } from "../../view/rich-text.js";
 import type { GateView, ReportView } from "../../view/types.js";
 import { inline } from "./escape.js";
-import { gateBlocks } from "./gate.js";
 import { fitBlocks, type MarkdownBlock } from "./layout.js";
 import { commentMarker } from "./marker.js";
-import { comparisonBlocks } from "./pair.js";
+import { pairBlocks } from "./pair.js";
 import { planBlocks } from "./plan.js";
+import { titleText } from "./title.js";
 
 /** GitHub allows 65,536 characters in a comment. The rest is left for text that the caller adds. */
 const DEFAULT_LIMIT = 60_000;
@@ -40,21 +40,12 @@ export function toMarkdown(report: PlainReport, options: MarkdownOptions | numbe
 /** @internal */
 export function renderMarkdown(
   view: ReportView,
-  { title = "", limit = DEFAULT_LIMIT }: MarkdownOptions,
+  { title = "", limit = DEFAULT_LIMIT, verbose = false }: MarkdownOptions,
   gate?: GateView,
 ): string {
-  const body = view.kind === "plan" ? planBlocks(view) : view.comparisons.flatMap(comparisonBlocks);
-  const header = `${commentMarker(title)}\n### ${heading(view, inline([title]))}\n`;
-  return fitBlocks(header, [...(gate ? gateBlocks(gate) : []), ...body, ...diagnosticBlocks(view)], limit);
-}
-
-function heading(view: ReportView, title: string): string {
-  if (view.kind === "plan") {
-    const { subject, headline } = view.summary;
-    return `${title && `${title} · `}${subject}: ${headline}`;
-  }
-  const headline = view.comparisons.map((comparison) => comparison.headline).join("; ");
-  return `${title && `${title} · `}${headline || "The input could not be read"}`;
+  const body = view.kind === "plan" ? planBlocks(view, verbose, gate) : pairBlocks(view, gate);
+  const header = `${commentMarker(title)}\n## ${titleText(view, title, gate)}\n`;
+  return fitBlocks(header, [...body, ...diagnosticBlocks(view)], limit);
 }
 
 function diagnosticBlocks({ diagnostics: { items, omitted } }: ReportView): MarkdownBlock[] {
@@ -62,7 +53,7 @@ function diagnosticBlocks({ diagnostics: { items, omitted } }: ReportView): Mark
   return [
     {
       kind: "error",
-      open: "#### Errors\n\n",
+      open: "### Errors\n\n",
       rows: items.filter(({ severity }) => severity === "error").map(diagnosticItem),
     },
     {
@@ -70,7 +61,7 @@ function diagnosticBlocks({ diagnostics: { items, omitted } }: ReportView): Mark
       kind: items.some(({ code, severity }) => code === "plan-fragment" && severity === "note")
         ? "error"
         : "note",
-      open: "#### Notes\n\n",
+      open: "### Notes\n\n",
       rows: [...items.filter(({ severity }) => severity !== "error").map(diagnosticItem), ...rest],
     },
   ];

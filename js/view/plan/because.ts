@@ -19,6 +19,8 @@ interface EventFacts {
   reasons: readonly string[];
 }
 
+export const NOT_STATED = "Not stated in the plan";
+
 const ANOTHER = "another resource";
 
 /** The core lists no more attributes than this as reasons. */
@@ -77,7 +79,7 @@ export function becauseText(resource: Resource, because = resource.because): Ric
   const isExplained = describe(events.filter(({ path }) => path === null)).length > 0;
   const text = describe(isExplained ? events : because);
   if (hasProbableReason(resource)) return rich`Probable cause: ${text}`;
-  return text.length === 0 && isDestroyed(resource) && !isPast(resource) ? ["Not stated in the plan"] : text;
+  return text.length === 0 && isDestroyed(resource) && !isPast(resource) ? [NOT_STATED] : text;
 }
 
 /** Whether the cause is inferred, because the input does not mark the attribute that forces replacement. */

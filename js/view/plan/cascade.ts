@@ -98,7 +98,7 @@ export function cascadeView(
     elsewhere:
       elsewhere.length === 0
         ? []
-        : rich`${dependents.length > 0 ? "Also affects" : "Affects"} ${nameList(elsewhere)}, listed separately.`,
+        : rich`${dependents.length > 0 ? "Also affects" : "Affects"} ${nameList(elsewhere, qualified)}, listed separately.`,
   };
   return abridge(cascade, limitOf("nodes", {}));
 }

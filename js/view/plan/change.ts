@@ -4,6 +4,7 @@ import type { Tool } from "../../generated/types.js";
 import { happensTo, isAvoidable, isPast, modifiesObject } from "../../model/actions.js";
 import type { Resource } from "../../model/report.js";
 import { emptyList } from "../../text/collections.js";
+import { firstOf } from "../../text/strings.js";
 import { setName } from "../captions.js";
 import { code, joinRich, nonEmpty, rich } from "../rich-text.js";
 import type { AdviceView, ChangeView, ResourceSet, RichText } from "../types.js";
@@ -14,6 +15,7 @@ import { cascadeView } from "./cascade.js";
 import { collapse, resourceSet } from "./collapse.js";
 import { editView } from "./edit.js";
 import { editHeading } from "./edit-text.js";
+import { effectsView } from "./effects.js";
 import { resourceHeading } from "./heading.js";
 import { impactText } from "./impact.js";
 import { groupValues, moveNote } from "./members.js";
@@ -32,12 +34,16 @@ const DEFERRAL_NODE = {
   dataLoss: "no",
 } satisfies Partial<ResourceSet>;
 
+/** The resource types that name the root of a graph. */
+const MAX_TYPES = 2;
+
 export const changeView = (root: Resource, options: ChangeOptions = {}): ChangeView =>
   groupView(groupOf(root), options);
 
 export function groupView(group: ChangeGroup, options: ChangeOptions): ChangeView {
   const { roots, causes } = group;
-  const { title, set } = titleOf(roots, options);
+  const sets = collapse(roots);
+  const { title, set } = titleOf(roots, sets.length === 1, options);
   const rows = roots.filter((root) => !options.isElsewhere?.(root, true));
   const fields =
     group.isEdit && causes[0]
@@ -46,7 +52,13 @@ export function groupView(group: ChangeGroup, options: ChangeOptions): ChangeVie
   const isDeferral = group.isEdit && causes[0]?.kind === "deferred-read";
   const root = { ...set, dataLoss: fields.dataLoss, label: fields.label, ...(isDeferral && DEFERRAL_NODE) };
   const cascade = cascadeView(group, root, options);
-  return { ...fields, title, count: roots.length, cascade };
+  return {
+    ...fields,
+    title,
+    count: roots.length,
+    cascade,
+    effects: effectsView(group, sets, options.qualified),
+  };
 }
 
 /** `isRepeated` tells whether an earlier edit has shown the values. */
@@ -54,7 +66,7 @@ function similarView(
   group: ChangeGroup,
   isRepeated: boolean,
   options: ChangeOptions,
-): Omit<ChangeView, "title" | "count" | "cascade"> {
+): Omit<ChangeView, "title" | "count" | "cascade" | "effects"> {
   const { roots, causes } = group;
   const [root] = roots;
   const isModified = modifiesObject(root);
@@ -103,21 +115,20 @@ export function groupAdvice(group: ChangeGroup, options: ChangeOptions, valuesDi
 
 function titleOf(
   roots: ChangeGroup["roots"],
+  isOneSet: boolean,
   { qualified }: ChangeOptions,
 ): { title: RichText; set: ResourceSet } {
   const count = roots.length;
-  if (collapse(roots).length === 1) {
+  if (isOneSet) {
     const set = resourceSet(roots, qualified);
     return { title: setName(set), set };
   }
-  const types = new Set(roots.map(({ type }) => type)).size;
-  const { type } = roots[0];
-  const isTyped = types === 1 && type !== "";
+  const types = [...new Set(roots.map(({ type }) => type))];
+  const name = firstOf(types.filter(Boolean), MAX_TYPES).join(", ");
   return {
-    title: isTyped
-      ? rich`${count} ${code(type)} resources`
-      : rich`${count} resources${types > 1 ? ` of ${types} types` : ""}`,
-    set: { ...resourceHeading(roots[0], qualified), name: isTyped ? type : "resources", count, keys: [] },
+    title:
+      types.length === 1 && name !== "" ? rich`${count} ${code(name)} resources` : rich`${count} resources`,
+    set: { ...resourceHeading(roots[0], qualified), name: name || "resources", count, keys: [] },
   };
 }
 
@@ -143,6 +154,7 @@ export function driftView(resource: Resource, options: ChangeOptions = {}): Chan
     members: emptyList(),
     variants: 1,
     cascade: null,
+    effects: { resources: [], actions: [], namesAll: false, destroyedTypes: [], data: [], mayWeaken: false },
     edit: null,
   };
 }

@@ -14,10 +14,11 @@ import { groupBy, truncate } from "../../text/collections.js";
 import { pluralize } from "../../text/strings.js";
 import { diagnosticRows } from "../diagnostics.js";
 import { limitOf } from "../limits.js";
-import { code, rich } from "../rich-text.js";
+import { code, joinRich, rich } from "../rich-text.js";
 import type { PlanAlert, PlanSummary, PlanView, RichText, ViewOptions } from "../types.js";
 import { actionLabel, displayName, nameList } from "./heading.js";
 import { outlineOf } from "./outline.js";
+import { hasDataRisk, riskView } from "./risk.js";
 import { sectionRows } from "./section.js";
 import { dataLossCounts, impactAlerts, impactRemarks, planAlert } from "./summary.js";
 import { actionTotals } from "./totals.js";
@@ -103,13 +104,25 @@ export function comparedPlansView(plans: ComparedPlans, { verbose, gated }: View
   const isComparable = areComparable(plans);
   const options = { verbose, qualified: true, shownAdvice: new Map<string, string>() };
   const categories = isComparable ? categoriesOf(plans).filter(([, { length }]) => length > 0) : [];
+  const isComplete = plans.obstacle === null && withFate(plans, "open").length === 0;
+  const risk = riskView(
+    categories.flatMap(([, resources]) => resources),
+    isComplete,
+  );
   return {
     kind: "plan",
     causes: "",
     isQuestion: false,
+    isIncomplete: plans.obstacle === "incomplete" || plans.obstacle === "refused",
     summary: comparisonSummary(plans, { gated }),
+    risk: {
+      ...risk,
+      headline: [],
+      data: joinRich([hasDataRisk(risk) ? rich`${risk.headline}.` : [], risk.data]),
+    },
     sections: categories.map(([title, resources]) => ({
       title: [title],
+      stack: null,
       headline: actionTotals(resources)
         .map(({ text }) => text)
         .join(", "),

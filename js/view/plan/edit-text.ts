@@ -118,7 +118,9 @@ export function editDetails(cause: PlanCause, resourceOf: (id: number) => Resour
   const names = [...new Set(reads.map(({ address }) => addressParts(address).name.replace(/\[.*/s, "")))];
   const more = names.length > MAX_READS ? rich` and ${names.length - MAX_READS} more` : "";
   const waiting =
-    pending.length < MAX_PENDING ? nameList(pending) : rich`${nameList(pending.slice(0, 1))} and many more`;
+    pending.length < MAX_PENDING
+      ? nameList(pending, false)
+      : rich`${nameList(pending.slice(0, 1), false)} and many more`;
   return nonEmpty(
     names.length === 0 ? [] : rich`Deferred: ${joinRich(names.slice(0, MAX_READS).map(code), ", ")}${more}.`,
     pending.length === 0

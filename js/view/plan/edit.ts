@@ -2,14 +2,15 @@
 
 import { happensTo } from "../../model/actions.js";
 import type { PlanCause, Resource } from "../../model/report.js";
-import { groupBy, type NonEmpty, sumBy } from "../../text/collections.js";
+import { emptyList, groupBy, type NonEmpty, sumBy, truncate } from "../../text/collections.js";
 import { firstOf, joined, pluralize } from "../../text/strings.js";
+import { limitOf } from "../limits.js";
 import { joinRich } from "../rich-text.js";
-import type { AttributeView, ChangeView, HiddenCount, MemberView, RichText } from "../types.js";
+import type { AttributeView, ChangeView, EditView, HiddenCount, MemberView, RichText } from "../types.js";
 import { hiddenCount } from "../values/attributes.js";
 import { editAdvice } from "./edit-advice.js";
 import { editDetails, editHeading } from "./edit-text.js";
-import { actionLabel, mayLoseData, resourceHeading } from "./heading.js";
+import { actionLabel, displayName, mayLoseData, resourceHeading } from "./heading.js";
 import { impactText } from "./impact.js";
 import { insertedVariant, shiftViews } from "./insertion.js";
 import { groupValues, type Variant, variantReader, withoutRepeats } from "./members.js";
@@ -25,7 +26,7 @@ const MAX_RENAMED = 6;
 /** The resource types that are named for a removed module. */
 const MAX_TYPES = 8;
 
-type EditFields = Omit<ChangeView, "title" | "count" | "cascade">;
+type EditFields = Omit<ChangeView, "title" | "count" | "cascade" | "effects">;
 
 /** `rows` are the roots that have no row yet. */
 export function editView(
@@ -68,8 +69,26 @@ export function editView(
     assessment: [],
     notes: editDetails(cause, group.resourceOf),
     advice,
-    edit: { kind: cause.kind, caption: caption(cause, group), shifts: shiftViews(cause, group, options) },
+    edit: {
+      kind: cause.kind,
+      caption: caption(cause, group),
+      shifts: shiftViews(cause, group, options),
+      moves: movesOf(cause, group, options),
+    },
   };
+}
+
+function movesOf(cause: PlanCause, group: ChangeGroup, options: ChangeOptions): EditView["moves"] {
+  if (cause.kind !== "rename" || cause.old !== cause.new) return emptyList();
+  const successors = successorsOf(cause, group);
+  const pairs = group.roots.flatMap((from) => {
+    const to = successors.get(from.id);
+    return to ? { from, to } : [];
+  });
+  return truncate(pairs, limitOf("related", options), ({ from, to }) => ({
+    from: displayName(from, false),
+    to: displayName(to, false),
+  }));
 }
 
 /** Adds up the rows that the listed members hide. */

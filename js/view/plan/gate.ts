@@ -34,12 +34,17 @@ export interface GateOutcome extends Partial<GateResult> {
 
 /** A comment collapses the allow entries, so it has room for more. */
 export function gateView(outcome: GateOutcome, options: ViewOptions & { isComment: boolean }): GateView {
-  const { result, report, resources = [], isApprovable, approved = [] } = outcome;
+  const { result, report, resources = [], isApprovable, approved = [], exempted = [] } = outcome;
   const limit = limitOf("related", options);
   const plan = isPlan(report) ? report : undefined;
   return {
     result,
     flags: flagsOf(outcome),
+    failing: { resources: resources.map(({ id }) => id), names: plan ? namesOf(resources) : [] },
+    stacks: {
+      failed: stacksOf(resources),
+      excepted: stacksOf([...exempted, ...approved.map(({ resource }) => resource)]),
+    },
     causes: plan ? causeLines(resources, plan.causes, limit) : emptyList(),
     notes: notesOf(outcome, limit),
     allowEntries:
@@ -53,6 +58,10 @@ export function gateView(outcome: GateOutcome, options: ViewOptions & { isCommen
     })),
   };
 }
+
+const stacksOf = (resources: readonly Resource[]): string[] => [
+  ...new Set(resources.map(({ stack }) => stack)),
+];
 
 function flagsOf({ options: { failOn, only = [], except = [] }, report }: GateOutcome): string {
   if (failOn.length === 0) return "";

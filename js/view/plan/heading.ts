@@ -9,17 +9,17 @@ import { code, enumerate } from "../rich-text.js";
 import type { ResourceHeading, RichText } from "../types.js";
 
 const ACTION_TERMS = {
-  "no-op": { symbol: "", verb: "no changes", past: "unchanged" },
-  read: { symbol: "<=", verb: "read", past: "read" },
-  import: { symbol: "<-", verb: "import", past: "imported" },
-  create: { symbol: "+", verb: "create", past: "created" },
-  update: { symbol: "~", verb: "update", past: "updated" },
-  replace: { symbol: "-/+", verb: "replace", past: "replaced" },
+  "no-op": { symbol: "", verb: "no changes", noun: "change", past: "unchanged" },
+  read: { symbol: "<=", verb: "read", noun: "read", past: "read" },
+  import: { symbol: "<-", verb: "import", noun: "import", past: "imported" },
+  create: { symbol: "+", verb: "create", noun: "creation", past: "created" },
+  update: { symbol: "~", verb: "update", noun: "update", past: "updated" },
+  replace: { symbol: "-/+", verb: "replace", noun: "replacement", past: "replaced" },
   // Two states do not show whether the object was destroyed.
-  delete: { symbol: "-", verb: "destroy", past: "removed from state" },
-  forget: { symbol: ".", verb: "remove from state", past: "removed from state" },
-  move: { symbol: "->", verb: "move", past: "moved" },
-} satisfies Record<Action | "move", { symbol: string; verb: string; past: string }>;
+  delete: { symbol: "-", verb: "destroy", noun: "deletion", past: "removed from state" },
+  forget: { symbol: ".", verb: "remove from state", noun: "state removal", past: "removed from state" },
+  move: { symbol: "->", verb: "move", noun: "move", past: "moved" },
+} satisfies Record<Action | "move", { symbol: string; verb: string; noun: string; past: string }>;
 
 /** Returns the address for display. If `qualified`, it includes the stack in reports that have several. */
 export function displayName(
@@ -31,8 +31,8 @@ export function displayName(
   return deposed === null ? name : `${name} (deposed ${deposed})`;
 }
 
-export const nameList = (resources: readonly Resource[]): RichText =>
-  enumerate(resources, (resource) => code(displayName(resource)));
+export const nameList = (resources: readonly Resource[], qualified = true): RichText =>
+  enumerate(resources, (resource) => code(displayName(resource, qualified)));
 
 export function resourceHeading(resource: Resource, qualified = false): ResourceHeading {
   return {
@@ -52,7 +52,7 @@ export const mayLoseData = ({ dataLoss }: ResourceHeading): boolean =>
 
 /** An action from a newer release is shown by its name. */
 export const actionTerms = (action: Action | "move") =>
-  ACTION_TERMS[action] ?? { symbol: "?", verb: action, past: action };
+  ACTION_TERMS[action] ?? { symbol: "?", verb: action, noun: action, past: action };
 
 function termsOf(resource: Resource) {
   const { action } = happensTo(resource);

@@ -21,7 +21,7 @@ export function sectionRows(
   { resources, drift, outputs }: Pick<PlainPlan, "resources" | "drift" | "outputs">,
   outline: Outline,
   given: ChangeOptions,
-): Omit<SectionView, "title" | "headline"> {
+): Omit<SectionView, "title" | "stack" | "headline"> {
   const options = { shownAdvice: new Map<string, string>(), ...given };
   const hasRow = new Set([...outline.destructive, ...outline.updates].flatMap(({ roots }) => roots));
   const [listed, secondary] = [limitOf("listed", options), limitOf("secondary", options)];

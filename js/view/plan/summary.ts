@@ -24,9 +24,12 @@ import { actionTotals, arePast, headlineOf } from "./totals.js";
 /** Groups of resources that one alert describes. */
 const MAX_DETAILS = 5;
 
+export const isCompletePlan = (report: PlainPlan): boolean =>
+  !hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
+
 export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanSummary {
   const changes = report.resources.filter(hasAction);
-  const isComplete = !hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
+  const isComplete = isCompletePlan(report);
   const caveat = PREDICTION_CAVEAT[report.format];
   const isFragment = isShownAsFragment(report, options);
   const totals = actionTotals(report.resources);
@@ -163,7 +166,7 @@ function groupImpact(group: [Resource, ...Resource[]]): RichText {
   return rich`: ${unknownTypesText(group)}`;
 }
 
-function unknownTypesText(resources: readonly Resource[]): RichText {
+export function unknownTypesText(resources: readonly Resource[]): RichText {
   const types = [...new Set(resources.map(({ type }) => type))];
   const names = enumerate(types, (type) => (type === "" ? ["this resource"] : code(type)));
   return rich`It is unknown whether ${names} ${types.length === 1 ? "is" : "are"} stateful.`;

@@ -8,6 +8,8 @@ import { actionTerms } from "./heading.js";
 
 const KINDS = ["import", "create", "update", "replace", "delete", "forget", "move", "defer"] as const;
 
+export const NO_CHANGES = "No changes";
+
 type KindCounts = Map<ActionTotal["kind"], number>;
 
 /** As in Terraform, a resource that is imported and updated counts toward both totals. So does one that is moved. */
@@ -31,7 +33,7 @@ function countKinds(resources: readonly Resource[]): { definite: KindCounts; pos
 export const arePast = (resources: readonly Resource[]): boolean =>
   resources.some(isPast) && resources.filter(hasAction).every(isPast);
 
-/** Possible actions have totals of their own, after the definite ones: "1 to replace", "may replace 2". */
+/** Possible actions have totals of their own, after the definite ones: "1 to replace", "2 possible replacements". */
 export function actionTotals(resources: readonly Resource[]): ActionTotal[] {
   const { definite, possible } = countKinds(resources);
   const past = arePast(resources);
@@ -41,7 +43,7 @@ export function actionTotals(resources: readonly Resource[]): ActionTotal[] {
       if (count === undefined) return [];
       if (kind === "defer") return { kind, count, text: `${count} deferred` };
       const terms = actionTerms(kind);
-      if (counts === possible) return { kind, count, text: `may ${terms.verb} ${count}` };
+      if (counts === possible) return { kind, count, text: pluralize(count, `possible ${terms.noun}`) };
       return { kind, count, text: `${count} ${past ? terms.past : `to ${terms.verb}`}` };
     }),
   );
@@ -63,5 +65,5 @@ export function headlineOf(
     drifted > 0 && pluralize(drifted, "drifted resource"),
     diagnostics.some(({ code }) => code === "plan-actions") && "actions to invoke",
   ].filter(Boolean);
-  return others.length === 0 ? "No changes" : ["No resource changes", ...others].join(", ");
+  return others.length === 0 ? NO_CHANGES : ["No resource changes", ...others].join(", ");
 }

@@ -1,4 +1,4 @@
-// Shortens a change to its main values, for a table cell or a list entry.
+// Shortens a change to its main values, for a list entry.
 
 import { pluralize } from "../../text/strings.js";
 import { code, joinRich, rich } from "../rich-text.js";
@@ -52,7 +52,7 @@ export function highlights(
     [...rows.slice(0, count).map((row) => rowText(row, action === "create" || action === "delete")), more],
     ", ",
   );
-  return variants > 1 && rows.length > 0 ? rich`${text} (1 of ${variants} variants)` : text;
+  return variants > 1 && rows.length > 0 ? rich`${text} (values differ between resources)` : text;
 }
 
 /** The ports of the rules that other rows open. */

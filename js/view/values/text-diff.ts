@@ -7,6 +7,8 @@ import type { DiffLine, ValueSpan, ViewOptions } from "../types.js";
 
 const MAX_LINE_EDITS = 1_000;
 const MAX_WORD_EDITS = 50;
+const MAX_WORD = 32;
+const WORD_CHARACTER = /[\p{L}\p{N}]/u;
 const CONTEXT_LINES = 3;
 const CONTEXT_CHARACTERS = 24;
 /** Values up to this length are never shortened. */
@@ -49,12 +51,30 @@ export function commonEnds(old: string, now: string): [prefix: number, suffix: n
   return [prefix, isLowSurrogate(old, old.length - suffix) ? suffix - 1 : suffix];
 }
 
+/** Like {@link commonEnds}, but keeps words and numbers whole: `443` and `8443` share nothing. */
+export function commonWordEnds(old: string, now: string): [prefix: number, suffix: number] {
+  const [prefix, suffix] = commonEnds(old, now);
+  if (old === now) return [prefix, suffix];
+  const startsInWord = [old, now].some((text) => WORD_CHARACTER.test(text[prefix] ?? ""));
+  const endsInWord = [old, now].some((text) => WORD_CHARACTER.test(text.at(-1 - suffix) ?? ""));
+  const before = [...old.slice(Math.max(0, prefix - MAX_WORD), prefix)].reverse();
+  const after = [...old.slice(old.length - suffix, old.length - suffix + MAX_WORD)];
+  return [prefix - (startsInWord ? wordLength(before) : 0), suffix - (endsInWord ? wordLength(after) : 0)];
+}
+
+/** The length of the leading word. A longer run than a word, such as a hash, counts as none. */
+function wordLength(characters: readonly string[]): number {
+  const end = characters.findIndex((character) => !WORD_CHARACTER.test(character));
+  const { length } = (end < 0 ? characters : characters.slice(0, end)).join("");
+  return length < MAX_WORD ? length : 0;
+}
+
 const words = (text: string): string[] =>
   text.length <= SHORT_CHANGE || text.length > LONG_CHANGE ? [text] : (text.match(/\w{1,32}|./gsu) ?? []);
 
-/** Marks the characters that differ. Long unchanged ranges are shortened. */
+/** Marks the words that differ. Long unchanged ranges are shortened. */
 export function diffSpans(old: string, now: string, options: ViewOptions): [ValueSpan[], ValueSpan[]] {
-  const [prefix, suffix] = commonEnds(old, now);
+  const [prefix, suffix] = commonWordEnds(old, now);
   const middle = (text: string) => words(text.slice(prefix, text.length - suffix));
   const hunks = hunksOf(middle(old), middle(now), MAX_WORD_EDITS);
   const isWhole = options.verbose || Math.max(old.length, now.length) <= SHORT_VALUE;

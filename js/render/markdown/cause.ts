@@ -1,0 +1,105 @@
+// One cause in a comment: the edit as heading, its resources, one diff, the effect on data, and the advice.
+
+import { capitalize, joined, pluralize, unlessEmpty } from "../../text/strings.js";
+import { adviceLabel, setName, treeOf } from "../../view/captions.js";
+import { NOT_STATED } from "../../view/plan/because.js";
+import { verbOf } from "../../view/plan/effects.js";
+import { code, joinRich, plainText, rich } from "../../view/rich-text.js";
+import type { AdviceView, CascadeNode, CascadeView, ChangeView, RichText } from "../../view/types.js";
+import { diffBlock } from "./diff.js";
+import { bold, codeBlock, inline, inlineHtml } from "./escape.js";
+import { cascadeHunks, editHunks, similarLines } from "./hunks.js";
+import { details, type MarkdownBlock, paragraph } from "./layout.js";
+import { mermaidBlock } from "./mermaid.js";
+
+/** `place` names the stacks, and may be empty. */
+export function causeBlocks(change: ChangeView, place: RichText): MarkdownBlock[] {
+  const { edit, cascade, effects } = change;
+  const dependent = soleDependent(change);
+  const diff = diffBlock("diff", [
+    ...(edit ? editHunks(change, edit) : [{ title: "", lines: similarLines(change) }]),
+    ...(cascade && !dependent ? cascadeHunks(cascade) : []),
+  ]);
+  const isCritical = effects.data.length > 0 || effects.mayWeaken;
+  const title = inline(joinRich([place, headingOf(change)], ": "));
+  const subject = actionsText(change, dependent) + (diff.rows.length > 0 ? ":" : ".");
+  const parent: MarkdownBlock = { kind: "heading", rows: [`### ${title}\n\n${subject}\n`], isCritical };
+  const blocks: MarkdownBlock[] = [
+    { ...diff, isCritical },
+    { kind: "impact note", rows: dataRows(change), isCritical },
+    paragraph("impact note", inline(remarksOf(change))),
+    ...change.advice.map((advice) => paragraph("suggestion", adviceText(advice, change))),
+  ];
+  if (cascade && isDeep(cascade))
+    blocks.push(paragraph("graph", details("Dependency graph", mermaidBlock(cascade))));
+  return [parent, ...blocks.map((block) => ({ ...block, parent }))];
+}
+
+function headingOf({ cause, title }: ChangeView): RichText {
+  if (cause[0] === NOT_STATED) return ["The plan states no cause"];
+  return cause.length > 0 ? cause : title;
+}
+
+/** Whether a dependent depends on another. */
+const isDeep = ({ nodes }: CascadeView): boolean =>
+  nodes.some(({ edges }) => edges.some(({ from }) => (nodes[from]?.depth ?? 0) > 0));
+
+/** A dependent that the sentence above the diff can name. */
+function soleDependent({ cascade, effects }: ChangeView): CascadeNode | undefined {
+  if (cascade?.total !== 1 || effects.actions.length > 1) return undefined;
+  return cascade.nodes.find(({ depth, attributes }) => depth === 1 && attributes.length === 0);
+}
+
+/** For example "**Replaces** `aws_db_instance.main`, which may update `aws_ssm_parameter.host`". */
+function actionsText({ effects }: ChangeView, dependent: CascadeNode | undefined): string {
+  const clauses = effects.actions.map(
+    ({ verb, subject }, index) =>
+      `${index === 0 ? bold([capitalize(verb)]) : inline([verb])} ${inline(subject)}`,
+  );
+  const consequence = dependent ? inline(rich`, which ${verbOf(dependent.label)} ${setName(dependent)}`) : "";
+  return joined(clauses) + consequence;
+}
+
+const dataRows = ({ effects }: ChangeView): string[] =>
+  effects.data.map(({ names, text }) =>
+    names.length === 0 ? `${bold(text)}\n` : `- ${inline(names)}: ${bold(text)}\n`,
+  );
+
+function remarksOf(change: ChangeView): RichText {
+  const { assessment, notes, impact, effects, cascade } = change;
+  const isImpactShown = effects.data.some(({ text }) => plainText(text) === plainText(impact));
+  return joinRich([
+    typesText(change),
+    assessment,
+    ...notes,
+    isImpactShown ? [] : impact,
+    cascade?.elsewhere ?? [],
+  ]);
+}
+
+/** Names the destroyed types if the diff only counts some resources. */
+function typesText({ members, cascade, effects: { destroyedTypes } }: ChangeView): RichText {
+  const isRolledUp = cascade !== null && cascade.modules.length + treeOf(cascade).omitted > 0;
+  if (destroyedTypes.length === 0 || !(members.omitted > 0 || isRolledUp)) return [];
+  return rich`Destroyed or replaced types: ${joinRich(destroyedTypes.map(code), ", ")}.`;
+}
+
+function adviceText(advice: AdviceView, { edit }: ChangeView): string {
+  const { text, steps, snippets } = advice;
+  const label = rich`${adviceLabel(advice)}:`;
+  if (steps.length + snippets.length === 0) return `${bold(label)} ${inline(text)}`;
+  const blocks = snippets.map((snippet) => codeBlock(snippet.code.split("\n"), snippet.language));
+  const collapsed = (summary: RichText, content: string) =>
+    details(
+      `<b>${inlineHtml(label)}</b> ${inlineHtml(summary)}`,
+      [...unlessEmpty(content), ...blocks].join("\n"),
+    );
+  if (steps.length > 0) {
+    const list = steps.map((step, index) => `${index + 1}. ${inline(step)}\n`).join("");
+    return collapsed(rich`${text} (${pluralize(steps.length, "step")})`, list);
+  }
+  // The full text repeats the addresses that the heading or the diff has just shown.
+  if (edit?.kind === "rename" && advice.kind === "move" && advice.recommended)
+    return collapsed(["If this is a rename, declare it with this code."], `${inline(text)}\n`);
+  return collapsed(text, "");
+}

@@ -1,0 +1,124 @@
+// Lays out a group of changes as the hunks of a diff.
+
+import { unlessEmpty } from "../../text/strings.js";
+import {
+  actionCaption,
+  briefMembers,
+  cascadeCaption,
+  edgesCaption,
+  hiddenCaption,
+  isNamedByTitle,
+  keysCaption,
+  setName,
+  soleDifference,
+  treeOf,
+} from "../../view/captions.js";
+import { plainText } from "../../view/rich-text.js";
+import type {
+  CascadeView,
+  ChangeView,
+  EditView,
+  ResourceHeading,
+  ResourceSet,
+  RichText,
+} from "../../view/types.js";
+import { spanText } from "../../view/values/display.js";
+import { attributesDiff, type Hunk } from "./diff.js";
+import { notableHidden } from "./omissions.js";
+
+/** For example "replace aws_db_instance.main (data loss)". */
+export function hunkTitle(heading: ResourceHeading, name: RichText): string {
+  const dataLoss = actionCaption(heading).slice(heading.label.length + ", ".length);
+  return `${heading.label} ${plainText(name)}${dataLoss && ` (${dataLoss})`}`;
+}
+
+export const commentLines = (...texts: string[]): string[] =>
+  texts.filter(Boolean).map((text) => `# ${text}`);
+
+const moreLines = (omitted: number): string[] => (omitted === 0 ? [] : [`# ... and ${omitted} more`]);
+
+const keyLines = (set: ResourceSet, indentation = ""): string[] =>
+  unlessEmpty(keysCaption(set)).map((keys) => `# ${indentation}Instances: ${keys}`);
+
+const hiddenLines = (change: ChangeView): string[] =>
+  commentLines(hiddenCaption({ hidden: notableHidden(change) }));
+
+function prefixOf({ destructive, action }: ResourceHeading): string {
+  if (destructive) return "-";
+  return action === "create" ? "+" : "~";
+}
+
+/** The values of one resource, or of similar ones. */
+export const similarLines = (change: ChangeView): string[] => [
+  ...attributesDiff(change.attributes),
+  ...memberLines(change),
+  ...hiddenLines(change),
+];
+
+function memberLines(change: ChangeView): string[] {
+  const { items, omitted } = change.members;
+  if (isNamedByTitle(change)) return items.flatMap((member) => keyLines(member));
+  const sole = soleDifference(change);
+  const lines = briefMembers(change).flatMap((member) => {
+    const { attributes, note } = member;
+    const name = plainText(setName(member));
+    const values = [attributes[0]?.old, attributes[0]?.new].flatMap((value) =>
+      value ? spanText(value.spans) : [],
+    );
+    if (sole) return [`${prefixOf(member)}   ${name}  ${values.join(" -> ")}`, ...keyLines(member, "    ")];
+    const heading = `#   ${name}${note.length > 0 ? `: ${plainText(note)}` : ""}`;
+    return [heading, ...keyLines(member, "    "), ...attributesDiff(attributes)];
+  });
+  return [...(sole ? attributesDiff([sole]) : ["# Resources:"]), ...lines, ...moreLines(omitted)];
+}
+
+export function editHunks(change: ChangeView, { moves, shifts }: EditView): Hunk[] {
+  const { members, attributes, count } = change;
+  const hasMoves = moves.items.length > 0;
+  const isSingle = members.items.length === 1;
+  // The line above the diff names it.
+  const isSubject = members.items[0]?.count === count;
+  const memberHunks = briefMembers(change).flatMap((member) => {
+    const rows = isSingle ? [...member.attributes, ...attributes] : member.attributes;
+    if (hasMoves && moves.omitted === 0 && rows.length + attributes.length === 0) return [];
+    const title =
+      hasMoves && rows.length > 0
+        ? `also changes in ${plainText(setName(member))}`
+        : hunkTitle(member, setName(member));
+    return {
+      title: isSubject && !hasMoves ? "" : title,
+      lines: [...commentLines(plainText(member.note)), ...keyLines(member), ...attributesDiff(rows)],
+    };
+  });
+  const areAlike =
+    memberHunks.every(({ lines }) => lines.length === 0) && members.omitted + shifts.items.length === 0;
+  if (change.effects.namesAll && areAlike && !hasMoves)
+    return hunkOf("", [...attributesDiff(attributes), ...hiddenLines(change)]);
+  const moveLines = moves.items.flatMap(({ from, to }) => [`- ${from}`, `+ ${to}`]);
+  const shiftLines = shifts.items.map(({ from, to, value }) => `  ${from} -> ${to}  ${value}`);
+  const unlisted = hasMoves || members.items.length === 0 ? 0 : members.omitted;
+  return [
+    { title: "", lines: [...moveLines, ...moreLines(moves.omitted)] },
+    ...memberHunks,
+    ...hunkOf("in each of these", isSingle ? [] : attributesDiff(attributes)),
+    { title: "", lines: [...moreLines(unlisted), ...hiddenLines(change)] },
+    ...hunkOf("same values, new index", [...shiftLines, ...moreLines(shifts.omitted)]),
+  ];
+}
+
+export const hunkOf = (title: string, lines: readonly string[]): Hunk[] =>
+  lines.length === 0 ? [] : [{ title, lines }];
+
+export function cascadeHunks(cascade: CascadeView): Hunk[] {
+  const tree = treeOf(cascade);
+  const lines = tree.items.flatMap((node) => {
+    const indentation = "  ".repeat(node.depth - 1);
+    return [
+      `${prefixOf(node)} ${indentation}${hunkTitle(node, setName(node))} ${plainText(edgesCaption(node, cascade))}`,
+      ...keyLines(node, `${indentation}  `),
+      ...attributesDiff(node.attributes).map((line) => `${line[0]} ${indentation} ${line.slice(1)}`),
+    ];
+  });
+  const modules = cascade.modules.map(({ name, totals }) => `  ${name}: ${totals.join(", ")}`);
+  return hunkOf(cascadeCaption(cascade).toLowerCase(), [...lines, ...modules, ...moreLines(tree.omitted)]);
+}

@@ -1,0 +1,75 @@
+// The changes of one stack in a comment: its causes, and then one diff of everything else.
+
+import { remarksOf } from "../../view/captions.js";
+import { TRACE_TITLE } from "../../view/plan/trace.js";
+import { code, joinRich, plainText } from "../../view/rich-text.js";
+import type { ChangeView, RichText, SectionView } from "../../view/types.js";
+import { causeBlocks } from "./cause.js";
+import { attributesDiff, diffBlock, type Hunk } from "./diff.js";
+import { inline, listItem } from "./escape.js";
+import { cascadeHunks, commentLines, hunkOf, hunkTitle, similarLines } from "./hunks.js";
+import { type MarkdownBlock, paragraph } from "./layout.js";
+import { changesOf } from "./omissions.js";
+
+/** A heading and its content. */
+export interface Part {
+  blocks: MarkdownBlock[];
+  /** The IDs of the resources that it covers. */
+  resources: readonly number[];
+}
+
+/** `place` names the stacks, and may be empty. */
+export function sectionParts(section: SectionView, place: RichText): Part[] {
+  const destructive = new Set(section.destructive.items);
+  const isCause = (change: ChangeView) =>
+    destructive.has(change) || change.edit !== null || change.advice.length + change.effects.data.length > 0;
+  const causes = changesOf(section).filter(isCause);
+  const others = changesOf(section).filter((change) => !isCause(change));
+  const heading = (title: string) => `### ${inline(joinRich([place, [title]], ": "))}`;
+  const traces = section.traces.items.map(
+    ({ name, calls }) => `${inline(code(name))}\n\n${calls.map(listItem).join("")}\n`,
+  );
+  const drift = diffBlock("routine change", section.drift.items.flatMap(changeHunks));
+  return [
+    ...causes.map((change) => ({ blocks: causeBlocks(change, place), resources: change.effects.resources })),
+    {
+      blocks: otherBlocks(section, others, heading(causes.length > 0 ? "Other changes" : "Changes")),
+      resources: others.flatMap(({ effects }) => effects.resources),
+    },
+    {
+      blocks: [
+        { ...drift, open: `${heading("Drift")}\n\n${drift.open}` },
+        { kind: "note", open: `${heading(TRACE_TITLE)}\n\n`, rows: traces },
+      ],
+      resources: [],
+    },
+  ];
+}
+
+function otherBlocks(
+  { outputs }: SectionView,
+  changes: readonly ChangeView[],
+  heading: string,
+): MarkdownBlock[] {
+  const weakening = changes.filter(({ effects }) => effects.mayWeaken).flatMap(changeHunks);
+  const routine = [
+    ...changes.filter(({ effects }) => !effects.mayWeaken).flatMap(changeHunks),
+    ...hunkOf("outputs", attributesDiff(outputs.items)),
+  ];
+  if (weakening.length + routine.length === 0) return [];
+  const parent = { ...paragraph("heading", heading), isCritical: weakening.length > 0 };
+  return [
+    parent,
+    { ...diffBlock("diff", weakening), isCritical: true, parent },
+    { ...diffBlock("routine change", routine), parent },
+  ];
+}
+
+function changeHunks(change: ChangeView): Hunk[] {
+  const { cascade, title } = change;
+  const remarks = commentLines(...[...remarksOf(change, new Set()), cascade?.elsewhere ?? []].map(plainText));
+  return [
+    { title: hunkTitle(change, title), lines: [...remarks, ...similarLines(change)] },
+    ...(cascade ? cascadeHunks(cascade) : []),
+  ];
+}

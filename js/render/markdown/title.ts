@@ -1,0 +1,30 @@
+// The title of a comment, which states the worst consequence.
+
+import type { GateView, PlanView, ReportView, RiskView } from "../../view/types.js";
+import { inline } from "./escape.js";
+
+export const STOP = "🛑";
+const WARNING = "⚠️";
+
+export function symbolOf({ worst }: RiskView): string {
+  if (worst === "none") return "";
+  return worst === "data-loss" || worst === "not-copied" ? STOP : WARNING;
+}
+
+export const totalsText = ({ summary }: PlanView): string => `${summary.subject}: ${summary.headline}`;
+
+/** `name` is the user's title, and may be empty. */
+export function titleText(view: ReportView, name: string, gate?: GateView): string {
+  const doubts: string[] = [];
+  if (view.kind === "plan" && view.isIncomplete) doubts.push("Incomplete input");
+  if (gate?.result === "undecided" && gate.flags !== "") doubts.push("Gate inconclusive");
+  const ownSymbol = view.kind === "plan" ? symbolOf(view.risk) : "";
+  const symbol = gate?.result === "failed" ? STOP : ownSymbol || (doubts.length > 0 ? WARNING : "");
+  const parts = [inline([name]), ...doubts, headlineOf(view)];
+  return `${symbol && `${symbol} `}${parts.filter(Boolean).join(" · ")}`;
+}
+
+function headlineOf(view: ReportView): string {
+  if (view.kind === "plan") return inline(view.risk.headline) || inline([totalsText(view)]);
+  return view.comparisons.map(({ headline }) => headline).join("; ") || "The input could not be read";
+}

@@ -1,0 +1,59 @@
+// Summarizes what a group of changes does to its resources and their data.
+
+import { isLost } from "../../model/impact.js";
+import type { Resource } from "../../model/report.js";
+import { groupBy, groupRunsBy, type NonEmpty, sumBy } from "../../text/collections.js";
+import { setName } from "../captions.js";
+import { enumerate, rich } from "../rich-text.js";
+import type { EffectsView, RichText } from "../types.js";
+import { resourceSet } from "./collapse.js";
+import { actionLabel, nameList } from "./heading.js";
+import { dataRisk, impactKey, impactText, sharesImpact } from "./impact.js";
+import { type ChangeGroup, membersOf } from "./outline.js";
+import { mayWeaken } from "./security.js";
+
+/** More resources with one action are only counted, because their rows name them. */
+const MAX_SUBJECTS = 2;
+
+/** `sets` are the collapsed roots. */
+export function effectsView(
+  group: ChangeGroup,
+  sets: readonly NonEmpty<Resource>[],
+  qualified = false,
+): EffectsView {
+  const members = membersOf(group);
+  const actions = [...groupBy(sets, ([first]) => actionLabel(first))].map(([label, same]) => ({
+    verb: verbOf(label),
+    subject: subjectOf(same, qualified),
+  }));
+  if (group.created.length > 0) actions.push({ verb: "creates", subject: rich`${group.created.length}` });
+  return {
+    resources: members.map(({ id }) => id),
+    actions,
+    namesAll: sets.length <= MAX_SUBJECTS,
+    destroyedTypes: [...new Set(members.filter(isLost).map(({ type }) => type))].filter(Boolean),
+    data: dataEffects(group, qualified),
+    mayWeaken: members.some(mayWeaken),
+  };
+}
+
+/** Conjugates an action label: "replace" becomes "replaces", while "may update" and "replaced" stay. */
+export const verbOf = (label: string): string =>
+  label.replace(/(?<=^|and )(?:import|create|update|replace|destroy|remove|move|read)\b/g, "$&s");
+
+function subjectOf(sets: NonEmpty<NonEmpty<Resource>>, qualified: boolean): RichText {
+  if (sets.length <= MAX_SUBJECTS) return enumerate(sets, (set) => setName(resourceSet(set, qualified)));
+  return rich`${sumBy(sets, ({ length }) => length)} resources`;
+}
+
+function dataEffects({ roots, dependents }: ChangeGroup, qualified: boolean): EffectsView["data"] {
+  const isStateful = ({ atStake }: Resource) => atStake !== null && atStake.holdsData !== "no";
+  const byAction = groupBy([...roots, ...dependents].filter(isStateful), ({ happens }) => happens?.action);
+  const groups = [...byAction.values()].flatMap((all) => [
+    ...groupRunsBy(all, impactKey, sharesImpact).values(),
+  ]);
+  const isWholeGroup = groups.length === 1 && roots.every(isStateful) && !dependents.some(isLost);
+  return groups
+    .sort(([a], [b]) => dataRisk(b) - dataRisk(a))
+    .map((all) => ({ names: isWholeGroup ? [] : nameList(all, qualified), text: impactText(all[0]) }));
+}
