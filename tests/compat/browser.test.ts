@@ -123,7 +123,7 @@ const REPLACE = { verdict: { action: "replace" } };
 const YAML = { old: given("old.yaml"), new: given("new.yaml"), rules: given("rules.yaml") };
 const REMOVED_KEY = `old='{"a":1,"b":2}' new='{"a":1}'`;
 
-describe.each(["e588486", "2a6c3e32"])("release %s", (release) => {
+describe.each(["e588486", "2a6c3e32", "579668c5"])("release %s", (release) => {
   const saved = (name: string) => slotted({ report: fixture(`${release}/${name}-report.json`) });
   const links: Record<string, string> = JSON.parse(fixture(`${release}/links.json`));
 
