@@ -142,6 +142,13 @@ describe.each(["e588486", "2a6c3e32", "579668c5"])("release %s", (release) => {
   });
 });
 
+test.each(["modules", "cdk"])("release 579668c5, element: saved %s report", async (name) => {
+  const report = fixture(`579668c5/${name}-report.json`);
+  expect(await hostVerdict({ body: slotted({ report }) })).toMatchObject({
+    format: JSON.parse(report).format,
+  });
+});
+
 test.each([
   ["plan text", slotted({ plan: given("plan.txt") }, "readonly"), replaces(1)],
   ["YAML slots", slotted(YAML, 'type="topic"'), REPLACE],
