@@ -1,13 +1,13 @@
 import { isLive, releaseFields } from "../bridge/source.js";
 import { planView } from "../compat/aliases.js";
 import type { ComparedPlans } from "../model/compared-plans.js";
-import type { Report, Resource } from "../model/report.js";
+import type { PlainReport, Resource } from "../model/report.js";
 import { escapeBracketedCommands } from "../text/log-commands.js";
 
 const LIST_END = "\n  ]";
 
 /** Streams the output of `JSON.stringify`, which for a large plan exceeds the maximum string length. */
-export function* asJson(report: Report | ComparedPlans): Generator<string> {
+export function* asJson(report: PlainReport | ComparedPlans): Generator<string> {
   const aliases = "verdict" in report ? planView(report) : {};
   let open = "{";
   for (const [name, value] of Object.entries({ ...report, ...aliases })) {

@@ -22,11 +22,12 @@ const INPUT_OPTIONS = {
 const OUTPUT_OPTIONS = {
   json: flag("Print the full report as JSON"),
   markdown: flag("Print a pull request comment"),
+  html: flag("Print a self-contained interactive report"),
   emit: single("moves", "Print only Terraform moved blocks for renames"),
-  title: single("TEXT", "Set the title of the comment"),
+  title: single("TEXT", "Set the title of the comment or HTML report"),
   verbose: { ...flag("Show all changes, values and advice (also -v)"), short: "v" },
   "no-color": flag("Disable color (also -no-color)"),
-  help: { ...flag("Print help (also -h)"), short: "h" },
+  help: { ...flag("Print all options (-h: the common ones)"), short: "h" },
   version: flag("Print the version"),
 };
 
@@ -70,14 +71,30 @@ const optionRows = (options: Record<string, { value: string; help: string }>): s
     .map(([name, { value, help }]) => row(`--${name} ${value}`, help))
     .join("\n");
 
-export function help(): string {
-  const conditions = Object.entries(CONDITIONS).map(([name, description]) => row(name, description));
-  return `Explain why an infrastructure plan replaces a resource, and how to avoid it.
+const USAGE = `Explain why an infrastructure plan replaces a resource, and how to avoid it.
 
 Usage:
   whyreplace [OPTIONS] [PLAN]            Explain a plan: text, JSON or binary
   whyreplace [OPTIONS] OLD NEW           Compare two resources, plans or states
-  whyreplace [OPTIONS] --stacks PATH...  Report on several stacks
+  whyreplace [OPTIONS] --stacks PATH...  Report on several stacks`;
+
+/** Fits a terminal of 80 columns and 24 rows. */
+export function shortHelp(): string {
+  const { verbose, markdown, html, json, emit, "fail-on": failOn, allow, type, rules } = OPTIONS;
+  return `${USAGE}
+  terraform plan | whyreplace            Read standard input
+
+Common options:
+${optionRows({ verbose, markdown, html, json, emit, "fail-on": failOn, allow, type, rules })}
+
+WHAT is one of: ${Object.keys(CONDITIONS).join(", ")}.
+Run \`whyreplace --help\` for all options, examples and exit codes.
+`;
+}
+
+export function help(): string {
+  const conditions = Object.entries(CONDITIONS).map(([name, description]) => row(name, description));
+  return `${USAGE}
 
 With no file, or with -, reads standard input. A directory, or three or more
 files, implies --stacks.

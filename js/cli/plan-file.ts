@@ -4,6 +4,7 @@ import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { reviewOnce } from "../api/review.js";
 import { SHORT } from "../bridge/documents.js";
 import { filledBuffer, type Pointer } from "../bridge/module.js";
+import { mayBeSavedReport } from "../compat/detect-report.js";
 import type { PlanOptions } from "../model/options.js";
 import type { Plan } from "../model/report.js";
 import { isGzip } from "../text/decode.js";
@@ -31,14 +32,14 @@ export function reviewLargeFile(file: string, options: PlanOptions): Plan | unde
   return reviewOnce(load, options);
 }
 
-/** Returns 0 unless the file is regular, readable and not an archive or saved plan. `readPlan` handles or reports the rest. */
+/** Returns 0 unless the file is regular, readable and not an archive, saved plan or report. `readPlan` handles or reports the rest. */
 function plainFileSize(file: string): number {
   try {
     const stats = statSync(file);
     if (!stats.isFile()) return 0;
     const signature = new Uint8Array(SIGNATURE_BYTES);
     readInto(file, signature);
-    return isGzip(signature) || mayBeSavedPlan(signature) ? 0 : stats.size;
+    return isGzip(signature) || mayBeSavedPlan(signature) || mayBeSavedReport(signature) ? 0 : stats.size;
   } catch {
     return 0;
   }

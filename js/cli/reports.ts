@@ -3,6 +3,7 @@
 import { comparePlans, isOfTool } from "../api/compare-plans.js";
 import { compare, review, reviewExports, reviewStacks, type StackInput } from "../api/index.js";
 import { splitSides } from "../bridge/sides.js";
+import { savedReportText } from "../compat/detect-report.js";
 import { withInference } from "../facts/fitting-types.js";
 import { withSecretsOf } from "../lazy/reports.js";
 import type { Options, PlanOptions } from "../model/options.js";
@@ -14,22 +15,29 @@ import { readInput } from "./documents.js";
 import { UserError } from "./exit.js";
 import type { Reports } from "./gate.js";
 import { reviewLargeFile } from "./plan-file.js";
-import { type Request, requiresPair } from "./request.js";
+import { noInput, type Request, requiresPair } from "./request.js";
 import type { CombinedRules } from "./rule-files.js";
 import { ruleOptions } from "./rule-options.js";
+import { readSavedReport, refuseSavedReport, type SavedReport } from "./saved-report.js";
 import { isDirectory, stackFiles } from "./stack-files.js";
 import { printMessages } from "./terminal.js";
 
-export async function reportsOf(request: Request, combined: CombinedRules): Promise<Reports> {
+export async function reportsOf(request: Request, combined: CombinedRules): Promise<Reports | SavedReport> {
   const { documents, pair, extra, terraformBin, parameters } = request;
   const rules = await ruleOptions(request, combined);
   const load = (file: string) => readPlan(file, terraformBin);
   if ("stacks" in documents) {
     const inputs: StackInput[] = [];
-    for (const { name, file } of stackFiles(documents.stacks)) inputs.push({ name, input: await load(file) });
+    for (const { name, file } of stackFiles(documents.stacks)) {
+      const input = await load(file);
+      // The core marks it as an unreadable stack.
+      if (savedReportText(input) !== undefined)
+        printMessages([`warning: ${file}: a saved report cannot be one of several stacks. Pass it alone.`]);
+      inputs.push({ name, input });
+    }
     return alone(reviewStacks(inputs, rules));
   }
-  if ("plan" in documents) return alone(await reportOfOne(documents.plan, request, rules));
+  if ("plan" in documents) return reportOfOne(documents.plan, request, rules);
   const ofMany = (what: string, reports: Reports): Reports => {
     const foreign = Object.keys({ ...pair, ...extra }).map(optionName);
     if (foreign.length === 0) return reports;
@@ -41,6 +49,8 @@ export async function reportsOf(request: Request, combined: CombinedRules): Prom
       alone(await assemblyReport(documents.old, documents.now, parameters, rules)),
     );
   const [old, now] = [await load(documents.old), await load(documents.now)];
+  refuseSavedReport(old, documents.old);
+  refuseSavedReport(now, documents.now);
   const prediction = templateReport(old, now, parameters, rules);
   if (prediction !== undefined) return ofMany("templates", alone(prediction));
   const options = await pairOptions(request, rules);
@@ -55,21 +65,30 @@ export async function reportsOf(request: Request, combined: CombinedRules): Prom
   return alone(compare(old, now, options));
 }
 
-/** Reads a plan, or a document that holds both sides of one resource. */
-async function reportOfOne(file: string, request: Request, rules: PlanOptions): Promise<Report> {
+/** Reads a plan, a saved report, or a document that holds both sides of one resource. */
+async function reportOfOne(
+  file: string,
+  request: Request,
+  rules: PlanOptions,
+): Promise<Reports | SavedReport> {
   let plan = reviewLargeFile(file, rules);
   if (plan === undefined || plan.format === "refused") {
     const input = await readPlan(file, request.terraformBin);
+    if (input.length === 0 && !request.hasArguments) throw noInput("standard input is empty");
+    const saved = readSavedReport(input, file, request);
+    if (saved !== undefined) return saved;
     plan ??= review(input, rules);
     const sides = plan.format === "refused" ? splitSides(input) : null;
     if (sides !== null)
-      return compare(sides.old, sides.new, {
-        ...(sides.type && { type: sides.type }),
-        ...(await pairOptions(request, rules)),
-      });
+      return alone(
+        compare(sides.old, sides.new, {
+          ...(sides.type && { type: sides.type }),
+          ...(await pairOptions(request, rules)),
+        }),
+      );
   }
   if (request.pairOption !== undefined) throw requiresPair(request.pairOption);
-  return plan;
+  return alone(plan);
 }
 
 async function pairOptions({ pair, extra }: Request, { rules, facts }: PlanOptions): Promise<Options> {

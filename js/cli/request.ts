@@ -14,9 +14,12 @@ import { isDirectory } from "./stack-files.js";
 /** Input paths; `-` is standard input. */
 export type Documents = { plan: string } | { old: string; now: string } | { stacks: readonly string[] };
 
+const FORMATS = ["json", "markdown", "html"] as const;
+
 export interface Request {
+  hasArguments: boolean;
   documents: Documents;
-  output: "text" | "json" | "markdown";
+  output: "text" | (typeof FORMATS)[number];
   /** Code to print instead of a report. */
   emit: "moves" | undefined;
   title: string | undefined;
@@ -39,9 +42,15 @@ export interface Request {
 
 type Flags = ReturnType<typeof parseArguments>["values"];
 
-export function parseRequest(args: readonly string[], isPiped: boolean): Request | "help" | "version" {
-  const { values: flags, positionals } = parseArguments(args);
-  if (flags.help) return "help";
+export function parseRequest(
+  args: readonly string[],
+  isPiped: boolean,
+): Request | "help" | "short-help" | "version" {
+  const { values: flags, positionals, tokens } = parseArguments(args);
+  if (flags.help)
+    return tokens.some((token) => token.kind === "option" && token.rawName === "--help")
+      ? "help"
+      : "short-help";
   if (flags.version) return "version";
   const documents = parseDocuments(positionals, flags, isPiped);
   const pairOption = Object.keys({ ...PAIR_OPTIONS, ...TEMPLATE_OPTIONS }).find((name) => name in flags);
@@ -50,8 +59,10 @@ export function parseRequest(args: readonly string[], isPiped: boolean): Request
     "old" in documents ||
     ("plan" in documents && !Object.keys(TEMPLATE_OPTIONS).some((name) => name in flags));
   if (pairOption && !mayBePair) throw requiresPair(pairOption);
-  if (flags.json && flags.markdown) throw usage("--json cannot be used with --markdown");
-  if (flags.title !== undefined && !flags.markdown) throw usage("--title requires --markdown");
+  const [format, otherFormat] = FORMATS.filter((name) => flags[name]);
+  if (otherFormat) throw usage(`--${format} cannot be used with --${otherFormat}`);
+  if (flags.title !== undefined && !flags.markdown && !flags.html)
+    throw usage("--title requires --markdown or --html");
   const { rules = [], allow = [], remote } = flags;
   const extra = withoutUndefined({
     remote,
@@ -62,7 +73,8 @@ export function parseRequest(args: readonly string[], isPiped: boolean): Request
   if (files.filter((file) => file === "-").length > 1) throw usage("standard input can be used only once");
   return {
     documents,
-    output: flags.json ? "json" : flags.markdown ? "markdown" : "text",
+    hasArguments: args.length > 0,
+    output: format ?? "text",
     emit: parseEmit(flags, documents),
     title: flags.title,
     verbose: flags.verbose === true,
@@ -85,7 +97,7 @@ function parseArguments(args: readonly string[]) {
   const end = args.includes("--") ? args.indexOf("--") : args.length;
   const normalized = args.map((arg, index) => (arg === "-no-color" && index < end ? "--no-color" : arg));
   try {
-    return parseArgs({ args: normalized, options: OPTIONS, allowPositionals: true });
+    return parseArgs({ args: normalized, options: OPTIONS, allowPositionals: true, tokens: true });
   } catch (error) {
     // Drop Node's explanation of positional arguments.
     throw usage((error as Error).message.split(". ")[0] ?? "");
@@ -96,7 +108,7 @@ function parseDocuments(paths: readonly string[], { stacks }: Flags, isPiped: bo
   const [first, second] = paths;
   if (first === undefined) {
     if (stacks) throw usage("--stacks requires at least one file or directory");
-    if (!isPiped) throw usage("no input. Pass a plan, or OLD and NEW");
+    if (!isPiped) throw noInput("no input");
     return { plan: "-" };
   }
   const areAssemblies = paths.length === 2 && paths.every(isAssembly);
@@ -107,7 +119,7 @@ function parseDocuments(paths: readonly string[], { stacks }: Flags, isPiped: bo
 function parseEmit(flags: Flags, documents: Documents): Request["emit"] {
   if (flags.emit === undefined) return undefined;
   const emit = oneOf("emit", flags.emit, ["moves"]);
-  const conflict = ["json", "markdown", "fail-on"].find((name) => name in flags);
+  const conflict = [...FORMATS, "fail-on"].find((name) => name in flags);
   if (conflict) throw usage(`--emit cannot be used with --${conflict}`);
   if ("old" in documents) throw usage("--emit requires one plan, not OLD and NEW");
   return emit;
@@ -163,6 +175,13 @@ function notEmpty<Value>(name: string, value: Value): Value {
   if (value === "") throw usage(`--${name} must not be empty`);
   return value;
 }
+
+export const noInput = (problem: string): UserError =>
+  new UserError(`${problem}. Pass a plan, or OLD and NEW:
+  terraform plan | whyreplace
+  whyreplace plan.json
+  whyreplace old.json new.json
+Run \`whyreplace -h\` for the common options.`);
 
 export const requiresPair = (flag: string): UserError => usage(`--${flag} requires OLD and NEW`);
 

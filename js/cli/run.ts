@@ -2,6 +2,9 @@
 
 import { once } from "node:events";
 import { fstatSync, readFileSync } from "node:fs";
+import { aliasReport } from "../compat/aliases.js";
+import type { ComparedPlans } from "../model/compared-plans.js";
+import type { PlainReport } from "../model/report.js";
 import { renderMarkdown } from "../render/markdown/report.js";
 import { bySeverity, type DocumentNames, diagnosticText } from "../render/text/diagnostics.js";
 import { COLUMNS } from "../render/text/lines.js";
@@ -9,13 +12,16 @@ import { renderText } from "../render/text/report.js";
 import { comparedPlansView } from "../view/plan/compared-plans.js";
 import { type GateOutcome, gateView } from "../view/plan/gate.js";
 import { reportView } from "../view/report.js";
+import { writeCiFiles } from "./ci-files.js";
+import { ciSummary, UNKNOWN_SUMMARY } from "./ci-summary.js";
 import { displayName } from "./documents.js";
 import { emitMoves } from "./emit.js";
 import { EXIT, type Exit, UserError } from "./exit.js";
-import { type Reports, runGate } from "./gate.js";
+import { runGate } from "./gate.js";
+import { asHtml } from "./html.js";
 import { type Io, io, setIo } from "./io.js";
 import { asJson } from "./json.js";
-import { help } from "./options.js";
+import { help, shortHelp } from "./options.js";
 import { startProgress, stopProgress } from "./progress.js";
 import { reportsOf } from "./reports.js";
 import { parseRequest, type Request } from "./request.js";
@@ -32,10 +38,12 @@ export async function main(args: readonly string[], streams: Io): Promise<void> 
 async function run(args: readonly string[]): Promise<Exit> {
   const request = parseRequest(args, io.stdin.isTTY !== true);
   if (request === "help") return print([help()], EXIT.fine);
+  if (request === "short-help") return print([shortHelp()], EXIT.fine);
   if (request === "version") return print([`${version()}\n`], EXIT.fine);
   const rules = await combinedRules(request.rules);
   printMessages(rules.messages);
   const reports = await reportsOf(request, rules);
+  if ("saved" in reports) return printSaved(reports.saved, request);
   const { shown, gated } = reports;
   checkStackCount(shown, gated, request.expectedStacks);
   const names = namesOf(request, rules);
@@ -44,12 +52,33 @@ async function run(args: readonly string[]): Promise<Exit> {
   const { exit, messages, outcome } = await runGate(reports, request.gate, gatedNames);
   printMessages(messages);
   startProgress();
-  return print(printed(shown, request, names, outcome), exit);
+  const gate = request.gate.failOn.length > 0 ? outcome?.result : undefined;
+  const html = () => asHtml(gated, { title: request.title, gate });
+  writeCiFiles(
+    () => (exit === EXIT.refused ? UNKNOWN_SUMMARY : ciSummary(reports, request.gate.factsAreRules)),
+    html,
+  );
+  if (request.output !== "html") return print(printed(shown, request, names, outcome), exit);
+  if (gated.format === "refused") printDiagnostics(shown, names);
+  else if (shown !== gated) printMessages(["note: the HTML report shows only the second plan."]);
+  return print(html(), exit);
+}
+
+/** Positions in the report's diagnostics refer to the original input, so they get no file name. */
+function printSaved(report: PlainReport, request: Request): Promise<Exit> {
+  const { output, title } = request;
+  const html = () => asHtml(report, { title, gate: undefined });
+  writeCiFiles(() => UNKNOWN_SUMMARY, html);
+  const shown = output === "json" ? aliasReport(report) : report;
+  return print(
+    output === "html" ? html() : printed(shown, request, {}, undefined),
+    report.format === "refused" ? EXIT.refused : EXIT.fine,
+  );
 }
 
 /** Formats the report. In text mode, errors about refused input go to standard error instead. */
 function printed(
-  shown: Reports["shown"],
+  shown: PlainReport | ComparedPlans,
   { output, title, verbose, noColor, gate }: Request,
   names: DocumentNames,
   outcome: GateOutcome | undefined,
@@ -73,8 +102,12 @@ function printed(
       }),
     ];
   }
-  printMessages(bySeverity(shown.diagnostics).map((each) => diagnosticText(each, names)));
+  printDiagnostics(shown, names);
   return [];
+}
+
+function printDiagnostics({ diagnostics }: PlainReport | ComparedPlans, names: DocumentNames): void {
+  printMessages(bySeverity(diagnostics).map((each) => diagnosticText(each, names)));
 }
 
 function namesOf({ documents, extra }: Request, { file }: CombinedRules): DocumentNames {

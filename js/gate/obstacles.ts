@@ -53,6 +53,8 @@ export function unsupported(
   return undefined;
 }
 
+const isUnaligned = ({ code }: Diagnostic): boolean => code === "shapes-differ";
+
 /** Input that could hide any change: unreadable, in an unknown version, or without the rules that it needs. */
 export function unreadParts(report: Report, { failOn, name }: GateRequest): GateReason[] {
   const diagnostics = report.diagnostics.filter(
@@ -65,7 +67,10 @@ export function unreadParts(report: Report, { failOn, name }: GateRequest): Gate
       (code === "rule-misspelled" && aboutReplacements(failOn) !== undefined),
   );
   if (diagnostics.length === 0) return [];
-  const message = `${name("failOn")} cannot decide, because the input is incomplete or invalid.`;
+  const cause = diagnostics.every(isUnaligned)
+    ? "the documents cannot be aligned"
+    : "the input is incomplete or invalid";
+  const message = `${name("failOn")} cannot decide, because ${cause}.`;
   return [reason("incomplete", message, diagnostics)];
 }
 
@@ -82,6 +87,8 @@ const isUpdate = (resource: Resource): boolean => happensTo(resource).action ===
 export function unknownCosts(report: Report, { failOn, name }: GateRequest): GateReason[] {
   const condition = aboutReplacements(failOn);
   if (condition === undefined || hasRules(report) || !isByRules(report)) return [];
+  // Rules would not help. `unreadParts` reports the cause.
+  if (report.diagnostics.some(isUnaligned)) return [];
   const option = name("failOn", condition);
   if (isOnlyLikely(report, failOn))
     return [reason("unknown-cost", `${option} cannot decide, because the replacement is only likely.`)];

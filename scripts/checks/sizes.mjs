@@ -1,17 +1,17 @@
-// Checks the bytes transferred before the page's first verdict against the ceiling in sizes.json.
+// Checks the bytes transferred before the page's first verdict, and the unpacked package, against the ceilings in sizes.json.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { pageFolder, requireReleaseBuild } from "../build/built.mjs";
-import { root, runAsScript } from "../process.mjs";
+import { npm, output, root, runAsScript } from "../process.mjs";
 
 await runAsScript(import.meta.url, checkSizes);
 
-/** Prints the size, and throws if it exceeds the ceiling. */
+/** Prints the sizes, and throws if one exceeds its ceiling. */
 export function checkSizes() {
   requireReleaseBuild();
-  const { firstVerdict } = JSON.parse(readFileSync(join(root, "sizes.json"), "utf8"));
+  const { firstVerdict, unpackedPackage } = JSON.parse(readFileSync(join(root, "sizes.json"), "utf8"));
   const files = pageFiles().filter((file) => !file.endsWith(".br"));
   const size = files.reduce(
     (total, file) => total + readFileSync(existsSync(`${file}.br`) ? `${file}.br` : file).length,
@@ -20,6 +20,17 @@ export function checkSizes() {
   console.log(`before the first verdict: ${kilobytes(size)} as served, at most ${kilobytes(firstVerdict)}`);
   console.log(`from a server with gzip but no Brotli: ${kilobytes(sizeOf(files))}`);
   if (size > firstVerdict) throw new Error("the page exceeds the ceiling in sizes.json");
+  const unpacked = unpackedSize();
+  console.log(`unpacked package: ${kilobytes(unpacked)}, at most ${kilobytes(unpackedPackage)}`);
+  if (unpacked > unpackedPackage) throw new Error("the package exceeds the ceiling in sizes.json");
+}
+
+/** @returns {number} */
+function unpackedSize() {
+  const [program, ...first] = npm();
+  const listing = output(program, [...first, "pack", "--dry-run", "--json", "--silent", "--ignore-scripts"]);
+  if (listing === undefined) throw new Error("npm pack --dry-run failed");
+  return Object.values(JSON.parse(listing))[0].unpackedSize;
 }
 
 /** The page preloads every asset, so all of them count. */

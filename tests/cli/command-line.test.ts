@@ -729,7 +729,6 @@ describe("the help", () => {
     const { out, code } = run(["--help"]);
     expect(code).toBe(0);
     expect(out).toMatchSnapshot();
-    expect(run(["-h"]).out).toBe(out);
     expect(Math.max(...out.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
   });
 

@@ -7,7 +7,7 @@ import { NO_SELECTION, type Problem, type Result, type Selection, SIDES } from "
 import { type Args, Canceled, type Method, type Returned, Superseded, WorkerClient } from "./client.js";
 import { hasInput, type Inputs, NO_RULES, settingsOf } from "./inputs.js";
 import type { ParsedRules } from "./rule-edits.js";
-import { openSavedReport, type Queries } from "./saved-report.js";
+import { openSavedReport, type Queries, savedReportIn } from "./saved-report.js";
 import { isEmpty, type Source, StackFiles } from "./source.js";
 import { loadFacts, loadSchemas } from "./tables.js";
 import type { AnalysisReply, InputKind } from "./worker.js";
@@ -37,6 +37,8 @@ export class Analysis implements ReactiveController {
 
   readonly #worker = new WorkerClient();
   #saved: Queries | undefined;
+  /** The `plan` input, if it turned out to be a saved report. */
+  #savedPlan: Source | undefined;
   #workerVersion = -1;
   #resultVersion = -1;
   #run = 0;
@@ -60,7 +62,7 @@ export class Analysis implements ReactiveController {
 
   /** Whether the input is a saved report, whose documents are not available. */
   get isSaved(): boolean {
-    return this.host.report !== undefined;
+    return this.host.report !== undefined || this.host.plan === this.#savedPlan;
   }
 
   get isCurrent(): boolean {
@@ -105,13 +107,14 @@ export class Analysis implements ReactiveController {
 
   /** Undefined if the user cancels. */
   classify(source: Source): Promise<InputKind | undefined> {
-    const detected = this.#track("Reading the input…", this.#worker.call("classify", source)).catch(
-      (error) => {
-        if (error instanceof Superseded) return this.classify(source);
-        // The analysis reports the error of an unreadable source.
-        return error instanceof Canceled ? undefined : ("document" as const);
-      },
+    const kind = savedReportIn(source).then<InputKind>((saved) =>
+      saved === undefined ? this.#worker.call("classify", source) : "plan",
     );
+    const detected = this.#track("Reading the input…", kind).catch((error) => {
+      if (error instanceof Superseded) return this.classify(source);
+      // The analysis reports the error of an unreadable source.
+      return error instanceof Canceled ? undefined : ("document" as const);
+    });
     this.#detecting = detected;
     return detected;
   }
@@ -205,7 +208,10 @@ export class Analysis implements ReactiveController {
       reveal: this.revealed,
       infersType: host.infersType && !this.isInferenceDismissed,
     };
-    this.#saved = this.isSaved ? openSavedReport(host.report) : undefined;
+    const opened = await savedReportIn(host.plan);
+    if (!isLatest()) throw new Superseded();
+    this.#savedPlan = opened === undefined ? undefined : host.plan;
+    this.#saved = this.isSaved ? openSavedReport(host.report ?? opened) : undefined;
     if (this.#saved !== undefined) return this.#saved.result(selection);
     // An empty element may yet get a saved report, under a policy that allows no worker.
     await this.#worker.start(hasInput(host));

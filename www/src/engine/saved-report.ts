@@ -2,12 +2,15 @@
 
 import { type PlainReport, toMarkdown } from "whyreplace";
 import { aliasReport } from "#package/compat/aliases.js";
+import { HEAD_BYTES, mayBeSavedReport, savedReportText } from "#package/compat/detect-report.js";
 import { InvalidReport } from "#package/compat/migrate.js";
+import { readReport } from "#package/compat/read-report.js";
+import { isGzip } from "#package/text/decode.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText, prettyJson } from "../report/export.js";
 import { Presenter } from "../report/presenter.js";
 import type { Selection } from "../report/types.js";
-import { readReport } from "./read-report.js";
+import { readSource, type Source, StackFiles } from "./source.js";
 import type { AnalysisReply, Methods } from "./worker.js";
 
 export type Queries = Pick<Methods, "select" | "list" | "export"> & {
@@ -27,6 +30,25 @@ export function openSavedReport(value: unknown): Queries {
         kind === "markdown" ? toMarkdown(report) : prettyJson(aliasReport(structuredClone(report))),
       ),
   };
+}
+
+/** Returns the text of a pasted or opened report. Only the start of a plan file is read. */
+export async function savedReportIn(source: Source): Promise<string | undefined> {
+  if (typeof source === "string") return savedReportText(source);
+  if (source instanceof StackFiles) return undefined;
+  try {
+    return mayBeSavedReport(await headOf(source)) ? savedReportText(await readSource(source)) : undefined;
+  } catch {
+    // The worker reports an unreadable file.
+    return undefined;
+  }
+}
+
+async function headOf(file: Blob): Promise<Uint8Array> {
+  const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
+  if (!isGzip(head)) return head;
+  const reader = new Blob([head]).stream().pipeThrough(new DecompressionStream("gzip")).getReader();
+  return (await reader.read()).value ?? head;
 }
 
 function read(value: unknown): PlainReport {

@@ -1,8 +1,7 @@
 // Validates an untrusted saved report against the core's schema, keeping only known fields.
 
-import { InvalidReport, migrateReport } from "#package/compat/migrate.js";
-import { SHAPES } from "#package/generated/shapes.js";
-import type { Fix, Snippet } from "#package/model/fix.js";
+import { SHAPES } from "../generated/shapes.js";
+import type { Fix, Snippet } from "../model/fix.js";
 import type {
   ComparedResource,
   PlaceInPlan,
@@ -12,7 +11,8 @@ import type {
   PlanCause,
   Resource,
   Verdict,
-} from "#package/model/report.js";
+} from "../model/report.js";
+import { InvalidReport, migrateReport } from "./migrate.js";
 
 /** The type of each field, in TypeScript syntax. */
 type FieldTypes<Type> = Record<keyof Type, string>;
@@ -103,9 +103,15 @@ const SCALARS: Record<string, [expected: string, holds: (value: unknown) => bool
   ],
 };
 
+/** Whether a report can have this top-level key. */
+export const isReportField = (key: string): boolean =>
+  ["Plan", "Comparison"].some((type) => Object.hasOwn(Object(TYPES[type]), key));
+
 /** @throws InvalidReport if the value is not a report, RangeError for a newer schema. */
 export function readReport(value: unknown): PlainReport {
-  const report = migrateReport(typeof value === "string" ? parsed(value) : value);
+  const stored = typeof value === "string" ? parsed(value) : value;
+  if (isObject(stored) && "losses" in stored) refused("", "of one plan, not a comparison of two plans");
+  const report = migrateReport(stored);
   return read("resources" in report ? "Plan" : "Comparison", report, "") as PlainReport;
 }
 
@@ -136,10 +142,21 @@ function readObject(fields: Record<string, string>, value: unknown, path: string
 
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text);
-  } catch {
-    return refused("", "JSON");
+    return JSON.parse(text.replace(/^\uFEFF/, ""));
+  } catch (error) {
+    return refused("", `JSON${syntaxErrorPlace(text, (error as Error).message)}`);
   }
+}
+
+/** Takes only the position from the parser's message, which may quote the text. Not every message has one. */
+function syntaxErrorPlace(text: string, message: string): string {
+  const offset = message.startsWith("Unexpected end")
+    ? text.length
+    : Number(/at position (\d+)/.exec(message)?.[1]);
+  if (Number.isNaN(offset)) return "";
+  const lines = text.slice(0, offset).split("\n");
+  const problem = offset >= text.trimEnd().length ? "is truncated" : "has a syntax error";
+  return `, but it ${problem} at line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}`;
 }
 
 /** The message omits the value, which may be sensitive. */

@@ -1,0 +1,63 @@
+// Implements `--html`: one file with the `<why-replace>` element and the redacted report.
+
+import { readFileSync } from "node:fs";
+import type { GateResult } from "../model/gate.js";
+import type { PlainReport } from "../model/report.js";
+import { asJson } from "./json.js";
+
+const STYLE = `
+:root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; }
+body { margin: 0 auto; max-width: 1600px; padding: 0 clamp(12px, 2vw, 24px) 48px; }
+header { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 16px; }
+h1 { font-size: 1.0625rem; overflow-wrap: anywhere; }
+`;
+
+interface HtmlOptions {
+  title: string | undefined;
+  /** Undefined without a gate. */
+  gate: GateResult["result"] | undefined;
+}
+
+export function* asHtml(report: PlainReport, { title, gate }: HtmlOptions): Generator<string> {
+  const script = elementScript();
+  const heading = escapeHtml(title || "whyreplace report");
+  yield `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${hashSource(script)}; style-src ${hashSource(STYLE)}; img-src data:; base-uri 'none'; form-action 'none'">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="referrer" content="no-referrer">
+<title>${heading}</title>
+<link rel="icon" href="data:,">
+<style>${STYLE}</style>
+</head>
+<body>
+<header><h1>${heading}</h1>${gate ? `<p>Gate: <strong>${gate}</strong></p>` : ""}</header>
+<main>
+<why-replace readonly>
+<p>This report needs JavaScript. If your viewer blocks it, download the file and open it in a browser.</p>
+<script type="application/json" slot="report">`;
+  for (const part of asJson(report)) yield part.replace(/\n */g, "").replaceAll("<", "\\u003c");
+  yield `</script>
+</why-replace>
+</main>
+<script type="module">${script}</script>
+</body>
+</html>
+`;
+}
+
+/** A script tag in one of the bundle's strings would move the end of the inline script. */
+function elementScript(): string {
+  const file = new URL("dist/package/element.js", import.meta.resolve("whyreplace/package.json"));
+  return readFileSync(file, "utf8").replace(/<(?=\/?script)/gi, "\\x3c");
+}
+
+/** Loads node:crypto on demand, because no other output needs it. */
+const hashSource = (text: string): string =>
+  `'sha256-${process.getBuiltinModule("node:crypto").createHash("sha256").update(text).digest("base64")}'`;
+
+/** Also escapes brackets and control characters, which could form a CI logging command. */
+const escapeHtml = (text: string): string =>
+  text.replace(/[&<>[\p{Cc}]/gu, (character) => `&#${character.codePointAt(0)};`);

@@ -1,0 +1,31 @@
+// The counts behind the action's outputs and `skip-empty`.
+
+import { expect, test } from "vitest";
+import { compare, type Report, review } from "whyreplace";
+import { ciSummary, UNKNOWN_SUMMARY } from "#package/cli/ci-summary.js";
+import { terraformPlan } from "../support/run-cli.js";
+
+const summaryOf = (report: Report) => ciSummary({ shown: report, gated: report }, false);
+const NO_OP = { actions: ["no-op"], before: { id: "a" }, after: { id: "a" } };
+const EMPTY = terraformPlan({ "t.a": NO_OP });
+
+test.each(
+  Object.entries({
+    import: terraformPlan({ "t.a": { ...NO_OP, importing: { id: "a" } } }),
+    forget: terraformPlan({ "t.a": { ...NO_OP, actions: ["forget"], after: null } }),
+    move: { ...EMPTY, resource_changes: [{ ...EMPTY.resource_changes[0], previous_address: "t.b" }] },
+  }),
+)("a plan with one %s is not empty", (name, plan) => {
+  expect(summaryOf(review(plan))).toMatchObject({ isEmpty: false, counts: { [name]: 1 } });
+});
+
+test("a changed output is a change", () => {
+  expect(summaryOf(review(EMPTY)).isEmpty).toBe(true);
+  const plan = { ...EMPTY, output_changes: { a: { actions: ["update"], before: 1, after: 2 } } };
+  expect(summaryOf(review(plan)).isEmpty).toBe(false);
+});
+
+test("counts that the input does not determine are absent", () => {
+  expect(summaryOf(review({ ...EMPTY, errored: true }))).toEqual(UNKNOWN_SUMMARY);
+  expect(summaryOf(compare({ a: 1 }, { a: 2 })).counts).not.toHaveProperty("replace");
+});
