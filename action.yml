@@ -27,6 +27,11 @@ inputs:
   comment:
     description: Whether to comment on the pull request.
     default: "true"
+  skip-empty:
+    description: Whether to post no new comment if all input was read, the gate passed and nothing changes. An earlier comment is still updated.
+    default: "false"
+  html:
+    description: A path to write the HTML report to, for upload as an artifact.
   pull-request:
     description: The number of the pull request to comment on. Defaults to that of the event.
   token:
@@ -40,6 +45,33 @@ outputs:
   exit-code:
     description: 0 if the gate passed, 1 if it failed, 2 if it could not decide.
     value: ${{ steps.report.outputs.exit-code || steps.source.outputs.exit-code }}
+  create:
+    description: The number of resources to create, or `unknown`.
+    value: ${{ steps.report.outputs.create || 'unknown' }}
+  update:
+    description: The number of resources to update, or `unknown`.
+    value: ${{ steps.report.outputs.update || 'unknown' }}
+  replace:
+    description: The number of resources to replace, or `unknown`.
+    value: ${{ steps.report.outputs.replace || 'unknown' }}
+  delete:
+    description: The number of resources to delete, or `unknown`.
+    value: ${{ steps.report.outputs.delete || 'unknown' }}
+  import:
+    description: The number of resources to import, or `unknown`.
+    value: ${{ steps.report.outputs.import || 'unknown' }}
+  move:
+    description: The number of resources to move, or `unknown`.
+    value: ${{ steps.report.outputs.move || 'unknown' }}
+  forget:
+    description: The number of resources to forget, or `unknown`.
+    value: ${{ steps.report.outputs.forget || 'unknown' }}
+  data-loss:
+    description: The number of resources that match the data-loss condition, or `unknown`.
+    value: ${{ steps.report.outputs.data-loss || 'unknown' }}
+  stateful:
+    description: The number of resources that match the stateful condition, or `unknown`.
+    value: ${{ steps.report.outputs.stateful || 'unknown' }}
 
 runs:
   using: composite
@@ -77,6 +109,8 @@ runs:
         INPUT_RULES: ${{ inputs.rules }}
         INPUT_TITLE: ${{ inputs.title }}
         INPUT_COMMENT: ${{ inputs.comment }}
+        INPUT_SKIP_EMPTY: ${{ inputs.skip-empty }}
+        INPUT_HTML: ${{ inputs.html }}
         INPUT_PULL_REQUEST: ${{ inputs.pull-request }}
         INPUT_TOKEN: ${{ inputs.token }}
       run: node "$GITHUB_ACTION_PATH/integrations/github.mjs"

@@ -45,12 +45,14 @@ export class CommentApi {
    * Replaces the earlier version of `body`, or creates a comment if there is none.
    * @param {Thread} thread
    * @param {string} body
+   * @param {{ updateOnly?: boolean }} [options] With `updateOnly`, no comment is created.
    * @returns {Promise<void>}
    */
-  async publish(thread, body) {
+  async publish(thread, body, { updateOnly = false } = {}) {
     // Each attempt searches again, because a failed POST may have created the comment.
     await withRetries(async () => {
       const previous = await this.#findPrevious(thread, body);
+      if (!previous && updateOnly) return;
       const [method, path] = previous ? thread.edit(previous.id) : ["POST", thread.path];
       await this.#request(method, path, body);
     });

@@ -1,13 +1,18 @@
 // @ts-check
 // The GitHub Action. A failure to comment, as with a fork's read-only token, never changes the gate's result.
 
-import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { CommentApi } from "./comments.mjs";
+import { footer } from "./footer.mjs";
 import { createReport, logLine } from "./report.mjs";
 import { RequestError } from "./retry.mjs";
 
 /** The runner cuts an annotation to 4,096 characters, in the log too. */
 const MAX_ANNOTATION = 4000;
+const COUNTS = ["create", "update", "replace", "delete", "import", "move", "forget", "data-loss", "stateful"];
+const NO_REPORT =
+  "<!doctype html>\n<title>whyreplace</title>\n<p>whyreplace could not check this plan. See the job log.</p>\n";
 const STALE = `
 > [!WARNING]
 > The pull request comment could not be updated. Any earlier comment is stale; this summary is current.
@@ -21,11 +26,16 @@ const input = (name) => variable(`INPUT_${name.toUpperCase().replaceAll("-", "_"
 const inputList = (name, separator = /\s*\n\s*/) => input(name).split(separator).filter(Boolean);
 
 const title = input("title") || undefined;
-const { body, messages, exitCode } = createReport(cliArguments(), title);
+const report = createReport(cliArguments(), title, { withHtml: input("html") !== "" });
+const { messages, exitCode } = report;
+const body = report.body + footer(runUrl(), plannedCommit());
 process.exitCode = exitCode;
 logMessages();
 appendFileSync(variable("GITHUB_STEP_SUMMARY"), body);
 appendFileSync(variable("GITHUB_OUTPUT"), `exit-code=${exitCode}\n`);
+for (const name of COUNTS)
+  appendFileSync(variable("GITHUB_OUTPUT"), `${name}=${report.counts[name] ?? "unknown"}\n`);
+if (input("html") !== "") writeHtml(input("html"));
 if (input("comment").toLowerCase() !== "false") {
   await comment().catch((error) => {
     annotate("warning", logLine(`Could not comment: ${error.message}. The report is in the job summary.`));
@@ -45,6 +55,56 @@ function logMessages() {
   const annotation = messages.slice(Math.max(0, firstError)).join("\n").slice(0, MAX_ANNOTATION);
   if (annotation !== messages.join("\n")) process.stdout.write(`${messages.join("\n")}\n`);
   if (annotation !== "") annotate(exitCode === 0 ? "notice" : "error", annotation);
+}
+
+/**
+ * A failed run also writes the file, so that an earlier report is not uploaded.
+ * @param {string} path
+ * @returns {void}
+ */
+function writeHtml(path) {
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, report.html ?? NO_REPORT);
+  } catch (error) {
+    annotate("warning", logLine(`Could not write the HTML report: ${/** @type {Error} */ (error).message}.`));
+  }
+}
+
+/** @returns {string | undefined} */
+function runUrl() {
+  const [server, repository, id] = ["GITHUB_SERVER_URL", "GITHUB_REPOSITORY", "GITHUB_RUN_ID"].map(variable);
+  return id ? `${server}/${repository}/actions/runs/${id}` : undefined;
+}
+
+/**
+ * GITHUB_SHA is a temporary merge on `pull_request`, and the default branch on `workflow_run`. On events such as
+ * `issue_comment` and `pull_request_target`, the workflow chooses what to check out, so the commit is unknown.
+ * @returns {string | undefined}
+ */
+function plannedCommit() {
+  try {
+    const {
+      pull_request: pull,
+      workflow_run: run,
+      head_commit: pushed,
+    } = JSON.parse(readFileSync(variable("GITHUB_EVENT_PATH"), "utf8"));
+    switch (variable("GITHUB_EVENT_NAME")) {
+      case "pull_request":
+        return !pull.merged && ["", String(pull.number)].includes(input("pull-request"))
+          ? pull.head.sha
+          : undefined;
+      case "workflow_run":
+        return ["pull_request", "push"].includes(run.event) ? run.head_sha : undefined;
+      case "push":
+        return pushed.id;
+      default:
+        return undefined;
+    }
+  } catch {
+    // An unreadable event must not change the gate's result.
+    return undefined;
+  }
 }
 
 /** @returns {string[]} */
@@ -87,6 +147,7 @@ async function comment() {
       isOwn: ({ user }) => (account ? user?.id === account.id : user?.type === "Bot"),
     },
     body,
+    { updateOnly: report.isEmpty && input("skip-empty").toLowerCase() === "true" },
   );
 }
 

@@ -57,6 +57,7 @@ const read = (name: string) => readFileSync(join(cwd, name), "utf8");
 const FILES = {
   "loss.json": planOf([replaced("aws_db_instance.main", "engine", '"mysql"', '"postgres"')]),
   "safe.json": planOf([replaced("aws_iam_role.app", "name", '"a"', '"b"')]),
+  "empty.json": '{"format_version": "1.2", "resource_changes": []}',
   "pull.json": '{"pull_request": {"number": 7}}',
   "push.json": "{}",
   "run.json": '{"workflow_run": {"pull_requests": [{"number": 7}]}}',
@@ -98,8 +99,8 @@ const github = (plan: string, { token = "workflow", title = "", event = "pull.js
     ...env,
   });
 
-const gitlab = (plan: string, { token = "project", title = "", env = {} } = {}) =>
-  run("gitlab.mjs", [plan, "--fail-on", "data-loss", ...(title ? ["--title", title] : [])], {
+const gitlab = (plan: string, { token = "project", flags = [] as string[], title = "", env = {} } = {}) =>
+  run("gitlab.mjs", [plan, ...flags, "--fail-on", "data-loss", ...(title ? ["--title", title] : [])], {
     CI_API_V4_URL: api,
     CI_MERGE_REQUEST_PROJECT_ID: "3",
     CI_MERGE_REQUEST_IID: "7",
@@ -155,7 +156,7 @@ describe.each(Object.entries({ github, gitlab }))("%s", (_, report) => {
 
 test("the action treats two files as stacks, and writes the summary outside pull requests", async () => {
   const { log } = await github("loss.json\nsafe.json\n", { event: "push.json" });
-  expect([read("output"), comments]).toEqual(["exit-code=1\n", []]);
+  expect([read("output"), comments]).toEqual([expect.stringContaining("exit-code=1\n"), []]);
   expect(read("summary")).toMatch(/aws_db_instance\.main.*aws_iam_role\.app/s);
   expect(log).toMatch(/^::error::.*aws_db_instance\.main.*\n$/);
 });
@@ -222,4 +223,43 @@ test("action.yml uses every input that it declares", () => {
     .slice(action.indexOf("\ninputs:"), action.indexOf("\noutputs:"))
     .match(/(?<=^ {2})[\w-]+/gm);
   expect(action.match(/(?<=inputs\.)[\w-]+/g)?.sort()).toEqual(declared?.sort());
+});
+
+test.each(
+  Object.entries({
+    github: (plan: string) => github(plan, { env: { INPUT_SKIP_EMPTY: "true" } }),
+    gitlab: (plan: string) => gitlab(plan, { flags: ["--skip-empty"] }),
+  }),
+)("%s: skip-empty creates no comment for an empty plan, but updates one", async (_, report) => {
+  expect((await report("empty.json")).status).toBe(0);
+  expect(comments).toEqual([]);
+  await report("missing.json");
+  const before = comments[0]?.body;
+  await report("empty.json");
+  expect(comments).toHaveLength(1);
+  expect(comments[0]?.body).not.toBe(before);
+});
+
+test("the action writes counts and the HTML report, and neither survives a failed run", async () => {
+  const env = { INPUT_HTML: "out/report.html" };
+  await github("loss.json", { env });
+  expect(read("output")).toMatch(/^replace=1\ndelete=0$.*^stateful=1$/ms);
+  expect(read("out/report.html").includes("aws_db_instance.main")).toBe(true);
+  await github("missing.json", { env });
+  expect(read("output")).toMatch(/stateful=unknown\n$/);
+  expect(read("out/report.html")).toContain("could not check");
+});
+
+test("the comment links to the run, and names only the planned commit", async () => {
+  const [head, merge] = ["a".repeat(40), "b".repeat(40)];
+  writeFileSync(join(cwd, "pull.json"), JSON.stringify({ pull_request: { number: 7, head: { sha: head } } }));
+  const env = { GITHUB_SERVER_URL: api, GITHUB_RUN_ID: "5", GITHUB_SHA: merge };
+  await github("safe.json", { env: { ...env, GITHUB_EVENT_NAME: "pull_request" } });
+  expect(comments[0]?.body).toContain(`${head} · [View the run](${api}/o/r/actions/runs/5)`);
+  await github("safe.json", { env: { ...env, GITHUB_EVENT_NAME: "pull_request_target" } });
+  expect(comments[0]?.body).toContain("<sub>[View the run]");
+  await gitlab("safe.json", {
+    env: { CI_JOB_URL: `${api}/jobs/5`, CI_COMMIT_SHA: merge, CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: head },
+  });
+  expect(comments[0]?.body).toContain(`${head} · [View the run](${api}/jobs/5)`);
 });

@@ -89,7 +89,7 @@ test.each([
 test("action: comment, summary and exit-code", async () => {
   expect(await action({ plan: "plan.txt", "fail-on": "delete, replace" })).toEqual({
     status: 1,
-    output: "exit-code=1\n",
+    output: expect.stringContaining("exit-code=1\n"),
     summary: REPORT,
     writes: [{ call: "POST /repos/shop/infra/issues/7/comments", body: REPORT, token: `Bearer ${TOKEN}` }],
   });
@@ -116,7 +116,7 @@ test.each<[Record<string, string>, number]>([
   [{ plan: "stacks/queue.json", "fail-on": "replace", rules: "absent.yaml" }, 2],
 ])("action without a comment: %j exits with code %i", async (inputs, code) => {
   expect(await action({ ...inputs, comment: "false" })).toMatchObject({
-    output: `exit-code=${code}\n`,
+    output: expect.stringContaining(`exit-code=${code}\n`),
     writes: [],
   });
 });
