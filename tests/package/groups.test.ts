@@ -133,3 +133,14 @@ test("only a long report repeats its totals at the end", () => {
       .split("\n");
   expect([2, 20].map((count) => lines(count).at(-1) === lines(count)[0])).toEqual([false, true]);
 });
+
+test("creations show many shared values once", () => {
+  const shared = Object.fromEntries([..."abcdefghi"].map((key) => [key, key]));
+  const created = (name: string) => ({
+    address: `t.${name}`,
+    actions: ["create"],
+    after: JSON.stringify({ ...shared, name }),
+  });
+  const rows = rowsOf([created("x"), created("y")]);
+  expect(rows.map(({ count, attributes }) => [count, attributes.length])).toEqual([[2, 9]]);
+});

@@ -5,13 +5,13 @@ import { isLost } from "../../model/impact.js";
 import { type Lookup, lookupIn } from "../../model/lookup.js";
 import type { PlainPlan, PlanCause, Resource } from "../../model/report.js";
 import { actionRank } from "../../model/verdict.js";
-import { groupBy, type NonEmpty } from "../../text/collections.js";
+import { countBy, groupBy, type NonEmpty } from "../../text/collections.js";
 import { configuredPath } from "../../text/names.js";
 import { diffOf } from "../values/attributes.js";
 import { collapse } from "./collapse.js";
 import { byGroupingKey } from "./grouping.js";
 import { dataRisk, impactKey } from "./impact.js";
-import { hasOwnEdits, variantReader } from "./members.js";
+import { hasOwnEdits, type Variant, variantReader } from "./members.js";
 import { mayWeaken, securityKey, securityRank } from "./security.js";
 
 /** One edit or several similar changes, and the resources that change as a result. A resource with several causes is in several groups. */
@@ -42,6 +42,8 @@ export interface Outline {
 
 /** Similar changes with up to this many distinct values get a group for each, and so their own advice. */
 const MAX_SEPARATE = 3;
+
+const MAX_REPEATED_VALUES = 8;
 
 /** Up to this many dependents of a cause show their own edits in its cascade. More are grouped like other changes, as are those that weaken security. */
 const MAX_EDITED_DEPENDENTS = 10;
@@ -196,10 +198,17 @@ function split(similar: NonEmpty<Resource>): NonEmpty<Resource>[] {
     const seen = new Set<string>();
     const isVaried =
       roots.length === 1 || roots.some((root) => seen.add(variantOf(root).key).size > MAX_SEPARATE);
-    return isVaried || seen.size === 1
+    return isVaried || seen.size === 1 || areLongCreations(roots, variantOf)
       ? [roots]
       : [...groupBy(roots, (root) => variantOf(root).key).values()];
   });
+}
+
+/** Creations need no advice of their own, so they stay together if that saves repeating many values. */
+function areLongCreations(roots: NonEmpty<Resource>, variantOf: (resource: Resource) => Variant): boolean {
+  if (happensTo(roots[0]).action !== "create" || roots.length > MAX_SEPARATE) return false;
+  const uses = countBy(roots.flatMap((root) => variantOf(root).attributes.map((row) => JSON.stringify(row))));
+  return [...uses.values()].filter((count) => count === roots.length).length > MAX_REPEATED_VALUES;
 }
 
 const sizeOf = ({ roots, dependents }: ChangeGroup): number => roots.length + dependents.length;
