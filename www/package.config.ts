@@ -50,8 +50,8 @@ export default defineConfig(({ mode }) => {
           // Beside whyreplace.wasm, which they look for.
           chunkFileNames: `shared-[name].${extension}`,
           codeSplitting: mode !== "require",
-          // The ES modules stay readable for debugging. Their copy keeps only its names, for stack traces.
-          minify: mode === "require" && { compress: false, mangle: false },
+          // The ES modules stay readable for debugging. Their copy keeps only its function names, for stack traces.
+          minify: mode === "require" && { compress: false, mangle: { toplevel: false, keepNames: true } },
         },
       },
     },

@@ -26,6 +26,7 @@ import {
 import { unusedDeclarations } from "./declarations.mjs";
 import { buildDocumentation } from "./documentation.mjs";
 import { placeProviderFacts } from "./facts-module.mjs";
+import { withOrderedNames } from "./function-order.mjs";
 import { billOfMaterials, notices, shippedComponents } from "./shipped.mjs";
 import { cargoBuildWasm, machinePaths } from "./toolchain.mjs";
 
@@ -44,12 +45,12 @@ const OPTIMISE = [
   "--skip-pass=local-cse",
   "--skip-pass=memory-packing",
   "--strip-producers",
-  "--strip-target-features",
   // Nothing but the end of the stack is in the first kilobyte, so no address is close to 0: 2 KB of gzip.
   "--low-memory-unused",
-  // Copies of one generic function then stand together, where gzip finds what they share: 3 KB.
-  "--reorder-functions-by-name",
 ];
+
+/** Applies the order of function-order.mjs, which saves about 35 KB of gzip. */
+const REORDER = ["--reorder-functions-by-name", "--strip-target-features"];
 
 await runAsScript(import.meta.url, ([what = "all"]) => {
   const steps = { all: [buildPackage, buildPage], package: [buildPackage] }[what];
@@ -112,11 +113,14 @@ function optimise() {
   // Twenty seconds saved whenever Rust did not change.
   const made = createHash("sha256")
     .update(readFileSync(module))
-    .update(JSON.stringify([version, OPTIMISE]))
+    .update(JSON.stringify([version, OPTIMISE, REORDER]))
+    .update(readFileSync(new URL("function-order.mjs", import.meta.url)))
     .digest("hex");
   const stamp = join(bindingsFolder, "optimised-from");
   if (existsSync(compressedModule) && existsSync(stamp) && readFileSync(stamp, "utf8") === made) return;
   runTool("binaryen", "wasm-opt", [...OPTIMISE, module, "-o", optimisedModule]);
+  writeFileSync(optimisedModule, withOrderedNames(readFileSync(optimisedModule)));
+  runTool("binaryen", "wasm-opt", [...REORDER, optimisedModule, "-o", optimisedModule]);
   run("cargo", ["xtask", "gzip", optimisedModule, compressedModule]);
   writeFileSync(stamp, made);
 }
