@@ -63,11 +63,18 @@ export function explanationText(
     ),
   };
   const converts = `${tool === null ? "" : textFor(PAIR_TOOL_NAMES, tool)} ${tool === "pulumi" ? "usually " : ""}converts`;
+  // The terminal names the forcing keys in its outcome lines, which the page lacks.
+  const byFacts = new Set([...basis.listed("forcing"), ...basis.explained]);
+  const namesKeys = options.surface === "page" && shown.verdict === "replace";
+  const forcing = namesKeys ? causes.filter(({ path }) => !byFacts.has(path)) : [];
+  const isByMismatch =
+    forcing.length > 0 && forcing.map(diagnosisOf).every((each) => isTypeMismatch(each) && isCleared(each));
   return joinRich([
     inferred && options.surface !== "page"
       ? rich`Assuming ${code(inferred.type)}, inferred from the keys.`
       : [],
-    mismatchText(conclusion, differences),
+    causeText(shown, forcing, isByMismatch),
+    isByMismatch ? [] : mismatchText(conclusion, differences),
     candidates ? rich`The keys fit several types, such as ${enumerate(candidates, code)}.` : [],
     verdictText(shown, basis, coverage, options),
     basis.reasons(
@@ -76,6 +83,17 @@ export function explanationText(
     ),
     unsetText(coverage?.unset ?? [], basis.source, options),
   ]);
+}
+
+function causeText(
+  { certainty }: Prediction,
+  forcing: readonly Difference[],
+  isByMismatch: boolean,
+): RichText {
+  if (forcing.length === 0) return [];
+  const keys = keysText(forcing.map(({ path }) => path));
+  const verb = certainty === "possible" ? "may force" : "forces";
+  return rich`A ${isByMismatch ? "type mismatch" : "difference"} in ${keys} ${verb} the replacement.`;
 }
 
 /** Names the type mismatches that no other sentence explains. */
@@ -147,7 +165,7 @@ function verdictText(
       return joinRich([
         forcingText(unexplained(basis.listed("forcing")), source, coverage?.isManifest ?? false),
         conditions(""),
-        verdict === "replace" ? [] : rich`${doubts()} Confirm with ${preview(coverage)}.`,
+        verdict === "replace" ? [] : joinRich([doubts(), rich`Confirm with ${preview(coverage)}.`]),
       ]);
     case "likely-update":
       return joinRich([

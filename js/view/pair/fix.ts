@@ -4,8 +4,8 @@ import type { PairEdit, PairFix } from "../../generated/types.js";
 import { groupBy } from "../../text/collections.js";
 import { pluralize } from "../../text/strings.js";
 import { limitOf } from "../limits.js";
-import { code, enumerate, joinRich, rich } from "../rich-text.js";
-import type { PairFixSection, RichText, Truncated, ViewOptions } from "../types.js";
+import { code, enumerate, joinRich, MAX_NAMED, rich } from "../rich-text.js";
+import type { PairFixSection, RichText, Truncated, VerdictOptions } from "../types.js";
 
 /** The longest value that the fix quotes. */
 const MAX_VALUE_LENGTH = 60;
@@ -16,7 +16,7 @@ export const keysText = (paths: readonly string[]): RichText => enumerate([...ne
 
 export function fixSections(
   { edits, unavoidable, remaining }: PairFix,
-  options: ViewOptions,
+  options: VerdictOptions,
 ): PairFixSection[] {
   const limit = limitOf("pairAttributes", options);
   const groups = [...groupBy(edits, ({ when }) => when)];
@@ -29,13 +29,15 @@ export function fixSections(
     const line = (edit: PairEdit) =>
       rich`${editText(edit)}${isMixed && edit.forcesReplace ? " to avoid the replacement" : ""}`;
     const action = when === "recommended" ? "Edit" : "Revert";
+    const sentence = options.surface === "page" ? conversionText(own) : null;
+    const listed = sentence ? [] : own;
     return {
       label: when === "recommended" ? "Fix" : "If unintended",
       text: joinRich([
-        rich`${action} ${pluralize(own.length, "key")} in New.`,
+        sentence ?? rich`${action} ${pluralize(own.length, "key")} in New.`,
         index === groups.length - 1 ? rest : [],
       ]),
-      edits: { items: own.slice(0, limit).map(line), omitted: Math.max(0, own.length - limit) },
+      edits: { items: listed.slice(0, limit).map(line), omitted: Math.max(0, listed.length - limit) },
     };
   });
   if (unavoidable.length === 0) return sections;
@@ -47,6 +49,18 @@ export const editLines = ({ items, omitted }: Truncated<RichText>): RichText[] =
   ...items,
   ...(omitted > 0 ? [[`… ${pluralize(omitted, "more edit")}`]] : []),
 ];
+
+/** One sentence for a few edits that all convert to the same type. */
+function conversionText(edits: readonly PairEdit[]): RichText | null {
+  const type = edits[0]?.type;
+  if (
+    !type ||
+    edits.length > MAX_NAMED ||
+    edits.some((edit) => edit.kind !== "convert" || edit.type !== type)
+  )
+    return null;
+  return rich`In New, write ${keysText(edits.map(({ path }) => path))} as ${edits.length === 1 ? `a ${type}` : `${type}s`}.`;
+}
 
 function editText({ path, kind, type, value }: PairEdit): RichText {
   const key = keyText(path);

@@ -9,15 +9,20 @@ import { pluralize } from "../../text/strings.js";
 import { causesOf, isKnownChange, isUnaligned } from "./conclusion.js";
 
 /** The headline if no compared key differs. */
-export function unchangedHeadline({ verdict, counts }: ComparedResource, isIdentical: boolean): string {
+export function unchangedHeadline(
+  { verdict, counts }: ComparedResource,
+  { expected }: Conclusion,
+  isIdentical: boolean,
+): string {
   if (verdict.action === "create") return "There is no old document";
   if (verdict.action === "delete") return "There is no new document";
   if (isIdentical) return "The documents are identical";
+  const name = expected.verdict === "likely-no-change" ? "Likely no changes" : "No changes";
   const skipped = counts.ignored + counts.unmanaged;
-  if (skipped > 0) return `No changes, ${pluralize(skipped, "key")} not compared`;
+  if (skipped > 0) return `${name}, ${pluralize(skipped, "key")} not compared`;
   return counts.spelling > 0
-    ? `No changes, ${pluralize(counts.spelling, "value")} in a different notation`
-    : "No changes";
+    ? `${name}, ${pluralize(counts.spelling, "value")} in a different notation`
+    : name;
 }
 
 export function changedHeadline(conclusion: Conclusion, differences: readonly Difference[]): string {

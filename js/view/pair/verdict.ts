@@ -41,7 +41,7 @@ export function pairVerdict(
     headline:
       hasBothSides && compared.length > 0
         ? changedHeadline(conclusion, compared)
-        : unchangedHeadline(resource, isIdentical),
+        : unchangedHeadline(resource, conclusion, isIdentical),
     explanation: joinRich([
       explanationText(conclusion, resource.coverage, compared, options),
       // The page's table lists or counts them.
@@ -82,13 +82,25 @@ function outcomeView(
 ): OutcomeView {
   const { verdict, action, certainty, atLeast, paths } = prediction;
   const keys = keysText(paths.length > 0 || action !== "replace" ? paths : resource.plain.replaces);
-  const isPossible = certainty === "possible" && verdict !== "rejected";
   const details = [
     keys.length === 0 ? [] : rich`${prefix}${keys}`,
     action === "replace" && resource.verdict.deleteBeforeReplace ? [ORDER["delete-first"]] : [],
-    isPossible ? rich`at least ${textFor(ACTION, atLeast)}` : [],
+    isPossible(prediction) ? rich`at least ${textFor(ACTION, atLeast)}` : [],
   ];
-  const label = textFor(VERDICT, verdict);
-  const text = isPossible ? `possibly ${label.replace("LIKELY ", "")}` : label;
-  return { name, action, certainty, verdict, text, detail: joinRich(details, "; ") };
+  return {
+    name,
+    action,
+    certainty,
+    verdict,
+    text: verdictLabel(prediction),
+    detail: joinRich(details, "; "),
+  };
+}
+
+const isPossible = ({ certainty, verdict }: Prediction): boolean =>
+  certainty === "possible" && verdict !== "rejected";
+
+export function verdictLabel(prediction: Prediction): string {
+  const label = textFor(VERDICT, prediction.verdict);
+  return isPossible(prediction) ? `possibly ${label.replace("LIKELY ", "")}` : label;
 }

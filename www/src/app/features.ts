@@ -50,7 +50,7 @@ function announcement({ plan, pair }: Result): string {
     return [`${headline(plan.summary)}.`, ...plan.summary.alerts.map(({ text }) => plainText(text))].join(
       " ",
     );
-  return [pair?.headline, ...(pair?.outcomes ?? []).map(({ name, text }) => `${name}: ${text}`)].join(". ");
+  return pair ? `${pair.name}. ${plainText(pair.reason)}` : "";
 }
 
 function verdictDetail({ plan, format, detail }: Result): VerdictDetail | null {

@@ -20,6 +20,11 @@ import type { App } from "./features.js";
 
 const NO_FACTS = "Provider facts were not applied, because provider-facts.js could not be loaded.";
 
+const INTRO = html`<div class="intro">
+  <h2>See why a cloud resource gets replaced, and how to avoid it.</h2>
+  <p>Paste old and new JSON, or a Terraform, Pulumi or CloudFormation plan. Nothing is uploaded.</p>
+</div>`;
+
 export function appView(app: App, examples: readonly Example[]): View {
   const { host, analysis, input, exports } = app;
   const load = (example: Example) => input.replace(example.inputs, example);
@@ -33,6 +38,7 @@ export function appView(app: App, examples: readonly Example[]): View {
       ];
   const exportButton = html`<div class="bar">${exportMenu(exports)}</div>`;
   return html`${showIf(!host.readonly && !host.compact, toolbar(app, examplesMenu(examples, load)))}
+    ${showIf(input.example !== undefined && !input.isPlan && !input.awaitsPlan, INTRO)}
     ${progressView(app)} ${shareView(app.share)} ${main}
     ${showIf(host.readonly && !host.compact && analysis.isCurrent, exportButton)}
     ${exports.dialog && exportDialog(exports, exports.dialog)} ${app.announcer.render()}`;
@@ -50,14 +56,18 @@ function toolbar(app: App, examples: View): View {
     () => navigation.to("#list, tbody.row > tr, .pair:not(:has(.row)) .verdict"),
     "skip",
   );
-  const share = html`<button class="small" ?disabled=${!hasResult} @click=${() => showShareDialog(app)}>Share</button>`;
+  const share = html`<button ?disabled=${!hasResult} @click=${() => showShareDialog(app)}>Share</button>`;
   return html`<div class="bar toolbar">
     ${showIf(hasResult, skip)} <slot name="brand"></slot>
     <div class="tabs gap">${tab("Old and new", false)} ${tab("Plan", true)}</div>
-    <slot name="links"></slot>
-    <button class="plain shortcuts" @click=${() => showHelp(app)}>Shortcuts</button> ${examples}
-    ${hasResult ? exportMenu(app.exports) : html`<button class="small disclosure" disabled>Export</button>`}
-    ${showIf(host.shareBase !== undefined, share)}
+    <button class="plain disclosure" id="menu" aria-expanded=${input.panels.menu}
+      @click=${() => input.setOpen("menu", !input.panels.menu)}>Menu</button>
+    <div class="toolbar-actions">
+      ${examples} <slot name="links"></slot>
+      <button class="plain shortcuts" @click=${() => showHelp(app)}>Shortcuts</button>
+      ${hasResult ? exportMenu(app.exports) : html`<button class="plain disclosure" disabled>Export</button>`}
+      ${showIf(host.shareBase !== undefined, share)}
+    </div>
   </div>`;
 }
 
@@ -77,7 +87,7 @@ function resultView(app: App): View {
   return html`${stalenessView(app)}
     <div class=${isStale ? "stale" : ""}>
       ${plan && planView(app.plan, app.rules, { ...result, plan }, notesView("Warnings", notes.filter(isUrgent)))}
-      ${pair && detail && pairView(app.rules, app.exports, pair, detail)}
+      ${pair && detail && pairView(app.input, app.exports, pair, detail)}
     </div>
     ${showIf(result.lacksFacts === true, html`<p class="note no-facts">${NO_FACTS}</p>`)} ${notesView("Messages", others)}`;
 }

@@ -1,4 +1,4 @@
-// A CodeMirror editor with line numbers, highlighting and marks.
+// A CodeMirror editor with line numbers and marks.
 
 import { standardKeymap } from "@codemirror/commands";
 import { EditorState, RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
@@ -11,31 +11,11 @@ import {
   highlightSpecialChars,
   keymap,
   lineNumbers,
-  MatchDecorator,
   placeholder,
-  ViewPlugin,
 } from "@codemirror/view";
 import type { Position, Range } from "whyreplace";
 import { commonEnds } from "#package/view/values/text-diff.js";
 import type { Direction, EditorOptions, Mark, TextField } from "./types.js";
-
-/** Tokens instead of a grammar, so that YAML, printed literals and invalid JSON are highlighted too. */
-const TOKENS = new MatchDecorator({
-  regexp:
-    /(?:"(?:[^"\\]|\\.)*"|(?<!\w)'[^']*')(\s*:)?|(?<![\w./-]|\w:)(-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|null)(?![\w.:/-])|(?<!\S)(#|\/\/).*/gi,
-  decoration: ([, key, literal, comment]) =>
-    key ? null : Decoration.mark({ class: literal ? "literal" : comment ? "comment" : "string" }),
-});
-
-const highlighting = ViewPlugin.define(
-  (view) => ({
-    tokens: TOKENS.createDeco(view),
-    update(update) {
-      this.tokens = TOKENS.updateDeco(update, this.tokens);
-    },
-  }),
-  { decorations: ({ tokens }) => tokens },
-);
 
 const setMarks = StateEffect.define<Mark[]>();
 
@@ -81,7 +61,11 @@ function decorationsOf(doc: Text, { range, tone, isLinked, title, path }: Mark) 
   const lines = Array.from({ length: last.number - first.number + 1 }, (_, at) =>
     doc.line(first.number + at),
   );
-  return lines.map((line) => Decoration.line(spec).range(line.from));
+  const value = Decoration.mark({ class: "marked-value", path, tone });
+  return [
+    ...lines.map((line) => Decoration.line(spec).range(line.from)),
+    ...(lines.length === 1 && from < to ? [value.range(from, to)] : []),
+  ];
 }
 
 export class Editor implements TextField {
@@ -129,15 +113,16 @@ export class Editor implements TextField {
     this.#options = options;
     this.#text = options.text;
     if (isReplaced) this.#showText();
+    if (isReplaced) this.#isNew = !this.#isStepping;
     this.#isStepping = false;
-    this.#isNew ||= isReplaced;
     if (signature === this.#marks && !isReplaced) return;
     this.#marks = signature;
     view.dispatch({ effects: options.marks ? setMarks.of(options.marks) : [] });
     const linked = options.marks?.find(({ isLinked }) => isLinked);
-    const target = linked ?? (this.#isNew ? options.marks?.[0] : undefined);
-    if (target !== undefined) this.#isNew = false;
-    if (target === undefined || view.hasFocus) return;
+    const first = this.#isNew ? options.marks?.[0] : undefined;
+    const target = first ?? (view.hasFocus ? undefined : linked);
+    if (target === undefined) return;
+    this.#isNew = false;
     // Unlike `scrollIntoView`, this leaves the page where it is.
     const { top } = view.lineBlockAt(offsetOf(view.state.doc, target.range.start));
     view.scrollDOM.scrollTop = top - view.scrollDOM.clientHeight / 3;
@@ -170,7 +155,7 @@ export class Editor implements TextField {
       return true;
     };
     const extensions = [
-      [highlighting, marksField, gutterSymbols, highlightSpecialChars(), EditorView.lineWrapping],
+      [marksField, gutterSymbols, highlightSpecialChars(), EditorView.lineWrapping],
       [lineNumbers({ domEventHandlers: { click } }), placeholder(this.#options.placeholder)],
       keymap.of([...historyKeys, ...standardKeymap]),
       EditorView.contentAttributes.of(() => this.#options.attributes),
@@ -181,9 +166,15 @@ export class Editor implements TextField {
           inputType.startsWith("history") && step(inputType === "historyUndo" ? "undo" : "redo"),
         blur: () => this.#options.onBlur(),
       }),
-      EditorView.updateListener.of(({ docChanged, view }) => {
-        if (docChanged) this.#text = this.value;
-        if (docChanged) this.#options.onInput(this.#text);
+      EditorView.updateListener.of(({ docChanged, view, startState, transactions }) => {
+        if (docChanged) {
+          const { from, to } = startState.selection.main;
+          this.#isNew =
+            to - from === startState.doc.length &&
+            transactions.some((each) => each.isUserEvent("input.paste"));
+          this.#text = this.value;
+          this.#options.onInput(this.#text);
+        }
         if (view.hasFocus) this.#options.onMark(this.#pathAt(this.selectionStart), false);
       }),
     ];

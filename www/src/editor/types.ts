@@ -5,7 +5,7 @@ export type Direction = "undo" | "redo";
 /** A range with a color and a symbol in the gutter. `path` is the row that it links to. */
 export interface Mark {
   range: Range;
-  /** The CSS class that has the color and the symbol. */
+  /** The CSS classes that have the color and the symbol. */
   tone: string;
   title: string;
   path?: string;

@@ -1,4 +1,4 @@
-// In examples.json, an input is literal text, a JSON value, or the path of a file in inputs/.
+// In examples.json, an input is literal text, a JSON value, or the path of a file.
 /// <reference types="vite/client" />
 
 import type { Inputs } from "../engine/inputs.js";
@@ -12,7 +12,11 @@ export interface Example {
   inputs: Partial<Inputs>;
 }
 
-const FILES = import.meta.glob<string>("./inputs/*", { query: "?raw", import: "default", eager: true });
+const FILES = import.meta.glob<string>(["./inputs/*", "../../../examples/modules/plan.json"], {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
 
 const toText = (input: unknown): string =>
   typeof input === "string" ? (FILES[input]?.trimEnd() ?? input) : JSON.stringify(input, null, 2);

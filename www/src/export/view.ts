@@ -11,7 +11,7 @@ export function exportMenu(exports: ExportController): View {
   ) => html`<button class="card" data-export=${kind} @click=${() => exports.show(kind)}>
     <b>${EXPORTS[kind].name}</b> <span>${EXPORTS[kind].hint}</span>
   </button>`;
-  return menu("Export", "button small", exports.kinds.map(item));
+  return menu("Export", "plain", exports.kinds.map(item));
 }
 
 export function exportDialog(

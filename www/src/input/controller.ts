@@ -14,6 +14,7 @@ import {
 } from "../engine/inputs.js";
 import { isEmpty, type Source } from "../engine/source.js";
 import type { Example } from "../examples/examples.js";
+import { DisplayError } from "../report/errors.js";
 import { type Problem, type Result, SIDES, type Side } from "../report/types.js";
 import type { RulesController } from "../rules/controller.js";
 import type { ShareController } from "../share/controller.js";
@@ -37,7 +38,7 @@ interface Snapshot extends Inputs {
 
 export class InputController {
   /** Which panels are expanded. */
-  readonly panels = { documents: true, rules: false };
+  readonly panels = { documents: true, rules: false, menu: false };
   /** The example, until its documents are edited. */
   example: Example | undefined;
   readonly typeField: TypeField;
@@ -52,6 +53,8 @@ export class InputController {
   #original: Snapshot | undefined;
   /** Whether the user, rather than a script, has made the changes that are not rendered yet. */
   #isUserChange = false;
+  /** The input right after "Try the fix". */
+  #fixed: Snapshot | undefined;
   #typingIn: Input | undefined;
   #typingTimer: ReturnType<typeof setTimeout> | undefined;
   #mayLoseFocus = false;
@@ -94,6 +97,10 @@ export class InputController {
     const inputs = { ...inputsOf(host), plan };
     const hasSettings = ![NO_RULES, ""].includes(host.rules.trim()) || Object.keys(host.options).length > 0;
     return this.example === undefined && (hasInput(inputs) || hasSettings) && !this.share.isLinked(inputs);
+  }
+
+  get isFixApplied(): boolean {
+    return this.#fixed !== undefined && !this.#history.differs(this.#fixed) && this.canStep("undo");
   }
 
   get isPlan(): boolean {
@@ -147,7 +154,7 @@ export class InputController {
     this.#mayLoseFocus = false;
   }
 
-  setOpen(panel: "documents" | "rules", isOpen: boolean): void {
+  setOpen(panel: keyof InputController["panels"], isOpen: boolean): void {
     this.panels[panel] = isOpen;
     this.context.host.requestUpdate();
   }
@@ -199,6 +206,22 @@ export class InputController {
   edit(inputs: Partial<Inputs>, run?: string): void {
     this.#record(run);
     this.#set(inputs);
+  }
+
+  /** Replaces New with the corrected document. An example stays one, so that a paste still drops its rules. */
+  async applyFix(): Promise<void> {
+    const { analysis, announcer } = this.context;
+    if (!analysis.isCurrent || analysis.isPending) return;
+    const before = this.#snapshot();
+    try {
+      const text = await (await analysis.query("correctedNew")).text();
+      if (this.#history.differs(before)) return;
+      this.edit({ new: text });
+      this.example &&= { ...this.example, inputs: { ...this.example.inputs, new: text } };
+      this.#fixed = this.#snapshot();
+    } catch (error) {
+      announcer.toast(error instanceof DisplayError ? error.message : "The fix was not applied. Try again.");
+    }
   }
 
   canStep(direction: Direction): boolean {
@@ -276,6 +299,7 @@ export class InputController {
     this.#clearResult();
     this.#set({ ...DEFAULT_INPUTS, ...changes });
     this.example = example;
+    this.panels.menu = false;
     this.#pairType.reset();
     this.#parkedPlan = "";
     this.#isPlanTab = false;

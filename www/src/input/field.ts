@@ -3,7 +3,7 @@ import type { Input } from "whyreplace";
 import { editor, editorAt } from "../editor/directive.js";
 import type { EditorOptions, Mark } from "../editor/types.js";
 import { hasInput, type Inputs } from "../engine/inputs.js";
-import { rowLabel, toneOf } from "../table/diagnosis.js";
+import { rowLabel, symbolOf, toneOf } from "../table/diagnosis.js";
 import { INPUT_NAME, problemView } from "../ui/diagnostics.js";
 import { button } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
@@ -32,7 +32,9 @@ export function textField(input: InputController, id: Input, { toInputs, ...fiel
       "aria-describedby": `${id}-hint ${id}-problem`,
       "aria-invalid": String(error !== undefined),
     },
-    marks: error?.range ? [{ range: error.range, tone: "destroy", title: "Error" }] : marksOf(input, id),
+    marks: error?.range
+      ? [{ range: error.range, tone: "destroy is-error", title: "Error" }]
+      : marksOf(input, id),
     onInput: (text) => input.type(id, toInputs(text)),
     onPaste(target, data) {
       const text = data.getData("text");
@@ -56,14 +58,14 @@ export function textField(input: InputController, id: Input, { toInputs, ...fiel
     ${problemView(id, error, error?.range && button("Go to error", goToError))}`;
 }
 
-/** Each differing value has the color and symbol of its row's label. */
+/** Each differing value has the color of its effect and the symbol of its diagnosis. */
 function marksOf({ context: { analysis, navigation } }: InputController, id: Input): Mark[] | undefined {
   const { result, isStale, isPending } = analysis;
   if (isStale || !result?.pair || (id !== "old" && id !== "new" && id !== "remote")) return [];
   if (isPending) return undefined;
   return result.detail?.rows.items.flatMap((row) => {
     const [range, path] = [row[id]?.range, row.path];
-    const mark = { path, tone: toneOf(row), isLinked: path === navigation.linkedPath };
+    const mark = { path, tone: `${toneOf(row)} ${symbolOf(row)}`, isLinked: path === navigation.linkedPath };
     return range && row.group === null ? { ...mark, range, title: `${path}: ${rowLabel(row)}` } : [];
   });
 }

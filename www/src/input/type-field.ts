@@ -77,7 +77,7 @@ export class TypeField {
     const dismiss = () => {
       analysis.isInferenceDismissed = true;
       analysis.schedule();
-      void navigation.to("#options");
+      void navigation.to(".input");
     };
     return html`<div class="type-field" role="group" aria-labelledby="type-label">
       <span id="type-label">Resource type</span>

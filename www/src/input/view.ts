@@ -70,13 +70,13 @@ export function inputView(input: InputController): View {
     : html`${format ?? input.typeField.render((type) => input.chooseType(type))}
         ${result?.sincePrevious && button("Review as separate stacks", () => input.treatSidesAsStacks())}
         ${panels.documents ? null : button("Show the input", () => input.focusField("old"))}`;
-  const swap = button("Swap", () => input.edit({ old: host.new, new: host.old }), "plain");
+  const swap = button("Swap", () => input.edit({ old: host.new, new: host.old }), "plain secondary");
   const reset = button("Reset", () => input.restoreOriginal(), "plain");
   const content = html`<div class="bar controls">
       ${source} <p class="note gap" id="type-hint">${showIf(!isPlan && !format, typeOffer(input)) ?? hint(input)}</p>
       <div class="input-actions">
         ${host.compact ? showIf(input.isEdited, reset) : [showIf(!isPlan, swap), actions]}
-        <button class="plain disclosure" id="options" aria-expanded=${panels.rules}
+        <button class="plain disclosure secondary" id="options" aria-expanded=${panels.rules}
           @click=${() => input.setOpen("rules", !panels.rules)}>Rules and options</button>
       </div>
     </div>
@@ -99,13 +99,11 @@ function typeOffer(input: InputController): View {
     : html`<span class="unknown-type">Unknown type. ${use}</span>`;
 }
 
-/** Names the provider facts that apply, and the example. */
 function hint({ context: { host, analysis }, example }: InputController): View {
-  const source = host.options.providerFacts === false ? "off" : analysis.result?.pair?.coverage?.source;
   return [
-    analysis.result?.pair?.inferred && "Inferred from the keys. ",
-    source && html`Provider facts: <b class="facts-source">${source}</b>. `,
-    example && html`<span class="example">Example: ${example.name}. Paste your own anywhere.</span>`,
+    analysis.result?.pair?.inferred && html`<span class="secondary">Inferred from the keys. </span>`,
+    showIf(host.options.providerFacts === false, html`<span>Provider facts are off. </span>`),
+    example && html`<span class="example">This is an example. Paste your own anywhere.</span>`,
   ];
 }
 

@@ -3,9 +3,9 @@
 import { html } from "lit";
 import { actionCaption, keysCaption, setName } from "#package/view/captions.js";
 import { mayLoseData } from "#package/view/plan/heading.js";
-import type { AttributeView, ChangeView } from "#package/view/types.js";
+import type { AttributeView, ChangeView, ShiftView, Truncated } from "#package/view/types.js";
 import type { ResourceDetail } from "../report/types.js";
-import { lineDiff, spansView } from "../table/value.js";
+import { valueText } from "../table/value.js";
 import {
   breakable,
   breakableText,
@@ -22,11 +22,6 @@ import type { PlanController } from "./controller.js";
 
 /** A longer list of members scrolls, unless it is the content of an edit. */
 const MAX_VISIBLE_MEMBERS = 10;
-
-const valueText = ({ old, new: now, lines, summary }: AttributeView): View =>
-  lines
-    ? lineDiff(lines)
-    : html`<code class="value" dir="auto">${summary}${old && spansView(old.spans)}${old && now && " → "}${now && spansView(now.spans)}</code>`;
 
 const table = (rows: View): View => html`<table class="values" part="table"><tbody>${rows}</tbody></table>`;
 
@@ -54,8 +49,9 @@ export function membersView(plan: PlanController, group: ChangeView, selected: n
     (member) => html`<tr>
       <th scope="row"><button class="link" aria-current=${member.id === selected} @click=${() => plan.goTo(member.id)}>${breakableText(setName(member))}</button>
         ${showIf(edit !== null && mayLoseData(member), html`<span class="badge" data-badge=${member.dataLoss === "yes" ? "data loss" : "possible data loss"}>${actionCaption(member)}</span>`)}</th>
-      <td>${[...(edit ? group.attributes : []), ...member.attributes].map((row) => html`<div>${showIf(edit !== null && row.symbol !== "~", html`${row.symbol} `)}${code(row.path)} ${valueText(row)}</div>`)}
-        <small>${richText(member.note)} ${showIf(keysCaption(member) !== "", userText(`Instances: ${keysCaption(member)}`))}</small></td>
+      <td>${showIf(member.note.length > 0, html`<small>${richText(member.note)}</small>`)}
+        ${[...(edit ? group.attributes : []), ...member.attributes].map((row) => html`<div>${showIf(edit !== null && row.symbol !== "~", html`${row.symbol} `)}${code(row.path)} ${valueText(row)}</div>`)}
+        <small>${showIf(keysCaption(member) !== "", userText(`Instances: ${keysCaption(member)}`))}</small></td>
     </tr>`,
   );
   const title =
@@ -65,6 +61,18 @@ export function membersView(plan: PlanController, group: ChangeView, selected: n
     html`<section role="group" class="members" aria-label="Resources in this group">
       <h3>${title}</h3> ${showIf(edit === null && rows.length > MAX_VISIBLE_MEMBERS, scrollCue(rows.length))}
       <div tabindex="0">${table(rows)}</div> ${omitted(members.omitted, "resource")}
+      ${edit && shiftsView(edit.shifts)}
     </section>`,
+  );
+}
+
+function shiftsView(shifts: Truncated<ShiftView>): View {
+  const rows = shifts.items.map(
+    ({ from, to, value }) =>
+      html`<tr class="shift"><th scope="row">${code(`${from} → ${to}`)}</th><td>${code(value)}</td></tr>`,
+  );
+  return showIf(
+    rows.length > 0,
+    html`<h3>Same values, new index</h3> ${table(rows)} ${omitted(shifts.omitted, "element")}`,
   );
 }

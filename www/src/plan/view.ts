@@ -13,7 +13,7 @@ import { FILTERS, type PlanController } from "./controller.js";
 import { detailView } from "./detail.js";
 import { listView } from "./list.js";
 
-/** The filters that stand for the alerts of the same name. */
+/** The filters that belong to the alerts of the same name. */
 const ALERT_FILTERS: readonly string[] = ["data-loss", "possible-data-loss", "avoidable"];
 
 export const headline = (summary: PlanSummary): string => `${summary.subject}: ${summary.headline}`;
@@ -34,7 +34,7 @@ export function planView(
     ${sincePrevious.lines.items.map((line) => paragraph("", line))} ${omitted(sincePrevious.lines.omitted, "resource")}
     ${sincePrevious.summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
   </div>`;
-  const alerts = summary.alerts.filter(({ kind }) => !ALERT_FILTERS.includes(kind));
+  const alerts = summary.alerts.filter(({ kind }) => kind !== "avoidable");
   const content = html`<h2>${causes || headline(summary)}</h2> ${causes && html`<p class="note totals">${headline(summary)}</p>`}
     ${alerts.map(alertView)} ${previous}`;
   const resources =
@@ -64,14 +64,13 @@ function alertView({ kind, level, text, details }: PlanAlert): View {
 function filtersView(
   plan: PlanController,
   { counts, filter: applied }: ListPage,
-  { alerts, dataLoss }: PlanSummary,
+  { alerts }: PlanSummary,
 ): View {
-  const lost = alerts.find(({ kind }) => kind === "data-loss" && dataLoss.yes === 1)?.details[0]?.slice(0, 1);
   const isAlerted = alerts.some(({ kind }) => kind === "avoidable");
   const labels = { ...FILTERS, ...(!isAlerted && { avoidable: "Avoidable updates" }) };
   const radio = (filter: Filter) => html`<label class="filter" data-filter=${filter}>
     <input type="radio" name="filter" .checked=${live(filter === plan.request.filter)} @change=${() => plan.update({ filter })}>
-    ${labels[filter]}${filter === "data-loss" && lost ? html`: ${richText(lost)}` : html` <b>${number(counts[filter] ?? 0)}</b>`}
+    ${labels[filter]} <b>${number(counts[filter] ?? 0)}</b>
   </label>`;
   const filters = (Object.keys(FILTERS) as Filter[]).filter(
     (filter) => filter in counts || filter === applied,

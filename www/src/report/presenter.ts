@@ -5,7 +5,9 @@ import { conclusionOf } from "#package/compat/conclusion.js";
 import { type Difference, differenceOf, differencesOf, isServerSet } from "#package/model/differences.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/model/resources.js";
+import { EFFECTS, type KeyEffect, keyEffects, NOT_COMPARED } from "#package/view/pair/effect.js";
 import { pairDifferences, possiblyComputed } from "#package/view/pair/index.js";
+import { pairSummary } from "#package/view/pair/summary.js";
 import { pairVerdict } from "#package/view/pair/verdict.js";
 import { changeView } from "#package/view/plan/change.js";
 import { shownDiagnostics } from "#package/view/plan/fragment.js";
@@ -18,7 +20,7 @@ import { displayPath } from "#package/view/values/json-format.js";
 import type { Section } from "./list-page.js";
 import { Listing, sideView } from "./listing.js";
 import { rowDetail } from "./row-detail.js";
-import { differenceRow, findingRow, keepOrder, truncateValue } from "./rows.js";
+import { differenceRow, findingRow, keepOrder, matchedElements, truncateValue } from "./rows.js";
 import {
   PAGE_SIZE,
   type PairResult,
@@ -47,6 +49,7 @@ interface OpenEntry extends Entry {
   /** The same resource without the user's rules, which never change what a plan does. */
   planned: Resource;
   differences: Difference[];
+  effects: Map<Difference, KeyEffect> | undefined;
   change: ResourceDetail["change"];
   rowDetails: Map<string, Row["detail"]>;
 }
@@ -111,8 +114,12 @@ export class Presenter {
     const previous = this.#opened?.resource.id === resource.id ? this.#opened.differences : undefined;
     const unruled = live && isPlan(report) && resource.happens ? withOthers(live.withoutRules()) : [];
     const differences = isPlan(report) ? differencesOf(resource) : pairDifferences(resource);
+    const effects = isPlan(report) ? undefined : keyEffects(resource, differences);
+    const rank = (difference: Difference) => EFFECTS.indexOf(effects?.get(difference)?.kind ?? "ignored");
+    differences.sort((a, b) => rank(a) - rank(b));
     return {
       ...entry,
+      effects,
       planned: unruled.find(({ id }) => id === resource.id) ?? resource,
       differences: previous ? keepOrder(previous, differences) : differences,
       change: isPlan(report) && this.listing ? changeOf(entry, report, this.listing) : null,
@@ -128,10 +135,18 @@ export class Presenter {
     }));
     const coverage = "coverage" in this.report ? this.report.coverage : undefined;
     const { tool, fix, inferred, candidates = inferred ? [inferred.type] : [] } = conclusionOf(resource);
-    const canCorrect =
-      this.live !== undefined && (fix?.edits.some(({ kind }) => kind !== "restore-secret") ?? false);
+    const canCorrect = fix?.edits.some(({ kind }) => kind !== "restore-secret") ?? false;
     const verdict = pairVerdict(resource, differences, identical, { surface: "page" });
-    return { ...verdict, coverage, inferred, candidates, spellings, isCustom: tool === null, canCorrect };
+    return {
+      ...verdict,
+      ...pairSummary(resource, verdict),
+      coverage,
+      inferred,
+      candidates,
+      spellings,
+      isCustom: tool === null,
+      canCorrect,
+    };
   }
 
   #rows(opened: OpenEntry, selection: Selection): ResourceDetail["rows"] {
@@ -155,12 +170,15 @@ export class Presenter {
     const items = all.slice(0, rowLimit).map(({ difference, member }): Row => {
       const row = member ? findingRow(member, valueLimits) : differenceRow(difference, selection);
       const answer = difference.class === "ignored" ? "computed" : "removed";
-      if (onlyInOld.has(difference) && answer === "computed") return { ...row, onlyInOld: answer };
+      if (onlyInOld.has(difference) && answer === "computed")
+        return { ...row, onlyInOld: answer, effect: NOT_COMPARED };
       return {
         ...row,
         onlyInOld: onlyInOld.has(difference) ? answer : undefined,
         forcesReplace: forces.get(row.path) ?? row.forcesReplace,
         collapsed: change === null ? isServerSet(difference) : !isShownByDefault(difference, resource),
+        effect: member ? undefined : opened.effects?.get(difference),
+        elements: member ? undefined : matchedElements(difference, this.live?.report),
         lines: views.get(row.path)?.lines,
         summary: views.get(row.path)?.summary,
         detail: openRows.includes(row.path) ? this.#rowDetail(opened, row) : undefined,

@@ -1,10 +1,12 @@
 // Converts findings to table rows, truncating long values around their first difference.
 
-import type { Finding, ShownValue } from "whyreplace";
+import type { Finding, PlainReport, ShownValue } from "whyreplace";
 import { type Difference, displayRank } from "#package/model/differences.js";
+import { truncate } from "#package/text/collections.js";
 import { startOf } from "#package/text/strings.js";
+import { attributeView, expandGroup } from "#package/view/values/attribute.js";
 import { commonEnds } from "#package/view/values/text-diff.js";
-import { type Column, type Row, type Selection, type Value, valueKey } from "./types.js";
+import { type Column, PAGE_SIZE, type Row, type Selection, type Value, valueKey } from "./types.js";
 
 const VALUE_LENGTH = 200;
 const CONTEXT_LENGTH = 40;
@@ -30,6 +32,13 @@ export function differenceRow({ finding, findings, group }: Difference, selectio
     ...{ kind: "update", group: null, remote: null, action: null, reason: null },
     positions: { total, listed: findings.length, isOpen: selection.openGroups.includes(path) },
   };
+}
+
+/** The terminal's rows for a list, if it matches the elements by key. */
+export function matchedElements(difference: Difference, report: PlainReport | undefined): Row["elements"] {
+  const elements = expandGroup(difference, { report });
+  if (elements[0]?.findings[0] === difference.findings[0]) return undefined;
+  return truncate(elements, PAGE_SIZE, (element) => attributeView(element, {}));
 }
 
 export function truncateValue(value: ShownValue | null, limit = VALUE_LENGTH, from = 0): Value | null {

@@ -15,6 +15,8 @@ import type {
   ValueChange,
 } from "whyreplace";
 import type { TextStart } from "#package/text/strings.js";
+import type { KeyEffect } from "#package/view/pair/effect.js";
+import type { PairSummary } from "#package/view/pair/summary.js";
 import type {
   AdviceView,
   AttributeView,
@@ -68,6 +70,10 @@ export type Value = ShownValue & { before: number; more: number };
 export interface Row extends Omit<Finding, Column>, Record<Column, Value | null> {
   /** For a group, the number of positions that differ and how many of them can be listed. */
   positions?: { total: number; listed: number; isOpen: boolean };
+  /** For a list whose elements are matched by key, the differences between them. */
+  elements?: Truncated<AttributeView> | undefined;
+  /** Only for two documents. */
+  effect?: KeyEffect | undefined;
   collapsed?: boolean;
   /** For two documents, how a key that only Old has is treated. */
   onlyInOld?: "removed" | "computed" | undefined;
@@ -116,7 +122,7 @@ export interface PlanResult {
   names: string[];
 }
 
-export interface PairResult extends PairVerdict {
+export interface PairResult extends PairVerdict, PairSummary {
   /** Older saved reports lack it. */
   coverage: Coverage | undefined;
   /** The inferred type and its facts. */

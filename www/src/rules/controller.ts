@@ -8,7 +8,7 @@ import { settingsOf } from "../engine/inputs.js";
 import type { RuleEdit } from "../engine/rule-edits.js";
 import type { LoadedRuleFile } from "../engine/rule-file.js";
 import { DisplayError } from "../report/errors.js";
-import type { ResourceDetail, Result, Row } from "../report/types.js";
+import type { Result, Row } from "../report/types.js";
 import type { Context } from "../ui/context.js";
 import { describeKeyword } from "./keywords.js";
 
@@ -20,7 +20,7 @@ export class RulesController implements ReactiveController {
   readonly #worker = new WorkerClient();
   /** The keywords that `toggle` removed, by section and path. */
   readonly #disabled = new Map<string, readonly string[]>();
-  #previous: ResourceDetail["resource"] | undefined;
+  #previous: string | undefined;
 
   constructor(readonly context: Context) {
     context.host.addController(this);
@@ -98,21 +98,25 @@ export class RulesController implements ReactiveController {
 
   /** Keeps the current verdict for `takeEffect`. */
   expectEffect(): void {
-    this.#previous ??= this.context.analysis.result?.detail?.resource;
+    this.#previous ??= verdictOf(this.context.analysis.result);
   }
 
   /** Describes the effect of the edits since the previous result, if there were any. */
-  takeEffect({ detail }: Result): string | undefined {
+  takeEffect(result: Result): string | undefined {
+    const { detail } = result;
     const before = this.#previous;
     this.#previous = undefined;
     if (before === undefined || detail === null) return undefined;
     const { happens, verdict } = detail.resource;
     if (happens === null || happens.certainty === "past") {
-      const [from, to] = [before.verdict, verdict].map(outcomeText);
-      return `Rules changed: ${from === to ? "still" : `${from} →`} ${to}`;
+      const after = verdictOf(result);
+      return `Rules changed: ${before === after ? "still" : `${before} →`} ${after}`;
     }
     return isLess(verdict.action, happens.action)
       ? `Marked as equivalent. The plan still ${happens.action}s this resource.`
       : "Rules changed. The planned actions are not affected.";
   }
 }
+
+const verdictOf = (result: Result | undefined): string | undefined =>
+  result?.pair?.withRules ?? (result?.detail ? outcomeText(result.detail.resource.verdict) : undefined);

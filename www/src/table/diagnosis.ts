@@ -1,8 +1,23 @@
 import { isCleared, labelOf } from "#package/model/labels.js";
 import type { Row } from "../report/types.js";
 
-/** The CSS class that colors a row's label and its lines in the editors. */
-export function toneOf(row: Row): "calm" | "change" | "open" | "ignored" {
+const EFFECT_TONE = {
+  replace: "destroy",
+  undecided: "open",
+  update: "change",
+  "no-op": "calm",
+  ignored: "ignored",
+};
+
+/** The CSS class that colors a row and its lines in the editors: by its effect, or else by its diagnosis. */
+export const toneOf = (row: Row): string => (row.effect ? EFFECT_TONE[row.effect.kind] : diagnosisTone(row));
+
+const SYMBOL = { calm: "equivalent", change: "changed", open: "undecided", ignored: "skipped" };
+
+/** The CSS class that has the symbol of a row's diagnosis. */
+export const symbolOf = (row: Row): string => `is-${SYMBOL[diagnosisTone(row)]}`;
+
+function diagnosisTone(row: Row): keyof typeof SYMBOL {
   if (row.group !== null || row.class === "ignored") return "ignored";
   if (isCleared(row)) return "calm";
   return row.reallyChanges === "yes" && row.onlyInOld === undefined ? "change" : "open";

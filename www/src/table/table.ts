@@ -23,9 +23,9 @@ import {
   type View,
 } from "../ui/text.js";
 import { showInEditor, showMoreRows, toggled, toggleRow } from "./actions.js";
-import { rowLabel, toneOf } from "./diagnosis.js";
+import { rowLabel, symbolOf, toneOf } from "./diagnosis.js";
 import { rowDetailView } from "./row-detail.js";
-import { lineDiff, REDACTED, valueView } from "./value.js";
+import { elementsView, lineDiff, REDACTED, valueView } from "./value.js";
 
 /** A longer list is described instead of printed. */
 const MAX_LIST_LENGTH = 60;
@@ -84,6 +84,7 @@ function tableView(table: Table, caption: string, rows: Row[], spellings: readon
     ...table.columns.map(({ name }) => name),
     "Diagnosis",
   ];
+  if (table.detail.change === null) headings.push("Effect");
   if (table.isInteractive) headings.push("Immutable");
   const firstOnlyInOld = rows.find((row) => row.onlyInOld);
   const question = html`<tbody class="question"><tr>
@@ -113,7 +114,7 @@ function rowView(table: Table, row: Row, width: number): View {
   // The rows of a saved report cannot be opened, so two documents always show their messages.
   const isOpen = row.detail !== undefined || (isSaved && detail.change === null);
   // Drift has already happened.
-  const isFlagged = row.forcesReplace && detail.section !== "drift";
+  const isFlagged = row.forcesReplace && detail.change !== null && detail.section !== "drift";
   const flag = forcingCaption(isPossibleCause(detail.resource, row.path));
   const states = {
     forces: row.forcesReplace,
@@ -126,17 +127,22 @@ function rowView(table: Table, row: Row, width: number): View {
   const key = html`<button class="key" tabindex="-1" title="Show in the editor"
     @click=${() => showInEditor(rules.context, row)}>${pathView(row.path)}</button>`;
   const hasEditor = isInteractive && !rules.context.host.readonly;
-  return html`<tbody class="row ${toneOf(row)} ${classes.join(" ")}" data-path=${row.path} data-class=${row.class} part="row"
+  return html`<tbody class="row ${toneOf(row)} ${symbolOf(row)} ${classes.join(" ")}" data-path=${row.path} data-class=${row.class} part="row"
     @focusin=${() => hasEditor && navigation.link(row.path)} @focusout=${() => navigation.link(undefined)}>
     <tr tabindex="-1">
       <th scope="row">${hasEditor ? key : pathView(row.path)} ${showIf(isFlagged, html`<span class="flag">${flag}</span>`)}</th>
       ${valueCells(table, row, isOpen)}
       ${cell("Diagnosis", html`${diagnosis(rules.context, row)} ${evidence(table, row)} ${positionsButton(rules.context, row)}`)}
+      ${showIf(detail.change === null, cell("Effect", effectView(row)))}
       ${isInteractive ? cell("Immutable", showIf(row.onlyInOld !== "computed", immutableCheckbox(rules, row))) : null}
     </tr>
     ${isOpen ? expandedRow(rules, row, width) : null}
   </tbody>`;
 }
+
+const effectView = ({ effect }: Row): View =>
+  effect &&
+  html`<b class="effect">${effect.text}</b> ${effect.note && html`<small>(${effect.note})</small>`}`;
 
 function expandedRow(rules: RulesController, row: Row, width: number): View {
   return html`<tr class="expanded"><td colspan=${width}>
@@ -165,6 +171,7 @@ function valueCells({ rules, columns, detail }: Table, row: Row, isOpen: boolean
   // Only value cells have the live value and the Hide button.
   const needsValues = isOpen || detail.isThreeWay || rules.context.analysis.revealed.includes(row.path);
   if (!needsValues || row.positions !== undefined) {
+    if (row.elements) return cell("Differences", elementsView(row.elements), columns.length);
     if (row.lines) return cell("Differences", lineDiff(row.lines), columns.length);
     if (row.summary) return cell("Differences", row.summary, columns.length);
     if (isSummarized(row)) return cell("Differences", message(row.message, row.path), columns.length);

@@ -1,14 +1,17 @@
 import { html } from "lit";
-import type { DiffLine, ValueSpan } from "#package/view/types.js";
+import { diagnosisCaption } from "#package/view/captions.js";
+import type { AttributeView, DiffLine, Truncated, ValueSpan } from "#package/view/types.js";
 import { commonEnds } from "#package/view/values/text-diff.js";
 import type { Analysis } from "../engine/analysis.js";
 import { type Column, type Row, valueKey } from "../report/types.js";
-import { count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
+import { code, count, omitted, screenReaderText, showIf, userText, type View } from "../ui/text.js";
 import { toggled } from "./actions.js";
 
 export const REDACTED = "••••";
 /** Each click shows this many times more of a long value. */
 const EXPAND_FACTOR = 100;
+/** How far a highlight extends to complete a word. */
+const MAX_WORD = 20;
 const LINE_PREFIX = { same: "  ", skip: "  ", delete: "- ", insert: "+ " };
 
 /** A value, with buttons to expand or reveal it. */
@@ -29,7 +32,7 @@ export function valueView(analysis: Analysis, row: Row, column: Column): View {
   const typesDiffer = other !== null && other.type !== type && other.type !== "unknown";
   return html`<code class="value" dir="auto">${showIf(before > 0, "… ")}${content}${showIf(more > 0, " …")}</code>
     ${showIf(before + more > 0, html`<button class="link" @click=${expand}>… ${count(before + more, "more character")}</button>`)}
-    <span class="type ${typesDiffer ? "differs" : ""}" part="badge">${type}</span>
+    ${showIf(typesDiffer, html`<span class="type differs" part="badge">${type}</span>`)}
     ${showIf(canReveal || analysis.revealed.includes(row.path), reveal)}`;
 }
 
@@ -38,14 +41,29 @@ export const lineDiff = (lines: readonly DiffLine[]): View =>
     ({ op, spans }) => html`<code class="value diff-line ${op}">${LINE_PREFIX[op]}${spansView(spans)}</code>`,
   );
 
-export const spansView = (spans: readonly ValueSpan[]): View =>
+export const valueText = ({ old, new: now, lines, summary }: AttributeView): View =>
+  lines
+    ? lineDiff(lines)
+    : html`<code class="value" dir="auto">${summary}${old && spansView(old.spans)}${old && now && " → "}${now && spansView(now.spans)}</code>`;
+
+export const elementsView = (elements: Truncated<AttributeView>): View => [
+  elements.items.map(
+    (row) =>
+      html`<p class="element">${code(`${row.symbol} ${row.path}`)} ${valueText(row)} <small>${diagnosisCaption(row)}</small></p>`,
+  ),
+  omitted(elements.omitted, "difference"),
+];
+
+const spansView = (spans: readonly ValueSpan[]): View =>
   spans.map(({ text, changed }) => (changed ? html`<mark>${userText(text)}</mark>` : userText(text)));
 
-/** Marks the part between the common prefix and suffix, unless most of the text differs. */
+/** Marks the whole words between the common prefix and suffix, unless most of the text differs. */
 function highlight(text: string, other: string): ValueSpan[] {
   const [prefix, suffix] = commonEnds(text, other);
   const isSimilar = text !== other && 2 * (prefix + suffix) >= Math.max(text.length, other.length);
-  const end = text.length - suffix;
-  const parts = isSimilar ? [text.slice(0, prefix), text.slice(prefix, end), text.slice(end)] : [text];
+  let [start, end] = [prefix, text.length - suffix];
+  while (start > 0 && prefix - start < MAX_WORD && /\w/.test(text.charAt(start - 1))) start -= 1;
+  end += /^\w*/.exec(text.slice(end, end + MAX_WORD))?.[0].length ?? 0;
+  const parts = isSimilar ? [text.slice(0, start), text.slice(start, end), text.slice(end)] : [text];
   return parts.map((text, index) => ({ text, changed: index === 1 }));
 }

@@ -10,11 +10,12 @@ export const button = (label: View, onClick: () => unknown, className = "small")
 
 /** A button that opens a list of buttons. It closes before an item's action, so that a dialog returns the focus to it. */
 export function menu(label: string, className: string, items: View): View {
-  const close = ({ target }: Event) => {
-    const menu = (target as HTMLElement).closest("details");
+  const close = ({ currentTarget }: Event) => {
+    const menu = (currentTarget as HTMLElement).closest("details");
     menu?.removeAttribute("open");
     menu?.querySelector("summary")?.focus();
   };
+  const onClick = (event: Event) => (event.target as HTMLElement).closest("button") && close(event);
   const onFocusOut = ({ currentTarget, relatedTarget }: FocusEvent) => {
     const menu = currentTarget as HTMLDetailsElement;
     if (relatedTarget instanceof Node && !menu.contains(relatedTarget)) menu.open = false;
@@ -22,7 +23,7 @@ export function menu(label: string, className: string, items: View): View {
   return html`<details class="menu" data-menu=${label} @focusout=${onFocusOut}
     @keydown=${(event: KeyboardEvent) => event.key === "Escape" && close(event)}>
     <summary class="${className} disclosure">${label}</summary>
-    <div class="popup" @click=${{ handleEvent: close, capture: true }}>${items}</div>
+    <div class="popup" @click=${{ handleEvent: onClick, capture: true }}>${items}</div>
   </details>`;
 }
 

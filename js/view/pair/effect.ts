@@ -1,0 +1,81 @@
+// Words the effect of each differing key, for the documents as written.
+
+import { conclusionOf } from "../../compat/conclusion.js";
+import type { KeyReasonKind } from "../../generated/types.js";
+import { type Difference, diagnosisOf, listedIn } from "../../model/differences.js";
+import type { ComparedResource } from "../../model/report.js";
+import { causesOf, isUnaligned } from "./conclusion.js";
+
+/** Most severe first. */
+export const EFFECTS = ["replace", "undecided", "update", "no-op", "ignored"] as const;
+
+export interface KeyEffect {
+  kind: (typeof EFFECTS)[number];
+  text: string;
+  /** For example "converted". */
+  note?: string;
+}
+
+export const NOT_COMPARED: KeyEffect = { kind: "ignored", text: "Not compared" };
+
+export function keyEffects(
+  resource: ComparedResource,
+  differences: readonly Difference[],
+): Map<Difference, KeyEffect> {
+  const conclusion = conclusionOf(resource);
+  const { expected, inferred, reasons } = conclusion;
+  const coverage = inferred ?? resource.coverage;
+  const at = (paths: readonly string[] = []) => new Set(listedIn(paths, differences));
+  const withReason = (...kinds: KeyReasonKind[]) =>
+    at(reasons.flatMap(({ kind, path }) => (kinds.includes(kind) ? path : [])));
+  const causes = inferred ? new Set(causesOf(expected, differences)) : at(expected.paths);
+  const [conditional, unlisted, unset] = [
+    at(coverage?.conditional),
+    at(coverage?.unlisted),
+    at(inferred?.unset),
+  ];
+  const [converted, unmatched] = [withReason("converted"), withReason("unmatched")];
+  const doubted = withReason(
+    "suppressed",
+    "unevaluated",
+    "unrecorded",
+    "live-only",
+    "zero-value",
+    "other-format",
+  );
+  const hasVerdict = !isUnaligned(conclusion) && ["no-op", "update", "replace"].includes(expected.action);
+  const noChange: KeyEffect = {
+    kind: "no-op",
+    text: inferred || expected.isAssumed ? "Likely no change" : "No change",
+  };
+
+  const effectOf = (key: Difference): KeyEffect => {
+    if (key.class === "ignored") return NOT_COMPARED;
+    if (!hasVerdict) return { kind: "undecided", text: "Unknown" };
+    if (expected.verdict === "rejected" && causes.has(key)) return { kind: "replace", text: "Rejected" };
+    if (converted.has(key)) return { ...noChange, note: "converted" };
+    const isSettled = key.class === "spurious" && key.findings[0]?.settledBy?.source !== undefined;
+    if (!causes.has(key) && (isSettled || unset.has(key) || expected.action === "no-op")) return noChange;
+    const note = key.class === "spurious" && { note: "without your rule" };
+    const mayBeEqual = diagnosisOf(key).reallyChanges !== "yes";
+    const isHidden = mayBeEqual && (key.class === "unknown" || key.class === "masked");
+    if (key.forcesReplace || (expected.action === "replace" && causes.has(key))) {
+      const isLikely = expected.verdict === "likely-replace" || doubted.has(key);
+      const verb =
+        isHidden || expected.certainty === "possible" ? "May force" : isLikely ? "Likely forces" : "Forces";
+      return { kind: "replace", text: `${verb} replacement`, ...note };
+    }
+    const isDefinite = expected.verdict === "update" || coverage?.hasCostRules;
+    if (
+      conditional.has(key) ||
+      unmatched.has(key) ||
+      (!isDefinite && (!coverage?.source || unlisted.has(key)))
+    )
+      return { kind: "undecided", text: isHidden ? "May update or replace" : "Updates or replaces", ...note };
+    // The findings do not say which values an inferred type treats as equal.
+    const isPossible = isHidden || (inferred && mayBeEqual && !causes.has(key));
+    const verb = isPossible ? "May update" : isDefinite ? "Updates" : "Likely updates";
+    return { kind: "update", text: `${verb} in place`, ...note };
+  };
+  return new Map(differences.map((difference) => [difference, effectOf(difference)]));
+}

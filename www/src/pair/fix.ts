@@ -1,0 +1,51 @@
+// The fix for two documents, with the buttons that apply and undo it.
+
+import { html } from "lit";
+import type { PairFixSection, RichText } from "#package/view/types.js";
+import { isEditable } from "../engine/source.js";
+import type { ExportController } from "../export/controller.js";
+import type { InputController } from "../input/controller.js";
+import type { PairResult } from "../report/types.js";
+import { button } from "../ui/fields.js";
+import { count, omitted, richText, showIf, type View } from "../ui/text.js";
+
+/** Further edits are collapsed, so that the rows stay in view. */
+const MAX_EDITS = 5;
+
+export function fixView(input: InputController, exports: ExportController, pair: PairResult): View {
+  const { host, analysis, navigation } = input.context;
+  const undo = () => {
+    input.step("undo");
+    void navigation.to(".verdict");
+  };
+  const correct =
+    host.readonly || !isEditable(host.new)
+      ? button("Copy corrected New", () => exports.copyCorrected(), "primary")
+      : button("Try the fix", () => input.applyFix(), "primary");
+  // A `diff()` helps only those who write the provider. The Export menu always has it.
+  const generate = button("Generate diff()", () => exports.show("typescript"), "");
+  const actions = html`<p class="remedy-actions">
+    ${input.isFixApplied ? button("Undo the fix", undo, "") : showIf(pair.canCorrect, correct)}
+    ${showIf(pair.isCustom && !input.isFixApplied, generate)}
+  </p>`;
+  return showIf(
+    pair.fix.length > 0 || input.isFixApplied,
+    html`<div class="remedy">
+      <div class="gap">${showIf(input.isFixApplied, html`<p>The fix was applied to New.</p>`)} ${pair.fix.map(sectionView)}</div>
+      ${showIf(!analysis.isSaved, actions)}
+    </div>`,
+  );
+}
+
+function sectionView({ label, text, edits: { items, omitted: hidden } }: PairFixSection): View {
+  const list = (edits: readonly RichText[]) =>
+    showIf(edits.length > 0, html`<ul>${edits.map((edit) => html`<li>${richText(edit)}</li>`)}</ul>`);
+  const shown = items.length > MAX_EDITS + 1 ? MAX_EDITS : items.length;
+  const rest = items.slice(shown);
+  return html`<p><b>${label}:</b> ${richText(text)}</p>
+    ${list(items.slice(0, shown))}
+    ${showIf(
+      rest.length > 0,
+      html`<details><summary>${count(rest.length + hidden, "more edit")}</summary>${list(rest)} ${omitted(hidden, "edit")}</details>`,
+    )}`;
+}
