@@ -14,7 +14,13 @@ const folder = join(root, "dist", "screenshots");
 /** The steps before each screenshot, starting from the page's first example. */
 const STATES = {
   first: () => undefined,
-  answered: (page) => answer(page),
+  fixed: (page) => untilVerdict(page, () => click(page, "Try the fix", ".verdict")),
+  inferred: (page) =>
+    untilVerdict(page, () =>
+      set(page, { type: "", rules: "{}", old: lambda("python3.12", 512), new: lambda("python3.13", "512") }),
+    ),
+  unanswered: (page) => example(page, "unanswered"),
+  modules: (page) => example(page, "modules"),
   real: (page) => example(page, "name"),
   update: (page) => example(page, "retention"),
   undecided: (page) => example(page, "unknown"),
@@ -58,7 +64,7 @@ const VIEWPORTS = {
 const FOR_DOCS = { width: 1280, height: 1400, fitsContent: true };
 
 const SCREENSHOTS = [
-  ["screenshot-pair", STATES.answered, FOR_DOCS],
+  ["screenshot-pair", STATES.first, FOR_DOCS],
   ["screenshot-light", STATES.plan, FOR_DOCS],
   ["screenshot-replaces", STATES.cascade, FOR_DOCS],
   ...Object.entries(VIEWPORTS).flatMap(([suffix, viewport]) =>
@@ -140,14 +146,17 @@ async function untilError(page, properties) {
 }
 
 async function click(page, name, result) {
-  await page.getByRole("button", { name, exact: true }).click();
+  const button = page.getByRole("button", { name, exact: true });
+  if (!(await button.isVisible())) await page.locator("#menu").click();
+  await button.click();
   await page.locator(result).waitFor();
 }
 
-async function answer(page) {
-  const controls = [
-    page.getByRole("checkbox", { name: "Immutable: cleanup_policy" }),
-    ...["Treat as equal", "The service sets them"].map((name) => page.getByRole("button", { name })),
-  ];
-  for (const control of controls) await untilVerdict(page, () => control.click());
+function lambda(runtime, memory_size) {
+  const role = "arn:aws:iam::123456789012:role/resize";
+  return JSON.stringify(
+    { function_name: "resize", role, handler: "app.handler", runtime, memory_size },
+    null,
+    2,
+  );
 }

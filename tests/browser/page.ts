@@ -262,9 +262,7 @@ export class Shown {
   /** The prose of the verdict area, one line per part, for snapshots. */
   verdictText(): Promise<string[]> {
     return this.page
-      .locator(
-        ".verdict :is(h2, .explanation, .third-outcome, .outcome, .remedy > p:not(.remedy-actions), .remedy li)",
-      )
+      .locator(".verdict :is(h2, .explanation), .remedy .gap :is(p, li)")
       .evaluateAll((all) => all.map((each) => each.textContent.replace(/\s+/g, " ").trim()));
   }
 
@@ -289,20 +287,15 @@ export class Shown {
 
   /** Each row's text: key, old, new and label. Types are included where they differ. */
   async rows(): Promise<string[]> {
-    return this.page.locator("tbody.row > tr:first-child").evaluateAll((rows) =>
-      rows.map((row) =>
-        [".path", "td:nth-of-type(1)", "td:nth-of-type(2)", ".class"]
-          .map((part) => {
-            const cell = row.querySelector<HTMLElement>(part);
-            const type = cell?.querySelector(".type:not(.differs)")?.textContent;
-            const text = cell?.innerText.replace(/\s+/g, " ").trim();
-            return type
-              ? text?.replace(new RegExp(` ${type}(?=(?: Show| Hide)?(?: the values of .*)?$)`), "")
-              : text;
-          })
-          .join(" | "),
-      ),
-    );
+    return this.page
+      .locator("tbody.row > tr:first-child")
+      .evaluateAll((rows) =>
+        rows.map((row) =>
+          [".path", "td:nth-of-type(1)", "td:nth-of-type(2)", ".class"]
+            .map((part) => row.querySelector<HTMLElement>(part)?.innerText.replace(/\s+/g, " ").trim())
+            .join(" | "),
+        ),
+      );
   }
 
   row(path: string) {
@@ -359,7 +352,9 @@ export function editorText(field: Locator): Promise<string> {
 
 /** The action of each outcome in the verdict area of a page or an element. */
 export function actionsIn(scope: Page | Locator): Promise<(string | null)[]> {
-  return scope.locator(".outcome").evaluateAll((all) => all.map((each) => each.getAttribute("data-action")));
+  return scope
+    .locator("[data-actions]")
+    .evaluateAll((all) => all.flatMap((each) => each.getAttribute("data-actions")?.split(" ") ?? []));
 }
 
 /** Selects a rule keyword, leaving the focus on the select as a user would. */

@@ -22,7 +22,7 @@ const CHOSEN = "#list [aria-selected=true] .name";
 
 /** The result for OLD and NEW, without the verdict's wording. */
 const PAIR_RESULT = {
-  ".verdict .outcome:first-child[data-action=update]": /./,
+  ".verdict [data-actions^=update]": /./,
   "tbody.row[data-path=partitions]": /^partitions "6" string 6 number/,
   "tbody.row[data-path=cleanup_policy]": /"delete".*"DELETE"/,
 };
@@ -41,12 +41,14 @@ const JOURNEYS = {
   "the page opens and judges its example": [
     [
       nothing,
-      { ".verdict .outcome[data-action=update]": /./, "tbody.row[data-path=partitions]": /Type mismatch/ },
+      { ".verdict [data-actions^=replace]": /./, "tbody.row[data-path=partitions]": /Type mismatch/ },
     ],
+    [click("button", "Try the fix"), { ".verdict h2": /identical/ }],
+    [click("button", "Undo the fix"), { ".verdict h2": "Spurious replacement" }],
   ],
   "two texts become a normalizer": [
     ...PAIR,
-    [click("button", "Treat as equal"), { ".verdict .outcome[data-action=no-op]": /./ }],
+    [click("button", "Treat as equal"), { ".verdict [data-actions$=no-op]": /./ }],
     [click("summary", "Export"), { "[data-export=typescript]": /./ }],
     [click("[data-export=typescript]"), { "pre.preview": /diff/ }],
     [click("[role=tab]", "Python"), { "pre.preview": /^# .*"partitions": integer/ }],

@@ -23,8 +23,8 @@ const TOPIC = {
   new: { partitions: 6, policy: "DELETE" },
   rules: { topic: { partitions: ["integer", "increase-only"], policy: ["case-insensitive", "immutable"] } },
 };
-const HEADLINE = "Spurious replacement: nothing really changes";
-const CHANGED = "Update or replacement: 1 key changes";
+const HEADLINE = "Spurious replacement";
+const CHANGED = "Update or replacement";
 const SPURIOUS = slotted(TOPIC, 'type="topic"');
 const REAL = slotted({ ...TOPIC, new: { partitions: 6, policy: "compact" } }, 'type="topic"');
 
@@ -306,10 +306,10 @@ describe("isolation from the host page", () => {
         await host.title().waitFor();
         const look = await host
           .element()
-          .locator(".outcomes")
-          .evaluate((outcomes) => {
+          .locator(".foot")
+          .evaluate((foot) => {
             const { fontStyle, fontSize, letterSpacing, textAlign, textTransform, whiteSpace, lineHeight } =
-              getComputedStyle(outcomes);
+              getComputedStyle(foot);
             return [fontStyle, fontSize, letterSpacing, textAlign, textTransform, whiteSpace, lineHeight];
           });
         expect(look).toEqual(["normal", "16px", "normal", "start", "none", "normal", "24px"]);

@@ -62,7 +62,9 @@ describe("choices in a row", () => {
     expect(await undo.isDisabled()).toBe(false);
     expect(exact.verdict.action).toBe("update");
     expect(await shown.actions()).toEqual(["replace", "no-op"]);
-    expect(await shown.page.locator(".third-outcome").innerText()).toContain("UPDATE IN PLACE");
+    expect(await shown.page.locator(".explanation").innerText()).toContain(
+      "With your rules: update in place.",
+    );
     const costly = await shown.after(() => shown.setCost("partitions", "immutable"));
     expect([costly.verdict.action, await shown.replaces()]).toEqual(["replace", ["partitions"]]);
     expect(await shown.rules()).toBe(before.replace('["integer", "increase-only"]', '"immutable"'));
@@ -203,7 +205,7 @@ describe("a list in another order", () => {
     await expect.poll(paths).toHaveLength(102);
     expect((await paths()).slice(0, 3)).toEqual(["env", "env[0].name", "env[0].value"]);
     expect((await paths()).at(-1)).toBe("z");
-    expect(await shown.title()).toMatch(/2 keys differ$/);
+    expect((await shown.verdictText())[1]).toMatch(/^2 keys differ/);
     await shown
       .row("env")
       .getByRole("button", { name: "Hide 100 of 520 positions in env", exact: true })

@@ -38,7 +38,7 @@ test("the single-file page compares a pair and a plan from disk, without request
   await page.locator("#new-field").fill('{"partitions": 3}');
   await expect.poll(() => title.innerText()).toMatch(/^Update or replacement/);
   await page.locator("#type").fill("aws_db_instance");
-  await page.locator(".facts-source").waitFor();
+  await page.locator(".basis", { hasText: /\d/ }).waitFor();
   await page.evaluate(
     (plan) => Object.assign(document.querySelector("why-replace") ?? {}, { plan }),
     terraformPlan(),

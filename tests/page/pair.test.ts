@@ -43,11 +43,12 @@ describe("the core job", () => {
     const context = await site.context();
     const first = await site.page(context);
     const { page } = first;
-    expect(await page.locator(".outcome b").first().innerText()).toBe("UPDATE OR REPLACE");
+    await first.after(() => first.example("unanswered"));
+    expect(await first.actions()).toEqual(["update"]);
     await first.after(() => first.immutable("cleanup_policy").click());
     await first.after(() => page.getByRole("button", { name: "Treat as equal" }).click());
     await first.after(() => page.getByRole("button", { name: "The service sets them" }).click());
-    expect(await first.title()).toMatch(/^Spurious replacement: nothing/);
+    expect(await first.title()).toBe("Spurious replacement");
     expect(await first.actions()).toEqual(["replace", "no-op"]);
     expect(JSON.parse(await first.rules())).toEqual({
       "*": {
@@ -87,17 +88,17 @@ describe("the resource type", () => {
     '{"storage_encrypted": true, "port": 1}',
   ] as const;
   const field = () => shown.page.getByRole("combobox", { name: "Resource type" });
-  const outcomes = () => texts(".outcome b");
+  const outcomes = () => texts(".verdict h2");
 
   test("an aws_db_instance pair reaches REPLACE by choosing its type", { tags: "feature" }, async () => {
     await shown.compare(...DATABASE);
-    expect(await outcomes()).toEqual(["UPDATE OR REPLACE"]);
+    expect(await outcomes()).toEqual(["Update or replacement"]);
     await shown.after(() => field().fill("aws db_inst"));
     const option = shown.page.getByRole("option", { name: "aws_db_instance", exact: true });
     await option.waitFor();
     expect(await violations(shown)).toEqual([]);
     const { verdict } = await shown.after(() => option.click());
-    expect([verdict.replaces, await outcomes()]).toEqual([["storage_encrypted"], ["REPLACE"]]);
+    expect([verdict.replaces, await outcomes()]).toEqual([["storage_encrypted"], ["Replacement"]]);
     expect(await shown.immutable("storage_encrypted").isChecked()).toBe(true);
     expect(await texts(".immutable")).toEqual([expect.stringMatching(/^aws \d/)]);
     const overruled = await shown.after(() => shown.immutable("storage_encrypted").click());
@@ -115,7 +116,7 @@ describe("the resource type", () => {
     await expect.poll(() => field().getAttribute("aria-expanded")).toBe("false");
     await field().press("ArrowDown");
     await field().press("Enter");
-    await expect.poll(outcomes).toEqual(["REPLACE"]);
+    await expect.poll(outcomes).toEqual(["Replacement"]);
     expect(await field().inputValue()).toBe("aws_db_instance");
   });
 
@@ -150,14 +151,14 @@ describe("the editors", () => {
   ] as const;
   const focusedRow = () => texts("tr:focus .path");
 
-  test("mark the lines of each difference in the color of its label, despite CRLF", {
+  test("mark the lines of each difference in the color of its effect, despite CRLF", {
     tags: "feature",
   }, async () => {
     await shown.compare(...PAIR);
     await expect
       .poll(() => shown.marks("old"))
-      .toEqual(['calm: "n": "6",', 'change: "size": 1,', 'open: "gone": [', "open: 1", "open: ]"]);
-    expect(await shown.marks("new")).toEqual(['change: "size": 2,', 'calm: "n": 6']);
+      .toEqual(['open: "n": "6",', 'open: "size": 1,', 'open: "gone": [', "open: 1", "open: ]"]);
+    expect(await shown.marks("new")).toEqual(['open: "size": 2,', 'open: "n": 6']);
     await shown.after(() => button("The service sets it").click());
     expect(await shown.marks("old", ".ignored")).toHaveLength(3);
   });
@@ -171,22 +172,22 @@ describe("the editors", () => {
         .locator("[data-side=new] .cm-lineNumbers .cm-gutterElement:visible")
         .evaluateAll((all) => all.map((each) => JSON.parse(getComputedStyle(each, "::after").content)));
     await expect.poll(symbols).toEqual(["", "", "≈", "≠", "?", "○", ""]);
-    expect(await shown.page.locator("tbody.row:has(.flag) .path").allInnerTexts()).toEqual(["value"]);
+    expect(await shown.page.locator("tbody.row.destroy .path").allInnerTexts()).toEqual(["value"]);
     await shown.field("new").fill("{");
     await expect.poll(symbols).toEqual(["!"]);
   });
 
   test("mark YAML", async () => {
     await shown.compare('a: 1\nport: "80" # web\n', "a: 1\nport: 80\n");
-    await expect.poll(() => shown.marks("old")).toEqual(['calm: port: "80" # web']);
+    await expect.poll(() => shown.marks("old")).toEqual(['open: port: "80" # web']);
   });
 
   test("link a row to its lines, and a line to its row", { tags: "feature" }, async () => {
     await shown.compare(...PAIR);
     await shown.row("size").locator("tr").focus();
-    await expect.poll(() => shown.marks("old", ".linked")).toEqual(['change: "size": 1,']);
+    await expect.poll(() => shown.marks("old", ".linked")).toEqual(['open: "size": 1,']);
     await shown.row("n").locator(".key").click();
-    await expect.poll(() => shown.marks("new", ".linked")).toEqual(['calm: "n": 6']);
+    await expect.poll(() => shown.marks("new", ".linked")).toEqual(['open: "n": 6']);
     expect(await shown.attributes("tbody.linked", "data-path")).toEqual(["n"]);
     await shown.page.keyboard.press("Alt+Enter");
     await expect.poll(focusedRow).toEqual(["n"]);
@@ -200,7 +201,7 @@ describe("the editors", () => {
     const side = (n: string) =>
       `{"id":9007199254740993,"f":1.50,"s":"a, {b}: \\"c\\"","e":{},"pad":"${"x".repeat(40)}","n":${n}}`;
     await shown.compare(side('"6"'), side("6"));
-    await expect.poll(() => shown.marks("old")).toEqual(['calm: "n":"6"']);
+    await expect.poll(() => shown.marks("old")).toEqual(['open: "n":"6"']);
     await shown.after(() => button("Format").first().click());
     expect((await shown.text("old")).split("\n").slice(0, 5)).toEqual([
       "{",
@@ -209,7 +210,7 @@ describe("the editors", () => {
       '  "s": "a, {b}: \\"c\\"",',
       '  "e": {},',
     ]);
-    expect(await shown.marks("old")).toEqual(['calm: "n": "6"']);
+    expect(await shown.marks("old")).toEqual(['open: "n": "6"']);
   });
 });
 

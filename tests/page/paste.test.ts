@@ -280,7 +280,7 @@ describe("the resource type", () => {
     expect(await options.first().innerText()).toBe("aws_db_instance");
     await shown.page.keyboard.press("Escape");
     await shown.page.locator(".unknown-type button").click();
-    await shown.page.locator(".facts-source").waitFor();
+    await shown.page.locator(".basis", { hasText: /\d/ }).waitFor();
     expect([await type(), await shown.page.locator(".unknown-type").count()]).toEqual(["aws_db_instance", 0]);
   });
 

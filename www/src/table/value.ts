@@ -10,8 +10,6 @@ import { toggled } from "./actions.js";
 export const REDACTED = "••••";
 /** Each click shows this many times more of a long value. */
 const EXPAND_FACTOR = 100;
-/** How far a highlight extends to complete a word. */
-const MAX_WORD = 20;
 const LINE_PREFIX = { same: "  ", skip: "  ", delete: "- ", insert: "+ " };
 
 /** A value, with buttons to expand or reveal it. */
@@ -57,13 +55,11 @@ export const elementsView = (elements: Truncated<AttributeView>): View => [
 const spansView = (spans: readonly ValueSpan[]): View =>
   spans.map(({ text, changed }) => (changed ? html`<mark>${userText(text)}</mark>` : userText(text)));
 
-/** Marks the whole words between the common prefix and suffix, unless most of the text differs. */
+/** Marks the part between the common prefix and suffix, unless most of the text differs. */
 function highlight(text: string, other: string): ValueSpan[] {
   const [prefix, suffix] = commonEnds(text, other);
   const isSimilar = text !== other && 2 * (prefix + suffix) >= Math.max(text.length, other.length);
-  let [start, end] = [prefix, text.length - suffix];
-  while (start > 0 && prefix - start < MAX_WORD && /\w/.test(text.charAt(start - 1))) start -= 1;
-  end += /^\w*/.exec(text.slice(end, end + MAX_WORD))?.[0].length ?? 0;
-  const parts = isSimilar ? [text.slice(0, start), text.slice(start, end), text.slice(end)] : [text];
+  const end = text.length - suffix;
+  const parts = isSimilar ? [text.slice(0, prefix), text.slice(prefix, end), text.slice(end)] : [text];
   return parts.map((text, index) => ({ text, changed: index === 1 }));
 }
