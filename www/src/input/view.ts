@@ -65,7 +65,7 @@ export function inputView(input: InputController): View {
     return region("Input", "bar source saved", [content, showIf(!host.compact, actions)]);
   }
   const source = isPlan
-    ? html`<p class="source">${sourceLabel(host.plan)}${format && [" · ", format]}</p>
+    ? html`<p class="source">${input.example ? html`<strong>${input.example.name}</strong>` : sourceLabel(host.plan)}${format && [" · ", format]}</p>
         ${host.compact ? button("Back to the documents", () => input.showTab(false), "plain") : planPicker(input)}`
     : html`${format ?? input.typeField.render((type) => input.chooseType(type))}
         ${result?.sincePrevious && button("Review as separate stacks", () => input.treatSidesAsStacks())}
