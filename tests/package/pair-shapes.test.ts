@@ -236,6 +236,9 @@ describe("a wrapper that no list names", () => {
   ])("%s is aligned on either side", (_, wrap) => {
     const bare = (zone: string) => ({ ...volume(zone), iops: null });
     expect(outcome(wrap(bare("a")), bare("a"))).toEqual(["likely-no-change", false, "undecided"]);
+    expect(toText(compare(JSON.stringify(wrap(bare("a"))), bare("a"), { facts, type }))).toContain(
+      "Likely no changes",
+    );
     expect(outcome(wrap(bare("a")), bare("b"))).toEqual(["replace", true, "failed"]);
     const report = compare(bare("a"), JSON.stringify(wrap(bare("b"))), { facts, type });
     expect(report.correctedNew()).toContain('"availability_zone":"a"');

@@ -307,6 +307,7 @@ test("makes no request, and a narrow page does not scroll sideways", async () =>
   await shown.page.context().setOffline(true);
   await shown.page.setViewportSize({ width: 320, height: 800 });
   await openPlan(databricksPlan());
+  await shown.page.locator("#menu").click();
   for (const name of TABS) {
     await openTab(name);
     await copy();

@@ -88,7 +88,10 @@ describe("pasted text", () => {
     site.requests.length = 0;
     await pasteBoth(example("template-old.yaml"), example("template-new.yaml"));
     await expect.poll(actions).toEqual(["replace"]);
-    expect([await format(), await alerts()]).toEqual(["cloudformation-templates", ["prediction"]]);
+    expect([await format(), await alerts()]).toEqual([
+      "cloudformation-templates",
+      ["data-loss", "prediction"],
+    ]);
     expect(await shown.attributes(".filter", "data-filter")).toContain("data-loss");
     expect(site.requests).toEqual([]);
   });
@@ -149,7 +152,7 @@ describe("files", () => {
 
   test("two unrelated plans are separate stacks, so that the first one's data loss is shown", async () => {
     await shown.after(() => openFiles({ "prod.txt": PLAN_TEXT, "network.json": alikePlan(0) }));
-    expect(await page.locator("[data-filter=data-loss]").innerText()).toMatch(
+    expect(await page.locator(".alert[data-kind=data-loss]").innerText()).toMatch(
       /prod.*aws_db_instance\.orders/,
     );
     expect(await alerts()).not.toContain("obstacle");
@@ -232,7 +235,7 @@ test("the first verdict waits for neither the tables nor the editors", async () 
   await context.close();
 });
 
-test("at 390 px, the toolbar takes two lines and no plan example overflows", async () => {
+test("at 390 px, the toolbar takes one line and no plan example overflows", async () => {
   await page.setViewportSize({ width: 390, height: 664 });
   for (const { id } of EXAMPLES.filter(({ group }) => group === "Plans")) {
     await shown.after(() => shown.example(id));
@@ -241,6 +244,6 @@ test("at 390 px, the toolbar takes two lines and no plan example overflows", asy
       for (const details of all) details.open = true;
     });
     expect(await page.evaluate(() => document.documentElement.scrollWidth), id).toBe(390);
-    expect((await page.locator(".toolbar").boundingBox())?.height, id).toBeLessThan(90);
+    expect((await page.locator(".toolbar").boundingBox())?.height, id).toBeLessThan(60);
   }
 });

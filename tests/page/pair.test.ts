@@ -222,7 +222,7 @@ describe("the layout", () => {
     const phone = await site.page(context);
     await phone.field("new").waitFor();
     const top = async (selector: string) => (await phone.page.locator(selector).first().boundingBox())?.y;
-    expect(await top(".verdict h2")).toBeLessThan(560);
+    expect(await top(".verdict h2")).toBeLessThan(600);
     expect(await top("tbody.row")).toBeLessThan(850);
     expect(phone.faults).toEqual([]);
     await context.close();
@@ -240,7 +240,7 @@ describe("the layout", () => {
   test("the Plan tab offers plan examples, and each tab keeps its input", async () => {
     await shown.compare(OLD, NEW);
     await button("Plan").click();
-    await shown.page.locator(".empty [data-example=terraform]").waitFor();
+    await shown.page.locator(".empty [data-example=terraform-text]").waitFor();
     await shown.page.locator("#plan-field").focus();
     await paste(terraformPlan());
     await shown.page.locator("#list").waitFor();
@@ -383,7 +383,7 @@ describe("the Immutable checkbox", () => {
     await shown.compare('{"n": 6}', '{"n": 3}', '{"*": {"n": "increase-only"}}');
     expect(await shown.immutable("n").isChecked()).toBe(false);
     expect(await texts(".immutable")).toEqual(["increase-only"]);
-    expect(await shown.row("n").locator(".flag").count()).toBe(1);
+    expect(await shown.row("n").locator(".effect").innerText()).toBe("Forces replacement");
   });
 });
 

@@ -562,7 +562,8 @@ describe("an example of each tool", () => {
     ],
   ])("%s: a cascade, any avoidable replacement, a secret", async (...example) => {
     const [id, format, cascade, avoidable, secret] = example;
-    await shown.page.locator("[data-menu=Examples] summary").click();
+    await shown.page.locator("[data-menu=Examples] > summary").click();
+    await shown.page.getByText("More examples").click();
     await shown.page.locator(`.menu [data-example=${id}]`).click();
     await expect.poll(detailed).not.toBe("");
     expect(await shown.page.locator(".source").innerText()).toMatch(format);

@@ -65,7 +65,7 @@ const pasteAndUndoAtOnce = (selector: string, text: string) =>
 const openLink = async () => page.evaluate((hash) => location.assign(hash), await toFragment(PAIR));
 
 async function chooseExample() {
-  await page.locator("[data-menu=Examples] summary").click();
+  await page.locator("[data-menu=Examples] > summary").click();
   await page.getByRole("button", { name: "Pulumi preview" }).click();
 }
 
@@ -214,6 +214,7 @@ describe("undo", () => {
 
   test("stays in place on a phone when Redo appears", async () => {
     await page.setViewportSize({ width: 390, height: 844 });
+    await button("Menu").click();
     for (const _ of [1, 2]) await shown.after(() => button("Swap").click());
     const before = await button("Undo").boundingBox();
     await shown.after(() => button("Undo").click());

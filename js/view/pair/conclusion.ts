@@ -10,6 +10,10 @@ export const isUnaligned = ({ reasons }: Conclusion): boolean =>
 export const isKnownChange = (difference: Difference): boolean =>
   diagnosisOf(difference).reallyChanges === "yes" && !isOnlyInOld(difference);
 
+/** Whether an unknown or sensitive value hides whether the key changes. */
+export const isUncomparable = (difference: Difference): boolean =>
+  ["unknown", "masked"].includes(difference.class) && diagnosisOf(difference).reallyChanges !== "yes";
+
 const isInside = (path: string, outer: string): boolean =>
   path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
 

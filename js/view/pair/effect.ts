@@ -4,7 +4,7 @@ import { conclusionOf } from "../../compat/conclusion.js";
 import type { KeyReasonKind } from "../../generated/types.js";
 import { type Difference, diagnosisOf, listedIn } from "../../model/differences.js";
 import type { ComparedResource } from "../../model/report.js";
-import { causesOf, isUnaligned } from "./conclusion.js";
+import { causesOf, isUnaligned, isUncomparable } from "./conclusion.js";
 
 /** Most severe first. */
 export const EFFECTS = ["replace", "undecided", "update", "no-op", "ignored"] as const;
@@ -58,7 +58,7 @@ export function keyEffects(
     if (!causes.has(key) && (isSettled || unset.has(key) || expected.action === "no-op")) return noChange;
     const note = key.class === "spurious" && { note: "without your rule" };
     const mayBeEqual = diagnosisOf(key).reallyChanges !== "yes";
-    const isHidden = mayBeEqual && (key.class === "unknown" || key.class === "masked");
+    const isHidden = isUncomparable(key);
     if (key.forcesReplace || (expected.action === "replace" && causes.has(key))) {
       const isLikely = expected.verdict === "likely-replace" || doubted.has(key);
       const verb =

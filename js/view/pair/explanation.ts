@@ -10,7 +10,7 @@ import { PAIR_TOOL_NAMES } from "../../tools/index.js";
 import { previewFor } from "../../tools/predictions.js";
 import { code, enumerate, fromMarkup, joinRich, MAX_NAMED, rich } from "../rich-text.js";
 import type { RichText, VerdictOptions } from "../types.js";
-import { causesOf, isKnownChange, isUnaligned } from "./conclusion.js";
+import { causesOf, isKnownChange, isUnaligned, isUncomparable } from "./conclusion.js";
 import { keysText } from "./fix.js";
 
 /** The facts about the keys that cause a verdict. */
@@ -66,7 +66,8 @@ export function explanationText(
   // The terminal names the forcing keys in its outcome lines, which the page lacks.
   const byFacts = new Set([...basis.listed("forcing"), ...basis.explained]);
   const namesKeys = options.surface === "page" && shown.verdict === "replace";
-  const forcing = namesKeys ? causes.filter(({ path }) => !byFacts.has(path)) : [];
+  const named = shown.certainty === "possible" ? causes : causes.filter((each) => !isUncomparable(each));
+  const forcing = namesKeys ? named.filter(({ path }) => !byFacts.has(path)) : [];
   const isByMismatch =
     forcing.length > 0 && forcing.map(diagnosisOf).every((each) => isTypeMismatch(each) && isCleared(each));
   return joinRich([

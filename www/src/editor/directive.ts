@@ -2,7 +2,7 @@
 
 import { type ElementPart, type LitElement, noChange } from "lit";
 import { AsyncDirective, directive } from "lit/async-directive.js";
-import { Editor } from "./editor.js";
+import type { Editor } from "./editor.js";
 import type { EditorOptions } from "./types.js";
 
 const editors = new WeakMap<Element, Editor>();
@@ -37,7 +37,7 @@ class EditorDirective extends AsyncDirective {
 /** Lets the browser paint the current frame first. */
 async function load(): Promise<void> {
   await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-  loaded = Editor;
+  loaded = (await import("./editor.js")).Editor;
 }
 
 export const editor = directive(EditorDirective);
