@@ -55,7 +55,7 @@ describe("inputs", () => {
     [
       "rules and type",
       { old: '{"a": 1}', new: '{"a": 2}', rules: '{"t": {"a": "immutable"}}', type: "t" },
-      "Replacement: 1 immutable key changes",
+      "Replacement",
     ],
     ["dialect", { old: '{"a": null}', new: "{}", dialect: "pulumi" }, "No changes"],
     ["oldIs", { old: '{"a": 1, "b": 2}', new: '{"a": 1}', oldIs: "state" }, "No changes, 1 key not compared"],
@@ -306,10 +306,10 @@ describe("isolation from the host page", () => {
         await host.title().waitFor();
         const look = await host
           .element()
-          .locator(".foot")
-          .evaluate((foot) => {
+          .locator(".panes")
+          .evaluate((panes) => {
             const { fontStyle, fontSize, letterSpacing, textAlign, textTransform, whiteSpace, lineHeight } =
-              getComputedStyle(foot);
+              getComputedStyle(panes);
             return [fontStyle, fontSize, letterSpacing, textAlign, textTransform, whiteSpace, lineHeight];
           });
         expect(look).toEqual(["normal", "16px", "normal", "start", "none", "normal", "24px"]);
@@ -347,8 +347,8 @@ describe("strict hosts", () => {
       const surface = await host
         .element()
         .locator(".verdict")
-        .evaluate((verdict) => getComputedStyle(verdict).borderInlineStartWidth);
-      expect(surface).toBe("5px");
+        .evaluate((verdict) => getComputedStyle(verdict).display);
+      expect(surface).toBe("grid");
       await host.element().locator("#new-field").fill('{"partitions": 7, "policy": "delete"}');
       await host.element().locator("#new-field .marked.change").waitFor();
     }),

@@ -314,14 +314,14 @@ describe("the focus moves to the result", () => {
 
 test("one document fills both sides, whose inferred type can be dismissed", { tags: "feature" }, async () => {
   const before = { function_name: "a", role: "r", timeout: 5 };
-  const verdict = () => shown.page.locator("[data-verdict]").first().getAttribute("data-verdict");
+  const verdict = () => shown.title();
   await shown.paste(JSON.stringify({ before, after: { ...before, function_name: "b" } }));
-  await expect.poll(verdict).toBe("likely-replace");
+  await expect.poll(verdict).toBe("Likely replacement");
   expect(await shown.page.locator(".inferred code").textContent()).toBe("aws_lambda_function");
   expect(await violations(shown)).toEqual([]);
   await shown.page.getByRole("button", { name: "Change", exact: true }).click();
   expect(await shown.page.locator("#types li").allTextContents()).toEqual(["aws_lambda_function"]);
   await shown.page.locator("h1").click();
   await shown.page.getByRole("button", { name: "Dismiss" }).click();
-  await expect.poll(verdict).toBe("update-or-replace");
+  await expect.poll(verdict).toBe("Update or replacement");
 });
