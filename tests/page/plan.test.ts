@@ -97,7 +97,9 @@ describe("a plan is loaded", () => {
     await expect
       .poll(() => shown.page.locator("#list li:has([data-badge=avoidable]) .name").allInnerTexts())
       .toEqual(AVOIDABLE);
-    expect(await shown.page.locator(".plan-summary h2").innerText()).toBe("3 causes explain 4 replacements");
+    expect(await shown.page.locator(".plan-summary h2").innerText()).toBe(
+      "3 causes explain 4 of 5 destructive changes",
+    );
     expect([...(await shown.page.locator(".alert").allInnerTexts()), ...(await listed())]).toMatchSnapshot();
   });
 
@@ -563,7 +565,7 @@ describe("an example of each tool", () => {
   ])("%s: a cascade, any avoidable replacement, a secret", async (...example) => {
     const [id, format, cascade, avoidable, secret] = example;
     await shown.page.locator("[data-menu=Examples] > summary").click();
-    await shown.page.getByText("More examples").click();
+    await shown.page.locator(".menu .more-examples summary").click();
     await shown.page.locator(`.menu [data-example=${id}]`).click();
     await expect.poll(detailed).not.toBe("");
     expect(await shown.page.locator(".source").innerText()).toMatch(format);
