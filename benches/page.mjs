@@ -2,9 +2,6 @@
 //
 // A pair is typed, as a change of one character: from the key to the verdict, less the wait for the next key. A plan is
 // chosen as a file: from the choice to the list of its resources. Medians of some rounds, each in a new tab.
-//
-// `node benches/page.mjs BASELINE` instead compares the time to the first verdict with that of another build of dist/www,
-// at 50 Mbit/s and with an empty cache.
 
 import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,8 +16,6 @@ import { PLANS } from "./plan-data.mjs";
 const ROUNDS = 5;
 /** How long the page waits for another key: TYPING_MS in www/src/input/controller.ts. */
 const DEBOUNCE_MS = 200;
-const LOAD_ROUNDS = 11;
-const NETWORK = { offline: false, latency: 20, downloadThroughput: 50e6 / 8, uploadThroughput: -1 };
 
 const { url, close } = await serve(pageFolder, 0);
 const browser = await chromium.launch({
@@ -29,8 +24,7 @@ const browser = await chromium.launch({
 });
 const folder = mkdtempSync(join(tmpdir(), "whyreplace-"));
 try {
-  const [baseline] = process.argv.slice(2);
-  await (baseline === undefined ? measureAll() : compareFirstVerdict(baseline));
+  await measureAll();
 } finally {
   await browser.close();
   await close();
@@ -56,35 +50,6 @@ async function measureAll() {
   await row("pair of files", 2 * statSync(pair.old).size, (page) =>
     chosen(page, pair, '[data-path="items[149999].on"]'),
   );
-}
-
-/** Alternates between the two builds, so that a busy machine slows both. */
-async function compareFirstVerdict(baseline) {
-  const other = await serve(baseline, 0);
-  const rounds = [];
-  for (let round = 0; round < LOAD_ROUNDS; round++)
-    rounds.push([await firstVerdict(other.url), await firstVerdict(url)]);
-  await other.close();
-  const [before, now] = [0, 1].map((column) => median(rounds.map((round) => round[column])));
-  printRow("first verdict", "baseline [ms]", "this build [ms]", "ratio");
-  printRow("50 Mbit/s, 20 ms latency", before.toFixed(0), now.toFixed(0), (now / before).toFixed(2));
-}
-
-/** The time from the navigation to the frame that shows the verdict. */
-async function firstVerdict(address) {
-  const page = await browser.newPage();
-  const session = await page.context().newCDPSession(page);
-  await session.send("Network.enable");
-  await session.send("Network.emulateNetworkConditions", NETWORK);
-  await page.addInitScript(() => {
-    globalThis.shown = new Promise((resolve) =>
-      addEventListener("why-replace-verdict", () => requestAnimationFrame(() => resolve(performance.now()))),
-    );
-  });
-  await page.goto(address);
-  const time = await page.evaluate(() => globalThis.shown);
-  await page.close();
-  return time;
 }
 
 async function row(what, bytes, measure) {

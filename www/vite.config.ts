@@ -3,7 +3,9 @@
 
 import { defineConfig } from "vite";
 import { withCompression } from "./build/compression.js";
+import { withExampleReport } from "./build/example.js";
 import { withHashes } from "./build/hashes.js";
+import { withInlineEntry } from "./build/inlined.js";
 import { withNotices } from "./build/notices.js";
 import { path } from "./build/paths.js";
 import { withPolicy } from "./build/policy.js";
@@ -15,7 +17,16 @@ export default defineConfig({
   root: path("."),
   base: "./",
   publicDir: false,
-  plugins: [withWorker(), withoutSinks(), withCompression(), withNotices(), withPolicy(), withHashes()],
+  plugins: [
+    withWorker(),
+    withoutSinks(),
+    withCompression(),
+    withNotices(),
+    withExampleReport(),
+    withPolicy(),
+    withInlineEntry(),
+    withHashes(),
+  ],
   build: {
     ...TARGETS,
     outDir: path("../dist/www"),
@@ -28,6 +39,8 @@ export default defineConfig({
     rolldownOptions: {
       checks: CHECKS,
       output: {
+        // The entry is inlined, so its imports must be relative to the page.
+        entryFileNames: "[name].js",
         chunkFileNames: ({ name }) => `assets/${name === "module-text" ? "wasm" : name}-[hash].js`,
       },
     },

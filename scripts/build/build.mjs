@@ -24,7 +24,6 @@ import {
   wasmFile,
 } from "./built.mjs";
 import { unusedDeclarations } from "./declarations.mjs";
-import { buildDocumentation } from "./documentation.mjs";
 import { placeProviderFacts } from "./facts-module.mjs";
 import { withOrderedNames } from "./function-order.mjs";
 import { billOfMaterials, notices, shippedComponents } from "./shipped.mjs";
@@ -87,7 +86,8 @@ export function buildTypeScript() {
 export function buildPage() {
   rmSync(pageFolder, { recursive: true, force: true });
   vite("vite.config.ts");
-  buildDocumentation();
+  // A new process loads the package that was just built, also in watch mode.
+  run(process.execPath, [join(root, "scripts", "build", "documentation.mjs")]);
   vite("documentation.config.ts");
   for (const page of ONE_FILE_PAGES) vite("one-file.config.ts", "--mode", page);
   copyFileSync(noticesFile, join(pageFolder, basename(noticesFile)));

@@ -4,9 +4,10 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import MarkdownIt from "markdown-it";
-import { root } from "../process.mjs";
+import { root, runAsScript } from "../process.mjs";
 import { elementFile, packageFolder, pageFolder } from "./built.mjs";
 import { highlight } from "./highlight.mjs";
+import { precomputedSlot } from "./precomputed.mjs";
 
 /** The menu's groups, each with its pages: the file and its label. */
 const MENU = {
@@ -71,7 +72,7 @@ const documents = join(root, "docs");
 const source = join(root, "www", "documentation");
 
 /** Builds dist/www/docs from docs/. */
-export function buildDocumentation() {
+function buildDocumentation() {
   const folder = join(pageFolder, "docs");
   const template = readFileSync(join(source, "page.html"), "utf8");
   const pages = Object.keys(PAGES).map((file) => pageOf(file));
@@ -197,8 +198,20 @@ function exampleOf(token, markdown) {
   ];
   const field =
     plan && `<label>Plan <textarea rows="14" spellcheck="false">${escaped(plan)}</textarea></label>`;
-  const element = `<why-replace compact loading="lazy" ${attributes.filter(Boolean).join(" ")}>${slots.join("")}</why-replace>`;
+  const element = `<why-replace compact loading="lazy" ${attributes.filter(Boolean).join(" ")}>${slots.join("")}${reportOf(parts)}</why-replace>`;
   return `<div class="example">${field ?? ""}${element}</div>\n`;
+}
+
+/**
+ * @param {Record<string, string>} parts
+ * @returns {string}
+ */
+function reportOf({ state, returned, ...inputs }) {
+  return precomputedSlot({
+    ...inputs,
+    ...(state && { old: state, oldIs: "state" }),
+    ...(returned && { updateOutputs: returned }),
+  });
 }
 
 function menuOf(current) {
@@ -238,3 +251,5 @@ function checkLinks(pages) {
   );
   if (broken.length > 0) throw new Error(`No such page or heading:\n${broken.join("\n")}`);
 }
+
+await runAsScript(import.meta.url, buildDocumentation);

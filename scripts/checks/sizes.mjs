@@ -1,4 +1,4 @@
-// Checks the bytes transferred before the page's first verdict, and the unpacked package, against the ceilings in sizes.json.
+// Checks the bytes that the page transfers, and the unpacked package, against the ceilings in sizes.json.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,15 +11,15 @@ await runAsScript(import.meta.url, checkSizes);
 /** Prints the sizes, and throws if one exceeds its ceiling. */
 export function checkSizes() {
   requireReleaseBuild();
-  const { firstVerdict, unpackedPackage } = JSON.parse(readFileSync(join(root, "sizes.json"), "utf8"));
+  const { page: ceiling, unpackedPackage } = JSON.parse(readFileSync(join(root, "sizes.json"), "utf8"));
   const files = pageFiles().filter((file) => !file.endsWith(".br"));
   const size = files.reduce(
     (total, file) => total + readFileSync(existsSync(`${file}.br`) ? `${file}.br` : file).length,
     0,
   );
-  console.log(`before the first verdict: ${kilobytes(size)} as served, at most ${kilobytes(firstVerdict)}`);
+  console.log(`the page: ${kilobytes(size)} as served, at most ${kilobytes(ceiling)}`);
   console.log(`from a server with gzip but no Brotli: ${kilobytes(sizeOf(files))}`);
-  if (size > firstVerdict) throw new Error("the page exceeds the ceiling in sizes.json");
+  if (size > ceiling) throw new Error("the page exceeds the ceiling in sizes.json");
   const unpacked = unpackedSize();
   console.log(`unpacked package: ${kilobytes(unpacked)}, at most ${kilobytes(unpackedPackage)}`);
   if (unpacked > unpackedPackage) throw new Error("the package exceeds the ceiling in sizes.json");

@@ -224,17 +224,6 @@ describe("slow work", () => {
   );
 });
 
-test("the first verdict waits for neither the tables nor the editors", async () => {
-  const context = await site.context();
-  const stalled: unknown[] = [];
-  await context.route(/\/(?:cloudformation-schemas|provider-facts|editor)-/, (route) => stalled.push(route));
-  const tab = await context.newPage();
-  await tab.goto(site.url, { waitUntil: "commit" });
-  await tab.locator(".verdict").waitFor();
-  expect(stalled).toHaveLength(3);
-  await context.close();
-});
-
 test("at 390 px, the toolbar takes one line and no plan example overflows", async () => {
   await page.setViewportSize({ width: 390, height: 664 });
   for (const { id } of EXAMPLES.filter(({ group }) => group === "Plans")) {

@@ -12,11 +12,11 @@ import { packaged, path } from "./paths.js";
 
 const ESCAPES: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r" };
 /** The best compression would take most of a development build's time. */
-const QUALITY = existsSync(path("../dist/development.json")) ? 1 : constants.BROTLI_MAX_QUALITY;
+const QUALITY = existsSync(path("../dist/development.json")) ? 4 : constants.BROTLI_MAX_QUALITY;
 const CACHE = path("../target/brotli");
 const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: QUALITY } };
 
-/** Embeds the module with one character per byte, and writes a `.br` file beside each asset. */
+/** Embeds the module with one character per byte, and writes a `.br` file beside the page and each asset. */
 export function withCompression(): Plugin {
   return {
     name: "with-compression",
@@ -28,9 +28,7 @@ export function withCompression(): Plugin {
       chunk.code = `export default '${binary.replace(/['\\\n\r]/g, (byte) => ESCAPES[byte] ?? `\\${byte}`)}';\n`;
     },
     async writeBundle({ dir = "" }, bundle) {
-      const files = Object.keys(bundle)
-        .filter((name) => name.startsWith("assets/"))
-        .map((name) => join(dir, name));
+      const files = Object.keys(bundle).map((name) => join(dir, name));
       await Promise.all(
         files.map(async (file) => writeFile(`${file}.br`, await compressed(readFileSync(file)))),
       );

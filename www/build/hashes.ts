@@ -38,7 +38,8 @@ const items = (hashes: readonly string[]) => `<li>
           server, under the same policy.
         </li>
         <li>
-          <strong>Verify the files.</strong> Compare these SHA-256 hashes with those of your own build:
+          <strong>Verify the files.</strong> Compare index.html, which includes the main script, and these SHA-256
+          hashes with your own build:
           ${hashes.join("\n")}
         </li>`;
 

@@ -38,5 +38,5 @@ export function withPolicy(): Plugin {
   };
 }
 
-/** The first verdict needs only the WebAssembly module. */
+/** Every analysis needs the WebAssembly module, but only some need the tables. */
 const wasmFirst = (a: string, b: string) => Number(b.includes("/wasm-")) - Number(a.includes("/wasm-"));

@@ -24,6 +24,8 @@ function bind(example) {
   const show = () => {
     element.plan = field.value;
     reset.hidden = field.value === field.defaultValue;
+    // The reader may edit the plan before the element has read the report of the original.
+    if (!reset.hidden) element.querySelector("[slot=precomputed]")?.remove();
   };
   reset.addEventListener("click", () => {
     field.value = field.defaultValue;

@@ -46,7 +46,7 @@ class EmbeddedWhyReplace extends WhyReplace {
   }
 
   #readSlots(): void {
-    for (const name of [...DOCUMENTS, "rules"] as const) {
+    for (const name of [...DOCUMENTS, "rules", "precomputed"] as const) {
       const text = this.querySelector(`:scope > [slot="${name}"]`)?.textContent?.trim();
       if (text === undefined || text === this.#slotTexts.get(name)) continue;
       this.#slotTexts.set(name, text);

@@ -1,5 +1,6 @@
 // The entry point of the standalone page: shared links, the warning before leaving, the theme and the privacy dialog.
 
+import "./editor/editor.js";
 import { EXAMPLES } from "./examples/examples.js";
 import { THEMES, type Theme } from "./theme.js";
 import { WhyReplace } from "./why-replace.js";
@@ -44,7 +45,10 @@ element().shareBase = pageUrl.startsWith("file:") ? undefined : pageUrl.split("?
 // After a reload or back navigation, an example could be mistaken for the user's previous result.
 const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
 if (openLink() || /reload|back/.test(visit?.type ?? "")) element().removeAttribute("example");
+else element().precomputed = document.querySelector("[slot=precomputed]")?.textContent;
 addEventListener("hashchange", openLink);
+// By then, the module has been downloaded.
+addEventListener("load", () => element().activate());
 
 // In a frame, the warning would hold up someone else's page.
 addEventListener("beforeunload", (event) => {

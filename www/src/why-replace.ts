@@ -38,6 +38,7 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
     shareBase: { attribute: false },
     examples: { attribute: false },
     example: {},
+    precomputed: { state: true },
   };
   /** The element that had the focus last. It receives the events that occur outside all elements. */
   protected static active: WhyReplace | undefined;
@@ -58,6 +59,8 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
   declare examples: readonly Example[];
   /** The ID of the example to load. */
   declare example: string | undefined;
+  /** The text of the `precomputed` slot: the report of the input that is set along with it. */
+  declare precomputed: string | undefined;
 
   /** Whether two documents without a type get an inferred one. Only the standalone page sets it. */
   infersType = false;
@@ -72,6 +75,7 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
     super();
     Object.assign(this, DEFAULT_INPUTS, { examples: [], readonly: false, compact: false });
     this.addEventListener("focusin", () => (WhyReplace.active = this));
+    for (const type of ["focusin", "click"]) this.addEventListener(type, () => this.activate());
   }
 
   /** @deprecated Use `oldIs`. */
@@ -92,6 +96,11 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
   open(fragment: string): Promise<void> {
     const { share, input } = this.#app;
     return share.openLink(fragment, (inputs) => input.openLinked(inputs));
+  }
+
+  /** Starts the worker, which a precomputed report otherwise defers until the reader interacts. */
+  activate(): void {
+    this.#app.analysis.activate();
   }
 
   override connectedCallback(): void {
@@ -124,6 +133,7 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
       rules.documentsChanged();
     }
     if ([...DOCUMENTS, ...SETTINGS].some((name) => changed.has(name))) analysis.schedule(input.debounceMs);
+    if (changed.has("precomputed") && this.precomputed) analysis.usePrecomputed(this.precomputed);
     input.beforeRender(changed);
   }
 

@@ -6,6 +6,7 @@ import { DisplayError } from "../report/errors.js";
 import { NO_SELECTION, type Problem, type Result, type Selection, SIDES } from "../report/types.js";
 import { type Args, Canceled, type Method, type Returned, Superseded, WorkerClient } from "./client.js";
 import { hasInput, type Inputs, NO_RULES, settingsOf } from "./inputs.js";
+import { confirms, describes, openPrecomputed, type Precomputed } from "./precomputed.js";
 import type { ParsedRules } from "./rule-edits.js";
 import { openSavedReport, type Queries, savedReportIn } from "./saved-report.js";
 import { isEmpty, type Source, StackFiles } from "./source.js";
@@ -39,6 +40,10 @@ export class Analysis implements ReactiveController {
   #saved: Queries | undefined;
   /** The `plan` input, if it turned out to be a saved report. */
   #savedPlan: Source | undefined;
+  /** Set until the worker's first result replaces it. */
+  #precomputed: Precomputed | undefined;
+  #isActive = false;
+  #running: Promise<void> | undefined;
   #workerVersion = -1;
   #resultVersion = -1;
   #run = 0;
@@ -92,14 +97,30 @@ export class Analysis implements ReactiveController {
     this.isInferenceDismissed = false;
   }
 
+  /** Shows a report of the current input instead of analyzing it, until `activate` is called or the input changes. */
+  usePrecomputed(report: string): void {
+    if (this.#isActive || this.isSaved) return;
+    this.#precomputed = openPrecomputed(report, this.host);
+    this.schedule();
+  }
+
+  /** Starts the worker behind a precomputed report. */
+  activate(): void {
+    if (this.#isActive) return;
+    this.#isActive = true;
+    if (this.#precomputed && this.hasRun) this.#start();
+  }
+
   /** Runs after a delay. A later call restarts the delay. */
   schedule(delayMs = 0): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#update(), delayMs);
+    this.#timer = setTimeout(() => this.#start(), delayMs);
   }
 
   cancel(): void {
     this.#stop();
+    // A download cannot be interrupted, so its task may still be pending.
+    this.slowTasks.clear();
     this.isStale = this.hasRun = true;
     this.failure = "Canceled.";
     this.host.requestUpdate();
@@ -121,7 +142,11 @@ export class Analysis implements ReactiveController {
 
   /** Queries the current report. */
   async query<M extends Method>(method: M, ...args: Args<M>): Returned<M> {
-    if (this.#saved !== undefined) return Reflect.apply(Reflect.get(this.#saved, method), undefined, args);
+    // A precomputed report can list a plan and show its resources. Other queries need the documents.
+    const isBrowsing = method === "list" || (method === "select" && this.result?.plan);
+    const saved = this.#saved ?? (isBrowsing ? this.#precomputed?.queries : undefined);
+    if (saved !== undefined) return Reflect.apply(Reflect.get(saved, method), undefined, args);
+    if (this.#precomputed) await this.#track("Loading…", this.#workerResult());
     return this.#track("Preparing the report…", this.#worker.call(method, ...args));
   }
 
@@ -152,7 +177,24 @@ export class Analysis implements ReactiveController {
 
   reveal(paths: readonly string[]): void {
     this.revealed = paths;
-    void this.#update();
+    this.#isActive = true;
+    this.#start();
+  }
+
+  /** Waits until the worker has analyzed the current documents. */
+  async #workerResult(): Promise<void> {
+    const { version } = this;
+    this.activate();
+    let awaited: Promise<void> | undefined;
+    while (awaited !== this.#running) {
+      awaited = this.#running;
+      await awaited;
+    }
+    if (this.#precomputed || version !== this.version) throw new Canceled();
+  }
+
+  #start(): void {
+    this.#running = this.#update();
   }
 
   #stop(): void {
@@ -182,15 +224,18 @@ export class Analysis implements ReactiveController {
     if (!isLatest()) return;
     // The run continues without documents, to validate the rules.
     if (!hasInput(this.host)) this.clear();
+    const shown = this.#showPrecomputed();
+    if (shown && !this.#isActive) return;
     try {
-      const outcome = await this.#track(
-        "Analyzing…",
-        this.#analyze(isLatest),
-        () => (this.isStale ||= isLatest()),
-      );
+      const work = this.#analyze(isLatest);
+      const outcome = await (shown
+        ? work
+        : this.#track("Analyzing…", work, () => (this.isStale ||= isLatest())));
       if (!isLatest()) return;
       const wasReselected = selection !== this.selection;
-      this.#accept(outcome);
+      const isConfirmed = shown && describes(shown, this.host) && confirms(shown, outcome);
+      this.#precomputed = undefined;
+      this.#accept(outcome, !isConfirmed);
       if (wasReselected) void this.select({});
     } catch (error) {
       if (!isLatest() || error instanceof Canceled) return;
@@ -199,6 +244,16 @@ export class Analysis implements ReactiveController {
     }
     this.hasRun = true;
     this.host.requestUpdate();
+  }
+
+  /** Shows and returns the precomputed report, if it still describes the input. */
+  #showPrecomputed(): Precomputed | undefined {
+    const precomputed = this.#precomputed;
+    if (!precomputed || !describes(precomputed, this.host)) return undefined;
+    if (this.isPending || !this.isCurrent) this.#accept(precomputed.reply, true);
+    this.hasRun = true;
+    this.host.requestUpdate();
+    return precomputed;
   }
 
   async #analyze(isLatest: () => boolean): Promise<AnalysisReply> {
@@ -239,6 +294,13 @@ export class Analysis implements ReactiveController {
       plan: host.plan instanceof StackFiles ? host.plan.files : host.plan,
     };
     this.#workerVersion = -1;
+    // An edited plan is compared with the previous one, which the worker has not seen if it was precomputed.
+    const previous = this.#precomputed?.inputs;
+    if (previous && previous.plan !== host.plan && ![previous.plan, host.plan].some(isEmpty)) {
+      await this.#worker.call("read", previous);
+      await withFacts(() => this.#worker.call("analyze", settings, NO_SELECTION, false));
+      if (!isLatest()) throw new Superseded();
+    }
     const { needsSchemas } = await this.#worker.call("read", sources);
     const schemas = needsSchemas ? await loadSchemas() : undefined;
     if (!isLatest()) throw new Superseded();
@@ -250,7 +312,7 @@ export class Analysis implements ReactiveController {
     return outcome;
   }
 
-  #accept({ rules, ...result }: AnalysisReply): void {
+  #accept({ rules, ...result }: AnalysisReply, isNew: boolean): void {
     const { host } = this;
     const isComplete = this.isSaved || !isEmpty(host.plan) || !SIDES.some((side) => isEmpty(host[side]));
     const isUsable = isComplete && (result.plan ?? result.pair) !== null;
@@ -261,7 +323,7 @@ export class Analysis implements ReactiveController {
     if (isUsable || this.revealed.length > 0) this.result = isUsable ? result : undefined;
     this.#resultVersion = isUsable ? this.version : -1;
     if (this.isStale) this.revealed = [];
-    else this.onResult(result);
+    else if (isNew) this.onResult(result);
   }
 }
 

@@ -1,6 +1,6 @@
 // Reads and edits the text of a rule set for one resource.
 
-import { ANY_TYPE, mergeRules, rulesIn, setWords } from "#package/bridge/rules.js";
+import { ANY_TYPE, mergeRules, rulesIn, setWords, type TypeRules } from "#package/bridge/rules.js";
 import type { Family, Suggestion } from "#package/generated/types.js";
 
 /** The resource that an edit is for. Two documents have no address, and may have no type. */
@@ -25,7 +25,10 @@ export type RuleEdit =
   | { ruleSets: readonly string[]; types: readonly string[] | undefined };
 
 export function parseRules(text: string, target: RuleTarget): ParsedRules {
-  const all = rulesIn(text) ?? [];
+  return rulesForTarget(text, rulesIn(text) ?? [], target);
+}
+
+export function rulesForTarget(text: string, all: TypeRules[], target: RuleTarget): ParsedRules {
   const types = all.map(({ type }) => type).filter((type) => type !== ANY_TYPE);
   const section = sectionFor(target, types);
   const rules = all.find(({ type }) => type === section)?.rules ?? [];

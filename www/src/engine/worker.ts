@@ -2,7 +2,6 @@
 
 import { call, instantiateFrom, start } from "#package/bridge/module.js";
 import { type BothSides, splitSides } from "#package/bridge/sides.js";
-import type { Comparison, Report } from "#package/model/report.js";
 import { isPlan } from "#package/model/resources.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText, textBlob } from "../report/export.js";
@@ -17,7 +16,8 @@ import {
   type Sources,
   withExcerpts,
 } from "./documents.js";
-import { NO_RULES, type Settings } from "./inputs.js";
+import type { Settings } from "./inputs.js";
+import { EMPTY_FACTS, isCustomType, needsFacts } from "./needs-facts.js";
 import { editRules, type ParsedRules, parseRules, type RuleEdit, type RuleTarget } from "./rule-edits.js";
 import { loadRuleFile } from "./rule-file.js";
 import { type ExportKind, Session } from "./session.js";
@@ -59,8 +59,10 @@ const METHODS = {
     schemas?: string,
   ): AnalysisReply | null {
     const settings = withFacts(given);
-    // Only small documents are analyzed twice to find out whether they need the facts.
-    if (facts === undefined && !("old" in documents && documents.old.length <= FIELD_LIMIT)) return null;
+    // Input that is large and likely to need the facts is not analyzed twice to find out.
+    const triesWithout =
+      "old" in documents && (documents.old.length <= FIELD_LIMIT || isCustomType(given.type));
+    if (facts === undefined && !triesWithout) return null;
     // Only a plan is compared with the previous report, so other input can reuse its memory.
     if (!("plan" in documents)) closeSession();
     const analyzed = analyze(documents, settings, schemas, session?.report);
@@ -107,23 +109,10 @@ function closeSession(): void {
   session = undefined;
 }
 
-const needsFacts = (report: Report, { providerFacts, infersType, rules }: Settings): boolean =>
-  isPlan(report)
-    ? report.format !== "refused"
-    : providerFacts !== false &&
-      ((infersType === true && rules === NO_RULES) ||
-        Boolean(report.coverage?.type) ||
-        mayDifferInShape(report));
-
-/** The core aligns shapes only if it has the facts. One side then has an object or list that the other lacks. */
-const mayDifferInShape = ({ counts, findings }: Comparison): boolean =>
-  counts.unmanaged + counts.ignored > 0 ||
-  findings.some(
-    ({ steps, kind, old, new: now }) =>
-      steps.length === (kind === "update" ? 0 : 1) && ["map", "list"].includes((old ?? now)?.type ?? ""),
-  );
-
-const withFacts = (settings: Settings): Settings => (facts ? { ...settings, facts } : settings);
+function withFacts(settings: Settings): Settings {
+  if (facts) return { ...settings, facts };
+  return "old" in documents && isCustomType(settings.type) ? { ...settings, facts: EMPTY_FACTS } : settings;
+}
 
 function outcome(selection: Selection): AnalysisReply {
   const { report, presenter, diagnostics, settings, fallbackRules } = current();

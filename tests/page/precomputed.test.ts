@@ -1,0 +1,176 @@
+// The first verdict comes from a precomputed report, and the worker takes over without losing input.
+/** @module-tag thorough */
+
+import { readFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
+import { compare, resourceTypes } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
+import { isCustomType } from "../../www/src/engine/needs-facts.js";
+import { Hosts, slotted } from "../browser/host.js";
+import { editorText, Site, type VerdictEvent } from "../browser/page.js";
+
+const site = await Site.open();
+const hosts = await Hosts.open();
+
+const PAIR = { old: '{"size": "6"}', new: '{"size": 6}', rules: '{"*": {"size": "immutable"}}' };
+const REPORT = JSON.stringify(compare(PAIR.old, PAIR.new, { rules: PAIR.rules }));
+
+/** Delays the download of the module and the tables until the returned function is called. */
+async function holdModule(page: Page): Promise<() => void> {
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/\/wasm-|module-text|provider-facts|cloudformation-schemas/, (route) => released.then(() => route.continue()));
+  return release;
+}
+
+/** Opens and closes a row, whose details only the worker has. */
+async function waitForWorker(page: Page): Promise<void> {
+  const toggle = page.locator("button.class").first();
+  for (const expanded of ["true", "false"]) {
+    await toggle.click();
+    await expect.poll(() => toggle.getAttribute("aria-expanded")).toBe(expanded);
+  }
+}
+
+describe("the page, before the module has loaded,", () => {
+  async function open(address = site.url) {
+    const shown = await site.tab();
+    const release = await holdModule(shown.page);
+    await shown.page.goto(address, { waitUntil: "commit" });
+    await shown.page.locator(".editor").first().waitFor();
+    return { shown, page: shown.page, release };
+  }
+
+  test.each(["index.html", "docs/index.html", "docs/causes.html", "docs/old-and-new.html"])(
+    "shows the same result as the worker: %s",
+    { tags: "feature" },
+    async (file) => {
+      const { page, release } = await open(site.url + file);
+      const result = () => page.locator(".pair").first().ariaSnapshot();
+      const precomputed = await result();
+      release();
+      await waitForWorker(page);
+      expect(precomputed).toBe(await result());
+    },
+  );
+
+  test("keeps two pasted documents in order", { tags: "feature" }, async () => {
+    const { shown, page, release } = await open();
+    await shown.paste('{"shards": 1}');
+    await shown.paste('{"shards": 2}');
+    await page.locator(".progress").waitFor();
+    release();
+    await shown.row("shards").waitFor();
+    expect([await shown.text("old"), await shown.text("new")]).toEqual(['{"shards": 1}', '{"shards": 2}']);
+  });
+
+  test("keeps a plan that is pasted into an editor", async () => {
+    const { shown, page, release } = await open();
+    await shown.field("old").click();
+    await shown.paste(/\/\/ plan\n(.*?)```/s.exec(readFileSync("docs/renames.md", "utf8"))?.[1] ?? "");
+    release();
+    await page.locator("#list li").first().waitFor();
+  });
+
+  test("keeps typed text, and marks the example's verdict as stale", async () => {
+    const { shown, page, release } = await open();
+    await shown.field("new").fill('{"shards": 2}');
+    await page.locator(".stale .verdict").waitFor();
+    release();
+    await shown.row("shards").waitFor();
+  });
+
+  test("accepts a request to export", async () => {
+    const { shown, page, release } = await open();
+    const opened = shown.openExport("typescript");
+    await page.locator(".progress").waitFor();
+    release();
+    await opened;
+    expect(await page.locator("pre.preview").innerText()).toContain("diff(");
+  });
+
+  test("shows no verdict for a share link", async () => {
+    const sender = await site.page();
+    await sender.compare('{"shards": 1}', '{"shards": 2}');
+    await sender.page.getByRole("button", { name: "Share", exact: true }).click();
+    const { shown, page, release } = await open(
+      await sender.page.getByRole("textbox", { name: "Link" }).inputValue(),
+    );
+    await page.locator(".progress").waitFor();
+    expect(await page.locator(".verdict").count()).toBe(0);
+    release();
+    await shown.row("shards").waitFor();
+  });
+});
+
+describe("a playground", () => {
+  async function show(slots: Record<string, unknown>, attributes = "") {
+    hosts.site.requests.length = 0;
+    const host = await hosts.show({ body: slotted(slots, `compact ${attributes}`) });
+    await host.title().waitFor();
+    const actions = async () => (await host.told<VerdictEvent>()).map(({ verdict }) => verdict.action);
+    return { host, page: host.page, actions };
+  }
+
+  test("starts its worker on interaction, and reports its verdict once", { tags: "feature" }, async () => {
+    const { page, actions } = await show({ ...PAIR, precomputed: REPORT });
+    expect(await editorText(page.locator("#new-field"))).toBe(PAIR.new);
+    expect(page.workers()).toEqual([]);
+    expect(hosts.site.requests.join()).not.toContain("module-text");
+    await Promise.all([page.waitForEvent("worker"), page.locator("#new-field").focus()]);
+    await waitForWorker(page);
+    expect(await actions()).toEqual(["replace"]);
+  });
+
+  test("analyzes input that a script changes", async () => {
+    const { host, actions } = await show({ ...PAIR, precomputed: REPORT });
+    await host.set({ rules: "{}" });
+    await expect.poll(actions).toEqual(["replace", "update"]);
+  });
+
+  test("corrects an outdated report", async () => {
+    const { host, actions } = await show({ ...PAIR, new: PAIR.old, precomputed: REPORT });
+    await host.title().click();
+    await expect.poll(actions).toEqual(["replace", "no-op"]);
+  });
+
+  test("ignores an unreadable report", async () => {
+    expect(await (await show({ ...PAIR, precomputed: "{" })).actions()).toEqual(["replace"]);
+  });
+
+  test("shows progress inside its box, and can cancel and retry", async () => {
+    const { page, actions } = await show({ ...PAIR, precomputed: REPORT });
+    const release = await holdModule(page);
+    await page.locator("#new-field").fill(PAIR.old);
+    const isInside = await page.locator(".progress").evaluate((progress) => {
+      const inner = progress.getBoundingClientRect();
+      const outer = (progress.getRootNode() as ShadowRoot).host.getBoundingClientRect();
+      return inner.top >= outer.top && inner.bottom <= outer.bottom;
+    });
+    expect(isInside).toBe(true);
+    await page.getByRole("button", { name: "Cancel" }).click();
+    await page.locator(".progress").waitFor({ state: "detached" });
+    await page.locator("#retry").click();
+    release();
+    await expect.poll(actions).toEqual(["replace", "no-op"]);
+  });
+
+  test("aligns the documents of a custom type without the provider facts", async () => {
+    const inner = { name: "orders", size: 6, policy: "delete" };
+    const [old, now] = [JSON.stringify({ Topic: inner }), JSON.stringify(inner)];
+    const { actions } = await show({ old, new: now }, 'type="topic"');
+    expect(await actions()).toEqual([compare(old, now, { type: "topic", facts }).verdict.action]);
+    expect(hosts.site.requests.join()).not.toContain("provider-facts");
+  });
+
+  test("loads the facts for a manifest under a custom type", async () => {
+    const service = (name: string) => ({ apiVersion: "v1", kind: "Service", metadata: { name } });
+    await show({ old: service("a"), new: service("b") }, 'type="topic"');
+    expect(hosts.site.requests.join()).toContain("provider-facts");
+  });
+});
+
+test("no type in the provider facts counts as custom", { tags: "feature" }, () => {
+  expect(resourceTypes(facts).filter((type) => isCustomType(type))).toEqual([]);
+});

@@ -1,0 +1,42 @@
+// Decides whether an input needs the provider facts, which are a large download.
+
+import type { Comparison, Report } from "#package/model/report.js";
+import { isPlan } from "#package/model/resources.js";
+import { NO_RULES, pairOptions, type Settings } from "./inputs.js";
+
+/** The prefixes of all types in the facts, such as `aws_`, `aws:` and `AWS::`. A test checks them against the tables. */
+const PROVIDERS = /^(?:alexa|aws|azure|azurerm|gcp|google|helm|(?:pulumi-)?kubernetes|null|terraform)[_:]/i;
+
+/** With these, the core aligns the documents of a custom type as it does with the real facts. */
+export const EMPTY_FACTS: NonNullable<Settings["facts"]> = { tables: {}, schemas: "" };
+
+/** Whether a type is given that the facts cannot have. */
+export const isCustomType = (type = ""): boolean => type !== "" && !PROVIDERS.test(type);
+
+/** `report` is the result without the facts. */
+export function needsFacts(report: Report, settings: Settings): boolean {
+  const { providerFacts, infersType, rules, type } = settings;
+  if (isPlan(report)) return report.format !== "refused";
+  if (providerFacts === false) return false;
+  if (infersType && rules === NO_RULES) return true;
+  if (isCustomType(type)) return statesType(report, settings);
+  return Boolean(report.coverage?.type) || mayDifferInShape(report);
+}
+
+/** A manifest gets the facts for its kind under any given type, but a report names only the given one. */
+function statesType(report: Comparison, { type: _given, ...settings }: Settings): boolean {
+  const untyped = report.decide(
+    pairOptions({ ...settings, rules: NO_RULES, facts: EMPTY_FACTS, infersType: false }),
+  );
+  const stated = untyped.coverage?.type;
+  untyped.dispose();
+  return Boolean(stated);
+}
+
+/** The core aligns shapes only if it has the facts. One side then has an object or list that the other lacks. */
+const mayDifferInShape = ({ counts, findings }: Comparison): boolean =>
+  counts.unmanaged + counts.ignored > 0 ||
+  findings.some(
+    ({ steps, kind, old, new: now }) =>
+      steps.length === (kind === "update" ? 0 : 1) && ["map", "list"].includes((old ?? now)?.type ?? ""),
+  );

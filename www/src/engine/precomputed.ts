@@ -1,0 +1,50 @@
+// A report that was computed ahead of time. It is shown until the worker has analyzed the input.
+
+import type { TypeRules } from "#package/bridge/rules.js";
+import { NO_SELECTION, type Result } from "../report/types.js";
+import { DOCUMENTS, type Inputs, inputsOf, SETTINGS } from "./inputs.js";
+import { rulesForTarget } from "./rule-edits.js";
+import { openSavedReport, type Queries } from "./saved-report.js";
+import type { AnalysisReply } from "./worker.js";
+
+export interface Precomputed {
+  /** The input that the report describes. */
+  inputs: Inputs;
+  queries: Queries;
+  reply: AnalysisReply;
+}
+
+/** Undefined if the report is unreadable, so that the input is analyzed instead. */
+export function openPrecomputed(report: string, host: Inputs): Precomputed | undefined {
+  try {
+    const queries = openSavedReport(report);
+    const rules = rulesForTarget(host.rules, jsonRules(host.rules), { type: host.type, address: null });
+    return { inputs: inputsOf(host), queries, reply: { ...queries.result(NO_SELECTION), rules } };
+  } catch {
+    return undefined;
+  }
+}
+
+export const describes = ({ inputs }: Precomputed, host: Inputs): boolean =>
+  [...DOCUMENTS, ...SETTINGS].every((name) => inputs[name] === host[name]);
+
+/** Whether the worker's result has the verdict that is already shown. */
+export const confirms = ({ reply }: Precomputed, result: Result): boolean =>
+  verdictKey(reply) === verdictKey(result);
+
+const verdictKey = ({ plan, pair }: Result): string =>
+  JSON.stringify([plan?.summary, pair?.headline, pair?.outcomes]);
+
+/** Reads rules for the table's controls. Any syntax other than JSON has to wait for the core. */
+function jsonRules(text: string): TypeRules[] {
+  try {
+    return Object.entries<object>(JSON.parse(text))
+      .filter(([, paths]) => typeof paths === "object")
+      .map(([type, paths]) => ({
+        type,
+        rules: Object.entries(paths).map(([path, words]) => ({ path, words: [words].flat().map(String) })),
+      }));
+  } catch {
+    return [];
+  }
+}
