@@ -230,6 +230,7 @@ function filled(template, { source: current, body, headings }) {
   );
   const parts = {
     title: title.replace(/<[^>]+>/g, ""),
+    preload: body.includes("<why-replace") ? '<link rel="modulepreload" href="element.js">' : "",
     menu: menuOf(current).join("\n"),
     contents: contents.join("\n"),
     body,

@@ -81,6 +81,13 @@ describe("the page, before the module has loaded,", () => {
     await shown.row("shards").waitFor();
   });
 
+  test("applies the fix once it can", async () => {
+    const { shown, page, release } = await open();
+    await page.getByRole("button", { name: "Try the fix" }).click();
+    await page.locator(".progress").waitFor();
+    expect((await shown.after(async () => release())).verdict.action).toBe("no-op");
+  });
+
   test("accepts a request to export", async () => {
     const { shown, page, release } = await open();
     const opened = shown.openExport("typescript");

@@ -1,4 +1,4 @@
-// Loads the element when the first example nears the viewport. Two documents are in its slots; a plan has a field above it.
+// Starts the element when the first example nears the viewport. Two documents are in its slots; a plan has a field above it.
 
 const examples = document.querySelectorAll(".example");
 

@@ -1,6 +1,5 @@
 // The entry point of the standalone page: shared links, the warning before leaving, the theme and the privacy dialog.
 
-import "./editor/editor.js";
 import { EXAMPLES } from "./examples/examples.js";
 import { THEMES, type Theme } from "./theme.js";
 import { WhyReplace } from "./why-replace.js";

@@ -1,12 +1,12 @@
-// Mounts an editor in an element, which shows plain text until CodeMirror has loaded.
+// Mounts an editor in an element, which shows plain text until the first result is painted.
 
 import { type ElementPart, type LitElement, noChange } from "lit";
 import { AsyncDirective, directive } from "lit/async-directive.js";
-import type { Editor } from "./editor.js";
+import { Editor } from "./editor.js";
 import type { EditorOptions } from "./types.js";
 
 const editors = new WeakMap<Element, Editor>();
-let loaded: typeof Editor | undefined;
+let isReady = false;
 
 class EditorDirective extends AsyncDirective {
   #element: Element | undefined;
@@ -20,9 +20,9 @@ class EditorDirective extends AsyncDirective {
     this.#element = element;
     if (editors.has(element)) editors.get(element)?.update(options);
     else {
-      element.textContent = loaded ? "" : options.text;
-      if (loaded) editors.set(element, new loaded(element, owner.renderRoot as ShadowRoot, options));
-      else if (!options.isDeferred) void load().then(() => owner.requestUpdate());
+      element.textContent = isReady ? "" : options.text;
+      if (isReady) editors.set(element, new Editor(element, owner.renderRoot as ShadowRoot, options));
+      else if (!options.isDeferred) void becomeReady().then(() => owner.requestUpdate());
     }
     return noChange;
   }
@@ -35,9 +35,9 @@ class EditorDirective extends AsyncDirective {
 }
 
 /** Lets the browser paint the current frame first. */
-async function load(): Promise<void> {
+async function becomeReady(): Promise<void> {
   await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-  loaded = (await import("./editor.js")).Editor;
+  isReady = true;
 }
 
 export const editor = directive(EditorDirective);
