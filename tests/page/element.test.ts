@@ -364,7 +364,9 @@ describe("strict hosts", () => {
     });
     await host.element().locator("#old-field .marked").first().waitFor();
     expect(await actionsIn(host.element())).toEqual(["replace", "no-op"]);
-    expect(await host.element().locator(".no-facts").count()).toBe(1);
+    expect(await host.element().locator(".no-facts").count()).toBe(0);
+    await host.set({ type: "aws_sqs_queue" });
+    await host.element().locator(".no-facts").waitFor();
     expect(host.faults.splice(0)).toEqual([expect.stringMatching(/404.*provider-facts\.js/)]);
   });
 
@@ -440,8 +442,8 @@ describe("the manifest", () => {
         >;
         return { properties: Object.keys(kind.properties), attributes: [...kind.observedAttributes] };
       });
-      // The page's own.
-      const isOurs = (name: string) => !["example", "examples"].includes(name);
+      // These are internal.
+      const isOurs = (name: string) => !["example", "examples", "precomputed"].includes(name);
       expect(names("members")).toEqual(kind.properties.filter(isOurs).sort());
       // It is read once.
       expect(names("attributes")).toEqual([...kind.attributes, "loading"].filter(isOurs).sort());

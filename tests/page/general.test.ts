@@ -415,7 +415,7 @@ describe("the worker", () => {
   test("a page that blocks WebAssembly shows an error", async () => {
     await shown.page.route(site.url, async (route) => {
       const response = await route.fetch();
-      await route.fulfill({ response, body: (await response.text()).replace(" 'wasm-unsafe-eval'", "") });
+      await route.fulfill({ response, body: (await response.text()).replaceAll(" 'wasm-unsafe-eval'", "") });
     });
     await shown.page.goto("about:blank");
     await shown.page.goto(site.url);

@@ -20,7 +20,9 @@ const REPORT = JSON.stringify(compare(PAIR.old, PAIR.new, { rules: PAIR.rules })
 async function holdModule(page: Page): Promise<() => void> {
   let release = () => {};
   const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/\/wasm-|module-text|provider-facts|cloudformation-schemas/, (route) => released.then(() => route.continue()));
+  await page.route(/\/wasm-|module-text|provider-facts|cloudformation-schemas/, (route) =>
+    released.then(() => route.continue()),
+  );
   return release;
 }
 

@@ -19,8 +19,8 @@ async function strict() {
   await page.route(site.url, async (route) => {
     const response = await route.fetch();
     const body = (await response.text())
-      .replace(" 'wasm-unsafe-eval'", "")
-      .replace("worker-src blob:", "worker-src 'none'")
+      .replaceAll(" 'wasm-unsafe-eval'", "")
+      .replaceAll("worker-src blob:", "worker-src 'none'")
       .replace(/<why-replace example="[^"]+">/, "<why-replace>");
     await route.fulfill({ response, body });
   });

@@ -44,7 +44,7 @@ element().shareBase = pageUrl.startsWith("file:") ? undefined : pageUrl.split("?
 // After a reload or back navigation, an example could be mistaken for the user's previous result.
 const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
 if (openLink() || /reload|back/.test(visit?.type ?? "")) element().removeAttribute("example");
-else element().precomputed = document.querySelector("[slot=precomputed]")?.textContent;
+if (element().example) element().precomputed = document.querySelector("[slot=precomputed]")?.textContent;
 addEventListener("hashchange", openLink);
 // By then, the module has been downloaded.
 addEventListener("load", () => element().activate());

@@ -108,7 +108,7 @@ export class Analysis implements ReactiveController {
   activate(): void {
     if (this.#isActive) return;
     this.#isActive = true;
-    if (this.#precomputed && this.hasRun) this.#start();
+    if (this.#precomputed && this.isCurrent) this.#start();
   }
 
   /** Runs after a delay. A later call restarts the delay. */
