@@ -1,7 +1,7 @@
 import { html } from "lit";
 import { diagnosisCaption } from "#package/view/captions.js";
 import type { AttributeView, DiffLine, Truncated, ValueSpan } from "#package/view/types.js";
-import { commonEnds } from "#package/view/values/text-diff.js";
+import { commonWordEnds } from "#package/view/values/text-diff.js";
 import type { Analysis } from "../engine/analysis.js";
 import { type Column, type Row, valueKey } from "../report/types.js";
 import { code, count, omitted, screenReaderText, showIf, userText, type View } from "../ui/text.js";
@@ -57,7 +57,7 @@ const spansView = (spans: readonly ValueSpan[]): View =>
 
 /** Marks the part between the common prefix and suffix, unless most of the text differs. */
 function highlight(text: string, other: string): ValueSpan[] {
-  const [prefix, suffix] = commonEnds(text, other);
+  const [prefix, suffix] = commonWordEnds(text, other);
   const isSimilar = text !== other && 2 * (prefix + suffix) >= Math.max(text.length, other.length);
   const end = text.length - suffix;
   const parts = isSimilar ? [text.slice(0, prefix), text.slice(prefix, end), text.slice(end)] : [text];
