@@ -315,6 +315,7 @@ describe("the focus moves to the result", () => {
 test("one document fills both sides, whose inferred type can be dismissed", { tags: "feature" }, async () => {
   const before = { function_name: "a", role: "r", timeout: 5 };
   const verdict = () => shown.title();
+  await shown.set({ infersType: true });
   await shown.paste(JSON.stringify({ before, after: { ...before, function_name: "b" } }));
   await expect.poll(verdict).toBe("Likely replacement");
   expect(await shown.page.locator(".inferred code").textContent()).toBe("aws_lambda_function");
