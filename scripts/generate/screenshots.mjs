@@ -65,7 +65,6 @@ const FOR_DOCS = { width: 1280, height: 1400, fitsContent: true };
 
 const SCREENSHOTS = [
   ["screenshot-pair", STATES.first, FOR_DOCS],
-  ["screenshot-light", STATES.plan, FOR_DOCS],
   ["screenshot-replaces", STATES.cascade, FOR_DOCS],
   ...Object.entries(VIEWPORTS).flatMap(([suffix, viewport]) =>
     Object.entries(STATES).map(([name, prepare]) => [`${name}-${suffix}`, prepare, viewport]),
