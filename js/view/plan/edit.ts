@@ -137,7 +137,10 @@ function editReader(
     group.roots.map(({ id, address }) => [address, successors.get(id)?.address ?? address]),
   );
   const inserted = new Map(cause.inserted?.map((element) => [element.resource, element]));
+  const shifted = new Set(cause.shifted?.map(({ to }) => to));
   return (resource) => {
+    if (shifted.has(resource.id))
+      return { attributes: [], hidden: [], note: ["Existing element at a new index."], key: "shifted" };
     const element = inserted.get(resource.id);
     if (element !== undefined) return insertedVariant(element, options);
     if (successors.has(resource.id)) {
