@@ -20,9 +20,21 @@ const OPENED = {
   "aws_security_group_rule.ssh": update({ cidr_blocks: ["10.0.0.0/8"] }, { cidr_blocks: ["0.0.0.0/0"] }),
 };
 
+const APPROVAL = {
+  stack: "a",
+  address: "aws_iam_role.a",
+  action: "replace",
+  reason: "Rename",
+  until: "2999-01-01",
+};
+
 function comment(stacks: Record<string, object>, ...args: string[]) {
   const files = Object.entries(stacks).map(([name, plan]) => [`plans/${name}.json`, JSON.stringify(plan)]);
-  return runCliWith(Object.fromEntries(files), ["plans", "--markdown", ...args]).stdout;
+  return runCliWith({ ...Object.fromEntries(files), "allow.json": JSON.stringify([APPROVAL]) }, [
+    "plans",
+    "--markdown",
+    ...args,
+  ]).stdout;
 }
 
 const headings = (text: string) => text.match(/^### .*/gm);
@@ -64,7 +76,7 @@ describe("several stacks", () => {
   test("with different gate results are separate", () => {
     const gate = ["--fail-on", "destroy"];
     expect(headings(comment({ a: ROLE, b: ROLE }, ...gate))).toHaveLength(1);
-    expect(headings(comment({ a: ROLE, b: ROLE }, ...gate, "--except", "a"))).toHaveLength(2);
+    expect(headings(comment({ a: ROLE, b: ROLE }, ...gate, "--allow", "allow.json"))).toHaveLength(2);
   });
 });
 

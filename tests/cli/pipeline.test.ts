@@ -127,7 +127,7 @@ describe.each(Object.entries({ github, gitlab }))("%s", (_, report) => {
 
   test("says in the comment that the check failed, until it passes", async () => {
     await report("loss.json");
-    expect(comments[0]?.body).toMatch(/^### .*\n\n\*\*Gate failed/m);
+    expect(comments[0]?.body).toMatch(/^## .*\n\n\*\*Gate failed/m);
     await report("safe.json");
     expect(comments[0]?.body).toContain("**Gate passed");
   });

@@ -194,7 +194,7 @@ describe("the site", () => {
       .toEqual(["Type mismatch", "Type mismatch"]);
     expect(await last.locator(".verdict").count()).toBe(0);
     await first.locator("#new-field").fill('{ "partitions": 7, "retention_ms": 604800000 }');
-    await expect.poll(() => first.locator(".row.change .path").allInnerTexts()).toEqual(["partitions"]);
+    await expect.poll(() => first.locator(".row.is-changed .path").allInnerTexts()).toEqual(["partitions"]);
     await last.scrollIntoViewIfNeeded();
     await last.locator(".verdict h2").waitFor();
   });

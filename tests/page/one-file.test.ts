@@ -34,9 +34,9 @@ test("the single-file page compares a pair and a plan from disk, without request
   await page.goto(address);
   const title = page.locator(".plan-summary .totals, .verdict h2").first();
   await title.waitFor();
-  expect(await title.innerText()).toMatch(/^2 type mismatches/);
+  expect(await title.innerText()).toMatch(/^Spurious replacement/);
   await page.locator("#new-field").fill('{"partitions": 3}');
-  await expect.poll(() => title.innerText()).toMatch(/^Update or replacement/);
+  await expect.poll(() => title.innerText()).toMatch(/^Replace/);
   await page.locator("#type").fill("aws_db_instance");
   await page.locator(".basis", { hasText: /\d/ }).waitFor();
   await page.evaluate(
@@ -117,7 +117,11 @@ describe("the frame", () => {
   test("allows copying", async () => {
     const page = await framed();
     const frame = page.frameLocator("iframe");
-    await post(page, { whyreplace: 1, kind: "show", inputs: { old: "1", new: "2", readonly: true } });
+    await post(page, {
+      whyreplace: 1,
+      kind: "show",
+      inputs: { old: '{"a": "1"}', new: '{"a": 1}', readonly: true },
+    });
     await frame.getByRole("button", { name: "Generate diff()" }).click();
     await frame.getByRole("button", { name: "Copy", exact: true }).click();
     await expect

@@ -99,7 +99,11 @@ export const SITUATIONS = [
   },
   {
     name: "one that takes the id of a new one",
-    manual: { advice: /Restore the previous expression/, from: "terraform_data.key.id", to: '"static"' },
+    manual: {
+      advice: /Undo the change that creates it, or that refers to it/,
+      from: "terraform_data.key.id",
+      to: '"static"',
+    },
     before: trigger('{ key = "static" }'),
     after: `resource "terraform_data" "key" {}\n${trigger("{ key = terraform_data.key.id }")}`,
   },
