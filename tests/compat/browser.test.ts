@@ -100,7 +100,7 @@ test("element: deployed as the two documented files", async () => {
     hosts.write(name, readFileSync(join(hosts.folder, "package", name), "utf8"));
   const { page, faults } = await hosts.show({ body: PAIR, element: "./element.js" });
   expect(await firstVerdict(page)).toMatchObject(NO_OP);
-  expect(faults.splice(0)).toEqual([expect.stringMatching(/404.*provider-facts\.js/)]);
+  expect(faults).toEqual([]);
 });
 
 test.each(["lit-html", "whyreplace-html"])("element: Trusted Types policy %s", async (name) => {

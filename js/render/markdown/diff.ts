@@ -16,13 +16,13 @@ const MAX_LINE_LENGTH = 100;
 /** Longer paths are not aligned. */
 const MAX_ALIGNED = 28;
 
-export interface Hunk {
+export interface DiffHunk {
   /** Printed between `@@` marks, unless it is empty. */
   title: string;
   lines: readonly string[];
 }
 
-export function diffBlock(kind: MarkdownBlock["kind"], hunks: readonly Hunk[]): MarkdownBlock {
+export function diffBlock(kind: MarkdownBlock["kind"], hunks: readonly DiffHunk[]): MarkdownBlock {
   const parts = hunks.flatMap(partsOf);
   const spaced = parts.map((lines, index) =>
     (parts[index - 1]?.length ?? 0) > 1 && lines[0]?.startsWith("@@") ? ["", ...lines] : lines,
@@ -30,7 +30,7 @@ export function diffBlock(kind: MarkdownBlock["kind"], hunks: readonly Hunk[]): 
   return { kind, ...codeRows(spaced, "diff") };
 }
 
-function partsOf({ title, lines }: Hunk): string[][] {
+function partsOf({ title, lines }: DiffHunk): string[][] {
   const parts = [title === "" ? [] : [`@@ ${title} @@`]];
   let length = 0;
   for (const line of lines) {

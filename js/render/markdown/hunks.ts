@@ -23,7 +23,7 @@ import type {
   RichText,
 } from "../../view/types.js";
 import { spanText } from "../../view/values/display.js";
-import { attributesDiff, type Hunk } from "./diff.js";
+import { attributesDiff, type DiffHunk } from "./diff.js";
 import { notableHidden } from "./omissions.js";
 
 /** For example "replace aws_db_instance.main (data loss)". */
@@ -72,7 +72,7 @@ function memberLines(change: ChangeView): string[] {
   return [...(sole ? attributesDiff([sole]) : ["# Resources:"]), ...lines, ...moreLines(omitted)];
 }
 
-export function editHunks(change: ChangeView, { moves, shifts }: EditView): Hunk[] {
+export function editHunks(change: ChangeView, { moves, shifts }: EditView): DiffHunk[] {
   const { members, attributes, count } = change;
   const hasMoves = moves.items.length > 0;
   const isSingle = members.items.length === 1;
@@ -106,10 +106,10 @@ export function editHunks(change: ChangeView, { moves, shifts }: EditView): Hunk
   ];
 }
 
-export const hunkOf = (title: string, lines: readonly string[]): Hunk[] =>
+export const hunkOf = (title: string, lines: readonly string[]): DiffHunk[] =>
   lines.length === 0 ? [] : [{ title, lines }];
 
-export function cascadeHunks(cascade: CascadeView): Hunk[] {
+export function cascadeHunks(cascade: CascadeView): DiffHunk[] {
   const tree = treeOf(cascade);
   const lines = tree.items.flatMap((node) => {
     const indentation = "  ".repeat(node.depth - 1);

@@ -8,7 +8,7 @@ import { bold, inline, listItem } from "./escape.js";
 import { allowBlock, gateNotes, gateText } from "./gate.js";
 import { type MarkdownBlock, paragraph } from "./layout.js";
 import { abridgeSection, footer } from "./omissions.js";
-import { type Part, sectionParts } from "./section.js";
+import { type CommentPart, sectionParts } from "./section.js";
 import { overviewBlocks, sharedSections } from "./stacks.js";
 import { totalsText } from "./title.js";
 
@@ -58,7 +58,7 @@ const caveatBlock = ({ level, text, details }: PlanAlert): MarkdownBlock => ({
   rows: [`${level === "note" ? inline(text) : bold(text)}\n${details.map(listItem).join("")}`],
 });
 
-function groupParts(group: NonEmpty<SectionView>): Part[] {
+function groupParts(group: NonEmpty<SectionView>): CommentPart[] {
   const parts = sectionParts(
     group[0],
     enumerate(group, ({ title }) => title),

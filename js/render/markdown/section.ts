@@ -5,21 +5,21 @@ import { TRACE_TITLE } from "../../view/plan/trace.js";
 import { code, joinRich, plainText } from "../../view/rich-text.js";
 import type { ChangeView, RichText, SectionView } from "../../view/types.js";
 import { causeBlocks } from "./cause.js";
-import { attributesDiff, diffBlock, type Hunk } from "./diff.js";
+import { attributesDiff, type DiffHunk, diffBlock } from "./diff.js";
 import { inline, listItem } from "./escape.js";
 import { cascadeHunks, commentLines, hunkOf, hunkTitle, similarLines } from "./hunks.js";
 import { type MarkdownBlock, paragraph } from "./layout.js";
 import { changesOf } from "./omissions.js";
 
 /** A heading and its content. */
-export interface Part {
+export interface CommentPart {
   blocks: MarkdownBlock[];
   /** The IDs of the resources that it covers. */
   resources: readonly number[];
 }
 
 /** `place` names the stacks, and may be empty. */
-export function sectionParts(section: SectionView, place: RichText): Part[] {
+export function sectionParts(section: SectionView, place: RichText): CommentPart[] {
   const destructive = new Set(section.destructive.items);
   const isCause = (change: ChangeView) =>
     destructive.has(change) || change.edit !== null || change.advice.length + change.effects.data.length > 0;
@@ -65,7 +65,7 @@ function otherBlocks(
   ];
 }
 
-function changeHunks(change: ChangeView): Hunk[] {
+function changeHunks(change: ChangeView): DiffHunk[] {
   const { cascade, title } = change;
   const remarks = commentLines(...[...remarksOf(change, new Set()), cascade?.elsewhere ?? []].map(plainText));
   return [
