@@ -81,9 +81,9 @@ impl StackChanges<'_> {
         for cause in causes.iter_mut().filter(|cause| cause.kind == PlanCauseKind::Insertion) {
             insertions::describe(self, cause);
         }
-        let causes_of = followers::find(self, &causes, &links, &is_forcing);
+        let mut causes_of = followers::find(self, &causes, &links, &is_forcing);
         causes.extend(self.other_causes(&causes, &causes_of, &edits, &mut links));
-        self.add_dependents(&mut causes, causes_of, &links);
+        self.add_dependents(&mut causes, &mut causes_of, &links);
         causes
     }
 
@@ -129,12 +129,7 @@ impl StackChanges<'_> {
     }
 
     /// `causes_of` has the causes that each resource follows without depending on another.
-    fn add_dependents(
-        &self,
-        causes: &mut [PlanCause],
-        mut causes_of: Box<[Vec<CauseNumber>]>,
-        links: &[Links],
-    ) {
+    fn add_dependents(&self, causes: &mut [PlanCause], causes_of: &mut [Vec<CauseNumber>], links: &[Links]) {
         for (number, cause) in causes.iter_mut().enumerate() {
             for at in &cause.forces {
                 causes_of[Position(*at)].push(CauseNumber(number));

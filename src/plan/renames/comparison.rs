@@ -6,7 +6,7 @@
 use super::objects::Object;
 use super::values::KnownValue;
 use crate::diff::compare::Differences;
-use crate::diff::decide::{Documents, ResourceDecision, SiteContext};
+use crate::diff::decide::{Documents, ResourceDecision, SiteContext, SiteDecision};
 use crate::model::ATTRIBUTES;
 use crate::providers::facts::Forcing;
 use crate::rules::{EqualityWord, Term, Word};
@@ -154,7 +154,7 @@ impl SlotWalk<'_> {
             ListMode::Positions,
         );
         let mut recorded = BTreeSet::new();
-        for (_, context) in decision.contexts(|site| site.has_effect()) {
+        for (_, context) in decision.contexts(SiteDecision::has_effect) {
             let name = base.name().map_or_else(|| context.path().first_name(), str::to_owned);
             if is_wanted(&name)
                 && self.is_compared(&name)
