@@ -3,7 +3,6 @@
 //! `{"DBInstances": [{"Engine": …, "Port": …}]}` and `{"engine": …, "port": …}` have no top-level key in common, so the nested object
 //! that shares the most keys with the other document, `DBInstances[0]`, takes the wrapper's place.
 
-use super::wrappers::is_tainted;
 use super::{AlignedPair, JsonEdit, NEW, OLD};
 use crate::providers::facts::TypeFacts;
 use crate::providers::quirks::fold_name;
@@ -212,4 +211,12 @@ fn are_equal(a: Cursor, b: Cursor, depth: usize) -> bool {
         && a.elements().zip(b.elements()).all(|(a, b)| are_equal(a, b, depth - 1))
         && a.members().len() == of_b.len()
         && a.members().all(|(key, a)| of_b.get(&key).is_some_and(|b| are_equal(a, *b, depth - 1)))
+}
+
+/// Whether the wrapper records that the resource is replaced, whatever its attributes are.
+pub(super) fn is_tainted(root: Cursor) -> bool {
+    let has_status = |instance: Cursor| instance.text_of("status").as_deref() == Some("tainted");
+    ["tainted", "taint", "pendingReplacement"].iter().any(|flag| root.flag(flag))
+        || has_status(root)
+        || root.elements_of("instances").any(has_status)
 }

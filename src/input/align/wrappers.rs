@@ -1,6 +1,6 @@
 //! Unwraps the entries that state their own type, and merges the two levels on which Azure and Databricks keep attributes.
 
-use super::nested::wraps;
+use super::nested::{is_tainted, wraps};
 use super::{AlignedPair, NEW, OLD};
 use crate::providers::facts::{AppliedFacts, StatedType, Trait, TypeFacts, of_wrapper, table_key};
 use crate::providers::quirks::fold_name;
@@ -30,14 +30,6 @@ impl Wrapper {
         (is_single && !is_tainted(root) && value_at(root, &path)?.is_map())
             .then_some(Wrapper { stated, path })
     }
-}
-
-/// Whether the wrapper records that the resource is replaced, whatever its attributes are.
-pub(super) fn is_tainted(root: Cursor) -> bool {
-    let has_status = |instance: Cursor| instance.text_of("status").as_deref() == Some("tainted");
-    ["tainted", "taint", "pendingReplacement"].iter().any(|flag| root.flag(flag))
-        || has_status(root)
-        || root.elements_of("instances").any(has_status)
 }
 
 fn value_at<'d>(root: Cursor<'d>, path: &Path) -> Option<Cursor<'d>> {

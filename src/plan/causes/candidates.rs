@@ -1,7 +1,7 @@
 //! Lists the places in the configuration that may have supplied an attribute's new value.
 
 use super::edits::OwnEdit;
-use super::stack::Position;
+use super::stack::StackPosition;
 use crate::model::{ModuleInputs, ResourceChange, TracedOrigin, WrittenResource};
 use crate::plan::CausalAttribute;
 use crate::plan::renames::MIN_NAME_LENGTH;
@@ -194,7 +194,8 @@ pub fn traced_argument(
         return Some((unset.clone(), None));
     }
     let origins =
-        Candidates::new(change, &OwnEdit::new(Position::default(), &reviewed.documents, attribute)?)?.origins;
+        Candidates::new(change, &OwnEdit::new(StackPosition::default(), &reviewed.documents, attribute)?)?
+            .origins;
     let first =
         origins.first().filter(|first| origins.iter().all(|other| other.argument == first.argument))?;
     Some((first.argument.clone()?, first.constant.clone().filter(|_| first.value.is_none())))

@@ -1,10 +1,13 @@
 //! Merges the reasons of single resources into causes.
 
-use super::deferrals::DeferralNumber;
-use super::stack::Position;
+use super::stack::StackPosition;
 use crate::schema::{EditSource, PlanCause, PlanCauseKind};
 use json_diff::sort::Order;
 use std::collections::BTreeMap;
+
+/// An index into the deferrals of one stack.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct DeferralNumber(pub usize);
 
 /// An index into the causes of one stack.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -19,9 +22,9 @@ pub enum ClaimKey {
         reasons: Vec<String>,
     },
     /// The renames of one set of moves, which its first member identifies.
-    Renames(Position),
+    Renames(StackPosition),
     /// The same for shifted indexes.
-    Shifts(Position),
+    Shifts(StackPosition),
     /// The resources that move from one CDK construct to another.
     Construct([String; 2]),
     /// The `for_each` keys that change by these words, and the first value that does.
@@ -73,7 +76,7 @@ pub struct Claim {
 }
 
 impl Claim {
-    pub fn new(resource: Position, kind: PlanCauseKind) -> Claim {
+    pub fn new(resource: StackPosition, kind: PlanCauseKind) -> Claim {
         let cause = PlanCause { kind, forces: vec![resource.0], ..PlanCause::default() };
         Claim { cause, keys: Vec::new(), words: None }
     }

@@ -3,9 +3,8 @@
 //! Terraform defers a read if a target of its `depends_on`, or of an enclosing module's, has a pending change. A direct reference to a
 //! changing resource has the same effect, so `depends_on` is the cause only if there is none.
 
-use super::claim::{Claim, ClaimKey, MAX_SOURCES};
-use super::links::Links;
-use super::stack::{Position, PositionIndex, StackChanges};
+use super::claim::{Claim, ClaimKey, DeferralNumber, MAX_SOURCES};
+use super::stack::{PositionIndex, StackChanges, StackPosition};
 use crate::model::ResourceChange;
 use crate::model::address::{is_around, module_of, modules};
 use crate::plan::analysis::because::is_read_late;
@@ -14,10 +13,6 @@ use crate::schema::{Action, Because, EditSource, EditSourceKind, PlanCause, Plan
 use std::collections::BTreeMap;
 
 const MAX_PENDING: usize = 20;
-
-/// An index into the deferrals of one stack.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct DeferralNumber(usize);
 
 /// The deferral behind an unknown value.
 pub struct DeferralLink {
@@ -38,7 +33,7 @@ pub struct Deferrals {
 impl Deferrals {
     pub fn new(stack: &StackChanges) -> Deferrals {
         let mut deferrals = Deferrals::default();
-        let reads: Vec<Position> = stack.with_action(Action::Read).collect();
+        let reads: Vec<StackPosition> = stack.with_action(Action::Read).collect();
         if reads.is_empty() {
             return deferrals;
         }
@@ -71,7 +66,7 @@ impl Deferrals {
             }
         }
         for (number, cause) in (0..).map(DeferralNumber).zip(&deferrals.all) {
-            let reads = || cause.reads.iter().map(|at| stack.change(Position(*at)));
+            let reads = || cause.reads.iter().map(|at| stack.change(StackPosition(*at)));
             // Data sources with unknown arguments wait in any case.
             if !reads().any(is_read_late) {
                 continue;
@@ -94,7 +89,7 @@ impl Deferrals {
     pub fn behind(
         &self,
         stack: &StackChanges,
-        at: Position,
+        at: StackPosition,
         reason: &Because,
         attribute: Option<&CausalAttribute>,
     ) -> Option<DeferralLink> {
@@ -127,11 +122,15 @@ impl Deferrals {
         (is_hidden && nearest.len() == 1).then(|| DeferralLink { number: nearest[0], is_inferred: true })
     }
 
-    pub fn claims(&self, stack: &StackChanges, links: &[Links]) -> Vec<Claim> {
+    pub fn claims<'l>(
+        &self,
+        stack: &StackChanges,
+        links_of: impl Fn(StackPosition) -> &'l [DeferralLink],
+    ) -> Vec<Claim> {
         let mut is_described = vec![false; self.all.len()];
         let mut claims = Vec::new();
         for at in stack.positions() {
-            for DeferralLink { number, is_inferred } in &links[at].deferrals {
+            for DeferralLink { number, is_inferred } in links_of(at) {
                 let (mut claim, cause) = (Claim::new(at, PlanCauseKind::DeferredRead), &self.all[number.0]);
                 // The first claim leads its cause, so it alone needs the lists.
                 if !std::mem::replace(&mut is_described[number.0], true) {

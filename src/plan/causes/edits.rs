@@ -1,7 +1,6 @@
 //! The attributes that a resource changes on its own, with their values.
 
-use super::links::Links;
-use super::stack::{Position, StackChanges};
+use super::stack::{StackChanges, StackPosition};
 use super::substitution::substitution;
 use crate::diff::decide::Documents;
 use crate::plan::analysis::grouping::digest;
@@ -13,7 +12,7 @@ use sha2::{Digest, Sha256};
 use std::cell::Cell;
 
 pub struct OwnEdit {
-    pub resource: Position,
+    pub resource: StackPosition,
     pub path: Path,
     /// The old and the new value as JSON. They may be sensitive.
     pub values: [String; 2],
@@ -31,9 +30,9 @@ pub struct OwnEdit {
 
 impl OwnEdit {
     /// The edits among a resource's own reasons. An event such as a taint explains the action without them.
-    pub fn all(stack: &StackChanges, at: Position, links: &Links) -> Vec<OwnEdit> {
+    pub fn all(stack: &StackChanges, at: StackPosition, own_paths: &[String]) -> Vec<OwnEdit> {
         let id = stack.order[at] as u32;
-        if links.own_paths.is_empty() || !stack.change(at).other_reasons.is_empty() {
+        if own_paths.is_empty() || !stack.change(at).other_reasons.is_empty() {
             return Vec::new();
         }
         let Some(documents) = stack.plan.documents(id as usize) else { return Vec::new() };
@@ -41,7 +40,7 @@ impl OwnEdit {
             .plan
             .causal_attributes(id)
             .iter()
-            .filter(|attribute| links.own_paths.contains(&attribute.path().to_string()));
+            .filter(|attribute| own_paths.contains(&attribute.path().to_string()));
         let mut edits: Vec<OwnEdit> =
             own.filter_map(|attribute| OwnEdit::new(at, &documents, attribute)).collect();
         let switched =
@@ -53,7 +52,11 @@ impl OwnEdit {
         edits
     }
 
-    pub fn new(resource: Position, documents: &Documents, attribute: &CausalAttribute) -> Option<OwnEdit> {
+    pub fn new(
+        resource: StackPosition,
+        documents: &Documents,
+        attribute: &CausalAttribute,
+    ) -> Option<OwnEdit> {
         // A three-way change has no documents.
         attribute.difference.site?;
         let sides = [(&documents.old, ChangeKind::Add), (&documents.new, ChangeKind::Delete)].map(

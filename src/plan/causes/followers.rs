@@ -4,7 +4,7 @@ use super::candidates::Candidates;
 use super::claim::CauseNumber;
 use super::edits::OwnEdit;
 use super::links::Links;
-use super::stack::{Position, StackChanges};
+use super::stack::{StackChanges, StackPosition};
 use super::substitution::replaced_words;
 use crate::schema::{Action, PlanCause, PlanCauseKind};
 use std::collections::BTreeMap;
@@ -43,7 +43,7 @@ pub fn find(
 /// The one cause whose substitution explains all of a resource's own edits.
 fn repeated_cause(
     stack: &StackChanges,
-    at: Position,
+    at: StackPosition,
     causes: &[PlanCause],
     by_words: &CausesByWords,
 ) -> Option<CauseNumber> {

@@ -4,7 +4,7 @@ use super::candidates::key_source;
 use super::claim::{Claim, ClaimKey};
 use super::links::Links;
 use super::renames::is_renamed;
-use super::stack::{Position, PositionIndex, StackChanges};
+use super::stack::{PositionIndex, StackChanges, StackPosition};
 use super::substitution::substitution;
 use crate::model::address::{instance_keys, without_instances};
 use crate::plan::renames::{Objects, SlotComparison};
@@ -35,7 +35,7 @@ impl KeyChange<'_> {
     }
 
     /// The created resource that continues a deleted one. Inner keys may derive from the outer one.
-    fn successor(&self, stack: &StackChanges, at: Position) -> Option<Position> {
+    fn successor(&self, stack: &StackChanges, at: StackPosition) -> Option<StackPosition> {
         let [old, new] = [self.old, self.new].map(|key| format!("{}[\"{key}\"]", self.block));
         let inner = stack.change(at).address.strip_prefix(&old)?;
         stack
@@ -44,8 +44,8 @@ impl KeyChange<'_> {
     }
 
     /// Whether a resource and its successor differ in a name that a move cannot keep, and only as the keys do.
-    fn explains(&self, stack: &StackChanges, objects: &Objects, at: Position) -> bool {
-        let object = |at: Position| objects.get(stack.order[at]);
+    fn explains(&self, stack: &StackChanges, objects: &Objects, at: StackPosition) -> bool {
+        let object = |at: StackPosition| objects.get(stack.order[at]);
         let (Some(old), Some(new)) = (object(at), self.successor(stack, at).and_then(object)) else {
             return false;
         };
@@ -171,7 +171,7 @@ fn unique(mut changes: Vec<KeyChange>) -> Vec<KeyChange> {
     changes
 }
 
-fn claim(stack: &StackChanges, change: &KeyChange, at: Position, created: Position) -> Claim {
+fn claim(stack: &StackChanges, change: &KeyChange, at: StackPosition, created: StackPosition) -> Claim {
     let mut claim = Claim::new(at, PlanCauseKind::Key);
     let block = without_instances(change.block);
     let words = change.words.each_ref().map(|words| quoted(words));

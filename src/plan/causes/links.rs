@@ -2,7 +2,7 @@
 
 use super::deferrals::{DeferralLink, Deferrals};
 use super::edits::OwnEdit;
-use super::stack::{Position, StackChanges};
+use super::stack::{StackChanges, StackPosition};
 use crate::plan::{CausalAttribute, is_change};
 use crate::schema::{Action, Because, Event};
 
@@ -12,7 +12,7 @@ const MAX_REFERENCES: usize = 20;
 #[derive(Default)]
 pub struct Links {
     /// The changes that it follows.
-    pub parents: Vec<Position>,
+    pub parents: Vec<StackPosition>,
     /// The deferrals that make its values unknown.
     pub deferrals: Vec<DeferralLink>,
     pub has_own: bool,
@@ -23,7 +23,7 @@ pub struct Links {
 }
 
 impl Links {
-    pub fn new(stack: &StackChanges, deferrals: &Deferrals, at: Position) -> Links {
+    pub fn new(stack: &StackChanges, deferrals: &Deferrals, at: StackPosition) -> Links {
         let mut links = Links::default();
         if !is_change(stack.action(at)) {
             return links;
@@ -61,7 +61,7 @@ impl Links {
     }
 
     /// The first parent, unless the resource has a reason of its own.
-    pub fn follows(&self) -> Option<Position> {
+    pub fn follows(&self) -> Option<StackPosition> {
         self.parents.first().copied().filter(|_| !self.has_own && self.deferrals.is_empty())
     }
 }
@@ -69,10 +69,10 @@ impl Links {
 /// The changes behind one reason: the root of its cascade, or else the objects whose IDs the attribute held.
 fn parents(
     stack: &StackChanges,
-    at: Position,
+    at: StackPosition,
     reason: &Because,
     attribute: Option<&CausalAttribute>,
-) -> Vec<Position> {
+) -> Vec<StackPosition> {
     let (plan, index) = (stack.plan, stack.order[at]);
     if !matches!(reason.event, None | Some(Event::Dependency | Event::Trigger | Event::Provider)) {
         return Vec::new();
@@ -98,10 +98,10 @@ fn parents(
 /// The deleted resource that an attribute referred to before it referred to a created one.
 fn predecessor(
     stack: &StackChanges,
-    at: Position,
-    created: Position,
+    at: StackPosition,
+    created: StackPosition,
     attribute: Option<&CausalAttribute>,
-) -> Option<Position> {
+) -> Option<StackPosition> {
     let plan = stack.plan;
     if stack.action(created) != Action::Create {
         return None;
@@ -112,7 +112,7 @@ fn predecessor(
 }
 
 /// The replaced resource that an attribute refers to as a whole, as in `join("", role[*].name)`, and whose changed value it repeats.
-fn copied_from(stack: &StackChanges, at: Position, attribute: &CausalAttribute) -> Option<usize> {
+fn copied_from(stack: &StackChanges, at: StackPosition, attribute: &CausalAttribute) -> Option<usize> {
     let (plan, property) = (stack.plan, attribute.difference.property());
     let values = |index: usize, attribute: &CausalAttribute| {
         let edit = OwnEdit::new(at, &plan.documents(index)?, attribute)?;

@@ -3,7 +3,7 @@
 use super::claim::ClaimKey;
 use super::edits::OwnEdit;
 use super::links::Links;
-use super::stack::{Position, PositionIndex, StackChanges};
+use super::stack::{PositionIndex, StackChanges, StackPosition};
 use crate::model::address::has_index;
 use crate::schema::{Action, PlanCauseKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,7 +14,7 @@ const MAX_PATHS: usize = 10;
 /// The instances of one resource that a list's edit changes.
 pub struct List<'e> {
     pub kind: PlanCauseKind,
-    pub members: Vec<Position>,
+    pub members: Vec<StackPosition>,
     /// An edit of the attribute that tells the elements apart best. Its value is the inserted or removed element, if `has_element`.
     pub edit: Option<&'e OwnEdit>,
     pub has_element: bool,
@@ -31,7 +31,7 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
     shifted.extend(
         stack.positions().filter(|at| links[*at].is_shifted).map(|at| stack.change(at).name.as_str()),
     );
-    let is_listed = |at: Position| {
+    let is_listed = |at: StackPosition| {
         has_index(&stack.change(at).address) || shifted.contains(stack.change(at).name.as_str())
     };
     for at in stack.positions().filter(|at| stack.action(*at) != Action::NoOp && is_listed(*at)) {
@@ -64,7 +64,7 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
         let index = change.address.strip_prefix(&change.name).unwrap_or_default();
         let referenced =
             change.dependencies.iter().filter_map(|used| stack.find(&format!("{}{index}", used.address)));
-        let parents: Vec<Position> = owners
+        let parents: Vec<StackPosition> = owners
             .chain(referenced)
             .filter(|owner| is_member[*owner] && stack.action(*owner) == Action::Delete)
             .collect();
@@ -77,13 +77,13 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
 
 fn list<'e>(
     stack: &StackChanges,
-    instances: &[Position],
+    instances: &[StackPosition],
     edits: &[&'e OwnEdit],
     links: &[Links],
 ) -> Option<List<'e>> {
     let with_action = |action| instances.iter().copied().filter(move |at| stack.action(*at) == action);
     let is_dropped =
-        |at: &Position| stack.change(*at).deposed.is_none() && !super::renames::is_renamed(stack, *at);
+        |at: &StackPosition| stack.change(*at).deposed.is_none() && !super::renames::is_renamed(stack, *at);
     let ends = [
         with_action(Action::Delete).filter(is_dropped).collect::<Vec<_>>(),
         with_action(Action::Create).collect(),
@@ -101,7 +101,7 @@ fn list<'e>(
             }
         }
     }
-    let is_shifted = |at: &Position| links[*at].is_shifted && stack.action(*at) != Action::Delete;
+    let is_shifted = |at: &StackPosition| links[*at].is_shifted && stack.action(*at) != Action::Delete;
     if best.is_none() && !instances.iter().any(is_shifted) {
         return None;
     }
@@ -114,7 +114,7 @@ fn list<'e>(
         std::cmp::Ordering::Equal => (PlanCauseKind::Reorder, None),
     };
     let moved = best.as_ref().map_or(&[][..], |shift| &shift.edits);
-    let is_member = |at: &Position| {
+    let is_member = |at: &StackPosition| {
         is_shifted(at)
             || ends[0].binary_search(at).is_ok()
             || moved.binary_search_by_key(at, |edit| edit.resource).is_ok()
@@ -147,7 +147,11 @@ struct Shift<'e> {
 
 impl<'e> Shift<'e> {
     /// `ends` are the deleted and the created instances. They must account for every value that leaves or arrives.
-    fn new(stack: &StackChanges, edits: Vec<&'e OwnEdit>, ends: &[Vec<Position>; 2]) -> Option<Shift<'e>> {
+    fn new(
+        stack: &StackChanges,
+        edits: Vec<&'e OwnEdit>,
+        ends: &[Vec<StackPosition>; 2],
+    ) -> Option<Shift<'e>> {
         let path = &edits[0].path;
         let [old, new] = [0, 1].map(|side| {
             let mut values: BTreeSet<String> = BTreeSet::new();

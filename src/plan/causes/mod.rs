@@ -36,7 +36,7 @@ use claim::{CauseNumber, Claim, ClaimKey, merge};
 use deferrals::Deferrals;
 use edits::OwnEdit;
 use links::Links;
-use stack::{Position, StackChanges};
+use stack::{StackChanges, StackPosition};
 
 pub use candidates::{is_written_in, traced_argument};
 pub use substitution::replaced_words;
@@ -46,7 +46,7 @@ impl ReviewedPlan {
     pub fn causes(&self) -> Vec<PlanCause> {
         let mut causes = Vec::new();
         for stack in StackChanges::all(self) {
-            let id_at = |at| stack.order[Position(at)] as u32;
+            let id_at = |at| stack.order[StackPosition(at)] as u32;
             causes.extend(stack.causes().into_iter().map(|cause| cause.with_ids(&id_at)));
         }
         causes
@@ -66,11 +66,14 @@ impl StackChanges<'_> {
                 is_forcing[*parent] = true;
             }
         }
-        let is_wanted = |at: &Position| is_forcing[*at] || links[*at].is_shifted;
-        let edits: Vec<OwnEdit> =
-            self.positions().filter(is_wanted).flat_map(|at| OwnEdit::all(self, at, &links[at])).collect();
+        let is_wanted = |at: &StackPosition| is_forcing[*at] || links[*at].is_shifted;
+        let edits: Vec<OwnEdit> = self
+            .positions()
+            .filter(is_wanted)
+            .flat_map(|at| OwnEdit::all(self, at, &links[at].own_paths))
+            .collect();
         let mut claims = renames::claims(self);
-        claims.extend(deferrals.claims(self, &links));
+        claims.extend(deferrals.claims(self, |at| &links[at].deferrals));
         let lists = lists::find(self, &edits, &mut links);
         let mut of_values = values::claims(self, &edits, &lists);
         let of_keys = keys::claims(self, &mut links);
@@ -98,7 +101,7 @@ impl StackChanges<'_> {
         let mut is_covered: Box<[bool]> = followed.iter().map(|causes| !causes.is_empty()).collect();
         for cause in causes.iter().filter(|cause| cause.kind != PlanCauseKind::DeferredRead) {
             for at in &cause.forces {
-                is_covered[Position(*at)] = true;
+                is_covered[StackPosition(*at)] = true;
             }
         }
         let mut reasons = self.table::<Vec<String>>();
@@ -132,9 +135,9 @@ impl StackChanges<'_> {
     fn add_dependents(&self, causes: &mut [PlanCause], causes_of: &mut [Vec<CauseNumber>], links: &[Links]) {
         for (number, cause) in causes.iter_mut().enumerate() {
             for at in &cause.forces {
-                causes_of[Position(*at)].push(CauseNumber(number));
+                causes_of[StackPosition(*at)].push(CauseNumber(number));
             }
-            let is_replaced = |at: &u32| self.action(Position(*at)) == Action::Replace;
+            let is_replaced = |at: &u32| self.action(StackPosition(*at)) == Action::Replace;
             if cause.kind == PlanCauseKind::DeferredRead && cause.forces.iter().any(is_replaced) {
                 cause.forces.retain(is_replaced);
             }
@@ -172,7 +175,7 @@ impl StackChanges<'_> {
 }
 
 /// For each resource, the nearest one up its cascade that has a reason of its own.
-fn tops(links: &[Links]) -> Box<[Position]> {
+fn tops(links: &[Links]) -> Box<[StackPosition]> {
     let parents: Vec<Option<usize>> = links.iter().map(|links| Some(links.follows()?.0 as usize)).collect();
-    roots(&parents).into_iter().map(|top| Position(top as u32)).collect()
+    roots(&parents).into_iter().map(|top| StackPosition(top as u32)).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::claim::Claim;
 use super::links::Links;
-use super::stack::{Position, PositionIndex, StackChanges};
+use super::stack::{PositionIndex, StackChanges, StackPosition};
 use crate::model::ResourceChange;
 use crate::model::address::modules;
 use crate::schema::{Action, Event, PlanCauseKind};
@@ -17,7 +17,7 @@ pub fn claims(stack: &StackChanges, links: &[Links], others: &[Claim]) -> Vec<Cl
         is_removed[at] = event == Some(Event::Removed) && links[at].has_own && !may_move;
     }
     for at in others.iter().flat_map(|claim| &claim.cause.forces) {
-        is_removed[Position(*at)] = false;
+        is_removed[StackPosition(*at)] = false;
     }
     if !is_removed.contains(&true) {
         return Vec::new();

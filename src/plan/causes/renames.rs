@@ -1,7 +1,7 @@
 //! Groups the resources that one change of address destroys.
 
 use super::claim::{Claim, ClaimKey};
-use super::stack::{Position, StackChanges};
+use super::stack::{StackChanges, StackPosition};
 use crate::model::ResourceChange;
 use crate::model::address::{modules, of_parts, parts, without_instances};
 use crate::schema::{Action, EditSource, EditSourceKind, Event, PlanCauseKind};
@@ -9,7 +9,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 /// The created resource that continues a deleted one.
-fn counterpart(stack: &StackChanges, at: Position) -> Option<Position> {
+fn counterpart(stack: &StackChanges, at: StackPosition) -> Option<StackPosition> {
     if stack.action(at) != Action::Delete {
         return None;
     }
@@ -54,7 +54,12 @@ impl RemainingModules {
     }
 }
 
-fn claim(stack: &StackChanges, at: Position, created: Position, remaining: &RemainingModules) -> Claim {
+fn claim(
+    stack: &StackChanges,
+    at: StackPosition,
+    created: StackPosition,
+    remaining: &RemainingModules,
+) -> Claim {
     let (before, after) = (stack.change(at), stack.change(created));
     let [mut old, mut new] = differing_parts(&before.address, &after.address);
     let mut claim = Claim::new(at, PlanCauseKind::Rename);
@@ -114,11 +119,11 @@ fn moved_construct(before: &str, after: &str) -> [String; 2] {
     [old, new].map(|path| path[..path.len() - inner].join("/"))
 }
 
-pub fn is_renamed(stack: &StackChanges, at: Position) -> bool {
+pub fn is_renamed(stack: &StackChanges, at: StackPosition) -> bool {
     counterpart(stack, at).is_some()
 }
 
 /// Equal for the resources that one set of moves covers.
-pub fn first_moved(stack: &StackChanges, at: Position) -> Option<Position> {
+pub fn first_moved(stack: &StackChanges, at: StackPosition) -> Option<StackPosition> {
     stack.position(*stack.plan.moves().set_of(stack.order[at])?.members.first()?)
 }

@@ -5,7 +5,7 @@
 
 use super::candidates::Candidates;
 use super::edits::OwnEdit;
-use super::stack::{Position, StackChanges};
+use super::stack::{StackChanges, StackPosition};
 use crate::model::{ResourceChange, TracedOrigin};
 use crate::schema::{Action, EditSource, EditSourceKind};
 use json_diff::json::NodeKind;
@@ -152,7 +152,7 @@ impl ChangedValues {
 }
 
 /// Records which of the sites that use only one value change an attribute of this resource, and which leave one as it is.
-fn observe(stack: &StackChanges, at: Position, all: &mut BTreeMap<EditSource, ValueEvidence>) {
+fn observe(stack: &StackChanges, at: StackPosition, all: &mut BTreeMap<EditSource, ValueEvidence>) {
     let (change, action) = (stack.change(at), stack.action(at));
     let Some(written) =
         change.written.as_ref().filter(|_| matches!(action, Action::NoOp | Action::Update | Action::Replace))

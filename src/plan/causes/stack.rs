@@ -8,24 +8,24 @@ use std::ops::{Index, IndexMut};
 
 /// The place of a resource in [`StackChanges`]. It indexes any list that has one item for each resource.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Position(pub u32);
+pub struct StackPosition(pub u32);
 
-impl<T> Index<Position> for [T] {
+impl<T> Index<StackPosition> for [T] {
     type Output = T;
 
-    fn index(&self, at: Position) -> &T {
+    fn index(&self, at: StackPosition) -> &T {
         &self[at.0 as usize]
     }
 }
 
-impl<T> IndexMut<Position> for [T] {
-    fn index_mut(&mut self, at: Position) -> &mut T {
+impl<T> IndexMut<StackPosition> for [T] {
+    fn index_mut(&mut self, at: StackPosition) -> &mut T {
         &mut self[at.0 as usize]
     }
 }
 
 /// Resources by an address, or by a part of one.
-pub type PositionIndex = BTreeMap<String, Vec<Position>>;
+pub type PositionIndex = BTreeMap<String, Vec<StackPosition>>;
 
 /// The planned resources of one stack, sorted by address.
 pub struct StackChanges<'p> {
@@ -51,17 +51,18 @@ impl<'p> StackChanges<'p> {
     fn new(plan: &'p ReviewedPlan, indexes: BTreeMap<String, Vec<usize>>) -> StackChanges<'p> {
         let (mut order, mut by_address) = (Vec::new(), PositionIndex::new());
         for (address, indexes) in indexes {
-            by_address.insert(address, (order.len() as u32..).take(indexes.len()).map(Position).collect());
+            by_address
+                .insert(address, (order.len() as u32..).take(indexes.len()).map(StackPosition).collect());
             order.extend(indexes);
         }
         StackChanges { plan, order: order.into(), by_address }
     }
 
-    pub fn positions(&self) -> impl Iterator<Item = Position> + use<> {
-        (0..self.order.len() as u32).map(Position)
+    pub fn positions(&self) -> impl Iterator<Item = StackPosition> + use<> {
+        (0..self.order.len() as u32).map(StackPosition)
     }
 
-    pub fn with_action(&self, action: Action) -> impl Iterator<Item = Position> {
+    pub fn with_action(&self, action: Action) -> impl Iterator<Item = StackPosition> {
         self.positions().filter(move |at| self.action(*at) == action)
     }
 
@@ -70,24 +71,24 @@ impl<'p> StackChanges<'p> {
         self.positions().map(|_| T::default()).collect()
     }
 
-    pub fn change(&self, at: Position) -> &'p ResourceChange {
+    pub fn change(&self, at: StackPosition) -> &'p ResourceChange {
         &self.plan.changes()[self.order[at]]
     }
 
-    pub fn action(&self, at: Position) -> Action {
+    pub fn action(&self, at: StackPosition) -> Action {
         self.plan.happens(self.order[at])
     }
 
-    pub fn causal_attributes(&self, at: Position) -> &[CausalAttribute] {
+    pub fn causal_attributes(&self, at: StackPosition) -> &[CausalAttribute] {
         self.plan.causal_attributes(self.order[at] as u32)
     }
 
-    pub fn find(&self, address: &str) -> Option<Position> {
+    pub fn find(&self, address: &str) -> Option<StackPosition> {
         self.by_address.get(address)?.first().copied()
     }
 
     /// The position of a change, or of the current object at its address.
-    pub fn position(&self, index: usize) -> Option<Position> {
+    pub fn position(&self, index: usize) -> Option<StackPosition> {
         self.find(&self.plan.changes()[index].address)
     }
 }

@@ -6,7 +6,7 @@ use super::edits::OwnEdit;
 use super::lists::List;
 use super::renames::first_moved;
 use super::sources::{ChangedValues, Traced};
-use super::stack::{Position, StackChanges};
+use super::stack::{StackChanges, StackPosition};
 use crate::model::address::{modules, parts};
 use crate::schema::{Action, EditSource, EditSourceKind, PlanCauseKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -87,7 +87,7 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
     by_resource.into_iter().flatten().collect()
 }
 
-fn list_claim(stack: &StackChanges, list: &List, at: Position, traced: Option<&TracedEdit>) -> Claim {
+fn list_claim(stack: &StackChanges, list: &List, at: StackPosition, traced: Option<&TracedEdit>) -> Claim {
     let mut claim = Claim::new(at, list.kind);
     claim.keys.push(ClaimKey::List { block: stack.change(at).name.clone() });
     if stack.action(at) == Action::Replace {
@@ -154,7 +154,7 @@ fn entry_key(address: &str) -> &str {
 }
 
 /// Whether a resource has an edit with the same path and values. `edits` are in the order of their resources.
-fn has_equal(edits: &[&OwnEdit], resource: Position, edit: &OwnEdit) -> bool {
+fn has_equal(edits: &[&OwnEdit], resource: StackPosition, edit: &OwnEdit) -> bool {
     let own = edits[edits.partition_point(|other| other.resource < resource)..].iter();
     own.take_while(|other| other.resource == resource)
         .any(|other| other.path == edit.path && other.values == edit.values)

@@ -1,8 +1,7 @@
 //! The values that the API server, its default admission plugins and the built-in controllers derive from other values. Constant
 //! defaults are in `data/providers/kubernetes-api.json`.
 
-use super::field::{AddedValues, Field};
-use super::is_live_object;
+use super::field::{AddedValues, Field, is_live_object};
 use crate::syntax::cursor::Cursor;
 
 const CPU_METRIC: &str = r#"[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":80}}}]"#;

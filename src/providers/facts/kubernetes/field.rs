@@ -113,3 +113,10 @@ impl AddedValues {
         self.add_if(parent.key(name), self.was_applied(name) == Some(false));
     }
 }
+
+/// Whether an object was read from a cluster.
+pub fn is_live_object(object: Cursor) -> bool {
+    let has_metadata = |name: &str| object.get("metadata").and_then(|metadata| metadata.get(name)).is_some();
+    ["uid", "resourceVersion", "creationTimestamp", "managedFields"].into_iter().any(has_metadata)
+        || object.get("status").is_some_and(|status| !status.is_zero())
+}

@@ -10,6 +10,7 @@ use super::stated_type::StatedType;
 use super::table::{Attribute, Trait, TypeFacts};
 use crate::rules::Term;
 use crate::syntax::cursor::Cursor;
+pub use field::is_live_object;
 use field::{AddedValues, Field};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
@@ -43,13 +44,6 @@ pub fn built_in_kind(manifest: Cursor) -> Option<String> {
         .text_of("apiVersion")
         .filter(|version| !version.contains('.') || version.contains(".k8s.io/"))?;
     manifest.text_of("kind")
-}
-
-/// Whether an object was read from a cluster.
-pub fn is_live_object(object: Cursor) -> bool {
-    let has_metadata = |name: &str| object.get("metadata").and_then(|metadata| metadata.get(name)).is_some();
-    ["uid", "resourceVersion", "creationTimestamp", "managedFields"].into_iter().any(has_metadata)
-        || object.get("status").is_some_and(|status| !status.is_zero())
 }
 
 /// Returns the rules for the objects at `root` of Old, New and any live state. They must precede those of the table.
