@@ -323,3 +323,17 @@ test.each(["jsonencode--tf1.15.5", "sensitive--tf1.15.5", "map-keys--tf1.3.9", "
     }
   },
 );
+
+test("an unmarked set element with an unknown value is new, as in Terraform 0.12", () => {
+  const text = planText("update", [
+    "~ route = [",
+    "    - {",
+    '        - gateway = "nat-1"',
+    "      },",
+    "      {",
+    "          gateway = (known after apply)",
+    "      },",
+    "  ]",
+  ]);
+  expect(first(text).findings).toMatchObject([{ path: "route[0].gateway", class: "unknown" }]);
+});

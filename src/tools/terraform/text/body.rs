@@ -428,7 +428,7 @@ impl<'t> BodyParser<'t> {
             return Some(DiffValue::Sensitive);
         }
         if closer != "}" && !entry.is_block && entries.iter().all(|child| child.key.is_none()) {
-            return Some(DiffValue::List(entries));
+            return Some(DiffValue::list(entries));
         }
         self.name_elements(&mut entries);
         Some(DiffValue::object(entries))

@@ -60,6 +60,21 @@ impl DiffEntry<'_> {
     pub fn is_hidden(&self) -> bool {
         matches!(self.value, DiffValue::Hidden(_))
     }
+
+    fn children(&self) -> &[Self] {
+        match &self.value {
+            DiffValue::Object(entries) | DiffValue::List(entries) => entries,
+            _ => &[],
+        }
+    }
+
+    fn is_unmarked(&self) -> bool {
+        self.mark == DiffMark::Same && !self.is_hidden() && self.children().iter().all(Self::is_unmarked)
+    }
+
+    fn has_unknown(&self) -> bool {
+        matches!(self.value, DiffValue::Unknown) || self.children().iter().any(Self::has_unknown)
+    }
 }
 
 #[derive(Debug, Default)]
@@ -87,6 +102,16 @@ impl<'t> DiffValue<'t> {
     pub fn object(mut entries: Vec<DiffEntry<'t>>) -> Self {
         entries.order_by(|left, right| left.key.cmp(&right.key));
         DiffValue::Object(entries)
+    }
+
+    /// Terraform 0.12 prints no `+` before a new set element with an unknown value. No old value is unknown.
+    pub fn list(mut elements: Vec<DiffEntry<'t>>) -> Self {
+        if elements.iter().any(|element| element.mark == DiffMark::Remove) {
+            for element in elements.iter_mut().filter(|each| each.is_unmarked() && each.has_unknown()) {
+                element.mark = DiffMark::Add;
+            }
+        }
+        DiffValue::List(elements)
     }
 
     pub fn literal(word: &'t str) -> Option<Self> {
