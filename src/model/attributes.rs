@@ -51,6 +51,8 @@ pub struct AttributeConventions {
     safeguard_words: Vec<String>,
     /// The same for settings that do so when they are turned on.
     exposure_words: Vec<String>,
+    /// The same for names that contain a safeguard's word, but protect nothing.
+    non_safeguard_words: Vec<String>,
     /// Lowercase patterns of values that restrict access, and of those that lift the restriction.
     pub restricted_values: Vec<String>,
     pub open_values: Vec<String>,
@@ -173,6 +175,7 @@ impl AttributeConventions {
     pub fn is_safeguard(&self, folded_name: &str) -> bool {
         let words = [&self.safeguard_words, &self.protection_words, &self.encryption_words];
         words.into_iter().flatten().any(|word| folded_name.contains(word))
+            && !self.non_safeguard_words.iter().any(|word| folded_name.contains(word))
     }
 
     pub fn is_exposure(&self, folded_name: &str) -> bool {

@@ -88,6 +88,19 @@ describe("securityChanges", () => {
       { backup_retention_period: 0 },
       weakens("backup_retention_period"),
     ],
+    ["aws_kms_alias", { name: "alias/orders" }, null, []],
+    [
+      "aws_sqs_queue",
+      { kms_data_key_reuse_period_seconds: 300 },
+      { kms_data_key_reuse_period_seconds: 0 },
+      [],
+    ],
+    [
+      "aws_sqs_queue",
+      { kms_master_key_id: "alias/a" },
+      { kms_master_key_id: "" },
+      weakens("kms_master_key_id"),
+    ],
     ["aws_db_instance", { backup_window: "01:00" }, { backup_window: "02:00" }, []],
     [
       "aws_instance",
@@ -503,4 +516,16 @@ test("drift that only turns null into an empty value is neither listed nor count
     false,
     true,
   ]);
+});
+
+test.each([
+  ["0.0.0.0/0", "198.51.100.0/24", false],
+  ["0.0.0.0/0", "2001:db8::/32", true],
+  ["203.0.113.0/24", "198.51.100.0/24", true],
+])("a list that had %s gains %s: may weaken security is %s", (old, added, expected) => {
+  const cluster = (...public_access_cidrs: string[]) => ({ vpc_config: [{ public_access_cidrs }] });
+  const { resources } = review(
+    planOf([change("aws_eks_cluster.a", cluster(old), cluster("203.0.113.0/24", added))]),
+  );
+  expect(resources[0]?.securityChanges.some(({ mayWeaken }) => mayWeaken)).toBe(expected);
 });

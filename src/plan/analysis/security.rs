@@ -232,7 +232,7 @@ impl SecurityFinder<'_> {
             (true, false) => is_safeguard,
             (false, true) if is_negated => is_safeguard && !is_created,
             (false, true) if is_created => is_exposure && is_setting && new == "true",
-            (false, true) => is_exposure && (is_setting || new == "true"),
+            (false, true) => is_exposure && (is_setting || new == "true") && !self.was_open_to(path, &new),
             (true, true) if name.ends_with("tlsversion") => new < old,
             (true, true) => {
                 is_one_of(&ATTRIBUTES.restricted_values, &old) && is_one_of(&ATTRIBUTES.open_values, &new)
@@ -254,6 +254,19 @@ impl SecurityFinder<'_> {
             self.found.insert(position, change);
             self.found.truncate(MAX_LISTED);
         }
+    }
+
+    /// Whether the list that gains an address range already had all addresses of its family.
+    fn was_open_to(&self, element: &Path, json: &str) -> bool {
+        let everyone = match json.trim_matches('"').split('/').next().unwrap_or_default().parse() {
+            Ok(IpAddr::V4(_)) => r#""0.0.0.0/0""#,
+            Ok(IpAddr::V6(_)) => r#""::/0""#,
+            Err(_) => return false,
+        };
+        let Some((_, parent)) = element.0.split_last() else { return false };
+        let old = &self.reviewed.documents.old;
+        let list = Path(parent.to_vec()).find(old).filter(|node| old.kind(*node) == NodeKind::List);
+        list.is_some_and(|list| old.elements(list).any(|range| old.raw(range) == everyone))
     }
 
     fn opens_more_ports(&self) -> bool {
