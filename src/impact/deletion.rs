@@ -66,6 +66,10 @@ pub fn deletion_stake(
     }
     let severity =
         |disposal: &Disposal| (disposal.ending, disposal.holds_data.unwrap_or(category.holds_data));
+    let may_have_backup = possible
+        .iter()
+        .chain([&matched])
+        .any(|each| matches!(each.ending, Ending::Copy | Ending::Recoverable));
     let worst = possible
         .into_iter()
         .fold(matched, |worst, next| if severity(next) > severity(worst) { next } else { worst });
@@ -82,7 +86,8 @@ pub fn deletion_stake(
     {
         (ending, note) = (Ending::Copy, Some(outcome));
     }
-    if settings.are_partial() && ending == Ending::Deleted && severity(worst).1 == HoldsData::Surely {
+    let is_assumed = settings.are_partial() || may_have_backup && note.is_none();
+    if is_assumed && ending == Ending::Deleted && severity(worst).1 == HoldsData::Surely {
         note = Some(WORST_CASE);
     }
     let is_of_provider = |guard: &Guard| {

@@ -38,7 +38,14 @@ const DATABASE = { skip_final_snapshot: false, final_snapshot_identifier: null }
 
 describe("of Terraform", () => {
   test.each<[resource: Planned, ending: Ending]>([
-    [replacedWith("aws_db_instance", { ...DATABASE, skip_final_snapshot: true }), "deleted"],
+    [
+      replacedWith("aws_db_instance", {
+        ...DATABASE,
+        skip_final_snapshot: true,
+        delete_automated_backups: true,
+      }),
+      "deleted",
+    ],
     [replacedWith("aws_db_instance", { ...DATABASE, final_snapshot_identifier: "last-1" }), "copy"],
     [replacedWith("aws_db_instance", DATABASE), "refused"],
     [replacedWith("aws_db_instance", { skip_final_snapshot: true, deletion_protection: true }), "refused"],
@@ -382,4 +389,21 @@ test("plan text does not assume another provider's deletion policy", () => {
         # (2 unchanged attributes hidden)
     }`;
   expect(whyreplace.review(text).resources[0]?.atStake?.ending).toBe("kept");
+});
+
+test("a missing backup setting is called the worst case", () => {
+  const noteOf = (settings: Settings) => stakeOf(planOf([deletedWith("aws_db_instance", settings)]))?.note;
+  expect(noteOf({})).toMatchInlineSnapshot(
+    `"This is the worst case: the input does not show all backup and protection settings"`,
+  );
+  expect(
+    noteOf({ ...DATABASE, skip_final_snapshot: true, delete_automated_backups: true }),
+  ).toMatchInlineSnapshot(`null`);
+});
+
+test("the action `replace` destroys the resource", () => {
+  const resource = { ...replacedWith("aws_ebs_volume", { final_snapshot: false }), actions: ["replace"] };
+  expect(whyreplace.review(planOf([resource])).resources).toMatchObject([
+    { happens: { action: "replace" }, impact: { dataLoss: "yes" } },
+  ]);
 });

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Action lists, with the order of a replacement.
-const ACTIONS: [(&[&str], Action, Option<ReplaceOrder>); 11] = [
+const ACTIONS: [(&[&str], Action, Option<ReplaceOrder>); 12] = [
     // OpenTofu 1.11 lists ephemeral resources, which are never stored.
     (&["open"], Action::NoOp, None),
     (&["no-op"], Action::NoOp, None),
@@ -28,6 +28,8 @@ const ACTIONS: [(&[&str], Action, Option<ReplaceOrder>); 11] = [
     (&["forget"], Action::Forget, None),
     (&["delete", "create"], Action::Replace, Some(ReplaceOrder::DeleteFirst)),
     (&["create", "delete"], Action::Replace, Some(ReplaceOrder::CreateFirst)),
+    // Terraform writes this only in its `-json` log, from which a plan may have been converted.
+    (&["replace"], Action::Replace, None),
     // The old object is not destroyed. OpenTofu forgets it first.
     (&["create", "forget"], Action::Replace, Some(ReplaceOrder::CreateFirst)),
     (&["forget", "create"], Action::Replace, Some(ReplaceOrder::DeleteFirst)),
