@@ -266,3 +266,11 @@ test("the output of cdk drift is refused", () => {
     diagnostics: [{ message: expect.stringContaining("cdk drift") }],
   });
 });
+
+test("new rules in the tables of permissions get one warning, which fails no gate", () => {
+  const warnings = (text: string) => review(text).diagnostics.filter(({ code }) => code === "plan-warning");
+  const text = recorded("iam");
+  const withoutAdditions = text.replaceAll("│ + │", "│ - │");
+  expect([warnings(text).length, warnings(withoutAdditions).length]).toEqual([1, 0]);
+  expect(gate(text, "data-loss")).toBe(0);
+});

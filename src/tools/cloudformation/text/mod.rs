@@ -48,11 +48,17 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
     if streams.iter().flat_map(|stream| &stream.lines).any(|line| is_about_drift(&line.text)) {
         return;
     }
-    let mut reader = DiffReader { plan, stacks: Vec::new(), run: RunState::default() };
+    let mut reader = DiffReader { plan, stacks: Vec::new(), run: RunState::default(), first_grant: None };
     for stream in streams {
         reader.stream(&stream.lines);
     }
-    let DiffReader { stacks, .. } = reader;
+    let DiffReader { stacks, first_grant, .. } = reader;
+    if let Some(span) = first_grant {
+        let message =
+            "`cdk diff` lists new IAM or security group rules in tables that this report does not include";
+        let note = "Review them there, or compare the templates.";
+        plan.problems.push(Problem::new(Code::PlanWarning, message, span).with_note(note));
+    }
     let (facts, mut gaps) = (plan.facts.clone(), TextGaps::default());
     plan.build(|builder| stacks.into_iter().for_each(|stack| stack.emit(builder, facts.as_ref(), &mut gaps)));
     if gaps.has_unchecked_update {
@@ -102,6 +108,8 @@ struct DiffReader<'p, 't> {
     plan: &'p mut TextPlan,
     stacks: Vec<PrintedStack<'t>>,
     run: RunState<'t>,
+    /// The first added row in a table of permissions. The text shows a new resource's grants nowhere else.
+    first_grant: Option<Span>,
 }
 
 impl<'t> DiffReader<'_, 't> {
@@ -136,7 +144,9 @@ impl<'t> DiffReader<'_, 't> {
         }
         match kind {
             DiffLine::Resource(header) => return self.resource(header, body, span),
-            DiffLine::Table => {}
+            DiffLine::Table { is_addition } => {
+                self.first_grant = self.first_grant.or(is_addition.then_some(span))
+            }
             DiffLine::Progress => self.run.is_started = true,
             DiffLine::Stack(name) => self.begin_stack(Some(name), span),
             DiffLine::NoDifferences => {
