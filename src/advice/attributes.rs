@@ -161,7 +161,7 @@ impl<'p> ChangedAttributes<'p> {
             || !self.guarded.is_empty()
             || self.attributes.iter().any(|attribute| {
                 attribute.is_security_setting
-                    || attribute.diagnosis == Diagnosis::ProviderSetting
+                    || matches!(attribute.diagnosis, Diagnosis::ProviderSetting | Diagnosis::NotRecorded)
                     || self.is_read_only(attribute)
             })
         {

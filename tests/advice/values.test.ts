@@ -1,5 +1,8 @@
 // The rules that keep a value.
 
+import { expect, test } from "vitest";
+import { review } from "whyreplace";
+import { planOf, REPLACE } from "../support/plans.js";
 import { testRules } from "../support/rule-cases.js";
 import { aws, plan, printed, properties, synthesized, text } from "../support/rule-inputs.js";
 import { constant, drifted, type Scenario } from "../support/scenario.js";
@@ -168,4 +171,17 @@ testRules({
     ...aws("a-bucket-renamed"),
     nearMiss: plan(drifted({ size: 1 }, { size: 2 })),
   },
+});
+
+test("a forcing write-only attribute is neither called unknown nor ignored", () => {
+  const values = '{"data_wo": null}';
+  const change = { replace_paths: '[["data_wo"]]' };
+  const input = planOf([{ address: "acme_db.a", actions: REPLACE, before: values, after: values, change }]);
+  const [resource] = review(input).resources;
+  expect(resource?.findings).toMatchObject([{ cause: "write-only" }]);
+  expect(resource?.fixes.map(({ text }) => text)).toMatchInlineSnapshot(`
+    [
+      "Protect the resource from destruction.",
+    ]
+  `);
 });

@@ -93,6 +93,8 @@ pub enum Diagnosis {
     ProviderSetting,
     /// The tool reports a change, but the visible values are equal.
     NoVisibleChange,
+    /// The plan marks it as changed, but has neither value, as for a write-only attribute.
+    NotRecorded,
     /// The new value is known after apply.
     Unknown,
     /// A function returns a new value on every run.

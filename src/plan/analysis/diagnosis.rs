@@ -52,6 +52,7 @@ impl Diagnoser<'_> {
         }
         let diagnosis = match difference.class {
             _ if difference.cause == Cause::Contract => Diagnosis::NoVisibleChange,
+            Classification::Unknown if difference.cause == Cause::WriteOnly => Diagnosis::NotRecorded,
             Classification::Unknown if difference.forces_replace && self.becomes_unknown(path) => {
                 Diagnosis::BecomesUnknown
             }
