@@ -17,7 +17,7 @@ export interface Syntax {
   ownKeys: readonly string[];
 }
 
-const PULUMI_KEYS = ["__defaults", "__internal"];
+export const PULUMI_KEYS = ["__defaults", "__internal"];
 
 /** Quotes a string with escapes common to all languages, including for invisible and bidirectional characters. */
 function quoted(text: string, long = longEscape): string {

@@ -295,3 +295,31 @@ test("a state's untyped value is compared without its type", () => {
     ["triggers_replace"],
   ]);
 });
+
+test.each([
+  ["aws:sqs:Queue", { name: "jobs-1a2b3c4" }, {}, "update-or-replace"],
+  ["aws:s3:Bucket", { bucket: "logs-1a2b3c4" }, {}, "update-or-replace"],
+  ["aws:sqs:Queue", { name: "jobs" }, {}, "replace"],
+  ["aws:sqs:Queue", { name: "jobs-1a2b3c4", __defaults: [] }, {}, "replace"],
+  ["aws:sqs:Queue", { name: "jobs-1a2b3c4" }, { name: "jobs" }, "replace"],
+])("the name of %s from %j to %j: %s", (type, old, now, verdict) => {
+  const tags = { team: "a" };
+  expect(compare({ ...old, tags }, { ...now, tags }, { facts, type }).conclusion.expected.verdict).toBe(
+    verdict,
+  );
+});
+
+test("a Kubernetes list of one object is compared as that object", () => {
+  const map = (a: string) => ({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "m" }, data: { a } });
+  const list = (...items: Document[]) => ({ apiVersion: "v1", kind: "List", metadata: {}, items });
+  expect(paths(list(map("1")), map("2"))).toEqual(["data.a"]);
+  expect(paths(map("1"), list(map("2")))).toEqual(["data.a"]);
+  expect(paths(list(map("1"), map("3")), map("1"))).toContain("items");
+});
+
+test("a Secret stays hidden in a Kubernetes list", () => {
+  const secret = (a: string) => ({ apiVersion: "v1", kind: "Secret", metadata: { name: "s" }, data: { a } });
+  const list = { apiVersion: "v1", kind: "List", items: [secret("b2xkZXI=")] };
+  const report = compare(list, secret("bmV3ZXI="), { facts });
+  expect(JSON.stringify(report) + toText(report)).not.toMatch(/b2xkZXI|bmV3ZXI/);
+});

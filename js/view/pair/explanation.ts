@@ -5,6 +5,7 @@ import { type Difference, diagnosisOf, listedIn } from "../../model/differences.
 import { isCleared, isTypeMismatch } from "../../model/labels.js";
 import { isLess } from "../../model/verdict.js";
 import { groupBy } from "../../text/collections.js";
+import { PULUMI_KEYS } from "../../text/literals.js";
 import { textFor } from "../../text/strings.js";
 import { PAIR_TOOL_NAMES } from "../../tools/index.js";
 import { previewFor } from "../../tools/predictions.js";
@@ -208,7 +209,8 @@ function forcingText(paths: readonly string[], source: string, isManifest: boole
 }
 
 /** Accounts for the keys that provider facts exclude from the comparison. The page lists them below its table. */
-function unsetText(unset: readonly string[], source: string, { surface }: VerdictOptions): RichText {
+function unsetText(paths: readonly string[], source: string, { surface }: VerdictOptions): RichText {
+  const unset = paths.filter((path) => !PULUMI_KEYS.some((key) => path.endsWith(key)));
   if (unset.length === 0) return [];
   if (surface === "page" && unset.length > MAX_NAMED)
     return rich`New omits ${unset.length} keys that ${source} computes or defaults.`;

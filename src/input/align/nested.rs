@@ -64,8 +64,11 @@ impl AlignedPair {
         let shared_at_top = members[OLD].keys().filter(|name| members[NEW].contains_key(*name)).count();
         let mut objects = nested_objects(OLD, roots[OLD], &members[NEW], facts);
         objects.extend(nested_objects(NEW, roots[NEW], &members[OLD], facts));
-        let fitting: Vec<&NestedObject> =
-            objects.iter().filter(|each| each.fits(members[1 - each.side].len(), shared_at_top)).collect();
+        let fits = |each: &&NestedObject| {
+            let shared_at_top = if is_list_of_one(roots[each.side]) { 0 } else { shared_at_top };
+            each.fits(members[1 - each.side].len(), shared_at_top)
+        };
+        let fitting: Vec<&NestedObject> = objects.iter().filter(fits).collect();
         // Of equally good objects, the outermost wins.
         let Some(best) = fitting.iter().rev().max_by_key(|each| each.shared.len()) else {
             if are_unrelated(roots, shared_at_top, facts) {
@@ -124,6 +127,11 @@ impl AlignedPair {
 pub(super) fn wraps(wrapper: Cursor, other: Cursor) -> bool {
     let other = folded_members(other);
     nested_objects(OLD, wrapper, &other, None).iter().any(|each| each.fits(other.len(), 0))
+}
+
+/// A Kubernetes list has `apiVersion`, `kind` and `metadata` of its own, which say nothing about its item.
+fn is_list_of_one(root: Cursor) -> bool {
+    root.text_of("kind").is_some_and(|kind| kind.ends_with("List")) && root.elements_of("items").len() == 1
 }
 
 fn folded_members(object: Cursor) -> FoldedMembers {
