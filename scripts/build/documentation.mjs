@@ -117,7 +117,7 @@ function writeRedirects(folder) {
   }
 }
 
-const searchText = (markdown) => markdown.replace(/\]\([^)]*\)|[`[]/g, "");
+const searchText = (markdown) => markdown.replace(/\]\([^)]*\)|<br>|[`[]/g, "");
 
 /** In the repository, a link to the README explains how to start the inspector. On the site, it opens the inspector. */
 const HOME = "../README.md";
@@ -134,7 +134,11 @@ function pageOf(file) {
     // `renderInline` below runs this rule too, and would index a heading under the previous section.
     if (inlineMode) return;
     for (const [at, token] of tokens.entries()) {
-      if (token.type === "heading_open") {
+      // A table row that starts with an anchor is a link target and a search result, but is not in the contents.
+      const row = /^<a id="(.+?)"><\/a>(.+)/.exec(token.content);
+      if (row) {
+        headings.push({ id: row[1], title: searchText(row[2]), text: "" });
+      } else if (token.type === "heading_open") {
         const { content } = tokens[at + 1];
         const id = anchorOf(content);
         token.attrSet("id", id);
@@ -224,7 +228,7 @@ function menuOf(current) {
 }
 
 function filled(template, { source: current, body, headings }) {
-  const [{ html: title }, ...below] = headings;
+  const [{ html: title }, ...below] = headings.filter(({ level }) => level);
   const contents = below.map(
     ({ id, level, html }) => `<li class="${level}"><a href="#${id}">${html}</a></li>`,
   );

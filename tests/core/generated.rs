@@ -179,41 +179,88 @@ Reference the package's JSON Schema to get completion and keyword descriptions:
 ```
 "#;
 
+const NORMALIZERS: &str = "\
+## Equality: normalizers
+
+Use a normalizer only if the cloud API treats both forms alike. Parentheses name the source of its definition.
+[`catalogue()`](api.md#rules) also gives a typical use for each.
+
+### Types";
+
+/// The first keyword of each table, and the text above it.
+const TABLES: [(&str, &str); 12] = [
+    ("mutable", "## Cost: update or replace"),
+    ("computed", "## Scope: ignored and special properties"),
+    ("unique", "## Flags"),
+    ("integer", NORMALIZERS),
+    ("default", "### Missing values"),
+    ("set", "### Lists"),
+    ("case-insensitive", "### Strings and JSON"),
+    ("duration", "### Times and sizes"),
+    ("ip", "### Networking"),
+    ("yaml", "### Markup and encodings"),
+    ("alias", "### Identifiers and versions"),
+    ("iam-policy", "### Cloud documents"),
+];
+
+/// Normalizers whose typical use states a limit that the rest of the row does not imply.
+const LIMITED_USE: [&str; 9] = [
+    "size-unit",
+    "cidr",
+    "ssh-key",
+    "sql-identifier",
+    "arn-id",
+    "gcp-link",
+    "gcp-iam",
+    "bigquery-schema",
+    "ecs-containers",
+];
+
 /// The reference page.
 fn reference() -> String {
     let mut text = [INTRODUCTION, EXAMPLE, USAGE].concat();
-    for (family, title) in FAMILIES {
-        write!(text, "\n## {title}\n").unwrap();
-        for word in whyreplace::catalogue().filter(|word| word.family == family) {
-            describe(&mut text, &word);
+    let mut family = Family::Cost;
+    for word in whyreplace::catalogue() {
+        if let Some((_, heading)) = TABLES.iter().find(|(first, _)| *first == word.name) {
+            family = word.family;
+            let columns = if family == Family::Equality {
+                "| Keyword | Effect | Avoid when |\n|---|---|---|"
+            } else {
+                "| Keyword | Effect | Use when | Avoid when |\n|---|---|---|---|"
+            };
+            writeln!(text, "\n{heading}\n\n{columns}").unwrap();
         }
+        assert_eq!(word.family, family, "{} is in another family's table", word.name);
+        writeln!(text, "| {} |", cells(&word).join(" | ")).unwrap();
     }
     text
 }
 
-const FAMILIES: [(Family, &str); 4] = [
-    (Family::Cost, "Cost: update or replace"),
-    (Family::Scope, "Scope: ignored and special properties"),
-    (Family::Flag, "Flags"),
-    (Family::Equality, "Equality: normalizers"),
-];
-
-fn describe(text: &mut String, word: &WordDescription) {
-    write!(text, "\n### `{}`\n\n{}\n\n", word.name, word.meaning).unwrap();
-    let value =
-        |value: &str| if value.is_empty() { "a missing value".to_owned() } else { format!("`{value}`") };
-    let pair = |(a, b): (&str, &str)| format!("{} and {}", value(a), value(b));
-    let rows = [
-        ("Arguments", Some(word.arguments.clone())),
-        ("Use when", Some(word.safe.to_owned())),
-        ("Avoid when", Some(word.unsafe_when.to_owned())),
-        ("Example", word.equal.map(|equal| format!("with `{}`, {} are equal", word.written, pair(equal)))),
-        ("Still different", word.different.map(pair)),
-        ("Based on", Some(word.source.to_owned())),
-    ];
-    for (name, said) in rows {
-        if let Some(said) = said.filter(|said| !said.is_empty()) {
-            writeln!(text, "- {name}: {said}").unwrap();
+/// A keyword's table row.
+fn cells(word: &WordDescription) -> Vec<String> {
+    let mut effect = word.meaning.to_owned();
+    if !word.source.is_empty() {
+        write!(effect, " ({})", word.source).unwrap();
+    }
+    if !word.arguments.is_empty() {
+        write!(effect, " <br>Arguments: {}", word.arguments).unwrap();
+    }
+    if LIMITED_USE.contains(&word.name) {
+        write!(effect, " <br>Use when: {}", word.safe).unwrap();
+    }
+    if word.written != word.name && word.equal.is_some() {
+        write!(effect, " <br>With `{}`:", word.written).unwrap();
+    }
+    let value = |value: &str| if value.is_empty() { "missing".to_owned() } else { format!("`{value}`") };
+    for (example, sign) in [(word.equal, "="), (word.different, "≠")] {
+        if let Some((old, new)) = example {
+            write!(effect, " <br>{} {sign} {}", value(old), value(new)).unwrap();
         }
     }
+    let mut cells = vec![format!("<a id=\"{0}\"></a>`{0}`", word.name), effect];
+    if word.family != Family::Equality {
+        cells.push(word.safe.to_owned());
+    }
+    cells.push(word.unsafe_when.to_owned());
+    cells
 }

@@ -18,7 +18,7 @@ function readTable(name: string) {
 const names = Object.keys(JSON.parse(read("data/providers/sources.json")));
 const tables = names.map((name) => [name, readTable(name)] as const);
 const rows = new Map(tables.flatMap(([, table]) => [...table]));
-const documented = [...read("docs/rules.md").matchAll(/^### `(.+)`$/gm)].map(([, keyword]) => keyword);
+const documented = [...read("docs/rules.md").matchAll(/<a id="(.+?)">/g)].map(([, keyword]) => keyword);
 const keywords = new Set([...documented, "gcp-image", "gcp-relative-link"]);
 
 const attributesOf = (row: TypeRow | AliasRow | undefined) =>

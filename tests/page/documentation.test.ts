@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, inject, test } from "vitest";
-import { compare, init, type Options } from "whyreplace";
+import { catalogue, compare, init, type Options } from "whyreplace";
 import { pageFolder } from "../../scripts/build/built.mjs";
 import { PAGES } from "../../scripts/build/documentation.mjs";
 import { toolPath } from "../../scripts/process.mjs";
@@ -44,6 +44,11 @@ test.each(CAUSES)("the example shows it: $cause", ({ cause, parts }) => {
   };
   const { findings, groups } = compare(old ?? state ?? "", now, options);
   expect([...groups, ...findings].map((each) => each.cause)).toContain(cause);
+});
+
+test("each rule keyword has one anchor", () => {
+  const html = readFileSync(join(pageFolder, "docs", "rules.html"), "utf8");
+  expect(catalogue().filter(({ name }) => html.split(` id="${name}"`).length !== 2)).toEqual([]);
 });
 
 test("every page is in the menu", () => {
@@ -140,6 +145,7 @@ describe("the site", () => {
     ["ignore_changes", "spurious-changes.html#ignore_changes"],
     ["exit codes", "gates.html#exit-codes"],
     ["azure devops pipelines", "pipeline.html#other-runners"],
+    ["iam-policy", "rules.html#iam-policy"],
     ["ForceNew", "replacements.html#forcenew-attributes"],
     ["old and new json", "old-and-new.html#getting-old-and-new-json"],
   ])("the first search result for %s is its guide", async (query, href) => {
