@@ -154,7 +154,8 @@ There is no recursive wildcard. In a quoted key, write `\"`, `\\` and `\*` for t
 ## Precedence
 
 Each keyword belongs to one of four families: cost, scope, flags and equality. The most specific pattern wins separately
-in each family, so a nested `keyed(name)` does not cancel `immutable` on its parent.
+in each family, so a nested `keyed(name)` does not cancel `immutable` on its parent. Nothing cancels `secret`.
+In a three-way comparison (`remote`), a parent's `immutable` or `ignore` applies despite more specific rules.
 
 Cost, scope and flag keywords also apply to nested properties. Normalizers apply only at their own path and run from left
 to right. A suggested rule has no effect until you add it to the rule set.
@@ -164,8 +165,8 @@ to right. A suggested rule has no effect until you add it to the rule set.
 Arguments go in parentheses, as in `default(30)` or `keyed(namespace, name)`. Some keywords accept a reason as
 documentation: `ignore("set by the autoscaler")`. Two modifiers affect three-way comparisons:
 
-- `local` applies the keyword to configuration changes but not to drift.
-- `generated` marks a generated rule. Handwritten rules take precedence over it.
+- `local` applies a cost to configuration changes, and ignores drift.
+- `generated` marks a generated rule. A handwritten rule with the same keyword takes precedence.
 
 ## Editor support
 
