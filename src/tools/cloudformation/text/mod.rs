@@ -145,7 +145,7 @@ impl<'t> DiffReader<'_, 't> {
         match kind {
             DiffLine::Resource(header) => return self.resource(header, body, span),
             DiffLine::Table { is_addition } => {
-                self.first_grant = self.first_grant.or(is_addition.then_some(span))
+                self.first_grant = self.first_grant.or(is_addition.then_some(span));
             }
             DiffLine::Progress => self.run.is_started = true,
             DiffLine::Stack(name) => self.begin_stack(Some(name), span),
