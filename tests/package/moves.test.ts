@@ -211,3 +211,16 @@ describe("small plans", () => {
     ).toEqual(["module.a.demo_a.x > module.b.demo_a.x"]);
   });
 });
+
+test("an object that two addresses destroy is not moved", () => {
+  const listener = (name: string, port: number, id?: string): Planned => {
+    const values = JSON.stringify({ id, port, load_balancer_arn: "arn:aws:elb:::lb/shop" });
+    const address = `aws_lb_listener.${name}`;
+    if (id === undefined) return { address, actions: ["create"], before: "null", after: values };
+    return { address, actions: ["delete"], before: values, after: "null" };
+  };
+  const withSecondId = (id: string) =>
+    decide(planOf([listener("a", 80, "arn:aws:elb:::1"), listener("b", 80, id), listener("http", 80)]));
+  expect(withSecondId("arn:aws:elb:::1")).toEqual(NOTHING);
+  expect(withSecondId("arn:aws:elb:::2").candidates).toEqual(["aws_lb_listener.a"]);
+});

@@ -24,7 +24,7 @@ pub use comparison::SlotComparison;
 pub use decision::{MoveKind, MoveSet, Moves};
 pub use evidence::MIN_NAME_LENGTH;
 pub use matching::{Counterpart, Matching};
-pub use objects::Objects;
+pub use objects::{Objects, identities_in};
 pub use values::{KnownValue, Values};
 
 use crate::plan::ReviewedPlan;

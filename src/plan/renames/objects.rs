@@ -146,6 +146,16 @@ impl<'p> Objects<'p> {
         found.find(|owners| !owners.is_empty()).unwrap_or_default()
     }
 
+    /// Whether the plan also destroys the object under another address. Moving one address would not save it, and moving both would
+    /// give it two owners. Only ARNs and Azure resource IDs are known to be unique.
+    pub fn is_destroyed_twice(&self, object: &Object) -> bool {
+        let is_unique = |id: &&String| id.starts_with("arn:") || id.starts_with("/subscriptions/");
+        let Some(id) = object.identities.iter().find(is_unique) else { return false };
+        let mut others = self.held(object, id).into_iter().filter_map(|index| self.get(index));
+        others
+            .any(|other| other.change.r#type == object.change.r#type && other.identities == object.identities)
+    }
+
     /// The changes at an address in the stack of another. Drift and deposed objects share an address with a planned change.
     pub fn at(&self, beside: &ResourceChange, address: &str) -> &[usize] {
         let index = self.by_address.get_or_init(|| {
@@ -217,7 +227,7 @@ pub fn has_other_key(before: &Object, after: &Object) -> bool {
 }
 
 /// An object's identifiers, or the document itself if it is a string.
-fn identities_in(document: &Document) -> Vec<String> {
+pub fn identities_in(document: &Document) -> Vec<String> {
     let members = ATTRIBUTES.identities.iter().filter_map(|name| document.member(document.root(), name));
     let texts = members.chain([document.root()]).filter(|node| document.kind(*node) == NodeKind::String);
     texts.map(|node| document.text(node)).collect()
