@@ -337,3 +337,23 @@ test("an unmarked set element with an unknown value is new, as in Terraform 0.12
   ]);
   expect(first(text).findings).toMatchObject([{ path: "route[0].gateway", class: "unknown" }]);
 });
+
+test("an object with hidden members does not look empty in a document", () => {
+  const text = planText("update", [
+    "~ policy = jsonencode(",
+    "    ~ {",
+    '        + sub = "main"',
+    "          # (1 unchanged attribute hidden)",
+    "      }",
+    "  )",
+  ]);
+  expect(differences(first(text))).toMatchInlineSnapshot(`
+    [
+      [
+        "policy",
+        ""{\\"...\\":\\"(unchanged)\\"}"",
+        ""{\\"sub\\":\\"main\\",\\"...\\":\\"(unchanged)\\"}"",
+      ],
+    ]
+  `);
+});

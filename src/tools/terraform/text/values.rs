@@ -227,6 +227,15 @@ impl SideWriter {
                 self.member(group, is_block, mask, &child);
             }
         }
+        // A document is shown whole, so an object whose visible members are all added or removed must not look empty.
+        let is_one_side_empty = self.json[0].ends_with('{') != self.json[1].ends_with('{');
+        if trail.json_depth > 0
+            && mask == BOTH
+            && is_one_side_empty
+            && entries.iter().any(DiffEntry::is_hidden)
+        {
+            self.element(mask, &format!("{OMITTED}:{UNCHANGED}"));
+        }
         self.push(mask, "}");
     }
 
