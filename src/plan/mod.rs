@@ -36,7 +36,7 @@ use evaluate::resource::ResourceOutcome;
 use json_diff::diagnostic::{Code, Problem};
 use renames::Moves;
 use std::cell::{OnceCell, RefCell};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// A plan with the outcome of each of its resources.
@@ -65,6 +65,8 @@ pub struct ReviewedPlan {
     is_destructive: OnceCell<bool>,
     /// The number of resources that are created, replaced or read.
     pending_count: OnceCell<usize>,
+    /// The cloud identifiers of the objects that are deleted.
+    deleted_identities: OnceCell<BTreeSet<String>>,
     /// Built when another owner is first searched for.
     type_indexes: OnceCell<Vec<TypeIndex>>,
     /// Built when a resource in a cascade is first read.

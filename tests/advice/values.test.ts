@@ -185,3 +185,15 @@ test("a forcing write-only attribute is neither called unknown nor ignored", () 
     ]
   `);
 });
+
+test.each([
+  ["arn:aws:sqs:::failed", "yes"],
+  ["arn:aws:sqs:::other", "unknown"],
+])("removing a reference while %s is deleted really changes: %s", (arn, expected) => {
+  const before = '{"dead_letter_config": [{"target_arn": "arn:aws:sqs:::failed"}]}';
+  const input = planOf([
+    { address: "aws_lambda_function.a", actions: ["update"], before, after: '{"dead_letter_config": []}' },
+    { address: "aws_sqs_queue.b", actions: ["delete"], before: JSON.stringify({ arn }), after: "null" },
+  ]);
+  expect(review(input).resources[0]?.reallyChanges).toBe(expected);
+});

@@ -11,13 +11,14 @@ use crate::explain::Assessment;
 use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::fixpoint::PlanInputs;
-use crate::plan::renames::{MIN_NAME_LENGTH, Values};
+use crate::plan::renames::{KnownValue, MIN_NAME_LENGTH, Values, identities_in};
 use crate::providers::quirks::fold_name;
 use crate::report::{AssessedDifference, FindingFilter, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Finding, Group, GroupingKeys, ReallyChanges};
 use json_diff::json::Document;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
+use json_diff::sort::Gather;
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
@@ -196,7 +197,8 @@ impl ReviewedPlan {
             };
             attribute.is_security_setting =
                 diagnoser.is_security_setting(attribute.path(), attribute.diagnosis);
-            attribute.may_be_unedited = diagnoser.may_be_unedited(&attribute.difference, attribute.diagnosis);
+            attribute.may_be_unedited = diagnoser.may_be_unedited(&attribute.difference, attribute.diagnosis)
+                && !self.drops_deleted_object(&reviewed.documents.old, attribute);
             let property = attribute.difference.property();
             if let Some((_, other_owner)) = owners.iter().find(|(name, _)| *name == property) {
                 attribute.other_owner = *other_owner;
@@ -207,6 +209,24 @@ impl ReviewedPlan {
         }
         let diagnosed = attributes.len().min(MAX_DIAGNOSED);
         mark_moved_values(&reviewed.documents, &mut attributes[..diagnosed]);
+    }
+
+    /// Whether a removed value refers to an object that the plan deletes. The user set it then, not the service.
+    fn drops_deleted_object(&self, old: &Document, attribute: &CausalAttribute) -> bool {
+        let Some(removed) = attribute.path().find(old).filter(|_| attribute.diagnosis == Diagnosis::Removed)
+        else {
+            return false;
+        };
+        let identities = self.deleted_identities.get_or_init(|| {
+            let deleted = (0..self.changes().len()).filter(|index| {
+                self.changes()[*index].section == Section::Planned && self.happens(*index) == Action::Delete
+            });
+            deleted
+                .filter_map(|index| self.documents(index))
+                .flat_map(|sides| identities_in(&sides.old))
+                .gather()
+        });
+        KnownValue::at(old, removed).texts.iter().any(|text| identities.contains(text))
     }
 
     fn has_other_pending(&self, index: usize) -> bool {

@@ -91,6 +91,7 @@ impl ReviewedPlan {
             deferred_reads: OnceCell::new(),
             is_destructive: OnceCell::new(),
             pending_count: OnceCell::new(),
+            deleted_identities: OnceCell::new(),
             type_indexes: OnceCell::new(),
             cascade_verdicts: OnceCell::new(),
             caches,
