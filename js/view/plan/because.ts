@@ -29,7 +29,7 @@ const MAX_REASONS = 20;
 const EVENT_TEXT = {
   new: "",
   moved: "",
-  gone: "The object no longer exists (drift)",
+  gone: "The refresh did not find the object (drift)",
   removed: ({ reasons }) => [
     reasons.includes("delete_because_no_module")
       ? "Its module instance no longer exists"
