@@ -59,7 +59,8 @@ export function mainFindings(resource: Resource): MainFindings {
   const source = isLive(resource) ? sourceOf(resource) : undefined;
   if (source === undefined || source.options !== undefined || "findings" in (source.cache ?? {}))
     return [resource.findings, 0];
-  const kept = () => resource.because.flatMap(({ path }) => path ?? []).join("\n");
+  const kept = () =>
+    [...resource.because, ...resource.securityChanges].flatMap(({ path }) => path ?? []).join("\n");
   source.mainFindings ??= source.handle.use((held) => held.mainFindings(source.id, kept())) as MainFindings;
   return source.mainFindings;
 }

@@ -160,13 +160,16 @@ impl Comparison {
     }
 
     /// Like [`findings`](Self::findings), but only counts the consequences of another change in a plan, which are most of a
-    /// replacement's findings. Those at a path in `kept`, and those of `tags`, which another attribute may mirror, are still listed.
+    /// replacement's findings. Those at a path or in a property in `kept`, and those of `tags`, which another attribute may mirror, are
+    /// still listed.
     pub fn main_findings(&self, resource: u32, kept: &BTreeSet<&str>) -> (Vec<Finding>, u32) {
         let omitted = Cell::new(0);
         let findings = self.findings_where(resource, &|difference| {
             let is_wanted = difference.consequence.is_none() || {
                 let path = difference.path.to_string();
-                path.starts_with("tags") || kept.contains(path.as_str())
+                path.starts_with("tags")
+                    || kept.contains(path.as_str())
+                    || kept.contains(difference.property().as_str())
             };
             omitted.set(omitted.get() + u32::from(!is_wanted));
             is_wanted

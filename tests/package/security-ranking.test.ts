@@ -529,3 +529,34 @@ test.each([
   );
   expect(resources[0]?.securityChanges.some(({ mayWeaken }) => mayWeaken)).toBe(expected);
 });
+
+test("a replaced group that loses a rule shows the unknown source of the remaining one", () => {
+  const fromGroup = { ...rule(5432, ""), cidr_blocks: [], security_groups: ["sg-1"] };
+  const report = review(
+    planOf([
+      {
+        address: "aws_security_group.db",
+        actions: REPLACE,
+        before: json({ description: "a", ingress: [rule(5432, "203.0.113.1/32"), fromGroup] }),
+        after: json({ description: "b", ingress: [{ ...fromGroup, security_groups: undefined }] }),
+        change: {
+          replace_paths: '[["description"]]',
+          after_unknown: '{"ingress": [{"security_groups": true}]}',
+        },
+      },
+    ]),
+  );
+  const [group] = planView(report).sections.flatMap(changesOf);
+  expect(group?.attributes.map(({ path }) => path)).toContain("ingress[0].security_groups");
+  expect(report.resources[0]?.securityChanges).toMatchObject([{ path: "ingress", mayWeaken: false }]);
+});
+
+test("a new grant does not hide a removed safeguard in the summary", () => {
+  const plan = planOf([
+    change("aws_iam_policy.a", policy(allow("s3:Get")), policy(allow("s3:*"))),
+    change("aws_s3_bucket_public_access_block.b", { bucket: "b" }, null),
+  ]);
+  expect(inline(planView(review(plan)).risk.security)).toMatchInlineSnapshot(
+    `"May weaken security: adds \`s3:*\`; see also \`aws_s3_bucket_public_access_block.b\`."`,
+  );
+});

@@ -124,7 +124,7 @@ function editReader(
   const isEdited = byGroupingKey("shape", hasOwnEdits);
   const read = byGroupingKey("edit", (resource) =>
     withoutRepeats(diffOf(resource, options).attributes, causes).filter(
-      (row) => !row.forcesReplacement && row.new?.type !== "unknown",
+      (row) => !row.forcesReplacement && (row.new?.type !== "unknown" || row.security),
     ),
   );
   return (resource) => (happensTo(resource).action === "replace" && isEdited(resource) ? read(resource) : []);

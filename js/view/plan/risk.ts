@@ -139,5 +139,10 @@ function securityText(changes: readonly Resource[], worst: Risk): RichText {
     return settings.length === 0 || worst in DATA_LABELS ? [] : ["Changes security settings."];
   const grants = enumerate([...new Set(weakening.flatMap((setting) => setting.grants))], code);
   if (worst === "security") return grants.length === 0 ? [] : rich`Adds ${grants}.`;
-  return rich`May weaken security: ${grants.length === 0 ? nameList(changes.filter(mayWeaken)) : rich`adds ${grants}`}.`;
+  const withoutGrants = changes.filter(
+    (each) => mayWeaken(each) && each.securityChanges.every((setting) => setting.grants.length === 0),
+  );
+  if (grants.length === 0) return rich`May weaken security: ${nameList(withoutGrants)}.`;
+  const others = withoutGrants.length === 0 ? "" : rich`; see also ${nameList(withoutGrants)}`;
+  return rich`May weaken security: adds ${grants}${others}.`;
 }

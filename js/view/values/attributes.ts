@@ -136,6 +136,11 @@ function createClassifier(resource: Resource): Classifier {
   const causes = new Set(resource.because.map(({ path }) => path));
   const byPath = new Map(mainFindings(resource)[0].map((finding) => [finding.path, finding]));
   const isReplaced = happensTo(resource).action === "replace";
+  const shortenedSettings = resource.securityChanges.filter((setting) =>
+    [...byPath.values()].some(
+      ({ kind, path }) => kind === "delete" && path.replace(/\[\d+\]$/, "") === setting.path,
+    ),
+  );
   const isMirror = ({ path, finding }: Difference) => {
     const original = byPath.get(configuredPath(path) ?? path);
     if (original === undefined || finding === undefined || original.path === path) return false;
@@ -144,6 +149,9 @@ function createClassifier(resource: Resource): Classifier {
   return (difference) => {
     const diagnosis = diagnosisOf(difference);
     if (causes.has(difference.path)) return null;
+    // A rule that looks removed may be another one, whose source is unknown.
+    const isInElement = (setting: { path: string }) => difference.path.startsWith(`${setting.path}[`);
+    if (diagnosis.new?.type === "unknown" && shortenedSettings.some(isInElement)) return null;
     if (difference.finding?.consequence) return "computed";
     if (difference.forcesReplace) return null;
     if (difference.class === "ignored") return "ignored";

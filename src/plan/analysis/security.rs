@@ -10,7 +10,7 @@ use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, Classification, SecurityChange, ShownValue};
 use crate::secrets::shown_values;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
-use json_diff::path::{Path, PathSyntax};
+use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::sort::Order;
 use std::net::IpAddr;
 
@@ -217,8 +217,9 @@ impl SecurityFinder<'_> {
             other => is_setting || other == PRIVILEGED,
         });
         // A replacement resets what the configuration does not set.
-        let is_reset =
-            self.action == Some(Action::Replace) && matches!(new.as_deref(), Some("" | "null" | "[]"));
+        let is_reset = self.action == Some(Action::Replace)
+            && matches!(new.as_deref(), Some("" | "null" | "[]"))
+            && !self.keeps_other_elements(path);
         let is_negated = is_negated(&name);
         let is_weaker = old.zip(new).is_some_and(|(old, new)| match (is_on(&old), is_on(&new)) {
             _ if is_reset => false,
@@ -267,6 +268,15 @@ impl SecurityFinder<'_> {
         let old = &self.reviewed.documents.old;
         let list = Path(parent.to_vec()).find(old).filter(|node| old.kind(*node) == NodeKind::List);
         list.is_some_and(|list| old.elements(list).any(|range| old.raw(range) == everyone))
+    }
+
+    /// Whether a path is that of an element whose list is still set.
+    fn keeps_other_elements(&self, path: &Path) -> bool {
+        let [list @ .., Step::Index(_)] = &path.0[..] else { return false };
+        let new = &self.reviewed.documents.new;
+        Path(list.to_vec())
+            .find(new)
+            .is_some_and(|list| new.kind(list) == NodeKind::List && new.len(list) > 0)
     }
 
     fn opens_more_ports(&self) -> bool {
