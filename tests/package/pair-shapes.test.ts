@@ -296,17 +296,10 @@ test("a state's untyped value is compared without its type", () => {
   ]);
 });
 
-test.each([
-  ["aws:sqs:Queue", { name: "jobs-1a2b3c4" }, {}, "update-or-replace"],
-  ["aws:s3:Bucket", { bucket: "logs-1a2b3c4" }, {}, "update-or-replace"],
-  ["aws:sqs:Queue", { name: "jobs" }, {}, "replace"],
-  ["aws:sqs:Queue", { name: "jobs-1a2b3c4", __defaults: [] }, {}, "replace"],
-  ["aws:sqs:Queue", { name: "jobs-1a2b3c4" }, { name: "jobs" }, "replace"],
-])("the name of %s from %j to %j: %s", (type, old, now, verdict) => {
-  const tags = { team: "a" };
-  expect(compare({ ...old, tags }, { ...now, tags }, { facts, type }).conclusion.expected.verdict).toBe(
-    verdict,
-  );
+test.each(["jobs", "jobs-20240101", "jobs-123456789012"])("removing the Pulumi name %s replaces", (name) => {
+  const options = { facts, type: "aws:sqs:Queue" };
+  const report = compare({ name, delaySeconds: 1 }, { delaySeconds: 1 }, options);
+  expect([report.verdict.action, report.conclusion.expected.verdict]).toEqual(["replace", "replace"]);
 });
 
 test("a Kubernetes list of one object is compared as that object", () => {

@@ -4,11 +4,6 @@ use super::table::{Attribute, Trait, TypeFacts};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::Document;
 
-pub const PULUMI_DEFAULTS: &str = "__defaults";
-
-/// The shortest random suffix of a name that Pulumi generates.
-const AUTO_NAME_DIGITS: usize = 7;
-
 const IMMUTABLE: &str = "immutable";
 
 /// Returns an attribute's default as JSON, if it is the same in all `blocks`: the objects that have, or could have, the attribute.
@@ -28,33 +23,15 @@ pub fn default_in<'a>(facts: &TypeFacts, attribute: &'a Attribute, blocks: &[Cur
 
 /// Whether omitting a computed attribute may still change it. `values` are its occurrences in the documents.
 pub fn is_reset_if_omitted(facts: &TypeFacts, attribute: &Attribute, values: &[Cursor]) -> bool {
+    // Pulumi generates a name if the program has none.
+    let is_name = || {
+        facts.root.child(&attribute.name).is_some_and(|top| std::ptr::eq(top, attribute))
+            && (attribute.name == "name" || facts.root.child(&format!("{}_prefix", attribute.name)).is_some())
+    };
     // The API server never makes a Service headless.
     let is_headless =
         || attribute.name == "clusterIP" && values.iter().any(|value| value.json() == r#""None""#);
-    is_auto_named(facts, attribute) || is_headless()
-}
-
-/// Whether Pulumi generates a value for the attribute if the program has none.
-fn is_auto_named(facts: &TypeFacts, attribute: &Attribute) -> bool {
-    facts.is_bridged
-        && !attribute.is(Trait::ReadOnly)
-        && facts.root.child(&attribute.name).is_some_and(|top| std::ptr::eq(top, attribute))
-        && (attribute.name == "name" || facts.root.child(&format!("{}_prefix", attribute.name)).is_some())
-}
-
-/// The key of a forcing name that only `old` has, and that ends like a generated one. Pulumi keeps a name that it generated, but only
-/// `__defaults` records that it did.
-pub fn possible_auto_name(facts: &TypeFacts, old: Cursor, new: Cursor) -> Option<String> {
-    if !facts.is_bridged || old.has(PULUMI_DEFAULTS) {
-        return None;
-    }
-    let is_name = |attribute: &Attribute| attribute.is(Trait::Forcing) && is_auto_named(facts, attribute);
-    let has_suffix =
-        |name: String| name.bytes().rev().take_while(u8::is_ascii_hexdigit).count() >= AUTO_NAME_DIGITS;
-    let (key, _) = old.members().find(|(key, value)| {
-        !new.has(key) && facts.root.child(key).is_some_and(is_name) && value.text().is_some_and(has_suffix)
-    })?;
-    Some(key)
+    facts.is_bridged && !attribute.is(Trait::ReadOnly) && is_name() || is_headless()
 }
 
 /// Whether the old object's `immutable` flag makes changes to an attribute force replacement, as in a `ConfigMap`.

@@ -5,7 +5,7 @@
 
 use super::conversion::conversion;
 use super::ecs::container_normalizer;
-use super::exceptions::{PULUMI_DEFAULTS, default_in, is_forced_by_sibling, is_reset_if_omitted};
+use super::exceptions::{default_in, is_forced_by_sibling, is_reset_if_omitted};
 use super::google::provider_normalizer;
 use super::table::{Attribute, Trait, TypeFacts};
 use crate::providers::quirks::may_hold_json;
@@ -15,6 +15,7 @@ use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 use std::collections::BTreeMap;
 
+const PULUMI_DEFAULTS: &str = "__defaults";
 const ZERO_VALUES: &str = r#""", false, 0"#;
 
 #[derive(Default)]
