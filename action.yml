@@ -82,7 +82,7 @@ runs:
       run: node "$GITHUB_ACTION_PATH/scripts/release/action-package.mjs"
     - id: cache
       if: steps.source.outputs.build == 'true'
-      uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ${{ steps.source.outputs.package }}
         key: ${{ steps.source.outputs.key }}
@@ -91,7 +91,7 @@ runs:
       working-directory: ${{ github.action_path }}
       run: npm run prepare
     - if: steps.source.outputs.build == 'true' && steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ${{ steps.source.outputs.package }}
         key: ${{ steps.source.outputs.key }}

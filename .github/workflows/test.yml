@@ -16,6 +16,10 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 26] # The oldest supported version and the newest LTS version.
     env:
       RUSTUP_TOOLCHAIN: 1.95.0 # Overrides rust-toolchain.toml, so that a new Rust release cannot fail the build.
     steps:
@@ -24,6 +28,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20 # The oldest supported version.
+          node-version: ${{ matrix.node }}
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - run: .ci/run

@@ -19,10 +19,24 @@ const shell = (command: string): SpawnSyncReturns<string> =>
 
 writeFileSync(join(folder, "plan.json"), planOf([replaced("db.main", "port", "1", "2")]));
 
+// Under a real memory limit, V8's own allocations can fail first. This fails only the large buffers that hold input.
+const LOW_MEMORY = "NODE_OPTIONS=--require=./low-memory.cjs";
+writeFileSync(
+  join(folder, "low-memory.cjs"),
+  `const allocate = (size) => {
+    if (typeof size === "number" && size > 2 ** 26) throw new RangeError("Array buffer allocation failed");
+  };
+  globalThis.Uint8Array = new Proxy(Uint8Array, {
+    construct: (target, args) => (allocate(args[0]), new target(...args)),
+  });
+  const { allocUnsafeSlow } = Buffer;
+  Buffer.allocUnsafeSlow = (size) => (allocate(size), allocUnsafeSlow(size));`,
+);
+
 describe.runIf(process.platform === "linux")("command line", () => {
   test.each([
-    `ulimit -d 524288; ${CLI} huge.json`,
-    `ulimit -d 524288; ${CLI} < huge.json`,
+    `${LOW_MEMORY} ${CLI} huge.json`,
+    `${LOW_MEMORY} ${CLI} < huge.json`,
     `yes | ${CLI}`,
     `${CLI} <(yes)`,
   ])("rejects oversized input: %s", { tags: "slow" }, (command) => {
@@ -31,9 +45,8 @@ describe.runIf(process.platform === "linux")("command line", () => {
     expect(shell(command)).toMatchObject({ status: 2, stderr: expect.stringContaining("512 MiB") });
   });
 
-  // In about one run of twelve, V8's own allocation fails first, and it aborts the process.
-  test("reports running out of memory while reading a pipe", { retry: 3 }, () => {
-    expect(shell(`ulimit -d 524288; yes | ${CLI}`)).toMatchObject({
+  test("reports running out of memory while reading a pipe", () => {
+    expect(shell(`yes | ${LOW_MEMORY} ${CLI}`)).toMatchObject({
       status: 2,
       stderr: expect.stringContaining("out of memory"),
     });
