@@ -24,6 +24,8 @@ export function ciSummary({ shown, gated: report }: Reports, factsAreRules: bool
     return result === "undecided" ? undefined : resources.length;
   };
   if (("losses" in shown && shown.obstacle !== null) || matches("any") === undefined) return UNKNOWN_SUMMARY;
+  if (isPlan(report) && !report.stacks.every(({ complete }) => complete)) return UNKNOWN_SUMMARY;
+
   const totals = actionTotals(resourcesOf(report));
   const total = (action: string): number => sumBy(totals, ({ kind, count }) => (kind === action ? count : 0));
   const knowsReplacements = matches("replace") !== undefined;

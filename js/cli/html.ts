@@ -1,21 +1,25 @@
 // Implements `--html`: one file with the `<why-replace>` element and the redacted report.
 
 import { readFileSync } from "node:fs";
-import type { GateResult } from "../model/gate.js";
 import type { PlainReport } from "../model/report.js";
+import { gateCaption, gateDetails } from "../view/captions.js";
+import { code, rich } from "../view/rich-text.js";
+import type { GateView, RichText } from "../view/types.js";
 import { asJson } from "./json.js";
 
 const STYLE = `
 :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; }
 body { margin: 0 auto; max-width: 1600px; padding: 0 clamp(12px, 2vw, 24px) 48px; }
 header { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 16px; }
-h1 { font-size: 1.0625rem; overflow-wrap: anywhere; }
+header * { overflow-wrap: anywhere; }
+header ul { flex-basis: 100%; margin-top: 0; }
+h1 { font-size: 1.0625rem; }
 `;
 
 interface HtmlOptions {
   title: string | undefined;
   /** Undefined without a gate. */
-  gate: GateResult["result"] | undefined;
+  gate: GateView | undefined;
 }
 
 export function* asHtml(report: PlainReport, { title, gate }: HtmlOptions): Generator<string> {
@@ -33,7 +37,7 @@ export function* asHtml(report: PlainReport, { title, gate }: HtmlOptions): Gene
 <style>${STYLE}</style>
 </head>
 <body>
-<header><h1>${heading}</h1>${gate ? `<p>Gate: <strong>${gate}</strong></p>` : ""}</header>
+<header><h1>${heading}</h1>${gate ? gateHtml(gate) : ""}</header>
 <main>
 <why-replace readonly>
 <p>This report needs JavaScript. If your viewer blocks it, download the file and open it in a browser.</p>
@@ -47,6 +51,20 @@ export function* asHtml(report: PlainReport, { title, gate }: HtmlOptions): Gene
 </html>
 `;
 }
+
+function gateHtml(gate: GateView): string {
+  const approvals = gate.approved.items.map(
+    ({ name, reason, until }) => rich`Approved until ${until}: ${code(name)} (${reason})`,
+  );
+  const items = [...gateDetails(gate), ...approvals].map((line) => `<li>${richHtml(line)}</li>`);
+  const caption = `<p><strong>${richHtml(gateCaption(gate))}</strong></p>`;
+  return items.length === 0 ? caption : `${caption}<ul>${items.join("")}</ul>`;
+}
+
+const richHtml = (text: RichText): string =>
+  text
+    .map((part) => (typeof part === "string" ? escapeHtml(part) : `<code>${escapeHtml(part.code)}</code>`))
+    .join("");
 
 /** A script tag in one of the bundle's strings would move the end of the inline script. */
 function elementScript(): string {

@@ -52,8 +52,12 @@ async function run(args: readonly string[]): Promise<Exit> {
   const { exit, messages, outcome } = await runGate(reports, request.gate, gatedNames);
   printMessages(messages);
   startProgress();
-  const gate = request.gate.failOn.length > 0 ? outcome?.result : undefined;
-  const html = () => asHtml(gated, { title: request.title, gate });
+  const gate = request.gate.failOn.length > 0 ? outcome : undefined;
+  const html = () =>
+    asHtml(gated, {
+      title: request.title,
+      gate: gate && gateView(gate, { verbose: true, isComment: false }),
+    });
   writeCiFiles(
     () => (exit === EXIT.refused ? UNKNOWN_SUMMARY : ciSummary(reports, request.gate.factsAreRules)),
     html,

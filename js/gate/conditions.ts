@@ -17,7 +17,7 @@ export const CONDITIONS = {
 
 /** Uses the planned action, which no rule changes. For two documents, that is the verdict. */
 export function meets(resource: Resource, condition: GateCondition): boolean {
-  const { action } = happensTo(resource);
+  const { action, reasons } = happensTo(resource);
   switch (condition) {
     case "data-loss":
       return deletesData(resource) || isUnknownLoss(resource);
@@ -28,7 +28,8 @@ export function meets(resource: Resource, condition: GateCondition): boolean {
     case "destroy":
       return action === "delete" || action === "replace";
     case "any":
-      return action !== "no-op";
+      // Every plan reads the data source of a `check` block.
+      return action !== "no-op" && !(action === "read" && reasons.includes("read_because_check_nested"));
     default:
       return action === condition;
   }

@@ -8,6 +8,7 @@ import { isPlan, resourcesOf } from "../model/resources.js";
 import { actionRank } from "../model/verdict.js";
 import { type AppliedApprovals, applyApprovals } from "./approvals.js";
 import { aboutReplacements, meets } from "./conditions.js";
+import { malformedPattern } from "./malformed.js";
 import {
   type GateRequest,
   isOnlyLikely,
@@ -19,7 +20,7 @@ import {
   unreadParts,
   unsupported,
 } from "./obstacles.js";
-import { exceptMatcher, isUsedByExcept, onlyMatcher, type ResourceTest } from "./patterns.js";
+import { exceptMatcher, isUsedByExcept, isUsedByOnly, onlyMatcher, type ResourceTest } from "./patterns.js";
 
 const undecided = (only: GateReason): GateResult => ({
   result: "undecided",
@@ -82,7 +83,7 @@ export function scopeOf(
 function evaluate(report: Report, request: GateRequest): GateResult {
   if (report.format === "refused")
     return undecided(reason("unreadable", "the input could not be read.", report.diagnostics));
-  const refusal = unsupported(report, request) ?? commaList(report, request);
+  const refusal = unsupported(report, request) ?? malformedPattern(report, request);
   if (refusal !== undefined) return undecided(reason("unsupported", refusal));
   const scope = scopeOf(report, request);
   const included = resourcesOf(report).filter(scope.isIncluded);
@@ -133,21 +134,6 @@ function invokedActions({ diagnostics }: Report, { failOn, name }: GateRequest):
   const actions = diagnostics.filter(({ code }) => code === "plan-actions");
   if (actions.length === 0 || !failOn.includes("any")) return [];
   return [reason("action", `${name("failOn", "any")} matched, because the apply invokes actions.`, actions)];
-}
-
-const isUsedByOnly = (pattern: string, report: Report): boolean =>
-  resourcesOf(report).some(onlyMatcher(pattern, report));
-
-/** Conditions can be separated by commas, but patterns cannot. Such a list would switch the gate off. */
-function commaList(report: Report, { only = [], name }: GateRequest): string | undefined {
-  const isUsed = (pattern: string) => isUsedByOnly(pattern, report);
-  const list = only.find(
-    (pattern) => pattern.includes(",") && !isUsed(pattern) && pattern.split(",").some(isUsed),
-  );
-  return (
-    list &&
-    `${name("only", redacted(list, report))} matches nothing. Repeat ${name("only")} for each pattern.`
-  );
 }
 
 function unusedPatterns(report: Report, { only = [], except = [], name }: GateRequest): GateWarning[] {

@@ -2,7 +2,8 @@
 
 import { realAddresses } from "../bridge/source.js";
 import type { Report, Resource } from "../model/report.js";
-import { INSTANCE_KEY, isUrn, typeIn } from "../text/names.js";
+import { resourcesOf } from "../model/resources.js";
+import { INSTANCE_KEY, isUrn, shortAddress, typeIn } from "../text/names.js";
 
 export type ResourceTest = (resource: Resource) => boolean;
 
@@ -12,7 +13,7 @@ const sourceOf = (pattern: string): string =>
     .map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"))
     .join(".*");
 
-const wholeText = (pattern: string): RegExp => new RegExp(`^${sourceOf(pattern)}$`, "s");
+export const wholeText = (pattern: string): RegExp => new RegExp(`^${sourceOf(pattern)}$`, "s");
 
 /**
  * Matches a type or an address, and as `-target` does, the instances and contents of an address. The pattern may omit any instance key:
@@ -25,11 +26,33 @@ export function onlyMatcher(pattern: string, report: Report): ResourceTest {
   const prefix = new RegExp(`^${parts.join(`${optionalKey}\\.`)}(?:$|[.[])`, "s");
   // In a URN, dots and brackets are part of the name.
   const matches = (address: string) => (isUrn(address) ? whole : prefix).test(address);
+  const matchesType = (type: string) =>
+    shortToken(type) === shortToken(pattern) || spellingsOf(type).some((each) => whole.test(each));
+  // Pulumi's text can omit URNs, and then a resource is named `type::name`.
+  const matchesName = (address: string) =>
+    !(isUrn(address) && isUrn(pattern)) && typeAndName(address) === typeAndName(pattern);
+
   return (resource) => {
     const { address, previousAddress } = realAddresses(resource, report);
-    if (whole.test(resource.type) || matches(address)) return true;
-    return previousAddress !== null && (matches(previousAddress) || whole.test(typeIn(previousAddress)));
+    if (matchesType(resource.type) || matches(address) || matchesName(address)) return true;
+    return previousAddress !== null && (matches(previousAddress) || matchesType(typeIn(previousAddress)));
   };
+}
+
+export const isUsedByOnly = (pattern: string, report: Report): boolean =>
+  resourcesOf(report).some(onlyMatcher(pattern, report));
+
+/** `aws:rds/instance:Instance` → `aws:rds:Instance`, as Pulumi prints it. */
+const shortToken = (type: string): string => type.replace(/^([^:]+:[^:/]+)\/[^:]*(?=:[^:])/, "$1");
+
+const typeAndName = (address: string): string =>
+  shortToken(shortAddress(address).replace(/^(?:[^:]+:[^:]+:[^:$]+\$)*/, ""));
+
+/** A type as given, and for Pulumi its short and its long token, which a wildcard can tell apart. */
+function spellingsOf(type: string): string[] {
+  const [, module, name] = /^([^:]+:[^:]+):([^:]+)$/.exec(shortToken(type)) ?? [];
+  if (name === undefined) return [type];
+  return [type, `${module}:${name}`, `${module}/${name.charAt(0).toLowerCase()}${name.slice(1)}:${name}`];
 }
 
 /** Matches whole types or addresses. An object that moved must match both before and after the move. */

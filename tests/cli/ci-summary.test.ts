@@ -26,6 +26,7 @@ test("a changed output is a change", () => {
 });
 
 test("counts that the input does not determine are absent", () => {
+  expect(summaryOf(review({ ...EMPTY, complete: false }))).toEqual(UNKNOWN_SUMMARY);
   expect(summaryOf(review({ ...EMPTY, errored: true }))).toEqual(UNKNOWN_SUMMARY);
   expect(summaryOf(compare({ a: 1 }, { a: 2 })).counts).not.toHaveProperty("replace");
 });

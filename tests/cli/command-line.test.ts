@@ -515,7 +515,7 @@ describe("--fail-on", () => {
     [["other", "db.m*n"], 1],
     [["db.changed"], 0],
     [["d"], 0],
-    [["db.mai."], 0],
+    [["db.ma.n"], 0],
   ])("--only %j exits with %d", (patterns, code) => {
     const only = patterns.flatMap((pattern) => ["--only", pattern]);
     expect(run(["plan.json", "--fail-on", "replace", ...only]).code).toBe(code);

@@ -180,7 +180,7 @@ test.each([
 });
 
 test("the action keeps the gate's error after many warnings", async () => {
-  const patterns = Array.from({ length: 100 }, (_, index) => `##[error]${index}`);
+  const patterns = Array.from({ length: 100 }, (_, index) => `a.b["##[error]${index}"]`);
   const env = { INPUT_ONLY: [...patterns, "aws_db_*"].join("\n") };
   const lines = (await github("loss.json", { env })).log.trimEnd().split("\n");
   expect(lines.filter((line) => /^whyreplace: (?!.*##\[)/.test(line))).toHaveLength(101);
