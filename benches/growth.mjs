@@ -70,6 +70,12 @@ const SUGGESTIONS = {
   },
 };
 
+/** 5,000 elements are about 145 KB on one line, which is short enough to be taken for pasted text. */
+const MINIFIED = {
+  "minified pair, first tried as plans": (keys) =>
+    [same, changed].map((value) => `{"items":${list(keys, element(value))}}`),
+};
+
 /** A rule for the whole document. */
 function rules(word) {
   return { "*": { "": word } };
@@ -206,6 +212,7 @@ const REPORTS = [
 await init();
 if (!process.argv.includes("--plans")) printTimes(SIZES, SHAPES, comparePair);
 if (!process.argv.includes("--plans")) printTimes([750, 1_500, 3_000, 6_000], SUGGESTIONS, readSuggestions);
+if (!process.argv.includes("--plans")) printTimes([1_250, 2_500, 5_000], MINIFIED, detectAndCompare);
 printTimes(SIZES_OF_PLANS, PLANS, readPlan);
 for (const [sizes, shapes] of REPORTS) printTimes(sizes, shapes, renderPlan);
 
@@ -224,6 +231,16 @@ function comparePair([old, now, rules]) {
   const report = compare(old, now, rules && { rules });
   assert.equal(report.format, "pair");
   report.dispose();
+}
+
+/**
+ * Takes the steps of the CLI.
+ * @param {string[]} documents
+ * @returns {void}
+ */
+function detectAndCompare(documents) {
+  for (const document of documents) assert.equal(review(document).format, "refused");
+  comparePair(documents);
 }
 
 function readSuggestions([old, now]) {

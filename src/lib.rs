@@ -28,6 +28,7 @@
 mod advice;
 mod api;
 mod conclusion;
+mod credentials;
 mod diagnostics;
 mod diff;
 mod explain;

@@ -177,6 +177,7 @@ impl NameKind {
     /// The same within an object, whose other members may name the value or state that it is a Kubernetes Secret.
     pub fn member_in(self, document: &Document, map: NodeId, name: &str) -> NameKind {
         let of_siblings = match document.kind(map) {
+            NodeKind::Map if is_variable_value(name) && is_secure_parameter(document, map) => NameKind::Data,
             NodeKind::Map if is_variable_value(name) => variable_kind(document, map),
             NodeKind::Map if is_secret_data(name) && is_kubernetes_secret(document, map) => NameKind::Data,
             _ => NameKind::Plain,
@@ -351,6 +352,17 @@ fn variable_kind(document: &Document, map: NodeId) -> NameKind {
         document.kind(member.value) == NodeKind::String && is_variable_name(&document.str(member.key))
     });
     names.map(|member| NameKind::of(&document.str(member.value))).max().unwrap_or_default()
+}
+
+/// Whether a member says that the `value` beside it is encrypted, as in Systems Manager.
+pub fn is_secure_type(key: &str, value: &str) -> bool {
+    key.eq_ignore_ascii_case("type") && value.eq_ignore_ascii_case("SecureString")
+}
+
+fn is_secure_parameter(document: &Document, map: NodeId) -> bool {
+    let mut members = document.members(map).take(MAX_MANIFEST_MEMBERS);
+    members
+        .any(|member| is_secure_type(&document.str(member.key), document.raw(member.value).trim_matches('"')))
 }
 
 /// An object with very many members is no manifest.

@@ -170,6 +170,7 @@ fn shapes(text: &str) {
     let change = format!(r#"{{"actions": ["update"], "before": {old}, "after": {new}}}"#);
     whyreplace::review(change.into(), None, Options::default()).findings(0);
     let facts = FactLookup {
+        masking_types: None,
         entry: Rc::new(|_| Some(FACTS.to_owned())),
         infer_type: Rc::new(|_| None),
         fitting_types: None,

@@ -13,19 +13,28 @@ function nameOf({ kind, block, name }: EditSource): string {
 }
 
 export const CAUSES = {
-  DependsOn: ({ blocks, isShown, isOnCall }) => {
+  DependsOn: ({ blocks, isShown, isOnCall, canTarget }) => {
     const remove = `Remove \`depends_on\` from ${codeList(blocks)}`;
     if (!isShown) {
+      const remedy = canTarget ? ": then apply that change first with `-target`" : "";
       return {
         text: `${remove}, if it has one.`,
-        cost: "A reference to a changing resource also defers a read: then apply that change first with `-target`.",
+        cost: `A reference to a changing resource also defers a read${remedy}.`,
       };
     }
+
+    const text = `${remove}, so that the data sources are read during planning.`;
+    if (isOnCall) {
+      const alternative = canTarget ? ", or apply its change first with `-target`" : "";
+      return {
+        text,
+        cost: `To keep the order, pass an attribute of the dependency as an input instead${alternative}.`,
+      };
+    }
+    if (!canTarget) return { text, cost: "They will then not see the pending change." };
     return {
-      text: `${remove}, so that the data sources are read during planning.`,
-      cost: isOnCall
-        ? "To keep the order, pass an attribute of the dependency as an input instead, or apply its change first with `-target`."
-        : "If a data source must see the pending change, apply that first with `-target` instead.",
+      text,
+      cost: "If a data source must see the pending change, apply that first with `-target` instead.",
     };
   },
   PendingChanges: ({ module }) => ({

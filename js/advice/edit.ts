@@ -121,8 +121,13 @@ function inlineValue({ recorded }: FixedProperty, syntax: Syntax): string[] {
   return [value.replace(/, ([\]}])(?=[\s,\]}]*$)/g, " $1")];
 }
 
-function placeText({ input, source, isPerInstance }: Edit, externalModule: string | null): string {
+function placeText(
+  { input, source, isPerInstance, mayBeShifted }: Edit,
+  externalModule: string | null,
+): string {
   if (input !== null) return ` through the ${code(input.name)} input of ${code(input.module)}`;
   const origin = source === null || externalModule !== null ? "" : ` (it comes from ${code(source.address)})`;
+  if (isPerInstance && mayBeShifted)
+    return `${origin} (if a list supplies it, restore that list and its order)`;
   return `${isPerInstance ? " for this instance only" : ""}${origin}`;
 }

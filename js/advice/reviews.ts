@@ -36,8 +36,7 @@ export const REVIEWS = {
     reading: `The configuration does not set ${namesIn(properties)}, so the provider supplies a value that may affect security.`,
     text: "Set the value that you want explicitly.",
   }),
-  SecurityUnknown: ({ properties, source, mayBeDeferred }, context) =>
-    unknownWording(properties, source, context, mayBeDeferred),
+  SecurityUnknown: (situation, context) => unknownWording(situation.properties, situation, context),
   SecurityAdded: ({ properties, canIgnore }, { tool }) => {
     const ignore = canIgnore && tool.ignoreOption?.(properties);
     return {

@@ -1,9 +1,14 @@
 // The input and output types of templates.
 
-import type { Advice, FixedProperty, Situation, ValueSource } from "../generated/types.js";
+import type { Advice, FixedProperty, Situation } from "../generated/types.js";
 import type { Prose, Snippet } from "../model/fix.js";
 import { namesIn } from "../text/phrases.js";
-import type { AdviceTarget, ToolAdvice } from "../tools/tool-advice.js";
+import {
+  type AdviceTarget,
+  AVOID_UNKNOWN,
+  type ToolAdvice,
+  type UnknownValue,
+} from "../tools/tool-advice.js";
 
 export interface AdviceContext extends Advice {
   tool: ToolAdvice;
@@ -34,11 +39,12 @@ export const conflictText = (conflict: string | null, context: AdviceContext): s
 
 export const unknownWording = (
   properties: readonly FixedProperty[],
-  source: ValueSource | null,
+  value: UnknownValue,
   { tool, target }: AdviceContext,
-  mayBeDeferred: boolean,
 ): Prose =>
-  tool.unknownAdvice?.(target, namesIn(properties), source, mayBeDeferred) ?? {
+  tool.unknownAdvice?.(target, namesIn(properties), value) ?? {
     reading: `The value of ${namesIn(properties)} is not known until apply.`,
-    text: "Deploy the source of the value first, to see whether it really changes.",
+    text: value.canTarget
+      ? "Deploy the source of the value first, to see whether it really changes."
+      : AVOID_UNKNOWN,
   };

@@ -104,8 +104,7 @@ export const VALUES = {
         : `Only the suffix of ${names} differs. Unless you edited it, it is generated on each run.`,
       text: `${set}.`,
     })),
-  Unknown: ({ edit, source, mayBeDeferred }, context) =>
-    unknownWording(edit.properties, source, context, mayBeDeferred),
+  Unknown: (situation, context) => unknownWording(situation.edit.properties, situation, context),
   NewSource: ({ edit: { properties }, source }) => ({
     reading: `The value of ${namesIn(properties)} comes from ${code(source)}, which is created.`,
     text: "Undo the change that creates it, or that refers to it.",

@@ -94,7 +94,12 @@ async function reportOfOne(
 async function pairOptions({ pair, extra }: Request, { rules, facts }: PlanOptions): Promise<Options> {
   const read = Object.entries(extra).map(async ([option, file]) => [option, await readInput(file)] as const);
   const files = Object.fromEntries(await Promise.all(read));
-  return { ...pair, ...files, rules, facts: facts && rules === undefined ? withInference(facts) : facts };
+  return {
+    ...pair,
+    ...files,
+    rules,
+    facts: facts && withInference(facts, { onlyMasks: rules !== undefined }),
+  };
 }
 
 /** Returns the flag for an option of `compare`. */

@@ -30,14 +30,27 @@ const GENERIC_KEY =
 
 const fold = (name: string): string => name.replaceAll("_", "").toLowerCase();
 
-/** Returns facts with which the core infers the type of two documents. */
-export const withInference = (facts: ProviderFacts): ProviderFacts => ({
-  ...facts,
-  fittingTypes: (keys) => fittingTypes(facts, keys.split("\n")).join("\n") || undefined,
-});
+/** Returns facts with which the core infers the type of two documents, and masks what any fitting type marks as sensitive. */
+export function withInference(facts: ProviderFacts, { onlyMasks = false } = {}): ProviderFacts {
+  const cache = new Map<string, string[]>();
+  const typesOf = (keys: string): string[] => {
+    const types = cache.get(keys) ?? allFittingTypes(facts, keys.split("\n"));
+    cache.set(keys, types);
+    return types;
+  };
+
+  const masking = { ...facts, maskingTypes: (keys: string) => typesOf(keys).join("\n") };
+  if (onlyMasks) return masking;
+  return { ...masking, fittingTypes: (keys) => ifFew(typesOf(keys)).join("\n") || undefined };
+}
+
+const ifFew = (types: string[]): string[] => (types.length > MAX_TYPES ? [] : types);
+
+export const fittingTypes = (facts: ProviderFacts, keys: readonly string[]): string[] =>
+  ifFew(allFittingTypes(facts, keys));
 
 /** Returns the types that have all of the keys and require no other, best first. */
-export function fittingTypes(facts: ProviderFacts, given: readonly string[]): string[] {
+function allFittingTypes(facts: ProviderFacts, given: readonly string[]): string[] {
   const keys = given.filter((key) => !META_KEY.test(key));
   if (keys.length < MIN_KEYS || !keys.every((key) => /^[a-z]\w{0,99}$/i.test(key))) return [];
   const names = new Set(keys.map(fold));
@@ -55,7 +68,7 @@ export function fittingTypes(facts: ProviderFacts, given: readonly string[]): st
   possible.sort((a, b) => requiredCount(b) - requiredCount(a) || a.type.length - b.type.length);
   // The `alb` types are other names for the `lb` types.
   const types = new Set(possible.map(({ type }) => type.replace(/^(aws.)alb/, "$1lb")));
-  return types.size > MAX_TYPES ? [] : [...types];
+  return [...types];
 }
 
 const requiredCount = ({ attributes }: Candidate): number =>

@@ -18,6 +18,8 @@ export interface ProviderFacts {
    * @internal
    */
   readonly fittingTypes?: (keys: string) => string | undefined;
+  /** @internal */
+  readonly maskingTypes?: (keys: string) => string;
 }
 
 /** A table's entry for an attribute. */
@@ -54,6 +56,7 @@ export function resourceTypes({ tables, schemas }: ProviderFacts): string[] {
 export const factLookup = (facts: ProviderFacts) => ({
   entry: (type: string): string | undefined => cachedEntry(facts, type),
   fittingTypes: facts.fittingTypes,
+  maskingTypes: facts.maskingTypes,
   inferType(names: string): string | undefined {
     const infer = inferences.get(facts) ?? typeInference(Object.values(facts.tables).flatMap(linesOf));
     inferences.set(facts, infer);

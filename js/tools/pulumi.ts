@@ -1,12 +1,12 @@
 // Snippets for Pulumi programs and the Pulumi CLI.
 
-import type { AddressMove, Edit, FixedProperty, ValueSource } from "../generated/types.js";
+import type { AddressMove, Edit, FixedProperty } from "../generated/types.js";
 import type { Prose, Snippet } from "../model/fix.js";
 import { PYTHON, type Syntax, shellWord, TYPESCRIPT, valueIn } from "../text/literals.js";
 import { shortAddress } from "../text/names.js";
 import { code, pathOf } from "../text/phrases.js";
 import { capitalize } from "../text/strings.js";
-import type { AdviceTarget, ToolAdvice } from "./tool-advice.js";
+import { type AdviceTarget, AVOID_UNKNOWN, type ToolAdvice, type UnknownValue } from "./tool-advice.js";
 
 const PYTHON_KEYWORD =
   /^(?:and|as|assert|async|await|break|class|continue|def|del|elif|else|except|exec|finally|for|from|global|if|import|in|is|lambda|nonlocal|not|or|pass|print|raise|return|try|while|with|yield)$/;
@@ -53,13 +53,13 @@ export const PULUMI: ToolAdvice = {
   planAgain: () => shell("pulumi preview"),
 };
 
-function unknownAdvice({ action }: AdviceTarget, names: string, source: ValueSource | null): Prose {
+function unknownAdvice({ action }: AdviceTarget, names: string, { source, canTarget }: UnknownValue): Prose {
   const unknown = `The value of ${names} is unknown during the preview`;
   const more = `\`pulumi up\` compares the real value, and ${action === "replace" ? "may keep the resource" : "may skip this update"} if it is the same.`;
   if (source === null) return { reading: `${unknown}.`, text: "Check where the program gets it.", more };
   return {
     reading: `${unknown}, because it comes from ${code(shortAddress(source.address))}.`,
-    text: "Apply that resource first with `--target`, or pass a plain value.",
+    text: canTarget ? "Apply that resource first with `--target`, or pass a plain value." : AVOID_UNKNOWN,
     more,
   };
 }

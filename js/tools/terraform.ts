@@ -1,13 +1,19 @@
 // Snippets for Terraform and OpenTofu. A `resource` or `module` block contains only the arguments to change.
 
-import type { AddressMove, Edit, FixedProperty, ValueSource } from "../generated/types.js";
+import type { AddressMove, Edit, FixedProperty } from "../generated/types.js";
 import type { Prose, Snippet } from "../model/fix.js";
 import { HCL, shellWord } from "../text/literals.js";
 import { INSTANCE_KEY } from "../text/names.js";
 import { code, namesIn, pathOf, sentences } from "../text/phrases.js";
 import { assignment, block, blockBody } from "./hcl.js";
 import { withoutLastKey } from "./terraform-address.js";
-import type { AdviceTarget, Executable, ToolAdvice } from "./tool-advice.js";
+import {
+  type AdviceTarget,
+  AVOID_UNKNOWN,
+  type Executable,
+  type ToolAdvice,
+  type UnknownValue,
+} from "./tool-advice.js";
 
 /** The first 1.x release with each block. OpenTofu's `removed` block had no `lifecycle` before 1.10. */
 const FIRST_MINOR = {
@@ -51,16 +57,20 @@ export const TERRAFORM: ToolAdvice = {
   planAgain: ({ cli }) => shell(`${cli} plan`),
 };
 
-/** `mayBeDeferred` means that the input cannot rule out a `depends_on` that defers a data source. */
 function unknownAdvice(
   { module }: AdviceTarget,
   names: string,
-  source: ValueSource | null,
-  mayBeDeferred: boolean,
+  { source, mayBeDeferred, canTarget }: UnknownValue,
 ): Prose {
   const unknown = `The value of ${names} is not known until apply`;
   const call = module === "" ? "its module call" : `the call of ${code(module.replace(INSTANCE_KEY, ""))}`;
   const undefer = `remove any \`depends_on\` from it or ${call}`;
+  if (!canTarget) {
+    const origin = source === null ? "" : `, because it comes from ${code(source.address)}`;
+    const more = mayBeDeferred && `If it comes from a data source, ${undefer}.`;
+    return { reading: `${unknown}${origin}.`, text: AVOID_UNKNOWN, more };
+  }
+
   if (source === null) {
     const reading = `${unknown}, and the input does not show where it comes from.`;
     const applyFirst =

@@ -40,12 +40,7 @@ export interface ToolAdvice {
   /** How to stop a trigger from replacing the resource. */
   triggerAdvice?: string;
   /** Why a value is unknown until apply, and what to do about it. */
-  unknownAdvice?: (
-    target: AdviceTarget,
-    names: string,
-    source: ValueSource | null,
-    mayBeDeferred: boolean,
-  ) => Prose;
+  unknownAdvice?: (target: AdviceTarget, names: string, value: UnknownValue) => Prose;
   /** Where to find the attribute that forces a replacement. */
   causeAdvice?: string;
   /** Replaces the steps that preserve data, if the tool needs another procedure. */
@@ -56,3 +51,14 @@ export interface ToolAdvice {
   /** Converts the names in knowledge base advice, which uses Terraform's. */
   translate?: (advice: string, type: string) => string;
 }
+
+export interface UnknownValue {
+  source: ValueSource | null;
+  /** Whether the input cannot rule out a `depends_on` that defers a data source. */
+  mayBeDeferred: boolean;
+  /** Whether applying the source first destroys nothing. */
+  canTarget: boolean;
+}
+
+export const AVOID_UNKNOWN =
+  "Undo the change that it waits for, or use a value that is known during planning.";

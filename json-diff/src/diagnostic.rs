@@ -246,6 +246,8 @@ codes! {
     PlanVersion "plan-version" Warning;
     /// The apply also invokes Terraform actions.
     PlanActions "plan-actions" Warning;
+    /// The plan destroys an object that a second address holds too.
+    SharedObject "shared-object" Warning;
     /// Text around the plan was ignored.
     PlanAround "plan-around" Note;
     /// ANSI escape codes or log timestamps were removed.

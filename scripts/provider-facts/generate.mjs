@@ -31,7 +31,28 @@ const readJson = (...path) => JSON.parse(readFileSync(join(...path), "utf8"));
 const EXPANDED = {
   null: () => [["null_resource", { attributes: { id: "x", triggers: "!M" } }]],
   terraform: () => [
-    ["terraform_data", { attributes: { id: "x", input: "y", output: "x", triggers_replace: "!y" } }],
+    [
+      "terraform_data",
+      {
+        attributes: {
+          id: "x",
+          input: "y",
+          output: "x",
+          store: {
+            is: "?",
+            in: {
+              input: "sy",
+              output: "x",
+              replace: "b",
+              sensitive: "b",
+              sensitive_output: "xs",
+              version: "y",
+            },
+          },
+          triggers_replace: "!y",
+        },
+      },
+    ],
   ],
   "kubernetes-api": () => expandKinds(readJson(data, "kubernetes-api.json")),
   "pulumi-kubernetes": () =>

@@ -2,8 +2,8 @@
 
 use super::attributes::{ChangedAttributes, Selection};
 use super::situation::{Edit, EditedInput, ValueSource};
-use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange, is_zero};
-use crate::plan::{CausalAttribute, ReviewedPlan, Values, is_derived, traced_argument};
+use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange, instances, is_zero};
+use crate::plan::{CausalAttribute, KnownValue, ReviewedPlan, Values, is_derived, traced_argument};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{
     Action, ChangeKind, Classification, EditSource, FixedProperty, PropertyForm, ReallyChanges,
@@ -26,13 +26,23 @@ pub fn restore(selected: &Selection) -> Edit {
     if changed.is_replaced() && !reviewed.has_three_sides() {
         paths.extend(related_changes(reviewed, &plan.analysis(index).differences, attributes));
     }
-    let mut assignments: Vec<_> = paths.iter().map(|path| assignment(plan, index, reviewed, path)).collect();
+
+    // An undo names only what was edited. A fix for a spurious change is code to paste, which has to be complete.
+    let is_undo = !selected.are_spurious();
+    let value_at = |path: &Path| {
+        if is_undo && has_unchanged_parts(reviewed, path) {
+            None
+        } else {
+            current_value(change, reviewed, path)
+        }
+    };
+    let mut assignments: Vec<_> = paths.iter().map(|path| assignment(changed, path, &value_at)).collect();
     let enclosing: Vec<Path> = assignments.iter().map(|(path, _)| path.clone()).collect();
     assignments.retain(|(path, _)| !enclosing.iter().any(|other| other != path && other.contains(path)));
     let mut assigned: Vec<Path> = Vec::new();
     for (path, form) in assignments {
         if !assigned.contains(&path) {
-            edit.properties.push(FixedProperty::new(&path.0, form, current_value(change, reviewed, &path)));
+            edit.properties.push(FixedProperty::new(&path.0, form, value_at(&path)));
             assigned.push(path);
         }
     }
@@ -103,12 +113,11 @@ fn related_changes(
 
 /// Returns the smallest assignable value around a difference, or the difference itself if that value cannot be copied whole.
 fn assignment(
-    plan: &ReviewedPlan,
-    index: usize,
-    reviewed: &ReviewedResource,
+    changed: &ChangedAttributes,
     path: &Path,
+    value_at: &dyn Fn(&Path) -> Option<String>,
 ) -> (Path, PropertyForm) {
-    let change = &plan.changes()[index];
+    let (plan, index, change, reviewed) = (changed.plan, changed.index, changed.change, &*changed.reviewed);
     let key_count = path.0.iter().take_while(|step| matches!(step, Step::Key(_))).count();
     let (length, form) = match change.tool.syntax {
         ConfigSyntax::Blocks => block_assignment(change, reviewed, path),
@@ -137,7 +146,7 @@ fn assignment(
     });
     let is_visible = reviewed.has_three_sides()
         || [&reviewed.documents.old, &reviewed.documents.new].iter().any(|side| path.find(side).is_some());
-    if whole != *path && (has_reference || is_visible && current_value(change, reviewed, &whole).is_none()) {
+    if whole != *path && (has_reference || (is_visible && value_at(&whole).is_none())) {
         return (path.clone(), PropertyForm::Member);
     }
     (whole, form)
@@ -172,6 +181,23 @@ fn is_object_list(document: &Document, steps: &[Step]) -> bool {
     let list = Path(steps.to_vec()).find(document).filter(|list| document.kind(*list) == NodeKind::List);
     list.and_then(|list| document.elements(list).next())
         .is_some_and(|first| document.kind(first) == NodeKind::Map)
+}
+
+/// Whether a value is an edited document, or a collection in which some values stay. A diff omits those parts, and they may be secret.
+fn has_unchanged_parts(reviewed: &ReviewedResource, path: &Path) -> bool {
+    let (old, new) = (&reviewed.documents.old, &reviewed.documents.new);
+    let (Some(before), Some(after)) = (path.find(old), path.find(new)) else { return false };
+    if old.kind(before) == NodeKind::String {
+        let text = old.str(before);
+        let is_json = text.trim_start().starts_with(['{', '[']) && text.contains('"');
+        return is_json || text.trim().contains('\n');
+    }
+
+    let [before, after] = [KnownValue::at(old, before), KnownValue::at(new, after)];
+    let is_scalar_or_reordered = before.texts == after.texts;
+    let stays = |text: &String| after.texts.binary_search(text).is_ok();
+    let has_document = before.texts.iter().any(|text| text.trim().contains('\n'));
+    has_document || (!is_scalar_or_reordered && before.texts.iter().any(stays))
 }
 
 /// Returns the current value as JSON, unless it is sensitive, inexact, too long or already configured.
@@ -220,6 +246,8 @@ fn locate(Selection { changed, attributes, .. }: &Selection, paths: &[Path], edi
         is_shared |= written.is_shared && paths.iter().any(is_expression);
         is_shared &= written.external_module.is_none();
     }
+    let has_index = instances(&change.address).iter().any(|key| !key.is_empty() && !key.contains('"'));
+    edit.may_be_shifted = has_index && changed.plan.is_partial(change);
     edit.is_per_instance = is_shared;
     edit.is_literal &= !is_shared;
 }

@@ -87,7 +87,7 @@ situations! {
     SecurityDrift { properties: Vec<FixedProperty>, conflict: Option<String>, forces_replace: bool } => Review,
     SecondOwner { properties: Vec<FixedProperty>, conflict: String } => Review,
     SecurityDefault { properties: Vec<FixedProperty> } => Review,
-    SecurityUnknown { properties: Vec<FixedProperty>, source: Option<ValueSource>, may_be_deferred: bool } => Review,
+    SecurityUnknown { properties: Vec<FixedProperty>, source: Option<ValueSource>, may_be_deferred: bool, can_target: bool } => Review,
     SecurityAdded { properties: Vec<FixedProperty>, can_ignore: bool } => Review,
 
     // rules/provider_faults.rs
@@ -116,7 +116,7 @@ situations! {
     Unset { edit: Edit, conflict: Option<String> } => Keep,
     EachRun { edit: Edit } => Keep,
     GeneratedName { edit: Edit, is_timestamp: bool } => Keep,
-    Unknown { edit: Edit, source: Option<ValueSource>, may_be_deferred: bool } => Keep,
+    Unknown { edit: Edit, source: Option<ValueSource>, may_be_deferred: bool, can_target: bool } => Keep,
     NewSource { edit: Edit, source: String } => Keep,
     CollectionType { edit: Edit } => Keep,
     Lookup { edit: Edit } => Keep,
@@ -124,7 +124,7 @@ situations! {
     Edited { edit: Edit, cause: Option<Cause>, has_provider: bool } => Keep,
 
     // rules/causes.rs
-    DependsOn { blocks: Vec<String>, is_shown: bool, is_on_call: bool } => ReadEarly,
+    DependsOn { blocks: Vec<String>, is_shown: bool, is_on_call: bool, can_target: bool } => ReadEarly,
     PendingChanges { module: Option<String> } => ReadEarly,
     ListChanged { change: PlanCauseKind, source: Option<EditSource> } => Keep,
     KeyChanged { old: String, new: String } => Keep,
@@ -244,6 +244,8 @@ pub struct Edit {
     pub source: Option<ValueSource>,
     /// Whether other instances share the definition, and need other values.
     pub is_per_instance: bool,
+    /// Whether the instance has an index, and the input is too partial to rule out that its list has shifted.
+    pub may_be_shifted: bool,
     /// Whether the values can be copied into the configuration as they are.
     pub is_literal: bool,
     /// Whether the plan only removes the values, so that adding them back is enough.
@@ -286,7 +288,7 @@ impl ValueSource {
 crate::report::redact_fields! {
     Advice: situation kind when recurring grade primary notable resource external_module remaining change priority;
     AdvisedResource: address r#type name module action is_external;
-    Edit: properties ignorable input source is_per_instance is_literal adds_only may_be_default;
+    Edit: properties ignorable input source is_per_instance may_be_shifted is_literal adds_only may_be_default;
     EditedInput: module name;
     MoveOutcome: doubt avoids is_joint;
     ValueSource: address is_data_source;

@@ -60,6 +60,11 @@ impl<'p> Subject<'p> {
             && source.map_or(self.plan.is_partial(self.change), |source| source.is_data_source)
     }
 
+    /// Whether applying the resource's dependencies first destroys nothing.
+    pub fn can_target(&self) -> bool {
+        !self.plan.waits_for_destruction(self.index)
+    }
+
     pub fn is_imported(&self) -> bool {
         self.change.stated.iter().flat_map(|stated| &stated.reasons).any(|reason| reason == "importing")
     }

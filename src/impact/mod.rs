@@ -59,9 +59,8 @@ fn with_uncertain_type((impact, stake): (Impact, Option<Stake>)) -> (Impact, Opt
 
 fn assess_action(plan: &ReviewedPlan, id: u32, action: Action) -> Option<(Impact, Option<Stake>)> {
     let change = &plan.changes()[id as usize];
-    let is_retained = action == Action::Forget
-        && change.old_object == OldObject::Survives
-        && !change.tool.forgets_on_request;
+    let is_retained =
+        action == Action::Forget && change.old_object == OldObject::Survives && !change.is_removal_requested;
     if !is_retained && !matches!(action, Action::Update | Action::Replace | Action::Delete) {
         return None;
     }

@@ -71,6 +71,8 @@ pub struct ResourceChange {
     /// An index into `Plan::stacks`.
     pub stack: usize,
     pub old_object: OldObject,
+    /// Whether a forgotten object leaves the state because the user asks for that, rather than as a deletion that a policy retains.
+    pub is_removal_requested: bool,
     /// The reason for a deletion that has no stated reason.
     pub delete_event: Option<Event>,
     /// Paths that force replacement. They act as `immutable` rules below the user's rules.
@@ -326,6 +328,7 @@ impl ResourceChange {
             tool,
             stack: 0,
             old_object: OldObject::Managed,
+            is_removal_requested: false,
             delete_event: Some(Event::Removed),
             replace_paths: Vec::new(),
             changed_paths: None,

@@ -28,8 +28,6 @@ pub struct ToolProfile {
     pub cascades_silently: bool,
     /// Whether a rename is fixed by keeping the old address rather than by a move. The reader then finds the renames.
     pub pins_addresses: bool,
-    /// Whether an object leaves the state only if the user asks for that, rather than as a deletion that a policy retains.
-    pub forgets_on_request: bool,
     /// Whether a replacement trigger is a resource rather than a value.
     pub triggers_by_resource: bool,
     /// Whether text output lists drift like planned changes, and retained resources like deletions.
@@ -66,7 +64,6 @@ impl ToolProfile {
         diffs_on_apply: false,
         cascades_silently: true,
         pins_addresses: false,
-        forgets_on_request: false,
         triggers_by_resource: false,
         prints_state_changes: false,
         provider_type: None,

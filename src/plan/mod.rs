@@ -13,6 +13,7 @@ mod graph;
 mod problems;
 mod renames;
 mod set;
+mod shared_objects;
 mod summary;
 mod values;
 
@@ -35,6 +36,7 @@ use evaluate::fixpoint::PlanInputs;
 use evaluate::resource::ResourceOutcome;
 use json_diff::diagnostic::{Code, Problem};
 use renames::Moves;
+use shared_objects::SharedObjects;
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -63,6 +65,8 @@ pub struct ReviewedPlan {
     /// The change indexes of data sources that are read during apply. Built on first use.
     deferred_reads: OnceCell<Vec<usize>>,
     is_destructive: OnceCell<bool>,
+    waits_for_destruction: OnceCell<Vec<bool>>,
+    shared_objects: OnceCell<SharedObjects>,
     /// The number of resources that are created, replaced or read.
     pending_count: OnceCell<usize>,
     /// The cloud identifiers of the objects that are deleted.
@@ -108,6 +112,10 @@ impl ReviewedPlan {
                 action => action == Action::Replace,
             })
         })
+    }
+
+    fn shared_objects(&self) -> &SharedObjects {
+        self.shared_objects.get_or_init(|| shared_objects::find(&self.inputs))
     }
 
     /// All instances of the resource that a change belongs to.

@@ -70,8 +70,23 @@ impl ReviewedPlan {
         {
             problems.extend(contradiction(change, &decided.resource));
         }
+        for (destroyed, other) in self.shared_objects() {
+            let is_reported = other < destroyed && self.shared_objects().get(other) == Some(destroyed);
+            if !is_reported && !plan.is_past {
+                problems.push(shared_object(&plan.changes[*destroyed], &plan.changes[*other]));
+            }
+        }
         diagnostics(problems, Input::Plan, &plan.source)
     }
+}
+
+fn shared_object(destroyed: &ResourceChange, other: &ResourceChange) -> Problem {
+    let message = format!(
+        "`{}` and `{}` hold the same object, so destroying either deletes it",
+        destroyed.address, other.address
+    );
+    Problem::new(Code::SharedObject, message, None)
+        .with_note("To keep the object, remove one address from the state instead of destroying it.")
 }
 
 /// Reports an action that the values contradict.

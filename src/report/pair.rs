@@ -9,7 +9,7 @@ use crate::diff::decide::{Documents, PairRules, PlanFacts, ResourceDecision, Thr
 use crate::explain::{SecretTexts, may_have_state_secrets, state_secrets};
 use crate::input::align::AlignedPair;
 use crate::input::dispatch::{ignore_server_fields, many_resources_warning};
-use crate::providers::facts::{AppliedFacts, stated_type};
+use crate::providers::facts::{AppliedFacts, stated_type, with_fitting_secrets};
 use crate::report::diagnostics::provider_answers::ProviderAnswers;
 use crate::report::diagnostics::remote_diagnostics;
 use crate::report::diagnostics::rule_usage::RuleUsage;
@@ -82,9 +82,9 @@ impl ReviewedPair {
             [&documents.old, &documents.new],
             remote.as_deref(),
         );
+        let all: Vec<&Document> =
+            [&*documents.old, &documents.new].into_iter().chain(remote.as_deref()).collect();
         if let Some(applied) = &mut facts {
-            let all: Vec<&Document> =
-                [&*documents.old, &documents.new].into_iter().chain(remote.as_deref()).collect();
             let mut of_facts = applied.apply(&all);
             if aligned.has_note(Code::ShapesDiffer) {
                 for (_, words) in &mut of_facts {
@@ -92,6 +92,8 @@ impl ReviewedPair {
                 }
             }
             in_force = Rc::new(in_force.with_facts(&applied.facts.source, of_facts));
+        } else if let Some(lookup) = &options.facts {
+            in_force = with_fitting_secrets(in_force, lookup, &all);
         }
         let hidden = marked.iter().filter(|secret| secret.hides_keys && remote.is_none());
         let hidden = hidden

@@ -88,6 +88,8 @@ pub struct FactLookup {
     pub infer_type: Rc<LookupFunction>,
     /// Returns the types of any tool that a whole document with the given keys can have. Without it, two documents get no inferred type.
     pub fitting_types: Option<Rc<LookupFunction>>,
+    /// The same for masking, which also applies if many types fit or the user rejects the inferred one.
+    pub masking_types: Option<Rc<LookupFunction>>,
 }
 
 /// Answers one query. Lists have one item per line.

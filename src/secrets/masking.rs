@@ -1,8 +1,8 @@
 //! Prepares values for display, redacting those that are or may be sensitive.
 
 use super::addresses::HIDDEN;
-use super::search::{CredentialSearch, credentials_in};
 use super::texts::SecretTexts;
+use crate::credentials::{CredentialSearch, credentials_in};
 use crate::diff::compare::reach;
 use crate::diff::decide::{ResourceDecision, SiteContext, SiteDecision, node_at};
 use crate::normalize;

@@ -1,16 +1,13 @@
 //! Decides what is secret, for reports, share warnings and generated code, and redacts it for display.
 
 mod addresses;
-mod credentials;
-mod generated;
 mod masking;
-mod search;
 mod state;
 mod texts;
 mod tool_messages;
 
+pub use crate::credentials::may_hold_secret;
 pub use masking::{Masking, add_differing_credentials, holds_secret, shown_value, shown_values};
-pub use search::may_hold_secret;
 pub use state::{StateSecret, may_have_state_secrets, state_secrets};
 pub use texts::SecretTexts;
 pub use tool_messages::redacted_problems;

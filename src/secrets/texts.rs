@@ -2,9 +2,9 @@
 //! percent-encoded, Base64 and trimmed copies.
 
 use super::addresses::{DisplayNames, HIDDEN};
-use super::generated::{generated_words, is_base64};
-use super::search::{credentials_in, decoded};
 use super::state::state_secrets;
+use crate::credentials::{credentials_in, decoded};
+use crate::credentials::{generated_words, is_base64};
 use crate::diff::compare::reach;
 use crate::model::ResourceChange;
 use crate::normalize::base64_encoded;

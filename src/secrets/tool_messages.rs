@@ -1,9 +1,9 @@
 //! Redacts the errors and warnings that a plan quotes from its tool, which may repeat values that the diff masks.
 
 use super::addresses::HIDDEN;
-use super::credentials::url_passwords;
-use super::search::credentials_in;
 use super::texts::SecretTexts;
+use crate::credentials::credentials_in;
+use crate::credentials::url_passwords;
 use crate::model::{ChangeValues, Plan};
 use crate::secret_names::{NameKind, is_value_of_secret};
 use json_diff::diagnostic::{Code, Problem};

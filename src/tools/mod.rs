@@ -6,12 +6,14 @@ pub mod custom;
 pub mod databricks;
 pub mod kubernetes;
 pub mod pulumi;
+pub mod sst;
 pub mod terraform;
 
 use crate::tools::common::reader::ToolFormats;
 
 /// The reader registry. The first match wins.
 pub static TOOLS: &[&ToolFormats] = &[
+    &sst::FORMATS,
     &terraform::formats::FORMATS,
     &pulumi::formats::FORMATS,
     &databricks::formats::FORMATS,

@@ -403,6 +403,7 @@ fn fact_lookup(facts: &JsValue) -> Option<FactLookup> {
         entry: wrap("entry")?,
         infer_type: wrap("inferType")?,
         fitting_types: wrap("fittingTypes"),
+        masking_types: wrap("maskingTypes"),
     })
 }
 

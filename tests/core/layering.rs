@@ -16,6 +16,7 @@ const STAGES: &[&str] = &[
     "model",
     "providers",
     "secret_names",
+    "credentials",
     "tools",
     "input",
     "diff",

@@ -191,12 +191,16 @@ describe("claims", () => {
     ["a sensitive value", ["~ owner = (sensitive value)"]],
     ["an unknown value", ['~ owner = "a" -> (known after apply)']],
     ["whitespace changes", ["~ policy = jsonencode({}) # whitespace changes"]],
-    ["swapped parts of blocks", [...rule("a", "b"), ...rule("b", "a")]],
   ])("no all-clear with %s", (_, body) => {
     const [resource] = review(planText("update", [MISMATCH, ...body]), {
       rules: { "*": { port: ["integer"], rule: ["set"] } },
     }).resources;
     expect(resource).toMatchObject({ reallyChanges: "unknown", verdict: { action: "update" } });
+  });
+
+  test("blocks with hidden attributes that exchange a value really change, even in a set", () => {
+    const text = planText("update", [...rule("a", "b"), ...rule("b", "a")]);
+    expect(review(text, { rules: { "*": { rule: "set" } } }).resources[0]?.reallyChanges).toBe("yes");
   });
 
   test("a difference between redacted values is not called equivalent", () => {

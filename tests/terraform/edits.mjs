@@ -97,7 +97,7 @@ const VALUES = [
     name: "a literal in a map",
     before: { [A]: '{ port = 80, name = "web" }' },
     edit: { [A]: '{ port = 443, name = "web" }' },
-    advice: /`triggers_replace = /,
+    advice: /`triggers_replace\["port"\] = 80`/,
   },
   {
     name: "a variable that is passed through",

@@ -2,8 +2,11 @@
 
 use crate::json::{Document, NodeId, NodeKind, hash_bytes};
 
+/// The member that stands for those that plan text hides. It is equal only in the elements that the tool pairs.
+pub const HIDDEN_MEMBERS: &str = "…";
+
 /// Members that identify an element, the best first. Members that end in `name` come next.
-const IDENTITY_KEYS: [&[u8]; 5] = [b"name", b"key", b"sid", b"urn", b"id"];
+const IDENTITY_KEYS: [&[u8]; 6] = [HIDDEN_MEMBERS.as_bytes(), b"name", b"key", b"sid", b"urn", b"id"];
 
 pub type FeatureHash = [u8; 4];
 

@@ -11,6 +11,7 @@ mod path_tree;
 mod walk;
 
 pub use document_pairs::{DocumentPair, DocumentPairs, DocumentRefs, PairId, PathId, Side, SideNode};
+pub use fingerprint::HIDDEN_MEMBERS;
 pub use list_matching::ListMode;
 pub use members::repeated_keys;
 pub use path_tree::{NodePair, PathPart, PathTree, PathTreeMark, new_key, old_key};

@@ -45,6 +45,13 @@ const EDITS = [
     ({ name, value }, { address }) => ({ [`${address} ${name}`]: value ?? null }),
   ],
   [
+    '[Ss]et `(?<name>\\w+)\\["(?<key>\\w+)"\\] = (?<value>.+?)`',
+    ({ name, key, value }, { now, address }) => {
+      const place = `${address} ${name}`;
+      return { [place]: `merge(${now[place]}, { ${key} = ${value} })` };
+    },
+  ],
+  [
     "from = (?<from>\\S+)\\s+to += (?<to>\\S+)",
     ({ from, to }) => ({ "moved from": from ?? null, "moved to": to ?? null }),
   ],

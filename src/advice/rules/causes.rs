@@ -30,12 +30,15 @@ pub fn advise(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
 
 /// Data sources wait for pending changes. Removing `depends_on` is certain to help only if the plan has the configuration.
 fn deferred_reads(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
+    // Applying a destructive change is no way to learn its effects.
+    let plan = subject.plan;
+    let is_destroyed = |id: &u32| matches!(plan.happens(*id as usize), Action::Replace | Action::Delete);
+    let mut awaited = cause.pending.iter().chain(&cause.reads);
+    let can_target = !awaited.any(|id| is_destroyed(id) || plan.waits_for_destruction(*id as usize));
+
     let first = cause.sources.first();
     if first.is_none_or(|source| source.kind == EditSourceKind::Module) {
-        // Applying a destructive change is no way to learn its effects.
-        let is_destroyed =
-            |id: &u32| matches!(subject.plan.happens(*id as usize), Action::Replace | Action::Delete);
-        if cause.pending.iter().any(is_destroyed) {
+        if !can_target {
             return None;
         }
         let module = first.map(|source| source.block.clone());
@@ -49,7 +52,7 @@ fn deferred_reads(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
     let is_shown = !cause.pending.is_empty();
     Some(
         subject
-            .advice(Situation::DependsOn { blocks, is_shown, is_on_call })
+            .advice(Situation::DependsOn { blocks, is_shown, is_on_call, can_target })
             .recommended_if(is_shown)
             .recurring(),
     )

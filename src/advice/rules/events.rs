@@ -89,7 +89,7 @@ pub fn equal_inputs(subject: &Subject) -> Option<Advice> {
 /// Only the unknown outputs of one updated resource force the replacement.
 pub fn awaits_update(subject: &Subject) -> Option<Advice> {
     let source = subject.plan.changes()[subject.plan.awaited_update(subject.index)?].address.clone();
-    Some(subject.advice(Situation::AwaitsUpdate { source }))
+    subject.can_target().then(|| subject.advice(Situation::AwaitsUpdate { source }))
 }
 
 /// A forced replacement hides whether the changed attributes would force one too.

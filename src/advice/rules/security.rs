@@ -84,6 +84,7 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
         properties: selected.properties(),
         source,
         may_be_deferred,
+        can_target: changed.can_target(),
     }))
 }
 

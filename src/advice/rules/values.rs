@@ -83,8 +83,10 @@ pub fn lost_characters(changed: &ChangedAttributes) -> Option<Advice> {
 pub fn template_edited(changed: &ChangedAttributes) -> Option<Advice> {
     let selected =
         editable(changed).filter(|selected| changed.is_template() && !selected.lead.reverts_drift)?;
+    let old = &changed.reviewed.documents.old;
+    let mut values = selected.attributes.iter().filter_map(|attribute| attribute.path().find(old));
+    let has_expression = values.any(|node| old.raw(node).contains("${"));
     keep(&selected, &|edit| {
-        let has_expression = edit.properties.iter().any(|each| each.records("${"));
         (!has_expression).then_some(Situation::Edited { edit, cause: None, has_provider: false })
     })
 }
@@ -92,13 +94,17 @@ pub fn template_edited(changed: &ChangedAttributes) -> Option<Advice> {
 /// Only the line endings of a script differ, and the old one has CRLF.
 pub fn windows_line_endings(changed: &ChangedAttributes) -> Option<Advice> {
     let selected = editable(changed).filter(|selected| shared_cause(selected) == Some(Cause::LineEnd))?;
-    let is_broken = |script: &FixedProperty| {
-        script.records("\\r\\n") && script.recorded.as_ref().is_some_and(|json| json.starts_with("\"#!"))
+    let old = &changed.reviewed.documents.old;
+    let is_broken = |attribute: &&CausalAttribute| {
+        let script = attribute.path().find(old).map_or("", |node| old.raw(node));
+        script.starts_with("\"#!") && script.contains("\\r\\n")
     };
-    let advice = keep(&selected, &|edit| {
-        edit.properties.iter().all(is_broken).then_some(Situation::WindowsLineEndings { edit })
-    });
-    advice.filter(|advice| !advice.is_recommended())
+    if !selected.attributes.iter().all(is_broken) {
+        return None;
+    }
+
+    keep(&selected, &|edit| Some(Situation::WindowsLineEndings { edit }))
+        .filter(|advice| !advice.is_recommended())
 }
 
 /// A normalizer equates the values. If all differences are spurious, one fix covers them.
@@ -211,7 +217,7 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
             source.map(|source| ValueSource::of_resource(&source.address)).or_else(|| edit.source.clone());
         let source = source.filter(|source| source.is_object() && edit.input.is_none());
         let may_be_deferred = changed.may_be_deferred(source.as_ref());
-        Some(Situation::Unknown { edit, source, may_be_deferred })
+        Some(Situation::Unknown { edit, source, may_be_deferred, can_target: changed.can_target() })
     })
 }
 

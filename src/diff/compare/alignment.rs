@@ -5,7 +5,7 @@ use super::canonical::{self, canonical_text, key_of};
 use super::differences::Differences;
 use super::pairing::Pairing;
 use crate::secret_names::is_secret_name;
-use json_diff::diff::{NodePair, PathId, Side};
+use json_diff::diff::{HIDDEN_MEMBERS, NodePair, PathId, Side};
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::pulumi_value::{self, Scalar};
 use json_diff::sort::Order;
@@ -113,6 +113,11 @@ impl Differences {
         if pair.old.kind(old) != NodeKind::List || pair.new.kind(new) != NodeKind::List {
             return None;
         }
+        let has_hidden_members = |element| pair.old.member(element, HIDDEN_MEMBERS).is_some();
+        if pair.old.elements(old).any(has_hidden_members) {
+            return None;
+        }
+
         let (old, new) = (ListElements::new(&pair.old, old), ListElements::new(&pair.new, new));
         let pairs = old.nodes.iter().zip(&new.nodes);
         let is_same =

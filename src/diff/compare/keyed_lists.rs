@@ -3,8 +3,9 @@
 use super::canonical::{element_state, key_of};
 use super::differences::{Difference, Differences};
 use super::pairing::{Pairing, Unpaired};
+use crate::credentials::credentials_in;
 use crate::rules::{RuleState, Rules, Scope};
-use crate::secret_names::is_secret_name;
+use crate::secret_names::{NameKind, is_secret_name};
 use json_diff::diagnostic::Code;
 use json_diff::diff::{DiffSite, DocumentPair, NodePair, PathId, PathPart};
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -177,14 +178,19 @@ impl<'n> KeyedLists<'n> {
         path
     }
 
-    /// Whether the rules or the document declare the key of an element secret.
+    /// Whether the rules or the document declare the key of an element secret, or it contains a credential.
     fn is_key_secret(&self, document: &Document, element: NodeId) -> bool {
         let state = element_state(&self.rules, &self.state, None, document, element);
         let is_secret = |name: &String| {
             let member = self.rules.below(&state, &ReachedStep::Key(name)).resolved;
             member.is_secret || member.scope(Scope::Hashed).is_some()
         };
-        pulumi_value::is_special(document, element) || self.names.iter().any(is_secret)
+        let has_credential = |name: &String| {
+            let kind = NameKind::Plain.member_in(document, element, name);
+            document.member(element, name).is_some_and(|key| !credentials_in(document, key, kind).is_empty())
+        };
+        pulumi_value::is_special(document, element)
+            || self.names.iter().any(|name| is_secret(name) || has_credential(name))
     }
 }
 

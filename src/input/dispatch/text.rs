@@ -5,13 +5,13 @@ use super::unread;
 use crate::model::ResourceChange;
 use crate::schema::{Confidence, FactLookup};
 use crate::syntax::cursor::Cursor;
-use crate::tools::TOOLS;
 use crate::tools::common::cloud_build::unfinished_parallel_step;
 use crate::tools::common::extract::{self, ExtractedDocuments};
 use crate::tools::common::log::{self, LogLine, LogStream};
 use crate::tools::common::reader::{TextReader, ToolFormats};
 use crate::tools::common::text_plan::TextPlan;
 use crate::tools::terraform::progress;
+use crate::tools::{TOOLS, sst};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::Limits;
 
@@ -45,6 +45,10 @@ pub fn read(
     let (tool, reader) = accepted
         .iter()
         .find_map(|wanted| readers().find(|(_, reader)| (reader.detect)(&streams) == *wanted))?;
+    if has_sst_diff(&streams) && (reader.detect)(&streams) != Confidence::Certain {
+        return None;
+    }
+
     let mut plan = TextPlan::new(reader.format, text);
     plan.facts = facts.cloned();
     (reader.read)(&mut plan, &streams);
@@ -80,7 +84,19 @@ fn may_be_echo(line: &LogLine) -> bool {
     ["::", "##[debug]", "{\"@level\""].iter().any(|prefix| line.text.starts_with(prefix))
 }
 
+fn has_sst_diff(streams: &[LogStream]) -> bool {
+    streams.iter().flat_map(|stream| &stream.lines).any(|line| sst::is_own_line(&line.text))
+}
+
 fn other_tool(chosen: &ToolFormats, streams: &[LogStream]) -> Option<Problem> {
+    if has_sst_diff(streams) {
+        return Some(Problem::new(
+            Code::PlanUnread,
+            "the input also contains output of SST, which was not read",
+            None,
+        ));
+    }
+
     let mut others = readers().filter(|(tool, _)| !std::ptr::eq(*tool, chosen));
     let (_, reader) = others.find(|(_, reader)| (reader.detect)(streams) == Confidence::Certain)?;
     let message =

@@ -47,7 +47,12 @@ impl Diagnoser<'_> {
         if was_empty && difference.forces_replace && self.lacks_required(path) {
             return (Diagnosis::NotReadBack, None);
         }
-        if let Some(fact) = self.knowledge.externally_managed(path).filter(|_| is_known) {
+        // Ignoring a count that was set to zero would keep the service down.
+        let is_stopped = path.find(&documents.old).is_some_and(|node| documents.old.raw(node) == "0");
+        if is_known
+            && !is_stopped
+            && let Some(fact) = self.knowledge.externally_managed(path)
+        {
             return (if is_drift { Diagnosis::Managed } else { Diagnosis::MaybeManaged }, Some(fact));
         }
         let diagnosis = match difference.class {

@@ -70,7 +70,7 @@ pub fn claims(stack: &StackChanges, links: &mut [Links]) -> Vec<Claim> {
     if gone.is_empty() {
         return Vec::new();
     }
-    let (added, objects) = (instances_with_only(stack, Action::Create), Objects::new(&stack.plan.inputs));
+    let (added, objects) = (instances_with_only(stack, Action::Create), Objects::new(stack.plan));
     let mut changes = Vec::new();
     for (block, old_keys) in &gone {
         if let Some(new_keys) = added.get(block) {

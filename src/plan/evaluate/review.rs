@@ -90,6 +90,8 @@ impl ReviewedPlan {
             lost_ids: OnceCell::new(),
             deferred_reads: OnceCell::new(),
             is_destructive: OnceCell::new(),
+            waits_for_destruction: OnceCell::new(),
+            shared_objects: OnceCell::new(),
             pending_count: OnceCell::new(),
             deleted_identities: OnceCell::new(),
             type_indexes: OnceCell::new(),

@@ -3,3 +3,4 @@
 pub mod affects;
 pub mod cascade;
 pub mod ids;
+mod targets;

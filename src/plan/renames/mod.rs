@@ -33,7 +33,7 @@ impl ReviewedPlan {
     /// The moves and their predicted effect, decided on first use.
     pub fn moves(&self) -> &Moves {
         self.moves.get_or_init(|| {
-            let objects = Objects::new(&self.inputs);
+            let objects = Objects::new(self);
             sets::decide(&objects, search::find(&objects))
         })
     }

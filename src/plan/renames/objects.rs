@@ -5,6 +5,7 @@ use crate::diff::decide::{Documents, limits};
 use crate::model::{ATTRIBUTES, Place, ResourceChange, Section, instances};
 use crate::plan::evaluate::fixpoint::PlanInputs;
 use crate::plan::evaluate::resource;
+use crate::plan::{ReviewedPlan, SharedObjects};
 use crate::providers::facts::TypeFacts;
 use crate::schema::Action;
 use indexmap::IndexMap;
@@ -54,6 +55,7 @@ impl Object<'_> {
 /// Parses each change on first use.
 pub struct Objects<'p> {
     pub inputs: &'p PlanInputs,
+    shared: &'p SharedObjects,
     parsed: Vec<OnceCell<Option<Box<Object<'p>>>>>,
     /// The destroyed objects by stack and identifier.
     by_identity: OnceCell<Index>,
@@ -62,9 +64,16 @@ pub struct Objects<'p> {
 }
 
 impl<'p> Objects<'p> {
-    pub fn new(inputs: &'p PlanInputs) -> Objects<'p> {
+    pub fn new(plan: &'p ReviewedPlan) -> Objects<'p> {
+        let inputs = &plan.inputs;
         let parsed = inputs.plan.changes.iter().map(|_| OnceCell::new()).collect();
-        Objects { inputs, parsed, by_identity: OnceCell::new(), by_address: OnceCell::new() }
+        Objects {
+            inputs,
+            shared: plan.shared_objects(),
+            parsed,
+            by_identity: OnceCell::new(),
+            by_address: OnceCell::new(),
+        }
     }
 
     pub fn changes(&self) -> &'p [ResourceChange] {
@@ -146,14 +155,9 @@ impl<'p> Objects<'p> {
         found.find(|owners| !owners.is_empty()).unwrap_or_default()
     }
 
-    /// Whether the plan also destroys the object under another address. Moving one address would not save it, and moving both would
-    /// give it two owners. Only ARNs and Azure resource IDs are known to be unique.
-    pub fn is_destroyed_twice(&self, object: &Object) -> bool {
-        let is_unique = |id: &&String| id.starts_with("arn:") || id.starts_with("/subscriptions/");
-        let Some(id) = object.identities.iter().find(is_unique) else { return false };
-        let mut others = self.held(object, id).into_iter().filter_map(|index| self.get(index));
-        others
-            .any(|other| other.change.r#type == object.change.r#type && other.identities == object.identities)
+    /// Whether another address holds the object too. A move would not save it, or would give it two owners.
+    pub fn is_shared(&self, object: &Object) -> bool {
+        self.shared.contains_key(&object.index)
     }
 
     /// The changes at an address in the stack of another. Drift and deposed objects share an address with a planned change.

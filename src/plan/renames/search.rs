@@ -390,7 +390,7 @@ fn involved<'o>(objects: &'o Objects<'o>) -> Vec<&'o Object<'o>> {
 fn can_move(objects: &Objects, object: &Object, slot: &Object) -> bool {
     let (old, new) = (object.change, slot.change);
     match (object.action, slot.action) {
-        (Action::Delete, _) if objects.is_destroyed_twice(object) => false,
+        _ if objects.is_shared(object) => false,
         (Action::Delete, Action::Create) if old.r#type == new.r#type => old.address != new.address,
         (Action::Delete, Action::Create) => ATTRIBUTES
             .successor(&old.r#type, &new.r#type)

@@ -1,11 +1,14 @@
 //! Infers the type of a resource from the names of its attributes.
 
+use super::TypeFacts;
 use crate::model::{ChangeValues, Plan, ResourceChange, Section};
+use crate::rules::{Rules, Scope, Term, Word};
 use crate::schema::{FactLookup, Format, Options};
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{Document, Source};
 use serde_json::Value;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// The types that have the keys of both documents, or else those of the new one, best first. Empty unless the caller wants inference.
 pub fn fitting_types(lookup: &FactLookup, old: &Document, new: &Document) -> Vec<String> {
@@ -16,6 +19,26 @@ pub fn fitting_types(lookup: &FactLookup, old: &Document, new: &Document) -> Vec
     let find = |names: BTreeSet<String>| find(&Vec::from_iter(names).join("\n"));
     let types = find(in_both).or_else(|| find(in_new)).unwrap_or_default();
     types.lines().map(str::to_owned).collect()
+}
+
+/// Adds a `secret` rule for each value that is sensitive in a type that fits any of the documents.
+pub fn with_fitting_secrets(mut rules: Rc<Rules>, lookup: &FactLookup, documents: &[&Document]) -> Rc<Rules> {
+    let Some(find) = &lookup.masking_types else { return rules };
+    let mut key_sets: Vec<BTreeSet<String>> = documents.iter().map(|each| each.property_names()).collect();
+    key_sets.push(key_sets.iter().flatten().cloned().collect());
+
+    let mut types = BTreeSet::new();
+    for keys in key_sets {
+        let found = find(&Vec::from_iter(keys).join("\n")).unwrap_or_default();
+        types.extend(found.lines().map(str::to_owned));
+    }
+
+    for facts in types.iter().filter_map(|name| TypeFacts::find(lookup, name)) {
+        let secret = |path| (path, vec![Term::new(Word::Scope(Scope::Secret), "")]);
+        let secrets = facts.sensitive_paths(documents).into_iter().map(secret);
+        rules = Rc::new(rules.with_facts(&facts.source, secrets.collect()));
+    }
+    rules
 }
 
 /// In an excerpt of a Terraform plan, sets each missing type that the attribute names identify, and notes that it is inferred.

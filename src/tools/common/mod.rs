@@ -7,6 +7,7 @@ pub mod decode;
 pub mod edit;
 pub mod extract;
 pub mod failure;
+pub mod hidden_members;
 pub mod literal;
 pub mod log;
 pub mod reader;

@@ -1,6 +1,6 @@
 //! Reads engine events, as JSON Lines or `{"events": [...]}` (upstream: `sdk/go/common/apitype/events.go`).
 
-use super::preview::incomplete;
+use super::preview::{counts_more, incomplete};
 use super::step::{PreviewStep, Spelling, Steps};
 use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::common::builder::PlanBuilder;
@@ -64,14 +64,11 @@ fn lacks_steps<'d>(events: impl Iterator<Item = Cursor<'d>>) -> bool {
             }
         }
         let Some(summary) = event.get("summaryEvent") else { continue };
-        for op in ["create", "update", "replace", "delete"] {
-            let counted =
-                summary.get("resourceChanges").and_then(|counts| counts.get(op)?.json().parse().ok());
-            let [begun, done] = seen.remove(op).unwrap_or_default();
-            if counted > Some(begun.max(done)) {
-                return true;
-            }
+        let listed = |op: &str| seen.get(op).map_or(0, |[begun, done]| *begun.max(done));
+        if counts_more(summary.get("resourceChanges"), &listed) {
+            return true;
         }
+        seen.clear();
     }
     false
 }

@@ -15,6 +15,8 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
             .elements_of("steps")
             .filter_map(|step| PreviewStep::read(builder, step, Spelling::Preview))
             .collect();
+        report_missing_steps(builder, digest);
+
         let gone = refresh_deletions(&read, digest);
         for (index, step) in read.into_iter().enumerate() {
             if gone.contains(&index) || step.finds_drift(builder.source) {
@@ -33,6 +35,28 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     steps.push_changes(builder);
     builder.stacks.values_mut().for_each(|stack| stack.omits_unchanged = true);
     builder.report_plan_count(roots.len());
+}
+
+/// Whether a summary counts more changes of some operation than the input lists.
+pub fn counts_more(summary: Option<Cursor>, listed: &dyn Fn(&str) -> usize) -> bool {
+    ["create", "update", "replace", "delete"].into_iter().any(|op| {
+        let counted = summary.and_then(|counts| counts.get(op)?.json().parse().ok());
+        counted > Some(listed(op))
+    })
+}
+
+fn report_missing_steps(builder: &mut PlanBuilder, digest: Cursor) {
+    let ops: Vec<String> = digest.elements_of("steps").filter_map(|step| step.text_of("op")).collect();
+    let listed = |op: &str| ops.iter().filter(|each| *each == op).count();
+
+    let message = if digest.has("stdout") && !digest.has("steps") {
+        "a `PreviewResult` has no steps: pass its `stdout`, or the events that `onEvent` receives"
+    } else if counts_more(digest.get("changeSummary"), &listed) {
+        "the preview is incomplete: its summary counts more changes than it contains"
+    } else {
+        return;
+    };
+    builder.report(Code::PlanIncomplete, message, digest.span_of("changeSummary"));
 }
 
 /// Finds `delete` steps that precede a `create` of the same URN: a refresh found the object gone. The summary must

@@ -395,6 +395,7 @@ fn resource_change(
         dependencies: new.or(old).map(|state| state.dependencies.clone()).unwrap_or_default(),
         provider_change: changed_provider(builder, old, new),
         old_object: old_object(old),
+        is_removal_requested: old.is_some_and(|old| old.has(StateMark::External)),
         exported_values: exported_values(old),
         settings: Rc::new(settings(old, new)),
         values: ChangeValues::Pair(values),

@@ -45,6 +45,11 @@ pub const OTHER_REASONS: [(&str, &str); 3] = [
 /// The action reason that accompanies `replace_paths`.
 const CANNOT_UPDATE: &str = "replace_because_cannot_update";
 
+/// Whether the reason for forgetting an object is that of a `removed` block, rather than of `lifecycle.destroy = false`.
+pub fn is_removal_requested(reason: Option<&str>) -> bool {
+    reason.is_none_or(|reason| reason.starts_with("delete_because_no_"))
+}
+
 pub fn read(builder: &mut PlanBuilder, plans: &[Cursor]) {
     builder.read_stacks(&PROFILE, plans, read_stack);
     builder.report_plan_count(plans.len());
@@ -175,7 +180,10 @@ fn version(builder: &mut PlanBuilder, top: Cursor) {
         let message = "planning failed: this plan is incomplete and cannot be applied";
         builder.report(Code::PlanIncomplete, message, top.span_of("errored"));
     }
-    let actions = top.elements_of("action_invocations").filter_map(|action| action.text_of("address"));
+    let deferred =
+        top.elements_of("deferred_action_invocations").filter_map(|each| each.get("action_invocation"));
+    let actions =
+        top.elements_of("action_invocations").chain(deferred).filter_map(|action| action.text_of("address"));
     let actions: BTreeSet<String> = actions.map(|address| format!("`{address}`")).collect();
     if !actions.is_empty() {
         let actions = actions.into_iter().collect::<Vec<_>>().join(", ");
@@ -224,6 +232,7 @@ pub(super) fn resource(
         entry.secrets.extend(secrets::of_type(&entry.r#type).filter(may_occur));
     }
     let reason = resource.text_of("action_reason");
+    entry.is_removal_requested = is_removal_requested(reason.as_deref());
     entry.other_reasons = OTHER_REASONS
         .iter()
         .filter(|(name, _)| reason.as_deref() == Some(*name))

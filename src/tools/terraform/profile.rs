@@ -18,7 +18,6 @@ pub static PROFILE: ToolProfile = ToolProfile {
     late_read_reason: Some("read_because_dependency_pending"),
     plans_state: true,
     cascades_silently: false,
-    forgets_on_request: true,
     triggers_by_resource: true,
     ..ToolProfile::DEFAULT
 };

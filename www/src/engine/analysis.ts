@@ -261,7 +261,8 @@ export class Analysis implements ReactiveController {
     const settings = {
       ...settingsOf(host),
       reveal: this.revealed,
-      infersType: host.infersType && !this.isInferenceDismissed,
+      infersType: host.infersType,
+      isInferenceDismissed: this.isInferenceDismissed,
     };
     const opened = await savedReportIn(host.plan);
     if (!isLatest()) throw new Superseded();

@@ -46,11 +46,22 @@ export function settingsOf({ options, type, rules, oldIs, dialect }: Inputs) {
 }
 
 export type Settings = ReturnType<typeof settingsOf> &
-  Pick<Options, "facts"> & { reveal: readonly string[]; infersType?: boolean };
+  Pick<Options, "facts"> & {
+    reveal: readonly string[];
+    infersType?: boolean;
+    isInferenceDismissed?: boolean;
+  };
 
-export const pairOptions = ({ providerFacts, facts, infersType, ...options }: Settings) => ({
+export const pairOptions = ({
+  providerFacts,
+  facts,
+  infersType,
+  isInferenceDismissed = false,
+  ...options
+}: Settings) => ({
   ...options,
-  ...(providerFacts !== false && facts && { facts: infersType ? withInference(facts) : facts }),
+  ...(providerFacts !== false &&
+    facts && { facts: infersType ? withInference(facts, { onlyMasks: isInferenceDismissed }) : facts }),
 });
 
 /** The facts cannot be turned off for a plan, where they mask secrets. */

@@ -18,7 +18,8 @@ export function needsFacts(report: Report, settings: Settings): boolean {
   const { providerFacts, infersType, rules, type } = settings;
   if (isPlan(report)) return report.format !== "refused";
   if (providerFacts === false) return false;
-  if (infersType && rules === NO_RULES) return true;
+  // Even with rules, a fitting type masks its sensitive values.
+  if (infersType && (!type || rules === NO_RULES)) return true;
   if (isCustomType(type)) return statesType(report, settings);
   return Boolean(report.coverage?.type) || mayDifferInShape(report);
 }

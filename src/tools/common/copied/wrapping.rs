@@ -67,7 +67,10 @@ fn content(line: &str) -> &str {
 }
 
 fn is_indented(line: &str) -> bool {
-    ["  ", "-/+ ", "+/- "].iter().any(|start| line.starts_with(start)) || starts_with_marker(line)
+    ["  ", "-/+ ", "+/- ", "./+ ", "+/. ", " ./+ ", " +/. ", " . resource "]
+        .iter()
+        .any(|start| line.starts_with(start))
+        || starts_with_marker(line)
 }
 
 /// A change marker in the first columns, as in Pulumi's rows and in diff fences.

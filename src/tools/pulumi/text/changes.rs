@@ -74,6 +74,7 @@ impl RunConverter<'_> {
         change.stated = Some(stated(group));
         change.delete_event = Some(self.delete_event);
         change.old_object = self.old_object(group);
+        change.is_removal_requested = main.op == "discard";
         change.deposed = main.id.filter(|_| main.role() == StepRole::Old).map(str::to_owned);
         let mut urns = group.0.iter().filter_map(|step| step.urn);
         change.previous_address = urns.find(|urn| *urn != change.address).map(str::to_owned);

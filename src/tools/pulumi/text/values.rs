@@ -3,6 +3,7 @@
 use super::properties::{PrintedProperty, PropertyValue};
 use crate::model::ResourceChange;
 use crate::schema::Event;
+use crate::tools::common::hidden_members::add_hidden_members;
 use crate::tools::common::literal::{go_string, is_redacted};
 use crate::tools::common::text_plan::{SENSITIVE, UNKNOWN};
 use json_diff::json::quoted;
@@ -81,7 +82,10 @@ impl SideBuilder<'_> {
                 self.steps.push(Step::Key(key.to_owned()));
                 quoted(key) + ":"
             };
-            let values = self.member(entries, inherited);
+            let mut values = self.member(entries, inherited);
+            if is_list && children.len() > 1 && inherited.is_empty() && may_hide_members(&entries[0]) {
+                values.iter_mut().flatten().for_each(|json| add_hidden_members(json, sides[0].len()));
+            }
             self.steps.pop();
             self.skip_items(&mut sides, usize::from(is_list && values == [None, None]));
             for (side, value) in sides.iter_mut().zip(values) {
@@ -189,6 +193,12 @@ impl SideBuilder<'_> {
         self.decoded_depth = None;
         sides.map(|json| quoted(&json))
     }
+}
+
+/// An edited object lists either all of its unchanged members or none.
+fn may_hide_members(element: &PrintedProperty) -> bool {
+    let PropertyValue::Container { is_list: false, children, .. } = &element.value else { return false };
+    element.marker == "~" && children.iter().all(|child| !child.marker.is_empty())
 }
 
 /// Pulumi quotes JSON and YAML strings twice when only their formatting differs.

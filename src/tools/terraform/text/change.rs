@@ -9,7 +9,7 @@ use crate::model::address::without_instances;
 use crate::model::{OldObject, ResourceChange, Section, unmarked_copies};
 use crate::schema::{Action, Stated};
 use crate::tools::common::text_plan::TextPlan;
-use crate::tools::terraform::plan::OTHER_REASONS;
+use crate::tools::terraform::plan::{OTHER_REASONS, is_removal_requested};
 use crate::tools::terraform::profile::{PROFILE, UNKNOWN_ADDRESS};
 use crate::tools::terraform::secrets;
 use json_diff::path::Path;
@@ -30,6 +30,7 @@ pub fn from_header(plan: &mut TextPlan, header: &ResourceHeader, action: Action)
         stated: Some(Stated { action, reasons, order: header.order }),
         other_reasons: other_reasons.map(|(_, reason)| *reason).collect(),
         old_object: if action == Action::Forget { OldObject::Survives } else { OldObject::Managed },
+        is_removal_requested: is_removal_requested(header.reason),
         delete_event: None,
         values: plan.values(None, None),
         ..ResourceChange::new(&PROFILE, section, address.to_owned(), type_in(header.address).to_owned())

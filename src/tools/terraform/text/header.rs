@@ -127,6 +127,8 @@ impl<'t> ResourceHeader<'t> {
             self.previous_address = address.strip_suffix(')');
         } else if is_import_note(note) {
             self.is_imported = true;
+        } else if self.action == Some(Action::Forget) && note.contains("lifecycle.destroy") {
+            self.reason = Some("forgot_because_lifecycle_destroy_in_config");
         } else if is_module_note(note) {
             self.reason = Some("delete_because_no_module");
         } else if let Some((_, reason)) = NOTES.iter().find(|(ending, _)| note.ends_with(ending)) {

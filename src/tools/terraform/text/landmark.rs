@@ -59,6 +59,12 @@ impl<'t> Landmark<'t> {
         if line.len() < 6 || is_body_line(line) {
             return None;
         }
+        // The wrong code page turns `│` into other characters, such as `Γöé` or `???`.
+        let is_gutter = |character: char| !character.is_ascii() || matches!(character, ' ' | '?' | '|');
+        if let Some(summary) = line.trim_start_matches(is_gutter).strip_prefix("Error: ") {
+            return Some(Landmark::Error(summary));
+        }
+
         let sentence = line.trim_start_matches(['│', ' ', '*']);
         if sentence.starts_with(char::is_uppercase)
             && let Some(landmark) = Landmark::sentence(sentence)

@@ -6,11 +6,12 @@ use super::header::ResourceHeader;
 use super::landmark::Landmark;
 use super::run::{PlanRun, PlanTotals, RunStage, RunTracker};
 use super::wrappers;
-use crate::model::OldObject;
-use crate::schema::{Action, Confidence};
+use crate::model::{OldObject, ResourceChange, Section};
+use crate::schema::{Action, Confidence, Stated};
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::log::{LogLine, LogStream};
 use crate::tools::common::text_plan::TextPlan;
+use crate::tools::terraform::profile::PROFILE;
 use json_diff::diagnostic::Span;
 use json_diff::json::{self, Limits};
 
@@ -85,6 +86,7 @@ fn message(runs: &mut RunTracker, message: Cursor, span: Span) -> Option<()> {
         "apply_start" | "apply_progress" | "apply_complete" => {
             runs.check_applied(&message.text_of("@message").unwrap_or_default(), span);
         }
+        "outputs" => outputs(runs, message, span),
         "diagnostic" => {
             let diagnostic = message.get("diagnostic")?;
             let summary = diagnostic.text_of("summary")?;
@@ -99,6 +101,24 @@ fn message(runs: &mut RunTracker, message: Cursor, span: Span) -> Option<()> {
         _ => {}
     }
     Some(())
+}
+
+/// Only planned outputs have an action.
+fn outputs(runs: &mut RunTracker, message: Cursor, span: Span) {
+    for (name, output) in message.members_of("outputs") {
+        let action = match output.text_of("action").as_deref() {
+            None | Some("noop") => continue,
+            Some("create") => Action::Create,
+            Some("delete") => Action::Delete,
+            Some(_) => Action::Update,
+        };
+        let change = ResourceChange {
+            stated: Some(Stated::of(action)),
+            values: runs.plan.values(None, None),
+            ..ResourceChange::new(&PROFILE, Section::Output, name, "output".to_owned())
+        };
+        runs.add(change, span);
+    }
 }
 
 fn omits_forgotten(run: &PlanRun) -> bool {

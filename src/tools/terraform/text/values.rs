@@ -2,6 +2,7 @@
 
 use super::tree::{DiffEntry, DiffMark, DiffValue};
 use crate::schema::Event;
+use crate::tools::common::hidden_members::add_hidden_members;
 use crate::tools::common::literal::is_redacted;
 use crate::tools::common::text_plan::{SENSITIVE, UNKNOWN};
 use json_diff::json::push_quoted;
@@ -271,7 +272,8 @@ impl SideWriter {
 
     fn list(&mut self, entries: &[DiffEntry], is_truncated: bool, mask: SideMask, trail: &Trail) {
         self.push(mask, "[");
-        let (mut indexes, mut edited_partial) = ([0, 0], 0);
+        let mut indexes = [0, 0];
+        let has_several = entries.iter().filter(|entry| !entry.is_hidden()).count() > 1;
         for (position, entry) in entries.iter().enumerate().filter(|(_, entry)| !is_unknown_block(entry)) {
             if let DiffValue::Hidden(count) = entry.value {
                 trail.add_to(&mut self.facts.inexact_paths);
@@ -287,13 +289,13 @@ impl SideWriter {
                 Trail { is_sealed: true, ..*trail }
             };
             self.separate(sides);
-            let starts = self.lengths();
             self.expect_difference(std::slice::from_ref(entry), sides, &child, &|writer| {
                 writer.entry(entry, sides, &child);
             });
-            if entries.len() > 1 && is_partial(entry) {
-                let [old, new] = self.since(starts);
-                edited_partial += usize::from(word_hash(old) != word_hash(new));
+            if has_several && sides == BOTH && is_partial(entry) {
+                self.json.iter_mut().for_each(|json| add_hidden_members(json, position));
+                // A list has no member to add.
+                self.facts.is_redacted |= matches!(entry.value, DiffValue::List(_));
             }
             indexes = [indexes[0] + usize::from(sides[0]), indexes[1] + usize::from(sides[1])];
         }
@@ -305,8 +307,6 @@ impl SideWriter {
                 self.element(mask, OMITTED);
             }
         }
-        // Two elements that swap their visible attributes look reordered, although their hidden attributes stay in place.
-        self.facts.is_redacted |= mask == BOTH && edited_partial > 1;
         self.push(mask, "]");
     }
 
@@ -355,18 +355,4 @@ fn is_partial(entry: &DiffEntry) -> bool {
         return false;
     };
     entry.mark == DiffMark::Change && entries.iter().any(|child| child.is_hidden() || is_partial(child))
-}
-
-/// Hashes the keys and scalars of a value regardless of their order and type, by summing their FNV-1a hashes.
-fn word_hash(json: &str) -> u64 {
-    let (mut sum, mut word) = (0_u64, 0);
-    for byte in json.as_bytes() {
-        if let b'"' | b',' | b':' | b'[' | b']' | b'{' | b'}' = byte {
-            // Squaring keeps differences in the last byte from canceling out.
-            (sum, word) = (sum.wrapping_add(u64::wrapping_mul(word, word)), 0);
-        } else {
-            word = (word ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
-        }
-    }
-    sum
 }

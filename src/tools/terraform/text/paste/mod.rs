@@ -9,6 +9,7 @@ use super::landmark::{Landmark, is_fence, line_prefix};
 use super::wrappers::split_joined;
 use crate::tools::common::log::{LogLine, LogStream};
 use crate::tools::common::terminal::{strip_numbered, strip_timestamp};
+use json_diff::json::{self, Limits};
 use literals::unquoted_parts;
 use markup::Escaping;
 
@@ -19,6 +20,10 @@ const MAX_BYTES: usize = 256 * 1024;
 pub fn repair(streams: &[LogStream]) -> Option<Vec<LogStream<'static>>> {
     let mut lengths = streams.iter().flat_map(|stream| &stream.lines).map(|line| line.text.len() + 1);
     lengths.try_fold(MAX_BYTES, usize::checked_sub)?;
+    if streams.iter().all(is_json) {
+        return None;
+    }
+
     let repaired: Vec<_> = streams
         .iter()
         .map(|stream| LogStream { name: stream.name.clone(), lines: repair_lines(&stream.lines) })
@@ -27,6 +32,11 @@ pub fn repair(streams: &[LogStream]) -> Option<Vec<LogStream<'static>>> {
         old.lines.iter().map(|line| &*line.text).eq(new.lines.iter().map(|line| &*line.text))
     };
     (!streams.iter().zip(&repaired).all(is_same)).then_some(repaired)
+}
+
+fn is_json(stream: &LogStream) -> bool {
+    let lines: Vec<&str> = stream.lines.iter().map(|line| &*line.text).collect();
+    json::read(lines.join("\n").into_bytes(), Limits::default()).is_ok()
 }
 
 /// Claims the original of each repaired line that was understood.

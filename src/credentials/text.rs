@@ -4,7 +4,9 @@
 //! else after its line and all lines that may continue it.
 
 use super::generated::generated_words;
-use crate::secret_names::{NameKind, is_reference, is_secret_data, is_variable_name, is_variable_value};
+use crate::secret_names::{
+    NameKind, is_reference, is_secret_data, is_secure_type, is_variable_name, is_variable_value,
+};
 use json_diff::json;
 use std::ops::Range;
 
@@ -196,7 +198,7 @@ impl<'t> TextScanner<'t> {
         if kind >= NameKind::Header && self.named_lines.last() != Some(line) {
             self.named_lines.push(line.clone());
         }
-        let is_label = name == "kind" || is_variable_name(name);
+        let is_label = matches!(name, "kind" | "type" | "Type") || is_variable_name(name);
         if !kind.is_secret() && !is_label && !is_variable_value(name) && !is_secret_data(name) {
             return;
         }
@@ -208,9 +210,11 @@ impl<'t> TextScanner<'t> {
                 .take(MAX_NAME)
                 .take_while(|byte| byte.is_ascii_alphanumeric() || b"_.-/:".contains(byte));
             let value = &value[..length.count()];
-            if name != "kind" {
+            if is_secure_type(name, value) {
+                self.variables.push((item, NameKind::Credential));
+            } else if is_variable_name(name) {
                 self.variables.extend(Some((item, NameKind::of(value))).filter(|(_, kind)| kind.is_secret()));
-            } else if matches!(value, "Secret" | "SecretList") {
+            } else if name == "kind" && matches!(value, "Secret" | "SecretList") {
                 self.manifests.push(self.document);
             }
         } else {

@@ -1,7 +1,7 @@
 //! Finds the credentials and the copies of secrets in a value and in the documents embedded in it, and replaces them.
 
-use super::credentials::{FoundCredential, credentials};
 use super::generated::{generated_words, is_base64};
+use super::text::{FoundCredential, credentials};
 use crate::memo::TextMemo;
 use crate::normalize::{base64_decoded, is_empty};
 use crate::secret_names::{NameKind, is_secret_name};

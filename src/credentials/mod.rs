@@ -1,0 +1,9 @@
+//! Finds the credentials that no tool has marked, by their names and their form.
+
+mod generated;
+mod search;
+mod text;
+
+pub use generated::{generated_words, is_base64};
+pub use search::{CredentialSearch, credentials_in, decoded, may_hold_secret};
+pub use text::url_passwords;

@@ -1,0 +1,49 @@
+//! Decides whether it is safe to apply a resource's dependencies first. A targeted apply includes all that they depend on in turn.
+
+use crate::model::Section;
+use crate::plan::{CausalAttribute, ReviewedPlan};
+use crate::schema::Action;
+
+impl ReviewedPlan {
+    /// Whether a resource depends on a destructive change, or may do so through references that the input omits.
+    pub fn waits_for_destruction(&self, index: usize) -> bool {
+        self.waits_for_destruction.get_or_init(|| self.find_waiting())[index]
+    }
+
+    fn find_waiting(&self) -> Vec<bool> {
+        let changes = self.changes();
+        let is_destroyed = |index: &usize| {
+            changes[*index].section == Section::Planned
+                && matches!(self.happens(*index), Action::Replace | Action::Delete)
+        };
+        let mut pending: Vec<usize> = (0..changes.len()).filter(is_destroyed).collect();
+        let certain: Vec<usize> =
+            pending.iter().copied().filter(|index| !self.has_only_unknown_causes(*index)).take(2).collect();
+
+        let mut is_waiting = vec![false; changes.len()];
+        for (index, change) in changes.iter().enumerate() {
+            let omits_references = change.has_elided_values()
+                || (change.tool.plans_state && change.written.is_none())
+                || !change.open_references.is_empty();
+            if omits_references && certain.iter().any(|other| *other != index) {
+                is_waiting[index] = true;
+                pending.push(index);
+            }
+        }
+
+        while let Some(index) = pending.pop() {
+            for user in self.inputs.graph.users(index) {
+                if !is_waiting[user] {
+                    is_waiting[user] = true;
+                    pending.push(user);
+                }
+            }
+        }
+        is_waiting
+    }
+
+    fn has_only_unknown_causes(&self, index: usize) -> bool {
+        let causes = self.causal_attributes(index as u32);
+        !causes.is_empty() && causes.iter().all(CausalAttribute::is_unknown)
+    }
+}
