@@ -181,6 +181,22 @@ const volume = (name, action, side) =>
 /** Inputs that are rendered too, with the sizes that suit them. */
 const REPORTS = [
   [
+    [750, 1_500, 3_000],
+    {
+      "one list, shuffled, every element changed": (keys) =>
+        planOf([
+          replaced(
+            0,
+            `{"name":${list(keys, element(same))}}`,
+            `{"name":${list(
+              shuffled(keys),
+              element((key) => -key - 1),
+            )}}`,
+          ),
+        ]),
+    },
+  ],
+  [
     [75, 150, 300],
     {
       "alike renames, each compared with every other": (keys) =>

@@ -51,7 +51,6 @@ export const CAUSES = {
   },
   KeyChanged: ({ old, new: now }) => ({
     text: `Change ${code(now)} back to ${code(old)}.`,
-    cost: "A `moved` block alone does not help, because names derive from the key.",
   }),
   ModuleRemoved: ({ module }) => ({ text: `Restore ${code(module)} in the configuration.` }),
   SourceChanged: ({ sources, value, words: [old, now], hasWords, restored: [path, previous] }) => {

@@ -4,6 +4,7 @@ import type { Edit, FixedProperty } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
 import { jsonTree, MAX_DEPTH } from "../text/json-tree.js";
 import { type Syntax, valueIn, YAML } from "../text/literals.js";
+import { firstSegments } from "../text/path-syntax.js";
 import { code, namesIn, pathOf } from "../text/phrases.js";
 import { joined } from "../text/strings.js";
 import type { AdviceContext, Wording } from "./template.js";
@@ -86,7 +87,9 @@ const isElement = ({ steps }: FixedProperty): boolean => typeof steps.at(-1) ===
 
 function attributeNames(properties: FixedProperty[]): string {
   const whole = properties.map((each) =>
-    isElement(each) ? { ...each, steps: each.steps.slice(0, -1) } : each,
+    isElement(each)
+      ? { ...each, steps: each.steps.slice(0, -1), label: each.label && firstSegments(each.label, -1) }
+      : each,
   );
   return namesIn([...new Map(whole.map((each) => [pathOf(each), each])).values()]);
 }
@@ -107,7 +110,9 @@ function inlineAssignment(property: FixedProperty, syntax: Syntax): string[] {
   if (isElement(property) || property.form === "block") return [];
   const { steps } = property;
   const start = steps.map((step) => typeof step === "string").lastIndexOf(false) + 1;
-  const block = pathOf({ ...property, steps: steps.slice(0, steps[start - 1] === 0 ? start - 1 : start) });
+  const block = property.label
+    ? firstSegments(property.label, start)
+    : pathOf({ ...property, steps: steps.slice(0, steps[start - 1] === 0 ? start - 1 : start) });
   const name = pathOf({ ...property, steps: steps.slice(start) });
   return inlineValue(property, syntax).map(
     (value) => `${code(`${name} = ${value}`)}${block && ` in ${code(block)}`}`,

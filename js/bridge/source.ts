@@ -18,7 +18,7 @@ export interface FieldSource {
   /** Stored outside `cache`, because views read it many times for every resource. */
   assessed?: Assessment;
   analysis?: AnalysisRow | undefined;
-  mainFindings?: MainFindings | undefined;
+  mainFindings?: Finding[] | undefined;
   format: Format;
   stack?: Stack | undefined;
   /** The options, for a pair of documents. */
@@ -52,16 +52,13 @@ export const groupingKeys = (resource: Resource): GroupingKeys | null =>
 export const adviceOf = (resource: Resource): Advice[] =>
   handleOf(resource).use((held) => held.fixes(resource.id)) as Advice[];
 
-type MainFindings = [findings: Finding[], omitted: number];
-
-/** Returns a resource's findings, and the number of consequences that the core left out. It keeps those that are causes. */
-export function mainFindings(resource: Resource): MainFindings {
+/** Returns a resource's findings, perhaps without those that are consequences of another change. */
+export function mainFindings(resource: Resource): Finding[] {
   const source = isLive(resource) ? sourceOf(resource) : undefined;
   if (source === undefined || source.options !== undefined || "findings" in (source.cache ?? {}))
-    return [resource.findings, 0];
-  const kept = () =>
-    [...resource.because, ...resource.securityChanges].flatMap(({ path }) => path ?? []).join("\n");
-  source.mainFindings ??= source.handle.use((held) => held.mainFindings(source.id, kept())) as MainFindings;
+    return resource.findings;
+
+  source.mainFindings ??= source.handle.use((held) => held.mainFindings(source.id)) as Finding[];
   return source.mainFindings;
 }
 

@@ -27,6 +27,7 @@ const COMPARED = {
   suggested: "SuggestedOutcomes",
   findings: "Array<Finding>",
   groups: "Array<Group>",
+  rows: "Array<DiffRow> | undefined",
   coverage: "Coverage | undefined",
   conclusion: "Conclusion | undefined",
 } satisfies FieldTypes<ComparedResource>;

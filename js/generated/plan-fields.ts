@@ -6,7 +6,7 @@ import type { PlanFields } from "./types.js";
 export const FIELDS_TOGETHER = ["because", "parents", "avoidedByMoves", "securityChanges"] as const;
 
 /** The fields that the core returns one at a time, by position. */
-export const SEPARATE_FIELDS = ["values", "conversation"] as const;
+export const SEPARATE_FIELDS = ["objectName", "values", "successorRows", "conversation"] as const;
 
 /** Assigns the values that a resource has if there is nothing to report. */
 export function withDefaultFields<Target extends object>(target: Target): Target & PlanFields {
@@ -15,7 +15,9 @@ export function withDefaultFields<Target extends object>(target: Target): Target
   fields.parents = [];
   fields.avoidedByMoves = false;
   fields.securityChanges = [];
+  fields.objectName = null;
   fields.values = [];
+  fields.successorRows = null;
   fields.conversation = [];
   return fields;
 }

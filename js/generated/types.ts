@@ -259,6 +259,16 @@ candidates?: Array<string>, };
  */
 export type Confidence = "certain" | "likely" | "none";
 
+export type ContextValue = { 
+/**
+ * The path inside the element.
+ */
+path: string, 
+/**
+ * The value as JSON.
+ */
+text: string, };
+
 /**
  * A resource's differences, counted by class. Every property of a created or deleted resource counts as real.
  */
@@ -412,6 +422,35 @@ export type Dialect = "json" | "pulumi";
 export type DiffKind = "add" | "add-replace" | "delete" | "delete-replace" | "update" | "update-replace";
 
 /**
+ * One change as a report shows it. Unlike findings, rows pair list elements by content, and look inside JSON strings.
+ */
+export type DiffRow = { 
+/**
+ * The path for display, such as `parameter[name="rds.force_ssl"].value`. `[?]` is an index that the input omits.
+ */
+label: string, 
+/**
+ * The path with the indexes of the new value, or for a removed element those of the old one.
+ */
+path: string, 
+/**
+ * The path of the list or string that was compared again. Absent if the row is the finding or group at `path`.
+ */
+within?: string, kind: ChangeKind, old: ShownValue | null, new: ShownValue | null, class: Classification, cause: Cause, reallyChanges: ReallyChanges, evidence: Evidence | null, forcesReplace: boolean, 
+/**
+ * Whether the new value is unknown only because the provider computes it.
+ */
+computed: boolean, 
+/**
+ * Unchanged values that identify the enclosing list elements, outermost first.
+ */
+context?: Array<ElementContext>, 
+/**
+ * The elements that move, if the row stands for the order of a list.
+ */
+moves?: Array<ElementMove>, };
+
+/**
  * An edit that sets attributes to their values in state.
  */
 export type Edit = { properties: Array<FixedProperty>, 
@@ -467,6 +506,24 @@ name: string, };
 export type EditSourceKind = "value" | "data" | "argument" | "module";
 
 export type EditedInput = { module: string, name: string, };
+
+/**
+ * Unchanged settings of a list element.
+ */
+export type ElementContext = { 
+/**
+ * The element's path.
+ */
+element: string, values: Array<ContextValue>, };
+
+/**
+ * A list element that changes its place among the others.
+ */
+export type ElementMove = { 
+/**
+ * Such as `[name="web"]`. Null if no value identifies the element.
+ */
+selector: string | null, from: number, to: number, };
 
 /**
  * The format of an embedded document.
@@ -635,7 +692,11 @@ recorded: string | null,
 /**
  * The whole path, with list indexes.
  */
-steps: Array<PathStep>, form: PropertyForm, 
+steps: Array<PathStep>, 
+/**
+ * The path for prose, if a selector replaces an index.
+ */
+label: string | null, form: PropertyForm, 
 /**
  * Whether the state has no value or block, so that restoring it means removing it.
  */
@@ -1048,9 +1109,17 @@ avoidedByMoves: boolean,
  */
 securityChanges: Array<SecurityChange>, 
 /**
- * For a create or delete, the attributes that are not null. Empty for other actions, and if the input omits them.
+ * The object's name attribute, such as a database's identifier. Null if it has none, is masked or does not change.
+ */
+objectName: string | null, 
+/**
+ * For a create, a delete or the read of a policy document, the attributes that are not null. Empty for other actions, and if the input omits them.
  */
 values: Array<AttributeValue>, 
+/**
+ * The differences to the resource that takes this one's place under another address, key or index. Null if none does.
+ */
+successorRows: Array<DiffRow> | null, 
 /**
  * The provider RPC trace, in call order. Empty unless the input is a `PULUMI_DEBUG_GRPC` log.
  */

@@ -38,6 +38,7 @@ const LAZY = {
   suggested: ({ handle, id }) => handle.use((held) => held.suggested(id)),
   proposed: (_, resource) => (resource as Resource).suggested,
   findings: ({ handle, id }) => aliasFindings(handle.use((held) => held.findings(id))),
+  rows: ({ handle, id }) => JSON.parse(handle.use((held) => held.rows(id))) as unknown,
   coverage: ({ handle, id }) => handle.use((held) => held.coverage(id)),
   conclusion: ({ handle, id }) => handle.use((held) => held.conclusion(id)),
   spellings: ({ handle, id }) => handle.use((held) => held.spellings(id)),
@@ -122,7 +123,7 @@ const ASSESSED_FIELDS: SharedProperties = ["impact", "atStake"].map((name, index
   },
 ]);
 export const VERDICT_FIELDS = lazy(["detailedDiff"]);
-const COMPARED_FIELDS = lazy(["reallyChanges", "suggested", "findings", "groups"]);
+const COMPARED_FIELDS = lazy(["reallyChanges", "suggested", "findings", "groups", "rows"]);
 export const RESOURCE_FIELDS = [
   ...COMPARED_FIELDS,
   ...lazy(["affects"]),

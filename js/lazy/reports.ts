@@ -60,6 +60,7 @@ const UNREAD: ComparedResource = {
   suggested: { certain: OPEN, likely: OPEN },
   findings: [],
   groups: [],
+  rows: [],
 };
 
 /** Builds the report for a pair of documents, taking ownership of the handle. */

@@ -26,6 +26,7 @@ export const unchangedPair = (type: string, unchanged: number): ComparedResource
   suggested: { certain: noOp(), likely: noOp() },
   findings: [],
   groups: [],
+  rows: [],
 });
 
 /** Builds the resource in one literal, so that its fields are allocated at once. */
@@ -63,6 +64,7 @@ export function unchangedResource(
     suggested,
     findings: [],
     groups: [],
+    rows: [],
     affects: NO_AFFECTS,
     impact: NO_IMPACT,
     atStake: null,

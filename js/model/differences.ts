@@ -38,7 +38,7 @@ export const differenceOf = (finding: Finding): Difference => ({
 const commonFields = ({ path, forcesReplace }: Finding | Group) => ({ path, forcesReplace });
 
 /** Lower ranks are shown first. */
-export const displayRank = (difference: Difference) =>
+export const displayRank = (difference: Pick<Difference, "forcesReplace" | "class">) =>
   difference.forcesReplace ? 0 : CLASS_RANK[difference.class];
 
 const CLASS_RANK = { real: 1, unknown: 1, masked: 1, spurious: 2, ignored: 2 } satisfies Record<

@@ -6,6 +6,7 @@ import type {
   Conclusion,
   Coverage,
   Diagnostic,
+  DiffRow,
   Finding,
   FindingDetail,
   Format,
@@ -55,6 +56,8 @@ export interface Resource extends ResourceFields, Readonly<PlanFields> {
   readonly affects: Affects;
   /** Lists and maps whose findings share one cause, such as reordering. */
   readonly groups: Group[];
+  /** The diff as reports show it. Absent from reports that were saved before 0.6.0 or shared without values. */
+  readonly rows?: DiffRow[];
   /** Rule and fact coverage of the keys that differ. Absent in plans, and in reports from earlier releases. */
   readonly coverage?: Coverage;
   /** The verdict on two documents as reports show it, with its reasons and a fix. Absent where `coverage` is, and in reports from 0.3.0. */

@@ -8,6 +8,12 @@ export const SEGMENT = /* @__PURE__ */ new RegExp(
   "gs",
 );
 
+export const segmentsOf = (path: string): string[] => path.match(SEGMENT) ?? [];
+
+/** A negative count drops segments from the end. */
+export const firstSegments = (path: string, count: number): string =>
+  segmentsOf(path).slice(0, count).join("");
+
 /** Captures the key and the value of one `key=value` in a list selector. Either may be quoted. */
 export const SELECTOR_MEMBER = /* @__PURE__ */ new RegExp(
   `(${STRING}|[^"=, ][^"=,]*)=(${STRING}|[^,]*)`,

@@ -34,4 +34,4 @@ export function pathOf(
 export const namesIn = (properties: readonly FixedProperty[]): string =>
   properties.length === 0
     ? "the changed attributes"
-    : codeList(properties.map((property) => pathOf(property)));
+    : codeList(properties.map((property) => property.label ?? pathOf(property)));

@@ -24,11 +24,14 @@ import type {
 
 export const RESOLVED_TITLE = "No longer planned";
 
-const DATA_LOSS = { no: "", unknown: "", possible: ", possible data loss", yes: ", data loss" };
+const DATA_LOSS = { no: "", unknown: "", possible: "possible data loss", yes: "data loss" };
+
+export const dataLossCaption = ({ dataLoss }: ResourceHeading): string =>
+  DATA_LOSS[dataLoss] ?? `data loss: ${dataLoss}`;
 
 /** For example "replace, data loss". */
-export const actionCaption = ({ label, dataLoss }: ResourceHeading): string =>
-  label + (DATA_LOSS[dataLoss] ?? `, data loss: ${dataLoss}`);
+export const actionCaption = (heading: ResourceHeading): string =>
+  [heading.label, dataLossCaption(heading)].filter(Boolean).join(", ");
 
 /** The marker of an attribute that forces replacement. */
 export const forcingCaption = (isPossible = false): string =>
@@ -55,6 +58,18 @@ export function diagnosisCaption({ notable, label, old, new: now }: AttributeVie
   const hasTypes = old && now && old.type !== now.type && ![old.type, now.type].includes("null");
   return label.charAt(0).toLowerCase() + label.slice(1) + (hasTypes ? `: ${old.type} -> ${now.type}` : "");
 }
+
+export const CONTEXT_MARKER = "with";
+
+/** The context of the list elements whose last row this is, innermost first. */
+export function contextCaptions({ context = [] }: AttributeView, next: AttributeView | undefined): string[] {
+  const ending = context.filter(({ element }) => !next?.context?.some((each) => each.element === element));
+  return ending.map(({ text }) => `${CONTEXT_MARKER} ${text}`).reverse();
+}
+
+/** The object's name in quotes. May be empty. */
+export const nameCaption = ({ objectName }: ResourceHeading): string =>
+  objectName === undefined ? "" : JSON.stringify(objectName);
 
 export const hiddenCaption = ({ hidden }: Pick<ChangeView, "hidden">): string =>
   hidden.length === 0 ? "" : `(hidden attributes: ${hidden.map(({ text }) => text).join(", ")})`;

@@ -28,6 +28,8 @@ const LIMITS = {
   securityLines: 1_000,
   /** Modified keys of two documents. */
   pairAttributes: 500,
+  /** Elements that move within one list. */
+  moves: 3,
   /** Notes with the same code. */
   diagnostics: 3,
   /** Consecutive changed characters. */

@@ -82,7 +82,6 @@ function stackSections(
       headline,
       ...sectionRows(contents, outlines.get(name) ?? outlineOf([], []), {
         verbose,
-        report,
         tool,
         isQuestion: isSmall,
         isFragment,

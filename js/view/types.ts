@@ -83,6 +83,8 @@ export interface ResourceHeading {
   name: string;
   stack: string;
   action: Action;
+  /** The object's own name, if neither its address nor its rows show it. */
+  objectName?: string;
   /** Terraform's symbol, such as `-/+`. */
   symbol: string;
   /** For example "replace", "destroy", "may update" or "replaced". */
@@ -124,7 +126,7 @@ export interface CascadeNode extends ResourceSet {
   depth: number;
   /** Whether it is only another parent of a dependent, and changes for a different cause. */
   isExternal: boolean;
-  /** Its own edits, which force nothing. */
+  /** Its own edits. */
   attributes: AttributeView[];
   /** Whether a report without a graph only counts it, under its module. */
   isRolledUp: boolean;
@@ -149,6 +151,8 @@ export interface CascadeView {
   /** The number of dependents without a node. */
   omitted: number;
   modules: ModuleTotal[];
+  /** The folded rows of all dependents. */
+  hidden: HiddenCount[];
   /** Further dependents, which have their row elsewhere in the report. May be empty. */
   elsewhere: RichText;
 }
@@ -194,6 +198,8 @@ export interface EditView {
   /** For example "Forces replacement of 3 resources". */
   caption: string;
   shifts: Truncated<ShiftView>;
+  /** The resources that are created under a new key. */
+  created: Truncated<ResourceHeading>;
   /** The old and new addresses of a rename. Empty if the heading implies them. */
   moves: Truncated<{ from: string; to: string }>;
 }
@@ -231,6 +237,8 @@ export interface ShiftView {
   to: string;
   /** An attribute that identifies it, as `name = "web"`. May be empty. */
   value: string;
+  /** Its own edits. */
+  attributes: AttributeView[];
 }
 
 export interface HiddenCount {
@@ -281,8 +289,10 @@ export interface AttributeView {
   new: ValueView | null;
   /** A line diff to show instead of `old` and `new`, for scripts, policies and large collections. */
   lines: DiffLine[] | null;
-  /** Replaces both values, for example "12 items, reordered". */
+  /** Replaces both values, if `path` lists several attributes. */
   summary?: string;
+  /** Unchanged values of the enclosing list elements, outermost first, such as `protocol = "tcp"`. */
+  context?: { element: string; text: string }[];
   forcesReplacement: boolean;
   /** Set if the replacement that the attribute forces is only possible. */
   isPossible?: boolean;

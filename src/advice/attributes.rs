@@ -202,12 +202,18 @@ impl<'a> Selection<'a> {
     pub fn properties(&self) -> Vec<FixedProperty> {
         let mut properties = Vec::new();
         for attribute in &self.attributes {
-            push_new(
-                &mut properties,
-                ignored_property(self.changed.change, &self.changed.reviewed, attribute.path()),
-            );
+            let property = ignored_property(self.changed.change, &self.changed.reviewed, attribute.path());
+            push_new(&mut properties, self.labeled(property));
         }
         properties
+    }
+
+    /// Names a property as the diff does.
+    pub fn labeled(&self, property: FixedProperty) -> FixedProperty {
+        let path = Path(property.steps.iter().map(|step| step.0.clone()).collect());
+        let inside = self.attributes.iter().find(|attribute| path.contains(attribute.path()));
+        let label = inside.and_then(|attribute| self.changed.reviewed.label_of(&attribute.difference, &path));
+        FixedProperty { label, ..property }
     }
 
     /// The knowledge base's reasons for the causes.

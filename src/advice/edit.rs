@@ -27,6 +27,11 @@ pub fn restore(selected: &Selection) -> Edit {
         paths.extend(related_changes(reviewed, &plan.analysis(index).differences, attributes));
     }
 
+    // An index names no element in a list whose elements move.
+    for list in reviewed.mispaired_paths(&plan.analysis(index).differences) {
+        paths.iter_mut().filter(|path| list.contains(path)).for_each(|path| path.clone_from(&list));
+    }
+
     // An undo names only what was edited. A fix for a spurious change is code to paste, which has to be complete.
     let is_undo = !selected.are_spurious();
     let value_at = |path: &Path| {
@@ -42,7 +47,7 @@ pub fn restore(selected: &Selection) -> Edit {
     let mut assigned: Vec<Path> = Vec::new();
     for (path, form) in assignments {
         if !assigned.contains(&path) {
-            edit.properties.push(FixedProperty::new(&path.0, form, value_at(&path)));
+            edit.properties.push(selected.labeled(FixedProperty::new(&path.0, form, value_at(&path))));
             assigned.push(path);
         }
     }
@@ -193,8 +198,9 @@ fn has_unchanged_parts(reviewed: &ReviewedResource, path: &Path) -> bool {
         return is_json || text.trim().contains('\n');
     }
 
+    let has_objects = old.descendants(before).any(|node| old.kind(node) == NodeKind::Map);
     let [before, after] = [KnownValue::at(old, before), KnownValue::at(new, after)];
-    let is_scalar_or_reordered = before.texts == after.texts;
+    let is_scalar_or_reordered = !has_objects && before.texts == after.texts;
     let stays = |text: &String| after.texts.binary_search(text).is_ok();
     let has_document = before.texts.iter().any(|text| text.trim().contains('\n'));
     has_document || (!is_scalar_or_reordered && before.texts.iter().any(stays))

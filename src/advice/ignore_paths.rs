@@ -17,6 +17,10 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
     }
     let is_addressable = |length: &usize| match &path.0[*length] {
         Step::Key(_) => !has_blocks || !ATTRIBUTES.is_untyped(&change.r#type, &path.first_name()),
+        Step::Index(_) if reviewed.omits_indexes(&Path(path.0[..*length].to_vec())) => {
+            // A set is cut off below, with its caveat.
+            reviewed.is_set(&Path(path.0[..*length].to_vec()))
+        }
         // A replace path stops at a set, whose elements have no index.
         Step::Index(_) => {
             !has_blocks || !change.replace_paths.iter().any(|forcing| forcing.0 == path.0[..*length])
@@ -29,11 +33,7 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
     while matches!(steps.as_slice(), [_, .., Step::Index(_)]) {
         steps.pop();
     }
-    let is_set = |length: &usize| {
-        let list = Path(steps[..*length].to_vec());
-        reviewed.knowledge().set_block(&list).is_some()
-            || reviewed.type_facts.as_ref().is_some_and(|facts| facts.is_set(&list))
-    };
+    let is_set = |length: &usize| reviewed.is_set(&Path(steps[..*length].to_vec()));
     let mut lists = (1..steps.len()).filter(|length| matches!(steps[*length], Step::Index(_)));
     if has_blocks && let Some(length) = lists.find(is_set) {
         return FixedProperty::new(&steps[..length], PropertyForm::Block, None);

@@ -24,12 +24,9 @@ impl PlanAdvice {
         let mut causes = Vec::new();
         for cause in plan.causes() {
             let subject = Subject::new(plan, cause.forces[0] as usize);
-            let advice = if plan.has_happened(subject.change) {
-                None
-            } else {
-                rules::causes::advise(&subject, &cause)
-            };
-            causes.push((cause, Vec::from_iter(advice)));
+            let advice =
+                if plan.has_happened(subject.change) { None } else { rules::causes::advise(&subject, cause) };
+            causes.push((cause.clone(), Vec::from_iter(advice)));
         }
         let supersession = Supersession::new(plan.changes().len(), &causes);
         PlanAdvice { causes, supersession, unconfirmed: UnconfirmedMoves::default(), roots: BTreeMap::new() }

@@ -5,7 +5,7 @@
 
 use super::comparison::Comparison;
 use crate::plan::ReviewedPlan;
-use crate::schema::{AttributeValue, Because, Link, ProviderCall, SecurityChange};
+use crate::schema::{AttributeValue, Because, DiffRow, Link, ProviderCall, SecurityChange};
 #[cfg(any(test, target_family = "wasm"))]
 use serde::Serialize;
 
@@ -70,8 +70,12 @@ plan_fields! {
         security_changes(security_changes): Vec<SecurityChange> = |plan, id| plan.analysis(id as usize).security.clone();
     }
     separate {
-        /// For a create or delete, the attributes that are not null. Empty for other actions, and if the input omits them.
+        /// The object's name attribute, such as a database's identifier. Null if it has none, is masked or does not change.
+        object_name(object_name): Option<String> = ReviewedPlan::object_name;
+        /// For a create, a delete or the read of a policy document, the attributes that are not null. Empty for other actions, and if the input omits them.
         values(values): Vec<AttributeValue> = ReviewedPlan::attribute_values;
+        /// The differences to the resource that takes this one's place under another address, key or index. Null if none does.
+        successor_rows(successor_rows): Option<Vec<DiffRow>> = ReviewedPlan::successor_rows;
         /// The provider RPC trace, in call order. Empty unless the input is a `PULUMI_DEBUG_GRPC` log.
         conversation(conversation): Vec<ProviderCall> = ReviewedPlan::conversation;
     }

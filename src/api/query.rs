@@ -9,12 +9,10 @@ use crate::plan::ReviewedPlan;
 use crate::report::{FindingFilter, Redact, ReviewedPair, ReviewedResource, coverage};
 use crate::rules::WrittenRule;
 use crate::schema::{
-    Affects, ChangedProperty, Conclusion, Coverage, Diagnostic, Finding, FindingDetail, Group, GroupingKeys,
-    Impact, PlanCause, PropertyDiff, ReallyChanges, Report, Resource, Stake, SuggestedOutcomes, UnlistedKeys,
-    UnlistedKind, ValueChange,
+    Affects, ChangedProperty, Conclusion, Coverage, Diagnostic, DiffRow, Finding, FindingDetail, Group,
+    GroupingKeys, Impact, PlanCause, PropertyDiff, ReallyChanges, Report, Resource, Stake, SuggestedOutcomes,
+    UnlistedKeys, UnlistedKind, ValueChange,
 };
-use std::cell::Cell;
-use std::collections::BTreeSet;
 
 impl Comparison {
     /// Returns the first equal values that differ only in notation, such as `2.0` and `2`.
@@ -159,22 +157,17 @@ impl Comparison {
         self.findings_where(resource, &|_| true)
     }
 
-    /// Like [`findings`](Self::findings), but only counts the consequences of another change in a plan, which are most of a
-    /// replacement's findings. Those at a path or in a property in `kept`, and those of `tags`, which another attribute may mirror, are
-    /// still listed.
-    pub fn main_findings(&self, resource: u32, kept: &BTreeSet<&str>) -> (Vec<Finding>, u32) {
-        let omitted = Cell::new(0);
-        let findings = self.findings_where(resource, &|difference| {
-            let is_wanted = difference.consequence.is_none() || {
-                let path = difference.path.to_string();
-                path.starts_with("tags")
-                    || kept.contains(path.as_str())
-                    || kept.contains(difference.property().as_str())
-            };
-            omitted.set(omitted.get() + u32::from(!is_wanted));
-            is_wanted
-        });
-        (findings, omitted.get())
+    /// Like [`findings`](Self::findings), but without the consequences of another change, which are most of a replacement's findings.
+    pub fn main_findings(&self, resource: u32) -> Vec<Finding> {
+        self.findings_where(resource, &|difference| difference.consequence.is_none())
+    }
+
+    /// Computes the rows of a resource's diff; empty for an unknown ID.
+    pub fn rows(&self, resource: u32) -> Vec<DiffRow> {
+        match self.read_plan(resource, |plan, id| Some(plan.rows(id))) {
+            Some(rows) => rows,
+            None => self.read(resource, ReviewedResource::pair_rows),
+        }
     }
 
     fn findings_where(&self, resource: u32, is_wanted: FindingFilter) -> Vec<Finding> {

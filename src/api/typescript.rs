@@ -3,10 +3,10 @@
 use super::plan_fields::PlanFields;
 use crate::advice::Advice;
 use crate::schema::{
-    Action, Affects, ChangedProperty, Conclusion, Coverage, DetectedFormat, Diagnostic, Dialect, Finding,
-    FindingDetail, FixKind, FixWhen, Group, Impact, LimitOptions, OldIs, Override, PlanCause, PropertyDiff,
-    ReallyChanges, Report, Stake, SuggestedOutcomes, ThreeWayPolicy, UnlistedKeys, UnlistedKind, ValueChange,
-    WordDescription,
+    Action, Affects, ChangedProperty, Conclusion, Coverage, DetectedFormat, Diagnostic, Dialect, DiffRow,
+    Finding, FindingDetail, FixKind, FixWhen, Group, Impact, LimitOptions, OldIs, Override, PlanCause,
+    PropertyDiff, ReallyChanges, Report, Stake, SuggestedOutcomes, ThreeWayPolicy, UnlistedKeys,
+    UnlistedKind, ValueChange, WordDescription,
 };
 use std::collections::BTreeMap;
 use std::env;
@@ -109,7 +109,7 @@ fn the_generated_typescript_is_current() {
     let mut types = Declarations::default();
     visit!(types:
         Report PlanFields PlanCause Affects Impact Stake FixKind FixWhen ReallyChanges SuggestedOutcomes PropertyDiff Finding Group
-        FindingDetail UnlistedKind UnlistedKeys ChangedProperty ValueChange Coverage Conclusion Diagnostic
+        DiffRow FindingDetail UnlistedKind UnlistedKeys ChangedProperty ValueChange Coverage Conclusion Diagnostic
     );
     let shapes: String = types.0.values().map(|declaration| shape(declaration)).collect();
     assert_generated("js/generated/shapes.ts", &format!("export const SHAPES = {{\n{shapes}}};\n"));

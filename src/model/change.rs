@@ -85,6 +85,12 @@ pub struct ResourceChange {
     pub inexact_paths: Vec<Path>,
     /// Paths whose printed value contains a placeholder such as `xxxx`.
     pub redacted_paths: Vec<Path>,
+    /// Lists of blocks beside hidden blocks, which text counts without saying where they are.
+    pub unindexed_paths: Vec<Path>,
+    /// Lists, and documents with lists, of which text omits some elements.
+    pub abridged_paths: Vec<Path>,
+    /// The whole live and desired resource, if `values` has only the changed paths.
+    pub states: Option<[Span; 2]>,
     /// Whether text lists every attribute that is set, as it does for a deletion.
     pub lists_all_attributes: bool,
     /// Whether text lists every top-level block, although it hides unchanged attributes.
@@ -336,6 +342,9 @@ impl ResourceChange {
             inexact_paths: Vec::new(),
             is_redacted: false,
             redacted_paths: Vec::new(),
+            unindexed_paths: Vec::new(),
+            abridged_paths: Vec::new(),
+            states: None,
             lists_all_attributes: false,
             lists_all_blocks: false,
             ignore_changes: Vec::new(),

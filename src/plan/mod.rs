@@ -29,7 +29,7 @@ pub use values::resource_values::ResourceValues;
 
 use crate::model::{Plan, ResourceChange, Section};
 use crate::report::ReviewedResource;
-use crate::schema::{Action, Affects, Outcome, Resource, SuggestedOutcomes};
+use crate::schema::{Action, Affects, Outcome, PlanCause, Resource, SuggestedOutcomes};
 use crate::secrets::SecretTexts;
 use analysis::analyzed::{CascadeVerdict, ResourceAnalysis};
 use evaluate::fixpoint::PlanInputs;
@@ -67,6 +67,9 @@ pub struct ReviewedPlan {
     is_destructive: OnceCell<bool>,
     waits_for_destruction: OnceCell<Vec<bool>>,
     shared_objects: OnceCell<SharedObjects>,
+    causes: OnceCell<Vec<PlanCause>>,
+    /// By ID, the resource that takes another's place.
+    successors: OnceCell<BTreeMap<u32, u32>>,
     /// The number of resources that are created, replaced or read.
     pending_count: OnceCell<usize>,
     /// The cloud identifiers of the objects that are deleted.

@@ -21,6 +21,8 @@ pub struct AssessedDifference {
     pub consequence: Option<Consequence>,
     /// The grade of a suggestion that fully resolves it.
     pub suggested: Option<Grade>,
+    /// Whether one side stores only a hash of the other, which is then probably a secret.
+    pub is_hashed: bool,
     /// The location of both values, if a two-way comparison found the difference.
     pub site: Option<DiffSite>,
 }
@@ -42,6 +44,7 @@ impl AssessedDifference {
             forces_replace: false,
             consequence: None,
             suggested: None,
+            is_hashed: false,
             site: None,
         }
     }

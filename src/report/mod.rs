@@ -3,7 +3,7 @@
 //! - `pair` handles a pair of documents, and `resource` one resource of a pair or plan.
 //! - `explained_decision` feeds `findings`, `suggestions` and `unlisted_keys`.
 //! - `changed_properties` and `update_body` serve custom planners and providers.
-//! - `differences` has the assessed differences, from which findings are projected.
+//! - `differences` has the assessed differences, from which findings and `rows` are projected.
 //! - `coverage` says what rules and provider facts know about two documents.
 //! - `diagnostics` checks the inputs, and `redact` removes secrets from names and messages.
 
@@ -16,6 +16,7 @@ mod findings;
 mod pair;
 mod redact;
 mod resource;
+mod rows;
 mod spellings;
 mod suggestions;
 mod unlisted_keys;
@@ -31,3 +32,4 @@ pub use pair::{ExtraInputs, ReviewedPair};
 pub(crate) use redact::redact_fields;
 pub use redact::{Redact, Redacted};
 pub use resource::{ReviewCache, ReviewedResource};
+pub use rows::{RowFacts, with_unknown_members};

@@ -6,14 +6,15 @@ use crate::rules::WrittenRule;
 use crate::schema::{
     Action, AddressMove, Affected, Affects, AlignedElements, AttributeOrigin, AttributeValue, Because,
     CallEnd, CanonicalValues, Cause, CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty,
-    Classification, Conclusion, Counts, Coverage, Diagnostic, DiffKind, EditSource, EditSourceKind, Embedded,
-    Event, Evidence, FieldAction, Finding, FindingDetail, FixKind, FixWhen, FixedProperty, Format, Grade,
-    Group, GroupingKeys, Happens, Impact, InnerRule, Input, InsertedElement, KeyReason, KeyReasonKind, Link,
-    LinkKind, MoveDoubt, MovedElement, Outcome, PairEdit, PairEditKind, PairFix, PairTool, PathStep,
-    PlanCause, PlanCauseKind, PredictedVerdict, Prediction, PropertyDiff, ProviderCall, ProviderMethod,
-    Range, ReallyChanges, ReplaceOrder, Report, Resource, SecurityChange, SettledBy, Settlement, Severity,
-    ShiftedElement, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary, TextPart, Tool,
-    UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueSketch, ValueType, Verdict,
+    Classification, Conclusion, ContextValue, Counts, Coverage, Diagnostic, DiffKind, DiffRow, EditSource,
+    EditSourceKind, ElementContext, ElementMove, Embedded, Event, Evidence, FieldAction, Finding,
+    FindingDetail, FixKind, FixWhen, FixedProperty, Format, Grade, Group, GroupingKeys, Happens, Impact,
+    InnerRule, Input, InsertedElement, KeyReason, KeyReasonKind, Link, LinkKind, MoveDoubt, MovedElement,
+    Outcome, PairEdit, PairEditKind, PairFix, PairTool, PathStep, PlanCause, PlanCauseKind, PredictedVerdict,
+    Prediction, PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder, Report,
+    Resource, SecurityChange, SettledBy, Settlement, Severity, ShiftedElement, ShownValue, Stack, Stake,
+    SuggestedOutcomes, Suggestion, Summary, TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody,
+    ValueChange, ValueSketch, ValueType, Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -149,6 +150,7 @@ impl Redact for ChangedProperty {
 impl Redact for FixedProperty {
     fn redact(&mut self, secrets: &SecretTexts) {
         self.steps.redact(secrets);
+        self.label.redact(secrets);
         self.blocks.redact(secrets);
         self.name.redact(secrets);
     }
@@ -205,6 +207,10 @@ redact_fields! {
     Affects: total has_more listed;
     AlignedElements: old new matched_by;
     AttributeValue: path value origin;
+    DiffRow: label path within kind old new class cause really_changes evidence forces_replace computed context moves;
+    ElementContext: element values;
+    ContextValue: path text;
+    ElementMove: selector from to;
     CausedBy: address property;
     Conclusion: tool expected normalized with_rules reasons fix inferred candidates;
     Coverage: r#type has_cost_rules source is_manifest forcing conditional unlisted resolved_forcing security removed unset;

@@ -13,6 +13,7 @@ use crate::schema::{
     Action, ChangedBy, FieldAction, Finding, FindingDetail, Grade, Group, Outcome, PropertyDiff,
     ReallyChanges, Resource, SuggestedOutcomes, UnlistedKeys, UnlistedKind, Verdict,
 };
+use crate::secrets::SecretTexts;
 use json_diff::diff::DocumentRefs;
 use json_diff::path::Path;
 use std::cell::OnceCell;
@@ -38,6 +39,7 @@ pub struct ReviewCache {
     differences: OnceCell<Vec<AssessedDifference>>,
     three_way_findings: OnceCell<Vec<Finding>>,
     knowledge: OnceCell<ResourceKnowledge>,
+    pub(super) credentials: OnceCell<SecretTexts>,
     three_way_suggestions: OnceCell<Vec<ThreeWaySuggestion>>,
 }
 

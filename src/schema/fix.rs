@@ -126,6 +126,8 @@ pub struct FixedProperty {
     pub recorded: Option<String>,
     /// The whole path, with list indexes.
     pub steps: Vec<PathStep>,
+    /// The path for prose, if a selector replaces an index.
+    pub label: Option<String>,
     pub form: PropertyForm,
     /// Whether the state has no value or block, so that restoring it means removing it.
     pub is_unset: bool,
@@ -143,7 +145,7 @@ impl FixedProperty {
             json == "null" || form == PropertyForm::Block && !json.is_empty() && !json.contains('{');
         let (steps, is_collection) =
             (path.iter().cloned().map(PathStep).collect(), json.starts_with(['[', '{']));
-        FixedProperty { blocks, name, recorded, steps, form, is_unset, is_collection }
+        FixedProperty { blocks, name, recorded, steps, label: None, form, is_unset, is_collection }
     }
 
     /// Whether the recorded JSON contains a text.

@@ -16,6 +16,7 @@ mod input;
 mod options;
 mod outcome;
 mod report;
+mod row;
 mod security;
 mod stack;
 mod suggestion;
@@ -45,6 +46,7 @@ pub use outcome::{
     PropertyDiff, ReplaceOrder, Stated, SuggestedOutcomes, UpdateBody, Verdict,
 };
 pub use report::{ActionCounts, Report, Resource, Summary};
+pub use row::{ContextValue, DiffRow, ElementContext, ElementMove};
 pub use security::SecurityChange;
 pub use stack::{Stack, Tool};
 pub use suggestion::{Grade, InnerRule, Suggestion};

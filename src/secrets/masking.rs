@@ -9,6 +9,7 @@ use crate::normalize;
 use crate::rules::{Rules, Scope, Term, Word};
 use crate::schema::{MaskReason, ShownValue};
 use crate::secret_names::{NameKind, PROVIDER_CODE, is_value_of_secret};
+use crate::syntax::cursor::Cursor;
 use json_diff::diff::PathId;
 use json_diff::json::{self, Document, NodeId, NodeKind};
 use json_diff::kinds::ValueType;
@@ -107,6 +108,51 @@ impl Masking {
         let [redacted_text, _] =
             masked.and_then(|_| self.redacted([Some(value), None], kind)).unwrap_or_default();
         ShownValue { redacted_text, ..shown_value(document, node, false, masked) }
+    }
+
+    /// Whether an unchanged value inside a list element may be printed to identify it. `reveal` does not apply.
+    pub fn shows_unchanged(
+        &self,
+        rules: &Rules,
+        credentials: &SecretTexts,
+        element: Cursor,
+        element_path: &Path,
+        inside: &[Step],
+    ) -> bool {
+        let (document, element) = element.location();
+        let Some(node) = Path(inside.to_vec()).find_in(document, element) else { return false };
+
+        let path = Path([&element_path.0, inside].concat());
+        let kind = self.kind_at(document, &path);
+        !kind.is_secret()
+            && !self.withholds_at(rules, (document, node), &path)
+            && self.content_reason(&[(document, node)], kind).is_none()
+            && !credentials.are_in(document, node)
+    }
+
+    /// An added or removed object as JSON, with a placeholder for each masked member. `None` if even its keys are sensitive.
+    pub fn by_member(&self, context: &SiteContext, object: Cursor) -> Option<String> {
+        let (rules, path, kind) = (context.differences.rules(), context.path(), self.kind_of(context));
+        let (document, node) = object.location();
+        if !object.is_map() || kind == NameKind::Data || self.hides_structure(rules, document, node, &path) {
+            return None;
+        }
+
+        let mut members = Vec::new();
+        for (key, value) in object.members() {
+            let path = Path([&path.0[..], &[Step::Key(key.clone())]].concat());
+            let shown = self.shown_at(rules, value.location(), &path, kind.member_in(document, node, &key));
+            let text = shown.text.or(shown.redacted_text).unwrap_or_else(|| json::quoted(HIDDEN));
+            if !matches!(text.as_str(), "null" | "\"\"" | "[]") {
+                members.push(format!("{}:{text}", json::quoted(&key)));
+            }
+        }
+        Some(format!("{{{}}}", members.join(",")))
+    }
+
+    /// The paths that the input marks as sensitive, or that its tool does not display.
+    pub fn marks(&self) -> impl Iterator<Item = &Path> {
+        self.declared.list().iter().chain(self.hidden.list())
     }
 
     /// Whether the input or a rule hides a value in a single document. Otherwise, only its content can have it redacted.

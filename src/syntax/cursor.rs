@@ -19,6 +19,19 @@ impl<'d> Cursor<'d> {
         Cursor { document, node: document.root() }
     }
 
+    pub fn at(document: &'d Document, node: NodeId) -> Cursor<'d> {
+        Cursor { document, node }
+    }
+
+    pub fn location(self) -> (&'d Document, NodeId) {
+        (self.document, self.node)
+    }
+
+    /// The number of elements or members.
+    pub fn length(self) -> u32 {
+        if self.is_container() { self.document.len(self.node) } else { 0 }
+    }
+
     fn here(self, node: NodeId) -> Cursor<'d> {
         Cursor { node, ..self }
     }

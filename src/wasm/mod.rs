@@ -300,10 +300,15 @@ impl ComparisonHandle {
         to_js(&self.0.findings(resource))
     }
 
-    /// A resource's findings without the consequences, and their number. `kept` has one path on each line.
+    /// A resource's findings without the consequences.
     #[wasm_bindgen(js_name = mainFindings)]
-    pub fn main_findings(&self, resource: u32, kept: &str) -> Answer {
-        to_js(&self.0.main_findings(resource, &kept.split('\n').collect()))
+    pub fn main_findings(&self, resource: u32) -> Answer {
+        to_js(&self.0.main_findings(resource))
+    }
+
+    /// The rows of a resource's diff, as JSON.
+    pub fn rows(&self, resource: u32) -> Result<String, JsError> {
+        Ok(serde_json::to_string(&self.0.rows(resource))?)
     }
 }
 

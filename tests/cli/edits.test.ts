@@ -99,7 +99,7 @@ describe("a deletion and a creation", () => {
     });
 
   test.each([
-    ["a removed tag", { tags: { Owner: "web" } }, { tags: null }, "tags.Owner"],
+    ["a removed tag", { tags: { Owner: "web" } }, { tags: null }, '{"Owner": "web"} -> null'],
     ["swapped effects", { policy: policy("Allow", "Deny") }, { policy: policy("Deny", "Allow") }, "Effect"],
   ])("with %s leaves a real change", (_, before, after, shown) => {
     const report = reviewed(

@@ -689,6 +689,7 @@ describe("reports", () => {
       "suggested",
       "findings",
       "groups",
+      "rows",
       "coverage",
       "conclusion",
       "diagnostics",

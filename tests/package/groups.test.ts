@@ -116,14 +116,11 @@ test("the verbose report repeats shared code for each resource", () => {
 });
 
 test.each([
-  ["scalars", range(12, (index) => `subnet-${index}`)],
-  ["keyed items", range(12, (index) => ({ name: `K${index}`, value: `v${index}` }))],
-])("a reordered list of %s is one line, unless verbose", (_, list) => {
+  ["scalars", range(12, (index) => `subnet-${index}`), { type: "list" }],
+  ["keyed items", range(12, (index) => ({ name: `K${index}`, value: `v${index}` })), null],
+])("a reordered list of %s is one row", (_, list, value) => {
   const plan = [updated("t.a", JSON.stringify({ list }), JSON.stringify({ list: [...list].reverse() }))];
-  expect(rowsOf(plan)[0]?.attributes).toMatchObject([{ summary: "12 items, reordered", lines: null }]);
-  expect(rowsOf(plan, true)[0]?.attributes).toMatchObject([
-    { lines: expect.arrayContaining([expect.anything()]) },
-  ]);
+  expect(rowsOf(plan)[0]?.attributes).toMatchObject([{ label: "Order differs", old: value, new: value }]);
 });
 
 test("only a long report repeats its totals at the end", () => {

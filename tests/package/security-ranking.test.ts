@@ -547,7 +547,9 @@ test("a replaced group that loses a rule shows the unknown source of the remaini
     ]),
   );
   const [group] = planView(report).sections.flatMap(changesOf);
-  expect(group?.attributes.map(({ path }) => path)).toContain("ingress[0].security_groups");
+  expect(group?.attributes.map(({ path }) => path)).toContainEqual(
+    expect.stringMatching(/^ingress\[.*\]\.security_groups$/),
+  );
   expect(report.resources[0]?.securityChanges).toMatchObject([{ path: "ingress", mayWeaken: false }]);
 });
 

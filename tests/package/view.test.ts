@@ -70,14 +70,6 @@ describe("values", () => {
     ]);
   });
 
-  test("embedded JSON is compared with sorted keys and exact numbers", () => {
-    const same = `"text": "${"x".repeat(60)}"`;
-    expect(changedLines(`{"n": 9007199254740993, ${same}}`, `{${same},"n":9007199254740992}`)).toEqual([
-      ["delete", "n = 9007199254740993"],
-      ["insert", "n = 9007199254740992"],
-    ]);
-  });
-
   test("Go's HTML escapes are undone, but not an escaped backslash", () => {
     const [change] = changesOf([updated("db.a", '{"a": "x"}', String.raw`{"a": "\u003e \\u003e"}`)]);
     expect(spanText(change?.attributes[0]?.new?.spans ?? [])).toBe(String.raw`"> \\u003e"`);

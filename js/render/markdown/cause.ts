@@ -1,11 +1,10 @@
 // One cause in a comment: the edit as heading, its resources, one diff, the effect on data, and the advice.
 
 import { capitalize, joined, pluralize, unlessEmpty } from "../../text/strings.js";
-import { adviceLabel, setName, treeOf } from "../../view/captions.js";
+import { adviceLabel, treeOf } from "../../view/captions.js";
 import { NOT_STATED } from "../../view/plan/because.js";
-import { verbOf } from "../../view/plan/effects.js";
 import { code, joinRich, plainText, rich } from "../../view/rich-text.js";
-import type { AdviceView, CascadeNode, CascadeView, ChangeView, RichText } from "../../view/types.js";
+import type { AdviceView, CascadeView, ChangeView, RichText } from "../../view/types.js";
 import { diffBlock } from "./diff.js";
 import { bold, codeBlock, inline, inlineHtml } from "./escape.js";
 import { cascadeHunks, editHunks, similarLines } from "./hunks.js";
@@ -15,14 +14,13 @@ import { mermaidBlock } from "./mermaid.js";
 /** `place` names the stacks, and may be empty. */
 export function causeBlocks(change: ChangeView, place: RichText): MarkdownBlock[] {
   const { edit, cascade, effects } = change;
-  const dependent = soleDependent(change);
   const diff = diffBlock("diff", [
     ...(edit ? editHunks(change, edit) : [{ title: "", lines: similarLines(change) }]),
-    ...(cascade && !dependent ? cascadeHunks(cascade) : []),
+    ...(cascade ? cascadeHunks(cascade) : []),
   ]);
   const isCritical = effects.data.length > 0 || effects.mayWeaken;
   const title = inline(joinRich([place, headingOf(change)], ": "));
-  const subject = actionsText(change, dependent) + (diff.rows.length > 0 ? ":" : ".");
+  const subject = actionsText(change) + (diff.rows.length > 0 ? ":" : ".");
   const parent: MarkdownBlock = { kind: "heading", rows: [`### ${title}\n\n${subject}\n`], isCritical };
   const blocks: MarkdownBlock[] = [
     { ...diff, isCritical },
@@ -44,20 +42,13 @@ function headingOf({ cause, title }: ChangeView): RichText {
 const isDeep = ({ nodes }: CascadeView): boolean =>
   nodes.some(({ edges }) => edges.some(({ from }) => (nodes[from]?.depth ?? 0) > 0));
 
-/** A dependent that the sentence above the diff can name. */
-function soleDependent({ cascade, effects }: ChangeView): CascadeNode | undefined {
-  if (cascade?.total !== 1 || effects.actions.length > 1) return undefined;
-  return cascade.nodes.find(({ depth, attributes }) => depth === 1 && attributes.length === 0);
-}
-
-/** For example "**Replaces** `aws_db_instance.main`, which may update `aws_ssm_parameter.host`". */
-function actionsText({ effects }: ChangeView, dependent: CascadeNode | undefined): string {
+/** For example "**Replaces** `aws_db_instance.main` (`orders`)". */
+function actionsText({ effects, objectName }: ChangeView): string {
   const clauses = effects.actions.map(
     ({ verb, subject }, index) =>
       `${index === 0 ? bold([capitalize(verb)]) : inline([verb])} ${inline(subject)}`,
   );
-  const consequence = dependent ? inline(rich`, which ${verbOf(dependent.label)} ${setName(dependent)}`) : "";
-  return joined(clauses) + consequence;
+  return joined(clauses) + (objectName === undefined ? "" : ` (${inline(code(objectName))})`);
 }
 
 const dataRows = ({ effects }: ChangeView): string[] =>

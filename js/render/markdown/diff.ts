@@ -1,6 +1,6 @@
 // Formats attributes for a `diff` code block, which is colored by the first character of each line.
 
-import { diagnosisCaption, forcingCaption } from "../../view/captions.js";
+import { CONTEXT_MARKER, contextCaptions, diagnosisCaption, forcingCaption } from "../../view/captions.js";
 import { plainText } from "../../view/rich-text.js";
 import type { AttributeView } from "../../view/types.js";
 import { spanText } from "../../view/values/display.js";
@@ -8,6 +8,8 @@ import { codeRows } from "./escape.js";
 import type { MarkdownBlock } from "./layout.js";
 
 const LINE_PREFIX = { same: "    ", delete: "-   ", insert: "+   ", skip: "#   " };
+
+const CONTEXT_LINE = /* @__PURE__ */ new RegExp(`^# +${CONTEXT_MARKER} `);
 
 /** A longer hunk is split, so that part of it can fit into a comment. */
 const MAX_HUNK_LENGTH = 8_000;
@@ -27,7 +29,12 @@ export function diffBlock(kind: MarkdownBlock["kind"], hunks: readonly DiffHunk[
   const spaced = parts.map((lines, index) =>
     (parts[index - 1]?.length ?? 0) > 1 && lines[0]?.startsWith("@@") ? ["", ...lines] : lines,
   );
-  return { kind, ...codeRows(spaced, "diff") };
+  const block = { kind, ...codeRows(spaced, "diff") };
+
+  const omitted = spaced.flat().filter((line) => CONTEXT_LINE.test(line)).length;
+  if (omitted === 0) return block;
+  const brief = spaced.map((lines) => lines.filter((line) => !CONTEXT_LINE.test(line)));
+  return { ...block, brief: { rows: codeRows(brief, "diff").rows, omitted } };
 }
 
 function partsOf({ title, lines }: DiffHunk): string[][] {
@@ -49,9 +56,10 @@ export function attributesDiff(rows: readonly AttributeView[]): string[] {
     (most, { path }) => (path.length > MAX_ALIGNED ? most : Math.max(most, path.length)),
     0,
   );
-  return rows.flatMap((row) => [
+  return rows.flatMap((row, index) => [
     ...valueLines(row, width),
     ...(row.note.length === 0 ? [] : [`#   ${plainText(row.note)}`]),
+    ...contextCaptions(row, rows[index + 1]).map((text) => `#   ${text}`),
   ]);
 }
 
@@ -74,14 +82,5 @@ function valueLines(row: AttributeView, width: number): string[] {
   return [`- ${name} = ${old}`, `+ ${name} = ${now}${comment}`];
 }
 
-/** In JSON, an unchanged bracket joins the unchanged line before it. */
-function bodyLines({ lines, old }: AttributeView): string[] {
-  const isJson = /^"?[[{]/.test(spanText(old?.spans ?? []));
-  const body: string[] = [];
-  for (const [index, { op, spans }] of (lines ?? []).entries()) {
-    const text = spanText(spans);
-    const joins = isJson && op === "same" && lines?.[index - 1]?.op === "same" && /^ *[[\]{}]$/.test(text);
-    body.push(joins ? `${body.pop()} ${text.trim()}` : LINE_PREFIX[op] + text);
-  }
-  return body;
-}
+const bodyLines = ({ lines }: AttributeView): string[] =>
+  (lines ?? []).map(({ op, spans }) => LINE_PREFIX[op] + spanText(spans));

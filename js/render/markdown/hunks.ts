@@ -2,13 +2,14 @@
 
 import { unlessEmpty } from "../../text/strings.js";
 import {
-  actionCaption,
   briefMembers,
   cascadeCaption,
+  dataLossCaption,
   edgesCaption,
   hiddenCaption,
   isNamedByTitle,
   keysCaption,
+  nameCaption,
   setName,
   soleDifference,
   treeOf,
@@ -28,8 +29,10 @@ import { notableHidden } from "./omissions.js";
 
 /** For example "replace aws_db_instance.main (data loss)". */
 export function hunkTitle(heading: ResourceHeading, name: RichText): string {
-  const dataLoss = actionCaption(heading).slice(heading.label.length + ", ".length);
-  return `${heading.label} ${plainText(name)}${dataLoss && ` (${dataLoss})`}`;
+  const dataLoss = dataLossCaption(heading);
+  return [heading.label, plainText(name), nameCaption(heading), dataLoss && `(${dataLoss})`]
+    .filter(Boolean)
+    .join(" ");
 }
 
 export const commentLines = (...texts: string[]): string[] =>
@@ -40,7 +43,7 @@ const moreLines = (omitted: number): string[] => (omitted === 0 ? [] : [`# ... a
 const keyLines = (set: ResourceSet, indentation = ""): string[] =>
   unlessEmpty(keysCaption(set)).map((keys) => `# ${indentation}Instances: ${keys}`);
 
-const hiddenLines = (change: ChangeView): string[] =>
+const hiddenLines = (change: Pick<ChangeView, "hidden">): string[] =>
   commentLines(hiddenCaption({ hidden: notableHidden(change) }));
 
 function prefixOf({ destructive, action }: ResourceHeading): string {
@@ -66,13 +69,13 @@ function memberLines(change: ChangeView): string[] {
       value ? spanText(value.spans) : [],
     );
     if (sole) return [`${prefixOf(member)}   ${name}  ${values.join(" -> ")}`, ...keyLines(member, "    ")];
-    const heading = `#   ${name}${note.length > 0 ? `: ${plainText(note)}` : ""}`;
+    const heading = `#   ${`${name} ${nameCaption(member)}`.trimEnd()}${note.length > 0 ? `: ${plainText(note)}` : ""}`;
     return [heading, ...keyLines(member, "    "), ...attributesDiff(attributes)];
   });
   return [...(sole ? attributesDiff([sole]) : ["# Resources:"]), ...lines, ...moreLines(omitted)];
 }
 
-export function editHunks(change: ChangeView, { moves, shifts }: EditView): DiffHunk[] {
+export function editHunks(change: ChangeView, { moves, shifts, created }: EditView): DiffHunk[] {
   const { members, attributes, count } = change;
   const hasMoves = moves.items.length > 0;
   const isSingle = members.items.length === 1;
@@ -86,23 +89,30 @@ export function editHunks(change: ChangeView, { moves, shifts }: EditView): Diff
         ? `also changes in ${plainText(setName(member))}`
         : hunkTitle(member, setName(member));
     return {
-      title: isSubject && !hasMoves ? "" : title,
+      title: isSubject && !hasMoves && member.objectName === undefined ? "" : title,
       lines: [...commentLines(plainText(member.note)), ...keyLines(member), ...attributesDiff(rows)],
     };
   });
   const areAlike =
-    memberHunks.every(({ lines }) => lines.length === 0) && members.omitted + shifts.items.length === 0;
+    memberHunks.every(({ lines }) => lines.length === 0) &&
+    members.omitted + shifts.items.length + created.items.length === 0 &&
+    members.items.every((member) => member.objectName === undefined);
   if (change.effects.namesAll && areAlike && !hasMoves)
     return hunkOf("", [...attributesDiff(attributes), ...hiddenLines(change)]);
   const moveLines = moves.items.flatMap(({ from, to }) => [`- ${from}`, `+ ${to}`]);
-  const shiftLines = shifts.items.map(({ from, to, value }) => `  ${from} -> ${to}  ${value}`);
+  const shiftLines = shifts.items.flatMap((shift) => [
+    `  ${shift.from} -> ${shift.to}  ${shift.value}`,
+    ...attributesDiff(shift.attributes),
+  ]);
+  const createdLines = created.items.map((each) => `+ ${hunkTitle(each, [each.name])}`);
   const unlisted = hasMoves || members.items.length === 0 ? 0 : members.omitted;
   return [
     { title: "", lines: [...moveLines, ...moreLines(moves.omitted)] },
     ...memberHunks,
     ...hunkOf("in each of these", isSingle ? [] : attributesDiff(attributes)),
     { title: "", lines: [...moreLines(unlisted), ...hiddenLines(change)] },
-    ...hunkOf("same values, new index", [...shiftLines, ...moreLines(shifts.omitted)]),
+    ...hunkOf("under the new key", [...createdLines, ...moreLines(created.omitted)]),
+    ...hunkOf("existing elements at a new index", [...shiftLines, ...moreLines(shifts.omitted)]),
   ];
 }
 
@@ -120,5 +130,10 @@ export function cascadeHunks(cascade: CascadeView): DiffHunk[] {
     ];
   });
   const modules = cascade.modules.map(({ name, totals }) => `  ${name}: ${totals.join(", ")}`);
-  return hunkOf(cascadeCaption(cascade).toLowerCase(), [...lines, ...modules, ...moreLines(tree.omitted)]);
+  return hunkOf(cascadeCaption(cascade).toLowerCase(), [
+    ...lines,
+    ...modules,
+    ...moreLines(tree.omitted),
+    ...hiddenLines(cascade),
+  ]);
 }

@@ -1,4 +1,4 @@
-// Fits blocks of Markdown into a length limit. Rows are dropped whole, least important first, and counted.
+// Fits blocks of Markdown into a length limit. Context is dropped first, then whole rows, least important first. Both are counted.
 
 import { groupBy, sumBy } from "../../text/collections.js";
 import { pluralize } from "../../text/strings.js";
@@ -25,6 +25,8 @@ export interface MarkdownBlock {
   /** Printed before and after the rows, unless none fits. */
   open?: string;
   close?: string;
+  /** The same rows without the context of list elements, and the number of lines that this omits. */
+  brief?: { rows: readonly string[]; omitted: number };
   /** Whether the block shows a risk to data or security. */
   isCritical?: boolean;
   /** The heading without which the block would appear to belong to the previous section. */
@@ -32,9 +34,11 @@ export interface MarkdownBlock {
 }
 
 /** Returns at most `limit` UTF-16 code units. */
-export function fitBlocks(header: string, blocks: readonly MarkdownBlock[], limit: number): string {
-  const whole = header + blocks.map((block) => blockText(block, block.rows)).join("");
+export function fitBlocks(header: string, all: readonly MarkdownBlock[], limit: number): string {
+  const whole = header + all.map((block) => blockText(block, block.rows)).join("");
   if (whole.length <= limit) return whole;
+
+  const blocks = all.map((block) => (block.brief ? { ...block, rows: block.brief.rows } : block));
   const room = limit - header.length - omissionNote(blocks, new Map()).length;
   if (room < 0)
     return [`${header}\n_Truncated._\n`, "_Truncated._"].find(({ length }) => length <= limit) ?? "";
@@ -81,6 +85,8 @@ function omissionNote(blocks: readonly MarkdownBlock[], kept: ReadonlyMap<Markdo
     const count = sumBy(group, (block) => block.rows.length - (kept.get(block)?.length ?? 0));
     return count === 0 ? [] : pluralize(count, kind);
   });
+  const context = sumBy(blocks, ({ brief }) => brief?.omitted ?? 0);
+  if (context > 0) counts.unshift(pluralize(context, "context line"));
   return `\n_Omitted to fit the size limit: ${counts.join(", ")}._\n`;
 }
 

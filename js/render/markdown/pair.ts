@@ -62,13 +62,12 @@ function differenceRow(row: PairAttribute, isThreeWay: boolean): string {
   const { old, new: now, lines, threeWay, label, forcesReplacement } = row;
   const hasValues = old !== null || now !== null || threeWay !== null;
   return tableRow([
-    inline(keyOf(row)),
+    inline(joinRich([keyOf(row), ...(row.context ?? []).map(({ text }) => rich`with ${code(text)}`)])),
     ...[old, now].map((value) =>
       value && lines ? `${value.type} (see diff)` : hasValues ? valueCell(value) : "",
     ),
     ...(isThreeWay ? [threeWay ? valueCell(threeWay.remote) : "", inline(threeWay?.action ?? [])] : []),
-    (row.summary ? `${label} (${row.summary})` : label) +
-      (forcesReplacement ? `, **${forcingCaption(row.isPossible)}**` : ""),
+    label + (forcesReplacement ? `, **${forcingCaption(row.isPossible)}**` : ""),
   ]);
 }
 

@@ -7,7 +7,7 @@ import type { GateView, PlanAlert, PlanView, SectionView } from "../../view/type
 import { bold, inline, listItem } from "./escape.js";
 import { allowBlock, gateNotes, gateText } from "./gate.js";
 import { type MarkdownBlock, paragraph } from "./layout.js";
-import { abridgeSection, footer } from "./omissions.js";
+import { footer } from "./omissions.js";
 import { type CommentPart, sectionParts } from "./section.js";
 import { overviewBlocks, sharedSections } from "./stacks.js";
 import { totalsText } from "./title.js";
@@ -16,7 +16,7 @@ import { totalsText } from "./title.js";
 const CAVEATS: readonly PlanAlert["kind"][] = ["failed", "incomplete", "obstacle", "deferred", "prediction"];
 
 export function planBlocks(view: PlanView, verbose: boolean, gate?: GateView): MarkdownBlock[] {
-  const sections = verbose ? view.sections : view.sections.map(abridgeSection);
+  const { sections } = view;
   const groups = sharedSections(sections, gate);
   const parts = groups.flatMap(groupParts);
   if (gate) {
@@ -33,7 +33,7 @@ export function planBlocks(view: PlanView, verbose: boolean, gate?: GateView): M
     ...overviewBlocks(sections, groups, gate),
     ...parts.flatMap(({ blocks }) => blocks),
     { kind: "note", open: `### ${RESOLVED_TITLE}\n\n`, rows: resolved.map(listItem) },
-    paragraph("summary line", footer(view.sections, sections, verbose)),
+    paragraph("summary line", footer(sections, verbose)),
   ];
 }
 

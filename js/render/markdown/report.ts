@@ -43,8 +43,8 @@ export function renderMarkdown(
   { title = "", limit = DEFAULT_LIMIT, verbose = false }: MarkdownOptions,
   gate?: GateView,
 ): string {
-  const body = view.kind === "plan" ? planBlocks(view, verbose, gate) : pairBlocks(view, gate);
   const header = `${commentMarker(title)}\n## ${titleText(view, title, gate)}\n`;
+  const body = view.kind === "plan" ? planBlocks(view, verbose, gate) : pairBlocks(view, gate);
   return fitBlocks(header, [...body, ...diagnosticBlocks(view)], limit);
 }
 

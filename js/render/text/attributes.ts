@@ -1,6 +1,6 @@
 // Prints attributes as Terraform does: `~ name = "old" -> "new"  # forces replacement`.
 
-import { diagnosisCaption, forcingCaption } from "../../view/captions.js";
+import { contextCaptions, diagnosisCaption, forcingCaption } from "../../view/captions.js";
 import type { AttributeView, DiffLine, RichText, ValueSpan } from "../../view/types.js";
 import { spanText } from "../../view/values/display.js";
 import { indent, type Line, richLine, styled, widthOf, wrap } from "./lines.js";
@@ -15,13 +15,18 @@ export function attributeLines<Attribute extends AttributeView>(
   columns: number,
   notesOf: (row: Attribute) => RichText[] = ({ note }) => [note],
 ): Line[] {
-  const aligned = rows.filter(({ path, lines }) => lines === null && path.length <= MAX_ALIGNED_PATH);
+  const aligned = rows.filter(
+    ({ path, lines, summary }) => lines === null && !summary && path.length <= MAX_ALIGNED_PATH,
+  );
   const pathWidth = aligned.reduce((width, { path }) => Math.max(width, path.length), 0);
-  return rows.flatMap((row) => {
+  return rows.flatMap((row, index) => {
+    const context = contextCaptions(row, rows[index + 1]).flatMap((text) =>
+      wrap([styled("dim", `# ${text}`)], columns - 2),
+    );
     const notes = notesOf(row).flatMap((note) =>
       note.length === 0 ? [] : wrap(richLine(note, "dim"), columns - 4),
     );
-    return [...rowLines(row, pathWidth, columns), ...indent(notes, 4)];
+    return [...rowLines(row, pathWidth, columns), ...indent(notes, 4), ...indent(context, 2)];
   });
 }
 
@@ -31,7 +36,7 @@ function rowLines(row: AttributeView, pathWidth: number, columns: number): Line[
   const symbol = styled(SYMBOL_STYLE[row.symbol], row.symbol);
   const comment = commentOf(row);
   const block = (lines: DiffLine[]) => [[symbol, ` ${path}`, ...comment], ...indent(lines.map(diffLine), 4)];
-  if (row.summary) return [[symbol, ` ${path}: ${row.summary}`, ...comment]];
+  if (row.summary) return wrap([symbol, ` ${path}: ${row.summary}`, ...comment], columns);
   if (row.lines !== null || (old === null && now === null)) return block(row.lines ?? []);
   const assignment = [symbol, ` ${path.padEnd(pathWidth)} = `, ...valuePieces(row)];
   const line = [...assignment, ...comment];

@@ -11,6 +11,7 @@ import {
   hiddenCaption,
   isNamedByTitle,
   keysCaption,
+  nameCaption,
   remarksOf,
   setName,
   soleDifference,
@@ -62,7 +63,7 @@ export function changeLines(
 
 function editLines(
   change: ChangeView,
-  { caption, shifts }: NonNullable<ChangeView["edit"]>,
+  { caption, shifts, created }: NonNullable<ChangeView["edit"]>,
   columns: number,
 ): Line[] {
   const { cause, notes, members, attributes, cascade, advice } = change;
@@ -81,8 +82,11 @@ function editLines(
     ...(rows.length === 0 ? [] : moreLines(members.omitted)),
     ...(shared.length > 0 && members.items.length > 1 ? [["In each:"]] : []),
     ...shared,
-    ...listLines("Same values, new index:", shifts, ({ from, to, value }) => [
+    ...created.items.map((each) => headingLine(each, [each.name], 3)),
+    ...moreLines(created.omitted),
+    ...listLines("Existing elements at a new index:", shifts, ({ from, to, value, attributes }) => [
       [`${from} -> ${to}  ${value}`.trimEnd()],
+      ...indent(attributeLines(attributes, width - 6), 2),
     ]),
     ...hiddenLines(change, width - 2),
   ];
@@ -96,7 +100,7 @@ function editLines(
   return [...wrap(richLine([...cause, "."], "bold"), columns, ""), ...indent(body, 2)];
 }
 
-const hiddenLines = (change: ChangeView, columns: number): Line[] =>
+const hiddenLines = (change: Pick<ChangeView, "hidden">, columns: number): Line[] =>
   change.hidden.length === 0 ? [] : wrap([styled("dim", `# ${hiddenCaption(change)}`)], columns);
 
 const styleOf = ({ destructive, action }: ResourceHeading): Style =>
@@ -108,6 +112,7 @@ const headingLine = (heading: ResourceHeading, title: RichText, symbolWidth = 0)
   styled("bold", plainText(title)),
   "  ",
   styled(styleOf(heading), `(${actionCaption(heading)})`),
+  ...(heading.objectName === undefined ? [] : [`  ${nameCaption(heading)}`]),
 ];
 
 function keyLines(set: ResourceSet, columns: number): Line[] {
@@ -128,7 +133,11 @@ function memberLines(change: ChangeView, columns: number): Line[] {
     const [row] = member.attributes;
     if (sole && row) return [[name, "  ", ...valuePieces(row)], ...keys];
     const note = member.note.length === 0 ? [] : wrap(richLine(member.note), columns - 6);
-    return [[name], ...keys, ...indent([...note, ...attributeLines(member.attributes, columns - 6)], 2)];
+    return [
+      [`${name}  ${nameCaption(member)}`.trimEnd()],
+      ...keys,
+      ...indent([...note, ...attributeLines(member.attributes, columns - 6)], 2),
+    ];
   });
   const title = sole ? attributeLines([sole], columns) : [["Resources:"]];
   return [...title, ...indent([...lines, ...moreLines(omitted)], sole ? 4 : 2)];
@@ -155,7 +164,7 @@ function treeLines(cascade: CascadeView, columns: number): Line[] {
   return [
     ...(total === 0 ? [] : [[`${cascadeCaption(cascade)}:`]]),
     ...lines,
-    ...indent([...totals, ...moreLines(tree.omitted)], 2),
+    ...indent([...totals, ...moreLines(tree.omitted), ...hiddenLines(cascade, columns - 2)], 2),
     ...(elsewhere.length === 0 ? [] : wrap(richLine(elsewhere), columns)),
   ];
 }

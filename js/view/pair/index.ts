@@ -1,7 +1,7 @@
 // Builds the view of two documents.
 
 import { conclusionOf } from "../../compat/conclusion.js";
-import type { Finding, InnerRule, KeyReason, ValueChange } from "../../generated/types.js";
+import type { DiffRow, Finding, InnerRule, KeyReason, ValueChange } from "../../generated/types.js";
 import {
   type Difference,
   diagnosisOf,
@@ -13,14 +13,16 @@ import {
 import { isCleared, SPELLING_LABEL } from "../../model/labels.js";
 import type { ComparedResource, PlainReport, Resource } from "../../model/report.js";
 import { resourcesOf, spellingsOf } from "../../model/resources.js";
+import { rowsByDifference, rowsOf } from "../../model/rows.js";
+import { segmentsOf } from "../../text/path-syntax.js";
 import { pluralize } from "../../text/strings.js";
 import { diagnosticRows } from "../diagnostics.js";
 import { limitOf } from "../limits.js";
 import { code, fromMarkup, joinRich, plainText, rich } from "../rich-text.js";
 import type { ComparisonView, PairAttribute, PairView, RichText, ViewOptions } from "../types.js";
-import { attributeView, expandGroup } from "../values/attribute.js";
-import { withinLimit } from "../values/attributes.js";
+import { attributeView } from "../values/attribute.js";
 import { valueDiff, valueView } from "../values/display.js";
+import { foldRows } from "../values/fold.js";
 import { embeddedMismatches, isUnaligned } from "./conclusion.js";
 import { pairVerdict } from "./verdict.js";
 
@@ -66,26 +68,24 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   const differences = pairDifferences(resource);
   const isLog = report.format === "diff-log";
   const listed = options.verbose ? differences : differences.filter((each) => !isServerSet(each));
-  const expanded = listed.map((difference) => expandGroup(difference, { report }));
-  // The rule for a group appears once, on its first row.
-  const origins = new Map(expanded.map(([first], index) => [first, listed[index]]));
-  const all = expanded.flat();
-  const shown = withinLimit(all, limitOf("pairAttributes", options));
+  const assigned = [...rowsByDifference(rowsOf(resource), listed)];
+  const sources = new Map(assigned.flatMap(([source, own]) => own.map((row) => [row, source] as const)));
+  const all = [...sources.keys()];
+  const { shown } = foldRows(all, resource, { showsAll: true, limit: limitOf("pairAttributes", options) });
+
+  const removals = new Set<Difference | undefined>(possiblyComputed(resource, listed));
   const onlyInOld = new Set(
-    possiblyComputed(
-      resource,
-      shown.filter((row) => origins.get(row) === row),
-    ),
+    shown.filter((row) => row.within === undefined && removals.has(sources.get(row))),
   );
   const printed = new Set<string>();
   const removed = settledRemovals(resource);
   const conclusion = conclusionOf(resource);
   const { expected, inferred } = conclusion;
   const rejected = new Set(expected.verdict === "rejected" ? expected.paths : []);
-  const rowOf = (row: Difference): PairAttribute => ({
-    ...attributeView(row, options, resource),
+  const rowOf = (row: DiffRow): PairAttribute => ({
+    ...attributeView(row, options, resource, sources.get(row)),
     ...embeddedNote(embeddedMismatches(conclusion, row.path)),
-    threeWay: threeWayOf(row.finding, options),
+    threeWay: threeWayOf(sources.get(row)?.finding, options),
     // The facts, or the question above the row, make a suggested `computed` redundant. No rule helps a rejected value.
     suggestion:
       inferred ||
@@ -94,7 +94,7 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
       rejected.has(row.path) ||
       (onlyInOld.has(row) && isTopLevel(row))
         ? []
-        : once(suggestionText(origins.get(row)), printed),
+        : once(suggestionText(sources.get(row)), printed),
   });
   const rows = shown.filter((row) => !onlyInOld.has(row)).map(rowOf);
   const spellings = spellingsOf(report).map((spelling) => spellingRow(spelling, options));
@@ -120,9 +120,9 @@ function once(suggestion: RichText, printed: Set<string>): RichText {
   return suggestion;
 }
 
-const isTopLevel = ({ finding }: Difference): boolean => finding?.steps.length === 1;
+const isTopLevel = ({ path }: DiffRow): boolean => segmentsOf(path).length === 1;
 
-function removalQuestion(keys: readonly Difference[], isLog: boolean): RichText {
+function removalQuestion(keys: readonly DiffRow[], isLog: boolean): RichText {
   if (keys.length === 0) return [];
   const [subject, verb, object] =
     keys.length === 1 ? ["1 key is", "It counts", "it"] : [`${keys.length} keys are`, "They count", "them"];

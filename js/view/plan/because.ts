@@ -1,14 +1,17 @@
 // Why a resource changes, and whether the change is real.
 
-import type { Because, Event } from "../../generated/types.js";
+import type { Because, DiffRow, Event } from "../../generated/types.js";
 import { happensTo, hasEvent, isAvoidable, isPast } from "../../model/actions.js";
 import { isDestroyed } from "../../model/impact.js";
 import type { Resource } from "../../model/report.js";
+import { covers } from "../../model/rows.js";
 import { groupBy } from "../../text/collections.js";
 import { shortAddress } from "../../text/names.js";
+import { firstSegments, segmentsOf } from "../../text/path-syntax.js";
 import { textFor } from "../../text/strings.js";
 import { code, enumerate, fromMarkup, joinRich, rich } from "../rich-text.js";
 import type { RichText } from "../types.js";
+import { foldedRows } from "../values/attributes.js";
 import { displayPath } from "../values/json-format.js";
 
 interface EventFacts {
@@ -65,7 +68,7 @@ const EVENT_TEXT = {
   reformatted: ({ paths }) => rich`${paths} changed (reported as whitespace changes)`,
 } satisfies Record<Event, string | ((facts: EventFacts) => RichText)>;
 
-/** Returns a phrase without a final period. It reads no findings. */
+/** Returns a phrase without a final period. */
 export function becauseText(resource: Resource, because = resource.because): RichText {
   const describe = (causes: readonly Because[]) => {
     const groups = groupBy(causes, ({ event, of, by }) => JSON.stringify([event, of, event ?? of ?? by]));
@@ -88,9 +91,13 @@ export const hasProbableReason = ({ because }: Resource): boolean => because.som
 function clause(causes: [Because, ...Because[]], resource: Resource): RichText {
   const { action, reasons } = happensTo(resource);
   const [{ event, of, by }] = causes;
+  const labels = labelsOf(
+    causes.map(({ path }) => path ?? ""),
+    resource,
+  );
   const paths = enumerate(
-    causes,
-    ({ path }) => (path ? code(displayPath(path)) : ["the value"]),
+    labels,
+    (label) => (label ? code(displayPath(label)) : ["the value"]),
     causes.length >= MAX_REASONS,
   );
   const other = of ? code(shortAddress(of)) : null;
@@ -100,8 +107,27 @@ function clause(causes: [Because, ...Because[]], resource: Resource): RichText {
       ? fromMarkup(text)
       : text({ paths, other, isCreation: action === "create", reasons });
   }
-  if (other !== null) return rich`${paths} ${causes.length === 1 ? "depends" : "depend"} on ${other}`;
+  if (other !== null) return rich`${paths} ${labels.length === 1 ? "depends" : "depend"} on ${other}`;
   return rich`${paths} ${textFor(CHANGED_BY, by)}`;
+}
+
+/** Names paths as the diff does, and leaves out the elements that it folds. */
+function labelsOf(paths: readonly string[], resource: Resource): string[] {
+  const hasIndex = (path: string) => /\[\d/.test(path);
+  if (!paths.some(hasIndex)) return [...new Set(paths)];
+
+  const { shown } = foldedRows(resource, {}, { limit: Infinity });
+  const labels = paths.flatMap((path) => (hasIndex(path) ? (labelIn(shown, path) ?? []) : path));
+  return [...new Set(labels.length > 0 ? labels : paths)];
+}
+
+/** Inside a list that was paired again, an index means nothing, so that list is named. */
+function labelIn(rows: readonly DiffRow[], path: string): string | undefined {
+  for (const row of rows) {
+    const shared = row.within !== undefined && covers(row.within, path) ? row.within : path;
+    if (covers(shared, row.path)) return firstSegments(row.label, segmentsOf(shared).length);
+  }
+  return undefined;
 }
 
 const CHANGED_BY = {

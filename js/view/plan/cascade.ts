@@ -16,11 +16,10 @@ import type {
   ModuleTotal,
   ResourceSet,
 } from "../types.js";
-import { diffOf } from "../values/attributes.js";
+import { totalHidden } from "../values/hidden.js";
 import { collapse, MIN_COLLAPSED, resourceSet } from "./collapse.js";
-import { byGroupingKey } from "./grouping.js";
-import { mayLoseData, nameList, resourceHeading } from "./heading.js";
-import { hasOwnEdits, withoutRepeats } from "./members.js";
+import { dependentReader, hasOwnEdits } from "./dependents.js";
+import { mayLoseData, nameList, objectNameOf, resourceHeading } from "./heading.js";
 import type { ChangeOptions } from "./options.js";
 import type { ChangeGroup } from "./outline.js";
 import { actionTotals } from "./totals.js";
@@ -50,7 +49,8 @@ export function cascadeView(
   if (group.dependents.length === 0) return null;
   const byPlace = groupBy(group.dependents, (each) => isElsewhere?.(each, false) ?? false);
   const [dependents = [], elsewhere = []] = [byPlace.get(false), byPlace.get(true)];
-  const editsOf = editReader(group, options);
+  const diffOf = dependentReader(group.causes[0], options);
+  const editsOf = (resource: Resource) => diffOf(resource).attributes;
   const members = new Set([...roots, ...dependents]);
   const parents = new Map(dependents.map((each) => [each, parentsIn(group, members, each)]));
   const external = new Set(
@@ -65,7 +65,7 @@ export function cascadeView(
     sets.flatMap(({ resources }, node) => resources.map((each) => [each, node] as const)),
   );
   const canRollUp = ({ resources: [first], set }: (typeof sets)[number]) =>
-    parents.has(first) && moduleOf(first) !== "" && !mayLoseData(set) && editsOf(first).length === 0;
+    parents.has(first) && moduleOf(first) !== "" && !mayLoseData(set) && !hasOwnEdits(diffOf(first));
   const rolledUp = new Set(sets.length - external.size > MAX_TREE ? sets.filter(canRollUp) : []);
   const nodes = sets.map((entry, node): CascadeNode => {
     const { resources, set } = entry;
@@ -82,6 +82,7 @@ export function cascadeView(
     const attributes = parents.has(resources[0]) ? editsOf(resources[0]) : [];
     return {
       ...set,
+      ...(parents.has(resources[0]) && set.destructive && objectNameOf(resources, attributes)),
       edges,
       depth: 0,
       isExternal: external.has(resources[0]),
@@ -94,6 +95,7 @@ export function cascadeView(
     total: dependents.length,
     totals: totalsOf(dependents),
     omitted: 0,
+    hidden: totalHidden(dependents.flatMap((each) => diffOf(each).hidden)),
     modules: moduleTotals([...rolledUp].flatMap(({ resources }) => resources)),
     elsewhere:
       elsewhere.length === 0
@@ -115,20 +117,6 @@ const moduleTotals = (resources: readonly Resource[]): ModuleTotal[] =>
     .sort(([, a], [, b]) => b.length - a.length)
     .slice(0, limitOf("related", {}))
     .map(([name, all]) => ({ name, count: all.length, totals: totalsOf(all) }));
-
-/** Reads the rows of a replaced dependent that are edits of its own. */
-function editReader(
-  { causes }: ChangeGroup,
-  options: ChangeOptions,
-): (resource: Resource) => AttributeView[] {
-  const isEdited = byGroupingKey("shape", hasOwnEdits);
-  const read = byGroupingKey("edit", (resource) =>
-    withoutRepeats(diffOf(resource, options).attributes, causes).filter(
-      (row) => !row.forcesReplacement && (row.new?.type !== "unknown" || row.security),
-    ),
-  );
-  return (resource) => (happensTo(resource).action === "replace" && isEdited(resource) ? read(resource) : []);
-}
 
 /** Reports from earlier releases have no parents, so their dependents are attached to the root. */
 function parentsIn(
@@ -212,7 +200,7 @@ export function abridge(cascade: CascadeView, limit: number): CascadeView {
     const node = nodes[index] as CascadeNode;
     return (
       4 * Number(mayLoseData(node)) +
-      2 * Number(node.attributes.length > 0) +
+      2 * Number(hasOwnEdits(node)) +
       Number(!node.isRolledUp || node.destructive)
     );
   };

@@ -16,7 +16,7 @@ import { collapse, resourceSet } from "./collapse.js";
 import { editView } from "./edit.js";
 import { editHeading } from "./edit-text.js";
 import { effectsView } from "./effects.js";
-import { resourceHeading } from "./heading.js";
+import { objectNameOf, resourceHeading } from "./heading.js";
 import { impactText } from "./impact.js";
 import { groupValues, moveNote } from "./members.js";
 import type { ChangeOptions } from "./options.js";
@@ -81,6 +81,7 @@ function similarView(
   const mayOmitCause = options.isFragment && because.length === 0;
   return {
     ...resourceHeading(root, options.qualified),
+    ...objectNameOf(roots, rows),
     ...values,
     ...(isRepeated && { attributes: [], hidden: [] }),
     cause: edits.length > 0 || mayOmitCause ? edits : becauseText(root, because),

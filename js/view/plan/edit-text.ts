@@ -86,7 +86,7 @@ function keyHeading({ old, new: now, sources }: PlanCause): RichText {
       ? enumerate(values, (each) => sourceName(each))
       : enumerate(blocks, ({ block }) => code(block));
   if (old === null || now === null) return rich`A key of ${place} changed`;
-  return rich`The key ${code(old)} became ${code(now)} in ${place}`;
+  return rich`The key ${code(old)} was removed and ${code(now)} added in ${place}`;
 }
 
 function deferralHeading({ sources, reads, pending }: PlanCause): RichText {

@@ -2,22 +2,23 @@
 
 import { happensTo } from "../../model/actions.js";
 import type { PlanCause, Resource } from "../../model/report.js";
-import { emptyList, groupBy, type NonEmpty, sumBy, truncate } from "../../text/collections.js";
+import { emptyList, type NonEmpty, sumBy, truncate } from "../../text/collections.js";
 import { firstOf, joined, pluralize } from "../../text/strings.js";
 import { limitOf } from "../limits.js";
 import { joinRich } from "../rich-text.js";
-import type { AttributeView, ChangeView, EditView, HiddenCount, MemberView, RichText } from "../types.js";
-import { hiddenCount } from "../values/attributes.js";
+import type { ChangeView, EditView, RichText } from "../types.js";
+import type { DiffView } from "../values/attributes.js";
+import { hiddenCount } from "../values/hidden.js";
 import { editAdvice } from "./edit-advice.js";
 import { editDetails, editHeading } from "./edit-text.js";
-import { actionLabel, displayName, mayLoseData, resourceHeading } from "./heading.js";
+import { actionLabel, displayName, mayLoseData, objectNameOf, resourceHeading } from "./heading.js";
 import { impactText } from "./impact.js";
-import { insertedVariant, shiftViews } from "./insertion.js";
-import { groupValues, type Variant, variantReader, withoutRepeats } from "./members.js";
+import { editedShifts, insertedVariant, shiftViews } from "./insertion.js";
+import { groupValues, type Variant, variantReader } from "./members.js";
 import type { ChangeOptions } from "./options.js";
 import type { ChangeGroup } from "./outline.js";
 import { mayWeaken } from "./security.js";
-import { identifyingRows, successorRows, successorsOf } from "./successors.js";
+import { identifyingRows, successorDiff, successorsOf } from "./successors.js";
 import { actionTotals } from "./totals.js";
 
 /** A larger rename lists only the resources that can lose data or whose values differ. */
@@ -58,7 +59,7 @@ export function editView(
     label: joined([...new Set(roots.map(actionLabel))]),
     dataLoss: isUniform ? heading.dataLoss : "no",
     attributes: values?.attributes ?? [],
-    hidden: hiddenIn(items, (id) => variantOf(group.resourceOf(id) ?? roots[0]).hidden),
+    hidden: values?.hidden ?? [],
     members: { items, omitted: roots.length - folded - sumBy(items, ({ count }) => count) },
     variants: values?.variants ?? 1,
     cause: editHeading(cause),
@@ -72,7 +73,14 @@ export function editView(
     edit: {
       kind: cause.kind,
       caption: caption(cause, group),
-      shifts: shiftViews(cause, group, options),
+      shifts:
+        cause.kind === "removal" || cause.kind === "reorder"
+          ? editedShifts(cause, group, options)
+          : shiftViews(cause, group, options),
+      created: truncate(cause.kind === "key" ? group.created : [], limitOf("members", options), (each) => ({
+        ...resourceHeading(each, options.qualified),
+        ...objectNameOf([each], []),
+      })),
       moves: movesOf(cause, group, options),
     },
   };
@@ -91,23 +99,11 @@ function movesOf(cause: PlanCause, group: ChangeGroup, options: ChangeOptions): 
   }));
 }
 
-/** Adds up the rows that the listed members hide. */
-function hiddenIn(members: readonly MemberView[], hiddenOf: (id: number) => HiddenCount[]): HiddenCount[] {
-  const all = members.flatMap(({ id, count }) =>
-    hiddenOf(id).map((each) => ({ ...each, count: each.count * count })),
-  );
-  return [...groupBy(all, ({ reason }) => reason)].map(([reason, same]) =>
-    hiddenCount(
-      reason,
-      sumBy(same, ({ count }) => count),
-    ),
-  );
-}
-
 function caption({ kind, probable }: PlanCause, { roots, created }: ChangeGroup): string {
   const resources = pluralize(roots.length, "resource");
   const them = roots.length === 1 ? "it" : "them";
-  if (kind === "rename" || kind === "key") return `Destroys ${resources}, and creates ${them} again`;
+  if (kind === "key") return `Destroys ${resources}, and creates ${created.length}`;
+  if (kind === "rename") return `Destroys ${resources}, and creates ${them} again`;
   if (kind === "module-removal")
     return `Destroys ${resources} (${firstOf([...new Set(roots.map(({ type }) => type))], MAX_TYPES).join(", ")})`;
   const creations = created.length > 0 ? `, and creates ${created.length}` : "";
@@ -131,7 +127,7 @@ function editReader(
   cause: PlanCause,
   options: ChangeOptions,
 ): (resource: Resource) => Variant {
-  const read = variantReader(options);
+  const read = variantReader(options, cause);
   const successors = successorsOf(cause, group);
   const newIds = new Map(
     group.roots.map(({ id, address }) => [address, successors.get(id)?.address ?? address]),
@@ -145,15 +141,11 @@ function editReader(
     if (element !== undefined) return insertedVariant(element, options);
     if (successors.has(resource.id)) {
       const successor = successors.get(resource.id);
-      const changed = successor ? successorRows(resource, successor, cause, options, newIds) : [];
+      const changed = successorDiff(resource, successor, cause, options, newIds);
       return destroyedVariant(resource, changed, cause, options);
     }
     const variant = read(resource);
-    const attributes = variant.attributes.some((row) => row.forcesReplacement)
-      ? withoutRepeats(variant.attributes, [cause])
-      : variant.attributes;
-    const repeated = variant.attributes.length - attributes.length;
-    const hidden = [...variant.hidden, ...(repeated > 0 ? [hiddenCount("repeated", repeated)] : [])];
+    const { attributes, hidden } = variant;
     const note = joinRich([variant.note, impactNote(resource)]);
     const overflow = variant.hidden.some(({ reason }) => reason === "overflow") ? resource.id : "";
     return {
@@ -168,7 +160,7 @@ function editReader(
 /** The address identifies a renamed object. */
 function destroyedVariant(
   resource: Resource,
-  changed: AttributeView[],
+  { attributes: changed, hidden: folded }: DiffView,
   cause: PlanCause,
   options: ChangeOptions,
 ): Variant {
@@ -176,7 +168,7 @@ function destroyedVariant(
   const names = isRename ? [] : identifyingRows(resource, options, cause.path);
   const attributes = [...names.filter(({ path }) => !changed.some((row) => row.path === path)), ...changed];
   const omitted = resource.values.length - attributes.filter(({ symbol }) => symbol !== "+").length;
-  const hidden = isRename || omitted === 0 ? [] : [hiddenCount("destroyed", omitted)];
+  const hidden = isRename || omitted <= 0 ? folded : [hiddenCount("destroyed", omitted)];
   const note = isRename ? [] : impactNote(resource);
   return { attributes, hidden, note, key: JSON.stringify([attributes, note, resource.impact.dataLoss]) };
 }

@@ -6,7 +6,8 @@ import { isLost, lacksImpactFacts } from "../../model/impact.js";
 import type { Resource } from "../../model/report.js";
 import { shortAddress } from "../../text/names.js";
 import { code, enumerate } from "../rich-text.js";
-import type { ResourceHeading, RichText } from "../types.js";
+import type { AttributeView, ResourceHeading, RichText } from "../types.js";
+import { spanText } from "../values/display.js";
 
 const ACTION_TERMS = {
   "no-op": { symbol: "", verb: "no changes", noun: "change", past: "unchanged" },
@@ -45,6 +46,23 @@ export function resourceHeading(resource: Resource, qualified = false): Resource
     destructive: isLost(resource),
     dataLoss: lacksImpactFacts(resource) ? "unknown" : resource.impact.dataLoss,
   };
+}
+
+/** The name of a single object, unless its address or one of its rows has it. */
+export function objectNameOf(
+  resources: readonly Resource[],
+  rows: readonly AttributeView[],
+): Pick<ResourceHeading, "objectName"> {
+  const [resource] = resources;
+  if (resources.length > 1 || !resource?.objectName) return {};
+
+  const { address, objectName } = resource;
+  const quoted = JSON.stringify(objectName);
+  const isInAddress = address.includes(quoted) || address.split(/[.:[]/).includes(objectName);
+  const isInRow = rows.some((row) =>
+    [row.old, row.new].some((value) => value && spanText(value.spans) === quoted),
+  );
+  return isInAddress || isInRow ? {} : { objectName };
 }
 
 export const mayLoseData = ({ dataLoss }: ResourceHeading): boolean =>

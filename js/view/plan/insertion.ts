@@ -9,21 +9,50 @@ import type { ShiftView, Truncated, ViewOptions } from "../types.js";
 import { valueRow } from "../values/attribute.js";
 import { diffOf } from "../values/attributes.js";
 import { spanText } from "../values/display.js";
+import { hiddenCounts } from "../values/hidden.js";
 import { displayName } from "./heading.js";
 import type { Variant } from "./members.js";
 import type { ChangeGroup } from "./outline.js";
+import { successorDiff } from "./successors.js";
 
 export function insertedVariant(element: InsertedElement, options: ViewOptions): Variant {
   const written = element.values.filter(({ origin }) => origin === "set");
   const attributes = written.map((value) => valueRow(value, true, options, element));
-  return { attributes, hidden: [], note: ["New element:"], key: `inserted ${element.resource}` };
+  return {
+    attributes,
+    hidden: hiddenCounts(
+      groupBy(element.values, ({ origin }) => (origin === "set" ? null : origin)),
+      0,
+    ),
+    note: ["New element:"],
+    key: `inserted ${element.resource}`,
+  };
+}
+
+/** The elements that are edited as they shift. The diffs of their indexes compare them with other elements. */
+export function editedShifts(
+  cause: PlanCause,
+  { roots }: ChangeGroup,
+  options: ViewOptions,
+): Truncated<ShiftView> {
+  const shifts = roots
+    .filter(({ successorRows }) => successorRows !== null)
+    .map((from) => ({
+      from: displayName(from, false),
+      to: "its new index",
+      value: "",
+      attributes: successorDiff(from, from, cause, options).attributes,
+    }))
+    .filter(({ attributes }) => attributes.length > 0);
+  return truncate(shifts, limitOf("members", options), (shift) => shift);
 }
 
 export function shiftViews(
-  { shifted = [], path }: PlanCause,
+  cause: PlanCause,
   { resourceOf }: ChangeGroup,
   options: ViewOptions,
 ): Truncated<ShiftView> {
+  const { shifted = [], path } = cause;
   const pairs = shifted.flatMap((element) => {
     const [from, to] = [resourceOf(element.from), resourceOf(element.to)];
     return from && to ? { from, to } : [];
@@ -40,6 +69,7 @@ export function shiftViews(
     return {
       from: isOneList ? indexOf(from) : displayName(from, false),
       to: indexOf(to),
+      attributes: successorDiff(from, to, cause, options).attributes,
       value: row ? `${row.path} = ${spanText(row.old?.spans ?? [])}` : "",
     };
   });

@@ -1,20 +1,21 @@
 // Splits the values of a group into those that all its resources share, and those that differ.
 
-import { mainFindings } from "../../bridge/source.js";
 import type { PlanCause, Resource } from "../../model/report.js";
+import { rowsOf } from "../../model/rows.js";
 import { countBy, emptyList, groupBy, type NonEmpty, sumBy } from "../../text/collections.js";
 import { shortAddress } from "../../text/names.js";
 import { limitOf } from "../limits.js";
 import { code, joinRich, plainText, rich } from "../rich-text.js";
-import type { AttributeView, ChangeView, MemberView, RichText } from "../types.js";
-import type { AttributeOptions } from "../values/attribute.js";
+import type { AttributeView, ChangeView, MemberView, RichText, ViewOptions } from "../types.js";
 import { diffOf } from "../values/attributes.js";
 import { spanText } from "../values/display.js";
+import { type Substitution, substitutionOf } from "../values/fold.js";
+import { totalHidden } from "../values/hidden.js";
 import { unusualFirst } from "../values/unusual.js";
 import { becauseText } from "./because.js";
 import { collapse, resourceSet } from "./collapse.js";
 import { byGroupingKey } from "./grouping.js";
-import { mayLoseData, resourceHeading } from "./heading.js";
+import { mayLoseData, objectNameOf, resourceHeading } from "./heading.js";
 import { mayWeaken } from "./security.js";
 import { candidatesOf } from "./sketch.js";
 
@@ -27,40 +28,22 @@ export interface Variant extends Pick<ChangeView, "attributes" | "hidden"> {
 export const moveNote = ({ previousAddress }: Resource): RichText =>
   previousAddress === null ? [] : rich`Moved from ${code(shortAddress(previousAddress))}.`;
 
-/** A replacement resets every value that the configuration does not set, which is no edit. */
-export const hasOwnEdits = (resource: Resource): boolean =>
-  mainFindings(resource)[0].some(
-    ({ class: classification, reallyChanges, forcesReplace, consequence, old, new: now }) =>
-      (classification === "real" || (classification === "masked" && reallyChanges === "yes")) &&
-      !forcesReplace &&
-      !consequence &&
-      (reallyChanges === "yes" ||
-        (reallyChanges === "unknown" &&
-          [old, now].every((value) => value !== null && value.type !== "null"))),
-  );
-
-const textsOf = (row: AttributeView) => [row.old, row.new].map((value) => value && spanText(value.spans));
-
-/** Leaves out the rows that force nothing, and only repeat the substitution of a cause or a forcing row, as a `Name` tag does. */
-export function withoutRepeats(
-  rows: readonly AttributeView[],
-  causes: readonly PlanCause[],
-): AttributeView[] {
-  const forcing = rows.filter(({ forcesReplacement }) => forcesReplacement).slice(0, limitOf("related", {}));
-  const edits = [...causes.slice(0, 1).map((cause) => [cause.old, cause.new]), ...forcing.map(textsOf)];
-  const repeats = ([old, now]: (string | null)[]) =>
-    edits.some(
-      ([from, to]) =>
-        from?.startsWith('"') &&
-        to?.startsWith('"') &&
-        old?.split(from.slice(1, -1)).join(to.slice(1, -1)) === now,
-    );
-  return rows.filter((row) => row.forcesReplacement || row.lines !== null || !repeats(textsOf(row)));
+/** What a cause and the forcing rows already say. A `Name` tag often repeats it. */
+function substitutionsOf(resource: Resource, cause: PlanCause): Substitution[] {
+  const forcing = rowsOf(resource)
+    .filter(({ forcesReplace }) => forcesReplace)
+    .slice(0, limitOf("related", {}));
+  if (forcing.length === 0) return [];
+  return [
+    ...substitutionOf(cause.old, cause.new),
+    ...forcing.flatMap((row) => substitutionOf(row.old?.text, row.new?.text)),
+  ];
 }
 
-export function variantReader(options: AttributeOptions): (resource: Resource) => Variant {
+/** Under the heading of a `cause`, the rows that only repeat it are folded. */
+export function variantReader(options: ViewOptions, cause?: PlanCause): (resource: Resource) => Variant {
   const read = byGroupingKey("edit", (resource): Variant => {
-    const diff = diffOf(resource, options);
+    const diff = diffOf(resource, options, { substitutions: cause && substitutionsOf(resource, cause) });
     return { ...diff, key: JSON.stringify(diff.attributes), note: [] };
   });
   return (resource) => {
@@ -81,7 +64,7 @@ export function variantReader(options: AttributeOptions): (resource: Resource) =
 /** With a `reader`, the roots need not be similar: those that can lose data or weaken security come first, and even a single one is a member. */
 export function groupValues(
   roots: NonEmpty<Resource>,
-  options: AttributeOptions & { qualified?: boolean },
+  options: ViewOptions & { qualified?: boolean },
   reader?: (resource: Resource) => Variant,
 ): Pick<ChangeView, "attributes" | "hidden" | "members" | "variants"> {
   if (roots.length === 1 && !reader)
@@ -106,6 +89,8 @@ export function groupValues(
     ...each,
     attributes: each.attributes.filter((row) => !isShared(row)),
   }));
+  const shared = variantOf(roots[0]).attributes.filter(isShared);
+
   const items: MemberView[] = [];
   const ranked = unusualFirst(differing, ({ attributes }) => attributes.map(rankedValue));
   const risk = ({ resources }: { resources: Resource[] }) =>
@@ -118,12 +103,16 @@ export function groupValues(
     const rows = sumBy(items, (item) => item.attributes.length);
     if (room <= 0 || rows >= limitOf("memberRows", options)) break;
     for (const all of collapse(resources).slice(0, room))
-      items.push({ ...resourceSet(all, options.qualified), attributes, note });
+      items.push({
+        ...resourceSet(all, options.qualified),
+        ...objectNameOf(all, [...attributes, ...shared]),
+        attributes,
+        note,
+      });
   }
-  const { attributes, hidden } = variantOf(roots[0]);
   return {
-    attributes: attributes.filter(isShared),
-    hidden,
+    attributes: shared,
+    hidden: totalHidden(entries.flatMap(({ variant }) => variant.hidden)),
     members: { items, omitted: roots.length - sumBy(items, ({ count }) => count) },
     variants: candidates?.variants ?? variants.length,
   };

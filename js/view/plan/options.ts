@@ -1,9 +1,9 @@
 import type { Tool } from "../../generated/types.js";
 import type { Resource } from "../../model/report.js";
-import type { AttributeOptions } from "../values/attribute.js";
+import type { ViewOptions } from "../types.js";
 import type { AdviceOptions } from "./advice.js";
 
-export interface ChangeOptions extends AttributeOptions, AdviceOptions {
+export interface ChangeOptions extends ViewOptions, AdviceOptions {
   /** The tool of the resource's stack. */
   tool?: Tool | undefined;
   /** Whether names include their stack. */

@@ -1,17 +1,21 @@
 // Groups and orders the resources of a plan. The terminal, the comment and the page all show these groups.
 
+import type { DiffRow } from "../../generated/types.js";
 import { happensTo, hasAction, isChanging } from "../../model/actions.js";
 import { isLost } from "../../model/impact.js";
+import { labelOf } from "../../model/labels.js";
 import { type Lookup, lookupIn } from "../../model/lookup.js";
 import type { PlainPlan, PlanCause, Resource } from "../../model/report.js";
 import { actionRank } from "../../model/verdict.js";
 import { countBy, groupBy, type NonEmpty } from "../../text/collections.js";
 import { configuredPath } from "../../text/names.js";
-import { diffOf } from "../values/attributes.js";
+import { symbolOf } from "../values/attribute.js";
+import { foldedRows } from "../values/attributes.js";
 import { collapse } from "./collapse.js";
+import { dependentReader, hasOwnEdits } from "./dependents.js";
 import { byGroupingKey } from "./grouping.js";
 import { dataRisk, impactKey } from "./impact.js";
-import { hasOwnEdits, type Variant, variantReader } from "./members.js";
+import { type Variant, variantReader } from "./members.js";
 import { mayWeaken, securityKey, securityRank } from "./security.js";
 
 /** One edit or several similar changes, and the resources that change as a result. A resource with several causes is in several groups. */
@@ -111,14 +115,7 @@ export function outlineOf(resources: readonly Resource[], causes: readonly PlanC
     };
   };
   const edits = present.filter(isEdit).map((cause) => group(find(cause.forces) as NonEmpty<Resource>, cause));
-  const isEdited = byGroupingKey("shape", hasOwnEdits);
-  const crowded = new Set(
-    present.flatMap(({ affects }) => {
-      const dependents = find(affects);
-      const edited = dependents.filter((each) => happensTo(each).action === "replace" && isEdited(each));
-      return [...(edited.length > MAX_EDITED_DEPENDENTS ? edited : []), ...dependents.filter(mayWeaken)];
-    }),
-  );
+  const crowded = new Set(present.flatMap((cause) => withOwnGroup(cause, find(cause.affects))));
   const inEdit = new Set(edits.flatMap(({ roots, created }) => [...roots, ...created]));
   const affected = new Set(present.flatMap(({ affects }) => affects));
   const destroying = new Set(present.filter(({ affects }) => find(affects).some(isLost)));
@@ -153,6 +150,13 @@ export function outlineOf(resources: readonly Resource[], causes: readonly PlanC
   };
 }
 
+function withOwnGroup(cause: PlanCause, dependents: readonly Resource[]): Resource[] {
+  const diffOf = dependentReader(cause, {});
+  const edited =
+    dependents.length > MAX_EDITED_DEPENDENTS ? dependents.filter((each) => hasOwnEdits(diffOf(each))) : [];
+  return [...(edited.length > MAX_EDITED_DEPENDENTS ? edited : []), ...dependents.filter(mayWeaken)];
+}
+
 /** Whether a report lists the resource as a change. */
 export const isListed = (resource: Resource): boolean =>
   resource.deferred !== null || hasAction(resource) || resource.previousAddress !== null;
@@ -179,18 +183,19 @@ function similarityKey(resource: Resource): string {
 const scopeOf = (resource: Resource): string =>
   happensTo(resource).action === "update" && resource.reallyChanges === "yes" ? "" : resource.type;
 
+/** The rows inside a list or document depend on its values, so only its path counts. */
+function rowShape(row: DiffRow): string {
+  const outer = (row.within ?? row.path).replace(/\[\d.*/s, "");
+  return outer === row.path && row.within === undefined
+    ? [symbolOf(row), outer, labelOf(row), row.evidence !== null].join()
+    : outer;
+}
+
 /** Separates changes to different attributes, and the values of a group that has only a few. */
 function split(similar: NonEmpty<Resource>): NonEmpty<Resource>[] {
   if (similar.length === 1) return [similar];
   const shapeOf = byGroupingKey("shape", (resource) =>
-    JSON.stringify(
-      diffOf(resource, {}).attributes.map(({ symbol, path, label, note }) => [
-        symbol,
-        path,
-        label,
-        note.length > 0,
-      ]),
-    ),
+    [...new Set(foldedRows(resource, {}).shown.map(rowShape))].join("\n"),
   );
   const hasDiff = ["update", "replace"].includes(happensTo(similar[0]).action);
   const variantOf = variantReader({});

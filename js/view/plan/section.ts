@@ -32,7 +32,12 @@ export function sectionRows(
   return {
     destructive: explain(outline.destructive, limitOf("changes", options), places, options),
     updates: explain(outline.updates, limitOf("changes", options), places, options),
-    others: explain(outline.others, listed, places, options),
+    others: explain(
+      [...outline.others, ...(options.verbose ? deferredDocuments(outline) : [])],
+      listed,
+      places,
+      options,
+    ),
     drift: driftRows(drift, resources, options),
     outputs: { ...outputRows, items: outputRows.items.flat() },
     traces: truncate(isLog ? resources.filter(hasNotableTrace) : [], secondary, (resource) => ({
@@ -44,6 +49,10 @@ export function sectionRows(
       : 0,
   };
 }
+
+/** The policy documents that are read during apply. Their known statements are all that a plan shows of the new policy. */
+const deferredDocuments = ({ unchanged }: Outline): ChangeGroup[] =>
+  unchanged.filter((each) => happensTo(each).action === "read" && each.values.length > 0).map(groupOf);
 
 /** Groups can overlap, but each resource has one row. */
 interface Places {
@@ -126,7 +135,7 @@ const isNotableDrift = ({ reallyChanges, findings }: Resource): boolean =>
 
 function outputViews(output: Resource, options: ChangeOptions): AttributeView[] {
   const name = displayName(output, false);
-  const { attributes, hidden } = attributesOf(output, options, false);
+  const { attributes, hidden } = attributesOf(output, options, { showsAll: true });
   const rows = attributes.map((row) => ({
     ...row,
     path: name + (/^(?:\[|$)/.test(row.path) ? "" : ".") + row.path,

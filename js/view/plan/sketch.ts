@@ -45,7 +45,9 @@ export function candidatesOf(roots: readonly Resource[]): Candidates | null {
       .slice(0, MAX_CANDIDATES)
       .flatMap(({ resources }) => resources),
     variants: variants.length,
-    varies: (path) => bases.some((base) => base.startsWith(baseOf(path)) || path.startsWith(base)),
+    // Sketches do not cover the selectors and context of list elements.
+    varies: (path) =>
+      path.includes("].") || bases.some((base) => base.startsWith(baseOf(path)) || path.startsWith(base)),
   };
 }
 

@@ -1,12 +1,14 @@
 // Compares a destroyed resource with the one that is created in its place.
 
-import type { AttributeValue } from "../../generated/types.js";
 import { happensTo } from "../../model/actions.js";
 import type { PlanCause, Resource } from "../../model/report.js";
+import { rowsBetweenValues } from "../../model/rows.js";
 import { INSTANCE_KEY } from "../../text/names.js";
+import { limitOf } from "../limits.js";
 import type { AttributeView, ViewOptions } from "../types.js";
-import { securityAt, valueRow } from "../values/attribute.js";
-import { valueDiff } from "../values/display.js";
+import { attributeView, valueRow } from "../values/attribute.js";
+import type { DiffView } from "../values/attributes.js";
+import { foldRows, type Substitution, substitutionOf } from "../values/fold.js";
 import type { ChangeGroup } from "./outline.js";
 
 /** The attributes that can identify an object, best first. */
@@ -36,67 +38,32 @@ export function identifyingRows(
   return shown.map((each) => valueRow(each, false, options));
 }
 
-/** The values that differ, other than by the change of a key that `cause` describes, or by the `newIds` in a template's references. */
-export function successorRows(
+/** Folds the rows that only repeat the change of a key, or the `newIds` in a template's references. */
+export function successorDiff(
   old: Resource,
-  created: Resource,
+  successor: Resource | undefined,
   cause: PlanCause,
   options: ViewOptions,
-  newIds: ReadonlyMap<string, string>,
-): AttributeView[] {
-  const substitutions = cause.kind === "rename" ? [] : [[cause.old, cause.new], ...changedKeys(old, created)];
-  const before = new Map(old.values.map((each) => [each.path, each]));
-  const rows = created.values.flatMap((after): AttributeView[] => {
-    const previous = before.get(after.path);
-    if (after.origin === "computed" || (after.origin === "default" && previous?.origin !== "set")) return [];
-    if (previous === undefined)
-      return isZero(after) && !securityAt(created, after.path)?.mayWeaken
-        ? []
-        : [valueRow(after, true, options, created)];
-    const withNewIds = previous.value.text?.replace(/(?<=\$\{)\w+/g, (id) => newIds.get(id) ?? id);
-    if (withNewIds === after.value.text || isSame(previous, after, substitutions)) return [];
-    return [
-      {
-        ...valueRow(after, true, options, created),
-        symbol: "~",
-        ...valueDiff(previous.value, after.value, options),
-      },
-    ];
-  });
-  // The input does not show the values of a created resource, or they have another schema.
-  if (created.values.length === 0 || created.type !== old.type) return rows;
-  return [...rows, ...removedValues(old, created).map((each) => valueRow(each, false, options))];
-}
+  newIds: ReadonlyMap<string, string> = new Map(),
+): DiffView {
+  if (successor === undefined) return { attributes: [], hidden: [] };
 
-type Substitution = (string | null | undefined)[];
+  const rows = old.successorRows ?? rowsBetweenValues(old, successor);
+  const references = new Set(rows.flatMap((row) => row.old?.text?.match(/(?<=\$\{)\w+/g) ?? []));
+  const substitutions = [...references].map((id) => ({ old: `\${${id}`, now: `\${${newIds.get(id) ?? id}` }));
+  if (cause.kind === "key")
+    substitutions.push(...substitutionOf(cause.old, cause.new), ...changedKeys(old, successor));
+
+  const folding = { limit: limitOf("attributes", options), isNewObject: true, substitutions };
+  const { shown, hidden } = foldRows(
+    rows,
+    { because: [], securityChanges: successor.securityChanges },
+    folding,
+  );
+  return { attributes: shown.map((row) => attributeView(row, options, successor)), hidden };
+}
 
 function changedKeys(old: Resource, created: Resource): Substitution[] {
-  const [before = [], after = []] = [old, created].map(
-    ({ address }) => address.match(new RegExp(INSTANCE_KEY, "g")) ?? [],
-  );
-  return before.map((key, index) => [key.slice(1, -1), after[index]?.slice(1, -1)]);
-}
-
-function isSame(
-  { value: old }: AttributeValue,
-  { value: now }: AttributeValue,
-  substitutions: Substitution[],
-): boolean {
-  const [before, after] = [old, now].map(({ text, redactedText }) => text ?? redactedText);
-  const turns = ([from, to]: Substitution) =>
-    from?.startsWith('"') && before?.split(from.slice(1, -1)).join(to?.slice(1, -1)) === after;
-  return before === after || substitutions.some(turns);
-}
-
-const isZero = ({ value }: AttributeValue): boolean => value.text === "0" || value.text === "false";
-
-/** A value is not removed if it, or a block around it, is known after apply. */
-function removedValues(old: Resource, created: Resource): AttributeValue[] {
-  const present = new Set(created.values.map(({ path }) => path));
-  const unknown = created.values.filter(({ origin }) => origin === "computed").map(({ path }) => path);
-  const isKept = ({ path }: AttributeValue) =>
-    path === "id" ||
-    present.has(path) ||
-    unknown.some((outer) => path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`));
-  return old.values.filter((each) => each.origin === "set" && !isZero(each) && !isKept(each));
+  const [before = [], after = []] = [old, created].map(({ address }) => address.match(INSTANCE_KEY) ?? []);
+  return before.flatMap((key, index) => substitutionOf(key.slice(1, -1), after[index]?.slice(1, -1)));
 }

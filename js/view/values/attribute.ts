@@ -1,85 +1,78 @@
-// Converts one difference into rows of a diff.
+// Formats one row of a diff.
 
-import type {
-  AttributeValue,
-  Cause,
-  Finding,
-  FindingDetail,
-  Group,
-  ShownValue,
-} from "../../generated/types.js";
+import type { AttributeValue, Cause, DiffRow, ElementMove, Finding } from "../../generated/types.js";
 import { happensTo } from "../../model/actions.js";
-import { type Difference, diagnosisOf, differenceOf } from "../../model/differences.js";
+import type { Difference } from "../../model/differences.js";
 import { isTypeMismatch, labelOf } from "../../model/labels.js";
-import type { PlainReport, Report, Resource } from "../../model/report.js";
-import { jsonTree } from "../../text/json-tree.js";
+import type { Resource } from "../../model/report.js";
+import { covers } from "../../model/rows.js";
 import { pluralize } from "../../text/strings.js";
 import { limitOf } from "../limits.js";
-import { code, fromMarkup, rich } from "../rich-text.js";
+import { code, fromMarkup, joinRich, rich } from "../rich-text.js";
 import type { AttributeView, DiffLine, RichText, ViewOptions } from "../types.js";
 import { spanText, valueDiff } from "./display.js";
 import { hasGrant } from "./grants.js";
-import { displayPath } from "./json-format.js";
+import { displayPath, unescapeHtml } from "./json-format.js";
 
-export interface AttributeOptions extends ViewOptions {
-  /** The report that owns the findings. If it still has its input, list elements are matched by key. */
-  report?: PlainReport | Report | undefined;
-}
-
+/** `source` is the difference that the row stands for, or is a part of. */
 export function attributeView(
-  difference: Difference,
+  row: DiffRow,
   options: ViewOptions,
   resource?: Pick<Resource, "happens" | "verdict"> & SecurityOf,
+  source?: Difference,
 ): AttributeView {
-  const source = difference.finding ?? difference.group;
-  const diagnosis = diagnosisOf(difference);
-  const show = (value: ShownValue | null) => (value && isHashed(source) ? { ...value, text: null } : value);
   const isObvious =
-    difference.class === "real"
-      ? diagnosis.reallyChanges === "yes"
-      : ["unknown", "masked"].includes(difference.class);
-  const reordered = options.verbose ? null : reorderedItems(difference);
-  const security = securityAt(resource, difference.path);
+    row.class === "real" ? row.reallyChanges === "yes" : ["unknown", "masked"].includes(row.class);
+  const isPossible = row.forcesReplace && resource !== undefined && isPossibleCause(resource, row.path);
+  const security = securityOf(row, resource);
+  const context = row.context?.map(({ element, values }) => ({
+    element,
+    text: values.map(({ path, text }) => `${displayPath(path)} = ${unescapeHtml(text)}`).join(", "),
+  }));
+
   return {
-    path: displayPath(difference.path),
-    symbol: symbolOf(source),
-    ...(reordered === null
-      ? valueDiff(show(source.old), show(source.new), options)
-      : { old: null, new: null, lines: null, summary: `${reordered} items, reordered` }),
-    forcesReplacement: difference.forcesReplace,
-    ...(difference.forcesReplace &&
-      resource &&
-      isPossibleCause(resource, difference.path) && { isPossible: true }),
+    path: displayPath(row.label),
+    symbol: symbolOf(row),
+    ...valueDiff(row.old, row.new, options),
+    forcesReplacement: row.forcesReplace,
+    ...(isPossible && { isPossible }),
     ...(security && { security }),
-    label: labelOf(diagnosis),
-    notable: !isObvious || isTypeMismatch(diagnosis),
-    note: noteOf(difference),
+    ...(context && { context }),
+    label: labelOf(row.moves && row.reallyChanges === "yes" ? { ...row, reallyChanges: "unknown" } : row),
+    notable: !isObvious || isTypeMismatch(row) || row.moves !== undefined,
+    note: joinRich([movesText(row.moves ?? [], options), noteOf(row, source)]),
   };
 }
 
-/** A reordered list up to this length is shown with its values. */
-const MAX_REORDERED = 30;
+/** Of the rows inside a list or document, only those with one of its grants weaken it. */
+export function securityOf(row: DiffRow, resource: SecurityOf): AttributeView["security"] {
+  const security = securityAt(resource, row.within ?? row.path);
+  if (row.within === undefined || security === undefined || security.grants.length === 0) return security;
 
-/** Returns the length of a long list in which only the order changes, unless its order is known to matter. */
-function reorderedItems(difference: Difference): number | null {
-  const { cause, reallyChanges, old } = difference.finding ?? difference.group;
-  if (
-    !["order", "keyed-order"].includes(cause) ||
-    reallyChanges === "yes" ||
-    old?.type !== "list" ||
-    old.text === null
-  )
-    return null;
-  const tree = old.text.replace(/\s/g, "").length > MAX_REORDERED ? jsonTree(old.text) : null;
-  return tree !== null && typeof tree === "object" && tree.members.length > 1 ? tree.members.length : null;
+  const grants = security.grants.filter((grant) =>
+    hasGrant(row.new?.text ?? row.new?.redactedText ?? "", [grant]),
+  );
+  return { mayWeaken: grants.length > 0, grants };
+}
+
+function movesText(moves: readonly ElementMove[], options: ViewOptions): RichText {
+  const sentences = moves
+    .slice(0, limitOf("moves", options))
+    .map(
+      ({ selector, from, to }) =>
+        rich`${selector === null ? "An element" : code(selector)} moves from index ${from} to ${to}.`,
+    );
+  const more = moves.length - sentences.length;
+  return joinRich([
+    ...sentences,
+    more > 0 ? [`${pluralize(more, "more element moves", "more elements move")}.`] : [],
+  ]);
 }
 
 type SecurityOf = Partial<Pick<Resource, "securityChanges">> | undefined;
 
 /** Returns the security change at, above or below a path. */
 export function securityAt(resource: SecurityOf, path: string): AttributeView["security"] {
-  const covers = (outer: string, inner: string) =>
-    inner.startsWith(outer) && /^$|^[.[]/.test(inner.slice(outer.length));
   const all =
     resource?.securityChanges?.filter((each) => covers(each.path, path) || covers(path, each.path)) ?? [];
   return all[0] && { mayWeaken: all[0].mayWeaken, grants: all.flatMap(({ grants }) => grants) };
@@ -142,15 +135,9 @@ export function isPossibleCause(resource: Pick<Resource, "happens" | "verdict">,
   return certainty === "possible" || reasons.includes(CONDITIONAL + path.split(/[.[]/, 1)[0]);
 }
 
-/** A value that the other side stores only as a hash is probably a secret. */
-function isHashed(source: Finding | Group): boolean {
-  const keywords = [...(source.suggestion?.rule ?? []), "settledBy" in source ? source.settledBy?.text : ""];
-  return keywords.some((keyword) => keyword?.includes("hash-of"));
-}
-
 /** As in Terraform, setting a null attribute is an addition, and the reverse is a removal. */
 export function symbolOf({ old, new: now }: Pick<Finding, "old" | "new">): AttributeView["symbol"] {
-  const presence = (value: ShownValue | null) => (value === null ? 0 : value.type === "null" ? 1 : 2);
+  const presence = (value: Finding["old"]) => (value === null ? 0 : value.type === "null" ? 1 : 2);
   if (presence(old) === presence(now)) return "~";
   return presence(old) < presence(now) ? "+" : "-";
 }
@@ -167,7 +154,22 @@ const SUBTLE_CAUSES: readonly Cause[] = [
   "undeclared",
 ];
 
-function noteOf({ finding, group, class: classification }: Difference): RichText {
+/** Whether a row's note may come from its finding. */
+export function needsFinding(row: DiffRow): boolean {
+  if (row.within !== undefined) return row.reallyChanges === "unknown";
+  if (SUBTLE_CAUSES.includes(row.cause)) return true;
+  if (row.class === "unknown" || row.class === "masked") return row.cause === "layout";
+  return row.class !== "real" || row.reallyChanges === "unknown";
+}
+
+function noteOf(row: DiffRow, source: Difference | undefined): RichText {
+  const isWhole =
+    row.within === undefined || (row.moves !== undefined && source?.group?.reallyChanges === "unknown");
+  if (source !== undefined && isWhole) return findingNote(source);
+  return row.evidence ? fromMarkup(row.evidence.reason) : [];
+}
+
+function findingNote({ finding, group, class: classification }: Difference): RichText {
   const { cause, message, evidence, reallyChanges, suggestion } = finding ?? group;
   const settlement = finding?.settledBy;
   if (settlement?.source !== undefined) return rich`Rule from ${settlement.source}: ${code(settlement.text)}`;
@@ -180,42 +182,4 @@ function noteOf({ finding, group, class: classification }: Difference): RichText
   if (classification !== "real" || reallyChanges !== "unknown" || suggestion === null) return [];
   const conditions = new Set([suggestion, ...suggestion.inside].flatMap(({ sameIf }) => sameIf ?? []));
   return conditions.size === 0 ? [] : fromMarkup(`Equivalent only if ${[...conditions].join(", and ")}.`);
-}
-
-/** Splits a list with real changes into its changed elements, and a group without values into its findings. */
-export function expandGroup(difference: Difference, { report }: AttributeOptions): Difference[] {
-  const { group, findings, forcesReplace } = difference;
-  if (group === undefined) return [difference];
-  const isLarge = group.old === null;
-  const isWorthMatching = group.reallyChanges === "yes" && (isLarge || group.keys.length > 0);
-  const detail = isWorthMatching && findings[0] ? detailOf(report, findings[0]) : null;
-  if (!detail?.inner.some(({ reallyChanges }) => reallyChanges === "yes"))
-    return isLarge ? findings.map(differenceOf) : [difference];
-  const elements = detail.inner.map((finding) => differenceOf({ ...finding, forcesReplace }));
-  if (!isReordered(detail)) return elements;
-  const order: Group = {
-    ...group,
-    cause: "order",
-    reallyChanges: "unknown",
-    old: null,
-    new: null,
-    suggestion: null,
-  };
-  return [...elements, { ...difference, finding: undefined, group: order }];
-}
-
-function isReordered({ alignment }: FindingDetail): boolean {
-  const positions = (alignment ?? []).flatMap(({ old, new: now }) =>
-    old === null || now === null ? [] : now,
-  );
-  return positions.some((position, index) => position < (positions[index - 1] ?? 0));
-}
-
-function detailOf(report: AttributeOptions["report"], { id }: Finding): FindingDetail | null {
-  try {
-    return report !== undefined && "detail" in report ? report.detail(id) : null;
-  } catch {
-    // A disposed report keeps the findings that were read, but has no details.
-    return null;
-  }
 }

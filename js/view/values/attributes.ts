@@ -1,49 +1,89 @@
-// Selects the attributes of a resource that a report shows, and counts the others.
+// The diff of a resource: its folded rows or, if it is created or destroyed, its values.
 
 import { mainFindings } from "../../bridge/source.js";
-import type { AttributeValue } from "../../generated/types.js";
+import type { AttributeValue, DiffRow } from "../../generated/types.js";
 import { happensTo } from "../../model/actions.js";
-import { type Difference, diagnosisOf, differencesOf } from "../../model/differences.js";
-import { isCleared, isTypeMismatch } from "../../model/labels.js";
+import { type Difference, differencesOf, displayRank } from "../../model/differences.js";
 import type { Resource } from "../../model/report.js";
+import { rowsByDifference, rowsOf } from "../../model/rows.js";
 import { groupBy } from "../../text/collections.js";
-import { configuredPath } from "../../text/names.js";
 import { limitOf } from "../limits.js";
-import type { ChangeView, HiddenCount } from "../types.js";
-import {
-  type AttributeOptions,
-  attributeView,
-  expandGroup,
-  securityAt,
-  symbolOf,
-  valueRow,
-} from "./attribute.js";
+import type { AttributeView, ChangeView, HiddenCount, ViewOptions } from "../types.js";
+import { attributeView, needsFinding, securityAt, valueRow } from "./attribute.js";
+import { isDocument } from "./display.js";
+import { type FoldedRows, type Folding, foldRows, isUnknown } from "./fold.js";
 import { blockOf } from "./grants.js";
+import { hiddenCounts } from "./hidden.js";
+import { displayPath } from "./json-format.js";
 
-const HIDDEN_TEXT = {
-  overflow: "over the limit",
-  computed: "known after apply",
-  default: "default or read-only",
-  empty: "empty or unset",
-  equivalent: "likely equivalent",
-  ignored: "ignored by rule",
-  sensitive: "not comparable",
-  mirrored: "mirroring tags",
-  destroyed: "of destroyed resources",
-  repeated: "following from the edit",
-} satisfies Record<HiddenCount["reason"], string>;
+export type DiffView = Pick<ChangeView, "attributes" | "hidden">;
 
-/** The differences of a resource, or the values of one that is created or destroyed. */
-export function diffOf(
-  resource: Resource,
-  options: AttributeOptions,
-): Pick<ChangeView, "attributes" | "hidden"> {
+export function diffOf(resource: Resource, options: ViewOptions, folding: Partial<Folding> = {}): DiffView {
   const hasDiff = ["update", "replace", "import"].includes(happensTo(resource).action);
-  return hasDiff ? attributesOf(resource, options) : valuesOf(resource, options);
+  return hasDiff ? attributesOf(resource, options, folding) : valuesOf(resource, options);
 }
 
-function valuesOf(resource: Resource, options: AttributeOptions): Pick<ChangeView, "attributes" | "hidden"> {
-  const isCreated = happensTo(resource).action === "create";
+export function foldedRows(
+  resource: Resource,
+  options: ViewOptions,
+  folding: Partial<Folding> = {},
+): FoldedRows {
+  const rows = [...rowsOf(resource)].sort((a, b) => displayRank(a) - displayRank(b));
+  return foldRows(rows, resource, {
+    limit: limitOf("attributes", options),
+    showsAll: options.verbose,
+    isNewObject: happensTo(resource).action === "replace",
+    ...folding,
+  });
+}
+
+export function attributesOf(
+  resource: Resource,
+  options: ViewOptions,
+  folding: Partial<Folding> = {},
+): DiffView {
+  const { shown, hidden } = foldedRows(resource, options, folding);
+  const sources = sourcesOf(shown.filter(needsFinding), resource);
+  const view = (row: DiffRow) => attributeView(row, options, resource, sources.get(row));
+  if (options.verbose || folding.showsAll) return { attributes: shown.map(view), hidden };
+
+  // The old values of a dependent are mostly IDs, which would keep its instances from sharing a line.
+  const isDependent = folding.links !== undefined;
+  const wasUnset = (row: DiffRow) => (row.old?.type ?? "null") === "null" && !row.forcesReplace;
+  const isOnlyNamed = (row: DiffRow) =>
+    isUnknown(row) && !row.context && (isDependent ? !isDocument(row.old) : wasUnset(row));
+  const named = shown.filter(isOnlyNamed);
+  if (named.length < (isDependent ? 1 : 2)) return { attributes: shown.map(view), hidden };
+  return { attributes: [...shown.filter((row) => !isOnlyNamed(row)).map(view), unknownNames(named)], hidden };
+}
+
+/** Maps rows to the differences that have their notes. Findings are costly, so they are read only if needed. */
+function sourcesOf(rows: readonly DiffRow[], resource: Resource): Map<DiffRow, Difference> {
+  if (rows.length === 0) return new Map();
+
+  const differences = differencesOf({ findings: mainFindings(resource), groups: resource.groups });
+  return new Map(
+    [...rowsByDifference(rows, differences)].flatMap(([source, own]) =>
+      own.map((row) => [row, source] as const),
+    ),
+  );
+}
+
+const unknownNames = (rows: readonly DiffRow[]): AttributeView => ({
+  path: rows.map(({ label }) => displayPath(label)).join(", "),
+  symbol: "~",
+  old: null,
+  new: null,
+  lines: null,
+  summary: "known after apply",
+  forcesReplacement: rows.every(({ forcesReplace }) => forcesReplace),
+  label: "Known after apply",
+  notable: false,
+  note: [],
+});
+
+function valuesOf(resource: Resource, options: ViewOptions): DiffView {
+  const isCreated = ["create", "read"].includes(happensTo(resource).action);
   const reasonOf = ({ value, origin }: AttributeValue): HiddenCount["reason"] | null => {
     if (options.verbose) return null;
     if (value.type === "unknown") return "computed";
@@ -70,107 +110,4 @@ function valuesOf(resource: Resource, options: AttributeOptions): Pick<ChangeVie
 function topLevelFirst(values: readonly AttributeValue[]): AttributeValue[] {
   const isNested = ({ path }: AttributeValue) => Number(/[.[]/.test(path));
   return [...values].sort((a, b) => isNested(a) - isNested(b));
-}
-
-const hiddenCounts = (
-  byReason: ReadonlyMap<HiddenCount["reason"] | null, unknown[]>,
-  overflow: number,
-  consequences = 0,
-): HiddenCount[] =>
-  (Object.keys(HIDDEN_TEXT) as HiddenCount["reason"][]).flatMap((reason) => {
-    const unlisted = reason === "overflow" ? overflow : reason === "computed" ? consequences : 0;
-    const count = unlisted + (byReason.get(reason)?.length ?? 0);
-    return count === 0 ? [] : hiddenCount(reason, count);
-  });
-
-export const hiddenCount = (reason: HiddenCount["reason"], count: number): HiddenCount => ({
-  reason,
-  count,
-  text: `${count} ${HIDDEN_TEXT[reason]}`,
-});
-
-export function attributesOf(
-  resource: Resource,
-  options: AttributeOptions,
-  collapse = !options.verbose,
-): Pick<ChangeView, "attributes" | "hidden"> {
-  const classify = classifierOf(resource);
-  const [findings, consequences] = collapse ? mainFindings(resource) : [resource.findings, 0];
-  const differences = differencesOf({ findings, groups: resource.groups });
-  const byReason = groupBy(differences, (difference) => (collapse ? classify(difference) : null));
-  const wanted = (byReason.get(null) ?? []).flatMap((difference) => expandGroup(difference, options));
-  const shown = withinLimit(wanted, limitOf("attributes", options), resource);
-  const hidden = hiddenCounts(byReason, wanted.length - shown.length, consequences);
-  return { attributes: shown.map((difference) => attributeView(difference, options, resource)), hidden };
-}
-
-/** Keeps every addition, removal, security setting and cause of replacement, and up to `limit` modifications, preferring real ones. */
-export function withinLimit(
-  differences: readonly Difference[],
-  limit: number,
-  resource?: Resource,
-): Difference[] {
-  const isReal = (difference: Difference) => Number(diagnosisOf(difference).reallyChanges === "yes");
-  const optional = differences.filter(
-    (each) => !each.forcesReplace && symbolOf(diagnosisOf(each)) === "~" && !securityAt(resource, each.path),
-  );
-  const dropped = new Set(optional.sort((a, b) => isReal(b) - isReal(a)).slice(limit));
-  return differences.filter((difference) => !dropped.has(difference));
-}
-
-export const isShownByDefault = (difference: Difference, resource: Resource): boolean =>
-  classifierOf(resource)(difference) === null;
-
-/** Returns the reason to collapse a difference, or null to show it. */
-type Classifier = (difference: Difference) => HiddenCount["reason"] | null;
-
-const classifiers = /* @__PURE__ */ new WeakMap<Resource, Classifier>();
-
-function classifierOf(resource: Resource): Classifier {
-  const classifier = classifiers.get(resource) ?? createClassifier(resource);
-  classifiers.set(resource, classifier);
-  return classifier;
-}
-
-function createClassifier(resource: Resource): Classifier {
-  const causes = new Set(resource.because.map(({ path }) => path));
-  const byPath = new Map(mainFindings(resource)[0].map((finding) => [finding.path, finding]));
-  const isReplaced = happensTo(resource).action === "replace";
-  const shortenedSettings = resource.securityChanges.filter((setting) =>
-    [...byPath.values()].some(
-      ({ kind, path }) => kind === "delete" && path.replace(/\[\d+\]$/, "") === setting.path,
-    ),
-  );
-  const isMirror = ({ path, finding }: Difference) => {
-    const original = byPath.get(configuredPath(path) ?? path);
-    if (original === undefined || finding === undefined || original.path === path) return false;
-    return original.old?.text === finding.old?.text && original.new?.text === finding.new?.text;
-  };
-  return (difference) => {
-    const diagnosis = diagnosisOf(difference);
-    if (causes.has(difference.path)) return null;
-    // A rule that looks removed may be another one, whose source is unknown.
-    const isInElement = (setting: { path: string }) => difference.path.startsWith(`${setting.path}[`);
-    if (diagnosis.new?.type === "unknown" && shortenedSettings.some(isInElement)) return null;
-    if (difference.finding?.consequence) return "computed";
-    if (difference.forcesReplace) return null;
-    if (difference.class === "ignored") return "ignored";
-    if (isMirror(difference)) return "mirrored";
-    if ((isReplaced || diagnosis.old?.text === '""') && isUnsetZero(difference)) return "empty";
-    if (isCleared(diagnosis) && !isTypeMismatch(diagnosis)) return "equivalent";
-    if (diagnosis.old !== null && difference.class === "masked" && diagnosis.reallyChanges !== "yes")
-      return "sensitive";
-    return diagnosis.new?.type === "unknown" ? "computed" : null;
-  };
-}
-
-/** State records unset attributes as `""`, `false`, `0` or `[]`, and a replacement plans each of them as null again. */
-function isUnsetZero(difference: Difference): boolean {
-  const { cause, reallyChanges, old, new: now } = diagnosisOf(difference);
-  if (reallyChanges === "yes") return false;
-  if (cause === "null-missing") return true;
-  return (
-    now?.type === "null" &&
-    (cause === "empty" || (cause === "default" && ["false", "0"].includes(old?.text ?? "")))
-  );
 }

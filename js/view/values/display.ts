@@ -2,6 +2,7 @@
 
 import type { ShownValue } from "../../generated/types.js";
 import { OMITTED_SENTINEL } from "../../model/labels.js";
+import { pluralize } from "../../text/strings.js";
 import type { AttributeView, DiffLine, ValueSpan, ValueView, ViewOptions } from "../types.js";
 import { expandedLines, parseJson, singleLine, UNKNOWN_VALUE, unescapeHtml } from "./json-format.js";
 import { diffLines, diffSpans, elide, limitedSpans } from "./text-diff.js";
@@ -22,6 +23,14 @@ function visibleText(value: ShownValue | null): string | null {
   if (value === null || value.type === "unknown") return null;
   const text = value.masked === null ? value.text : (value.redactedText ?? null);
   return text && unescapeHtml(text.replace(SIGNATURE, ""));
+}
+
+const isJsonDocument = (json: string | null): boolean => json !== null && /^"(?:[[{]|\\n| )+\\"/.test(json);
+
+/** Whether a value is a string that holds JSON or several lines. */
+export function isDocument(value: ShownValue | null): boolean {
+  const json = value?.type === "string" ? visibleText(value) : null;
+  return isJsonDocument(json) || /\\n[^"]/.test(json ?? "");
 }
 
 function placeholderOf({ type, text }: ShownValue): string {
@@ -46,6 +55,12 @@ export function valueDiff(
   const [oldText, newText] = [visibleText(old), visibleText(now)];
   if (before && after && oldText !== null && newText !== null) {
     [before.spans, after.spans] = diffSpans(singleLine(oldText), singleLine(newText), options);
+  } else if (before && now?.type === "unknown" && isJsonDocument(oldText) && !options.verbose) {
+    before.spans = [{ text: "(JSON document)", changed: false }];
+  } else if (before?.type === "map" && now?.type === "unknown" && oldText !== null && !options.verbose) {
+    // Most of its entries probably stay, and any may be a secret.
+    const size = Object.keys(parseJson(oldText) ?? {}).length;
+    before.spans = [{ text: `(${pluralize(size, "entry", "entries")})`, changed: false }];
   } else if (before && after && oldText !== null && !options.verbose) {
     // There is no new value to compare the old one with.
     before.spans = limitedSpans(elide(singleLine(oldText), 40), options);

@@ -4,6 +4,7 @@ import { diffArrays } from "diff";
 import { pluralize, startOf } from "../../text/strings.js";
 import { limitOf } from "../limits.js";
 import type { DiffLine, ValueSpan, ViewOptions } from "../types.js";
+import { ancestorLines, isYaml, withoutValue } from "./yaml-context.js";
 
 const MAX_LINE_EDITS = 1_000;
 const MAX_WORD_EDITS = 50;
@@ -107,11 +108,43 @@ export function limitedSpans(whole: string, options: ViewOptions, changed = fals
 
 /** Returns every changed line, with a few lines of context. */
 export function diffLines(old: string[], now: string[], options: ViewOptions): DiffLine[] {
-  return hunksOf(old, now, MAX_LINE_EDITS).flatMap((hunk, index) => {
+  const hunks = hunksOf(old, now, MAX_LINE_EDITS);
+  if (!options.verbose && isYaml(old) && isYaml(now)) return yamlLines(hunks, options);
+
+  return hunks.flatMap((hunk, index) => {
     const changed = changedLines(hunk, options);
     const head = options.verbose ? hunk.same.length : index === 0 ? 0 : CONTEXT_LINES;
     return [...contextLines(hunk.same, head, changed.length === 0 ? 0 : CONTEXT_LINES, options), ...changed];
   });
+}
+
+/** In YAML, the context of a change is its ancestors on either side. */
+function yamlLines(hunks: readonly Hunk[], options: ViewOptions): DiffLine[] {
+  const plain = (op: DiffLine["op"], text: string): DiffLine => ({ op, spans: [{ text, changed: false }] });
+  const all = hunks.flatMap((hunk) => {
+    const changed = [...hunk.deleted, ...hunk.inserted];
+    return [
+      ...hunk.same.map((text) => ({ text, line: plain("same", elide(withoutValue(text), SHORT_VALUE / 2)) })),
+      ...changedLines(hunk, options).map((line, index) => ({ text: changed[index] ?? "", line })),
+    ];
+  });
+
+  const ancestors = new Set(
+    ["insert", "delete"].flatMap((otherSide) => {
+      const side = all.filter(({ line }) => line.op !== otherSide);
+      const indexes = ancestorLines(
+        side.map(({ text }) => text),
+        (index) => side[index]?.line.op !== "same",
+      );
+      return [...indexes].map((index) => side[index]);
+    }),
+  );
+
+  const shown = all.filter((each) => each.line.op !== "same" || ancestors.has(each)).map(({ line }) => line);
+  // A final line break starts no line.
+  const endsWithBreak = all.at(-1)?.text === "" && all.at(-1)?.line.op === "same";
+  const hidden = all.length - shown.length - Number(endsWithBreak);
+  return hidden === 0 ? shown : [...shown, plain("skip", `(${pluralize(hidden, "unchanged line")} hidden)`)];
 }
 
 function contextLines(lines: string[], head: number, tail: number, { verbose }: ViewOptions): DiffLine[] {

@@ -51,29 +51,29 @@ fn is_reformatted(documents: DocumentRefs, old: NodeId, new: NodeId) -> bool {
     pairs.all(|(old, new)| checksum(documents.old.bytes(old)) == checksum(documents.new.bytes(new)))
 }
 
-struct MatchedList<'d> {
-    document: &'d Document,
-    nodes: Vec<NodeId>,
-    partners: Vec<Option<usize>>,
+pub struct MatchedList<'d> {
+    pub document: &'d Document,
+    pub nodes: Vec<NodeId>,
+    pub partners: Vec<Option<usize>>,
 }
 
 impl<'d> MatchedList<'d> {
-    fn new(document: &'d Document, list: NodeId) -> Self {
+    pub fn new(document: &'d Document, list: NodeId) -> Self {
         let nodes: Vec<NodeId> = document.elements(list).collect();
         MatchedList { document, partners: vec![None; nodes.len()], nodes }
     }
 
-    fn is_free(&self, index: usize) -> bool {
+    pub fn is_free(&self, index: usize) -> bool {
         self.partners.get(index) == Some(&None)
     }
 
-    fn free(&self) -> impl Iterator<Item = (usize, NodeId)> {
+    pub fn free(&self) -> impl Iterator<Item = (usize, NodeId)> {
         self.nodes.iter().copied().enumerate().filter(|(index, _)| self.is_free(*index))
     }
 }
 
 /// The old and the new list.
-struct ListMatcher<'d>([MatchedList<'d>; 2]);
+pub struct ListMatcher<'d>(pub [MatchedList<'d>; 2]);
 
 type KeyReader<'d> = dyn Fn(&'d Document, NodeId) -> Option<Cow<'d, [u8]>>;
 
@@ -93,7 +93,7 @@ impl<'d> ListMatcher<'d> {
         self.shifted() > 4 * scalars.count()
     }
 
-    fn pair(&mut self, [old, new]: [usize; 2]) {
+    pub fn pair(&mut self, [old, new]: [usize; 2]) {
         if self.0[0].is_free(old) && self.0[1].is_free(new) {
             self.0[0].partners[old] = Some(new);
             self.0[1].partners[new] = Some(old);
@@ -101,7 +101,7 @@ impl<'d> ListMatcher<'d> {
     }
 
     /// Pairs equal elements next to an existing pair or to an end of both lists.
-    fn pair_neighbors(&mut self) {
+    pub fn pair_neighbors(&mut self) {
         let [old_length, new_length] = self.0.each_ref().map(|list| list.nodes.len());
         let mut next = Some(0);
         for old in 0..old_length {
@@ -124,7 +124,7 @@ impl<'d> ListMatcher<'d> {
         self.0[0].partners[old]
     }
 
-    fn pair_unique(&mut self, key: &KeyReader<'d>) {
+    pub fn pair_unique(&mut self, key: &KeyReader<'d>) {
         let keys = self.0.each_ref().map(|list| {
             list.free().filter_map(|(index, node)| Some((key(list.document, node)?, index))).unzip()
         });
@@ -132,7 +132,7 @@ impl<'d> ListMatcher<'d> {
     }
 
     /// Pairs each element with the one that has most of its distinctive values, if the two are similar overall.
-    fn pair_similar(&mut self) {
+    pub fn pair_similar(&mut self) {
         if self.0.iter().any(|list| list.free().next().is_none()) {
             return;
         }

@@ -3,6 +3,7 @@
 //! A Pulumi special value (secret, output, asset) is a single difference, regardless of its internal
 //! encoding.
 
+mod content_pairing;
 mod document_pairs;
 mod fingerprint;
 mod list_matching;
@@ -10,6 +11,7 @@ mod members;
 mod path_tree;
 mod walk;
 
+pub use content_pairing::{PairedElement, pair_by_content};
 pub use document_pairs::{DocumentPair, DocumentPairs, DocumentRefs, PairId, PathId, Side, SideNode};
 pub use fingerprint::HIDDEN_MEMBERS;
 pub use list_matching::ListMode;

@@ -24,6 +24,7 @@ mod option_paths;
 mod pairing;
 mod path_rules;
 mod pattern_walk;
+mod recompare;
 mod scope;
 
 pub use alignment::ListAlignment;

@@ -28,6 +28,10 @@ pub struct PlanFacts {
     pub hidden: PatternSet,
     /// Paths of values that contain placeholders.
     pub redacted: PatternSet,
+    /// Lists of blocks whose indexes plan text does not state.
+    pub unindexed: PatternSet,
+    /// Values in which plan text omits list elements.
+    pub abridged: PatternSet,
     /// Whether the values were recovered from text.
     pub is_printed: bool,
     /// Top-level properties configured with a possibly unknown value; `None` if that cannot be determined.

@@ -12,6 +12,7 @@ use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::fixpoint::PlanInputs;
 use crate::plan::renames::{KnownValue, MIN_NAME_LENGTH, Values, identities_in};
+use crate::plan::values::rows::is_computed;
 use crate::providers::quirks::fold_name;
 use crate::report::{AssessedDifference, FindingFilter, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Finding, Group, GroupingKeys, ReallyChanges};
@@ -90,7 +91,9 @@ impl ReviewedPlan {
             }
         }
         let is_cause = |each: &AssessedDifference| revisions.contains_key(&(&each.path, each.kind as u8));
-        let grouping = grouping_keys(reviewed, &differences, is_cause);
+        let grouping = grouping_keys(reviewed, &differences, |each| {
+            is_cause(each) || !is_computed(change, reviewed, each)
+        });
         let security = self.security_changes(index, self.happens(index), reviewed, &differences);
         ResourceAnalysis { differences, attributes, grouping, security }
     }

@@ -3,7 +3,10 @@
 use crate::diff::decide::SiteContext;
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Classification, GroupingKeys, ValueSketch};
+use crate::syntax::cursor::Cursor;
+use json_diff::diff::PathId;
 use sha2::{Digest, Sha256};
+use std::collections::BTreeSet;
 
 /// The characters of a value that its sketch has, after any long unchanged prefix. `js/view/plan/sketch.ts` does the same.
 const SKETCH_LENGTH: usize = 200;
@@ -12,14 +15,15 @@ const SKETCH_LENGTH: usize = 200;
 pub fn grouping_keys(
     reviewed: &ReviewedResource,
     differences: &[AssessedDifference],
-    is_cause: impl Fn(&AssessedDifference) -> bool,
+    is_shown: impl Fn(&AssessedDifference) -> bool,
 ) -> Option<GroupingKeys> {
     let decision = reviewed.decision();
     let (mut shape, mut values) = (String::new(), Sha256::new());
     let mut sketches = Vec::new();
+    let mut visited = BTreeSet::new();
     for difference in differences {
         let is_computed = difference.class == Classification::Unknown && !difference.forces_replace;
-        if is_computed && !is_cause(difference) {
+        if is_computed && !is_shown(difference) {
             continue;
         }
         let context = decision.context(difference.site?);
@@ -41,6 +45,7 @@ pub fn grouping_keys(
             difference.really_changes().as_str(),
         ]);
         shape.extend(flags.map(|flag| if flag { '1' } else { '0' }));
+        add_enclosing_elements(&context, &mut visited, &mut values);
         let is_container = decision.differences.are_containers(context.site.path);
         for (document, node) in [(context.documents.old, context.old), (context.documents.new, context.new)] {
             let value = node.map_or(&[][..], |node| document.bytes(node));
@@ -56,6 +61,32 @@ pub fn grouping_keys(
     // A digest needs no redaction, which could make two paths equal.
     let edit = digest(values.chain_update(&shape));
     Some(GroupingKeys { edit, shape: digest(Sha256::new_with_prefix(shape)), values: sketches })
+}
+
+/// Adds the values from which a row may take its selectors and context.
+fn add_enclosing_elements(context: &SiteContext, visited: &mut BTreeSet<PathId>, hash: &mut Sha256) {
+    let compared = context.differences;
+    compared.paths.up(context.site.path, |path| {
+        if !visited.insert(path) {
+            return false;
+        }
+        let Some(node) = compared.paths.values(path).new else { return true };
+
+        let list = Cursor::at(&compared.pair_at(path).new, node);
+        for element in list.elements() {
+            if list.length() > 1 {
+                hash.update(element.json());
+                continue;
+            }
+            let is_flat = |value: &Cursor| !value.is_map() && !value.elements().any(Cursor::is_container);
+            element
+                .entries()
+                .map(|(_, value)| value)
+                .filter(is_flat)
+                .for_each(|value| hash.update(value.json()));
+        }
+        true
+    });
 }
 
 fn sketch(

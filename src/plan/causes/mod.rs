@@ -43,7 +43,11 @@ pub use substitution::replaced_words;
 
 impl ReviewedPlan {
     /// The causes of all updates, replacements and deletions.
-    pub fn causes(&self) -> Vec<PlanCause> {
+    pub fn causes(&self) -> &[PlanCause] {
+        self.causes.get_or_init(|| self.find_causes())
+    }
+
+    fn find_causes(&self) -> Vec<PlanCause> {
         let mut causes = Vec::new();
         for stack in StackChanges::all(self) {
             let id_at = |at| stack.order[StackPosition(at)] as u32;

@@ -110,6 +110,8 @@ pub fn decide(
             .collect(),
         secrets: secrets.into_iter().collect(),
         redacted: change.redacted_paths.iter().cloned().collect(),
+        unindexed: change.unindexed_paths.iter().cloned().collect(),
+        abridged: change.abridged_paths.iter().cloned().collect(),
         is_printed: change.has_elided_values(),
         configured: change.configured.clone(),
         new_is: match change.section {

@@ -92,6 +92,8 @@ impl ReviewedPlan {
             is_destructive: OnceCell::new(),
             waits_for_destruction: OnceCell::new(),
             shared_objects: OnceCell::new(),
+            causes: OnceCell::new(),
+            successors: OnceCell::new(),
             pending_count: OnceCell::new(),
             deleted_identities: OnceCell::new(),
             type_indexes: OnceCell::new(),

@@ -5,10 +5,11 @@ use crate::normalize::is_empty;
 use crate::plan::ReviewedPlan;
 use crate::plan::analysis::analyze::is_derived;
 use crate::providers::quirks::fold_name;
-use crate::report::ReviewedResource;
+use crate::report::{ReviewedResource, with_unknown_members};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, MaskReason, ValueType};
 use crate::secret_names::NameKind;
 use crate::secrets::shown_value;
+use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
@@ -35,10 +36,14 @@ impl ReviewedPlan {
     /// The attributes that a resource would list if this were its action.
     pub(in crate::plan) fn values_as(&self, id: u32, action: Action) -> Vec<AttributeValue> {
         let change = &self.changes()[id as usize];
-        let is_listed =
-            change.section == Section::Planned && matches!(action, Action::Create | Action::Delete);
-        let Some(reviewed) = is_listed.then(|| self.resource(id)).flatten() else { return Vec::new() };
-        let is_created = action == Action::Create;
+        // The known statements of a deferred policy document are all that a plan shows of the new policy.
+        let is_created =
+            action == Action::Create || (action == Action::Read && change.r#type.contains("policy"));
+        if change.section != Section::Planned || !(is_created || action == Action::Delete) {
+            return Vec::new();
+        }
+
+        let Some(reviewed) = self.resource(id) else { return Vec::new() };
         let document = if is_created { &reviewed.documents.new } else { &reviewed.documents.old };
         let mut lister =
             ValueLister { change, reviewed: &reviewed, document, is_created, values: Vec::new() };
@@ -124,7 +129,10 @@ impl ValueLister<'_> {
         let value = if self.copies_secret(path) {
             shown_value(self.document, node, false, Some(MaskReason::Declared))
         } else {
-            masking.shown_at(rules, (self.document, node), path, kind)
+            with_unknown_members(
+                masking.shown_at(rules, (self.document, node), path, kind),
+                Cursor::at(self.document, node),
+            )
         };
         let origin = match value.r#type {
             ValueType::Unknown => AttributeOrigin::Computed,

@@ -2,4 +2,6 @@
 
 pub mod attribute_values;
 pub mod resource_values;
+pub mod rows;
 pub mod settings;
+mod successors;

@@ -207,6 +207,11 @@ impl TypeFacts {
         attribute.is_some_and(|attribute| attribute.is(Trait::Computed)) || self.is_read_only(path)
     }
 
+    /// Whether the list at exactly this path has at most one element.
+    pub fn is_single(&self, path: &Path) -> bool {
+        self.root.along(path).last().flatten().is_some_and(|attribute| attribute.is(Trait::Single))
+    }
+
     /// Whether the value at exactly this path is a set.
     pub fn is_set(&self, path: &Path) -> bool {
         self.root.along(path).last().flatten().is_some_and(|attribute| attribute.is(Trait::Set))

@@ -7,7 +7,7 @@ use crate::explain::{
 };
 use crate::report::differences::AssessedDifference;
 use crate::report::explained_decision::ExplainedDecision;
-use crate::rules::Scope;
+use crate::rules::{EqualityWord, Scope, Word};
 use crate::schema::{Cause, ChangeKind, Classification, Grade, OldIs, ReallyChanges};
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
@@ -64,6 +64,7 @@ impl FindingReader<'_> {
         let left = nested.as_ref().map_or(0, |nested| nested.remaining);
         AssessedDifference {
             kind: context.site.kind,
+            is_hashed: is_hashed(context, suggestion),
             forces_replace: decision.forces_replace() && !is_incidental,
             consequence: self.explained.consequence(context, decision).or_else(|| {
                 (is_incidental && class == Classification::Unknown).then_some(Consequence::OfReplacement)
@@ -137,6 +138,14 @@ impl ExplainedDecision {
         let is_one = is_computed && is_open && !decision.forces_replace() && self.decision.is_replaced();
         is_one.then_some(Consequence::OfReplacement)
     }
+}
+
+fn is_hashed(context: &SiteContext, suggestion: Option<&RuleSuggestion>) -> bool {
+    let suggested =
+        suggestion.and_then(|suggestion| suggestion.rules.first()).into_iter().flat_map(|rule| &rule.words);
+    suggested
+        .chain(context.resolved().equalities())
+        .any(|term| term.word == Word::Equality(EqualityWord::HashOf))
 }
 
 /// The grade of a suggestion, unless it leaves some of the `remaining` differences.

@@ -13,7 +13,7 @@ use crate::diff::decide::{Documents, SiteContext, SiteDecision};
 use crate::explain::{
     self, Alignment, Assessment, Assessor, Explanation, RuleSuggestion, SiteExplanation, SuggestedRule,
 };
-use crate::rules::{ResolvedRules, Rule};
+use crate::rules::{EqualityWord, ResolvedRules, Rule, Term, Word};
 use crate::schema::{
     Action, Classification, Family, Finding, Group, InnerRule, MovedElement, Outcome, SettledBy, Settlement,
     ShownValue, Suggestion,
@@ -66,6 +66,24 @@ impl ExplainedDecision {
     /// The groups, followed by each difference outside a group.
     pub fn assess_differences(&self, documents: &Documents) -> Vec<AssessedDifference> {
         if self.decision.has_findings() { self.reader(documents).assess_differences() } else { Vec::new() }
+    }
+
+    /// Assesses the differences inside a value that was compared again. `is_paired` keeps a list's elements from being grouped.
+    pub fn assess_inner(
+        &self,
+        documents: &Documents,
+        inner: &Differences,
+        is_paired: bool,
+    ) -> Vec<AssessedDifference> {
+        let used = Vec::from_iter(is_paired.then(|| Term::new(Word::Equality(EqualityWord::Set), "")));
+        let reader = FindingReader {
+            differences: inner,
+            decisions: &self.decision.decide_sites(inner),
+            explanation: &self.explainer().explain_inside(inner, &used),
+            documents: None,
+            ..self.reader(documents)
+        };
+        reader.assess_differences()
     }
 
     /// The findings, with IDs starting at `first`.

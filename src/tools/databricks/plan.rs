@@ -110,6 +110,7 @@ fn resource_change(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> Resou
     ResourceChange {
         stated,
         values,
+        states: new.map(|new| [remote.unwrap_or(new), new]),
         dependencies,
         has_unknown_reason: has_open_reason,
         unknown: Rc::new(open),

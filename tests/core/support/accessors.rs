@@ -1,6 +1,5 @@
 //! Every accessor of a report. A test in secrets.rs checks that none is missing.
 
-use std::collections::BTreeSet;
 use whyreplace::Comparison;
 use whyreplace::schema::UnlistedKind;
 
@@ -17,7 +16,10 @@ pub const ACCESSORS: [(&str, Accessor); 33] = [
     ("fact_rules", |comparison, _| format!("{:?}", comparison.fact_rules())),
     ("suggested", |comparison, id| format!("{:?}", comparison.suggested(id))),
     ("findings", |comparison, id| format!("{:?}", comparison.findings(id))),
-    ("main_findings", |comparison, id| format!("{:?}", comparison.main_findings(id, &BTreeSet::new()))),
+    ("main_findings", |comparison, id| format!("{:?}", comparison.main_findings(id))),
+    ("rows", |comparison, id| format!("{:?}", comparison.rows(id))),
+    ("successor_rows", |comparison, id| format!("{:?}", comparison.successor_rows(id))),
+    ("object_name", |comparison, id| format!("{:?}", comparison.object_name(id))),
     ("changed_properties", |comparison, id| format!("{:?}", comparison.changed_properties(id))),
     ("spellings", |comparison, id| format!("{:?}", comparison.spellings(id))),
     ("causes", |comparison, _| format!("{:?}", comparison.causes())),

@@ -175,7 +175,6 @@ export class Listing {
       section === "resources"
         ? groupView(group, {
             tool,
-            report: this.plan,
             isQuestion: this.#isQuestion,
             listsAll: true,
             withAllCode: group.roots.length === 1,

@@ -2,9 +2,11 @@
 
 import type { Finding, PlainPlan, PlainReport, Resource, UnlistedKey, UnlistedKind } from "whyreplace";
 import { conclusionOf } from "#package/compat/conclusion.js";
+import type { DiffRow } from "#package/generated/types.js";
 import { type Difference, differenceOf, differencesOf, isServerSet } from "#package/model/differences.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/model/resources.js";
+import { rowsByDifference, rowsOf } from "#package/model/rows.js";
 import { EFFECTS, type KeyEffect, keyEffects, NOT_COMPARED } from "#package/view/pair/effect.js";
 import { pairDifferences, possiblyComputed } from "#package/view/pair/index.js";
 import { pairSummary } from "#package/view/pair/summary.js";
@@ -15,12 +17,12 @@ import { isListed } from "#package/view/plan/outline.js";
 import { planSummary } from "#package/view/plan/summary.js";
 import { traceLines } from "#package/view/plan/trace.js";
 import { valueRow } from "#package/view/values/attribute.js";
-import { isShownByDefault } from "#package/view/values/attributes.js";
+import { foldedRows } from "#package/view/values/attributes.js";
 import { displayPath } from "#package/view/values/json-format.js";
 import type { Section } from "./list-page.js";
 import { Listing, sideView } from "./listing.js";
 import { rowDetail } from "./row-detail.js";
-import { differenceRow, findingRow, keepOrder, matchedElements, truncateValue } from "./rows.js";
+import { differenceRow, diffFields, findingRow, keepOrder, truncateValue } from "./rows.js";
 import {
   PAGE_SIZE,
   type PairResult,
@@ -49,6 +51,7 @@ interface OpenEntry extends Entry {
   /** The same resource without the user's rules, which never change what a plan does. */
   planned: Resource;
   differences: Difference[];
+  rows: Map<Difference, DiffRow[]>;
   effects: Map<Difference, KeyEffect> | undefined;
   change: ResourceDetail["change"];
   rowDetails: Map<string, Row["detail"]>;
@@ -119,6 +122,7 @@ export class Presenter {
     differences.sort((a, b) => rank(a) - rank(b));
     return {
       ...entry,
+      rows: rowsByDifference(rowsOf(resource), differences),
       effects,
       planned: unruled.find(({ id }) => id === resource.id) ?? resource,
       differences: previous ? keepOrder(previous, differences) : differences,
@@ -154,13 +158,14 @@ export class Presenter {
     const { resource, planned, differences, change } = opened;
     const inPlan = planned === resource ? [] : [...planned.findings, ...planned.groups];
     const forces = new Map(inPlan.map(({ path, forcesReplace }) => [path, forcesReplace]));
-    const views = new Map(change?.attributes.map((view) => [view.path, view]));
+    const shown = new Set(change ? foldedRows(resource, {}, { limit: Infinity }).shown : []);
+    const diffRows = (difference: Difference) => opened.rows.get(difference) ?? [];
     const computed = (this.live?.computed ?? []).map(({ finding }) =>
       differenceOf({ ...finding, class: "ignored", forcesReplace: false }),
     );
     const onlyInOld = new Set([...removedKeys(opened), ...computed]);
     const ordered = [
-      ...differences.filter((each) => !onlyInOld.has(each)),
+      ...differences.filter((each) => !onlyInOld.has(each) && diffRows(each).length > 0),
       ...[...onlyInOld].sort(byOldOffset),
     ];
     const all = ordered.flatMap((difference) => {
@@ -176,11 +181,10 @@ export class Presenter {
         ...row,
         onlyInOld: onlyInOld.has(difference) ? answer : undefined,
         forcesReplace: forces.get(row.path) ?? row.forcesReplace,
-        collapsed: change === null ? isServerSet(difference) : !isShownByDefault(difference, resource),
+        collapsed:
+          change === null ? isServerSet(difference) : !diffRows(difference).some((each) => shown.has(each)),
         effect: member ? undefined : opened.effects?.get(difference),
-        elements: member ? undefined : matchedElements(difference, this.live?.report),
-        lines: views.get(row.path)?.lines,
-        summary: views.get(row.path)?.summary,
+        ...diffFields(member ? [] : diffRows(difference)),
         detail: openRows.includes(row.path) ? this.#rowDetail(opened, row) : undefined,
       };
     });

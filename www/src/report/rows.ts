@@ -1,10 +1,13 @@
 // Converts findings to table rows, truncating long values around their first difference.
 
-import type { Finding, PlainReport, ShownValue } from "whyreplace";
+import type { Finding, ShownValue } from "whyreplace";
+import type { DiffRow } from "#package/generated/types.js";
 import { type Difference, displayRank } from "#package/model/differences.js";
 import { truncate } from "#package/text/collections.js";
+import { firstSegments, segmentsOf } from "#package/text/path-syntax.js";
 import { startOf } from "#package/text/strings.js";
-import { attributeView, expandGroup } from "#package/view/values/attribute.js";
+import { contextCaptions } from "#package/view/captions.js";
+import { attributeView } from "#package/view/values/attribute.js";
 import { commonEnds } from "#package/view/values/text-diff.js";
 import { type Column, PAGE_SIZE, type Row, type Selection, type Value, valueKey } from "./types.js";
 
@@ -34,11 +37,19 @@ export function differenceRow({ finding, findings, group }: Difference, selectio
   };
 }
 
-/** The terminal's rows for a list, if it matches the elements by key. */
-export function matchedElements(difference: Difference, report: PlainReport | undefined): Row["elements"] {
-  const elements = expandGroup(difference, { report });
-  if (elements[0]?.findings[0] === difference.findings[0]) return undefined;
-  return truncate(elements, PAGE_SIZE, (element) => attributeView(element, {}));
+/** What the diff's rows add to a difference: its label and context, or the changes inside it. */
+export function diffFields(rows: readonly DiffRow[]): Pick<Row, "label" | "context" | "elements" | "lines"> {
+  const [first] = rows;
+  if (first === undefined) return {};
+
+  if (first.within === undefined && rows.length === 1) {
+    const view = attributeView(first, {});
+    return { label: view.path, context: contextCaptions(view, undefined), lines: view.lines };
+  }
+  return {
+    label: firstSegments(first.label, segmentsOf(first.within ?? first.path).length),
+    elements: truncate(rows, PAGE_SIZE, (row) => attributeView(row, {})),
+  };
 }
 
 export function truncateValue(value: ShownValue | null, limit = VALUE_LENGTH, from = 0): Value | null {

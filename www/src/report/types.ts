@@ -78,7 +78,10 @@ export interface Row extends Omit<Finding, Column>, Record<Column, Value | null>
   /** For two documents, how a key that only Old has is treated. */
   onlyInOld?: "removed" | "computed" | undefined;
   lines?: DiffLine[] | null | undefined;
-  summary?: string | undefined;
+  /** The path with selectors in place of indexes. */
+  label?: string;
+  /** Unchanged values of the enclosing list elements. */
+  context?: string[];
   /** Set if the row is open; null if there is nothing to add to its values. */
   detail?: RowDetail | null | undefined;
 }

@@ -206,6 +206,8 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
       value: withoutText(value),
       origin,
     })),
+    objectName: null,
+    successorRows: null,
     impact: resource.impact,
     atStake: atStake && { ...atStake, snapshot: null },
     // Snippets and provider calls contain values.

@@ -25,7 +25,7 @@ import {
 import { showInEditor, showMoreRows, toggled, toggleRow } from "./actions.js";
 import { rowLabel, symbolOf, toneOf } from "./diagnosis.js";
 import { rowDetailView } from "./row-detail.js";
-import { elementsView, lineDiff, REDACTED, valueView } from "./value.js";
+import { contextView, elementsView, lineDiff, REDACTED, valueView } from "./value.js";
 
 /** A longer list is described instead of printed. */
 const MAX_LIST_LENGTH = 60;
@@ -125,12 +125,12 @@ function rowView(table: Table, row: Row, width: number): View {
   const classes = Object.entries(states).flatMap(([name, isOn]) => (isOn ? name : []));
   // Alt+Enter does this from the keyboard, so the key is no tab stop.
   const key = html`<button class="key" tabindex="-1" title="Show in the editor"
-    @click=${() => showInEditor(rules.context, row)}>${pathView(row.path)}</button>`;
+    @click=${() => showInEditor(rules.context, row)}>${pathView(row.label ?? row.path)}</button>`;
   const hasEditor = isInteractive && !rules.context.host.readonly;
   return html`<tbody class="row ${toneOf(row)} ${symbolOf(row)} ${classes.join(" ")}" data-path=${row.path} data-class=${row.class} part="row"
     @focusin=${() => hasEditor && navigation.link(row.path)} @focusout=${() => navigation.link(undefined)}>
     <tr tabindex="-1">
-      <th scope="row">${hasEditor ? key : pathView(row.path)} ${showIf(isFlagged, html`<span class="flag">${flag}</span>`)}</th>
+      <th scope="row">${hasEditor ? key : pathView(row.label ?? row.path)} ${showIf(isFlagged, html`<span class="flag">${flag}</span>`)}${row.context?.map(contextView)}</th>
       ${valueCells(table, row, isOpen)}
       ${cell("Diagnosis", html`${diagnosis(rules.context, row)} ${evidence(table, row)} ${positionsButton(rules.context, row)}`)}
       ${showIf(detail.change === null, cell("Effect", effectView(row)))}
@@ -173,7 +173,6 @@ function valueCells({ rules, columns, detail }: Table, row: Row, isOpen: boolean
   if (!needsValues || row.positions !== undefined) {
     if (row.elements) return cell("Differences", elementsView(row.elements), columns.length);
     if (row.lines) return cell("Differences", lineDiff(row.lines), columns.length);
-    if (row.summary) return cell("Differences", row.summary, columns.length);
     if (isSummarized(row)) return cell("Differences", message(row.message, row.path), columns.length);
   }
   return columns.map(({ id, name }) => cell(name, valueView(rules.context.analysis, row, id)));
@@ -211,7 +210,7 @@ function evidence({ rules, isInteractive }: Table, row: Row): View {
   const isUndecided = row.reallyChanges === "unknown" && suggestion !== null && !row.onlyInOld;
   const condition = `Equivalent only if ${suggestion?.sameIf ?? "the type does not matter here"}.`;
   const note = evidence?.reason ?? (isUndecided ? condition : undefined);
-  const hasRoom = Boolean(row.lines ?? row.summary) || !isSummarized(row);
+  const hasRoom = Boolean(row.lines ?? row.elements) || !isSummarized(row);
   return [
     showIf(isUndecided && evidence === null, controls),
     note && showIf(hasRoom, html`<small class="condition">${message(note)}</small>`),

@@ -1,5 +1,6 @@
 import { html } from "lit";
-import { diagnosisCaption } from "#package/view/captions.js";
+import { contextCaptions, diagnosisCaption } from "#package/view/captions.js";
+import { plainText } from "#package/view/rich-text.js";
 import type { AttributeView, DiffLine, Truncated, ValueSpan } from "#package/view/types.js";
 import { commonWordEnds } from "#package/view/values/text-diff.js";
 import type { Analysis } from "../engine/analysis.js";
@@ -46,11 +47,15 @@ export const valueText = ({ old, new: now, lines, summary }: AttributeView): Vie
 
 export const elementsView = (elements: Truncated<AttributeView>): View => [
   elements.items.map(
-    (row) =>
-      html`<p class="element">${code(`${row.symbol} ${row.path}`)} ${valueText(row)} <small>${diagnosisCaption(row)}</small></p>`,
+    (row, index) => html`<div class="element">
+      ${code(`${row.symbol} ${row.path}`)} ${row.lines ? lineDiff(row.lines) : valueText(row)} <small>${diagnosisCaption(row)}</small>
+      ${[plainText(row.note), ...contextCaptions(row, elements.items[index + 1])].filter(Boolean).map(contextView)}
+    </div>`,
   ),
   omitted(elements.omitted, "difference"),
 ];
+
+export const contextView = (text: string): View => html`<small class="context">${userText(text)}</small>`;
 
 const spansView = (spans: readonly ValueSpan[]): View =>
   spans.map(({ text, changed }) => (changed ? html`<mark>${userText(text)}</mark>` : userText(text)));

@@ -178,6 +178,9 @@ impl SideBuilder<'_> {
         if marker == "~" || encoding.is_some() {
             self.change.inexact_paths.push(self.path());
         }
+        if marker == "~" && is_list {
+            self.change.abridged_paths.push(self.path());
+        }
         // Decoding YAML drops comments such as `#cloud-config`, and a removal with an addition can hide a move.
         let has_lone =
             |marker| members(children).any(|entries| matches!(entries, [entry] if entry.marker == marker));

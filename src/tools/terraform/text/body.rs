@@ -345,7 +345,8 @@ impl<'t> BodyParser<'t> {
         let starts = |prefix| comment.starts_with(prefix);
         let mut entry = None;
         if let Some(hidden) = comment.strip_prefix('(').filter(|_| comment.ends_with(" hidden)")) {
-            entry = Some(DiffEntry::hidden(split_name(hidden).0.parse().unwrap_or(0)));
+            let count = split_name(hidden).0.parse().unwrap_or(0);
+            entry = Some(DiffEntry { hides_blocks: hidden.contains("block"), ..DiffEntry::hidden(count) });
             if self.depth == 0 {
                 self.body.hides_blocks = self.body.hides_blocks.max(Some(!hidden.contains("attribute")));
             }

@@ -69,6 +69,8 @@ pub fn resource(
         replace_paths: if action == Action::Replace { facts.replace_paths } else { Vec::new() },
         hidden_changes: facts.hidden_changes,
         redacted_paths: facts.redacted_paths,
+        unindexed_paths: facts.unindexed_paths,
+        abridged_paths: facts.abridged_paths,
         lists_all_attributes: action == Action::Delete && body.damage.is_none(),
         lists_all_blocks: body.hides_blocks == Some(false) && body.damage.is_none(),
         inexact_paths: facts.inexact_paths,

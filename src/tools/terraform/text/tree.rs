@@ -41,6 +41,8 @@ pub struct DiffEntry<'t> {
     pub mark: DiffMark,
     pub key: Option<Cow<'t, str>>,
     pub is_block: bool,
+    /// `# (2 unchanged blocks hidden)`
+    pub hides_blocks: bool,
     pub value: DiffValue<'t>,
     /// The value after the arrow.
     pub new: Option<DiffValue<'t>>,

@@ -29,6 +29,8 @@ pub struct DiffFacts {
     pub hidden_changes: Vec<(Path, Event)>,
     pub inexact_paths: Vec<Path>,
     pub redacted_paths: Vec<Path>,
+    pub unindexed_paths: Vec<Path>,
+    pub abridged_paths: Vec<Path>,
     pub sensitive_paths: Vec<Path>,
     /// Top-level attributes that are or contain unknown values.
     pub unknown: BTreeSet<String>,
@@ -213,10 +215,15 @@ impl SideWriter {
 
     /// As in JSON plans, the unset attributes of a block are null, and the removed keys of a map are absent.
     fn object(&mut self, entries: &[DiffEntry], is_block: bool, mask: SideMask, trail: &Trail) {
+        let hides_blocks = !trail.is_sealed && entries.iter().any(|entry| entry.hides_blocks);
         self.push(mask, "{");
         for group in entries.chunk_by(|left, right| left.key == right.key) {
             let first = &group[0];
             let child = trail.child(first.key.as_deref(), 0);
+            if hides_blocks && first.is_block {
+                child.add_to(&mut self.facts.unindexed_paths);
+            }
+
             let is_unchanged_secret =
                 matches!(group, [DiffEntry { mark: DiffMark::Same, value: DiffValue::Sensitive, .. }]);
             if (first.is_hidden() || is_unchanged_secret) && !first.forces_replacement {
@@ -277,6 +284,7 @@ impl SideWriter {
         for (position, entry) in entries.iter().enumerate().filter(|(_, entry)| !is_unknown_block(entry)) {
             if let DiffValue::Hidden(count) = entry.value {
                 trail.add_to(&mut self.facts.inexact_paths);
+                trail.add_to(&mut self.facts.abridged_paths);
                 let count = if position + 1 < entries.len() { self.pad(count, mask) } else { 0 };
                 indexes = indexes.map(|index| index + count);
                 continue;

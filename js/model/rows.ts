@@ -1,0 +1,101 @@
+// The rows of a resource's diff.
+
+import type { AttributeValue, DiffRow } from "../generated/types.js";
+import { type Difference, diagnosisOf, differenceOf, differencesIn } from "./differences.js";
+import type { Resource } from "./report.js";
+
+const derivedRows = /* @__PURE__ */ new WeakMap<object, DiffRow[]>();
+
+/** A report without rows, such as one that an earlier release saved, has one for each difference. */
+export function rowsOf(resource: Pick<Resource, "rows" | "findings" | "groups">): DiffRow[] {
+  if (resource.rows !== undefined) return resource.rows;
+
+  // A large group has no values of its own.
+  const split = (each: Difference) => (each.group?.old === null ? each.findings.map(differenceOf) : each);
+  const rows = derivedRows.get(resource) ?? differencesIn(resource).flatMap(split).map(rowOf);
+  derivedRows.set(resource, rows);
+  return rows;
+}
+
+function rowOf(difference: Difference): DiffRow {
+  const { path, forcesReplace, finding, group } = difference;
+  const { cause, reallyChanges, evidence, suggestion, old, new: now } = finding ?? group;
+
+  // A value that the other side stores only as a hash is probably a secret.
+  const isHashed = [...(suggestion?.rule ?? []), finding?.settledBy?.text].some((rule) =>
+    rule?.includes("hash-of"),
+  );
+  return {
+    label: path,
+    path,
+    kind: diagnosisOf(difference).kind,
+    old: old && isHashed ? { ...old, text: null } : old,
+    new: now && isHashed ? { ...now, text: null } : now,
+    class: difference.class,
+    cause,
+    reallyChanges,
+    evidence,
+    forcesReplace,
+    computed: finding?.consequence === true,
+  };
+}
+
+/** Compares the values of a destroyed resource and its successor by path, for a report without `successorRows`. */
+export function rowsBetweenValues(destroyed: Resource, created: Resource): DiffRow[] {
+  if (destroyed.values.length === 0 || created.values.length === 0) return [];
+
+  const before = new Map(destroyed.values.map((each) => [each.path, each]));
+  const after = new Map(created.values.map((each) => [each.path, each]));
+  const unknown = created.values.filter(({ origin }) => origin === "computed");
+  const textOf = (each: AttributeValue | undefined) =>
+    each && (each.value.text ?? each.value.redactedText ?? "");
+
+  return [...new Set([...after.keys(), ...before.keys()])].flatMap((path): DiffRow[] => {
+    const [old, now] = [before.get(path), after.get(path)];
+    if (textOf(old) === textOf(now) || (old?.origin !== "set" && now?.origin !== "set")) return [];
+    return [
+      {
+        label: path,
+        path,
+        kind: "update",
+        old: old?.value ?? null,
+        new: now?.value ?? null,
+        class: "real",
+        cause: "real",
+        reallyChanges: "yes",
+        evidence: null,
+        forcesReplace: false,
+        computed: path === "id" || unknown.some((outer) => covers(outer.path, path)),
+      },
+    ];
+  });
+}
+
+/** Whether `inner` is `outer`, or a path below it. */
+export const covers = (outer: string, inner: string): boolean =>
+  outer === "" || (inner.startsWith(outer) && /^$|^[.[]/.test(inner.slice(outer.length)));
+
+/** Assigns each row to its difference. The rows of a list that was compared again go to the first difference in that list. */
+export function rowsByDifference(
+  rows: readonly DiffRow[],
+  differences: readonly Difference[],
+): Map<Difference, DiffRow[]> {
+  const byPath = new Map<string, Difference>();
+  const add = (key: string, difference: Difference) => byPath.has(key) || byPath.set(key, difference);
+  const hasInnerRows = rows.some(({ within }) => within !== undefined);
+  for (const difference of differences) {
+    const { path, findings } = difference;
+    add(`${diagnosisOf(difference).kind} ${path}`, difference);
+    for (const finding of findings) add(`${finding.kind} ${finding.path}`, difference);
+    if (!hasInnerRows) continue;
+    for (const { index } of path.matchAll(/\[|$/g)) add(`within ${path.slice(0, index)}`, difference);
+  }
+
+  const assigned = new Map(differences.map((difference): [Difference, DiffRow[]] => [difference, []]));
+  for (const row of rows) {
+    const key = row.within === undefined ? `${row.kind} ${row.path}` : `within ${row.within}`;
+    const difference = byPath.get(key);
+    if (difference !== undefined) assigned.get(difference)?.push(row);
+  }
+  return assigned;
+}

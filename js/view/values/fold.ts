@@ -1,0 +1,128 @@
+// Decides which rows of a diff a report shows, and counts the others. Nothing else drops a row.
+
+import type { DiffRow } from "../../generated/types.js";
+import { isCleared, isTypeMismatch } from "../../model/labels.js";
+import type { Resource } from "../../model/report.js";
+import { covers } from "../../model/rows.js";
+import { groupBy } from "../../text/collections.js";
+import { configuredPath } from "../../text/names.js";
+import type { HiddenCount } from "../types.js";
+import { securityOf, symbolOf } from "./attribute.js";
+import { isDocument } from "./display.js";
+import { hiddenCounts } from "./hidden.js";
+
+/** A change of text that the report has already stated. */
+export interface Substitution {
+  old: string;
+  now: string;
+}
+
+export interface Folding {
+  /** The most modifications to show. Additions, removals, security settings and causes of replacement always are. */
+  limit: number;
+  /** Whether only the limit applies. */
+  showsAll?: boolean | undefined;
+  /** Whether the new side is another object, in which unset attributes are null again. */
+  isNewObject?: boolean;
+  substitutions?: readonly Substitution[] | undefined;
+  /** For a dependent, the properties that its heading names as the links to its parents. */
+  links?: readonly string[] | undefined;
+}
+
+export interface FoldedRows {
+  shown: DiffRow[];
+  hidden: HiddenCount[];
+}
+
+type FoldedResource = Pick<Resource, "because" | "securityChanges">;
+type FoldReason = HiddenCount["reason"] | null;
+
+export function foldRows(rows: readonly DiffRow[], resource: FoldedResource, folding: Folding): FoldedRows {
+  const byReason = groupBy(rows, folding.showsAll ? () => null : classifier(rows, resource, folding));
+  const wanted: DiffRow[] = byReason.get(null) ?? [];
+
+  const isReal = (row: DiffRow) => Number(row.reallyChanges === "yes");
+  const optional = wanted.filter(
+    (row) => !row.forcesReplace && symbolOf(row) === "~" && !securityOf(row, resource),
+  );
+  const overflow = new Set(optional.sort((a, b) => isReal(b) - isReal(a)).slice(folding.limit));
+
+  return { shown: wanted.filter((row) => !overflow.has(row)), hidden: hiddenCounts(byReason, overflow.size) };
+}
+
+function classifier(
+  rows: readonly DiffRow[],
+  { because }: FoldedResource,
+  folding: Folding,
+): (row: DiffRow) => FoldReason {
+  const { isNewObject, substitutions = [], links } = folding;
+  const byPath = new Map(rows.map((row) => [row.path, row]));
+  const isMirror = (row: DiffRow) => {
+    const original = byPath.get(configuredPath(row.path) ?? row.path) ?? row;
+    return original !== row && original.old?.text === row.old?.text && original.new?.text === row.new?.text;
+  };
+  const noiseOf = (row: DiffRow): FoldReason => {
+    if (row.computed) return "computed";
+    if (row.forcesReplace) return null;
+    if (row.class === "ignored") return "ignored";
+    if (isMirror(row)) return "mirrored";
+    if (isUnsetZero(row, isNewObject === true)) return "empty";
+    if (isCleared(row) && !isTypeMismatch(row)) return "equivalent";
+    return row.old !== null && row.class === "masked" && row.reallyChanges !== "yes" ? "sensitive" : null;
+  };
+
+  const edits = rows.filter((row) => noiseOf(row) === null && !isUnknown(row));
+  const edited = new Set(edits.map(propertyOf));
+  const isCause = ({ path, within = path }: DiffRow) =>
+    because.some(
+      (cause) => cause.path !== null && (covers(cause.path, within) || covers(within, cause.path)),
+    );
+
+  return (row) => {
+    const noise = noiseOf(row);
+    // Noise is shown if nothing else in its property explains the change.
+    const isExplained = noise !== "sensitive" && edited.has(propertyOf(row));
+    if (noise !== null && (isExplained || !isCause(row))) return noise;
+
+    // A link can stand for an ID, but never for a document.
+    const isLinked = links?.some((link) => covers(link, row.path)) && !edited.has(propertyOf(row));
+    if (isLinked && isUnknown(row) && !isDocument(row.old)) return "computed";
+
+    const statesCause = row.forcesReplace && links === undefined;
+    return !statesCause && repeats(row, substitutions) ? "repeated" : null;
+  };
+}
+
+export const isUnknown = (row: DiffRow): boolean => row.new?.type === "unknown";
+
+const propertyOf = ({ path }: DiffRow): string => path.split(/[.[]/, 1)[0] ?? "";
+
+/** State records unset attributes as `""`, `false`, `0` or `[]`, and a new object has each of them as null again. */
+function isUnsetZero({ cause, reallyChanges, old, new: now }: DiffRow, isNewObject: boolean): boolean {
+  if (reallyChanges === "yes" || !(isNewObject || old?.text === '""')) return false;
+  if (cause === "null-missing") return true;
+
+  const isZero = cause === "empty" || (cause === "default" && ["false", "0"].includes(old?.text ?? ""));
+  return isZero && (now === null || now.type === "null");
+}
+
+/** Whether one substitution, or all of them together, turn the old value into the new one. */
+function repeats({ old, new: now }: DiffRow, substitutions: readonly Substitution[]): boolean {
+  const before = old?.text;
+  if (!before || before === now?.text || isDocument(old)) return false;
+
+  const apply = (text: string, each: Substitution) => text.split(each.old).join(each.now);
+  return (
+    substitutions.some((each) => apply(before, each) === now?.text) ||
+    substitutions.reduce(apply, before) === now?.text
+  );
+}
+
+/** The substitution between two JSON strings. Other values have none. */
+export function substitutionOf(
+  old: string | null | undefined,
+  now: string | null | undefined,
+): Substitution[] {
+  if (!old?.startsWith('"') || !now?.startsWith('"') || old === '""') return [];
+  return [{ old: old.slice(1, -1), now: now.slice(1, -1) }];
+}

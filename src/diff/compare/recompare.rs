@@ -1,0 +1,49 @@
+//! Compares one value again for display, under the same rules. The results decide no verdict.
+
+use super::differences::Differences;
+use json_diff::diff::{DiffSite, DocumentPair, NodePair, PairedElement, PathId, PathPart};
+use json_diff::json::Document;
+use json_diff::kinds::{ChangeKind, Embedded};
+use json_diff::pulumi_value::has_opaque;
+use std::rc::Rc;
+
+const WHOLE: DiffSite = DiffSite { path: PathId::ROOT, kind: ChangeKind::Update };
+
+impl Differences {
+    /// Compares the elements of a list as they are paired.
+    pub fn with_pairing(&self, list: PathId, elements: &[PairedElement]) -> Differences {
+        let pair = self.pair_at(list);
+        let mut inner = self.trial(DiffSite { path: list, ..WHOLE });
+        let mut base = PathId::ROOT;
+        // Types and empty values matter inside an embedded document, so the list must stay inside one.
+        if self.is_in_text(list) {
+            let embedded = inner.pairs.push(DocumentPair { container: PathId::ROOT, ..pair.clone() });
+            base = inner.add_inner_path(WHOLE, true, embedded, self.paths.values(list));
+        }
+
+        let is_unchanged = |old, new| pair.old.raw(old) == pair.new.raw(new) && !has_opaque(&pair.new, new);
+        for &PairedElement { values, index, .. } in elements {
+            if values.old.zip(values.new).is_some_and(|(old, new)| is_unchanged(old, new)) {
+                continue;
+            }
+            let path = inner.paths.below(base, PathPart::Index(index), values);
+            inner.resolve_new_paths();
+            match values {
+                NodePair { old: None, .. } => inner.push_plain(DiffSite { path, kind: ChangeKind::Add }),
+                NodePair { new: None, .. } => inner.push_plain(DiffSite { path, kind: ChangeKind::Delete }),
+                _ => inner.compare_below(path),
+            }
+        }
+        inner
+    }
+
+    /// Compares the JSON documents in two strings.
+    pub fn with_documents(&self, site: DiffSite, old: Document, new: Document) -> Differences {
+        let roots = NodePair::both(old.root(), new.root());
+        let mut inner = self.trial(site);
+        let pair = inner.inner_pair(WHOLE, Rc::new(old), Rc::new(new), Some(Embedded::Json));
+        let base = inner.add_inner_path(WHOLE, true, pair, roots);
+        inner.compare_below(base);
+        inner
+    }
+}

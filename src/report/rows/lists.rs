@@ -1,0 +1,111 @@
+//! Finds the lists whose elements the engine paired differently than a reader would.
+
+use super::labels::{ancestry, values_at};
+use crate::diff::compare::Differences;
+use crate::report::{AssessedDifference, ReviewedResource};
+use json_diff::diff::{PairedElement, PathId, PathPart, pair_by_content};
+use json_diff::json::NodeKind;
+use json_diff::path::{Path, Step};
+use json_diff::sort::Gather;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The lists to compare again, each with its elements paired by content.
+pub type MispairedLists = BTreeMap<PathId, Vec<PairedElement>>;
+
+impl ReviewedResource {
+    /// `is_paired` says that the compared value is itself a list, and already paired by content.
+    pub(super) fn mispaired_lists(
+        &self,
+        compared: &Differences,
+        differences: &[AssessedDifference],
+        is_paired: bool,
+    ) -> MispairedLists {
+        // For each list, the elements that contain differences. `None` stands for a difference of the list as a whole.
+        let mut used: BTreeMap<PathId, Vec<Option<PathId>>> = BTreeMap::new();
+        for site in differences.iter().filter_map(|difference| difference.site) {
+            let ancestors = ancestry(compared, site.path);
+            for (depth, &id) in ancestors.iter().enumerate() {
+                let is_list = values_at(compared, id)
+                    .is_some_and(|values| values.iter().all(|each| each.kind() == NodeKind::List));
+                if is_list && !(is_paired && compared.paths.is_whole(id)) {
+                    used.entry(id).or_default().push(ancestors.get(depth + 1).copied());
+                }
+            }
+        }
+
+        let mut lists = MispairedLists::new();
+        for (list, children) in used {
+            let is_inside_another = ancestry(compared, list).iter().any(|outer| lists.contains_key(outer));
+            if !is_inside_another
+                && let Some(elements) = self.pairing(compared, list)
+                && !agrees(compared, &children, &elements)
+            {
+                lists.insert(list, elements);
+            }
+        }
+        lists
+    }
+
+    /// Returns `None` if a rule, an option or a mask depends on the engine's pairing.
+    fn pairing(&self, compared: &Differences, list: PathId) -> Option<Vec<PairedElement>> {
+        let Differences { paths, pairs, .. } = compared;
+        let (path, values) = (paths.path(pairs, list), paths.values(list));
+        let (documents, old, new) = (pairs.documents(paths.pair_of(list)), values.old?, values.new?);
+
+        let is_normalized = matches!(paths.part(list), PathPart::Inside { .. });
+        let ruled = if is_normalized { paths.parent(list) } else { list };
+        let is_fixed =
+            compared.rule_state(ruled).resolved.equalities().iter().any(|term| term.is_of_containers())
+                || compared.is_named_inside(list)
+                || self.has_positional_scope(&path)
+                || self.explained.masking.hides_structure(compared.rules(), documents.new, new, &path);
+        (!is_fixed).then(|| pair_by_content(documents, old, new, self.is_excerpt(&path)))
+    }
+
+    /// Whether a rule or a sensitivity mark selects a particular element in the same property. It may not apply to that element's partner.
+    pub(super) fn has_positional_scope(&self, path: &Path) -> bool {
+        let is_positional = |pattern: &Path| {
+            let is_other_property = pattern.name().zip(path.name()).is_some_and(|(one, other)| one != other);
+            !is_other_property && pattern.0.iter().any(|step| matches!(step, Step::Index(_) | Step::Match(_)))
+        };
+        let mut rules = self.decision().differences.rules().rules().iter();
+        // Plan text does not contain the values that it marks.
+        let has_mark =
+            !self.decision().plan_facts.is_printed && self.explained.masking.marks().any(is_positional);
+        has_mark
+            || rules.any(|rule| {
+                is_positional(&rule.pattern) && rule.words.iter().any(|term| term.word.cost().is_none())
+            })
+    }
+
+    /// Whether plan text prints some blocks of a list without saying where they are.
+    pub fn omits_indexes(&self, list: &Path) -> bool {
+        self.decision().plan_facts.unindexed.end_at(list) && !self.is_single(list)
+    }
+
+    /// Whether a list may have elements that plan text does not print.
+    pub(super) fn is_excerpt(&self, list: &Path) -> bool {
+        let abridged = &self.decision().plan_facts.abridged;
+        self.omits_indexes(list) || (abridged.cover(list) && !self.is_single(list))
+    }
+
+    fn is_single(&self, list: &Path) -> bool {
+        self.type_facts.as_ref().is_some_and(|facts| facts.is_single(list))
+    }
+
+    pub fn is_set(&self, list: &Path) -> bool {
+        self.knowledge().set_block(list).is_some()
+            || self.type_facts.as_ref().is_some_and(|facts| facts.is_set(list))
+    }
+}
+
+/// Whether the engine compared only elements that are partners, and none of them moves.
+fn agrees(compared: &Differences, children: &[Option<PathId>], elements: &[PairedElement]) -> bool {
+    let partners: BTreeSet<_> = elements.iter().map(|each| (each.values.old, each.values.new)).gather();
+    let is_partnered = |child: PathId| {
+        let values = compared.paths.values(child);
+        partners.contains(&(values.old, values.new))
+    };
+    elements.iter().all(|each| each.moved_from.is_none())
+        && children.iter().all(|child| child.is_some_and(is_partnered))
+}

@@ -1,0 +1,325 @@
+//! Builds the rows of a resource's diff, which every output shows.
+//!
+//! Most differences are one row. If the engine paired a list's elements by position, or a string holds JSON, that value is compared
+//! again, and its rows replace those of the differences inside it.
+
+mod labels;
+mod lists;
+mod plain_settings;
+mod siblings;
+mod values;
+
+use super::{AssessedDifference, ReviewedResource};
+use crate::diff::compare::Differences;
+use crate::schema::{
+    Cause, ChangeKind, Classification, DiffRow, ElementMove, Finding, ReallyChanges, ShownValue, ValueType,
+};
+use crate::syntax::cursor::Cursor;
+use json_diff::diff::{DiffSite, PairedElement, PathId};
+use json_diff::json::Document;
+use json_diff::path::{Path, Step};
+use labels::{Labeler, PathLabel, ancestry, values_at};
+use std::collections::BTreeMap;
+pub use values::with_unknown_members;
+use values::{embedded_document, row_values};
+
+/// How many lists and documents inside one another are compared again.
+const MAX_NESTING: usize = 6;
+
+/// What a plan knows about a resource beyond the compared values.
+#[derive(Clone, Copy)]
+pub struct RowFacts<'f> {
+    /// Whether an unknown value comes from the provider rather than from the configuration.
+    pub is_computed: &'f dyn Fn(&AssessedDifference) -> bool,
+    /// The whole old and new resource, if the plan compares only the changed paths.
+    pub states: Option<[&'f Document; 2]>,
+}
+
+impl ReviewedResource {
+    /// The rows of two documents.
+    pub fn pair_rows(&self) -> Vec<DiffRow> {
+        self.rows(
+            self.differences(),
+            RowFacts { is_computed: &|each| each.consequence.is_some(), states: None },
+        )
+    }
+
+    pub fn rows(&self, differences: &[AssessedDifference], facts: RowFacts) -> Vec<DiffRow> {
+        let mut rows = Vec::new();
+        if !self.has_three_sides() {
+            rows = RowBuilder::new(self, facts, &self.decision().differences).rows(differences, false);
+        }
+
+        // Three-way differences, and those that only the plan states, have no site to compare again.
+        if self.has_three_sides() || differences.iter().any(|each| each.site.is_none()) {
+            let findings = self.findings(differences);
+            let siteless = differences
+                .iter()
+                .rev()
+                .take_while(|each| self.has_three_sides() || each.site.is_none())
+                .count();
+            let states = facts.states.unwrap_or([&self.documents.old, &self.documents.new]);
+            let mut labeler = Labeler::new(self);
+            let pairs = differences[differences.len() - siteless..]
+                .iter()
+                .zip(&findings[findings.len() - siteless..]);
+            for (difference, Finding { old, new, .. }) in pairs {
+                let values =
+                    [old, new].map(|value| value.clone().map(|value| ShownValue { range: None, ..value }));
+                rows.push(row_of(difference, &labeler.label_in(states, &difference.path), values, facts));
+            }
+        }
+        rows
+    }
+
+    /// Names a path in prose as its row does. Returns `None` if that is the path itself.
+    pub fn label_of(&self, difference: &AssessedDifference, path: &Path) -> Option<String> {
+        let site = difference.site?;
+        if self.has_three_sides() || !path.contains(&difference.path) {
+            return None;
+        }
+        let label = Labeler::new(self)
+            .label(&self.decision().differences, &PathLabel::default(), site.path)
+            .text(path);
+        (label != path.to_string()).then_some(label)
+    }
+
+    /// The lists in which an index does not mean the same element on both sides.
+    pub fn mispaired_paths(&self, differences: &[AssessedDifference]) -> Vec<Path> {
+        if self.has_three_sides() {
+            return Vec::new();
+        }
+        let compared = &self.decision().differences;
+        let lists = self.mispaired_lists(compared, differences, false);
+        lists.keys().map(|list| compared.paths.path(&compared.pairs, *list)).collect()
+    }
+}
+
+/// Builds the rows of one comparison: of the resource, or of a value that is compared again.
+struct RowBuilder<'r> {
+    reviewed: &'r ReviewedResource,
+    facts: RowFacts<'r>,
+    compared: &'r Differences,
+    labeler: Labeler<'r>,
+    /// The label of the compared value.
+    base: PathLabel,
+    nesting: usize,
+}
+
+impl<'r> RowBuilder<'r> {
+    fn new(reviewed: &'r ReviewedResource, facts: RowFacts<'r>, compared: &'r Differences) -> RowBuilder<'r> {
+        RowBuilder {
+            reviewed,
+            facts,
+            compared,
+            labeler: Labeler::new(reviewed),
+            base: PathLabel::default(),
+            nesting: 0,
+        }
+    }
+
+    fn rows(&mut self, differences: &[AssessedDifference], is_paired: bool) -> Vec<DiffRow> {
+        let mut lists = BTreeMap::new();
+        if self.nesting < MAX_NESTING {
+            lists = self.reviewed.mispaired_lists(self.compared, differences, is_paired);
+        }
+
+        let mut by_place: BTreeMap<PathId, Vec<&AssessedDifference>> = BTreeMap::new();
+        for difference in differences {
+            let Some(site) = difference.site else { continue };
+            let list = ancestry(self.compared, site.path).into_iter().find(|outer| lists.contains_key(outer));
+            by_place.entry(list.unwrap_or(site.path)).or_default().push(difference);
+        }
+
+        // Groups come first among the differences, so the order is taken from the sites.
+        let compared = self.compared;
+        let places = compared
+            .all
+            .iter()
+            .flat_map(|each| ancestry(compared, each.site.path).into_iter().chain([each.site.path]));
+        let mut ordered: Vec<_> = places.filter_map(|place| by_place.remove_entry(&place)).collect();
+        ordered.extend(by_place);
+
+        let mut rows = Vec::new();
+        for (place, inside) in ordered {
+            match lists.get(&place).and_then(|elements| self.list_rows(place, elements, &inside)) {
+                Some(of_list) => rows.extend(of_list),
+                None => {
+                    rows.extend(inside.iter().flat_map(|difference| self.difference_rows(difference, place)))
+                }
+            }
+        }
+        rows
+    }
+
+    fn difference_rows(&mut self, difference: &AssessedDifference, place: PathId) -> Vec<DiffRow> {
+        let site = difference.site.unwrap_or(DiffSite { path: place, kind: difference.kind });
+        let row = self.row(difference, site);
+
+        // An equivalent document is one row with one diagnosis.
+        let is_edited =
+            difference.class == Classification::Different && !difference.really_changes().is_spurious();
+        if is_edited
+            && self.nesting < MAX_NESTING
+            && let Some(old) = embedded_document(row.old.as_ref())
+            && let Some(new) = embedded_document(row.new.as_ref())
+        {
+            let inner = self.compared.with_documents(site, old, new);
+            let mut rows = self.inner_rows(&inner, site.path, false);
+            // Inside a document, an empty string is a value, as in a policy's condition.
+            for row in rows.iter_mut().filter(|row| row.really_changes == ReallyChanges::Unknown) {
+                if [&row.old, &row.new]
+                    .into_iter()
+                    .flatten()
+                    .any(|value| value.text.as_deref() == Some("\"\""))
+                {
+                    (row.cause, row.really_changes) = (Cause::Real, ReallyChanges::Yes);
+                }
+            }
+            if let Some(rows) = self.in_place_of(difference, rows) {
+                return rows;
+            }
+        }
+        vec![row]
+    }
+
+    fn row(&mut self, difference: &AssessedDifference, site: DiffSite) -> DiffRow {
+        let context = self.reviewed.decision().context_in(self.compared, site);
+        let values = row_values(self.reviewed, &context);
+        row_of(difference, &self.labeler.label(self.compared, &self.base, site.path), values, self.facts)
+    }
+
+    /// Returns `None` if the new pairing shows no difference.
+    fn list_rows(
+        &mut self,
+        list: PathId,
+        elements: &[PairedElement],
+        inside: &[&AssessedDifference],
+    ) -> Option<Vec<DiffRow>> {
+        let site = DiffSite { path: list, kind: ChangeKind::Update };
+        let gravest = inside.iter().max_by_key(|each| (each.class.has_effect(), each.really_changes()))?;
+        if !gravest.class.has_effect() {
+            return None;
+        }
+        let whole = AssessedDifference {
+            path: self.compared.paths.path(&self.compared.pairs, list),
+            kind: ChangeKind::Update,
+            forces_replace: inside.iter().any(|each| each.forces_replace),
+            ..(*gravest).clone()
+        };
+
+        let lists = values_at(self.compared, list)?;
+        let has_move = elements.iter().any(|element| element.moved_from.is_some());
+        let is_edited_set = whole.really_changes() == ReallyChanges::Yes && self.reviewed.is_set(&whole.path);
+        let are_scalars = !lists.iter().flat_map(|list| list.elements()).any(Cursor::is_container);
+        if are_scalars && has_move && !is_edited_set {
+            // The placeholders for omitted elements are all alike, and only seem to move.
+            if self.reviewed.is_excerpt(&whole.path) {
+                return None;
+            }
+            let within = (gravest.path != whole.path).then(|| whole.path.to_string());
+            return Some(vec![DiffRow { within, ..self.row(&whole, site) }]);
+        }
+
+        let mut rows = self.inner_rows(&self.compared.with_pairing(list, elements), list, true);
+        let has_edit = rows.iter().any(is_edit);
+        if has_move && !(is_edited_set && has_edit) {
+            let label = self.labeler.label(self.compared, &self.base, list);
+            let mut order = DiffRow {
+                class: Classification::Different,
+                cause: Cause::Order,
+                moves: Some(self.moves(&whole.path, lists, elements)),
+                ..row_of(&whole, &label, [None, None], self.facts)
+            };
+            if has_edit || gravest.path != whole.path {
+                (order.really_changes, order.evidence) = (ReallyChanges::Unknown, None);
+            }
+            rows.push(order);
+        }
+        self.in_place_of(&whole, rows)
+    }
+
+    fn moves(&mut self, list: &Path, lists: [Cursor; 2], elements: &[PairedElement]) -> Vec<ElementMove> {
+        let [olds, news] = lists.map(|list| list.elements().collect::<Vec<_>>());
+        let moves = elements.iter().filter_map(|element| {
+            let (from, to) = (element.moved_from?, element.index);
+            let path = Path([&list.0[..], &[Step::Index(to.into())]].concat());
+            let selector =
+                self.labeler.identify(&path, lists, [olds[from as usize], news[to as usize]]).selector;
+            Some(ElementMove { selector, from, to })
+        });
+        moves.collect()
+    }
+
+    fn inner_rows(&mut self, inner: &Differences, place: PathId, is_paired: bool) -> Vec<DiffRow> {
+        let differences = self.reviewed.explained.assess_inner(&self.reviewed.documents, inner, is_paired);
+        let mut builder = RowBuilder {
+            base: self.labeler.label(self.compared, &self.base, place),
+            nesting: self.nesting + 1,
+            ..RowBuilder::new(self.reviewed, self.facts, inner)
+        };
+        builder.rows(&differences, is_paired)
+    }
+
+    /// Makes the rows of a value agree with its verdict. Returns `None` if they would understate the difference.
+    fn in_place_of(&self, whole: &AssessedDifference, mut rows: Vec<DiffRow>) -> Option<Vec<DiffRow>> {
+        let is_cleared = |row: &DiffRow| row.really_changes.is_spurious() || !row.class.has_effect();
+        if rows.is_empty() || (rows.iter().all(is_cleared) && !whole.really_changes().is_spurious()) {
+            return None;
+        }
+
+        let has_edit = rows.iter().any(is_edit);
+        let has_cause = rows.iter().any(|row| row.forces_replace && row.moves.is_none());
+        let all_force = !has_cause || self.reviewed.decision().plan_facts.replace_paths.cover(&whole.path);
+        for row in &mut rows {
+            let is_incidental = has_edit && !is_edit(row) && (row.moves.is_none() || has_cause);
+            row.forces_replace = whole.forces_replace && !is_incidental && (all_force || row.forces_replace);
+            row.within = Some(whole.path.to_string());
+
+            // Only the value as a whole has the evidence of the plan, such as drift.
+            let is_overstated = row.really_changes > whole.really_changes();
+            if row.class == whole.class && (is_overstated || row.class == Classification::Masked) {
+                (row.cause, row.really_changes) = (whole.cause, whole.really_changes());
+                row.evidence.clone_from(&whole.assessment.evidence);
+            }
+        }
+        Some(rows)
+    }
+}
+
+/// Whether a row is more than a move, a computed value or the notation of an empty one.
+fn is_edit(row: &DiffRow) -> bool {
+    let is_noise =
+        row.computed || row.moves.is_some() || matches!(row.cause, Cause::Empty | Cause::NullMissing);
+    row.class.has_effect() && row.really_changes != ReallyChanges::ProbablyNot && !is_noise
+}
+
+fn row_of(
+    difference: &AssessedDifference,
+    label: &PathLabel,
+    mut values: [Option<ShownValue>; 2],
+    facts: RowFacts,
+) -> DiffRow {
+    if difference.is_hashed {
+        values.iter_mut().flatten().for_each(|value| value.text = None);
+    }
+
+    let [old, new] = values;
+    let is_unknown = new.as_ref().is_some_and(|value| value.r#type == ValueType::Unknown);
+    DiffRow {
+        label: label.text(&difference.path),
+        path: difference.path.to_string(),
+        within: None,
+        kind: difference.kind,
+        old,
+        new,
+        class: difference.class,
+        cause: difference.cause,
+        really_changes: difference.really_changes(),
+        evidence: difference.assessment.evidence.clone(),
+        forces_replace: difference.forces_replace,
+        computed: (is_unknown || difference.consequence.is_some()) && (facts.is_computed)(difference),
+        context: label.context(),
+        moves: None,
+    }
+}

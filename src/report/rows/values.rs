@@ -1,0 +1,86 @@
+//! The values of a row.
+
+use crate::diff::decide::SiteContext;
+use crate::report::ReviewedResource;
+use crate::schema::ShownValue;
+use crate::syntax::cursor::Cursor;
+use json_diff::json::{self, Document, Limits, NodeKind};
+use json_diff::kinds::{ChangeKind, ValueType};
+
+/// Deeper values are copied as they are written.
+const MAX_DEPTH: usize = 32;
+
+/// Both values, masked. They include their unknown members, and a whole element omits its empty ones.
+pub fn row_values(reviewed: &ReviewedResource, context: &SiteContext) -> [Option<ShownValue>; 2] {
+    let masking = &reviewed.explained.masking;
+    let is_element = context.site.kind != ChangeKind::Update
+        && !context.differences.paths.ends_with_key(context.site.path);
+    let sides = [(context.documents.old, context.old), (context.documents.new, context.new)];
+
+    let mut shown = masking.shown(context);
+    for (shown, (document, node)) in shown.iter_mut().zip(sides) {
+        let (Some(shown), Some(node)) = (shown, node) else { continue };
+        let value = Cursor::at(document, node);
+        if !value.is_container() || value.is_special() {
+            continue;
+        }
+
+        let is_hidden_whole = shown.text.is_none() && shown.redacted_text.is_none();
+        if is_hidden_whole && is_element && !reviewed.has_positional_scope(&context.path()) {
+            shown.redacted_text = masking.by_member(context, value);
+        } else if shown.text.is_some() && (is_element || value.is_opaque()) {
+            shown.text = Some(json_of(value, is_element, MAX_DEPTH));
+        }
+    }
+    shown
+}
+
+/// The source text of a collection lacks the members that Terraform marks as unknown.
+pub fn with_unknown_members(mut shown: ShownValue, value: Cursor) -> ShownValue {
+    if shown.text.is_some() && value.is_container() && value.is_opaque() && !value.is_special() {
+        shown.text = Some(json_of(value, false, MAX_DEPTH));
+    }
+    shown
+}
+
+fn json_of(value: Cursor, omits_empty: bool, depth: usize) -> String {
+    let inner = |child| json_of(child, omits_empty, depth - 1);
+    match value.kind() {
+        NodeKind::List if depth > 0 => {
+            format!("[{}]", value.elements().map(inner).collect::<Vec<_>>().join(","))
+        }
+        NodeKind::Map if depth > 0 => {
+            let members = value.entries().filter(|(_, member)| !(omits_empty && is_empty(*member)));
+            // A nested object may be a map, in which an empty value counts.
+            let member_json = |member: Cursor| json_of(member, omits_empty && !member.is_map(), depth - 1);
+            let members: Vec<String> =
+                members.map(|(key, member)| format!("{}:{}", key.json(), member_json(member))).collect();
+            format!("{{{}}}", members.join(","))
+        }
+        _ => value.json().to_owned(),
+    }
+}
+
+fn is_empty(value: Cursor) -> bool {
+    match value.kind() {
+        NodeKind::List => !value.has_elements(),
+        NodeKind::String => value.json() == "\"\"",
+        kind => kind == NodeKind::Null,
+    }
+}
+
+/// Parses the JSON object or list in a masked string, so that its rows cannot show more than the string does.
+pub fn embedded_document(value: Option<&ShownValue>) -> Option<Document> {
+    let value = value.filter(|value| value.r#type == ValueType::String)?;
+    let json =
+        value.text.as_ref().or(value.redacted_text.as_ref()).filter(|json| json.contains(['{', '[']))?;
+
+    // An unevaluated function of a template is written like an object, but has no members to address.
+    if json.starts_with(r#""{\"${"#) {
+        return None;
+    }
+
+    let string = json::read(json.clone().into_bytes(), Limits::default()).ok()?;
+    let document = json::read(Cursor::root(&string).text()?.into_bytes(), Limits::default()).ok()?;
+    Cursor::root(&document).is_container().then_some(document)
+}

@@ -1,0 +1,68 @@
+//! The rows of a resource's diff.
+
+use super::{Cause, Classification, Evidence, ReallyChanges, ShownValue};
+use json_diff::kinds::ChangeKind;
+use serde::Serialize;
+#[cfg(test)]
+use ts_rs::TS;
+
+/// One change as a report shows it. Unlike findings, rows pair list elements by content, and look inside JSON strings.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
+pub struct DiffRow {
+    /// The path for display, such as `parameter[name="rds.force_ssl"].value`. `[?]` is an index that the input omits.
+    pub label: String,
+    /// The path with the indexes of the new value, or for a removed element those of the old one.
+    pub path: String,
+    /// The path of the list or string that was compared again. Absent if the row is the finding or group at `path`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub within: Option<String>,
+    pub kind: ChangeKind,
+    pub old: Option<ShownValue>,
+    pub new: Option<ShownValue>,
+    pub class: Classification,
+    pub cause: Cause,
+    pub really_changes: ReallyChanges,
+    pub evidence: Option<Evidence>,
+    pub forces_replace: bool,
+    /// Whether the new value is unknown only because the provider computes it.
+    pub computed: bool,
+    /// Unchanged values that identify the enclosing list elements, outermost first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub context: Option<Vec<ElementContext>>,
+    /// The elements that move, if the row stands for the order of a list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub moves: Option<Vec<ElementMove>>,
+}
+
+/// Unchanged settings of a list element.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct ElementContext {
+    /// The element's path.
+    pub element: String,
+    pub values: Vec<ContextValue>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct ContextValue {
+    /// The path inside the element.
+    pub path: String,
+    /// The value as JSON.
+    pub text: String,
+}
+
+/// A list element that changes its place among the others.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct ElementMove {
+    /// Such as `[name="web"]`. Null if no value identifies the element.
+    pub selector: Option<String>,
+    pub from: u32,
+    pub to: u32,
+}
