@@ -6,6 +6,7 @@ import { code, codeList, sentences } from "../text/phrases.js";
 import { GENERIC_ADVICE, TOOL_ADVICE } from "../tools/index.js";
 import { ACTIONS } from "./actions.js";
 import { CAUSES } from "./causes.js";
+import { editing } from "./edit.js";
 import { MOVES } from "./moves.js";
 import { OWNERS } from "./owners.js";
 import { PREVIEWS } from "./previews.js";
@@ -29,8 +30,16 @@ export function fixOf(advice: Advice, stack: Stack | undefined): Fix {
   const tool = ignoreOption && !resource.isExternal ? { ...general, ignoreOption } : general;
   const target = { ...resource, cli: stack?.tool.cli ?? "", version: stack?.version ?? null };
   const template = TEMPLATES[situation.name] as (situation: Situation, context: AdviceContext) => Wording;
-  const wording = template(situation, { ...advice, tool, target });
+  const context = { ...advice, tool, target };
+  const wording = template(situation, context);
   const { reading, text, more, steps = [], cost = "", snippets = [], avoids } = wording;
+  const introduction = sentences(
+    reading,
+    text,
+    more,
+    externalModuleText(advice),
+    remainingText(advice, wording),
+  );
   return {
     kind,
     when,
@@ -38,21 +47,24 @@ export function fixOf(advice: Advice, stack: Stack | undefined): Fix {
     primary,
     ...(notable && { notable }),
     address: resource.address,
-    text: sentences(
-      reading,
-      text,
-      more,
-      externalModuleText(advice),
-      remainingText(advice, wording),
-      ...steps,
-    ),
+    text: sentences(introduction, ...steps),
+    ...(advice.isForQuestions && { reviewText: undoText(advice, context) }),
     summary: text,
-    ...(steps.length > 0 && { steps: [...steps] }),
+    ...(steps.length > 0 && { introduction, steps: [...steps] }),
     cost,
     grade,
     ...(avoids !== undefined && { avoids }),
     snippets: externalModule === null ? snippets : [],
   };
+}
+
+function undoText(advice: Advice, context: AdviceContext): string {
+  if (advice.undo === null) return "";
+
+  const { text, cost } = editing(advice.undo, { ...context, recurring: false }, ({ restore }) => ({
+    text: `${restore}.`,
+  }));
+  return sentences(text, externalModuleText(advice), cost);
 }
 
 function externalModuleText({ kind, externalModule }: Advice): string {

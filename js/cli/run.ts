@@ -89,7 +89,7 @@ function printed(
 ): Iterable<string> {
   if (output === "json") return asJson(shown);
   const isAboutPlans = "losses" in shown;
-  const options = { verbose, gated: gate.failOn.length > 0 };
+  const options = { verbose, gated: gate.failOn.length > 0, isReview: output === "markdown" };
   const view = () => (isAboutPlans ? comparedPlansView(shown, options) : reportView(shown, options));
   const result = outcome && gateView(outcome, { verbose, isComment: output === "markdown" });
   if (output === "markdown") return [renderMarkdown(view(), { title, verbose }, result)];

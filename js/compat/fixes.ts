@@ -75,3 +75,7 @@ export function withoutSupersededFixes({ resources, causes }: PlainPlan): Resour
     return { ...resource, fixes };
   });
 }
+
+/** The text before the steps of a procedure. Releases before 0.6.0 store it only as the start of `text`. */
+export const introductionOf = ({ introduction, text, steps = [] }: Fix): string =>
+  introduction ?? text.replace(steps.join(" "), "").trimEnd();

@@ -43,6 +43,8 @@ const TYPES: Record<string, string | Record<string, string>> = {
     recurring: "boolean",
     primary: "boolean",
     notable: "boolean | undefined",
+    reviewText: "string | undefined",
+    introduction: "string | undefined",
     address: "string",
     grade: "Grade",
     text: "string",

@@ -36,6 +36,10 @@ primary: boolean,
  */
 notable: boolean, 
 /**
+ * Whether it guesses at a cause, or undoes only part of the change. A review prints `undo` instead.
+ */
+isForQuestions: boolean, undo: Edit | null, 
+/**
  * The resource to fix. For a cascade, this is the root.
  */
 resource: AdvisedResource, 
@@ -544,7 +548,7 @@ export type EqualityKind = "canonical" | "relation";
 /**
  * A cause of an action other than a changed property.
  */
-export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "condition" | "type-change" | "count-index" | "each-key" | "disabled" | "provider-value" | "no-input-change" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "other-name" | "unreturned" | "value-hidden" | "reformatted" | "read-late" | "shifted";
+export type Event = "new" | "gone" | "removed" | "repetition" | "deposed" | "condition" | "type-change" | "count-index" | "each-key" | "disabled" | "provider-value" | "no-input-change" | "destroy" | "taint" | "request" | "trigger" | "sensitivity" | "provider" | "dependency" | "incomplete" | "moved" | "renamed" | "rival" | "each-run" | "latest-value" | "other-name" | "unreturned" | "value-hidden" | "reformatted" | "read-late" | "shifted";
 
 /**
  * The basis for a finding's `reallyChanges`.
@@ -1375,7 +1379,11 @@ mayWeaken: boolean,
 /**
  * The broad grants that it adds, such as `0.0.0.0/0` or `iam:*`.
  */
-grants: Array<string>, };
+grants: Array<string>, 
+/**
+ * Set if it exposes only objects that the plan creates.
+ */
+isNew?: boolean, };
 
 /**
  * The mechanism that resolved a finding.
@@ -1490,7 +1498,18 @@ snapshot: string | null,
 /**
  * Steps that preserve the data during an intended replacement.
  */
-safeOrder: Array<string>, };
+safeOrder: Array<string>, 
+/**
+ * What qualifies the loss in a report. Gates ignore it.
+ */
+caveat?: StakeCaveat, };
+
+/**
+ * `assumed`: the input does not show that the data exists. `identifier`: an ID or an address is lost, but no stored data.
+ * `only-if-empty`: the tool cannot delete an object that holds data. `rewritten`: the plan writes the same content again.
+ * `with-parent`: the object is part of another that is destroyed.
+ */
+export type StakeCaveat = "assumed" | "identifier" | "only-if-empty" | "rewritten" | "with-parent";
 
 /**
  * The outcomes if suggestions are accepted. Without suggestions, they equal the verdict.

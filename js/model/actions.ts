@@ -40,7 +40,14 @@ export const hasPlanErrors = ({ diagnostics }: PlainPlan): boolean =>
 
 const MAX_QUESTION_CHANGES = 3;
 
-/** Whether a plan is a fragment or has so few changes that its user is probably asking about them. */
-export const isQuestion = ({ resources, diagnostics }: PlainPlan): boolean =>
-  diagnostics.some(({ code }) => code === "plan-fragment") ||
-  resources.filter(hasAction).length <= MAX_QUESTION_CHANGES;
+const isFragment = ({ diagnostics }: PlainPlan): boolean =>
+  diagnostics.some(({ code }) => code === "plan-fragment");
+
+export const isSmall = (plan: PlainPlan): boolean =>
+  isFragment(plan) || plan.resources.filter(hasAction).length <= MAX_QUESTION_CHANGES;
+
+/** Whether a plan is a fragment, or text with so few changes that its user is probably asking about them. */
+export function isQuestion(plan: PlainPlan): boolean {
+  const isText = /-(?:text|diff)$/.test(plan.format);
+  return isText ? isSmall(plan) : isFragment(plan);
+}

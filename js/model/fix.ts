@@ -17,6 +17,10 @@ export interface Fix {
   address: string;
   /** The advice, with code in backticks. */
   text: string;
+  /** What a review prints instead, if `text` guesses at a cause or undoes only part of the change. Empty if it prints nothing. */
+  reviewText?: string;
+  /** With `steps`, the part of `text` before them. */
+  introduction?: string;
   /** The first step of the advice, which `text` contains. */
   summary: string;
   /** The steps of a procedure, in order. If present, `text` ends with them, separated by spaces. */

@@ -1,18 +1,19 @@
 // Builds the view of a whole report.
 
-import { hasPlanErrors, isQuestion } from "../model/actions.js";
+import { hasPlanErrors, isQuestion, isSmall } from "../model/actions.js";
 import type { PlainPlan, PlainReport, Resource } from "../model/report.js";
 import { isWholePlan } from "../model/resources.js";
 import { emptyList, groupBy } from "../text/collections.js";
 import { diagnosticRows } from "./diagnostics.js";
 import { pairView } from "./pair/index.js";
+import { listedDrift } from "./plan/drift.js";
 import { shownDiagnostics } from "./plan/fragment.js";
 import { causesHeadline } from "./plan/headline.js";
 import { type Outline, outlineOf, stackOutlines } from "./plan/outline.js";
-import { riskView } from "./plan/risk.js";
+import { riskView } from "./plan/risk-view.js";
 import { sectionRows } from "./plan/section.js";
 import { isCompletePlan, planSummary } from "./plan/summary.js";
-import { actionTotals, headlineOf, NO_CHANGES } from "./plan/totals.js";
+import { actionTotals, headlineOf, otherChanges } from "./plan/totals.js";
 import { code } from "./rich-text.js";
 import type { PlanView, ReportView, SectionView, ViewOptions } from "./types.js";
 
@@ -25,14 +26,15 @@ export function reportView(report: PlainReport, options: ViewOptions = {}): Repo
 export function planView(report: PlainPlan, options: ViewOptions = {}): PlanView {
   const summary = planSummary(report, options);
   const outlines = stackOutlines(report);
+  const isReview = options.isReview || options.gated || !isQuestion(report);
   return {
     kind: "plan",
     causes: causesHeadline([...outlines.values()]),
-    isQuestion: isQuestion(report),
+    isSmall: isSmall(report),
     isIncomplete: !isCompletePlan(report),
     summary,
     risk: riskView(report.resources, isCompletePlan(report)),
-    sections: stackSections(report, outlines, summary.isFragment, options),
+    sections: stackSections(report, outlines, summary.isFragment, { ...options, isReview }),
     resolved: emptyList(),
     diagnostics: diagnosticRows(shownDiagnostics(report, options), options),
   };
@@ -42,7 +44,7 @@ function stackSections(
   report: PlainPlan,
   outlines: ReadonlyMap<string, Outline>,
   isFragment: boolean,
-  { verbose }: ViewOptions,
+  { verbose, isReview }: ViewOptions,
 ): SectionView[] {
   const byStack = (list: readonly Resource[]) => groupBy(list, ({ stack }) => stack);
   const [resources, drift, outputs] = [
@@ -54,7 +56,6 @@ function stackSections(
   const names = new Set([resources, stacks, drift, outputs].flatMap((map) => [...map.keys()]));
   // An error that no stack accounts for could belong to any of them.
   const hasStrayError = hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
-  const isSmall = isQuestion(report);
   return [...names].map((name) => {
     const { tool, complete = false } = stacks.get(name) ?? {};
     const contents = {
@@ -63,18 +64,16 @@ function stackSections(
       outputs: outputs.get(name) ?? [],
     };
     const isComplete = complete && !hasStrayError;
-    const headline = headlineOf(
-      actionTotals(contents.resources),
-      { ...contents, diagnostics: [] },
-      { isComplete, isFragment },
-    );
+    const totals = actionTotals(contents.resources);
+    const others = otherChanges({ ...contents, drift: listedDrift(contents, tool), diagnostics: [] });
+    const headline = headlineOf(totals, others, { isComplete, isFragment });
     return {
       title: names.size > 1 ? code(name) : [],
       stack:
         names.size > 1
           ? {
               name,
-              isUnchanged: headline === NO_CHANGES,
+              isUnchanged: isComplete && totals.length + others.length === 0,
               isComplete,
               risk: riskView(contents.resources, isComplete),
             }
@@ -83,7 +82,8 @@ function stackSections(
       ...sectionRows(contents, outlines.get(name) ?? outlineOf([], []), {
         verbose,
         tool,
-        isQuestion: isSmall,
+        isQuestion: !isReview,
+        isReview,
         isFragment,
       }),
     };

@@ -25,6 +25,8 @@ export interface ViewOptions {
   verbose?: boolean | undefined;
   /** Whether a gate checks the plan. Fragments and unknown types can fail it, so they get alerts. */
   gated?: boolean | undefined;
+  /** Whether the reader reviews intended changes, as in a comment. A review does not speculate about causes. */
+  isReview?: boolean | undefined;
 }
 
 /** The number of resources with one action. */
@@ -42,7 +44,9 @@ export interface PlanAlert {
     | "incomplete"
     | "data-loss"
     | "possible-data-loss"
+    | "not-copied"
     | "protected"
+    | "standing"
     | "deferred"
     | "avoidable"
     | "stateless"
@@ -169,6 +173,8 @@ export interface ChangeView extends ResourceHeading {
   causeIsInDiff: boolean;
   /** Whether the cause is inferred. If so, `cause` has its own label. */
   causeIsProbable: boolean;
+  /** Set if a resource is destroyed, and the plan does not say why. */
+  causeIsUnstated?: true;
   /** The effect on data or identity. May be empty. */
   impact: RichText;
   /** Whether there is evidence that the change has no effect on the configured values. */
@@ -225,7 +231,7 @@ export interface RiskView {
   headline: RichText;
   /** A sentence on security settings. May be empty. */
   security: RichText;
-  /** The sentences on data loss that the headline lacks. May be empty. */
+  /** The other risks that the headline lacks. May be empty. */
   data: RichText;
   /** A few words for a table of stacks. */
   label: string;
@@ -373,7 +379,7 @@ export interface PlanView {
   /** For example "3 causes explain 27 replacements". Empty if that says nothing new. */
   causes: string;
   /** Whether the input is a fragment or has few changes, so that the report is a short answer. */
-  isQuestion: boolean;
+  isSmall: boolean;
   /** Whether the input may omit changes. */
   isIncomplete: boolean;
   summary: PlanSummary;
@@ -407,6 +413,9 @@ export interface VerdictOptions extends ViewOptions {
 export interface PairVerdict {
   /** The conclusion, for example "Spurious replacement: nothing really changes". Never contains user input. */
   headline: string;
+  /** The parts of the headline. The detail may be empty. */
+  name: string;
+  detail: string;
   /** Where the verdict comes from. May be empty. */
   explanation: RichText;
   /** The expected outcome, and the normalized one if it differs. */

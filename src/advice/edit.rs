@@ -15,6 +15,7 @@ use json_diff::pulumi_value;
 /// The longest value to copy into a snippet, in bytes.
 const MAX_VALUE_LENGTH: usize = 10_000;
 const MAX_INLINE_LENGTH: usize = 200;
+const SHA256_DIGITS: usize = 64;
 const MAX_INSTANCES: usize = 100;
 const MAX_OTHER_CHANGES: usize = 20;
 
@@ -47,7 +48,10 @@ pub fn restore(selected: &Selection) -> Edit {
     let mut assigned: Vec<Path> = Vec::new();
     for (path, form) in assignments {
         if !assigned.contains(&path) {
-            edit.properties.push(selected.labeled(FixedProperty::new(&path.0, form, value_at(&path))));
+            let is_omitted =
+                is_undo && form == PropertyForm::Attribute && was_omitted(change, reviewed, &path);
+            let value = if is_omitted { Some("null".to_owned()) } else { value_at(&path) };
+            edit.properties.push(selected.labeled(FixedProperty::new(&path.0, form, value)));
             assigned.push(path);
         }
     }
@@ -62,6 +66,26 @@ pub fn restore(selected: &Selection) -> Edit {
         && change.written.is_none()
         && paths.iter().all(|path| is_zero(&reviewed.documents.new, path));
     edit
+}
+
+/// Whether an old `""` stands for an argument that was not set. State records it that way, but providers may reject it as input.
+fn was_omitted(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> bool {
+    let needs_value = reviewed
+        .type_facts
+        .as_ref()
+        .is_some_and(|facts| facts.is_required(path) || facts.has_nonempty_default(path));
+    change.tool.plans_state
+        && !needs_value
+        && !ATTRIBUTES.is_local(&change.r#type)
+        && !is_zero(&reviewed.documents.new, path)
+        && reviewed.recorded(path).is_some_and(|json| json == "\"\"")
+}
+
+/// Whether a value is named after the SHA-256 hash of some content, as an asset is. An image digest is an ordinary value.
+fn is_asset_name(json: &str) -> bool {
+    let name = json.trim_matches('"').rsplit('/').next().unwrap_or_default();
+    name.split('.')
+        .any(|part| part.len() == SHA256_DIGITS && part.bytes().all(|byte| byte.is_ascii_hexdigit()))
 }
 
 /// The changes that force nothing but belong to the attributes, such as the definition of a renamed key.
@@ -223,7 +247,7 @@ fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path: &Pa
     let is_hash = ATTRIBUTES.hashed.contains(&path.first_name())
         && value.trim_matches('"').bytes().all(|byte| byte.is_ascii_hexdigit());
     let is_configured = path.find(new).is_some_and(|node| new.raw(node) == value);
-    (!is_hash && !is_configured && value.len() <= MAX_VALUE_LENGTH).then_some(value)
+    (!is_hash && !is_asset_name(&value) && !is_configured && value.len() <= MAX_VALUE_LENGTH).then_some(value)
 }
 
 /// Points the edit at the module input or the expression that supplies the value.

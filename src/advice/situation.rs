@@ -156,6 +156,9 @@ pub struct Advice {
     pub primary: bool,
     /// Whether it is worth printing, with its code, even for an ordinary change in a large plan.
     pub notable: bool,
+    /// Whether it guesses at a cause, or undoes only part of the change. A review prints `undo` instead.
+    pub is_for_questions: bool,
+    pub undo: Option<Edit>,
     /// The resource to fix. For a cascade, this is the root.
     pub resource: AdvisedResource,
     /// The downloaded module that would have to be edited.
@@ -286,7 +289,7 @@ impl ValueSource {
 }
 
 crate::report::redact_fields! {
-    Advice: situation kind when recurring grade primary notable resource external_module remaining change priority;
+    Advice: situation kind when recurring grade primary notable resource external_module remaining change priority is_for_questions undo;
     AdvisedResource: address r#type name module action is_external;
     Edit: properties ignorable input source is_per_instance may_be_shifted is_literal adds_only may_be_default;
     EditedInput: module name;

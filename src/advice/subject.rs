@@ -96,6 +96,8 @@ impl<'p> Subject<'p> {
             grade: Grade::Certain,
             primary: false,
             notable: false,
+            is_for_questions: false,
+            undo: None,
             resource: AdvisedResource {
                 address: address.clone(),
                 r#type: r#type.clone(),

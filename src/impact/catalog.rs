@@ -130,7 +130,7 @@ impl ResourceType {
         types.split(' ').any(|name| strip_folded(&self.names[1], name) == Some("") || name == self.names[0])
     }
 
-    fn is_in(&self, list: &TypeList) -> bool {
+    pub fn is_in(&self, list: &TypeList) -> bool {
         list.iter().any(|(prefix, members)| {
             let mut rests = self.names.iter().filter_map(|name| {
                 let rest = strip_folded(name, prefix)?;

@@ -6,7 +6,7 @@ use super::catalog::ResourceType;
 use super::facts::{Category, Disposal, Guard, SettingTest};
 use crate::model::ResourceChange;
 use crate::providers::quirks::TOOLS;
-use crate::schema::{Action, Ending, HoldsData, ReplaceOrder, Stake};
+use crate::schema::{Action, Ending, HoldsData, ReplaceOrder, Stake, StakeCaveat};
 use std::cmp::Reverse;
 use std::sync::LazyLock;
 
@@ -100,7 +100,9 @@ pub fn deletion_stake(
         note = Some(UNSEEN_PROVIDER);
     }
     let snapshot = worst.snapshot_from.as_ref().and_then(|name| settings.prior(name).pop());
+    let is_data_assumed = worst.lost.is_some() && !std::ptr::eq(worst, matched);
     Stake {
+        caveat: is_data_assumed.then_some(StakeCaveat::Assumed),
         holds_data: severity(worst).1,
         lost: worst.lost.as_ref().unwrap_or(&category.lost),
         days: recovery_days(worst, settings).filter(|_| ending == Ending::Recoverable),
@@ -127,6 +129,7 @@ pub fn indirect_stake(resource_type: &ResourceType, settings: &ResourceSettings)
         (holds >= needed).then(|| Stake {
             holds_data: deletion.holds_data.unwrap_or(category.holds_data),
             lost: &deletion.lost,
+            caveat: (holds == Truth::Maybe).then_some(StakeCaveat::Assumed),
             note: (holds == Truth::Maybe).then_some(WORST_CASE),
             ..category.stake(Ending::Deleted)
         })

@@ -64,6 +64,7 @@ impl Category {
             note: None,
             snapshot: None,
             safe_order: Vec::new(),
+            caveat: None,
         }
     }
 }
@@ -198,6 +199,8 @@ pub enum LossTrigger {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct OtherTypes {
+    pub identifiers: TypeList,
+    pub deleted_only_if_empty: Vec<String>,
     pub opaque: TypeList,
     pub stateless_families: TypeList,
     pub stateless: TypeList,

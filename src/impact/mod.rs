@@ -4,6 +4,7 @@
 
 mod attributes;
 mod catalog;
+mod caveat;
 mod ddl;
 mod deletion;
 mod facts;
@@ -69,7 +70,11 @@ fn assess_action(plan: &ReviewedPlan, id: u32, action: Action) -> Option<(Impact
         resource_type = stated_type(plan, id as usize, &resource_type).unwrap_or(resource_type);
     }
     let (impact, stake) = assess_type(plan, id, action, &resource_type)?;
-    Some((impact, stake.map(|stake| resource_type.word(stake))))
+    let qualified = |stake| Stake {
+        caveat: caveat::caveat(plan, id as usize, &resource_type, &stake),
+        ..resource_type.word(stake)
+    };
+    Some((impact, stake.map(qualified)))
 }
 
 fn assess_type(

@@ -10,6 +10,7 @@ mod causes;
 mod conversation;
 mod evaluate;
 mod graph;
+mod parts;
 mod problems;
 mod renames;
 mod set;
@@ -67,6 +68,7 @@ pub struct ReviewedPlan {
     is_destructive: OnceCell<bool>,
     waits_for_destruction: OnceCell<Vec<bool>>,
     shared_objects: OnceCell<SharedObjects>,
+    parts: parts::PartIndexes,
     causes: OnceCell<Vec<PlanCause>>,
     /// By ID, the resource that takes another's place.
     successors: OnceCell<BTreeMap<u32, u32>>,

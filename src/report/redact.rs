@@ -234,7 +234,7 @@ redact_fields! {
     ProviderCall: method end preview has_old refused ignore_changes happens disagreements changes;
     Report: schema format identical summary stacks resources drift outputs;
     Resource: id stack address construct_path r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
-    SecurityChange: path may_weaken grants;
+    SecurityChange: path may_weaken grants is_new;
     Stack: name tool version complete omits_unchanged in_truncated_log;
     Settlement: kind text source server_set;
     Because: path event of by probable;

@@ -76,6 +76,8 @@ words! { (test)
         Rival = "rival",
         /// A function such as `timestamp()` returns a different value on each run.
         EachRun = "each-run",
+/// The template reads a value that the cloud updates, such as the latest machine image.
+LatestValue = "latest-value",
         /// The cloud API reports the configured value under another property name.
         OtherName = "other-name",
         /// The property was configured before, but the provider did not return it.

@@ -84,4 +84,22 @@ pub struct Stake {
     pub snapshot: Option<String>,
     /// Steps that preserve the data during an intended replacement.
     pub safe_order: Vec<&'static str>,
+    /// What qualifies the loss in a report. Gates ignore it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub caveat: Option<StakeCaveat>,
+}
+
+/// `assumed`: the input does not show that the data exists. `identifier`: an ID or an address is lost, but no stored data.
+/// `only-if-empty`: the tool cannot delete an object that holds data. `rewritten`: the plan writes the same content again.
+/// `with-parent`: the object is part of another that is destroyed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum StakeCaveat {
+    Assumed,
+    Identifier,
+    OnlyIfEmpty,
+    Rewritten,
+    WithParent,
 }

@@ -15,4 +15,8 @@ pub struct SecurityChange {
     pub may_weaken: bool,
     /// The broad grants that it adds, such as `0.0.0.0/0` or `iam:*`.
     pub grants: Vec<String>,
+    /// Set if it exposes only objects that the plan creates.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub is_new: Option<bool>,
 }

@@ -69,7 +69,7 @@ describe("without advice", () => {
     expect(toText(unexplained("aws_sqs_queue"))).toContain(
       `does not show why it changes. Search the provider's issues: ${link}\n`,
     );
-    expect(toMarkdown(unexplained("aws_sqs_queue"))).toContain(`\`${link}\``);
+    expect(toMarkdown(unexplained("aws_sqs_queue"))).not.toContain(link);
   });
 
   test("an unknown provider gets no link", () =>

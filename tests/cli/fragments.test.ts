@@ -21,7 +21,7 @@ test("a fragment is an error only for a gate", () => {
 });
 
 test.each([
-  [[], "Possible data loss in 1 resource."],
+  [[], "Possible data loss in 1 resource of an unknown type."],
   [["--markdown"], "(replace). It is unknown whether"],
 ])("an unknown type is an alert only for a gate %j", (flags, alert) => {
   const plan = planText("replace", [FORCING]);

@@ -171,12 +171,12 @@ describe("as Markdown", () => {
     expect(view(plan, { rules: { db: { size: "integer" } } }).summary).toEqual(view(plan).summary);
   });
 
-  test("drift is listed unless the plan reverts it", () => {
+  test("ordinary drift is listed only in a refresh-only plan", () => {
     const drift = [updated("db.b", '{"a": 1}', '{"a": 2}')];
     const listed = (...resources: Planned[]) =>
       view(planOf(resources, { drift })).sections[0]?.drift.items.map(({ name }) => name);
     expect(listed()).toEqual(["db.b"]);
-    expect(listed(updated("db.a", '{"a": 1}', '{"a": 2}'))).toEqual(["db.b"]);
+    expect(listed(updated("db.a", '{"a": 1}', '{"a": 2}'))).toEqual([]);
     expect(listed(updated("db.b", '{"a": 2}', '{"a": 1}'))).toEqual([]);
   });
 

@@ -95,7 +95,7 @@ describe("the likeliest reading", () => {
     ).resources;
     expect([resource?.reallyChanges, resource?.fixes[0]?.summary]).toEqual([
       "yes",
-      `Set \`mode = ${zero}\`.`,
+      zero === '""' ? "Remove `mode`." : `Set \`mode = ${zero}\`.`,
     ]);
   });
 
@@ -174,7 +174,7 @@ describe("provider versions", () => {
   });
 });
 
-test("an update prints advice only in a small plan", () => {
+test("an ordinary update in plan JSON prints no advice, whatever the size of the plan", () => {
   const updates = (count: number) =>
     toText(
       review(
@@ -183,7 +183,7 @@ test("an update prints advice only in a small plan", () => {
         ),
       ),
     );
-  expect([3, 4].map((count) => updates(count).includes("If unintended"))).toEqual([true, false]);
+  expect([3, 4].map((count) => updates(count).includes("If unintended"))).toEqual([false, false]);
 });
 
 test.each([

@@ -105,7 +105,9 @@ function expectAgreement(report: PlainPlan) {
     Object.keys(printedCounts("")).map((key) => [key, values.filter((value) => value === key).length]),
   );
   const [summary, markdown] = [pageOf(report).summary, toMarkdown(report)];
-  const remarked = resources.filter(lacksImpactFacts).length;
+  const remarked = resources.filter(
+    (each) => lacksImpactFacts(each) || each.atStake?.caveat === "identifier",
+  ).length;
   const { possible = 0 } = expected;
   const alerted = { ...expected, possible: possible - remarked };
   expect(printedCounts(toText(report))).toEqual(alerted);

@@ -210,9 +210,9 @@ describe("securityChanges", () => {
     ["aws_route", null, { destination_cidr_block: "0.0.0.0/0" }, []],
     ["aws_sqs_queue", { tags: { public: false } }, { tags: { public: true, Owner: "*" } }, []],
   ])("%s: %j to %j", (type, before, after, expected) => {
-    expect(review(planOf([change(`${type}.main`, before, after)])).resources[0]?.securityChanges).toEqual(
-      expected,
-    );
+    expect(
+      review(planOf([change(`${type}.main`, before, after)])).resources[0]?.securityChanges,
+    ).toMatchObject(expected);
   });
 
   const AZURE_RULE = "azurerm_network_security_rule";
@@ -374,6 +374,7 @@ describe("ranking", () => {
     const addresses = range(3000, (index) => (index === 2000 ? "0.0.0.0/0" : `host-${index}`));
     const changes = [change("aws_wafv2_ip_set.main", null, { addresses })];
     expect(toText(review(planOf(changes))).match(/0\.0\.0\.0\/0|\d+ more lines hidden/g)).toEqual([
+      "0.0.0.0/0",
       "993 more lines hidden",
       "0.0.0.0/0",
       "992 more lines hidden",
@@ -559,6 +560,6 @@ test("a new grant does not hide a removed safeguard in the summary", () => {
     change("aws_s3_bucket_public_access_block.b", { bucket: "b" }, null),
   ]);
   expect(inline(planView(review(plan)).risk.security)).toMatchInlineSnapshot(
-    `"May weaken security: adds \`s3:*\`; see also \`aws_s3_bucket_public_access_block.b\`."`,
+    `"May weaken security: adds \`s3:*\` in \`aws_iam_policy.a\` and removes \`aws_s3_bucket_public_access_block.b\`."`,
   );
 });

@@ -54,11 +54,16 @@ async function allPaths(): Promise<string[]> {
 
 /** A resource is shown as reported. Its forcing attributes are those without rules. */
 async function expectShown(
-  { findings, groups }: Pick<Resource, "findings" | "groups">,
+  { findings, groups, rows = [] }: Pick<Resource, "findings" | "groups" | "rows">,
   planned = { findings, groups },
 ) {
-  const all = [...findings, ...groups];
-  expect((await allPaths()).sort()).toEqual(all.map(({ path }) => path).sort());
+  // A list that is paired by content has one table row, which shows the changes inside it.
+  const paths = await allPaths();
+  const isInList = (path: string) =>
+    rows.some(({ within }) => within !== undefined && path.startsWith(`${within}[`));
+  const all = [...findings, ...groups].filter(({ path }) => paths.includes(path) || !isInList(path));
+  for (const { within = "" } of rows) expect(paths.some((path) => path.startsWith(within))).toBe(true);
+  expect(paths.sort()).toEqual(all.map(({ path }) => path).sort());
   const flagged = await shown.page.locator("tbody.forces").count();
   const inPlan = [...planned.findings, ...planned.groups].filter(({ forcesReplace }) => forcesReplace);
   expect(flagged).toBe(all.filter(({ path }) => inPlan.some((forces) => forces.path === path)).length);

@@ -375,7 +375,9 @@ test("compares two documents of 10 MB", async () => {
   await expect
     .poll(() => shown.page.locator(".chip").allInnerTexts())
     .toEqual([expect.stringContaining("a.json"), expect.stringContaining("b.json")]);
-  await expect.poll(() => shown.rows()).toEqual([expect.stringContaining("items[149999].on | true | false")]);
+  await expect
+    .poll(() => shown.rows())
+    .toEqual([expect.stringMatching(/^items\[name="item 149999"\]\.on.* \| true \| false/s)]);
 });
 
 describe("the worker", () => {

@@ -132,7 +132,7 @@ test("list elements are matched by key", async () => {
   await compare({ ingress: [web, ssh] }, { ingress: [{ ...ssh, port: 2222 }, web] });
   expect(await texts(".element")).toEqual([
     expect.stringMatching(/ssh.*port 22 → 2222$/),
-    "~ ingress order differs",
+    expect.stringMatching(/^~ ingress.*order differs/is),
   ]);
 });
 

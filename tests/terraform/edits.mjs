@@ -100,6 +100,36 @@ const VALUES = [
     advice: /`triggers_replace\["port"\] = 80`/,
   },
   {
+    name: "a forcing edit beside another",
+    before: { [A]: '"v1"', "terraform_data.a input": '"small"' },
+    edit: { [A]: '"v2"', "terraform_data.a input": '"large"' },
+    advice: /`triggers_replace = "v1"`/,
+  },
+  {
+    name: "two edited entries",
+    before: { [A]: '{ port = 80, name = "web", zone = "a" }' },
+    edit: { [A]: '{ port = 443, name = "www", zone = "a" }' },
+    advice: /\["name"\] = "web"` and .*\["port"\] = 80/,
+  },
+  {
+    name: "an argument that was unset",
+    before: { "terraform_data.a input": '"small"' },
+    edit: { [A]: '"v1"', "terraform_data.a input": '"large"' },
+    advice: /Remove `triggers_replace`/,
+  },
+  {
+    name: "an argument that is removed",
+    before: { [A]: '"v1"', "terraform_data.a input": '"small"' },
+    edit: { [A]: null },
+    advice: /`triggers_replace = "v1"`/,
+  },
+  {
+    name: "an empty trigger, which is not an unset one",
+    before: { [A]: '""' },
+    edit: { [A]: '"v1"' },
+    advice: /`triggers_replace = ""`/,
+  },
+  {
     name: "a variable that is passed through",
     before: { "var.name": '"shop"', [A]: "var.name", [B]: suffixed("var.name", "logs") },
     edit: { "var.name": '"store"' },
@@ -287,6 +317,17 @@ const DEFERRALS = [
 
 /** @type {Scenario[]} */
 const MOVES = [
+  {
+    name: "an insertion among keys that contain an index",
+    before: {
+      "local.grants": '[["ann", "read"], ["bob", "admin"], ["bob", "audit"]]',
+      "terraform_data.a for_each": '{ for i, grant in local.grants : format("%s-%d", grant[0], i) => grant }',
+      "terraform_data.a input": 'format("role-%s", each.value[1])',
+      [A]: 'format("user-%s", each.value[0])',
+    },
+    edit: { "local.grants": '[["ann", "list"], ["ann", "read"], ["bob", "admin"], ["bob", "audit"]]' },
+    advice: /avoids 1/,
+  },
   {
     name: "a renamed block",
     before: { [A]: '{ name = "orders", port = 5432 }' },

@@ -2,7 +2,6 @@
 
 import { capitalize, joined, pluralize, unlessEmpty } from "../../text/strings.js";
 import { adviceLabel, treeOf } from "../../view/captions.js";
-import { NOT_STATED } from "../../view/plan/because.js";
 import { code, joinRich, plainText, rich } from "../../view/rich-text.js";
 import type { AdviceView, CascadeView, ChangeView, RichText } from "../../view/types.js";
 import { diffBlock } from "./diff.js";
@@ -11,8 +10,8 @@ import { cascadeHunks, editHunks, similarLines } from "./hunks.js";
 import { details, type MarkdownBlock, paragraph } from "./layout.js";
 import { mermaidBlock } from "./mermaid.js";
 
-/** `place` names the stacks, and may be empty. */
-export function causeBlocks(change: ChangeView, place: RichText): MarkdownBlock[] {
+/** `place` names the stacks, and may be empty. A change that `continues` another has no heading of its own. */
+export function causeBlocks(change: ChangeView, place: RichText, continues = false): MarkdownBlock[] {
   const { edit, cascade, effects } = change;
   const diff = diffBlock("diff", [
     ...(edit ? editHunks(change, edit) : [{ title: "", lines: similarLines(change) }]),
@@ -21,7 +20,8 @@ export function causeBlocks(change: ChangeView, place: RichText): MarkdownBlock[
   const isCritical = effects.data.length > 0 || effects.mayWeaken;
   const title = inline(joinRich([place, headingOf(change)], ": "));
   const subject = actionsText(change) + (diff.rows.length > 0 ? ":" : ".");
-  const parent: MarkdownBlock = { kind: "heading", rows: [`### ${title}\n\n${subject}\n`], isCritical };
+  const heading = continues ? "" : `### ${title}\n\n`;
+  const parent: MarkdownBlock = { kind: "heading", rows: [`${heading}${subject}\n`], isCritical };
   const blocks: MarkdownBlock[] = [
     { ...diff, isCritical },
     { kind: "impact note", rows: dataRows(change), isCritical },
@@ -33,8 +33,8 @@ export function causeBlocks(change: ChangeView, place: RichText): MarkdownBlock[
   return [parent, ...blocks.map((block) => ({ ...block, parent }))];
 }
 
-function headingOf({ cause, title }: ChangeView): RichText {
-  if (cause[0] === NOT_STATED) return ["The plan states no cause"];
+export function headingOf({ cause, causeIsUnstated, title }: ChangeView): RichText {
+  if (causeIsUnstated) return ["The plan states no cause"];
   return cause.length > 0 ? cause : title;
 }
 

@@ -34,7 +34,7 @@ export interface MarkdownOptions {
  */
 export function toMarkdown(report: PlainReport, options: MarkdownOptions | number = {}): string {
   const settings: MarkdownOptions = typeof options === "number" ? { limit: options } : options;
-  return renderMarkdown(reportView(report, settings), settings);
+  return renderMarkdown(reportView(report, { ...settings, isReview: true }), settings);
 }
 
 /** @internal */

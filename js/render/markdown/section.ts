@@ -1,10 +1,11 @@
 // The changes of one stack in a comment: its causes, and then one diff of everything else.
 
+import { groupBy } from "../../text/collections.js";
 import { remarksOf } from "../../view/captions.js";
 import { TRACE_TITLE } from "../../view/plan/trace.js";
 import { code, joinRich, plainText } from "../../view/rich-text.js";
 import type { ChangeView, RichText, SectionView } from "../../view/types.js";
-import { causeBlocks } from "./cause.js";
+import { causeBlocks, headingOf } from "./cause.js";
 import { attributesDiff, type DiffHunk, diffBlock } from "./diff.js";
 import { inline, listItem } from "./escape.js";
 import { cascadeHunks, commentLines, hunkOf, hunkTitle, similarLines } from "./hunks.js";
@@ -31,7 +32,7 @@ export function sectionParts(section: SectionView, place: RichText): CommentPart
   );
   const drift = diffBlock("routine change", section.drift.items.flatMap(changeHunks));
   return [
-    ...causes.map((change) => ({ blocks: causeBlocks(change, place), resources: change.effects.resources })),
+    ...causeParts(causes, place),
     {
       blocks: otherBlocks(section, others, heading(causes.length > 0 ? "Other changes" : "Changes")),
       resources: others.flatMap(({ effects }) => effects.resources),
@@ -44,6 +45,18 @@ export function sectionParts(section: SectionView, place: RichText): CommentPart
       resources: [],
     },
   ];
+}
+
+/** Plain removals share one heading. */
+function causeParts(causes: readonly ChangeView[], place: RichText): CommentPart[] {
+  const keyOf = (change: ChangeView) =>
+    change.action === "delete" && change.edit === null ? plainText(headingOf(change)) : change;
+  return [...groupBy(causes, keyOf).values()].flatMap((group) =>
+    group.map((change, index) => ({
+      blocks: causeBlocks(change, place, index > 0),
+      resources: change.effects.resources,
+    })),
+  );
 }
 
 function otherBlocks(

@@ -1,7 +1,7 @@
 // The overview of several stacks, and the stacks that share a section.
 
 import { groupBy, type NonEmpty } from "../../text/collections.js";
-import { RISKS } from "../../view/plan/risk.js";
+import { RISKS } from "../../view/plan/risk-view.js";
 import { joinRich, rich } from "../../view/rich-text.js";
 import type { GateView, SectionView } from "../../view/types.js";
 import { bold, inline, tableHeader, tableRow } from "./escape.js";

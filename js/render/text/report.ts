@@ -61,7 +61,7 @@ export function renderText(
     view.kind === "plan"
       ? [planLines(view, width)]
       : view.comparisons.map((each) => comparisonLines(each, width));
-  const isAnswer = !gate && view.kind === "plan" && view.isQuestion && body.flat().length <= MAX_ANSWER_LINES;
+  const isAnswer = !gate && view.kind === "plan" && view.isSmall && body.flat().length <= MAX_ANSWER_LINES;
   const isPaste = isAnswer && view.summary.isFragment;
   const hint = verboseHint && !isPaste && isCollapsed(view) ? [[styled("dim", verboseHint)]] : [];
   const describe = (each: Diagnostic) =>

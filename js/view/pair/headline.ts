@@ -25,59 +25,67 @@ export function unchangedHeadline(
     : name;
 }
 
-export function changedHeadline(conclusion: Conclusion, differences: readonly Difference[]): string {
-  if (isUnaligned(conclusion)) return "No verdict: the documents have different shapes";
+export interface Headline {
+  name: string;
+  detail?: string;
+}
+
+export function changedHeadline(conclusion: Conclusion, differences: readonly Difference[]): Headline {
+  if (isUnaligned(conclusion)) return { name: "No verdict", detail: "the documents have different shapes" };
   const { expected, normalized, reasons } = conclusion;
   const { action, verdict, certainty, isAssumed } = normalized;
   const remaining = causesOf(normalized, differences);
-  if (actionRank(action) < 0) return `Unknown action: ${action}`;
+  if (actionRank(action) < 0) return { name: "Unknown action", detail: action };
   if (expected.verdict === "rejected")
-    return `Rejected: ${pluralize(expected.paths.length, "value")} of the wrong type`;
+    return { name: "Rejected", detail: `${pluralize(expected.paths.length, "value")} of the wrong type` };
   if (action === "replace") return replacementHeadline(normalized, remaining);
   const spurious = isAssumed ? "Likely spurious" : "Spurious";
   const nothing = isAssumed ? "the values are likely equivalent" : "nothing really changes";
   if (expected.action === "replace") {
     const rest = verdict === "update" ? "an update is enough" : "the keys that force it are equivalent";
-    return `${spurious} replacement: ${action === "no-op" ? nothing : rest}`;
+    return { name: `${spurious} replacement`, detail: action === "no-op" ? nothing : rest };
   }
   if (expected.action === "no-op") {
     const isConverted = reasons.filter(({ kind }) => kind === "converted").length === differences.length;
     const why = isConverted
       ? "the values are converted to one type"
       : "the provider treats the values as equal";
-    return `${expected.isAssumed ? "Likely no changes" : "No changes"}: ${why}`;
+    return { name: expected.isAssumed ? "Likely no changes" : "No changes", detail: why };
   }
   if (verdict === "update-or-replace" && reasons.some(({ kind }) => kind === "unmatched"))
-    return "Undecided: the documents have different formats";
+    return { name: "Undecided", detail: "the documents have different formats" };
   if ((action === "no-op" ? expected : normalized).verdict === "update-or-replace")
     return openHeadline(causesOf(expected, differences), remaining);
-  if (action === "no-op") return `${spurious} update: ${nothing}`;
+  if (action === "no-op") return { name: `${spurious} update`, detail: nothing };
   const update =
     certainty === "possible" ? "Possible update" : verdict === "update" ? "Update" : "Likely an update";
-  return `${update} in place: ${changeCount(remaining)}`;
+  return { name: `${update} in place`, detail: changeCount(remaining) };
 }
 
-function replacementHeadline({ verdict, certainty }: Prediction, forcing: readonly Difference[]): string {
+function replacementHeadline({ verdict, certainty }: Prediction, forcing: readonly Difference[]): Headline {
   const replacement =
     certainty === "possible"
       ? "Possible replacement"
       : verdict === "replace"
         ? "Replacement"
         : "Likely replacement";
-  if (forcing.length === 0) return replacement;
+  if (forcing.length === 0) return { name: replacement };
   const keys = changeCount(forcing.some(isReal) ? forcing.filter(isReal) : forcing, "immutable key");
-  return `${replacement}${replacement === "Replacement" && !forcing.some(isReal) ? " that may be spurious" : ""}: ${keys}`;
+  return {
+    name: `${replacement}${replacement === "Replacement" && !forcing.some(isReal) ? " that may be spurious" : ""}`,
+    detail: keys,
+  };
 }
 
 /** Nothing says which keys are immutable. */
-function openHeadline(differences: readonly Difference[], remaining: readonly Difference[]): string {
+function openHeadline(differences: readonly Difference[], remaining: readonly Difference[]): Headline {
   const cleared = differences.map(diagnosisOf).filter(isCleared);
   if (cleared.length === 0 || remaining.some(isKnownChange))
-    return `Update or replacement: ${changeCount(remaining)}`;
+    return { name: "Update or replacement", detail: changeCount(remaining) };
   const noise = cleared.every(isTypeMismatch)
     ? pluralize(cleared.length, "type mismatch", "type mismatches")
     : pluralize(cleared.length, "equivalent value");
-  return `${noise} can cause a spurious update or replacement`;
+  return { name: `${noise} can cause a spurious update or replacement` };
 }
 
 const isReal = (difference: Difference): boolean => diagnosisOf(difference).reallyChanges === "yes";

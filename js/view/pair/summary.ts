@@ -18,10 +18,12 @@ export interface PairSummary {
   withRules: string;
 }
 
-export function pairSummary(resource: ComparedResource, { headline, explanation }: PairVerdict): PairSummary {
+export function pairSummary(
+  resource: ComparedResource,
+  { name, detail, explanation }: PairVerdict,
+): PairSummary {
   const { expected, normalized, withRules, inferred } = conclusionOf(resource);
   const { verdict, coverage } = resource;
-  const [name = "", ...details] = headline.split(": ");
   const isLowered = !inferred && expected.verdict !== "rejected" && isLess(verdict.action, expected.action);
   const label = verdictLabel(withRules ?? (isLowered ? normalized : expected));
   const hasRuleOutcome = isLowered || withRules !== null;
@@ -33,7 +35,7 @@ export function pairSummary(resource: ComparedResource, { headline, explanation 
   return {
     name,
     reason: joinRich([
-      details.map((detail) => withPeriod(capitalize(detail))),
+      detail === "" ? [] : [withPeriod(capitalize(detail))],
       explanation,
       expected.action === "replace" && verdict.deleteBeforeReplace
         ? ["The old resource is destroyed first."]

@@ -11,7 +11,7 @@ import { joinRich, rich } from "../rich-text.js";
 import type { OutcomeView, PairVerdict, VerdictOptions } from "../types.js";
 import { explanationText } from "./explanation.js";
 import { fixSections, keysText } from "./fix.js";
-import { changedHeadline, unchangedHeadline } from "./headline.js";
+import { changedHeadline, type Headline, unchangedHeadline } from "./headline.js";
 
 const VERDICT = {
   "no-change": ACTION["no-op"],
@@ -26,6 +26,13 @@ const VERDICT = {
   delete: ACTION.delete,
 } satisfies Record<PredictedVerdict, string>;
 
+/** "Possibly" takes the place of "likely". */
+const UNHEDGED: Partial<Record<PredictedVerdict, string>> = {
+  "likely-no-change": "NO CHANGE",
+  "likely-update": "UPDATE",
+  "likely-replace": "REPLACE",
+};
+
 export function pairVerdict(
   resource: ComparedResource,
   differences: readonly Difference[],
@@ -37,11 +44,14 @@ export function pairVerdict(
   const hasBothSides = resource.plain.action === "update" || resource.plain.action === "replace";
   const unset = resource.coverage?.unset.length ?? 0;
   const ignored = resource.counts.ignored - unset - differences.filter(isServerSet).length;
+  const { name, detail = "" }: Headline =
+    hasBothSides && compared.length > 0
+      ? changedHeadline(conclusion, compared)
+      : { name: unchangedHeadline(resource, conclusion, isIdentical) };
   return {
-    headline:
-      hasBothSides && compared.length > 0
-        ? changedHeadline(conclusion, compared)
-        : unchangedHeadline(resource, conclusion, isIdentical),
+    headline: detail === "" ? name : `${name}: ${detail}`,
+    name,
+    detail,
     explanation: joinRich([
       explanationText(conclusion, resource.coverage, compared, options),
       // The page's table lists or counts them.
@@ -102,5 +112,5 @@ const isPossible = ({ certainty, verdict }: Prediction): boolean =>
 
 export function verdictLabel(prediction: Prediction): string {
   const label = textFor(VERDICT, prediction.verdict);
-  return isPossible(prediction) ? `possibly ${label.replace("LIKELY ", "")}` : label;
+  return isPossible(prediction) ? `possibly ${UNHEDGED[prediction.verdict] ?? label}` : label;
 }

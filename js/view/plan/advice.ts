@@ -1,5 +1,6 @@
 // Lays out the advice that the core marks as primary. Most changes are intended, so only recommended fixes come with code by default.
 
+import { introductionOf } from "../../compat/fixes.js";
 import { happensTo, hasEvent, isPast } from "../../model/actions.js";
 import type { Fix, Snippet } from "../../model/fix.js";
 import { isLost } from "../../model/impact.js";
@@ -116,10 +117,21 @@ function dependentAdvice({ dependents }: AdvisedGroup, options: AdviceOptions): 
   });
 }
 
-/** In a larger plan, an ordinary update or removal gets no advice on how to undo it. */
+/** A review does not speculate: it prints a plain and complete undo, or none. */
+function forReview(fix: Fix): Fix[] {
+  const { reviewText, notable: _, ...rest } = fix;
+  if (reviewText === undefined) return [fix];
+  if (reviewText === "") return [];
+
+  const snippets = reviewText === fix.summary ? fix.snippets : [];
+  return [{ ...rest, kind: "keep", text: reviewText, summary: reviewText, cost: "", snippets }];
+}
+
+/** In a review, an ordinary update or removal gets no advice on how to undo it. */
 function defaultFixes({ roots: [root], dependents }: AdvisedGroup, { isQuestion }: AdviceOptions): Fix[] {
   const isRisky = happensTo(root).action === "replace" || dataRisk(root) > 0 || dependents.some(isLost);
-  return root.fixes.filter(
+  const fixes = isQuestion ? root.fixes : root.fixes.flatMap(forReview);
+  return fixes.filter(
     ({ primary, when, notable }) =>
       (primary || !Object.hasOwn(LABEL, when)) &&
       (when !== "if-unintended" || notable || isQuestion || isRisky),
@@ -152,7 +164,7 @@ function adviceView(fix: Fix, sentences: string[], snippets: Snippet[] = []): Ad
 function fixView(fix: Fix, { roots }: AdvisedGroup, options: AdviceOptions): AdviceView {
   const { kind, when, text, cost, steps } = fix;
   if (steps !== undefined) {
-    const introduction = text.replace(steps.join(" "), "").trimEnd();
+    const introduction = introductionOf(fix);
     if (options.isFragment && !options.verbose)
       return adviceView(fix, [introduction, "Use `--verbose` for the steps.", cost]);
     return { ...adviceView(fix, [introduction, cost], fix.snippets), steps: steps.map(fromMarkup) };

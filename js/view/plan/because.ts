@@ -22,8 +22,6 @@ interface EventFacts {
   reasons: readonly string[];
 }
 
-export const NOT_STATED = "Not stated in the plan";
-
 const ANOTHER = "another resource";
 
 /** The core lists no more attributes than this as reasons. */
@@ -56,6 +54,7 @@ const EVENT_TEXT = {
   "read-late": ({ paths, other }) =>
     rich`Takes ${paths} from ${other ?? ANOTHER}, which is read during apply`,
   "each-run": ({ paths }) => rich`Every run changes ${paths}`,
+  "latest-value": ({ paths }) => rich`Any deployment may read a new value for ${paths}`,
   "other-name": ({ paths, other }) =>
     rich`The state has the value of ${paths} in ${other ?? "another attribute"}`,
   unreturned: ({ paths }) => rich`The provider did not return ${paths}`,
@@ -82,8 +81,14 @@ export function becauseText(resource: Resource, because = resource.because): Ric
   const isExplained = describe(events.filter(({ path }) => path === null)).length > 0;
   const text = describe(isExplained ? events : because);
   if (hasProbableReason(resource)) return rich`Probable cause: ${text}`;
-  return text.length === 0 && isDestroyed(resource) && !isPast(resource) ? [NOT_STATED] : text;
+  return isCauseUnstated(resource) ? ["Not stated in the plan"] : text;
 }
+
+/** Whether a resource is destroyed, and the plan does not say why. */
+export const isCauseUnstated = (resource: Resource): boolean =>
+  isDestroyed(resource) &&
+  !isPast(resource) &&
+  resource.because.every(({ event }) => event === "new" || event === "moved");
 
 /** Whether the cause is inferred, because the input does not mark the attribute that forces replacement. */
 export const hasProbableReason = ({ because }: Resource): boolean => because.some(({ probable }) => probable);

@@ -10,7 +10,13 @@ import { code, joinRich, nonEmpty, rich } from "../rich-text.js";
 import type { AdviceView, ChangeView, ResourceSet, RichText } from "../types.js";
 import { diffOf } from "../values/attributes.js";
 import { adviceFor, causeAdvice } from "./advice.js";
-import { assessmentText, becauseText, hasProbableReason, isOwnAttribute } from "./because.js";
+import {
+  assessmentText,
+  becauseText,
+  hasProbableReason,
+  isCauseUnstated,
+  isOwnAttribute,
+} from "./because.js";
 import { cascadeView } from "./cascade.js";
 import { collapse, resourceSet } from "./collapse.js";
 import { editView } from "./edit.js";
@@ -92,6 +98,7 @@ function similarView(
       root.because.every((cause) => isOwnAttribute(cause) && cause.by === "local" && !cause.probable) &&
       rows.some(({ forcesReplacement }) => forcesReplacement || happensTo(root).action === "update"),
     causeIsProbable: edits.length === 0 && hasProbableReason(root),
+    ...(edits.length === 0 && !mayOmitCause && isCauseUnstated(root) && { causeIsUnstated: true }),
     impact: impactText(root),
     avoidable: isModified && isAvoidable(root),
     assessment: isModified ? assessmentText(root) : [],

@@ -18,9 +18,10 @@ import { code, joinRich, rich } from "../rich-text.js";
 import type { PlanAlert, PlanSummary, PlanView, RichText, ViewOptions } from "../types.js";
 import { actionLabel, displayName, nameList } from "./heading.js";
 import { outlineOf } from "./outline.js";
-import { hasDataRisk, riskView } from "./risk.js";
+import { hasDataRisk, riskView } from "./risk-view.js";
+import { risksOf } from "./risks.js";
 import { sectionRows } from "./section.js";
-import { dataLossCounts, impactAlerts, impactRemarks, planAlert } from "./summary.js";
+import { dataLossCounts, planAlert, riskAlerts, riskRemarks } from "./summary.js";
 import { actionTotals } from "./totals.js";
 
 const OBSTACLE_TEXT = {
@@ -53,6 +54,7 @@ export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {
   const isComparable = areComparable(plans);
   const changes = isComparable ? categoriesOf(plans).flatMap(([, resources]) => resources) : [];
   const unconfirmed = isComparable ? withFate(plans, "open") : [];
+  const risks = risksOf(changes);
   return {
     subject: "Destructive changes",
     headline: isComparable ? comparisonHeadline(plans) : "Not compared",
@@ -60,10 +62,10 @@ export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {
     dataLoss: dataLossCounts(changes),
     alerts: [
       ...(obstacle === null ? [] : [planAlert("obstacle", "danger", [OBSTACLE_TEXT[obstacle]])]),
-      ...impactAlerts(changes, obstacle === null && unconfirmed.length === 0, options),
+      ...riskAlerts(risks, obstacle === null && unconfirmed.length === 0, options),
       ...unconfirmedAlerts(unconfirmed),
     ],
-    remarks: impactRemarks(changes, options),
+    remarks: riskRemarks(risks, options),
     isFragment: false,
   };
 }
@@ -102,7 +104,7 @@ function unconfirmedAlerts(losses: readonly Loss[]): PlanAlert[] {
 
 export function comparedPlansView(plans: ComparedPlans, { verbose, gated }: ViewOptions = {}): PlanView {
   const isComparable = areComparable(plans);
-  const options = { verbose, qualified: true, shownAdvice: new Map<string, string>() };
+  const options = { verbose, isReview: true, qualified: true, shownAdvice: new Map<string, string>() };
   const categories = isComparable ? categoriesOf(plans).filter(([, { length }]) => length > 0) : [];
   const isComplete = plans.obstacle === null && withFate(plans, "open").length === 0;
   const risk = riskView(
@@ -112,7 +114,7 @@ export function comparedPlansView(plans: ComparedPlans, { verbose, gated }: View
   return {
     kind: "plan",
     causes: "",
-    isQuestion: false,
+    isSmall: false,
     isIncomplete: plans.obstacle === "incomplete" || plans.obstacle === "refused",
     summary: comparisonSummary(plans, { gated }),
     risk: {

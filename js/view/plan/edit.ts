@@ -56,7 +56,7 @@ export function editView(
   const isUniform = roots.every(({ impact }) => impact.dataLoss === roots[0].impact.dataLoss);
   return {
     ...heading,
-    label: joined([...new Set(roots.map(actionLabel))]),
+    label: joined([...new Set(roots.map((each) => actionLabel(each)))]),
     dataLoss: isUniform ? heading.dataLoss : "no",
     attributes: values?.attributes ?? [],
     hidden: values?.hidden ?? [],

@@ -22,8 +22,8 @@ export function effectsView(
   qualified = false,
 ): EffectsView {
   const members = membersOf(group);
-  const actions = [...groupBy(sets, ([first]) => actionLabel(first))].map(([label, same]) => ({
-    verb: verbOf(label),
+  const actions = [...groupBy(sets, ([first]) => actionLabel(first, "statement"))].map(([verb, same]) => ({
+    verb,
     subject: subjectOf(same, qualified),
   }));
   if (group.created.length > 0) actions.push({ verb: "creates", subject: rich`${group.created.length}` });
@@ -37,17 +37,14 @@ export function effectsView(
   };
 }
 
-/** Conjugates an action label: "replace" becomes "replaces", while "may update" and "replaced" stay. */
-export const verbOf = (label: string): string =>
-  label.replace(/(?<=^|and )(?:import|create|update|replace|destroy|remove|move|read)\b/g, "$&s");
-
 function subjectOf(sets: NonEmpty<NonEmpty<Resource>>, qualified: boolean): RichText {
   if (sets.length <= MAX_SUBJECTS) return enumerate(sets, (set) => setName(resourceSet(set, qualified)));
   return rich`${sumBy(sets, ({ length }) => length)} resources`;
 }
 
 function dataEffects({ roots, dependents }: ChangeGroup, qualified: boolean): EffectsView["data"] {
-  const isStateful = ({ atStake }: Resource) => atStake !== null && atStake.holdsData !== "no";
+  const isStateful = ({ atStake }: Resource) =>
+    atStake !== null && atStake.holdsData !== "no" && atStake.caveat !== "with-parent";
   const byAction = groupBy([...roots, ...dependents].filter(isStateful), ({ happens }) => happens?.action);
   const groups = [...byAction.values()].flatMap((all) => [
     ...groupRunsBy(all, impactKey, sharesImpact).values(),

@@ -1,26 +1,35 @@
 // The name, symbol and action label of a resource.
 
 import type { Action } from "../../generated/types.js";
-import { happensTo, hasAction } from "../../model/actions.js";
-import { isLost, lacksImpactFacts } from "../../model/impact.js";
+import { happensTo, hasAction, isPast } from "../../model/actions.js";
+import { isLost } from "../../model/impact.js";
 import type { Resource } from "../../model/report.js";
 import { shortAddress } from "../../text/names.js";
 import { code, enumerate } from "../rich-text.js";
 import type { AttributeView, ResourceHeading, RichText } from "../types.js";
 import { spanText } from "../values/display.js";
+import { dataRiskOf } from "./risks.js";
 
 const ACTION_TERMS = {
-  "no-op": { symbol: "", verb: "no changes", noun: "change", past: "unchanged" },
-  read: { symbol: "<=", verb: "read", noun: "read", past: "read" },
-  import: { symbol: "<-", verb: "import", noun: "import", past: "imported" },
-  create: { symbol: "+", verb: "create", noun: "creation", past: "created" },
-  update: { symbol: "~", verb: "update", noun: "update", past: "updated" },
-  replace: { symbol: "-/+", verb: "replace", noun: "replacement", past: "replaced" },
-  // Two states do not show whether the object was destroyed.
-  delete: { symbol: "-", verb: "destroy", noun: "deletion", past: "removed from state" },
-  forget: { symbol: ".", verb: "remove from state", noun: "state removal", past: "removed from state" },
-  move: { symbol: "->", verb: "move", noun: "move", past: "moved" },
-} satisfies Record<Action | "move", { symbol: string; verb: string; noun: string; past: string }>;
+  "no-op": { symbol: "", verb: "no changes", present: "no changes", noun: "change", past: "unchanged" },
+  read: { symbol: "<=", verb: "read", present: "reads", noun: "read", past: "read" },
+  import: { symbol: "<-", verb: "import", present: "imports", noun: "import", past: "imported" },
+  create: { symbol: "+", verb: "create", present: "creates", noun: "creation", past: "created" },
+  update: { symbol: "~", verb: "update", present: "updates", noun: "update", past: "updated" },
+  replace: { symbol: "-/+", verb: "replace", present: "replaces", noun: "replacement", past: "replaced" },
+  delete: { symbol: "-", verb: "destroy", present: "destroys", noun: "deletion", past: "deleted" },
+  forget: {
+    symbol: ".",
+    verb: "remove from state",
+    present: "removes from state",
+    noun: "state removal",
+    past: "removed from state",
+  },
+  move: { symbol: "->", verb: "move", present: "moves", noun: "move", past: "moved" },
+} satisfies Record<
+  Action | "move",
+  { symbol: string; verb: string; present: string; noun: string; past: string }
+>;
 
 /** Returns the address for display. If `qualified`, it includes the stack in reports that have several. */
 export function displayName(
@@ -44,9 +53,25 @@ export function resourceHeading(resource: Resource, qualified = false): Resource
     symbol: symbolOf(resource),
     label: actionLabel(resource),
     destructive: isLost(resource),
-    dataLoss: lacksImpactFacts(resource) ? "unknown" : resource.impact.dataLoss,
+    dataLoss: dataLossOf(resource),
   };
 }
+
+function dataLossOf(resource: Resource): ResourceHeading["dataLoss"] {
+  if (resource.impact.dataLoss === "no") return "no";
+
+  const risk = dataRiskOf(resource);
+  if (risk === "unknown") return risk;
+  return risk === "data-loss" || risk === "possible-data-loss" || risk === "standing"
+    ? resource.impact.dataLoss
+    : "no";
+}
+
+/** Two states do not show whether an object was destroyed. */
+export const onlyLeftState = (resource: Resource): boolean =>
+  isPast(resource) &&
+  happensTo(resource).action === "delete" &&
+  !happensTo(resource).reasons.includes("deleted");
 
 /** The name of a single object, unless its address or one of its rows has it. */
 export function objectNameOf(
@@ -70,7 +95,7 @@ export const mayLoseData = ({ dataLoss }: ResourceHeading): boolean =>
 
 /** An action from a newer release is shown by its name. */
 export const actionTerms = (action: Action | "move") =>
-  ACTION_TERMS[action] ?? { symbol: "?", verb: action, noun: action, past: action };
+  ACTION_TERMS[action] ?? { symbol: "?", verb: action, present: action, noun: action, past: action };
 
 function termsOf(resource: Resource) {
   const { action } = happensTo(resource);
@@ -84,13 +109,18 @@ function symbolOf(resource: Resource): string {
   return order === "create-first" ? "+/-" : "-/+";
 }
 
-export function actionLabel(resource: Resource): string {
+/** For example "replace" or "may update". As a `statement`, a definite action is "replaces". */
+export function actionLabel(resource: Resource, form: "label" | "statement" = "label"): string {
   const { action, certainty, reasons } = happensTo(resource);
-  const { verb, past } = termsOf(resource);
-  if (certainty === "past") return past;
+  const terms = onlyLeftState(resource) ? ACTION_TERMS.forget : termsOf(resource);
+  if (certainty === "past") return terms.past;
+
+  const [verb, importing] = [terms, ACTION_TERMS.import].map((each) =>
+    form === "label" ? each.verb : each.present,
+  ) as [string, string];
   if (resource.deferred !== null) return `${verb}, deferred`;
   if (!hasAction(resource)) return verb;
-  if (action !== "import" && reasons.includes("importing")) return `import and ${verb}`;
-  if (action === "replace" && reasons.includes("forget")) return "replace without destroying";
-  return certainty === "possible" ? `may ${verb}` : verb;
+  if (action !== "import" && reasons.includes("importing")) return `${importing} and ${verb}`;
+  if (action === "replace" && reasons.includes("forget")) return `${verb} without destroying`;
+  return certainty === "possible" ? `may ${terms.verb}` : verb;
 }

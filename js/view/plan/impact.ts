@@ -31,6 +31,7 @@ export const impactKey = ({ impact, atStake }: Resource): string =>
     atStake?.days,
     atStake?.note,
     atStake?.snapshot,
+    atStake?.caveat,
   ].join("\n");
 
 /** A fast test that implies equal impact keys. Adjacent resources of a live report usually share an equal assessment. */
@@ -38,8 +39,13 @@ export const sharesImpact = (a: Resource, b: Resource): boolean =>
   a.impact === b.impact && a.atStake === b.atStake;
 
 export function impactText({ atStake, happens }: Pick<Resource, "atStake" | "happens">): RichText {
-  if (atStake === null) return [];
+  if (atStake === null || atStake.caveat === "with-parent") return [];
+  if (atStake.caveat === "only-if-empty")
+    return sentences("It is deleted only if it is empty", `Emptying it deletes ${atStake.lost}`);
+
   const text = ENDING_TEXT[atStake.ending]?.(atStake) ?? sentences(atStake.ending);
+  if (atStake.caveat === "rewritten") return rich`${text} The plan writes its current value again.`;
+
   // A safeguard protects the old object, and is easily taken to mean that nothing is lost.
   const hasSafeguard = atStake.ending !== "deleted" && atStake.holdsData === "surely";
   if (!hasSafeguard || happens?.action !== "replace") return text;
@@ -52,10 +58,11 @@ const sentences = (...texts: (string | null)[]): RichText =>
   joinRich(texts.map((text) => (text === null ? [] : fromMarkup(withPeriod(capitalize(text))))));
 
 const ENDING_TEXT = {
-  deleted: ({ lost, holdsData, note }) =>
-    holdsData === "no"
-      ? sentences(`Changes ${lost}`)
-      : sentences(`Deletes ${lost}`, note ?? (holdsData === "surely" ? "No backup is taken" : null)),
+  deleted: ({ lost, holdsData, note, caveat }) => {
+    if (holdsData === "no") return sentences(`Changes ${lost}`);
+    if (caveat === "assumed") return sentences(`Deletes ${lost}, if any`, note);
+    return sentences(`Deletes ${lost}`, note ?? (holdsData === "surely" ? "No backup is taken" : null));
+  },
   recoverable: ({ days, note }) =>
     sentences(`Recoverable for ${days === null ? "a limited time" : pluralize(days, "day")}`, note),
   copy: ({ note, snapshot }) =>

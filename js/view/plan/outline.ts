@@ -180,8 +180,15 @@ function similarityKey(resource: Resource): string {
 }
 
 /** Advice depends on the type, and ordinary updates need none. */
-const scopeOf = (resource: Resource): string =>
-  happensTo(resource).action === "update" && resource.reallyChanges === "yes" ? "" : resource.type;
+function scopeOf(resource: Resource): string {
+  if (happensTo(resource).action !== "update") return resource.type;
+
+  const editsTags = resource.because.every(({ path, by }) => by === "local" && TAGS.test(path ?? ""));
+  return resource.reallyChanges === "yes" || editsTags ? "" : resource.type;
+}
+
+/** One edit to a provider's default tags changes these attributes in every type. */
+const TAGS = /^tags(?:_all|All)?\b/;
 
 /** The rows inside a list or document depend on its values, so only its path counts. */
 function rowShape(row: DiffRow): string {

@@ -1,16 +1,14 @@
 // Builds the rows of one stack, up to the display limits.
 
-import type { Finding } from "../../generated/types.js";
 import { happensTo, hasAction, isAvoidable } from "../../model/actions.js";
 import { isLost } from "../../model/impact.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
-import { addressKey } from "../../model/stacks.js";
-import { emptyList, truncate } from "../../text/collections.js";
+import { truncate } from "../../text/collections.js";
 import { limitOf } from "../limits.js";
 import type { AttributeView, ChangeView, SectionView, Truncated } from "../types.js";
 import { attributesOf } from "../values/attributes.js";
-import { driftView, groupView } from "./change.js";
-import { byGroupingKey } from "./grouping.js";
+import { groupView } from "./change.js";
+import { driftRows } from "./drift.js";
 import { displayName } from "./heading.js";
 import type { ChangeOptions } from "./options.js";
 import { type ChangeGroup, groupOf, membersOf, type Outline } from "./outline.js";
@@ -38,7 +36,7 @@ export function sectionRows(
       places,
       options,
     ),
-    drift: driftRows(drift, resources, options),
+    drift: driftRows({ drift, resources }, options),
     outputs: { ...outputRows, items: outputRows.items.flat() },
     traces: truncate(isLog ? resources.filter(hasNotableTrace) : [], secondary, (resource) => ({
       name: displayName(resource, options.qualified ?? false),
@@ -97,41 +95,6 @@ function explain(
   );
   return { items, omitted: groups.flatMap(count).length };
 }
-
-/** Drift that causes a change is shown with that change. Other drift is listed if it is notable and stays, or else counted. */
-function driftRows(
-  drift: readonly Resource[],
-  resources: readonly Resource[],
-  options: ChangeOptions,
-): Truncated<ChangeView> {
-  if (drift.length === 0) return emptyList();
-  const changing = new Map(resources.filter(hasAction).map((each) => [addressKey(each), each]));
-  const isCause = (resource: Resource) =>
-    changing.get(addressKey(resource))?.because.some(({ by, event }) => by !== "local" || event === "gone");
-  const isRoutine = byGroupingKey("shape", isOnlyEmptied);
-  const drifted = drift.filter(
-    (resource) => hasAction(resource) && (options.verbose || !(isCause(resource) || isRoutine(resource))),
-  );
-  const items: ChangeView[] = [];
-  for (const resource of drifted) {
-    if (items.length >= limitOf("secondary", options)) break;
-    if (options.verbose || (!changing.has(addressKey(resource)) && isNotableDrift(resource)))
-      items.push(driftView(resource, options));
-  }
-  return { items, omitted: drifted.length - items.length };
-}
-
-const isEmptyValue = ({ cause }: Finding): boolean => cause === "empty" || cause === "null-missing";
-
-/** A refresh routinely turns null into an empty value. That is how state records an object, and no drift. */
-const isOnlyEmptied = (resource: Resource): boolean =>
-  resource.reallyChanges !== "yes" && resource.findings.length > 0 && resource.findings.every(isEmptyValue);
-
-const isNotableDrift = ({ reallyChanges, findings }: Resource): boolean =>
-  reallyChanges === "yes" ||
-  findings.some(
-    (finding) => finding.class === "real" && finding.reallyChanges === "unknown" && !isEmptyValue(finding),
-  );
 
 function outputViews(output: Resource, options: ChangeOptions): AttributeView[] {
   const name = displayName(output, false);

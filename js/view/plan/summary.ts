@@ -1,25 +1,19 @@
-// The headline and alerts of a plan. They use the same impact assessment as the gates.
+// The headline and alerts of a plan. The alerts word its list of risks.
 
-import {
-  happensTo,
-  hasAction,
-  hasPlanErrors,
-  isAvoidable,
-  isPast,
-  modifiesObject,
-} from "../../model/actions.js";
-import { isDestroyed, isLost, lacksImpactFacts } from "../../model/impact.js";
+import { happensTo, hasAction, hasPlanErrors, isAvoidable, modifiesObject } from "../../model/actions.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
-import { groupBy, groupRunsBy, sumBy } from "../../text/collections.js";
+import { groupRunsBy, sumBy } from "../../text/collections.js";
 import { pluralize } from "../../text/strings.js";
 import { PREDICTION_CAVEAT } from "../../tools/predictions.js";
 import { code, enumerate, MAX_NAMED, rich } from "../rich-text.js";
 import type { PlanAlert, PlanSummary, RichText, ViewOptions } from "../types.js";
+import { listedDrift } from "./drift.js";
 import { isShownAsFragment } from "./fragment.js";
 import { actionLabel, nameList } from "./heading.js";
 import { impactKey, impactText, sharesImpact } from "./impact.js";
-import { mayWeaken } from "./security.js";
-import { actionTotals, arePast, headlineOf } from "./totals.js";
+import { type RiskKind, type Risks, risksOf } from "./risks.js";
+import { securityFacts, weakeningText } from "./security-notices.js";
+import { actionTotals, arePast, headlineOf, otherChanges } from "./totals.js";
 
 /** Groups of resources that one alert describes. */
 const MAX_DETAILS = 5;
@@ -33,29 +27,22 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
   const caveat = PREDICTION_CAVEAT[report.format];
   const isFragment = isShownAsFragment(report, options);
   const totals = actionTotals(report.resources);
+  const others = otherChanges({ ...report, drift: listedDrift(report, report.stacks[0]?.tool) });
+  const risks = risksOf(changes);
   return {
     subject: caveat ? "Prediction" : arePast(report.resources) ? "Changes" : "Plan",
-    headline: headlineOf(totals, report, { isComplete, isFragment }),
+    headline: headlineOf(totals, others, { isComplete, isFragment }),
     totals,
     dataLoss: dataLossCounts(changes),
     alerts: [
       ...(isComplete || isFragment ? [] : [incompleteAlert(report)]),
       ...deploymentAlerts(report),
-      ...impactAlerts(changes, isComplete, options),
-      ...(report.stacks.length > 1 ? securityAlerts(changes) : []),
+      ...riskAlerts(risks, isComplete, options),
       ...(caveat ? [planAlert("prediction", "note", [caveat])] : []),
     ],
-    remarks: impactRemarks(changes, options),
+    remarks: riskRemarks(risks, options),
     isFragment,
   };
-}
-
-/** Each stack ranks its own changes, so one in the last stack would be out of sight. */
-function securityAlerts(changes: readonly Resource[]): PlanAlert[] {
-  const weakening = changes.filter(mayWeaken);
-  return weakening.length === 0
-    ? []
-    : [planAlert("security", "note", rich`May weaken security: ${nameList(weakening)}.`)];
 }
 
 export const dataLossCounts = (changes: readonly Resource[]): PlanSummary["dataLoss"] => ({
@@ -93,47 +80,79 @@ const deploymentAlerts = ({ diagnostics }: PlainPlan): PlanAlert[] =>
     ? [planAlert("failed", "danger", ["The deployment is expected to fail. See the warnings."])]
     : [];
 
-export function impactAlerts(
-  changes: readonly Resource[],
-  isComplete: boolean,
-  { gated }: ViewOptions,
-): PlanAlert[] {
-  const byKind = groupBy(changes, (resource) => impactKind(resource, gated));
-  const alerts = IMPACT_ALERTS.flatMap(([kind, level, describe]) => {
-    const resources = byKind.get(kind);
-    if (resources === undefined) return [];
-    return { kind, level, text: [describe(resources.length)], ...impactDetails(resources) };
-  });
-  const destructive = changes.filter((resource) => isLost(resource) && !isPast(resource));
-  const isStateless =
-    isComplete && alerts.length === 0 && destructive.length > 0 && !changes.some(lacksImpactFacts);
+export function riskAlerts(risks: Risks, isComplete: boolean, { gated }: ViewOptions): PlanAlert[] {
+  const alerts: PlanAlert[] = [];
+  for (const [risk, resources] of risks) {
+    const alert = DATA_ALERTS[risk];
+    if (alert === undefined || (risk === "unknown" && !gated)) continue;
+    alerts.push({
+      kind: alert.kind,
+      level: alert.level,
+      text: [alert.describe(resources.length)],
+      ...impactDetails(resources),
+    });
+  }
+  const isStateless = isComplete && alerts.length === 0 && risks.has("destruction") && !risks.has("unknown");
+
+  const weakening = risks.get("security");
+  if (weakening)
+    alerts.push(planAlert("security", "warning", rich`May weaken security: ${weakeningText(weakening)}.`));
+
   return [
     ...alerts,
-    ...avoidableAlerts(destructive),
+    ...securityFacts(risks).map((text) => planAlert("security", "note", text)),
+    ...avoidableAlerts(risks.get("destruction") ?? []),
     ...(isStateless ? [planAlert("stateless", "note", ["No known stateful resources are destroyed."])] : []),
   ];
 }
 
 /** Without a gate, an unknown type gets a remark instead of an alert. */
-export function impactRemarks(changes: readonly Resource[], { gated }: ViewOptions): RichText[] {
-  const unknown = gated ? [] : changes.filter(lacksImpactFacts);
-  return unknown.length === 0 ? [] : [unknownTypesText(unknown)];
+export function riskRemarks(risks: Risks, { gated }: ViewOptions): RichText[] {
+  const unknown = risks.get("unknown");
+  return unknown && !gated ? [unknownTypesText(unknown)] : [];
 }
 
-const IMPACT_ALERTS: [PlanAlert["kind"], PlanAlert["level"], (count: number) => string][] = [
-  ["data-loss", "danger", (count) => `Data loss in ${pluralize(count, "resource")}.`],
-  ["possible-data-loss", "warning", (count) => `Possible data loss in ${pluralize(count, "resource")}.`],
-  ["protected", "warning", (count) => `${pluralize(count, "stateful resource")} affected, with a safeguard.`],
-  ["deferred", "warning", (count) => `${pluralize(count, "destructive change")} deferred to a later run.`],
-];
-
-function impactKind(resource: Resource, gated = false): PlanAlert["kind"] | null {
-  const { impact, atStake } = resource;
-  if (impact.dataLoss !== "no" && (gated || !lacksImpactFacts(resource)))
-    return impact.dataLoss === "yes" ? "data-loss" : "possible-data-loss";
-  if (impact.destruction === "deferred") return "deferred";
-  return isDestroyed(resource) && atStake !== null && atStake.holdsData !== "no" ? "protected" : null;
+interface DataAlert extends Pick<PlanAlert, "kind" | "level"> {
+  describe(count: number): string;
 }
+
+export const DATA_ALERTS: Partial<Record<RiskKind, DataAlert>> = {
+  "data-loss": {
+    kind: "data-loss",
+    level: "danger",
+    describe: (count) => `Data loss in ${pluralize(count, "resource")}.`,
+  },
+  "not-copied": {
+    kind: "not-copied",
+    level: "danger",
+    describe: (count) => `Data is not copied in ${pluralize(count, "replacement")}.`,
+  },
+  "possible-data-loss": {
+    kind: "possible-data-loss",
+    level: "warning",
+    describe: (count) => `Possible data loss in ${pluralize(count, "resource")}.`,
+  },
+  protected: {
+    kind: "protected",
+    level: "warning",
+    describe: (count) => `${pluralize(count, "stateful resource")} affected, with a safeguard.`,
+  },
+  unknown: {
+    kind: "possible-data-loss",
+    level: "warning",
+    describe: (count) => `Possible data loss in ${pluralize(count, "resource")} of an unknown type.`,
+  },
+  deferred: {
+    kind: "deferred",
+    level: "warning",
+    describe: (count) => `${pluralize(count, "destructive change")} deferred to a later run.`,
+  },
+  standing: {
+    kind: "standing",
+    level: "note",
+    describe: (count) => `Any deployment may replace ${pluralize(count, "resource")}.`,
+  },
+};
 
 function impactDetails(resources: readonly Resource[]): Pick<PlanAlert, "details" | "resources"> {
   const actionKey = (resource: Resource) => {
@@ -160,6 +179,7 @@ function impactDetails(resources: readonly Resource[]): Pick<PlanAlert, "details
 
 function groupImpact(group: [Resource, ...Resource[]]): RichText {
   const [first] = group;
+  if (first.atStake?.caveat === "with-parent") return [": It goes with its parent."];
   if (first.atStake !== null) return rich`: ${impactText(first)}`;
   if (first.impact.dataLoss === "no") return [];
   if (!first.impact.unknownType) return [": The effect on data is unknown."];

@@ -4,11 +4,9 @@ import { happensTo, hasAction, isPast } from "../../model/actions.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
 import { pluralize } from "../../text/strings.js";
 import type { ActionTotal } from "../types.js";
-import { actionTerms } from "./heading.js";
+import { actionTerms, onlyLeftState } from "./heading.js";
 
 const KINDS = ["import", "create", "update", "replace", "delete", "forget", "move", "defer"] as const;
-
-export const NO_CHANGES = "No changes";
 
 type KindCounts = Map<ActionTotal["kind"], number>;
 
@@ -42,7 +40,7 @@ export function actionTotals(resources: readonly Resource[]): ActionTotal[] {
       const count = counts.get(kind);
       if (count === undefined) return [];
       if (kind === "defer") return { kind, count, text: `${count} deferred` };
-      const terms = actionTerms(kind);
+      const terms = actionTerms(kind === "delete" && resources.some(onlyLeftState) ? "forget" : kind);
       if (counts === possible) return { kind, count, text: pluralize(count, `possible ${terms.noun}`) };
       return { kind, count, text: `${count} ${past ? terms.past : `to ${terms.verb}`}` };
     }),
@@ -52,18 +50,26 @@ export function actionTotals(resources: readonly Resource[]): ActionTotal[] {
 /** An incomplete plan never gets the headline "No changes". A fragment has a note that qualifies its totals. */
 export function headlineOf(
   totals: readonly ActionTotal[],
-  { outputs, drift, diagnostics }: Pick<PlainPlan, "outputs" | "drift" | "diagnostics">,
+  others: readonly string[],
   { isComplete, isFragment }: { isComplete: boolean; isFragment: boolean },
 ): string {
   if (totals.length > 0)
     return totals.map(({ text }) => text).join(", ") + (isComplete || isFragment ? "" : " (incomplete)");
   if (!isComplete) return "Incomplete, changes unknown";
+  return others.length === 0 ? "No changes" : ["No resource changes", ...others].join(", ");
+}
+
+/** What changes apart from resources, such as "2 changed outputs". */
+export function otherChanges({
+  outputs,
+  drift,
+  diagnostics,
+}: Pick<PlainPlan, "outputs" | "drift" | "diagnostics">): string[] {
   const changed = outputs.filter(hasAction).length;
   const drifted = drift.filter(hasAction).length;
-  const others = [
+  return [
     changed > 0 && pluralize(changed, "changed output"),
     drifted > 0 && pluralize(drifted, "drifted resource"),
     diagnostics.some(({ code }) => code === "plan-actions") && "actions to invoke",
-  ].filter(Boolean);
-  return others.length === 0 ? NO_CHANGES : ["No resource changes", ...others].join(", ");
+  ].filter((text) => text !== false);
 }

@@ -18,9 +18,12 @@ import { displayPath, unescapeHtml } from "./json-format.js";
 export function attributeView(
   row: DiffRow,
   options: ViewOptions,
-  resource?: Pick<Resource, "happens" | "verdict"> & SecurityOf,
+  resource?: Pick<Resource, "happens" | "verdict"> & Partial<Pick<Resource, "fixes">> & SecurityOf,
   source?: Difference,
 ): AttributeView {
+  if (options.isReview && isPlainEdit(row, resource))
+    return attributeView({ ...row, reallyChanges: "yes", evidence: null }, options, resource);
+
   const isObvious =
     row.class === "real" ? row.reallyChanges === "yes" : ["unknown", "masked"].includes(row.class);
   const isPossible = row.forcesReplace && resource !== undefined && isPossibleCause(resource, row.path);
@@ -42,6 +45,16 @@ export function attributeView(
     notable: !isObvious || isTypeMismatch(row) || row.moves !== undefined,
     note: joinRich([movesText(row.moves ?? [], options), noteOf(row, source)]),
   };
+}
+
+/** Whether a value is set or removed, and only a guess suggests that nobody edited it. */
+function isPlainEdit(row: DiffRow, resource: Partial<Pick<Resource, "fixes">> | undefined): boolean {
+  const isGuess =
+    row.class === "real" && row.reallyChanges === "unknown" && ["real", "backend-filled"].includes(row.cause);
+  if (!isGuess || symbolOf(row) === "~") return false;
+
+  const lead = resource?.fixes?.find(({ when }) => when !== "if-intended");
+  return lead === undefined ? row.evidence === null : lead.reviewText !== undefined;
 }
 
 /** Of the rows inside a list or document, only those with one of its grants weaken it. */

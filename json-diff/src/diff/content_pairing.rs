@@ -129,7 +129,7 @@ fn is_single_edit(documents: DocumentRefs, old: NodeId, new: NodeId) -> bool {
 
     let mut edits = 0;
     json::equal_groups(&old_keys, &new_keys, &mut |olds, news| {
-        edits += usize::from(features(0, olds) != features(1, news))
+        edits += usize::from(features(0, olds) != features(1, news));
     });
     edits <= 1
 }

@@ -44,8 +44,9 @@ const EDITS = [
     "[Ss]et `(?<name>\\w+) = (?<value>.+?)`",
     ({ name, value }, { address }) => ({ [`${address} ${name}`]: value ?? null }),
   ],
+  ["Remove `(?<name>\\w+)`", ({ name }, { address }) => ({ [`${address} ${name}`]: null })],
   [
-    '[Ss]et `(?<name>\\w+)\\["(?<key>\\w+)"\\] = (?<value>.+?)`',
+    '(?:[Ss]et|and) `(?<name>\\w+)\\["(?<key>\\w+)"\\] = (?<value>.+?)`',
     ({ name, key, value }, { now, address }) => {
       const place = `${address} ${name}`;
       return { [place]: `merge(${now[place]}, { ${key} = ${value} })` };
@@ -69,11 +70,16 @@ export function follow(steps, before, after) {
       commands.push(["apply", "-auto-approve", ...pending.map((address) => `-target=${address}`)]);
       continue;
     }
-    const text = `${fix.text}\n${fix.snippets[0]?.code ?? ""}`;
+    const stateMoves = [...(fix.snippets[0]?.code ?? "").matchAll(/ state mv '(.+?)' '(.+?)'/g)];
+    if (stateMoves.length > 0) {
+      commands.push(...stateMoves.map(([, from = "", to = ""]) => ["state", "mv", from, to]));
+      continue;
+    }
+    const text = `${fix.reviewText ?? fix.text}\n${fix.snippets[0]?.code ?? ""}`;
     const [sentence, edit] = EDITS.find(([sentence]) => RegExp(sentence).test(text)) ?? [];
     if (sentence === undefined || edit === undefined) throw new Error(`cannot follow: ${fix.text}`);
-    const groups = RegExp(sentence).exec(text)?.groups ?? {};
-    Object.assign(places, edit(groups, { now: places, before, address: fix.address }));
+    for (const { groups = {} } of text.matchAll(RegExp(sentence, "g")))
+      Object.assign(places, edit(groups, { now: places, before, address: fix.address }));
   }
   return { places, commands };
 }

@@ -13,9 +13,11 @@ mod security;
 mod values;
 
 use super::attributes::ChangedAttributes;
+use super::review::restrict_to_questions;
 use super::situation::Advice;
 use super::subject::Subject;
 use crate::schema::Action;
+pub use values::editable;
 
 type ResourceRule = fn(&Subject) -> Option<Advice>;
 type AttributeRule = fn(&ChangedAttributes) -> Option<Advice>;
@@ -120,7 +122,9 @@ pub fn explain(subject: &Subject) -> Vec<Advice> {
         }
         let advice = first_group(HIDDEN_VALUES, &|rule| rule(subject)).or_else(|| {
             let attributes = ChangedAttributes::new(subject)?;
-            first_group(ATTRIBUTES, &|rule| rule(&attributes))
+            let mut advice = first_group(ATTRIBUTES, &|rule| rule(&attributes))?;
+            restrict_to_questions(&attributes, &mut advice);
+            Some(advice)
         });
         providers::upgraded_default(subject).into_iter().chain(advice.into_iter().flatten()).collect()
     })

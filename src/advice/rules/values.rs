@@ -282,7 +282,7 @@ fn select<'a>(changed: &'a ChangedAttributes, diagnoses: &[Diagnosis]) -> Option
 }
 
 /// The differences that a value in the configuration can remove.
-fn editable<'a>(changed: &'a ChangedAttributes) -> Option<Selection<'a>> {
+pub fn editable<'a>(changed: &'a ChangedAttributes) -> Option<Selection<'a>> {
     changed.select(&|attribute| {
         !changed.needs_provider(attribute)
             && attribute.diagnosis != Diagnosis::NotReadBack

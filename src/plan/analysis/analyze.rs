@@ -118,6 +118,9 @@ impl ReviewedPlan {
             let differs_from_state =
                 is_same_input && !is_unreturned && difference.really_changes() == ReallyChanges::Yes;
             let property = difference.property();
+            let marker = change.tool.public_parameter;
+            let has_public_parameter =
+                marker.is_some_and(|marker| value(&documents.old).is_some_and(|old| old.contains(marker)));
             let is_ruled_out = number < MAX_LOOKUPS
                 && (has_value(&documents.old, &property) || !has_value(&documents.new, &property));
             CausalAttribute {
@@ -131,6 +134,7 @@ impl ReviewedPlan {
                     other_name(change, &property, &recorded, &asked)
                 },
                 changes_each_run: changes_each_run(change, &difference),
+                reads_latest: difference.class == Classification::Unknown && has_public_parameter,
                 may_be_unedited: false,
                 is_masked: difference.site.is_none_or(|site| {
                     reviewed.explained.masking.reason(&reviewed.decision().context(site)).is_some()

@@ -36,6 +36,8 @@ pub struct CausalAttribute {
     pub is_unreturned: bool,
     /// The value changes on every run, like `timestamp()`: it is unknown but depends on no resource.
     pub changes_each_run: bool,
+    /// The value is unknown because the cloud updates the parameter that supplies it.
+    pub reads_latest: bool,
     /// The diagnosis suggests that nobody edited the value, although the values alone show a real change.
     pub may_be_unedited: bool,
 }

@@ -237,6 +237,7 @@ impl ReviewedPlan {
             {
                 (Some(Event::Unreturned), None)
             }
+            _ if attribute.reads_latest && root.is_none() => (Some(Event::LatestValue), None),
             _ if attribute.changes_each_run => (Some(Event::EachRun), None),
             _ if root.is_some_and(is_read_late) => (Some(Event::ReadLate), source),
             _ if root.is_none() && attribute.diagnosis == Diagnosis::ProviderValue => {

@@ -1,11 +1,12 @@
 //! Relates a planned change to the drift that the plan reports for the same resource.
 
-use crate::model::{ResourceChange, Section};
+use crate::model::{ATTRIBUTES, ResourceChange, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::renames::Values;
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::ChangeKind;
 use json_diff::json::Document;
+use json_diff::path::{Path, Step};
 use std::cell::OnceCell;
 use std::ops::Deref;
 use std::rc::Rc;
@@ -32,6 +33,10 @@ impl Drift {
     ) -> bool {
         let (name, path) = (difference.property(), &difference.path);
         let old = &self.reviewed.documents.old;
+        if was_default(old, path, &self.reviewed.documents.new) {
+            return false;
+        }
+
         let is_as_before =
             || path.find(old).map(|node| old.raw(node)) == path.find(new).map(|node| new.raw(node));
         let recorded = || self.recorded.get_or_init(|| Values::of(old)).get(&name);
@@ -49,6 +54,17 @@ impl ReviewedPlan {
         let mut same = at_address.filter(|index| self.changes()[**index].deposed == change.deposed);
         same.next().filter(|_| change.section == Section::Planned).map(|index| *index as u32)
     }
+}
+
+/// Whether the refresh only moved an entry out of the provider's defaults, as from `tags_all` into `tags`. The defaults were edited then.
+fn was_default(recorded: &Document, path: &Path, refreshed: &Document) -> bool {
+    let [Step::Key(name), entry] = &path.0[..] else { return false };
+    let Some(value) = path.find(refreshed).map(|node| refreshed.raw(node)) else { return false };
+    let mut merged = ATTRIBUTES.derived.iter().filter(|(_, source)| *source == name);
+    merged.any(|(merged, _)| {
+        let earlier = Path(vec![Step::Key(merged.clone()), entry.clone()]).find(recorded);
+        earlier.is_some_and(|node| recorded.raw(node) == value)
+    })
 }
 
 fn is_reverse(one: &AssessedDifference, other: &AssessedDifference) -> bool {

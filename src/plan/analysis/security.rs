@@ -3,7 +3,7 @@
 //! It reads values before redaction, except those that the input or a rule hides, and names only the grants that a report displays.
 
 use crate::diff::decide::SiteContext;
-use crate::model::{ATTRIBUTES, Section};
+use crate::model::{ATTRIBUTES, Section, is_unset};
 use crate::plan::ReviewedPlan;
 use crate::providers::quirks::{attribute_names, fold_name, matches_glob};
 use crate::report::{AssessedDifference, ReviewedResource};
@@ -59,56 +59,60 @@ impl ReviewedPlan {
         differences: &[AssessedDifference],
     ) -> Vec<SecurityChange> {
         let change = &self.changes()[index];
-        let action = Some(action).filter(|_| change.section == Section::Planned);
-        let mut finder =
-            SecurityFinder { reviewed, resource_type: fold_name(&change.r#type), action, found: Vec::new() };
+        let is_drift = change.section == Section::Drift;
+        let resource_type = fold_name(&change.r#type);
+        let mut finder = SecurityFinder { reviewed, resource_type, action, is_drift, found: Vec::new() };
         match action {
-            Some(Action::Create) => {
-                for each in self.values_as(index as u32, Action::Create) {
-                    let path = Path::parse(&each.path, PathSyntax::Own).ok();
-                    if let Some(path) = path.filter(|_| each.origin == AttributeOrigin::Set) {
-                        let json = unredacted(reviewed, &reviewed.documents.new, &path, &each);
-                        finder.check(&path, json, &|| {
-                            let new = &reviewed.documents.new;
-                            let mut around = (0..path.0.len()).map(|end| Path(path.0[..end].to_vec()));
-                            let created = SettingSide {
-                                json: json.map(str::to_owned),
-                                shown: displayed(each.value.clone()),
-                                is_in_deny_rule: around
-                                    .any(|outer| outer.find(new).is_some_and(|node| is_deny_rule(new, node))),
-                            };
-                            [SettingSide::absent(), created]
-                        });
-                    }
-                }
-            }
-            Some(Action::Delete) => {
-                let is_safeguard = ATTRIBUTES.is_safeguard(&finder.resource_type);
-                let is_setting = reviewed.knowledge().security_sensitive(&Path::default()).is_some();
-                let old = &reviewed.documents.old;
-                let may_weaken = is_safeguard
-                    || is_deny_rule(old, old.root())
-                    || is_setting && self.has_denial(index, reviewed);
-                if may_weaken || is_setting {
-                    finder.add(SecurityChange { path: String::new(), may_weaken, grants: Vec::new() });
-                }
-            }
-            Some(Action::Update | Action::Replace) => {
-                let real = differences.iter().filter(|each| {
-                    each.class != Classification::Unknown && !each.really_changes().is_spurious()
-                });
-                for difference in real {
-                    let context = difference.site.map(|site| reviewed.decision().context(site));
-                    let new = context.as_ref().and_then(|each| Some(each.documents.new.raw(each.new?)));
-                    finder.check(&difference.path, new, &|| match &context {
-                        Some(context) => SettingSide::both(reviewed, context),
-                        None => [SettingSide::absent(), SettingSide::absent()],
-                    });
+            _ if change.section == Section::Output => {}
+            Action::Create => self.check_creation(index, &mut finder),
+            Action::Delete => self.check_deletion(index, &mut finder),
+            Action::Update | Action::Replace => {
+                for difference in differences.iter().filter(|each| !each.really_changes().is_spurious()) {
+                    finder.check_difference(difference);
                 }
             }
             _ => {}
         }
         finder.found
+    }
+
+    fn check_creation(&self, index: usize, finder: &mut SecurityFinder) {
+        let reviewed = finder.reviewed;
+        let new = &reviewed.documents.new;
+        let values = self.values_as(index as u32, Action::Create);
+        for each in values.iter().filter(|each| each.origin == AttributeOrigin::Set) {
+            let Ok(path) = Path::parse(&each.path, PathSyntax::Own) else { continue };
+            let json = unredacted(reviewed, new, &path, each);
+            finder.check(&path, json, &|| {
+                let mut around = (0..path.0.len()).map(|end| Path(path.0[..end].to_vec()));
+                let created = SettingSide {
+                    json: json.map(str::to_owned),
+                    shown: displayed(each.value.clone()),
+                    is_in_deny_rule: around
+                        .any(|outer| outer.find(new).is_some_and(|node| is_deny_rule(new, node))),
+                };
+                [SettingSide::absent(), created]
+            });
+        }
+
+        if finder.found.iter().any(|each| each.may_weaken) && self.affects_only_new_objects(index, new) {
+            finder.found.iter_mut().for_each(|each| each.is_new = Some(true));
+        }
+    }
+
+    fn check_deletion(&self, index: usize, finder: &mut SecurityFinder) {
+        let reviewed = finder.reviewed;
+        let old = &reviewed.documents.old;
+        let is_setting = reviewed.knowledge().security_sensitive(&Path::default()).is_some();
+        let protects = ATTRIBUTES.is_safeguard(&finder.resource_type)
+            || is_deny_rule(old, old.root())
+            || (is_setting && self.has_denial(index, reviewed));
+
+        if protects || is_setting {
+            let is_parent_deleted =
+                || self.destroyed_parent(index).is_some_and(|parent| self.happens(parent) == Action::Delete);
+            finder.add(String::new(), protects && !is_parent_deleted(), Vec::new());
+        }
     }
 
     /// Whether a deleted resource holds a denial, as a policy may.
@@ -182,17 +186,49 @@ struct SecurityFinder<'r> {
     reviewed: &'r ReviewedResource,
     /// Folded.
     resource_type: String,
-    action: Option<Action>,
+    action: Action,
+    is_drift: bool,
     found: Vec<SecurityChange>,
 }
 
 impl SecurityFinder<'_> {
+    fn check_difference(&mut self, difference: &AssessedDifference) {
+        let (reviewed, path) = (self.reviewed, &difference.path);
+        if difference.class == Classification::Unknown {
+            // Other unknown values are mostly the IDs of replaced objects.
+            let old = &reviewed.documents.old;
+            let was_document = path.find(old).is_some_and(|node| old.raw(node).starts_with("\"{"));
+            if self.action == Action::Update
+                && was_document
+                && reviewed.knowledge().security_sensitive(path).is_some()
+            {
+                self.add(path.to_string(), false, Vec::new());
+            }
+            return;
+        }
+
+        let context = difference.site.map(|site| reviewed.decision().context(site));
+        let new = context.as_ref().and_then(|each| Some(each.documents.new.raw(each.new?)));
+        self.check(path, new, &|| match &context {
+            Some(context) => SettingSide::both(reviewed, context),
+            None => [SettingSide::absent(), SettingSide::absent()],
+        });
+    }
+
+    /// Whether a refresh only gave a value to an attribute that the state lacked, as after a provider upgrade.
+    fn is_filled_in(&self, path: &Path, new_json: Option<&str>) -> bool {
+        let is_attribute = matches!(path.0.last(), Some(Step::Key(_)));
+        let is_plain =
+            new_json.is_some_and(|json| json == "{}" || !is_on(json) || !json.contains(['{', '[']));
+        self.is_drift && is_attribute && is_plain && is_unset(&self.reviewed.documents.old, path)
+    }
+
     /// `new_json` only decides whether the `sides` are worth building.
     fn check(&mut self, path: &Path, new_json: Option<&str>, sides: &dyn Fn() -> [SettingSide; 2]) {
         if ATTRIBUTES.is_label(&path.first_name()) {
             return;
         }
-        let (name, is_created) = (attribute_names(path).join("."), self.action == Some(Action::Create));
+        let (name, is_created) = (attribute_names(path).join("."), self.action == Action::Create);
         let is_switch = matches!(&*name, "enable" | "enabled");
         let is_safeguard = ATTRIBUTES.is_safeguard(if is_switch { &self.resource_type } else { &name });
         let is_exposure = !is_safeguard && ATTRIBUTES.is_exposure(&name);
@@ -210,14 +246,21 @@ impl SecurityFinder<'_> {
         let (old, new) = (old.json, new.json);
         let [before, after] = [&old, &new].map(|json| Permissions::of(json.as_deref().unwrap_or_default()));
         let mut grants = after.added(&before);
+        let last_name = name.rsplit('.').next().unwrap_or_default();
+        // Many harmless actions require every resource, so only a statement that loses its scope counts.
+        let is_new_scope = matches!(last_name, "resource" | "resources") && is_created;
         grants.retain(|grant| match grant.as_str() {
-            _ if denies => false,
+            _ if denies || is_new_scope => false,
             range if is_open_range(range) => !self.is_outbound(&name),
-            "*" => is_setting && !narrows_traffic(name.rsplit('.').next().unwrap_or_default()),
+            "*" => {
+                is_setting
+                    && !narrows_traffic(last_name)
+                    && !(last_name.starts_with("source") && self.is_outbound(&name))
+            }
             other => is_setting || other == PRIVILEGED,
         });
         // A replacement resets what the configuration does not set.
-        let is_reset = self.action == Some(Action::Replace)
+        let is_reset = self.action == Action::Replace
             && matches!(new.as_deref(), Some("" | "null" | "[]"))
             && !self.keeps_other_elements(path);
         let is_negated = is_negated(&name);
@@ -240,16 +283,19 @@ impl SecurityFinder<'_> {
             }
             (false, false) => false,
         });
+
+        let is_notable = is_setting || (self.is_drift && (is_safeguard || is_exposure));
         if is_weaker || !grants.is_empty() {
             grants.retain(|grant| shown.contains(grant.as_str()));
-            self.add(SecurityChange { path: path.to_string(), may_weaken: true, grants });
-        } else if is_setting && !is_reset {
+            self.add(path.to_string(), true, grants);
+        } else if is_notable && !is_reset && !self.is_filled_in(path, new_json) {
             let property = Path(path.0.iter().take(1).cloned().collect());
-            self.add(SecurityChange { path: property.to_string(), may_weaken: false, grants });
+            self.add(property.to_string(), false, grants);
         }
     }
 
-    fn add(&mut self, change: SecurityChange) {
+    fn add(&mut self, path: String, may_weaken: bool, grants: Vec<String>) {
+        let change = SecurityChange { path, may_weaken, grants, is_new: None };
         if !self.found.contains(&change) {
             let position = self.found.partition_point(|earlier| earlier.may_weaken >= change.may_weaken);
             self.found.insert(position, change);
@@ -429,7 +475,7 @@ impl Permissions {
 
 fn is_broad(text: &str) -> bool {
     text == "*"
-        || text.strip_suffix(":*").is_some_and(|service| !service.contains([':', '/']))
+        || text.strip_suffix(":*").is_some_and(|service| !service.contains([':', '/', '$']))
         || ATTRIBUTES.broad_grants.iter().any(|pattern| matches_glob(pattern, text))
 }
 

@@ -266,6 +266,17 @@ fn described(plan: &Plan, index: usize, resource: Resource) -> Resource {
     let delete_first = order == Some(ReplaceOrder::DeleteFirst);
     // The provider's `stables` override rules.
     let answered = change.calls.iter().rev().map(|call| &call.stables).find(|stables| !stables.is_empty());
+
+    let mut happens = change
+        .stated
+        .as_ref()
+        .map(|stated| stated.happens(certainty(plan, change, stated.action, &resource)));
+    // A log says that an object was deleted. Two states show only that it left the state.
+    let is_log = plan.is_past && plan.sides != ComparedSides::States;
+    if is_log && let Some(deletion) = happens.as_mut().filter(|happens| happens.action == Action::Delete) {
+        deletion.reasons.push("deleted".to_owned());
+    }
+
     Resource {
         id: index as u32,
         stack: plan.stacks[change.stack].name.clone(),
@@ -275,10 +286,7 @@ fn described(plan: &Plan, index: usize, resource: Resource) -> Resource {
         previous_address: change.previous_address.clone(),
         deposed: change.deposed.clone(),
         deferred: change.deferred.clone(),
-        happens: change
-            .stated
-            .as_ref()
-            .map(|stated| stated.happens(certainty(plan, change, stated.action, &resource))),
+        happens,
         verdict: Verdict {
             delete_before_replace: replaces && (resource.verdict.delete_before_replace || delete_first),
             stables: answered.unwrap_or(&resource.verdict.stables).clone(),

@@ -96,6 +96,7 @@ impl ReviewedPlan {
             successors: OnceCell::new(),
             pending_count: OnceCell::new(),
             deleted_identities: OnceCell::new(),
+            parts: crate::plan::parts::PartIndexes::default(),
             type_indexes: OnceCell::new(),
             cascade_verdicts: OnceCell::new(),
             caches,

@@ -8,8 +8,7 @@ use super::evidence::{MoveEvidence, Siblings, Surroundings};
 use super::lineage::{ParentChoice, Placement};
 use super::matching::{Counterpart, Matching};
 use super::objects::{
-    FEW, Index, Object, Objects, add, bare, changed_key, differ_in_index, has_other_key, in_stack, is_index,
-    is_text,
+    FEW, Index, Object, Objects, add, bare, changed_key, differ_in_index, has_other_key, in_stack, is_text,
 };
 use crate::model::ATTRIBUTES;
 use crate::model::address::has_numbered_key;
@@ -405,8 +404,6 @@ fn can_move(objects: &Objects, object: &Object, slot: &Object) -> bool {
                 && old.other_reasons.is_empty()
                 && object.keys.len() == slot.keys.len()
                 && keys.next().is_some_and(|(old, new)| differ_in_index(old, new))
-                && (object.keys.iter().any(|key| is_index(key))
-                    || ![object.action, slot.action].contains(&Action::Update))
                 && keys.next().is_none()
         }
         _ => false,

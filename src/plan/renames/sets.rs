@@ -13,6 +13,7 @@ use crate::schema::{Action, AddressMove, Grade, MoveDoubt, ReallyChanges};
 use indexmap::IndexSet;
 use json_diff::sort::Order;
 use std::cell::OnceCell;
+use std::collections::BTreeSet;
 
 /// The most properties that a set names as still updated.
 const MAX_REMAINING: usize = 20;
@@ -57,13 +58,17 @@ impl Decider<'_> {
     fn add_doubts(&mut self, hoped: &NextPlan) {
         let mut list_doubts = vec![None; self.wholes.len()];
         let list = |object: usize| self.objects.instances(object).next().unwrap_or(object);
+        let saving_lists = self.saving_lists(&list);
         for (object, slot) in self.matching.pairs() {
             let is_shift = self.kind(object, slot.change) == MoveKind::Shift;
             if is_shift && hoped.kept[slot.change].is_none() {
                 self.matching.remove(object);
                 continue;
             }
-            let doubt = slot.doubt.or_else(|| self.blocks.obstacle(object, slot.change));
+            let is_cleared =
+                slot.doubt == Some(MoveDoubt::DestroysOther) && saving_lists.contains(&list(object));
+            let own_doubt = if is_cleared { None } else { slot.doubt };
+            let doubt = own_doubt.or_else(|| self.blocks.obstacle(object, slot.change));
             self.matching.pair(object, Counterpart { doubt, ..slot });
             if is_shift && doubt.is_some() {
                 list_doubts[list(object)] = doubt;
@@ -74,6 +79,27 @@ impl Decider<'_> {
                 self.matching.pair(object, Counterpart { doubt: list_doubts[list(object)], ..slot });
             }
         }
+    }
+
+    /// The lists whose shifts keep a deleted object and displace none, as after an insertion among keys that contain an index.
+    fn saving_lists(&self, list_of: &dyn Fn(usize) -> usize) -> BTreeSet<usize> {
+        let (mut saving, mut displacing) = (BTreeSet::new(), BTreeSet::new());
+        for (object, slot) in self.matching.pairs() {
+            if self.objects.action(object) == Some(Action::Delete)
+                && self.kind(object, slot.change) == MoveKind::Shift
+            {
+                saving.insert(list_of(object));
+            }
+
+            let is_vacant = self.objects.action(slot.change) == Some(Action::Create)
+                || self.matching.later[slot.change].is_some();
+            if !is_vacant {
+                displacing.insert(list_of(object));
+            }
+        }
+
+        saving.retain(|list| !displacing.contains(list));
+        saving
     }
 
     /// Widens the moves that keep their object. Any other pair moves along with its module, becomes a candidate or is dropped.

@@ -113,7 +113,9 @@ pub fn is_computed(
         return difference.consequence.is_some() || !(written.has_attribute(&path.0) || is_inside_argument);
     }
 
-    change.stated_action() != Some(Action::Update)
+    let is_in_security_rule =
+        is_supplied.is_none() && path.0.len() > 2 && reviewed.knowledge().security_sensitive(path).is_some();
+    (change.stated_action() != Some(Action::Update) && !is_in_security_rule)
         || difference.is_property_in(&ATTRIBUTES.identities)
         || is_derived(&difference.property())
         || facts.is_some_and(|facts| facts.is_read_only(path))

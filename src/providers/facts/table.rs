@@ -166,6 +166,11 @@ impl TypeFacts {
         self.root.along(path).last().flatten().is_some_and(|attribute| attribute.is(Trait::Required))
     }
 
+    pub fn has_nonempty_default(&self, path: &Path) -> bool {
+        let attribute = self.root.along(path).last().flatten();
+        attribute.and_then(|attribute| attribute.default.as_deref()).is_some_and(|json| json != "\"\"")
+    }
+
     /// Whether the provider may supply this JSON if the configuration omits the attribute. True if the facts do not list it.
     pub fn may_supply(&self, path: &Path, json: &str) -> bool {
         let Some(attribute) = self.root.along(path).last().flatten().filter(|_| !self.is_partial) else {

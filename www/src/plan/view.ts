@@ -24,7 +24,7 @@ export function planView(
   result: Result & { plan: PlanResult },
   warnings: View,
 ): View {
-  const { summary, causes, size } = result.plan;
+  const { summary, risk, causes, size } = result.plan;
   const { list } = plan;
   const { sincePrevious, detail } = result;
   const previous =
@@ -35,7 +35,9 @@ export function planView(
     ${sincePrevious.summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
   </div>`;
   const alerts = summary.alerts.filter(({ kind }) => kind !== "avoidable");
-  const content = html`<h2>${causes || headline(summary)}</h2> ${causes && html`<p class="note totals">${headline(summary)}</p>`}
+  const hasRisk = risk.length > 0;
+  const content = html`<h2>${hasRisk ? breakableText(risk) : headline(summary)}</h2>
+    ${showIf(hasRisk, html`<p class="note totals">${headline(summary)}</p>`)} ${causes && html`<p class="note causes">${causes}</p>`}
     ${alerts.map(alertView)} ${previous}`;
   const resources =
     list &&

@@ -176,6 +176,7 @@ export class Listing {
         ? groupView(group, {
             tool,
             isQuestion: this.#isQuestion,
+            isReview: !this.#isQuestion,
             listsAll: true,
             withAllCode: group.roots.length === 1,
           })

@@ -14,7 +14,8 @@ import { pairVerdict } from "#package/view/pair/verdict.js";
 import { changeView } from "#package/view/plan/change.js";
 import { shownDiagnostics } from "#package/view/plan/fragment.js";
 import { isListed } from "#package/view/plan/outline.js";
-import { planSummary } from "#package/view/plan/summary.js";
+import { riskView } from "#package/view/plan/risk-view.js";
+import { isCompletePlan, planSummary } from "#package/view/plan/summary.js";
 import { traceLines } from "#package/view/plan/trace.js";
 import { valueRow } from "#package/view/values/attribute.js";
 import { foldedRows } from "#package/view/values/attributes.js";
@@ -84,6 +85,7 @@ export class Presenter {
     const all = withOthers(report);
     const plan = {
       summary: planSummary(report),
+      risk: riskView(report.resources, isCompletePlan(report)).headline,
       causes: this.listing?.causes ?? "",
       counts: report.summary,
       size: report.resources.filter(isListed).length + report.drift.length + report.outputs.length,

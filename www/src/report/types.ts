@@ -117,6 +117,8 @@ export interface PlanResult {
   summary: PlanSummary;
   /** For example "3 causes explain 27 replacements". May be empty. */
   causes: string;
+  /** The worst risk, as in a comment's title. May be empty. */
+  risk: RichText;
   /** The `summary` field of the report, for the verdict event. */
   counts: Summary;
   /** The number of changes, drift entries and outputs. */

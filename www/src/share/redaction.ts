@@ -196,7 +196,8 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     })),
     parents: resource.parents.map(link),
     avoidedByMoves: resource.avoidedByMoves,
-    securityChanges: resource.securityChanges.map(({ path, mayWeaken }) => ({
+    securityChanges: resource.securityChanges.map(({ path, mayWeaken, isNew }) => ({
+      ...(isNew && { isNew }),
       path: names.path(path),
       mayWeaken,
       grants: [],
