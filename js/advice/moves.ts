@@ -54,7 +54,12 @@ export const MOVES = {
         `${isInsertion ? "Add new elements at the end of the list, or move" : "Move"} each object to its new index in the state.`,
         destroyed.length > 0 && `The former ${codeList(destroyed)} will then be destroyed.`,
       ),
-      cost: "The commands change the state immediately. Using `for_each` instead of `count` prevents such shifts.",
+      cost: sentences(
+        "The commands change the state immediately.",
+        target.address.endsWith('"]')
+          ? "Keys without an index prevent such shifts."
+          : "Using `for_each` instead of `count` prevents such shifts.",
+      ),
       snippets: tool.moveInState?.(target, moves),
     }),
 } satisfies Partial<Templates>;

@@ -14,6 +14,7 @@ import { liveValues } from "../bridge/live-values.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
 import type { PairRow } from "../bridge/rows.js";
+import { isSameData } from "../bridge/same-data.js";
 import { comparisonOf } from "../lazy/reports.js";
 import type { JsonInput, Options } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
@@ -37,9 +38,11 @@ export function compareDocuments(
 ): Comparison {
   const ignored = { depth: 1, has: (steps: readonly Step[]) => isIgnored(steps, options) };
   const live = liveValues(options);
-  const isData = live.replacer === undefined && isPlainObject(old) && isPlainData(old);
+  const mayBeData = live.replacer === undefined && isPlainObject(old);
+  const isSame = mayBeData && isSameData(old, now);
+  const isData = mayBeData && (isSame || isPlainData(old));
   const oldText = isData ? JSON.stringify(old) : encodedSide(old, "old", live, ignored);
-  const newText = encodedSide(now, "new", live, ignored);
+  const newText = isSame ? oldText : encodedSide(now, "new", live, ignored);
   const given = checkedOptions(options, false, live);
   const [isOldObject, isNewObject] = [isObjectInput(old), isObjectInput(now)];
   const compared = () =>

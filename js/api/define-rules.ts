@@ -41,12 +41,27 @@ type SpelledRules<Word extends string> = Readonly<
  * const rules = defineRules({ topic: { partitions: ["integer", "increase-only"] } });
  * ```
  *
+ * It calls `console.warn`, once per message, if `ignore` cancels a rule that forces replacement.
+ *
  * @throws RuleError if a rule is invalid.
  */
 export function defineRules<Rules extends RuleSet | string | Uint8Array, Word extends string = string>(
   rules: Rules & (SpelledRules<Word> | string | ArrayBufferView),
 ): Rules {
-  const errors = checkRules(rules).filter(({ severity }) => severity === "error");
+  const diagnostics = checkRules(rules);
+  const errors = diagnostics.filter(({ severity }) => severity === "error");
   if (errors.length > 0) throw new RuleError(errors);
+
+  for (const { code, message } of diagnostics) {
+    if (code === "ignored-cost") warnOnce(message);
+  }
   return rules;
+}
+
+const warnings = /* @__PURE__ */ new Set<string>();
+
+/** A provider rarely reads `diagnostics`, and this mistake hides every replacement. */
+function warnOnce(message: string): void {
+  if (!warnings.has(message)) console.warn(`whyreplace: ${message}`);
+  warnings.add(message);
 }

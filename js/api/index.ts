@@ -140,6 +140,7 @@ export type {
   Options,
   PlanOptions,
   RuleSet,
+  RulesFor,
   RuleWord,
   Words,
 } from "../model/options.js";

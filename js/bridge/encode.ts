@@ -198,7 +198,7 @@ function idKeys(value: unknown, ...inherited: string[]): string[] {
 }
 
 /** The recursion limit of the plain-data check. */
-const LEVELS = 50;
+export const LEVELS = 50;
 
 /** Whether a value is plain JSON data, which the much faster `JSON.stringify` can serialize. */
 export const isPlainData = (value: unknown): boolean => isData(value, LEVELS);
@@ -221,7 +221,7 @@ function isData(value: unknown, levels: number): boolean {
   }
 }
 
-function isPlain(value: object): boolean {
+export function isPlain(value: object): boolean {
   const prototype = Object.getPrototypeOf(value) as object | null;
   return prototype === Object.prototype || prototype === Array.prototype || prototype === null;
 }

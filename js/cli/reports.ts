@@ -98,7 +98,7 @@ async function pairOptions({ pair, extra }: Request, { rules, facts }: PlanOptio
     ...pair,
     ...files,
     rules,
-    facts: facts && withInference(facts, { onlyMasks: rules !== undefined }),
+    facts: facts && withInference(facts),
   };
 }
 

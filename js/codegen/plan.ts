@@ -46,16 +46,23 @@ interface OpenRule {
 /** A path's relation to its ancestors. */
 interface Reached extends Pick<Surroundings, "last"> {
   isInKeyedElement: boolean;
+  inheritedCost: Cost | null;
 }
 
 const forcesReplace = isOneOf("immutable", "increase-only", "decrease-only");
 const WIDENED = "also replaces on nearby changes that cannot be told apart";
 
+const UNORDERED = "its values are not ordered, so a change in either direction replaces";
+
+/** Generated code orders only numbers. Sizes normalize to numbers, but times and versions do not. */
+const isSize = isOneOf("quantity", "byte-size", "size-unit");
+const hasOwnOrder = isOneOf("duration", "iso8601-duration", "timestamp", "time-of-day", "semver");
+
 /** Plans a normalizer from the keywords that the language supports. */
 export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) => boolean): NormalizerPlan {
   const omissions = new Map<string, Omission>();
   const open = rules.map((rule): OpenRule => ({ rule, ahead: rule.steps, isPartial: false }));
-  const root = nodeOf(open, { last: null, isInKeyedElement: false });
+  const root = nodeOf(open, { last: null, isInKeyedElement: false, inheritedCost: null });
   return { root, omissions: [...omissions.values()] };
 
   function nodeOf(matching: readonly OpenRule[], reached: Reached): RuleNode {
@@ -69,7 +76,9 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
     const inside = (last: PatternStep) => {
       const rules = further.flatMap((open) => advance(open, last, equality));
       const isInKeyedElement = reached.isInKeyedElement || equality.some(isOneOf("keyed"));
-      return rules.length === 0 ? null : nodeOf(rules, { last, isInKeyedElement });
+      return rules.length === 0
+        ? null
+        : nodeOf(rules, { last, isInKeyedElement, inheritedCost: cost ?? reached.inheritedCost });
     };
     const named = <Name>(steps: PatternStep[], nameOf: (step: PatternStep) => Name) =>
       new Map(steps.map((step) => [nameOf(step), inside(step) as RuleNode]));
@@ -77,8 +86,20 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
     const hidden = left.some(isEmbedding) ? further.filter(({ rule }) => rule.terms.some(forcesReplace)) : [];
     for (const { rule } of hidden) omit(rule, rule.terms.filter(forcesReplace), WIDENED);
     const cost = costOf(here);
+
+    const hasDirection = (cost ?? reached.inheritedCost)?.endsWith("-only");
+    const unordered = hasDirection
+      ? [...equality.filter(hasOwnOrder), ...left.filter((term) => hasOwnOrder(term) || isSize(term))]
+      : [];
+    for (const { rule } of here)
+      omit(
+        rule,
+        rule.terms.filter((term) => unordered.includes(term)),
+        UNORDERED,
+      );
+
     return {
-      cost: hidden.length > 0 ? "immutable" : cost,
+      cost: hidden.length + unordered.length > 0 ? "immutable" : cost,
       flags: flagsOf(here, reached),
       scope: scope.taken,
       equality,

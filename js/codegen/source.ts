@@ -49,7 +49,8 @@ export function normalizerIn(language: Language, material: Material): string {
     used.filter((source) => !isFunction(source)),
   ];
   const opening = head.flatMap((lines) => (lines.length === 0 ? [] : lines.join("\n"))).join("\n\n");
-  return `${[opening, ...own, ...used.filter(isFunction), ...test].join(language.gap)}\n`;
+  const divider = `${language.comment} Helpers. They do not depend on your keys.`;
+  return `${[opening, ...own, divider, ...used.filter(isFunction), ...test].join(language.gap)}\n`;
 }
 
 /** Plans the rules together with the options that take paths. */

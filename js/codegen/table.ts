@@ -152,6 +152,7 @@ export function treeTable(
     put("keyed", !isSet && keyed && value(keyed.arguments.map(String)));
     if (terms.some(isOneOf("json"))) features.add("json");
     if (terms.some(isAbsence)) features.add("absence");
+    if (terms.some((term) => isAbsence(term) || term.name === "empty-is-missing")) features.add("unset");
   }
 }
 
@@ -177,9 +178,10 @@ function isSimple(node: RuleNode): boolean {
   const { cost, scope, equality, options } = node;
   const needsWalk = (term: Term) =>
     isRelation(term) || isAbsence(term) || isReshaping(term) || term.name === "keyed";
+  const isPositional = !equality.some(isOrder) && !scope?.some(isOneOf("computed"));
   return (
     isLeaf(node) &&
-    !cost?.endsWith("-only") &&
+    (isPositional || !cost?.endsWith("-only")) &&
     (scope ?? []).every((term) => isIgnore(term) || isOneOf("computed", "ignore-remote")(term)) &&
     !equality.some(needsWalk) &&
     !options.some(isOneOf("ignoreChanges"))
@@ -199,9 +201,20 @@ export function flatTable(language: Language, root: RuleNode, hasUnique: boolean
     return names.length > 0 ? [list(name, names)] : [];
   };
   const constants = [
+    `${language.comment} A key that is not listed updates in place.`,
     list(
       "IMMUTABLE",
       namesWith(({ cost, options }) => cost === "immutable" || options.length > 0),
+    ),
+    ...ifUsed(
+      "INCREASE_ONLY",
+      "increase",
+      namesWith(({ cost }) => cost === "increase-only"),
+    ),
+    ...ifUsed(
+      "DECREASE_ONLY",
+      "decrease",
+      namesWith(({ cost }) => cost === "decrease-only"),
     ),
     ...ifUsed(
       "UNIQUE",
@@ -214,7 +227,7 @@ export function flatTable(language: Language, root: RuleNode, hasUnique: boolean
       namesWith(({ flags }) => flags?.some(isOneOf("stable"))),
     ),
     ...ifUsed(
-      "COMPUTED",
+      "SET_BY_SERVICE",
       "computed",
       namesWith(({ scope }) => scope?.some(isOneOf("computed"))),
     ),
@@ -229,6 +242,7 @@ export function flatTable(language: Language, root: RuleNode, hasUnique: boolean
     return equality.length > 0 ? language.member(name) + formCode(language, sortedLast) : [];
   });
   if (forms.length > 0) features.add("form");
+  if (features.has("increase") || features.has("decrease")) features.add("direction");
   return { features, constants, slots: { TABLE: indented(language, objectCode(language, forms)) } };
 }
 

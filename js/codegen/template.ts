@@ -20,6 +20,11 @@ export type Feature =
   | "order"
   /** `increase-only` or `decrease-only`. */
   | "direction"
+  /** A flat module's lists of properties with those costs. */
+  | "increase"
+  | "decrease"
+  /** A normalizer that makes a value equal to a missing one. */
+  | "unset"
   /** A cost below a top-level property. */
   | "innerCost"
   /** A cost that depends on the values. */

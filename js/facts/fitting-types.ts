@@ -1,7 +1,7 @@
 // Finds the types that a whole document can have. The spelling of its keys selects the tool: `function_name` is Terraform's,
 // `memorySize` Pulumi's and `MemorySize` CloudFormation's.
 
-import type { ProviderFacts } from "./lookup.js";
+import { inferableLines, type ProviderFacts } from "./lookup.js";
 import { schemaLine } from "./schema-line.js";
 
 interface Attribute {
@@ -75,12 +75,12 @@ const requiredCount = ({ attributes }: Candidate): number =>
   attributes.filter((each) => each.isRequired).length;
 
 /** Parses only the lines that mention every key. */
-function candidatesFor({ tables, schemas }: ProviderFacts, keys: readonly string[]): Candidate[] {
+function candidatesFor(facts: ProviderFacts, keys: readonly string[]): Candidate[] {
   if (keys.every((key) => /^[A-Z]/.test(key))) {
-    const lines = schemas.split("\n").filter((line) => keys.every((key) => line.includes(key)));
+    const lines = facts.schemas.split("\n").filter((line) => keys.every((key) => line.includes(key)));
     return lines.map(cloudFormationCandidate);
   }
-  const lines = Object.values(tables).flatMap((table) => table.split("\n"));
+  const lines = inferableLines(facts);
   const entries = new Map(lines.map((line) => line.split("\t") as [string, string | undefined]));
   // Single words are spelled alike in Pulumi, which only adds its renamed attributes.
   const ofTerraform = terraformCandidates(entries, keys);

@@ -58,7 +58,7 @@ export const factLookup = (facts: ProviderFacts) => ({
   fittingTypes: facts.fittingTypes,
   maskingTypes: facts.maskingTypes,
   inferType(names: string): string | undefined {
-    const infer = inferences.get(facts) ?? typeInference(Object.values(facts.tables).flatMap(linesOf));
+    const infer = inferences.get(facts) ?? typeInference(inferableLines(facts));
     inferences.set(facts, infer);
     return infer(names.split("\n"));
   },
@@ -74,7 +74,7 @@ function cachedEntry(facts: ProviderFacts, type: string): string | undefined {
 /** Searches the text, because a plan has few types, and indexing all of them would take longer. */
 function entryOf({ tables, schemas }: ProviderFacts, type: string): string | undefined {
   if (/[\t\n|]/.test(type)) return undefined;
-  const schema = lineStarting(schemas, `${type}|`);
+  const schema = lineStarting(schemas, `${type}|`) ?? sourceSchema(schemas, type);
   if (schema !== undefined) return `${CLOUDFORMATION}\t${schemaEntry(schema)}`;
   for (const [source, table] of Object.entries(tables)) {
     const line = lineStarting(table, `${type}\t`);
@@ -82,6 +82,24 @@ function entryOf({ tables, schemas }: ProviderFacts, type: string): string | und
   }
   return undefined;
 }
+
+/** The schema from which a type such as `aws-native:ec2:Vpc` or `awscc_ec2_vpc` is generated. */
+function sourceSchema(schemas: string, type: string): string | undefined {
+  const [, service, name] = /^(?:aws-native:|awscc_)([a-z\d]+)[:_](\w+)$/.exec(type) ?? [];
+  if (name === undefined) return undefined;
+  return new RegExp(`^AWS::${service}::${name.replaceAll("_", "")}\\|.*`, "im").exec(schemas)?.[0];
+}
+
+/** Custom resources often have the keys of these providers' types, so their facts apply only to a stated type. */
+const NEVER_INFERRED = /^(?:docker|random|tls) /;
+
+/**
+ * The lines of the types that may be inferred from keys.
+ *
+ * @internal
+ */
+export const inferableLines = ({ tables }: ProviderFacts): string[] =>
+  Object.entries(tables).flatMap(([source, table]) => (NEVER_INFERRED.test(source) ? [] : linesOf(table)));
 
 function lineStarting(table: string, prefix: string): string | undefined {
   const start = table.startsWith(prefix) ? 0 : table.indexOf(`\n${prefix}`) + 1;

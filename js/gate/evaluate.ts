@@ -10,7 +10,9 @@ import { type AppliedApprovals, applyApprovals } from "./approvals.js";
 import { aboutReplacements, meets } from "./conditions.js";
 import { malformedPattern } from "./malformed.js";
 import {
+  foreignRules,
   type GateRequest,
+  isInferredReplacement,
   isOnlyLikely,
   reason,
   skippedWrapper,
@@ -97,6 +99,7 @@ function evaluate(report: Report, request: GateRequest): GateResult {
       ...unlistedDependents(report, request),
       ...uncheckedUpdates(report, gated, request),
       ...skippedWrapper(report, request),
+      ...foreignRules(report, request),
     );
   const reasons = [...failures, ...obstacles];
   return {
@@ -152,7 +155,12 @@ function unusedPatterns(report: Report, { only = [], except = [], name }: GateRe
 /** The user's rules decide the gate, even if they leave the verdict open. */
 function assumedUpdate(report: Report, { failOn, name }: GateRequest): GateWarning[] {
   const condition = aboutReplacements(failOn);
-  const isOpen = !isPlan(report) && report.conclusion.expected.verdict === "update-or-replace";
+  if (isPlan(report)) return [];
+
+  const { expected, inferred } = report.conclusion;
+  const restsOnInference = inferred !== undefined && expected.verdict === "likely-update";
+  const isOpen =
+    expected.verdict === "update-or-replace" || restsOnInference || isInferredReplacement(report);
   if (!isOpen || !hasRules(report) || condition === undefined) return [];
   const message = `${name("failOn", condition)} assumes an update, because no rule marks a changed key as immutable.`;
   return [{ code: "assumed-update", message }];

@@ -78,8 +78,27 @@ export const isOnlyLikely = (report: Report, failOn: readonly GateCondition[]): 
   aboutReplacements(failOn) !== undefined &&
   !hasRules(report) &&
   !isPlan(report) &&
-  report.conclusion.inferred === undefined &&
+  !isInferredReplacement(report) &&
   report.conclusion.expected.verdict === "likely-replace";
+
+/** Whether the types that the keys fit make a replacement likely. */
+export function isInferredReplacement(report: Report): boolean {
+  if (isPlan(report)) return false;
+
+  const { inferred, candidates, expected } = report.conclusion;
+  return (inferred ?? candidates) !== undefined && expected.verdict === "likely-replace";
+}
+
+/** Rules that classify no key of the documents cannot overrule a likely replacement. */
+export function foreignRules(report: Report, { failOn, name }: GateRequest): GateReason[] {
+  const condition = aboutReplacements(failOn);
+  if (condition === undefined || isPlan(report) || !hasRules(report) || report.verdict.action !== "update")
+    return [];
+  if (report.coverage.hasCostRules || !isInferredReplacement(report)) return [];
+
+  const message = `${name("failOn", condition)} cannot decide, because a replacement is likely, and no rule classifies a key of these documents.`;
+  return [reason("unknown-cost", message)];
+}
 
 const isUpdate = (resource: Resource): boolean => happensTo(resource).action === "update";
 

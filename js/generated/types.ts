@@ -250,7 +250,7 @@ reasons: Array<KeyReason>,
  */
 fix: PairFix | null, 
 /**
- * The type that the CLI or the page has inferred from the keys, and its facts. Only this conclusion assumes it.
+ * The type that the CLI or the page has inferred from the keys, and its facts. `plain` and `verdict` do not assume it.
  */
 inferred?: Coverage, 
 /**
@@ -452,7 +452,11 @@ context?: Array<ElementContext>,
 /**
  * The elements that move, if the row stands for the order of a list.
  */
-moves?: Array<ElementMove>, };
+moves?: Array<ElementMove>, 
+/**
+ * For two documents as written, under the stated or inferred type. Absent in a plan, and if the row is ignored.
+ */
+effect?: RowEffect, };
 
 /**
  * An edit that sets attributes to their values in state.
@@ -856,7 +860,12 @@ detail: string, };
 /**
  * How a provider fact applies to a key.
  */
-export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded" | "live-only" | "zero-value" | "omitted-from-set" | "other-format" | "unmatched" | "unaligned" | "embedded-mismatch";
+export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded" | "live-only" | "zero-value" | "omitted-from-set" | "other-format" | "unmatched" | "unaligned" | "deleted" | "embedded-mismatch";
+
+/**
+ * A well-known mistake with a key, from the provider knowledge base.
+ */
+export type KnownTrap = { path: string, reason: string, remedy: string, };
 
 /**
  * Limits of a comparison.
@@ -1018,6 +1027,14 @@ unavoidable: Array<string>,
  * The other paths that still differ.
  */
 remaining: Array<string>, 
+/**
+ * The known mistakes that the changed keys suggest.
+ */
+traps?: Array<KnownTrap>, 
+/**
+ * The data that a replacement can delete, if a key forces one and the type is known to be stateful.
+ */
+loses?: string, 
 /**
  * The expected action after all edits.
  */
@@ -1363,6 +1380,15 @@ causedBy: CausedBy | null,
  * The request that an update would send, if any.
  */
 updateBody: UpdateBody | null, };
+
+/**
+ * What a row alone would do to the resource.
+ */
+export type RowEffect = { verdict: PredictedVerdict, 
+/**
+ * "possible" if it depends on an unknown or sensitive value.
+ */
+certainty: Certainty, };
 
 /**
  * A security setting or safeguard that is set or changed. Reports rank by it; it is not a security assessment.

@@ -116,3 +116,16 @@ export interface Options {
 
 /** The options that apply to a plan. All others apply only to a single resource. */
 export type PlanOptions = Pick<Options, "rules" | "facts" | "reveal" | "limits" | "replacer">;
+
+/**
+ * The rules for one resource type, whose paths must start with a key of `Props`. Use it with `satisfies`:
+ *
+ * ```ts
+ * const topic = { name: "immutable", "network.cidr": "cidr" } satisfies RulesFor<TopicProps>;
+ * ```
+ */
+export type RulesFor<Props> = { readonly [Path in FirstStep<Props>]?: Words } & {
+  readonly [Path in `${FirstStep<Props>}${"." | "["}${string}` | `[${string}`]: Words;
+};
+
+type FirstStep<Props> = (Props extends unknown ? keyof Props & string : never) | "*" | "__provider";

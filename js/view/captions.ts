@@ -34,8 +34,13 @@ export const actionCaption = (heading: ResourceHeading): string =>
   [heading.label, dataLossCaption(heading)].filter(Boolean).join(", ");
 
 /** The marker of an attribute that forces replacement. */
-export const forcingCaption = (isPossible = false): string =>
-  isPossible ? "may force replacement" : "forces replacement";
+export function forcingCaption({
+  isPossible,
+  isLikely,
+}: Pick<AttributeView, "isPossible" | "isLikely">): string {
+  if (isPossible) return "may force replacement";
+  return isLikely ? "likely forces replacement" : "forces replacement";
+}
 
 /** Returns the resources whose impact an alert already describes. */
 export const alertedResources = ({ alerts }: PlanSummary): ReadonlySet<number> =>

@@ -302,6 +302,8 @@ export interface AttributeView {
   forcesReplacement: boolean;
   /** Set if the replacement that the attribute forces is only possible. */
   isPossible?: boolean;
+  /** Set if that replacement rests on an assumption, such as an inferred type. */
+  isLikely?: boolean;
   /** Set for a security setting or a safeguard. */
   security?: Omit<SecurityChange, "path">;
   /** The diagnosis, such as "Type mismatch" or "Changed". */
@@ -427,8 +429,10 @@ export interface PairVerdict {
 }
 
 export interface PairFixSection {
-  /** "Fix", "If unintended" or "If intended". */
+  /** For example "Fix", "If unintended" or "If intended". */
   label: string;
+  /** Set if the real fix is to normalize in the provider. */
+  isWorkaround?: boolean;
   text: RichText;
   /** One line for each key. */
   edits: Truncated<RichText>;

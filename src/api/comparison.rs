@@ -1,10 +1,11 @@
 //! A comparison retains its input to compute details lazily and to reevaluate with other rules.
 
 use crate::advice::PlanAdvice;
+use crate::conclusion::ComparedPair;
 use crate::diff::decide::Documents;
 use crate::explain::SecretTexts;
 use crate::plan::PlanSet;
-use crate::report::{Redact, Redacted, ReviewedPair, ReviewedResource};
+use crate::report::{Redact, Redacted, ReviewedResource};
 use crate::schema::{Diagnostic, Report};
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -22,16 +23,25 @@ pub struct Comparison {
 
 /// The data from which report details are computed lazily.
 pub(super) enum ReviewedContent {
-    Pair(Box<ReviewedPair>),
+    Pair(Box<ComparedPair>),
     Plan(PlanSet),
     /// Keeps the documents if only an auxiliary input is invalid, so that they can be reevaluated.
     Refused(Vec<Diagnostic>, Option<Documents>),
 }
 
 impl ReviewedContent {
+    /// As [`resource`](Self::resource), but never under an inferred type.
+    pub(super) fn stated_resource(&self, id: u32) -> Option<Rc<ReviewedResource>> {
+        match self {
+            ReviewedContent::Pair(pair) if id == 0 => Some(pair.stated.resource()),
+            _ => self.resource(id),
+        }
+    }
+
+    /// The resource whose differences a report shows.
     pub(super) fn resource(&self, id: u32) -> Option<Rc<ReviewedResource>> {
         match self {
-            ReviewedContent::Pair(pair) if id == 0 => Some(pair.resource()),
+            ReviewedContent::Pair(pair) if id == 0 => Some(pair.shown().resource()),
             ReviewedContent::Plan(plans) => plans.locate(id).and_then(|(plan, id)| plan.resource(id)),
             _ => None,
         }

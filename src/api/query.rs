@@ -2,11 +2,11 @@
 
 use super::comparison::{Comparison, ReviewedContent};
 use crate::advice::{Advice, PlanAdvice, pair};
-use crate::conclusion::{TypeInference, differences_of, infer_type, predict, under_inferred_type};
+use crate::conclusion::{PairDifferences, add_effects, differences_of, predict};
 use crate::impact::assess;
 use crate::model::Section;
 use crate::plan::ReviewedPlan;
-use crate::report::{FindingFilter, Redact, ReviewedPair, ReviewedResource, coverage};
+use crate::report::{FindingFilter, Redact, ReviewedResource, coverage};
 use crate::rules::WrittenRule;
 use crate::schema::{
     Affects, ChangedProperty, Conclusion, Coverage, Diagnostic, DiffRow, Finding, FindingDetail, Group,
@@ -23,7 +23,7 @@ impl Comparison {
     /// Returns what rules and provider facts know about the differences of two documents, or of a resource in a diff log.
     pub fn coverage(&self, resource: u32) -> Coverage {
         self.content.read(|content| match content {
-            ReviewedContent::Pair(pair) => pair.coverage(),
+            ReviewedContent::Pair(pair) => pair.stated.coverage(),
             _ => {
                 content.resource(resource).map(|resource| coverage(&resource, None, None)).unwrap_or_default()
             }
@@ -33,11 +33,13 @@ impl Comparison {
     /// Returns the verdict on two documents, or on a resource in a diff log, with its reasons and a fix.
     pub fn conclusion(&self, resource: u32) -> Conclusion {
         self.content.read(|content| match content {
-            ReviewedContent::Pair(pair) => conclude_pair(pair),
+            ReviewedContent::Pair(pair) => {
+                pair.with_assumption(conclude(&pair.differences(&pair.shown().resource())))
+            }
             ReviewedContent::Refused(..) => Conclusion::unread(),
             ReviewedContent::Plan(_) => content
                 .resource(resource)
-                .map(|each| conclude(&each, &each.resource(), None))
+                .map(|each| conclude(&differences_of(&each, &each.resource(), None)))
                 .unwrap_or_default(),
         })
     }
@@ -45,10 +47,7 @@ impl Comparison {
     /// Returns the new document with the conclusion's fix applied. It has the new document's own secrets, but none from the old one.
     pub fn corrected_new(&self) -> Option<String> {
         self.content.read_own_input(|content| match content {
-            ReviewedContent::Pair(pair) => match infer_type(pair) {
-                TypeInference::One(typed) => pair::corrected_new(&typed),
-                _ => pair::corrected_new(pair),
-            },
+            ReviewedContent::Pair(pair) => pair::corrected_new(pair.shown()),
             _ => None,
         })
     }
@@ -56,7 +55,7 @@ impl Comparison {
     /// Returns the rules that provider facts add for two documents.
     pub fn fact_rules(&self) -> Vec<WrittenRule> {
         self.content.read(|content| match content {
-            ReviewedContent::Pair(pair) => pair.fact_rules(),
+            ReviewedContent::Pair(pair) => pair.stated.fact_rules(),
             _ => Vec::new(),
         })
     }
@@ -128,7 +127,7 @@ impl Comparison {
             ReviewedContent::Pair(pair) => {
                 let is_unchanged =
                     |resource: &Resource| resource.happens.is_none() && resource.is_unchanged();
-                !pair.resource().has_three_sides()
+                !pair.stated.resource().has_three_sides()
                     && self.overview.resources.get(resource as usize).is_some_and(is_unchanged)
             }
             ReviewedContent::Refused(..) => false,
@@ -138,7 +137,7 @@ impl Comparison {
     /// Computes the diagnostics for the documents, rules and options.
     pub fn diagnostics(&self) -> Vec<Diagnostic> {
         self.content.read(|content| match content {
-            ReviewedContent::Pair(pair) => pair.diagnostics(),
+            ReviewedContent::Pair(pair) => pair.stated.diagnostics(),
             ReviewedContent::Plan(plan) => plan.diagnostics(),
             ReviewedContent::Refused(diagnostics, _) => diagnostics.clone(),
         })
@@ -148,7 +147,7 @@ impl Comparison {
     pub fn suggested(&self, resource: u32) -> Option<SuggestedOutcomes> {
         self.content.read(|content| match content {
             ReviewedContent::Plan(plans) => plans.locate(resource).and_then(|(plan, id)| plan.suggested(id)),
-            _ => content.resource(resource).map(|resource| resource.suggested()),
+            _ => content.stated_resource(resource).map(|resource| resource.suggested()),
         })
     }
 
@@ -164,10 +163,19 @@ impl Comparison {
 
     /// Computes the rows of a resource's diff; empty for an unknown ID.
     pub fn rows(&self, resource: u32) -> Vec<DiffRow> {
-        match self.read_plan(resource, |plan, id| Some(plan.rows(id))) {
-            Some(rows) => rows,
-            None => self.read(resource, ReviewedResource::pair_rows),
+        if let Some(rows) = self.read_plan(resource, |plan, id| Some(plan.rows(id))) {
+            return rows;
         }
+
+        self.content.read(|content| {
+            let (ReviewedContent::Pair(pair), Some(reviewed)) = (content, content.resource(resource)) else {
+                return Vec::new();
+            };
+            let differences = pair.differences(&reviewed);
+            let mut rows = reviewed.pair_rows();
+            add_effects(&mut rows, &differences, &predict(&differences).expected);
+            rows
+        })
     }
 
     fn findings_where(&self, resource: u32, is_wanted: FindingFilter) -> Vec<Finding> {
@@ -179,7 +187,9 @@ impl Comparison {
 
     /// Returns the top-level properties that require an update or replacement.
     pub fn changed_properties(&self, resource: u32) -> Vec<ChangedProperty> {
-        self.read(resource, ReviewedResource::changed_properties)
+        self.content.read(|content| {
+            content.stated_resource(resource).map(|each| each.changed_properties()).unwrap_or_default()
+        })
     }
 
     /// Returns the lists and maps whose findings share one cause, such as reordering.
@@ -209,7 +219,9 @@ impl Comparison {
 
     /// Returns one entry per changed property, in Pulumi's detailed diff format.
     pub fn detailed_diff(&self, resource: u32) -> Vec<PropertyDiff> {
-        self.read(resource, ReviewedResource::detailed_diff)
+        self.content.read(|content| {
+            content.stated_resource(resource).map(|each| each.detailed_diff()).unwrap_or_default()
+        })
     }
 
     /// Returns the edits and events behind a plan's changes, and for each the advice for the edit as a whole.
@@ -302,17 +314,6 @@ impl Comparison {
     }
 }
 
-fn conclude_pair(pair: &ReviewedPair) -> Conclusion {
-    let of = |pair: &ReviewedPair| conclude(&pair.resource(), pair.outcome(), Some(pair));
-    match infer_type(pair) {
-        TypeInference::None => of(pair),
-        TypeInference::One(typed) => under_inferred_type(of(&typed), &typed),
-        TypeInference::Several(types) => Conclusion { candidates: Some(types), ..of(pair) },
-    }
-}
-
-/// `pair` is absent for a resource in a diff log.
-fn conclude(reviewed: &ReviewedResource, resource: &Resource, pair: Option<&ReviewedPair>) -> Conclusion {
-    let differences = differences_of(reviewed, resource, pair);
-    Conclusion { fix: pair::fix(&differences), ..predict(&differences) }
+fn conclude(differences: &PairDifferences) -> Conclusion {
+    Conclusion { fix: pair::fix(differences), ..predict(differences) }
 }

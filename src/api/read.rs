@@ -2,6 +2,7 @@
 
 use super::comparison::{Comparison, ReviewedContent};
 use crate::api::rule_sets::check_rules;
+use crate::conclusion::ComparedPair;
 use crate::diagnostics;
 use crate::diff::decide::{Documents, limits};
 use crate::explain::SecretTexts;
@@ -10,7 +11,7 @@ use crate::model::Plan;
 use crate::plan::{PlanSet, ReviewedPlan, summary};
 use crate::providers::facts::with_inferred_types;
 use crate::report::{ExtraInputs, ReviewedPair};
-use crate::schema::{DetectedFormat, Diagnostic, Format, Input, Options, Report};
+use crate::schema::{DetectedFormat, Diagnostic, Format, Input, Options, Report, Resource};
 use crate::syntax;
 use crate::tools::cloudformation::{context::TemplateContext, stack};
 use json_diff::diagnostic::{Code, Problem};
@@ -135,7 +136,9 @@ impl Comparison {
     #[must_use]
     pub fn decide(&self, extra: ExtraInputs, options: Options) -> Comparison {
         self.content.read(|content| match content {
-            ReviewedContent::Pair(pair) => Comparison::of_pair(pair.documents().clone(), extra, options),
+            ReviewedContent::Pair(pair) => {
+                Comparison::of_pair(pair.stated.documents().clone(), extra, options)
+            }
             ReviewedContent::Plan(plans) => {
                 Comparison::of_set(plans.decide(extra.rules.as_deref(), &options))
             }
@@ -195,15 +198,15 @@ impl Comparison {
             None => None,
         };
         let extra = ExtraInputs { remote: None, ..extra };
-        let pair = ReviewedPair::new(documents, extra, remote, options);
-        let resource = pair.outcome().clone();
+        let pair = ComparedPair::new(ReviewedPair::new(documents, extra, remote, options));
+        let resource = Resource { counts: pair.shown().outcome().counts, ..pair.stated.outcome().clone() };
         let report = Report {
-            identical: pair.documents().identical,
+            identical: pair.stated.documents().identical,
             summary: summary(&[&resource]),
             resources: vec![resource],
             ..Report::default()
         };
-        let secrets = Rc::clone(pair.secret_texts());
+        let secrets = Rc::clone(pair.shown().secret_texts());
         Comparison::with(report, ReviewedContent::Pair(Box::new(pair)), secrets)
     }
 

@@ -15,12 +15,15 @@ use json_diff::path::{Path, Step};
 use json_diff::sort::Order;
 use std::collections::{BTreeMap, BTreeSet};
 
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct PairDifferences<'r> {
     pub reviewed: &'r ReviewedResource,
     pub resource: &'r Resource,
     pub facts: Option<&'r AppliedFacts>,
     /// Whether the user's rules or the provider's own response say which keys force replacement.
     pub knows_costs: bool,
+    /// Whether the facts are those of an inferred type, or of the schema from which the stated type is generated.
+    pub is_type_assumed: bool,
     pub is_unaligned: bool,
     /// Whether only the part of a document that seems to be the resource is compared.
     pub is_wrapper_skipped: bool,
@@ -50,6 +53,19 @@ pub struct PairDifference<'r> {
     pub doubt: Option<KeyReasonKind>,
     /// Whether reverting it could weaken security.
     pub is_risky: bool,
+    /// Whether it forces replacement only according to a type that the keys fit.
+    pub is_assumed_to_force: bool,
+}
+
+impl PairDifference<'_> {
+    pub fn has_users_cost(&self) -> bool {
+        self.context.is_some_and(|context| context.has_users_cost())
+    }
+
+    /// Whether the replacement that it forces is only likely.
+    pub fn is_doubted(&self) -> bool {
+        self.doubt.is_some() || self.is_assumed_to_force
+    }
 }
 
 impl<'r> PairDifferences<'r> {
@@ -90,6 +106,7 @@ impl<'r> PairDifferences<'r> {
                     .filter(|_| is_by_facts)
                     .and_then(|(facts, context)| doubt(facts, &context, &members)),
                 is_risky,
+                is_assumed_to_force: false,
             });
         }
         let [in_old, mut mistyped] = [&reviewed.documents.old, &reviewed.documents.new]
@@ -107,11 +124,27 @@ impl<'r> PairDifferences<'r> {
             resource,
             facts,
             knows_costs,
+            is_type_assumed: facts.is_some_and(|applied| applied.facts.is_derived()) && !knows_costs,
             is_unaligned: has_note(Code::ShapesDiffer),
             is_wrapper_skipped: has_note(Code::WrapperSkipped),
             all,
             mistyped,
             mistyped_in_old,
+        }
+    }
+
+    /// Lets the differences at these paths force replacement, unless the user has classified them.
+    pub fn assume_forcing(&mut self, paths: &[Path]) {
+        let listed: BTreeSet<&[Step]> = paths.iter().map(|path| &path.0[..]).collect();
+        for each in self.all.iter_mut().filter(|each| !each.forces_as_written && !each.has_users_cost()) {
+            let steps = &each.assessed.path.0[..];
+            let is_inside = (1..steps.len()).any(|length| listed.contains(&steps[..length]));
+            let is_around =
+                listed.range::<&[Step], _>(steps..).next().is_some_and(|inner| inner.starts_with(steps));
+            if is_inside || is_around {
+                // Without the type's knowledge, nothing says that reverting the key is safe.
+                (each.is_assumed_to_force, each.forces_as_written, each.is_risky) = (true, true, true);
+            }
         }
     }
 

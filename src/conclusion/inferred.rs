@@ -1,52 +1,142 @@
-//! Compares two documents again under the type that their keys suggest. Only the conclusion uses the result.
+//! Combines the user's rules with the type that the keys of two documents suggest.
 
-use super::verdict::assume;
+use super::verdict::{assume, predict};
+use super::{PairDifferences, differences_of};
 use crate::providers::facts::fitting_types;
-use crate::report::{ExtraInputs, ReviewedPair};
-use crate::schema::{Action, Conclusion, Options, PredictedVerdict};
+use crate::report::{ReviewedPair, ReviewedResource};
+use crate::schema::{Action, Conclusion, Coverage, PredictedVerdict};
 use json_diff::diagnostic::Code;
+use json_diff::path::Path;
 
 const MAX_CANDIDATES: usize = 3;
 
-pub enum TypeInference {
-    None,
-    /// The same documents, compared as the only type that fits.
-    One(Box<ReviewedPair>),
-    Several(Vec<String>),
+pub struct ComparedPair {
+    /// The comparison with what the user has stated. Gates, `plain` and `verdict` use it.
+    pub stated: ReviewedPair,
+    inference: TypeInference,
 }
 
-pub fn infer_type(pair: &ReviewedPair) -> TypeInference {
+enum TypeInference {
+    None,
+    /// The same documents and rules, compared as the only type that fits.
+    Applied(Box<ReviewedPair>),
+    /// The user's cost rules match, so the resource may be their own. The type only names further keys that likely force replacement.
+    Outranked {
+        coverage: Box<Coverage>,
+        forcing: Vec<Path>,
+    },
+    /// `forcing` has the keys that force replacement in all of the types.
+    Several {
+        types: Vec<String>,
+        forcing: Vec<Path>,
+    },
+}
+
+impl ComparedPair {
+    pub fn new(stated: ReviewedPair) -> ComparedPair {
+        ComparedPair { inference: infer_type(&stated), stated }
+    }
+
+    /// The comparison whose differences a report shows.
+    pub fn shown(&self) -> &ReviewedPair {
+        match &self.inference {
+            TypeInference::Applied(typed) => typed,
+            _ => &self.stated,
+        }
+    }
+
+    /// `reviewed` is the resource of the shown comparison.
+    pub fn differences<'r>(&'r self, reviewed: &'r ReviewedResource) -> PairDifferences<'r> {
+        let mut differences = differences_of(reviewed, self.shown().outcome(), Some(self.shown()));
+        match &self.inference {
+            TypeInference::None => {}
+            TypeInference::Applied(_) => differences.is_type_assumed = true,
+            TypeInference::Outranked { forcing, .. } | TypeInference::Several { forcing, .. } => {
+                differences.assume_forcing(forcing);
+            }
+        }
+        differences
+    }
+
+    /// Names the types that a conclusion assumes.
+    pub fn with_assumption(&self, conclusion: Conclusion) -> Conclusion {
+        match &self.inference {
+            TypeInference::Applied(typed) => {
+                Conclusion { inferred: Some(typed.coverage()), with_rules: None, ..conclusion }
+            }
+            TypeInference::Outranked { coverage, .. } => {
+                Conclusion { inferred: Some(Coverage::clone(coverage)), with_rules: None, ..conclusion }
+            }
+            TypeInference::Several { types, .. } => {
+                Conclusion { candidates: Some(types.clone()), ..conclusion }
+            }
+            TypeInference::None => conclusion,
+        }
+    }
+}
+
+fn infer_type(pair: &ReviewedPair) -> TypeInference {
     let reviewed = pair.resource();
-    let options = &reviewed.decision().options;
-    let Some(lookup) = &options.facts else { return TypeInference::None };
-    if !pair.is_bare()
-        || pair.outcome().plain.action != Action::Update
-        || pair.aligned().has_note(Code::ShapesDiffer)
-    {
+    let Some(lookup) = &reviewed.decision().options.facts else { return TypeInference::None };
+    let is_changed = matches!(pair.outcome().plain.action, Action::Update | Action::Replace);
+    if !pair.is_untyped() || !is_changed || pair.aligned().has_note(Code::ShapesDiffer) {
         return TypeInference::None;
     }
-    let mut types = fitting_types(lookup, &reviewed.documents.old, &reviewed.documents.new);
-    types.truncate(MAX_CANDIDATES);
-    match types.len() {
-        0 => TypeInference::None,
-        1 => {
-            let options = Options { r#type: types.pop(), ..Options::clone(options) };
-            let typed = ReviewedPair::new(pair.documents().clone(), ExtraInputs::default(), None, options);
-            TypeInference::One(Box::new(typed))
-        }
-        _ => TypeInference::Several(types),
+
+    match &fitting_types(lookup, &reviewed.documents.old, &reviewed.documents.new)[..] {
+        [] => TypeInference::None,
+        [only] if pair.has_cost_rules() => outranked(&pair.as_type(only)),
+        [only] => TypeInference::Applied(Box::new(pair.as_type(only))),
+        several => among(pair, several),
     }
 }
 
-/// Names the assumption, and makes every verdict only likely.
-pub fn under_inferred_type(mut conclusion: Conclusion, typed: &ReviewedPair) -> Conclusion {
-    for prediction in [&mut conclusion.expected, &mut conclusion.normalized] {
-        match prediction.verdict {
-            PredictedVerdict::Replace => prediction.verdict = PredictedVerdict::LikelyReplace,
-            PredictedVerdict::Update => prediction.verdict = PredictedVerdict::LikelyUpdate,
-            PredictedVerdict::NoChange => assume(prediction),
-            _ => {}
+fn outranked(typed: &ReviewedPair) -> TypeInference {
+    let forcing = forcing_paths(typed);
+    if forcing.is_empty() {
+        return TypeInference::None;
+    }
+
+    let Coverage { r#type, source, forcing: by_facts, .. } = typed.coverage();
+    let coverage =
+        Coverage { r#type, source, forcing: by_facts, has_cost_rules: true, ..Coverage::default() };
+    TypeInference::Outranked { coverage: Box::new(coverage), forcing }
+}
+
+fn among(pair: &ReviewedPair, types: &[String]) -> TypeInference {
+    let mut forcing = forcing_paths(&pair.as_type(&types[0]));
+    for other in &types[1..] {
+        if !forcing.is_empty() {
+            let also = forcing_paths(&pair.as_type(other));
+            forcing.retain(|path| also.contains(path));
         }
     }
-    Conclusion { inferred: Some(typed.coverage()), with_rules: None, ..conclusion }
+
+    if forcing.is_empty() && pair.has_cost_rules() {
+        return TypeInference::None;
+    }
+    TypeInference::Several { types: types.iter().take(MAX_CANDIDATES).cloned().collect(), forcing }
+}
+
+/// The changed keys that force replacement according to the provider facts.
+fn forcing_paths(typed: &ReviewedPair) -> Vec<Path> {
+    let reviewed = typed.resource();
+    let differences = differences_of(&reviewed, typed.outcome(), Some(typed));
+    if predict(&differences).expected.action != Action::Replace {
+        return Vec::new();
+    }
+
+    let by_facts =
+        differences.all.iter().filter(|each| each.assessed.forces_replace && !each.has_users_cost());
+    by_facts.map(|each| each.assessed.path.clone()).collect()
+}
+
+/// Under an assumed type, no verdict is definite.
+pub fn hedge(conclusion: &mut Conclusion) {
+    for prediction in [&mut conclusion.expected, &mut conclusion.normalized] {
+        if prediction.verdict == PredictedVerdict::NoChange {
+            assume(prediction);
+        }
+        prediction.verdict = prediction.verdict.hedged();
+    }
 }

@@ -2,12 +2,14 @@
 //! facts say about it, and `verdict` predicts the outcomes.
 
 mod differences;
+mod effects;
 mod embedded;
 mod inferred;
 mod verdict;
 
 pub use differences::{PairDifference, PairDifferences, host_of};
-pub use inferred::{TypeInference, infer_type, under_inferred_type};
+pub use effects::add_effects;
+pub use inferred::ComparedPair;
 pub use verdict::predict;
 
 use crate::report::{ReviewedPair, ReviewedResource, coverage};

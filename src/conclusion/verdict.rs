@@ -2,12 +2,14 @@
 
 use super::differences::{PairDifference, PairDifferences};
 use super::embedded::embedded_mismatches;
+use super::inferred::hedge;
 use crate::input::dispatch::manifest_type;
 use crate::providers::facts::converted_type;
 use crate::schema::{
     Action, Cause, Certainty, Classification, Conclusion, Grade, KeyReason, KeyReasonKind, Outcome, PairTool,
     PredictedVerdict, Prediction, ReallyChanges,
 };
+use json_diff::json::NodeKind;
 
 type DifferenceList<'d, 'r> = Vec<&'d PairDifference<'r>>;
 
@@ -35,17 +37,26 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     }
     let documents = &differences.reviewed.documents;
     let of_manifest = || manifest_type([&documents.old, &documents.new]).map(|_| PairTool::Kubernetes);
-    let is_third = ![expected.action, normalized.action].contains(&with_rules.action);
+    let is_raised = unresolved.iter().any(|each| each.is_assumed_to_force);
+    let is_third = !is_raised && ![expected.action, normalized.action].contains(&with_rules.action);
     let mut reasons = reasons(differences);
     reasons.extend(effective.iter().flat_map(|each| embedded_mismatches(differences, each)));
-    Conclusion {
+    if expected.action == Action::Create && documents.old.kind(documents.old.root()) != NodeKind::Null {
+        reasons.push(KeyReason { path: String::new(), kind: KeyReasonKind::Deleted, detail: String::new() });
+    }
+
+    let mut conclusion = Conclusion {
         tool: differences.facts.map(|applied| applied.facts.tool).or_else(of_manifest),
         with_rules: is_third.then(|| prediction(differences, &with_rules, &unresolved, false)),
         expected,
         normalized,
         reasons,
         ..Conclusion::default()
+    };
+    if differences.is_type_assumed {
+        hedge(&mut conclusion);
     }
+    conclusion
 }
 
 fn unaligned() -> Conclusion {
@@ -125,26 +136,24 @@ fn prediction(
     is_as_written: bool,
 ) -> Prediction {
     let forces = |each: &PairDifference| {
-        if is_as_written { each.forces_as_written } else { each.assessed.forces_replace }
+        if is_as_written {
+            each.forces_as_written
+        } else {
+            each.assessed.forces_replace || each.is_assumed_to_force
+        }
     };
+    let outcome = &with_assumed_replacement(outcome, causes);
     let is_cause = |each: &&PairDifference| match outcome.action {
         Action::Replace => forces(each),
         action => action == Action::Update,
     };
     let causes: DifferenceList = causes.iter().copied().filter(is_cause).collect();
     let verdict = match outcome.action {
-        Action::Replace if !causes.is_empty() && causes.iter().all(|each| each.doubt.is_some()) => {
+        Action::Replace if !causes.is_empty() && causes.iter().all(|each| each.is_doubted()) => {
             PredictedVerdict::LikelyReplace
         }
         Action::Replace => PredictedVerdict::Replace,
-        Action::Update if causes.iter().any(|each| each.is_undecided || each.is_unmatched) => {
-            PredictedVerdict::UpdateOrReplace
-        }
-        Action::Update if differences.knows_costs => PredictedVerdict::Update,
-        Action::Update if differences.facts.is_some() && !causes.iter().any(|each| each.is_unlisted) => {
-            PredictedVerdict::LikelyUpdate
-        }
-        Action::Update => PredictedVerdict::UpdateOrReplace,
+        Action::Update => update_verdict(differences, &causes),
         Action::Create => PredictedVerdict::Create,
         Action::Delete => PredictedVerdict::Delete,
         _ => PredictedVerdict::NoChange,
@@ -152,6 +161,32 @@ fn prediction(
     let Outcome { action, at_least, certainty, .. } = *outcome;
     let paths = causes.iter().map(|each| each.assessed.path.to_string()).collect();
     Prediction { verdict, action, at_least, certainty, paths, is_assumed: false }
+}
+
+fn with_assumed_replacement(outcome: &Outcome, causes: &DifferenceList) -> Outcome {
+    let mut outcome = outcome.clone();
+    for each in causes.iter().filter(|each| each.is_assumed_to_force) {
+        outcome.action = Action::Replace;
+        if each.assessed.class == Classification::Different {
+            outcome.at_least = Action::Replace;
+        }
+        outcome.certainty =
+            if outcome.at_least == Action::Replace { Certainty::Definite } else { Certainty::Possible };
+    }
+    outcome
+}
+
+/// The verdict on differences that are not known to force replacement.
+pub(super) fn update_verdict(differences: &PairDifferences, causes: &[&PairDifference]) -> PredictedVerdict {
+    if causes.iter().any(|each| each.is_undecided || each.is_unmatched) {
+        PredictedVerdict::UpdateOrReplace
+    } else if differences.knows_costs {
+        PredictedVerdict::Update
+    } else if differences.facts.is_some() && !causes.iter().any(|each| each.is_unlisted) {
+        PredictedVerdict::LikelyUpdate
+    } else {
+        PredictedVerdict::UpdateOrReplace
+    }
 }
 
 /// The type to which the tool converts both values, if that makes them equal.

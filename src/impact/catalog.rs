@@ -52,7 +52,7 @@ impl ResourceType {
         ResourceType { is_native: true, ..ResourceType::new("pulumi", token) }
     }
 
-    fn new(tool: &str, name: &str) -> ResourceType {
+    pub fn new(tool: &str, name: &str) -> ResourceType {
         let TypeNames { names, is_native } = TypeNames::new(TOOLS.get(tool), name);
         let paths = TOOLS.get(tool).and_then(|tool| tool.settings.get(&names[0]));
         let mut found = ResourceType {

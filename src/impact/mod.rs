@@ -50,6 +50,13 @@ pub fn assess(plan: &ReviewedPlan, id: u32) -> Option<(Impact, Option<Stake>)> {
     Some((impact, stake))
 }
 
+/// The data that an object of a stateful type holds.
+pub fn data_of_type(tool: &str, name: &str) -> Option<&'static str> {
+    let resource_type = ResourceType::new(tool, name);
+    let category = resource_type.category.filter(|category| category.holds_data == HoldsData::Surely)?;
+    Some(resource_type.word(category.stake(Ending::Deleted)).lost)
+}
+
 /// An inferred type can warn of a loss, but can neither confirm nor rule one out.
 fn with_uncertain_type((impact, stake): (Impact, Option<Stake>)) -> (Impact, Option<Stake>) {
     let unknown_type = impact.destruction != Destruction::Never;

@@ -15,6 +15,7 @@ mod identity;
 mod network;
 mod normal_value;
 mod numbers;
+mod order;
 mod quantities;
 mod text;
 mod time;
@@ -26,6 +27,7 @@ pub use folding::{are_one_folded, folded_key};
 pub use hashed::{hash_form, is_same_hash};
 pub use identity::reference_id;
 pub use normal_value::{NormalPair, NormalValue};
+pub use order::Magnitude;
 pub use quantities::quantity as quantity_in_base_units;
 
 use crate::rules::{EqualityWord, Term, Word};

@@ -48,6 +48,7 @@ pub struct ReviewedPair {
     manifest_note: Option<Problem>,
     type_warning: Option<Problem>,
     facts: Option<AppliedFacts>,
+    is_type_inferred: bool,
 }
 
 impl ReviewedPair {
@@ -57,6 +58,25 @@ impl ReviewedPair {
         extra: ExtraInputs,
         remote: Option<Rc<Document>>,
         options: Options,
+    ) -> ReviewedPair {
+        ReviewedPair::compare(documents, extra, remote, options, None)
+    }
+
+    /// Compares the same documents again, with the same rules and the facts of an inferred type.
+    #[must_use]
+    pub fn as_type(&self, name: &str) -> ReviewedPair {
+        let options =
+            Options { r#type: Some(name.to_owned()), ..Options::clone(&self.resource.decision().options) };
+        ReviewedPair::compare(self.inputs.clone(), ExtraInputs::default(), None, options, Some(self))
+    }
+
+    /// `untyped` is the comparison from which the type in the options was inferred.
+    fn compare(
+        documents: Documents,
+        extra: ExtraInputs,
+        remote: Option<Rc<Document>>,
+        options: Options,
+        untyped: Option<&ReviewedPair>,
     ) -> ReviewedPair {
         let lists = list_mode(&extra, remote.is_some(), &options);
         let type_warning = type_without_facts(&extra, &options);
@@ -76,7 +96,10 @@ impl ReviewedPair {
         let searches_state = !inputs.identical || remote.is_some();
         let sides = [&inputs.old, &inputs.new].into_iter().filter(|_| searches_state);
         let marked: Vec<StateSecret> = sides.flat_map(|document| state_secrets(document)).collect();
-        let rules = PairRules::new(extra.rules, options.r#type.as_deref());
+        let rules = match untyped {
+            Some(untyped) => Rc::clone(&untyped.rules),
+            None => PairRules::new(extra.rules, options.r#type.as_deref()),
+        };
         let (mut in_force, manifest_note) = ignore_server_fields(
             with_moved_rules(&rules.rules, &aligned, &marked),
             [&documents.old, &documents.new],
@@ -85,14 +108,11 @@ impl ReviewedPair {
         let all: Vec<&Document> =
             [&*documents.old, &documents.new].into_iter().chain(remote.as_deref()).collect();
         if let Some(applied) = &mut facts {
-            let mut of_facts = applied.apply(&all);
-            if aligned.has_note(Code::ShapesDiffer) {
-                for (_, words) in &mut of_facts {
-                    words.retain(|term| term.word == Word::Scope(Scope::Secret));
-                }
-            }
-            in_force = Rc::new(in_force.with_facts(&applied.facts.source, of_facts));
-        } else if let Some(lookup) = &options.facts {
+            in_force = with_fact_rules(&in_force, applied, &all, &aligned);
+        }
+        if let Some(lookup) = &options.facts
+            && (facts.is_none() || untyped.is_some())
+        {
             in_force = with_fitting_secrets(in_force, lookup, &all);
         }
         let hidden = marked.iter().filter(|secret| secret.hides_keys && remote.is_none());
@@ -146,6 +166,7 @@ impl ReviewedPair {
             manifest_note,
             type_warning,
             facts,
+            is_type_inferred: untyped.is_some(),
         }
     }
 
@@ -162,11 +183,31 @@ impl ReviewedPair {
         &self.aligned
     }
 
-    /// Whether the user has supplied only two documents: no type, no rules and no other input.
-    pub fn is_bare(&self) -> bool {
+    /// Whether the user says which keys force replacement. Without a stated type, rules that match no key may be for another resource.
+    pub fn has_cost_rules(&self) -> bool {
+        let decision = self.resource.decision();
+        if !decision.has_cost_rules() {
+            return false;
+        }
+
+        let is_type_stated =
+            !self.is_type_inferred && decision.options.r#type.as_ref().is_some_and(|name| !name.is_empty());
+        if is_type_stated || !decision.options.replace_on_changes.is_empty() {
+            return true;
+        }
+
+        let is_cost = |rule: &&Rc<Rule>| {
+            rule.source.is_none() && rule.words.iter().any(|term| term.word.cost().is_some())
+        };
+        let unused = RuleUsage::new(&decision.differences, &self.resource.documents.new).unused;
+        decision.differences.rules().rules().iter().filter(is_cost).count()
+            > unused.iter().filter(is_cost).count()
+    }
+
+    /// Whether the user has supplied no type, and no input that decides without one.
+    pub fn is_untyped(&self) -> bool {
         self.resource.decision().options.r#type.is_none()
             && self.aligned.stated.is_none()
-            && self.rules.rules.rules().is_empty()
             && self.outcome.happens.is_none()
             && !self.resource.has_three_sides()
     }
@@ -180,7 +221,10 @@ impl ReviewedPair {
         let stated =
             self.aligned.stated.clone().or_else(|| stated_type([&self.inputs.old, &self.inputs.new]));
         let stated = stated.map(|stated| stated.name);
-        coverage(&self.resource, stated.as_deref(), self.facts.as_ref())
+        Coverage {
+            has_cost_rules: self.has_cost_rules(),
+            ..coverage(&self.resource, stated.as_deref(), self.facts.as_ref())
+        }
     }
 
     /// The rules that provider facts add to the user's.
@@ -258,6 +302,22 @@ impl ReviewedPair {
         all.extend(diagnostics(Vec::from_iter(unsent), Input::New, documents.new.source()));
         all
     }
+}
+
+/// Documents that cannot be aligned get only the rules that mask.
+fn with_fact_rules(
+    rules: &Rules,
+    applied: &mut AppliedFacts,
+    documents: &[&Document],
+    aligned: &AlignedPair,
+) -> Rc<Rules> {
+    let mut of_facts = applied.apply(documents);
+    if aligned.has_note(Code::ShapesDiffer) {
+        for (_, words) in &mut of_facts {
+            words.retain(|term| term.word == Word::Scope(Scope::Secret));
+        }
+    }
+    Rc::new(rules.with_facts(&applied.facts.source, of_facts))
 }
 
 /// A caller who names a type expects it to be known.

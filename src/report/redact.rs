@@ -9,12 +9,12 @@ use crate::schema::{
     Classification, Conclusion, ContextValue, Counts, Coverage, Diagnostic, DiffKind, DiffRow, EditSource,
     EditSourceKind, ElementContext, ElementMove, Embedded, Event, Evidence, FieldAction, Finding,
     FindingDetail, FixKind, FixWhen, FixedProperty, Format, Grade, Group, GroupingKeys, Happens, Impact,
-    InnerRule, Input, InsertedElement, KeyReason, KeyReasonKind, Link, LinkKind, MoveDoubt, MovedElement,
-    Outcome, PairEdit, PairEditKind, PairFix, PairTool, PathStep, PlanCause, PlanCauseKind, PredictedVerdict,
-    Prediction, PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges, ReplaceOrder, Report,
-    Resource, SecurityChange, SettledBy, Settlement, Severity, ShiftedElement, ShownValue, Stack, Stake,
-    SuggestedOutcomes, Suggestion, Summary, TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody,
-    ValueChange, ValueSketch, ValueType, Verdict,
+    InnerRule, Input, InsertedElement, KeyReason, KeyReasonKind, KnownTrap, Link, LinkKind, MoveDoubt,
+    MovedElement, Outcome, PairEdit, PairEditKind, PairFix, PairTool, PathStep, PlanCause, PlanCauseKind,
+    PredictedVerdict, Prediction, PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges,
+    ReplaceOrder, Report, Resource, RowEffect, SecurityChange, SettledBy, Settlement, Severity,
+    ShiftedElement, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary, TextPart, Tool,
+    UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueSketch, ValueType, Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -97,7 +97,7 @@ without_names! {
     () bool u32 usize &'static str
     Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind FixWhen Format Grade Input LinkKind MoveDoubt ProviderMethod Range
     ReallyChanges ReplaceOrder SettledBy Severity Summary Tool AttributeOrigin ValueType
-    EditSourceKind PlanCauseKind KeyReasonKind PairEditKind PairTool PredictedVerdict
+    EditSourceKind PlanCauseKind KeyReasonKind PairEditKind PairTool PredictedVerdict RowEffect
     CanonicalValues Evidence ShownValue TextPart
 }
 
@@ -207,7 +207,7 @@ redact_fields! {
     Affects: total has_more listed;
     AlignedElements: old new matched_by;
     AttributeValue: path value origin;
-    DiffRow: label path within kind old new class cause really_changes evidence forces_replace computed context moves;
+    DiffRow: label path within kind old new class cause really_changes evidence forces_replace computed context moves effect;
     ElementContext: element values;
     ContextValue: path text;
     ElementMove: selector from to;
@@ -225,7 +225,8 @@ redact_fields! {
     MovedElement: from to matched_by;
     Outcome: action at_least certainty replaces;
     PairEdit: path kind when forces_replace r#type value;
-    PairFix: edits unavoidable remaining action;
+    PairFix: edits unavoidable remaining action traps loses;
+    KnownTrap: path reason remedy;
     PlanCause: kind sources probable path old new forces affects creates reads pending inserted shifted;
     InsertedElement: resource values security_changes;
     ShiftedElement: from to;

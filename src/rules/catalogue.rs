@@ -182,12 +182,12 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
     cost(Cost::IncreaseOnly, "increase-only", Arguments::Nothing, [
         "An increase updates the resource in place. A decrease forces replacement.",
         "The value can grow but never shrink, such as a partition count or disk size.",
-        "The value is not a number. Any change then forces replacement and produces a diagnostic.",
+        "The value is neither a number nor normalized as a size, time or version. Any change then forces replacement and produces a diagnostic.",
     ]),
     cost(Cost::DecreaseOnly, "decrease-only", Arguments::Nothing, [
         "A decrease updates the resource in place. An increase forces replacement.",
         "The value can be lowered on an existing resource but never raised.",
-        "The value is not a number. Any change then forces replacement and produces a diagnostic.",
+        "The value is neither a number nor normalized as a size, time or version. Any change then forces replacement and produces a diagnostic.",
     ]),
     cost(Cost::Immutable, "immutable", LOCAL, [
         "A change forces replacement.",
@@ -261,7 +261,7 @@ pub const CATALOGUE: &[CatalogueEntry] = &[
     ]),
     flag(Flag::Unique, "unique", [
         "Deletes the old resource before creating the new one when this property forces replacement.",
-        "The cloud API rejects duplicates, such as a name that must be unique within an account.",
+        "The old and the new resource cannot coexist after this property changes. If an unchanged name collides, use the `deleteBeforeReplace` option.",
         "Both resources could coexist, so deleting first would cause needless downtime.",
     ]),
     flag(Flag::Stable, "stable", [

@@ -26,7 +26,7 @@ pub struct Conclusion {
     pub reasons: Vec<KeyReason>,
     /// Null if there is nothing to edit or to migrate.
     pub fix: Option<PairFix>,
-    /// The type that the CLI or the page has inferred from the keys, and its facts. Only this conclusion assumes it.
+    /// The type that the CLI or the page has inferred from the keys, and its facts. `plain` and `verdict` do not assume it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub inferred: Option<Coverage>,
@@ -116,6 +116,8 @@ words! { (test)
         Unmatched = "unmatched",
         /// The documents cannot be aligned. The path is empty.
         Unaligned = "unaligned",
+/// The live state is null, so the resource was deleted. The path is empty.
+Deleted = "deleted",
         /// A type mismatch inside a JSON string. The path continues into that document.
         EmbeddedMismatch = "embedded-mismatch",
     }
@@ -131,6 +133,19 @@ words! { (test)
         RestoreSecret = "restore-secret",
         /// Omit the key.
         Remove = "remove",
+    }
+}
+
+impl PredictedVerdict {
+    /// The same verdict, if it rests on an assumption.
+    #[must_use]
+    pub fn hedged(self) -> PredictedVerdict {
+        match self {
+            Self::NoChange => Self::LikelyNoChange,
+            Self::Update => Self::LikelyUpdate,
+            Self::Replace => Self::LikelyReplace,
+            other => other,
+        }
     }
 }
 
@@ -186,6 +201,14 @@ pub struct PairFix {
     pub unavoidable: Vec<String>,
     /// The other paths that still differ.
     pub remaining: Vec<String>,
+    /// The known mistakes that the changed keys suggest.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub traps: Option<Vec<KnownTrap>>,
+    /// The data that a replacement can delete, if a key forces one and the type is known to be stateful.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub loses: Option<String>,
     /// The expected action after all edits.
     pub action: Action,
 }
@@ -205,4 +228,13 @@ pub struct PairEdit {
     pub r#type: Option<ValueType>,
     /// The value to write, as JSON; null if it is sensitive or longer than 2,000 bytes.
     pub value: Option<String>,
+}
+
+/// A well-known mistake with a key, from the provider knowledge base.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct KnownTrap {
+    pub path: String,
+    pub reason: String,
+    pub remedy: String,
 }

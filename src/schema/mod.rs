@@ -26,8 +26,8 @@ mod words;
 pub use cascade::{Affected, Affects, Because, CausedBy, Event, GroupingKeys, Link, LinkKind, ValueSketch};
 pub use cause::{EditSource, EditSourceKind, InsertedElement, PlanCause, PlanCauseKind, ShiftedElement};
 pub use conclusion::{
-    Conclusion, KeyReason, KeyReasonKind, PairEdit, PairEditKind, PairFix, PairTool, PredictedVerdict,
-    Prediction,
+    Conclusion, KeyReason, KeyReasonKind, KnownTrap, PairEdit, PairEditKind, PairFix, PairTool,
+    PredictedVerdict, Prediction,
 };
 pub use conversation::{CallEnd, ProviderCall, ProviderMethod};
 pub use coverage::Coverage;
@@ -46,7 +46,7 @@ pub use outcome::{
     PropertyDiff, ReplaceOrder, Stated, SuggestedOutcomes, UpdateBody, Verdict,
 };
 pub use report::{ActionCounts, Report, Resource, Summary};
-pub use row::{ContextValue, DiffRow, ElementContext, ElementMove};
+pub use row::{ContextValue, DiffRow, ElementContext, ElementMove, RowEffect};
 pub use security::SecurityChange;
 pub use stack::{Stack, Tool};
 pub use suggestion::{Grade, InnerRule, Suggestion};

@@ -1,6 +1,6 @@
 //! The rows of a resource's diff.
 
-use super::{Cause, Classification, Evidence, ReallyChanges, ShownValue};
+use super::{Cause, Certainty, Classification, Evidence, PredictedVerdict, ReallyChanges, ShownValue};
 use json_diff::kinds::ChangeKind;
 use serde::Serialize;
 #[cfg(test)]
@@ -37,6 +37,10 @@ pub struct DiffRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub moves: Option<Vec<ElementMove>>,
+    /// For two documents as written, under the stated or inferred type. Absent in a plan, and if the row is ignored.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub effect: Option<RowEffect>,
 }
 
 /// Unchanged settings of a list element.
@@ -65,4 +69,13 @@ pub struct ElementMove {
     pub selector: Option<String>,
     pub from: u32,
     pub to: u32,
+}
+
+/// What a row alone would do to the resource.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct RowEffect {
+    pub verdict: PredictedVerdict,
+    /// "possible" if it depends on an unknown or sensitive value.
+    pub certainty: Certainty,
 }

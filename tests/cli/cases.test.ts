@@ -11,7 +11,7 @@ interface CliCase {
   expect: { exit: number[]; matches?: string[]; lacks?: string[] };
 }
 
-describe.each(["safety", "guards", "diffs", "risks"])("%s", (name) => {
+describe.each(["safety", "guards", "diffs", "risks", "effects"])("%s", (name) => {
   const cases: CliCase[] = JSON.parse(String(readPlan(`cli/${name}.json`)));
 
   test.each(cases)("$id", ({ args, files, expect: { exit, matches = [], lacks = [] } }) => {

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { compare } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
+import { withInference } from "#package/facts/fitting-types.js";
 import {
   type Case,
   documentsOf,
@@ -38,4 +39,21 @@ test("an edit that the provider applies is never called harmless", () => {
   expect(
     outcomes.filter(({ answer, verdict }) => answer !== "no-op" && verdict.endsWith("no-change")),
   ).toEqual([]);
+});
+
+test("an inferred type gives the rows of the stated type, apart from their certainty", () => {
+  const inferring = withInference(facts);
+  const unhedged = (rows: unknown) => JSON.stringify(rows).replaceAll('"verdict":"likely-', '"verdict":"');
+  let compared = 0;
+  for (const [type, { base, cases }] of Object.entries(recording)) {
+    for (const edit of cases) {
+      const [old, now] = documentsOf(base, edit);
+      const { conclusion, rows } = compare(toJson(old), toJson(now), { facts: inferring });
+      if (conclusion.inferred?.type !== type) continue;
+
+      expect(unhedged(rows)).toBe(unhedged(compare(toJson(old), toJson(now), { type, facts }).rows));
+      compared++;
+    }
+  }
+  expect(compared).toBeGreaterThan(100);
 });

@@ -13,6 +13,16 @@ def is_same(old: Any, new: Any, is_computed: bool = False) -> bool:  @computed
         return len(old) == len(new) and all(map(is_same, old, new))  @!tree
     return old == new and isinstance(old, bool) == isinstance(new, bool) and not is_unknown(new)`,
   `
+def grows(old: Any, new: Any) -> bool:
+    """Check that each changed value is a number that was added or did not shrink."""
+    if isinstance(old, list) and isinstance(new, list):
+        old, new = dict(enumerate(old)), dict(enumerate(new))
+    if isinstance(old, dict) and isinstance(new, dict):
+        return all(grows(old.get(key, MISSING), new.get(key, MISSING)) for key in old | new)
+    if not re.fullmatch(NUMBER, str(new)):
+        return is_same(old, new)
+    return decimal.Decimal(str(old)) <= decimal.Decimal(str(new)) if re.fullmatch(NUMBER, str(old)) else old is MISSING`,
+  `
 def is_unknown(value: Any) -> bool:
     return UNKNOWN in value if isinstance(value, str) else type(value).__name__ == "Unknown"`,
   `

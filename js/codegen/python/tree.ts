@@ -101,6 +101,8 @@ def action_for(old: Any, new: Any, rule: dict[str, Any]) -> int:
     replaces = rule.get("cost") == "immutable"
     replaces |= rule.get("replace_on_changes", False)  @replaceOnChanges
     replaces |= rule.get("cost") in ("increase-only", "decrease-only") and not is_allowed(old, new, rule)  @direction
+    if not (is_unknown(old) or is_unknown(new)):  @innerCost @unset
+        old, new = without_unset(old, rule), without_unset(new, rule)  @innerCost @unset
     allowed = "increase-only" if old is MISSING else "decrease-only" if new is MISSING else None  @innerCost @direction
     replaces |= has_immutable(old, rule, allowed) or has_immutable(new, rule, allowed)  @innerCost @direction
     replaces |= has_immutable(old, rule) or has_immutable(new, rule)  @innerCost @!direction
@@ -109,6 +111,8 @@ def action_for(old: Any, new: Any, rule: dict[str, Any]) -> int:
   `
 def is_allowed(old: Any, new: Any, rule: dict[str, Any]) -> bool:
     """Check the direction of a change. Adding a number increases it, and removing it decreases it."""
+    old, new = (MISSING if is_missing(side, rule) else side for side in (old, new))  @unset
+    old, new = convert(old, rule), convert(new, rule)  @form
     sides = (old, new) if rule["cost"] == "increase-only" else (new, old)
     low, high = (str(rule.get("default") if side in (None, MISSING) else side) for side in sides)  @default
     low, high = map(str, sides)  @!default
@@ -128,11 +132,30 @@ def has_immutable(value: Any, rule: dict[str, Any], allowed: Any) -> bool:  @dir
     for part, own in parts:
         is_immutable = own.get("cost") == "immutable"  @!direction
         is_immutable = own.get("cost") not in (None, "mutable", allowed)  @direction
+        if "default" in own and "cost" in own and allowed:  @default
+            old, new = (MISSING, part) if allowed == "increase-only" else (part, MISSING)  @default
+            is_immutable = not is_allowed(old, new, own)  @default
         is_immutable = is_immutable and not is_unset(part, own)  @optional
         if is_immutable or has_immutable(part, own):  @!direction
         if is_immutable or has_immutable(part, own, allowed):  @direction
             return True
     return False`,
+  `
+def without_unset(value: Any, rule: dict[str, Any]) -> Any:
+    """Drop the members that equal a missing one."""
+    if isinstance(value, list):
+        return [without_unset(item, own_rule(rule, index)) for index, item in enumerate(value)]
+    if not isinstance(value, dict):
+        return value
+    inner = {key: own_rule(rule, key) for key in value}
+    return {key: without_unset(value[key], inner[key]) for key in value if not is_missing(value[key], inner[key])}`,
+  `
+def is_missing(value: Any, rule: dict[str, Any]) -> bool:
+    """Check whether the normalizers make a value equal to a missing one."""
+    if value in (None, "", [], {}) and any(holds(MISSING, value) for holds in rule.get("same", [])):  @same
+        return True  @same
+    return is_same(convert(value, rule), convert(MISSING, rule))  @form
+    return value is MISSING  @!form`,
   `
 def has_computed(rule: dict[str, Any]) -> bool:
     return computed in rule.get("scope", [])`,

@@ -2,27 +2,6 @@
 
 export const FLAT = [
   `
-/** Tell Pulumi whether to update or replace the resource. */
-export async function diff(_id: string, olds: object, news: object) {
-  const names = changed(olds, news).filter((name) => name !== "__provider");
-  const replaces = names.filter((name) => IMMUTABLE.includes(name)).sort();
-  const stables = STABLE.filter((name) => Object.keys(olds).includes(name) && !names.includes(name));  @stable
-  const isUnique = replaces.some((name) => UNIQUE.includes(name));  @unique
-  return { changes: names.length > 0, replaces, $STABLES, deleteBeforeReplace: $DELETES_FIRST };
-}`,
-  `
-/** Return the names of the properties that changed. */  @!state
-/** Return the names of the configured properties that changed. */  @state
-export function changed(old: object, now: object): string[] {
-  const [before, after] = [normalize(old), normalize(now)];
-  const names = Object.keys(after);  @state
-  const names = Object.keys({ ...after, ...before });  @!state @!computed
-  const isInput = (name: string) => !COMPUTED.includes(name) || member(after, name) !== undefined;  @!state @computed
-  const names = Object.keys({ ...after, ...before }).filter(isInput);  @!state @computed
-  return names.filter((name) => !isSame(member(before, name), member(after, name)));  @!computed
-  return names.filter((name) => !isSame(member(before, name), member(after, name), COMPUTED.includes(name)));  @computed
-}`,
-  `
 /** Normalize properties so that equivalent values compare equal. */
 export function normalize(props: object): Props {
   const forms: Record<string, Convert> = $TABLE;  @form
@@ -32,5 +11,32 @@ export function normalize(props: object): Props {
   return Object.fromEntries(Object.entries(props).map(([name, value]) => [name, convert(name, value)]));  @form @!ignore
   return Object.fromEntries(entries);  @!form @ignore
   return { ...props };  @!form @!ignore
+}`,
+  `
+/** Return the names of the properties that changed. */  @!state
+/** Return the names of the configured properties that changed. */  @state
+export function changed(old: object, now: object): string[] {
+  const [before, after] = [normalize(old), normalize(now)];
+  const names = Object.keys(after);  @state
+  const names = Object.keys({ ...after, ...before });  @!state @!computed
+  const isInput = (name: string) => !SET_BY_SERVICE.includes(name) || member(after, name) !== undefined;  @!state @computed
+  const names = Object.keys({ ...after, ...before }).filter(isInput);  @!state @computed
+  return names.filter((name) => !isSame(member(before, name), member(after, name)));  @!computed
+  return names.filter((name) => !isSame(member(before, name), member(after, name), SET_BY_SERVICE.includes(name)));  @computed
+}`,
+  `
+/** Tell Pulumi whether to update or replace the resource. */
+export async function diff(_id: string, olds: object, news: object) {
+  const names = changed(olds, news).filter((name) => name !== "__provider");
+  const replaces = names.filter((name) => IMMUTABLE.includes(name)).sort();  @!direction
+  const [old, now] = [normalize(olds), normalize(news)];  @direction
+  const forcesReplacement = (name: string) =>  @direction
+    (INCREASE_ONLY.includes(name) && !grows(member(old, name), member(now, name))) ||  @increase
+    (DECREASE_ONLY.includes(name) && !grows(member(now, name), member(old, name))) ||  @decrease
+    IMMUTABLE.includes(name);  @direction
+  const replaces = names.filter(forcesReplacement).sort();  @direction
+  const stables = STABLE.filter((name) => Object.keys(olds).includes(name) && !names.includes(name));  @stable
+  const isUnique = replaces.some((name) => UNIQUE.includes(name));  @unique
+  return { changes: names.length > 0, replaces, $STABLES, deleteBeforeReplace: $DELETES_FIRST };
 }`,
 ];

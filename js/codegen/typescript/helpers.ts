@@ -14,6 +14,16 @@ function isSame(old: unknown, now: unknown, isComputed = false): boolean {  @com
   return keys.every((key) => isSame(member(old, key), member(now, key), isComputed));  @computed
 }`,
   `
+/** Check that each changed value is a number that was added or did not shrink. */
+function grows(old: unknown, now: unknown): boolean {
+  if (isSame(old, now)) return true;
+  if ((isObject(old) && isObject(now)) || (Array.isArray(old) && Array.isArray(now))) {
+    return Object.keys({ ...old, ...now }).every((key) => grows(member(old as Props, key), member(now as Props, key)));
+  }
+  const amount = (value: unknown) => (typeof value !== "object" && isNumeric(String(value)) ? Number(value) : NaN);
+  return amount(now) >= (old === undefined ? -Infinity : amount(old));
+}`,
+  `
 /** Check for Pulumi's placeholder during a preview. */
 function isUnknown(value: unknown): boolean {
   return typeof value === "string" && value.includes("04da6b54-80e4-46f7-96ec-b56ff0331ba9");

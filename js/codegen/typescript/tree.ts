@@ -130,6 +130,7 @@ function compareItems(old: unknown[], now: unknown[], rule: Rule): number {
 /** Return the action for a value that changed. */
 function actionFor(old: unknown, now: unknown, rule: Rule): number {  @values
 function actionFor(_old: unknown, _now: unknown, rule: Rule): number {  @!values
+  if (![old, now].some(isUnknown)) [old, now] = [withoutUnset(old, rule), withoutUnset(now, rule)];  @innerCost @unset
   const allowed = old === undefined ? "increase-only" : now === undefined ? "decrease-only" : "mutable";  @innerCost @direction
   const replaces = [
     rule.cost === "immutable",
@@ -144,6 +145,8 @@ function actionFor(_old: unknown, _now: unknown, rule: Rule): number {  @!values
   `
 /** Check the direction of a change. Adding a number increases it, and removing it decreases it. */
 function isAllowed(old: unknown, now: unknown, rule: Rule): boolean {
+  [old, now] = [old, now].map((side) => (isMissing(side, rule) ? undefined : side));  @unset
+  [old, now] = [convert(old, rule), convert(now, rule)];  @form
   const sides = rule.cost === "increase-only" ? [old, now] : [now, old];
   const amount = (value: unknown) => (typeof value !== "object" && isNumeric(String(value)) ? Number(value) : null);
   const [low = null, high = null] = sides.map((side) => amount(side ?? rule.default));  @default
@@ -163,6 +166,9 @@ function hasImmutable(value: unknown, rule: Rule, allowed: string): boolean {  @
   }  @oneOrMany
   return parts.some(([step, part]) => {
     const own = ownRule(rule, step);
+    if (own.default !== undefined && own.cost !== undefined && allowed !== "mutable") {  @default
+      return allowed === "increase-only" ? !isAllowed(undefined, part, own) : !isAllowed(part, undefined, own);  @default
+    }  @default
     const isImmutable = own.cost === "immutable";  @!direction
     const isImmutable = ![undefined, "mutable", allowed].includes(own.cost);  @direction
     if (isImmutable) return true;  @!optional
@@ -170,6 +176,21 @@ function hasImmutable(value: unknown, rule: Rule, allowed: string): boolean {  @
     return hasImmutable(part, own);  @!direction
     return hasImmutable(part, own, allowed);  @direction
   });
+}`,
+  `
+/** Drop the members that equal a missing one. */
+function withoutUnset(value: unknown, rule: Rule): unknown {
+  if (Array.isArray(value)) return value.map((item, index) => withoutUnset(item, ownRule(rule, index)));
+  if (!isObject(value)) return value;
+  const members = Object.entries(value).filter(([key, inner]) => !isMissing(inner, ownRule(rule, key)));
+  return Object.fromEntries(members.map(([key, inner]) => [key, withoutUnset(inner, ownRule(rule, key))]));
+}`,
+  `
+/** Check whether the normalizers make a value equal to a missing one. */
+function isMissing(value: unknown, rule: Rule): boolean {
+  if (isEmpty(value) && rule.same?.some((holds) => holds(undefined, value))) return true;  @same
+  return convert(value, rule) === convert(undefined, rule);  @form
+  return value === undefined;  @!form
 }`,
   `
 /** Check whether a value remains if the new inputs omit it. */

@@ -65,9 +65,7 @@ export function attributesDiff(rows: readonly AttributeView[]): string[] {
 
 function valueLines(row: AttributeView, width: number): string[] {
   const path = row.path || "(root)";
-  const remarks = [row.forcesReplacement && forcingCaption(row.isPossible), diagnosisCaption(row)].filter(
-    Boolean,
-  );
+  const remarks = [row.forcesReplacement && forcingCaption(row), diagnosisCaption(row)].filter(Boolean);
   const comment = remarks.length === 0 ? "" : `  # ${remarks.join("; ")}`;
   if (row.summary) return [`~ ${path}: ${row.summary}${comment}`];
   if (row.lines !== null || (row.old === null && row.new === null)) {

@@ -67,7 +67,7 @@ function differenceRow(row: PairAttribute, isThreeWay: boolean): string {
       value && lines ? `${value.type} (see diff)` : hasValues ? valueCell(value) : "",
     ),
     ...(isThreeWay ? [threeWay ? valueCell(threeWay.remote) : "", inline(threeWay?.action ?? [])] : []),
-    label + (forcesReplacement ? `, **${forcingCaption(row.isPossible)}**` : ""),
+    label + (forcesReplacement ? `, **${forcingCaption(row)}**` : ""),
   ]);
 }
 

@@ -59,7 +59,7 @@ export const valuePieces = ({ old, new: now }: AttributeView): Line => [
 function commentOf(row: AttributeView): Line {
   const diagnosis = diagnosisCaption(row);
   if (!row.forcesReplacement) return diagnosis === "" ? [] : ["  ", styled("yellow", `# ${diagnosis}`)];
-  const marker = styled("danger", `# ${forcingCaption(row.isPossible)}`);
+  const marker = styled("danger", `# ${forcingCaption(row)}`);
   return ["  ", marker, styled("yellow", diagnosis && ` (${diagnosis})`)];
 }
 

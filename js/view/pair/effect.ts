@@ -1,22 +1,11 @@
-// Words the effect of each differing key, for the documents as written.
+// Derives the effect of each differing key for a report whose rows lack one, such as a report that an earlier release saved.
 
 import { conclusionOf } from "../../compat/conclusion.js";
 import type { KeyReasonKind } from "../../generated/types.js";
 import { type Difference, diagnosisOf, listedIn } from "../../model/differences.js";
 import type { ComparedResource } from "../../model/report.js";
 import { causesOf, isUnaligned, isUncomparable } from "./conclusion.js";
-
-/** Most severe first. */
-export const EFFECTS = ["replace", "undecided", "update", "no-op", "ignored"] as const;
-
-export interface KeyEffect {
-  kind: (typeof EFFECTS)[number];
-  text: string;
-  /** For example "converted". */
-  note?: string;
-}
-
-export const NOT_COMPARED: KeyEffect = { kind: "ignored", text: "Not compared" };
+import { type KeyEffect, NOT_COMPARED } from "./row-effects.js";
 
 export function keyEffects(
   resource: ComparedResource,
@@ -56,14 +45,13 @@ export function keyEffects(
     if (converted.has(key)) return { ...noChange, note: "converted" };
     const isSettled = key.class === "spurious" && key.findings[0]?.settledBy?.source !== undefined;
     if (!causes.has(key) && (isSettled || unset.has(key) || expected.action === "no-op")) return noChange;
-    const note = key.class === "spurious" && { note: "without your rule" };
     const mayBeEqual = diagnosisOf(key).reallyChanges !== "yes";
     const isHidden = isUncomparable(key);
     if (key.forcesReplace || (expected.action === "replace" && causes.has(key))) {
       const isLikely = expected.verdict === "likely-replace" || doubted.has(key);
       const verb =
         isHidden || expected.certainty === "possible" ? "May force" : isLikely ? "Likely forces" : "Forces";
-      return { kind: "replace", text: `${verb} replacement`, ...note };
+      return { kind: "replace", text: `${verb} replacement` };
     }
     const isDefinite = expected.verdict === "update" || coverage?.hasCostRules;
     if (
@@ -71,11 +59,11 @@ export function keyEffects(
       unmatched.has(key) ||
       (!isDefinite && (!coverage?.source || unlisted.has(key)))
     )
-      return { kind: "undecided", text: isHidden ? "May update or replace" : "Updates or replaces", ...note };
+      return { kind: "undecided", text: isHidden ? "May update or replace" : "Updates or replaces" };
     // The findings do not say which values an inferred type treats as equal.
     const isPossible = isHidden || (inferred && mayBeEqual && !causes.has(key));
     const verb = isPossible ? "May update" : isDefinite ? "Updates" : "Likely updates";
-    return { kind: "update", text: `${verb} in place`, ...note };
+    return { kind: "update", text: `${verb} in place` };
   };
   return new Map(differences.map((difference) => [difference, effectOf(difference)]));
 }

@@ -1,6 +1,6 @@
 // Says where a verdict on two documents comes from, and how to get a more definite one.
 
-import type { Conclusion, Coverage, KeyReasonKind, Prediction } from "../../generated/types.js";
+import type { Conclusion, Coverage, DiffRow, KeyReasonKind, Prediction } from "../../generated/types.js";
 import { type Difference, diagnosisOf, listedIn } from "../../model/differences.js";
 import { isCleared, isTypeMismatch } from "../../model/labels.js";
 import { isLess } from "../../model/verdict.js";
@@ -30,6 +30,7 @@ export function explanationText(
   conclusion: Conclusion,
   stated: Coverage | undefined,
   differences: readonly Difference[],
+  mismatches: readonly DiffRow[],
   options: VerdictOptions,
 ): RichText {
   const { tool, expected, normalized, reasons, inferred, candidates } = conclusion;
@@ -76,8 +77,11 @@ export function explanationText(
       ? rich`Assuming ${code(inferred.type)}, inferred from the keys.`
       : [],
     causeText(shown, forcing, isByMismatch),
-    isByMismatch ? [] : mismatchText(conclusion, differences),
+    isByMismatch ? [] : mismatchText(conclusion, differences, mismatches),
     candidates ? rich`The keys fit several types, such as ${enumerate(candidates, code)}.` : [],
+    candidates && shown.verdict === "likely-replace"
+      ? rich`In each of them, ${keysText(shown.paths)} forces replacement.`
+      : [],
     verdictText(shown, basis, coverage, options),
     basis.reasons(
       "converted",
@@ -99,17 +103,23 @@ function causeText(
 }
 
 /** Names the type mismatches that no other sentence explains. */
-function mismatchText({ expected, reasons }: Conclusion, differences: readonly Difference[]): RichText {
+function mismatchText(
+  { expected, reasons }: Conclusion,
+  differences: readonly Difference[],
+  rows: readonly DiffRow[],
+): RichText {
   const pathsOf = (...kinds: KeyReasonKind[]) =>
     reasons.flatMap(({ kind, path }) => (kinds.includes(kind) ? path : []));
   const explained = new Set(pathsOf("converted", "mistyped"));
-  const mismatches = differences.filter(
-    (each) => isTypeMismatch(diagnosisOf(each)) && !explained.has(each.path),
-  );
-  const paths = [...mismatches.map(({ path }) => path), ...pathsOf("embedded-mismatch")];
+  const mismatches = rows.filter(({ path }) => !explained.has(path));
+  const inRows = new Set(rows.map(({ path }) => path));
+  const paths = [
+    ...mismatches.map(({ label }) => label),
+    ...pathsOf("embedded-mismatch").filter((path) => !inRows.has(path)),
+  ];
   if (paths.length === 0) return [];
   const isOpen = expected.verdict === "update-or-replace";
-  const cleared = mismatches.filter((each) => isCleared(diagnosisOf(each)));
+  const cleared = differences.map(diagnosisOf).filter((each) => isTypeMismatch(each) && isCleared(each));
   // Without a real change, the headline says what a mismatch can cause.
   if (isOpen && cleared.length === differences.length) return [];
   const lacksEffect = isOpen && cleared.length > 0 && differences.some(isKnownChange);

@@ -1,10 +1,11 @@
 // Words the fix for two documents: one line for each key.
 
-import type { PairEdit, PairFix } from "../../generated/types.js";
+import type { Conclusion, PairEdit, PairFix } from "../../generated/types.js";
 import { groupBy } from "../../text/collections.js";
 import { pluralize } from "../../text/strings.js";
+import { TOOL_ADVICE } from "../../tools/index.js";
 import { limitOf } from "../limits.js";
-import { code, enumerate, joinRich, MAX_NAMED, rich } from "../rich-text.js";
+import { code, enumerate, fromMarkup, joinRich, MAX_NAMED, rich } from "../rich-text.js";
 import type { PairFixSection, RichText, Truncated, VerdictOptions } from "../types.js";
 
 /** The longest value that the fix quotes. */
@@ -14,8 +15,57 @@ export const keyText = (path: string): RichText => (path === "" ? ["the document
 
 export const keysText = (paths: readonly string[]): RichText => enumerate([...new Set(paths)], keyText);
 
+const plainSection = (label: string, text: RichText): PairFixSection => ({
+  label,
+  text,
+  edits: { items: [], omitted: 0 },
+});
+
 export function fixSections(
+  { fix, tool, normalized }: Conclusion,
+  type: string,
+  options: VerdictOptions,
+): PairFixSection[] {
+  if (fix === null) return [];
+
+  const { traps = [], loses } = fix;
+  const sections: PairFixSection[] = [];
+  for (const text of new Set(traps.map(({ reason, remedy }) => `${reason} ${remedy}`))) {
+    sections.push(
+      plainSection("Known issue", fromMarkup(TOOL_ADVICE[tool ?? ""]?.translate?.(text, type) ?? text)),
+    );
+  }
+
+  // Without a known tool, the comparison is the user's own.
+  const stillDiffering = new Set(normalized.paths);
+  const noise = fix.edits.filter(({ when, path }) => when === "recommended" && !stillDiffering.has(path));
+  const canNormalize = tool === null && noise.length > 0;
+  if (canNormalize) {
+    sections.push(
+      plainSection(
+        "Fix",
+        rich`Normalize ${keysText(noise.map(({ path }) => path))} on both sides in the provider.`,
+      ),
+    );
+  }
+  sections.push(...editSections(fix, canNormalize, options));
+
+  const unavoidable = fix.unavoidable.filter((path) => !traps.some((trap) => trap.path === path));
+  if (unavoidable.length > 0) {
+    sections.push(
+      plainSection(
+        "If intended",
+        rich`${keysText(unavoidable)} can change only by replacement. If the resource holds data, create the new one beside it and migrate first.`,
+      ),
+    );
+  }
+  if (loses !== undefined) sections.push(plainSection("Warning", rich`A replacement can delete ${loses}.`));
+  return sections;
+}
+
+function editSections(
   { edits, unavoidable, remaining }: PairFix,
+  canNormalize: boolean,
   options: VerdictOptions,
 ): PairFixSection[] {
   const limit = limitOf("pairAttributes", options);
@@ -24,15 +74,18 @@ export function fixSections(
     remaining.length === 0
       ? []
       : rich`After that, ${keysText(remaining)} still ${remaining.length === 1 ? "differs" : "differ"}.`;
-  const sections = groups.map(([when, own], index): PairFixSection => {
+  const forcing = unavoidable.length + edits.filter(({ forcesReplace }) => forcesReplace).length;
+
+  return groups.map(([when, own], index): PairFixSection => {
     const isMixed = own.some(({ forcesReplace }) => !forcesReplace);
-    const line = (edit: PairEdit) =>
-      rich`${editText(edit)}${isMixed && edit.forcesReplace ? " to avoid the replacement" : ""}`;
+    const marker = forcing === 1 ? " to avoid the replacement" : " (forces replacement)";
+    const line = (edit: PairEdit) => rich`${editText(edit)}${isMixed && edit.forcesReplace ? marker : ""}`;
     const action = when === "recommended" ? "Edit" : "Revert";
     const sentence = options.surface === "page" ? conversionText(own) : null;
     const listed = sentence ? [] : own;
     return {
       label: when === "recommended" ? "Fix" : "If unintended",
+      ...(canNormalize && when === "recommended" && { label: "Workaround", isWorkaround: true }),
       text: joinRich([
         sentence ?? rich`${action} ${pluralize(own.length, "key")} in New.`,
         index === groups.length - 1 ? rest : [],
@@ -40,9 +93,6 @@ export function fixSections(
       edits: { items: listed.slice(0, limit).map(line), omitted: Math.max(0, listed.length - limit) },
     };
   });
-  if (unavoidable.length === 0) return sections;
-  const text = rich`${keysText(unavoidable)} can change only by replacement. If the resource holds data, create the new one beside it and migrate first.`;
-  return [...sections, { label: "If intended", text, edits: { items: [], omitted: 0 } }];
 }
 
 export const editLines = ({ items, omitted }: Truncated<RichText>): RichText[] => [

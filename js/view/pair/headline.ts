@@ -11,9 +11,10 @@ import { causesOf, isKnownChange, isUnaligned } from "./conclusion.js";
 /** The headline if no compared key differs. */
 export function unchangedHeadline(
   { verdict, counts }: ComparedResource,
-  { expected }: Conclusion,
+  { expected, reasons }: Conclusion,
   isIdentical: boolean,
 ): string {
+  if (reasons.some(({ kind }) => kind === "deleted")) return "The resource was deleted, and is created again";
   if (verdict.action === "create") return "There is no old document";
   if (verdict.action === "delete") return "There is no new document";
   if (isIdentical) return "The documents are identical";
@@ -30,7 +31,11 @@ export interface Headline {
   detail?: string;
 }
 
-export function changedHeadline(conclusion: Conclusion, differences: readonly Difference[]): Headline {
+export function changedHeadline(
+  conclusion: Conclusion,
+  differences: readonly Difference[],
+  mismatches: number,
+): Headline {
   if (isUnaligned(conclusion)) return { name: "No verdict", detail: "the documents have different shapes" };
   const { expected, normalized, reasons } = conclusion;
   const { action, verdict, certainty, isAssumed } = normalized;
@@ -55,7 +60,7 @@ export function changedHeadline(conclusion: Conclusion, differences: readonly Di
   if (verdict === "update-or-replace" && reasons.some(({ kind }) => kind === "unmatched"))
     return { name: "Undecided", detail: "the documents have different formats" };
   if ((action === "no-op" ? expected : normalized).verdict === "update-or-replace")
-    return openHeadline(causesOf(expected, differences), remaining);
+    return openHeadline(causesOf(expected, differences), remaining, mismatches);
   if (action === "no-op") return { name: `${spurious} update`, detail: nothing };
   const update =
     certainty === "possible" ? "Possible update" : verdict === "update" ? "Update" : "Likely an update";
@@ -78,12 +83,16 @@ function replacementHeadline({ verdict, certainty }: Prediction, forcing: readon
 }
 
 /** Nothing says which keys are immutable. */
-function openHeadline(differences: readonly Difference[], remaining: readonly Difference[]): Headline {
+function openHeadline(
+  differences: readonly Difference[],
+  remaining: readonly Difference[],
+  mismatches: number,
+): Headline {
   const cleared = differences.map(diagnosisOf).filter(isCleared);
   if (cleared.length === 0 || remaining.some(isKnownChange))
     return { name: "Update or replacement", detail: changeCount(remaining) };
   const noise = cleared.every(isTypeMismatch)
-    ? pluralize(cleared.length, "type mismatch", "type mismatches")
+    ? pluralize(Math.max(mismatches, cleared.length), "type mismatch", "type mismatches")
     : pluralize(cleared.length, "equivalent value");
   return { name: `${noise} can cause a spurious update or replacement` };
 }

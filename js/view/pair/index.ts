@@ -24,6 +24,7 @@ import { attributeView } from "../values/attribute.js";
 import { valueDiff, valueView } from "../values/display.js";
 import { foldRows } from "../values/fold.js";
 import { embeddedMismatches, isUnaligned } from "./conclusion.js";
+import { forcingMarker } from "./row-effects.js";
 import { pairVerdict } from "./verdict.js";
 
 export function pairView(report: PlainReport, options: ViewOptions): PairView {
@@ -84,6 +85,7 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   const rejected = new Set(expected.verdict === "rejected" ? expected.paths : []);
   const rowOf = (row: DiffRow): PairAttribute => ({
     ...attributeView(row, options, resource, sources.get(row)),
+    ...forcingMarker(row),
     ...embeddedNote(embeddedMismatches(conclusion, row.path)),
     threeWay: threeWayOf(sources.get(row)?.finding, options),
     // The facts, or the question above the row, make a suggested `computed` redundant. No rule helps a rejected value.

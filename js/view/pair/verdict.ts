@@ -3,7 +3,9 @@
 import { conclusionOf } from "../../compat/conclusion.js";
 import type { Conclusion, PredictedVerdict, Prediction } from "../../generated/types.js";
 import { type Difference, isServerSet } from "../../model/differences.js";
+import { isTypeMismatch } from "../../model/labels.js";
 import type { ComparedResource } from "../../model/report.js";
+import { rowsOf } from "../../model/rows.js";
 import { ACTION, isLess, ORDER } from "../../model/verdict.js";
 import { pluralize, textFor } from "../../text/strings.js";
 import { PAIR_TOOL_NAMES } from "../../tools/index.js";
@@ -42,25 +44,26 @@ export function pairVerdict(
   const conclusion = conclusionOf(resource);
   const compared = differences.filter((difference) => difference.class !== "ignored");
   const hasBothSides = resource.plain.action === "update" || resource.plain.action === "replace";
-  const unset = resource.coverage?.unset.length ?? 0;
+  const mismatches = rowsOf(resource).filter(isTypeMismatch);
+  const unset = (conclusion.inferred ?? resource.coverage)?.unset.length ?? 0;
   const ignored = resource.counts.ignored - unset - differences.filter(isServerSet).length;
   const { name, detail = "" }: Headline =
     hasBothSides && compared.length > 0
-      ? changedHeadline(conclusion, compared)
+      ? changedHeadline(conclusion, compared, mismatches.length)
       : { name: unchangedHeadline(resource, conclusion, isIdentical) };
   return {
     headline: detail === "" ? name : `${name}: ${detail}`,
     name,
     detail,
     explanation: joinRich([
-      explanationText(conclusion, resource.coverage, compared, options),
+      explanationText(conclusion, resource.coverage, compared, mismatches, options),
       // The page's table lists or counts them.
       ignored > 0 && options.surface !== "page"
         ? rich`${pluralize(ignored, "difference")} ignored by rule.`
         : [],
     ]),
     ...outcomes(resource, conclusion),
-    fix: conclusion.fix === null ? [] : fixSections(conclusion.fix, options),
+    fix: fixSections(conclusion, (conclusion.inferred ?? resource.coverage)?.type ?? "", options),
   };
 }
 

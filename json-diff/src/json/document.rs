@@ -143,6 +143,12 @@ impl Document {
         self.source.bytes().get(start as usize..end as usize).unwrap_or_default()
     }
 
+    /// Whether a value directly follows a key.
+    pub fn is_member_value(&self, id: NodeId) -> bool {
+        let before = self.source.bytes().get(..self.span(id).start as usize).unwrap_or_default();
+        before.trim_ascii_end().ends_with(b":")
+    }
+
     /// The elements of a list, in order.
     pub fn elements(&self, list: NodeId) -> Elements<'_> {
         let list = self.unfolded(list);

@@ -7,12 +7,13 @@ use super::attributes::is_masked_by_service;
 use super::rank::edit_rank;
 use crate::conclusion::{PairDifference, PairDifferences, differences_of, host_of};
 use crate::diff::decide::SiteContext;
+use crate::impact::data_of_type;
 use crate::providers::facts::Mistyped;
 use crate::report::ReviewedPair;
 use crate::rules::Scope;
 use crate::schema::{
-    Action, Cause, ChangedBy, Classification, FixWhen, PairEdit, PairEditKind, PairFix, ReallyChanges,
-    ValueType,
+    Action, Cause, ChangedBy, Classification, FixWhen, KnownTrap, PairEdit, PairEditKind, PairFix,
+    ReallyChanges, ValueType,
 };
 use coupled::Coupling;
 use indexmap::IndexMap;
@@ -61,6 +62,8 @@ impl ChosenFix {
             edits: self.edits.into_iter().map(|edit| edit.shown).collect(),
             unavoidable,
             remaining,
+            traps: None,
+            loses: None,
             action,
         }
     }
@@ -73,7 +76,30 @@ impl ChosenFix {
 }
 
 pub fn fix(differences: &PairDifferences) -> Option<PairFix> {
-    choose(differences).map(ChosenFix::described)
+    let mut fix = choose(differences)?.described();
+    fix.traps = Some(known_traps(differences)).filter(|traps| !traps.is_empty());
+    if let Some(applied) = differences.facts
+        && differences.all.iter().any(|each| each.forces_as_written)
+    {
+        fix.loses = data_of_type(applied.facts.tool.as_str(), &applied.facts.name).map(str::to_owned);
+    }
+
+    let has_advice = !fix.edits.is_empty() || !fix.unavoidable.is_empty() || fix.traps.is_some();
+    has_advice.then_some(fix)
+}
+
+fn known_traps(differences: &PairDifferences) -> Vec<KnownTrap> {
+    if differences.facts.is_none() {
+        return Vec::new();
+    }
+
+    let knowledge = differences.reviewed.knowledge();
+    let trap_of = |each: &PairDifference| {
+        let fact = knowledge.trap(&each.assessed.path)?;
+        let remedy = fact.trap.as_ref()?.advice.clone();
+        Some(KnownTrap { path: each.assessed.path.to_string(), reason: fact.reason.clone(), remedy })
+    };
+    differences.effective().into_iter().filter_map(trap_of).collect()
 }
 
 /// Returns the new document with the fix applied, or `None` if it has no edit that can be applied.
@@ -111,7 +137,7 @@ fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
     let conversions: Vec<DocumentEdit> = mistyped.filter_map(conversion).collect();
     fix.edits.extend(conversions);
     fix.edits.order_by_key(|edit| edit_rank(edit.shown.when, edit.shown.forces_replace));
-    (!fix.edits.is_empty() || fix.left.iter().any(|(_, forces)| *forces)).then_some(fix)
+    Some(fix)
 }
 
 /// Assigns each difference to the outermost value that must be edited as a whole.

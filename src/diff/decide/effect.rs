@@ -3,14 +3,15 @@
 //! A container that is compared as one value takes the strongest cost of anything inside it. Adding a block
 //! with an `increase-only` number counts as an increase, and so as an update.
 
+use super::normalized_cost::{Amount, equals_missing, goes_allowed_way};
 use crate::diff::compare::{Differences, is_unset, reach};
-use crate::rules::{Cost, EqualityWord, ResolvedRules, Scope, Term, Word};
+use crate::rules::{Cost, ResolvedRules, Scope, Term};
 use crate::schema::{Action, Certainty, Classification, OldIs, Outcome};
 use json_diff::diff::{DiffSite, DocumentRefs};
-use json_diff::json::{Decimal, Document, NodeId, NodeKind};
+use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
-use json_diff::pulumi_value::{self, Scalar};
+use json_diff::pulumi_value;
 
 /// A difference with its decision context.
 #[derive(Clone, Copy)]
@@ -122,7 +123,7 @@ impl<'a> SiteContext<'a> {
         let is_replace = match cost {
             Cost::Mutable | Cost::ChangesId => false,
             Cost::Immutable => true,
-            Cost::IncreaseOnly | Cost::DecreaseOnly => !self.goes_allowed_way(cost),
+            Cost::IncreaseOnly | Cost::DecreaseOnly => !goes_allowed_way(cost, &self.amounts()),
         } || self.differences.is_in_replace_on_changes(self.site);
         let action = |is_replace| if is_replace { Action::Replace } else { Action::Update };
         let own = ChangeEffect {
@@ -158,8 +159,8 @@ impl<'a> SiteContext<'a> {
     pub fn misses_a_number(&self) -> bool {
         let cost = self.resolved().cost();
         matches!(cost, Cost::IncreaseOnly | Cost::DecreaseOnly)
-            && self.numbers().is_none()
-            && !self.goes_allowed_way(cost)
+            && !self.amounts().iter().all(Amount::is_ordered)
+            && !goes_allowed_way(cost, &self.amounts())
     }
 
     /// Whether the two sides are the same without any rule.
@@ -188,40 +189,27 @@ impl<'a> SiteContext<'a> {
         old.kind(old.root()) == NodeKind::Map && self.differences.paths.depth(self.site.path) == 1
     }
 
-    /// Whether the number changes in the allowed direction. Adding it is an increase and removing it is a
-    /// decrease, unless `default` gives the missing value.
-    fn goes_allowed_way(&self, cost: Cost) -> bool {
-        match (self.numbers(), self.site.kind, cost) {
-            (Some((old, new)), _, Cost::DecreaseOnly) => new <= old,
-            (Some((old, new)), ..) => new >= old,
-            (None, ChangeKind::Add, Cost::IncreaseOnly) => self.number_of_new().is_some(),
-            (None, ChangeKind::Delete, Cost::DecreaseOnly) => self.number_of_old().is_some(),
-            _ => false,
+    fn amounts(&self) -> [Amount; 2] {
+        let terms = self.resolved().equalities();
+        let old = if self.site.kind == ChangeKind::Add { None } else { self.old };
+        let new = if self.site.kind == ChangeKind::Delete { None } else { self.new };
+        [Amount::of(terms, self.documents.old, old), Amount::of(terms, self.documents.new, new)]
+    }
+
+    /// Whether a child of a value that changes as a whole forces replacement under its own cost.
+    fn child_replaces(&self, cost: Cost, terms: &[Term], document: &Document, child: NodeId) -> bool {
+        if !matches!(cost, Cost::IncreaseOnly | Cost::DecreaseOnly) {
+            return cost == Cost::Immutable;
         }
-    }
 
-    /// Both sides as numbers.
-    fn numbers(&self) -> Option<(Decimal, Decimal)> {
-        Some((self.number_of_old()?, self.number_of_new()?))
-    }
-
-    fn number_of_old(&self) -> Option<Decimal> {
-        let old = self.old.filter(|_| self.site.kind != ChangeKind::Add);
-        self.number_or_default(self.documents.old, old)
-    }
-
-    fn number_of_new(&self) -> Option<Decimal> {
-        let new = self.new.filter(|_| self.site.kind != ChangeKind::Delete);
-        self.number_or_default(self.documents.new, new)
-    }
-
-    fn number_or_default(&self, document: &Document, node: Option<NodeId>) -> Option<Decimal> {
-        if let Some(node) = node.filter(|node| document.kind(*node) != NodeKind::Null) {
-            return number(document, node);
+        let [missing, present] = [None, Some(child)].map(|node| Amount::of(terms, document, node));
+        match self.site.kind {
+            ChangeKind::Add if missing.is_ordered() => !goes_allowed_way(cost, &[missing, present]),
+            ChangeKind::Delete if missing.is_ordered() => !goes_allowed_way(cost, &[present, missing]),
+            ChangeKind::Add => cost == Cost::DecreaseOnly,
+            ChangeKind::Delete => cost == Cost::IncreaseOnly,
+            _ => true,
         }
-        let is_default = |term: &&Term| term.word == Word::Equality(EqualityWord::Default);
-        let default = self.resolved().equalities().iter().find(is_default)?;
-        Scalar::of(default.arguments.first()?).numeric()
     }
 
     /// The cost that nested rules add to a value that is compared as a whole.
@@ -232,21 +220,24 @@ impl<'a> SiteContext<'a> {
             return effect;
         }
         let pair = self.differences.pairs.pair(self.differences.paths.pair_of(self.site.path));
-        let kind = self.site.kind;
-        let replaces = |cost| match cost {
-            Cost::Mutable | Cost::ChangesId => false,
-            // Adding a value is an increase, and removing it is a decrease.
-            Cost::IncreaseOnly => kind != ChangeKind::Add,
-            Cost::DecreaseOnly => kind != ChangeKind::Delete,
-            Cost::Immutable => true,
-        };
-        for (document, node) in [(&pair.old, self.old), (&pair.new, self.new)] {
+        let sides = [(&pair.old, self.old), (&pair.new, self.new)];
+        // A hidden value may set a child that the other side leaves at its default.
+        let is_hidden = self.site.kind == ChangeKind::Update
+            && sides
+                .iter()
+                .any(|(document, node)| node.is_some_and(|node| pulumi_value::has_opaque(document, node)));
+
+        for (document, node) in sides {
             let Some(node) = node else { continue };
             let rules = self.differences.rules();
             reach(rules, document, node, state.level().into(), &mut |document, inner, level| {
                 let Some(cost) = rules.cost_at(level) else { return };
                 let is_known = |document: &Document, inner| !pulumi_value::is_unknown(document, inner);
-                if replaces(cost) && !is_unset(rules, &rules.state_at(level), document, inner) {
+                let terms = rules.equalities_at(level);
+                if self.child_replaces(cost, terms, document, inner)
+                    && (is_hidden || !equals_missing(terms, document, inner))
+                    && !is_unset(rules, &rules.state_at(level), document, inner)
+                {
                     effect.most = Action::Replace;
                     if pulumi_value::opened(document, inner, is_known) == Some(true) {
                         effect.least = Action::Replace;
@@ -257,11 +248,6 @@ impl<'a> SiteContext<'a> {
         }
         effect
     }
-}
-
-/// A value as a number, unwrapping a secret.
-fn number(document: &Document, node: NodeId) -> Option<Decimal> {
-    pulumi_value::opened(document, node, |document, node| Scalar::at(document, node)?.numeric()).flatten()
 }
 
 /// The decision for one difference.

@@ -9,6 +9,7 @@
 mod documents;
 mod effect;
 mod hidden;
+mod normalized_cost;
 mod option_path;
 mod plan_facts;
 mod plan_mismatch;

@@ -37,7 +37,7 @@ impl ReviewedPlan {
         let mut rows = reviewed.rows(&differences, RowFacts { is_computed: &is_computed, states: None });
         for row in &mut rows {
             row.forces_replace = false;
-            row.computed |= is_generated(row, old);
+            row.computed |= is_generated(row, old, new);
         }
         Some(rows)
     }
@@ -83,9 +83,11 @@ fn as_update(old: &ResourceChange, new: &ResourceChange) -> Option<ResourceChang
 }
 
 /// Whether the old value is an identifier that every new object gets anew.
-fn is_generated(row: &DiffRow, old: &ResourceChange) -> bool {
+fn is_generated(row: &DiffRow, old: &ResourceChange, new: &ResourceChange) -> bool {
     let text = row.old.as_ref().and_then(|value| value.text.as_deref()).map(|json| json.trim_matches('"'));
     let is_construct_path = text.is_some() && text == old.construct_path.as_deref();
-    let is_identifier = ATTRIBUTES.identities.contains(&row.path) && row.new.is_none();
+    // An address that is updated in place still shows the identifier of the object that it holds now.
+    let is_occupied = new.stated_action() == Some(Action::Update);
+    let is_identifier = ATTRIBUTES.identities.contains(&row.path) && (row.new.is_none() || is_occupied);
     is_construct_path || is_identifier
 }

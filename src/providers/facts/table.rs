@@ -127,6 +127,11 @@ impl TypeFacts {
         })
     }
 
+    /// Whether another tool's type is described by the `CloudFormation` schema from which it is generated.
+    pub fn is_derived(&self) -> bool {
+        self.is_partial && self.tool != PairTool::CloudFormation
+    }
+
     /// Whether a top-level key is, or may be, an attribute of the type. That includes Pulumi's own keys, such as `__defaults`.
     pub fn has_attribute(&self, key: &str) -> bool {
         self.root.child(key).is_some()

@@ -320,6 +320,7 @@ fn row_of(
         forces_replace: difference.forces_replace,
         computed: (is_unknown || difference.consequence.is_some()) && (facts.is_computed)(difference),
         context: label.context(),
+        effect: None,
         moves: None,
     }
 }

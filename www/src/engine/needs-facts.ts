@@ -5,7 +5,8 @@ import { isPlan } from "#package/model/resources.js";
 import { NO_RULES, pairOptions, type Settings } from "./inputs.js";
 
 /** The prefixes of all types in the facts, such as `aws_`, `aws:` and `AWS::`. A test checks them against the tables. */
-const PROVIDERS = /^(?:alexa|aws|azure|azurerm|gcp|google|helm|(?:pulumi-)?kubernetes|null|terraform)[_:]/i;
+const PROVIDERS =
+  /^(?:alexa|aws|aws-native|awscc|azure|azurerm|docker|gcp|google|helm|(?:pulumi-)?kubernetes|null|random|terraform|tls)[_:]/i;
 
 /** With these, the core aligns the documents of a custom type as it does with the real facts. */
 export const EMPTY_FACTS: NonNullable<Settings["facts"]> = { tables: {}, schemas: "" };

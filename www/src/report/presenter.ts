@@ -7,8 +7,9 @@ import { type Difference, differenceOf, differencesOf, isServerSet } from "#pack
 import type { Report } from "#package/model/report.js";
 import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/model/resources.js";
 import { rowsByDifference, rowsOf } from "#package/model/rows.js";
-import { EFFECTS, type KeyEffect, keyEffects, NOT_COMPARED } from "#package/view/pair/effect.js";
+import { keyEffects } from "#package/view/pair/effect.js";
 import { pairDifferences, possiblyComputed } from "#package/view/pair/index.js";
+import { EFFECTS, type KeyEffect, NOT_COMPARED, rowEffects } from "#package/view/pair/row-effects.js";
 import { pairSummary } from "#package/view/pair/summary.js";
 import { pairVerdict } from "#package/view/pair/verdict.js";
 import { changeView } from "#package/view/plan/change.js";
@@ -119,12 +120,13 @@ export class Presenter {
     const previous = this.#opened?.resource.id === resource.id ? this.#opened.differences : undefined;
     const unruled = live && isPlan(report) && resource.happens ? withOthers(live.withoutRules()) : [];
     const differences = isPlan(report) ? differencesOf(resource) : pairDifferences(resource);
-    const effects = isPlan(report) ? undefined : keyEffects(resource, differences);
+    const rows = rowsByDifference(rowsOf(resource), differences);
+    const effects = isPlan(report) ? undefined : effectsOf(resource, rows);
     const rank = (difference: Difference) => EFFECTS.indexOf(effects?.get(difference)?.kind ?? "ignored");
     differences.sort((a, b) => rank(a) - rank(b));
     return {
       ...entry,
-      rows: rowsByDifference(rowsOf(resource), differences),
+      rows,
       effects,
       planned: unruled.find(({ id }) => id === resource.id) ?? resource,
       differences: previous ? keepOrder(previous, differences) : differences,
@@ -257,4 +259,9 @@ function changeOf({ section, resource }: Entry, plan: PlainPlan, listing: Listin
   if (section !== "resources") return { ...sideView(section, resource), otherAdvice: [], trace: [] };
   const tool = plan.stacks.find(({ name }) => name === resource.stack)?.tool;
   return { ...changeView(resource, { tool }), ...listing.adviceOn(resource), trace: traceLines(resource) };
+}
+
+function effectsOf(resource: Resource, rows: OpenEntry["rows"]): Map<Difference, KeyEffect> {
+  const hasEffects = resource.rows?.some(({ effect }) => effect !== undefined);
+  return hasEffects ? rowEffects(resource, rows) : keyEffects(resource, [...rows.keys()]);
 }

@@ -15,7 +15,7 @@ import type {
   ValueChange,
 } from "whyreplace";
 import type { TextStart } from "#package/text/strings.js";
-import type { KeyEffect } from "#package/view/pair/effect.js";
+import type { KeyEffect } from "#package/view/pair/row-effects.js";
 import type { PairSummary } from "#package/view/pair/summary.js";
 import type {
   AdviceView,

@@ -270,6 +270,7 @@ function bareConclusion(conclusion: Conclusion, path: (path: string) => string):
       unavoidable: fix.unavoidable.map(path),
       remaining: fix.remaining.map(path),
       action: fix.action,
+      ...(fix.loses && { loses: fix.loses }),
     },
     ...(inferred && {
       inferred: {

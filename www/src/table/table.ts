@@ -115,7 +115,7 @@ function rowView(table: Table, row: Row, width: number): View {
   const isOpen = row.detail !== undefined || (isSaved && detail.change === null);
   // Drift has already happened.
   const isFlagged = row.forcesReplace && detail.change !== null && detail.section !== "drift";
-  const flag = forcingCaption(isPossibleCause(detail.resource, row.path));
+  const flag = forcingCaption({ isPossible: isPossibleCause(detail.resource, row.path) });
   const states = {
     forces: row.forcesReplace,
     part: row.group !== null,

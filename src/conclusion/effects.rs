@@ -1,0 +1,90 @@
+//! Gives each row of two documents its effect, for the documents as written. No row is more certain than the verdict.
+
+use super::{PairDifference, PairDifferences};
+use crate::schema::{
+    Action, Certainty, Classification, DiffRow, PredictedVerdict, Prediction, ReallyChanges, RowEffect,
+};
+use json_diff::sort::Gather;
+use std::collections::{BTreeMap, BTreeSet};
+
+type ByPath<'d, 'r> = BTreeMap<String, &'d PairDifference<'r>>;
+
+/// Ignored rows get none, and neither do documents without a verdict on their keys.
+pub fn add_effects(rows: &mut [DiffRow], differences: &PairDifferences, expected: &Prediction) {
+    if differences.is_unaligned || !matches!(expected.action, Action::NoOp | Action::Update | Action::Replace)
+    {
+        return;
+    }
+
+    let by_path: ByPath = differences.all.iter().map(|each| (each.assessed.path.to_string(), each)).gather();
+    let causes: BTreeSet<&str> = expected.paths.iter().map(String::as_str).gather();
+    // In these lists, the rows themselves say which of them force replacement.
+    let marked_lists: BTreeSet<String> =
+        rows.iter().filter(|row| row.forces_replace).filter_map(|row| row.within.clone()).gather();
+
+    let mut sources = BTreeMap::new();
+    for row in rows.iter_mut().filter(|row| !matches!(row.class, Classification::Ignored(_))) {
+        let place = row.within.clone().unwrap_or_else(|| row.path.clone());
+        let is_marked = marked_lists.contains(&place);
+        let Some(source) = *sources.entry(place).or_insert_with_key(|place| source_of(&by_path, place))
+        else {
+            continue;
+        };
+
+        let forces = if is_marked { row.forces_replace } else { source.forces_as_written };
+        let is_rejected =
+            expected.verdict == PredictedVerdict::Rejected && causes.contains(row.path.as_str());
+        let verdict = if is_rejected {
+            PredictedVerdict::Rejected
+        } else {
+            verdict_of(source, forces, differences, expected)
+        };
+
+        let is_possible = is_uncomparable(row) || (forces && expected.certainty == Certainty::Possible);
+        row.effect = Some(RowEffect {
+            verdict: if differences.is_type_assumed { verdict.hedged() } else { verdict },
+            certainty: if is_possible { Certainty::Possible } else { Certainty::Definite },
+        });
+    }
+}
+
+fn is_uncomparable(row: &DiffRow) -> bool {
+    row.class.has_effect()
+        && row.class != Classification::Different
+        && row.really_changes != ReallyChanges::Yes
+}
+
+/// The difference at a path, else the gravest inside it, else the nearest around it.
+fn source_of<'d, 'r>(by_path: &ByPath<'d, 'r>, path: &str) -> Option<&'d PairDifference<'r>> {
+    if let Some(own) = by_path.get(path) {
+        return Some(own);
+    }
+
+    let elements = format!("{path}[");
+    let inside = by_path.range(elements.clone()..).take_while(|(inner, _)| inner.starts_with(&elements));
+    let gravest = inside
+        .map(|(_, each)| *each)
+        .max_by_key(|each| (each.forces_as_written, each.is_undecided, !each.is_settled_by_facts));
+    gravest
+        .or_else(|| path.rmatch_indices(['.', '[']).find_map(|(end, _)| by_path.get(&path[..end]).copied()))
+}
+
+fn verdict_of(
+    source: &PairDifference,
+    forces: bool,
+    differences: &PairDifferences,
+    expected: &Prediction,
+) -> PredictedVerdict {
+    if source.is_settled_by_facts || expected.action == Action::NoOp {
+        return if expected.is_assumed {
+            PredictedVerdict::LikelyNoChange
+        } else {
+            PredictedVerdict::NoChange
+        };
+    }
+    if forces && expected.action == Action::Replace {
+        let is_likely = source.is_doubted() || expected.verdict == PredictedVerdict::LikelyReplace;
+        return if is_likely { PredictedVerdict::LikelyReplace } else { PredictedVerdict::Replace };
+    }
+    super::verdict::update_verdict(differences, &[source])
+}

@@ -1,0 +1,92 @@
+//! Orders normalized values, for the costs that allow a change in one direction.
+
+use super::{NormalValue, canonical, identity, quantity};
+use crate::rules::{EqualityWord, Term, Word};
+use json_diff::json::Decimal;
+use json_diff::pulumi_value::Scalar;
+
+const SECONDS_PER_DAY: u32 = 86_400;
+
+pub enum Magnitude {
+    /// The most significant part comes first, as in a version or a timestamp. An amount has one part.
+    Parts(Vec<Part>),
+    /// A month has no fixed length, so some periods have no order.
+    Period { months: Decimal, seconds: Decimal },
+}
+
+/// As in a pre-release version, numbers precede words.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub enum Part {
+    Number(Decimal),
+    Word(String),
+}
+
+impl Magnitude {
+    /// `None` unless the value is a number after normalizing, or an ordered normalizer can read it.
+    pub fn of(terms: &[Term], value: NormalValue) -> Option<Magnitude> {
+        let NormalValue::Scalar(scalar) = canonical(terms, value).ok()? else { return None };
+        let text = match &scalar {
+            Scalar::Number(written) => written,
+            other => other.as_text()?,
+        };
+
+        let ordered = terms.iter().find_map(|term| read_as(term, text));
+        ordered.or_else(|| Some(Magnitude::Parts(vec![Part::Number(scalar.numeric()?)])))
+    }
+
+    pub fn is_at_most(&self, other: &Magnitude) -> bool {
+        match (self, other) {
+            // A bare number has no order beside a value with a unit or several parts.
+            (Self::Parts(low), Self::Parts(high)) => (low.len() == 1) == (high.len() == 1) && low <= high,
+            (
+                Self::Period { months, seconds },
+                Self::Period { months: more_months, seconds: more_seconds },
+            ) => months <= more_months && seconds <= more_seconds,
+            _ => false,
+        }
+    }
+}
+
+/// Reads the canonical forms that are not plain numbers.
+fn read_as(term: &Term, text: &str) -> Option<Magnitude> {
+    let Word::Equality(word) = term.word else { return None };
+    if word == EqualityWord::Semver {
+        return Some(version(&identity::semver(text)?));
+    }
+
+    let form = quantity(word, term, text)?;
+    match word {
+        EqualityWord::Duration => {
+            let seconds = Decimal::parse(form.strip_suffix('s')?)?;
+            Some(Magnitude::Parts(vec![Part::Number(seconds), Part::Word("s".to_owned())]))
+        }
+        EqualityWord::Iso8601Duration => period(&form),
+        EqualityWord::Timestamp => numbers(form.strip_suffix('Z')?, &['-', 'T', ':']),
+        EqualityWord::TimeOfDay => numbers(&form, &[':']),
+        _ => None,
+    }
+}
+
+fn numbers(text: &str, separators: &[char]) -> Option<Magnitude> {
+    let parts = text.split(separators).map(|digits| Decimal::of_digits(digits).map(Part::Number));
+    parts.collect::<Option<_>>().map(Magnitude::Parts)
+}
+
+/// The word after the three numbers sorts a pre-release before its release.
+fn version(form: &str) -> Magnitude {
+    let marked = if form.contains('-') { form.replacen('-', ".pre.", 1) } else { format!("{form}.release") };
+    let part =
+        |text: &str| Decimal::of_digits(text).map_or_else(|| Part::Word(text.to_owned()), Part::Number);
+    Magnitude::Parts(marked.split('.').map(part).collect())
+}
+
+/// Reads a form such as `P12M7DT3600S`.
+fn period(form: &str) -> Option<Magnitude> {
+    let parts = form.strip_prefix('P')?;
+    let (months, rest) = parts.split_once('M').unwrap_or(("0", parts));
+    let (days, rest) = rest.split_once('D').unwrap_or(("0", rest));
+    let seconds = if rest.is_empty() { "0" } else { rest.trim_matches(['T', 'S']) };
+
+    let seconds = Decimal::parse(days)?.scaled(SECONDS_PER_DAY.into(), 0).plus(&Decimal::parse(seconds)?)?;
+    Some(Magnitude::Period { months: Decimal::parse(months)?, seconds })
+}
