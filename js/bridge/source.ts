@@ -117,3 +117,22 @@ export function realAddresses(
   );
   return real ? { address: real[0], previousAddress: real[1] } : resource;
 }
+
+/** See `TopLevelKey` in src/report/top_level_keys.rs. */
+export interface TopLevelKey {
+  path: string;
+  isInOld: boolean;
+  isInNew: boolean;
+  isUnchanged: boolean;
+  value: string | null;
+  cost: string | null;
+}
+
+export interface PairKeys {
+  statedType: string | null;
+  keys: TopLevelKey[];
+}
+
+/** For the live page only: unchanged values are not part of a report. */
+export const topLevelKeysOf = (comparison: Comparison): PairKeys =>
+  handleOf(comparison).use((held) => held.topLevelKeys()) as PairKeys;

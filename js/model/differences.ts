@@ -84,3 +84,13 @@ export function listedIn(paths: readonly string[], differences: readonly Differe
   const listed = new Set(paths);
   return differences.filter((each) => [each, ...each.findings].some(({ path }) => listed.has(path)));
 }
+
+const LOSSLESS = { integer: /^"?(?:0|-?[1-9]\d{0,14})"?$/, boolean: /^"?(?:true|false)"?$/ };
+
+/** The normalizer for a key whose type and value both changed. Without it, the next comparison would differ again. */
+export function losslessConversion({ class: classification, old, new: now }: Finding): string | undefined {
+  if (classification !== "real" || old === null || now === null || old.type === now.type) return undefined;
+  return Object.entries(LOSSLESS).find(
+    ([, form]) => form.test(old.text ?? "") && form.test(now.text ?? ""),
+  )?.[0];
+}

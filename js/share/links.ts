@@ -38,6 +38,8 @@ export interface SharedOptions {
   ignoreChanges?: readonly string[];
   /** If false, the page compares the documents without provider facts. */
   providerFacts?: boolean;
+  /** If false, the page infers no type from the keys. */
+  typeInference?: boolean;
 }
 
 /** A complete plan and its rules. */
@@ -196,6 +198,7 @@ const KINDS = [
         providerDiff: isMissingOr(isText),
         updateOutputs: isMissingOr(isText),
         ignoreChanges: isMissingOr((value) => Array.isArray(value) && value.every(isText)),
+        typeInference: isMissingOr((value) => typeof value === "boolean"),
         providerFacts: isMissingOr((value) => typeof value === "boolean"),
       }),
     ),

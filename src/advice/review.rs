@@ -25,7 +25,8 @@ fn suits_review(changed: &ChangedAttributes, advice: &Advice) -> bool {
 
     let has_evidence = changed.attributes.iter().any(|attribute| has_evidence(attribute));
     let explains_replacement = changed.is_replaced() && advice.remaining.is_empty();
-    match advice.situation {
+    match &advice.situation {
+        Situation::SecretChanged { properties, .. } => properties.len() == changed.attributes.len(),
         Situation::Edited { .. } => explains_replacement,
         Situation::Added { .. } | Situation::Unset { .. } | Situation::SecurityAdded { .. } => {
             has_evidence && advice.remaining.is_empty()

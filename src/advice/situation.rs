@@ -144,6 +144,7 @@ situations! {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "camelCase")]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Advice {
     pub situation: Situation,
     pub kind: FixKind,

@@ -6,7 +6,7 @@ use crate::conclusion::{PairDifferences, add_effects, differences_of, predict};
 use crate::impact::assess;
 use crate::model::Section;
 use crate::plan::ReviewedPlan;
-use crate::report::{FindingFilter, Redact, ReviewedResource, coverage};
+use crate::report::{FindingFilter, PairKeys, Redact, ReviewedResource, coverage};
 use crate::rules::WrittenRule;
 use crate::schema::{
     Affects, ChangedProperty, Conclusion, Coverage, Diagnostic, DiffRow, Finding, FindingDetail, Group,
@@ -57,6 +57,14 @@ impl Comparison {
         self.content.read(|content| match content {
             ReviewedContent::Pair(pair) => pair.stated.fact_rules(),
             _ => Vec::new(),
+        })
+    }
+
+    /// Returns the top-level keys of two documents, with their unchanged values.
+    pub fn top_level_keys(&self) -> PairKeys {
+        self.content.read(|content| match content {
+            ReviewedContent::Pair(pair) => pair.shown().top_level_keys(),
+            _ => PairKeys::default(),
         })
     }
 

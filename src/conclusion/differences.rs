@@ -124,7 +124,8 @@ impl<'r> PairDifferences<'r> {
             resource,
             facts,
             knows_costs,
-            is_type_assumed: facts.is_some_and(|applied| applied.facts.is_derived()) && !knows_costs,
+            is_type_assumed: facts.is_some_and(|applied| applied.facts.is_derived())
+                && !all.iter().any(PairDifference::has_users_cost),
             is_unaligned: has_note(Code::ShapesDiffer),
             is_wrapper_skipped: has_note(Code::WrapperSkipped),
             all,

@@ -50,10 +50,10 @@ pub fn assess(plan: &ReviewedPlan, id: u32) -> Option<(Impact, Option<Stake>)> {
     Some((impact, stake))
 }
 
-/// The data that an object of a stateful type holds.
+/// What an object of a stateful type holds, or may hold.
 pub fn data_of_type(tool: &str, name: &str) -> Option<&'static str> {
     let resource_type = ResourceType::new(tool, name);
-    let category = resource_type.category.filter(|category| category.holds_data == HoldsData::Surely)?;
+    let category = resource_type.category.filter(|category| category.holds_data != HoldsData::No)?;
     Some(resource_type.word(category.stake(Ending::Deleted)).lost)
 }
 

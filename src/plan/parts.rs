@@ -10,11 +10,12 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Words in the types that only configure access to another object.
-const ATTACHED_WORDS: [&str; 12] = [
+const ATTACHED_WORDS: [&str; 13] = [
     "access",
     "aclrule",
     "assignment",
     "association",
+    "attachment",
     "binding",
     "bucketacl",
     "firewall",
@@ -57,6 +58,9 @@ pub struct PartIndexes {
     /// For each folded type that gets new objects, whether all of them are creations rather than replacements.
     new_types: OnceCell<BTreeMap<String, bool>>,
     rewritten: OnceCell<BTreeSet<usize>>,
+    /// The addresses to which updated and replaced resources refer.
+    used_by_existing: OnceCell<BTreeSet<String>>,
+    attaches_to_existing: OnceCell<bool>,
 }
 
 /// An attribute such as `security_group_id`.
@@ -74,8 +78,47 @@ impl ParentReference {
 }
 
 impl ReviewedPlan {
-    /// Whether a created resource leaves existing objects as they are: it is no attachment, or its parent is created too.
+    /// Whether a created resource leaves existing objects as they are.
     pub fn affects_only_new_objects(&self, index: usize, new: &Document) -> bool {
+        self.has_no_existing_parent(index, new) && !self.may_be_attached_to_existing(index)
+    }
+
+    /// Whether a new policy or security group may be put to use on an object that exists already.
+    fn may_be_attached_to_existing(&self, index: usize) -> bool {
+        let change = &self.changes()[index];
+        let own_type = folded_type(change);
+        if !own_type.contains("securitygroup")
+            && !STANDALONE_POLICIES.iter().any(|ending| own_type.ends_with(ending))
+        {
+            return false;
+        }
+
+        let all = || 0..self.changes().len();
+        let used = self.parts.used_by_existing.get_or_init(|| {
+            let modified = all().filter(|other| self.is_modified(*other));
+            modified
+                .flat_map(|other| &self.changes()[other].dependencies)
+                .map(|used| used.address.clone())
+                .collect()
+        });
+        let has_attachment = || all().any(|other| self.is_attachment_to_existing(other));
+        used.contains(&change.name)
+            || used.contains(&change.address)
+            || *self.parts.attaches_to_existing.get_or_init(has_attachment)
+    }
+
+    fn is_attachment_to_existing(&self, index: usize) -> bool {
+        let own_type = folded_type(&self.changes()[index]);
+        let is_attachment = ["policyattachment", "sgattachment", "securitygroupassociation"]
+            .iter()
+            .any(|ending| own_type.ends_with(ending));
+        is_attachment
+            && matches!(self.happens(index), Action::Create | Action::Replace)
+            && self.documents(index).is_none_or(|sides| !self.has_no_existing_parent(index, &sides.new))
+    }
+
+    /// Whether a resource is no part of another, or its parent is created too.
+    fn has_no_existing_parent(&self, index: usize, new: &Document) -> bool {
         let change = &self.changes()[index];
         let own_type = folded_type(change);
         if !ATTACHED_WORDS.iter().any(|word| own_type.contains(word)) {

@@ -19,6 +19,7 @@ mod resource;
 mod rows;
 mod spellings;
 mod suggestions;
+mod top_level_keys;
 mod unlisted_keys;
 mod update_body;
 
@@ -33,3 +34,4 @@ pub(crate) use redact::redact_fields;
 pub use redact::{Redact, Redacted};
 pub use resource::{ReviewCache, ReviewedResource};
 pub use rows::{RowFacts, with_unknown_members};
+pub use top_level_keys::PairKeys;

@@ -188,6 +188,12 @@ impl ComparisonHandle {
         to_js(&self.0.fact_rules())
     }
 
+    /// See [`api::Comparison::top_level_keys`].
+    #[wasm_bindgen(js_name = topLevelKeys)]
+    pub fn top_level_keys(&self) -> Answer {
+        to_js(&self.0.top_level_keys())
+    }
+
     /// The report without its findings.
     pub fn report(&self) -> Answer {
         to_js(&rows::plan_row(&self.0))

@@ -179,12 +179,14 @@ export class Shown {
     return editorText(this.field(name));
   }
 
-  /** Clears the input, and goes to the "Old and new" tab. */
+  /** Clears both tabs, and goes to the "Old and new" tab. */
   async clear(): Promise<void> {
     const tab = this.page.getByRole("button", { name: "Old and new" });
-    if ((await this.page.locator("#plan-field").count()) > 0) await tab.click();
-    await this.page.getByRole("button", { name: "Clear" }).click();
-    if ((await tab.getAttribute("aria-current")) !== "true") await tab.click();
+    const clear = this.page.getByRole("button", { name: "Clear" });
+    await this.page.getByRole("button", { name: "Plan", exact: true }).click();
+    if ((await clear.count()) > 0) await clear.click();
+    await tab.click();
+    await clear.click();
     await this.field("old").waitFor();
   }
 
@@ -304,8 +306,12 @@ export class Shown {
       .filter({ has: this.page.locator(`th .path`, { hasText: exactly(path) }) });
   }
 
-  immutable(path: string) {
-    return this.row(path).getByRole("checkbox", { name: "Immutable" });
+  mutability(path: string) {
+    return this.page.getByRole("combobox", { name: `Mutability: ${path}`, exact: true });
+  }
+
+  classify(path: string, word: string) {
+    return choose(this.row(path).locator(".mutability"), word);
   }
 
   /** The cost select, which only an open row has. */

@@ -439,13 +439,14 @@ describe("--fail-on", () => {
   });
 
   test("a gate that passes on rules without a cost keyword warns", () => {
-    const gate = (keyword: string) => {
-      writeFileSync(join(folder, "costs.json"), JSON.stringify({ "*": { other: keyword } }));
+    const gate = (keyword: string, path = "other") => {
+      writeFileSync(join(folder, "costs.json"), JSON.stringify({ "*": { [path]: keyword } }));
       const { code, error } = run(["old.json", "new.json", "--fail-on", "replace", "--rules", "costs.json"]);
       return { code, warns: error.includes("assumes an update") };
     };
     expect(gate("integer")).toEqual({ code: 0, warns: true });
-    expect(gate("immutable")).toEqual({ code: 0, warns: false });
+    expect(gate("immutable")).toEqual({ code: 0, warns: true });
+    expect(gate("mutable", "a")).toEqual({ code: 0, warns: false });
   });
 
   test("an unknown plan version fails the gate", () => {

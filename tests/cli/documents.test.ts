@@ -30,13 +30,14 @@ describe("an inferred type", () => {
     [{ function_name: "b" }, "likely-replace"],
     [{ timeout: 6 }, "likely-update"],
     [{ timeout: "5" }, "likely-no-change"],
-  ])("makes %j a %s, and changes nothing else", (edit, verdict) => {
+  ])("makes %j a %s, and keeps the released outcomes", (edit, verdict) => {
     const pair = [old, { ...old, ...edit }];
-    // The deprecated `resources` repeats the conclusion.
-    const { conclusion, resources: _, ...rest } = reportOf(...pair);
-    const { conclusion: plain, resources: __, ...plainRest } = reportOf(...pair, "--no-facts");
+    const { conclusion, ...inferred } = reportOf(...pair);
+    const untyped = reportOf(...pair, "--no-facts");
     expect(conclusion).toMatchObject({ expected: { verdict }, inferred: { type: "aws_lambda_function" } });
-    expect([plain.inferred, rest]).toEqual([undefined, plainRest]);
+    expect(untyped.conclusion.inferred).toBeUndefined();
+    for (const field of ["plain", "verdict", "suggested", "summary", "coverage", "detailedDiff"] as const)
+      expect(inferred[field]).toEqual(untyped[field]);
     const exits = ["replace", "any"].map((condition) => runCli(...pair, "--fail-on", condition).status);
     expect(exits).toEqual([2, 1]);
     expect(runCli(...pair).stdout).toMatchSnapshot();

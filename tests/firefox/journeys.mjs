@@ -41,9 +41,9 @@ const JOURNEYS = {
   "the page opens and judges its example": [
     [
       nothing,
-      { ".verdict [data-actions^=replace]": /./, "tbody.row[data-path=partitions]": /Type mismatch/ },
+      { ".verdict [data-actions^=replace]": /./, "tbody.row[data-path=replication_factor]": /Type mismatch/ },
     ],
-    [click("button", "Try the fix"), { ".verdict h2": /identical/ }],
+    [click("button", "Try the workaround"), { ".verdict h2": /identical/ }],
     [click("button", "Undo the fix"), { ".verdict h2": "Spurious replacement" }],
   ],
   "two texts become a normalizer": [

@@ -170,7 +170,7 @@ describe("isolation from the host page", () => {
       const first = ["replace", "no-op"];
       expect(await verdicts()).toEqual([first, ["replace"]]);
       for (const at of [1, 0])
-        await host.element(at).getByRole("checkbox", { name: "Immutable: policy" }).click();
+        await host.element(at).getByRole("combobox", { name: "Mutability: policy" }).selectOption("");
       const inPlace = ["update"];
       await expect.poll(verdicts).toEqual([["update", "no-op"], inPlace]);
       await host.element(0).locator("tr[tabindex]").first().focus();
@@ -191,7 +191,7 @@ describe("isolation from the host page", () => {
         const field = host.page.locator("#new-field");
         const original = await editorText(field);
         expect(await reset.count()).toBe(0);
-        await host.page.getByRole("checkbox", { name: "Immutable: policy" }).click();
+        await host.page.getByRole("combobox", { name: "Mutability: policy" }).selectOption("");
         await reset.waitFor();
         await field.press("Control+a");
         await host.page.keyboard.insertText('{"partitions": 7}');
@@ -214,7 +214,7 @@ describe("isolation from the host page", () => {
         host.element().evaluate((element) => ["rules", "type"].map((name) => Reflect.get(element, name)));
       await host.title().waitFor();
       const [rules] = await settings();
-      await host.page.getByRole("checkbox", { name: "Immutable: policy" }).click();
+      await host.page.getByRole("combobox", { name: "Mutability: policy" }).selectOption("");
       await reset.waitFor();
       await host.set({ type: "queue" });
       await reset.click();

@@ -62,15 +62,11 @@ describe("choices in a row", () => {
     expect(await undo.isDisabled()).toBe(false);
     expect(exact.verdict.action).toBe("update");
     expect(await shown.actions()).toEqual(["replace", "no-op"]);
-    expect(await shown.page.locator(".explanation").innerText()).toContain(
-      "With your rules: update in place.",
-    );
+    expect(await shown.page.locator(".outcomes b").allInnerTexts()).toEqual(["Replace", "No change"]);
     const costly = await shown.after(() => shown.setCost("partitions", "immutable"));
     expect([costly.verdict.action, await shown.replaces()]).toEqual(["replace", ["partitions"]]);
     expect(await shown.rules()).toBe(before.replace('["integer", "increase-only"]', '"immutable"'));
-    await expect
-      .poll(() => shown.page.locator("#status").innerText())
-      .toMatch(/^Rules changed: UPDATE IN PLACE → REPLACE/);
+    await expect.poll(() => shown.page.locator("#status").innerText()).toMatch(/^Spurious replacement/);
     await shown.row("partitions").locator("tr").first().focus();
     await shown.after(() => shown.page.keyboard.press("Control+z"));
     const back = await shown.after(() => shown.page.keyboard.press("Control+z"));
@@ -111,14 +107,14 @@ describe("choices in a row", () => {
       shown.field("rules").fill('{"topic": {"retention_ms": "immutable"}}'),
     );
     expect(told.verdict.replaces).toEqual(["retention_ms"]);
-    expect(await shown.immutable("retention_ms").isChecked()).toBe(true);
+    expect(await shown.mutability("retention_ms").inputValue()).toBe("immutable");
     await shown.open("retention_ms");
     expect(await shown.cost("retention_ms").inputValue()).toBe("immutable");
     await shown.field("rules").fill('{"topic": {"retention_ms": "imutable"}}');
     await shown.page.locator("#rules-problem .problem").waitFor();
     expect(await shown.page.locator("#rules-problem").innerText()).toMatch(/^Line 1, column 28: /);
     expect(await shown.page.locator(".staleness").innerText()).toContain("rules");
-    expect(await shown.immutable("retention_ms").isDisabled()).toBe(true);
+    expect(await shown.mutability("retention_ms").isDisabled()).toBe(true);
     expect(await shown.cost("retention_ms").isDisabled()).toBe(true);
   });
 });
@@ -280,7 +276,7 @@ describe("hostile keys", () => {
     for (const [at, path] of PATHS.entries()) {
       const told = await shown.after(() => shown.compareAs(path, ""));
       expect(told.counts.real).toBe(1);
-      const { verdict } = await shown.after(() => shown.immutable(path).click());
+      const { verdict } = await shown.after(() => shown.classify(path, "immutable"));
       expect(verdict.replaces).toEqual([KEYS[at]]);
       expect(await shown.page.locator(".verdict img").count()).toBe(0);
       await shown.after(() => shown.setCost(path, ""));
@@ -409,7 +405,7 @@ describe("the worker", () => {
     });
     // A replacement worker may already be running for a newer request.
     await expect.poll(() => shown.page.workers().some((each) => each === worker)).toBe(false);
-    const told = await shown.after(() => shown.immutable("partitions").click());
+    const told = await shown.after(() => shown.classify("partitions", "immutable"));
     expect(told.verdict.action).toBe("no-op");
     shown.faults.splice(0);
   });
@@ -605,7 +601,7 @@ test("without a mouse", { tags: "feature" }, async () => {
   await shown.comparison("cleanup_policy").waitFor();
   await keyboard.press("Tab");
   await keyboard.press("Tab");
-  expect(await focused()).toBe("Immutable: cleanup_policy");
+  expect(await focused()).toBe("Mutability: cleanup_policy");
   await keyboard.press("Tab");
   expect(await focused()).toBe("On change: cleanup_policy");
   await keyboard.press("Tab");

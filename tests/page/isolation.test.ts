@@ -104,7 +104,7 @@ test("the effect of a choice is shown only for its own documents", async () => {
   await shown.compare('{"n": "1"}', '{"n": 1}');
   await shown.page.evaluate(() => {
     const element = document.querySelector("why-replace");
-    element?.shadowRoot?.querySelector<HTMLElement>(".immutable input")?.click();
+    element?.shadowRoot?.querySelector<HTMLElement>(".row .mutability")?.click();
   });
   await openPlan();
   await expect.poll(status).toContain("4 to replace");

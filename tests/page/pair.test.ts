@@ -45,7 +45,7 @@ describe("the core job", () => {
     const { page } = first;
     await first.after(() => first.example("unanswered"));
     expect(await first.actions()).toEqual(["update"]);
-    await first.after(() => first.immutable("cleanup_policy").click());
+    await first.after(() => first.classify("cleanup_policy", "immutable"));
     await first.after(() => page.getByRole("button", { name: "Treat as equal" }).click());
     await first.after(() => page.getByRole("button", { name: "The service sets them" }).click());
     expect(await first.title()).toBe("Spurious replacement");
@@ -99,9 +99,8 @@ describe("the resource type", () => {
     expect(await violations(shown)).toEqual([]);
     const { verdict } = await shown.after(() => option.click());
     expect([verdict.replaces, await outcomes()]).toEqual([["storage_encrypted"], ["Replacement"]]);
-    expect(await shown.immutable("storage_encrypted").isChecked()).toBe(true);
-    expect(await texts(".immutable")).toEqual([expect.stringMatching(/^aws \d/)]);
-    const overruled = await shown.after(() => shown.immutable("storage_encrypted").click());
+    expect(await texts(".mutability option:checked")).toEqual([expect.stringMatching(/^As in aws \d/)]);
+    const overruled = await shown.after(() => shown.classify("storage_encrypted", "mutable"));
     expect([overruled.verdict.action, await rules()]).toEqual([
       "update",
       { aws_db_instance: { storage_encrypted: "mutable" } },
@@ -352,17 +351,20 @@ describe("a list row", () => {
   });
 });
 
-describe("the Immutable checkbox", () => {
+describe("the Mutability select", () => {
   test("switches between update and replace from the keyboard, and can be undone", {
     tags: "feature",
   }, async () => {
     await shown.compare('{"n": "6"}', '{"n": 6}');
-    const state = async () => [await shown.immutable("n").isChecked(), await shown.actions()];
+    const state = async () => [
+      (await shown.mutability("n").inputValue()) === "immutable",
+      await shown.actions(),
+    ];
     expect(await state()).toEqual([false, ["update", "no-op"]]);
-    await shown.after(() => shown.immutable("n").press("Space"));
+    await shown.after(() => shown.mutability("n").press("ArrowDown"));
     expect(await state()).toEqual([true, ["replace", "no-op"]]);
     expect(await rules()).toEqual({ "*": { n: "immutable" } });
-    await shown.after(() => shown.page.keyboard.press("Space"));
+    await shown.after(() => shown.page.keyboard.press("ArrowUp"));
     expect(await state()).toEqual([false, ["update", "no-op"]]);
     await shown.after(() => shown.page.keyboard.press("Control+z"));
     expect(await state()).toEqual([true, ["replace", "no-op"]]);
@@ -374,15 +376,14 @@ describe("the Immutable checkbox", () => {
       '{"a": {"b": 2}}',
       JSON.stringify({ "*": { [path]: "immutable" } }),
     );
-    expect(await shown.immutable("a.b").isChecked()).toBe(true);
-    const { verdict } = await shown.after(() => shown.immutable("a.b").click());
-    expect([verdict.action, await shown.immutable("a.b").isChecked()]).toEqual(["update", false]);
+    expect(await texts(".mutability option:checked")).toEqual(["Replaces (inherited)"]);
+    const { verdict } = await shown.after(() => shown.classify("a.b", "mutable"));
+    expect(verdict.action).toBe("update");
   });
 
   test("names another cost rule, and the row is flagged if that rule forces a replacement", async () => {
     await shown.compare('{"n": 6}', '{"n": 3}', '{"*": {"n": "increase-only"}}');
-    expect(await shown.immutable("n").isChecked()).toBe(false);
-    expect(await texts(".immutable")).toEqual(["increase-only"]);
+    expect(await shown.mutability("n").inputValue()).toBe("increase-only");
     expect(await shown.row("n").locator(".effect").innerText()).toBe("Forces replacement");
   });
 });

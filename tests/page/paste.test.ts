@@ -210,7 +210,7 @@ describe("the resource type", () => {
   const dropPair = () =>
     shown.page.evaluate(() => {
       const dataTransfer = new DataTransfer();
-      for (const port of [3, 4]) dataTransfer.items.add(new File([`{"port": ${port}}`], `${port}.json`));
+      for (const port of [3, 4]) dataTransfer.items.add(new File([`{"lane": ${port}}`], `${port}.json`));
       document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
     });
 
@@ -235,17 +235,16 @@ describe("the resource type", () => {
   test.each([
     ["old", "new"],
     ["new", "old"],
-  ] as const)("is cleared by pastes over %s and %s, and can be chosen again", async (first, second) => {
-    await shown.after(() => pasteOver(first, "port: 3"));
+  ] as const)("is cleared by other keys in %s and %s, and can be restored", async (first, second) => {
+    await shown.after(() => pasteOver(first, "protocol: TCP"));
     expect(await type()).toBe(TYPE);
-    const { verdict } = await shown.after(() => pasteOver(second, "port: 4"));
+    const { verdict } = await shown.after(() => pasteOver(second, "protocol: UDP"));
     expect([await type(), verdict.action]).toEqual(["", "update"]);
-    await shown.after(() => notice.getByRole("button", { name: TYPE }).click());
-    expect([await type(), await notice.count(), await shown.replaces()]).toEqual([TYPE, 0, ["port"]]);
+    await shown.after(() => button("Restore them").click());
+    expect([await type(), await notice.count(), await shown.replaces()]).toEqual([TYPE, 0, ["protocol"]]);
   });
 
   test.each([
-    ["a paste on the page", () => pasteOnPage(port(3))],
     ["two files", dropPair],
     ["Clear", clear],
   ])("is cleared by %s, and Undo restores it with its documents", async (name, startPair) => {
@@ -257,20 +256,20 @@ describe("the resource type", () => {
     expect([await type(), await notice.count()]).toEqual([TYPE, 0]);
   });
 
-  test("stays while a plan is shown, and is cleared by a document that follows the plan", async () => {
+  test("stays while a plan is shown, and for the same resource after it", async () => {
     await shown.after(() => pasteOnPage(terraformPlan()));
     await shown.after(() => button("Old and new").click());
     expect([await type(), await texts()]).toEqual([TYPE, PAIR]);
     await shown.after(() => button("Plan").click());
     await pasteOnPage(port(3));
     await expect.poll(texts).toEqual([port(3), ""]);
-    expect([await type(), await notice.count()]).toEqual(["", 1]);
+    expect([await type(), await notice.count()]).toEqual([TYPE, 0]);
   });
 
   test("stays if it is chosen between the two pastes of a new pair", async () => {
-    await shown.after(() => pasteOver("old", port(3)));
+    await shown.after(() => pasteOver("old", "engine: a"));
     await shown.after(() => shown.page.locator("#type").fill("aws_db_instance"));
-    await shown.after(() => pasteOver("new", port(4)));
+    await shown.after(() => pasteOver("new", "engine: b"));
     expect(await type()).toBe("aws_db_instance");
   });
 
@@ -325,4 +324,6 @@ test("one document fills both sides, whose inferred type can be dismissed", { ta
   await shown.page.locator("h1").click();
   await shown.page.getByRole("button", { name: "Dismiss" }).click();
   await expect.poll(verdict).toBe("Update or replacement");
+  await shown.page.keyboard.press("Control+z");
+  await expect.poll(verdict).toBe("Likely replacement");
 });

@@ -97,7 +97,7 @@ describe("a plan is loaded", () => {
     await expect
       .poll(() => shown.page.locator("#list li:has([data-badge=avoidable]) .name").allInnerTexts())
       .toEqual(AVOIDABLE);
-    expect(await shown.page.locator(".plan-summary h2").innerText()).toBe(
+    expect(await shown.page.locator(".plan-summary .causes").innerText()).toBe(
       "3 causes explain 4 of 5 destructive changes",
     );
     expect([...(await shown.page.locator(".alert").allInnerTexts()), ...(await listed())]).toMatchSnapshot();

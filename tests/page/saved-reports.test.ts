@@ -214,7 +214,7 @@ test("a report gives way to documents, and back", async () => {
     }),
   );
   expect(told.verdict.action).toBe("update");
-  expect(await shown.page.locator(".immutable input").count()).toBe(1);
+  expect(await shown.page.locator(".row .mutability").count()).toBe(1);
   await set(pair());
   await shown.page.locator(".source.saved").waitFor();
   // A paste replaces it.

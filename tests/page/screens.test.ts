@@ -32,15 +32,16 @@ describe("the first screen", () => {
     const before = await shown.text("new");
     expect(await shown.verdictText()).toEqual([
       "Spurious replacement",
-      "Nothing really changes. A type mismatch in partitions forces the replacement.",
-      "Fix: In New, write partitions and retention_ms as strings.",
+      "Nothing really changes. A type mismatch in replication_factor forces the replacement.",
+      "Fix: Normalize replication_factor and retention_ms on both sides in the provider.",
+      "Workaround: In New, write them as strings.",
     ]);
     expect(await effects()).toEqual(["Forces replacement", "Updates in place"]);
     expect(await shown.marks("new")).toEqual([
-      'destroy: "partitions": 6,',
+      'destroy: "replication_factor": 3,',
       'change: "retention_ms": 604800000,',
     ]);
-    await shown.after(() => button("Try the fix").click());
+    await shown.after(() => button("Try the workaround").click());
     expect(await shown.text("new")).toBe(await shown.text("old"));
     expect(await texts("button:focus")).toEqual(["Undo the fix"]);
     await shown.after(() => button("Undo the fix").click());
@@ -48,7 +49,7 @@ describe("the first screen", () => {
   });
 
   test("a paste drops the introduction, type and rules, even after the fix", async () => {
-    await shown.after(() => button("Try the fix").click());
+    await shown.after(() => button("Try the workaround").click());
     await page.locator(".intro").click();
     await shown.paste('{"partitions": 1}');
     await page.getByText("Waiting for New.").waitFor();
@@ -58,9 +59,9 @@ describe("the first screen", () => {
 
   test("fits a phone, with the secondary actions in Menu", async () => {
     await page.setViewportSize(PHONE);
-    expect(await page.locator(".remedy").evaluate((fix) => fix.getBoundingClientRect().bottom)).toBeLessThan(
-      PHONE.height,
-    );
+    await expect
+      .poll(() => page.locator(".remedy").evaluate((fix) => fix.getBoundingClientRect().bottom))
+      .toBeLessThan(PHONE.height);
     const visible = () => Promise.all(["Share", "Swap"].map((name) => button(name).isVisible()));
     expect(await visible()).toEqual([false, false]);
     await button("Menu").click();
@@ -100,10 +101,10 @@ describe("effects", () => {
     expect(await effects()).toEqual(["May force replacement", "Updates in place"]);
   });
 
-  test("of a rule are announced with the label of the verdict", async () => {
+  test("of a rule show in the verdict, without a toast", async () => {
     await compare({ a: "x", b: 1 }, { a: "X", b: 2 });
     await shown.after(() => page.getByRole("button", { name: "Treat as equal" }).click());
-    expect(await texts(".toast")).toEqual(["Rules changed: still UPDATE OR REPLACE"]);
+    expect(await texts(".toast, .outcomes b")).toEqual(["Update or replace", "1 key still differs"]);
   });
 });
 
@@ -131,7 +132,7 @@ test("list elements are matched by key", async () => {
   ];
   await compare({ ingress: [web, ssh] }, { ingress: [{ ...ssh, port: 2222 }, web] });
   expect(await texts(".element")).toEqual([
-    expect.stringMatching(/ssh.*port 22 → 2222$/),
+    expect.stringMatching(/ssh.*port 22 → 2222 with cidr = "10.0.0.0\/8"$/),
     expect.stringMatching(/^~ ingress.*order differs/is),
   ]);
 });

@@ -110,7 +110,7 @@ describe("a link opens its content", () => {
     await other.page.locator("tbody.row").first().waitFor();
     expect([await other.title(), await other.replaces()]).toEqual([title, replaces]);
     expect((await other.rows()).filter((row) => !row.startsWith("tags"))).toEqual(rows);
-    expect(await other.page.locator(".immutable input").count()).toBe(checkboxes);
+    expect(await other.page.locator(".row .mutability").count()).toBe(checkboxes);
     expect(await other.page.locator(".notice").innerText()).toMatch(
       /^Opened from a link; treat it as untrusted\./,
     );

@@ -139,7 +139,7 @@ describe("undo", () => {
     for (const step of [
       () => pasteOnPage(PAIR.old).then(() => shown.field("new").waitFor()),
       () => shown.after(() => shown.field("new").fill(PAIR.new)),
-      () => shown.after(() => shown.immutable("a").click()),
+      () => shown.after(() => shown.classify("a", "immutable")),
       () => shown.after(() => button("Swap").click()),
     ]) {
       await step();
@@ -254,7 +254,7 @@ test("the Plan tab does not bring back a plan that a later one replaced", async 
   await pasteOnPage(PAIR.old);
   await shown.field("new").waitFor();
   await button("Plan").click();
-  expect((await inputs()).plan).toBe("");
+  expect((await inputs()).plan).toBe(alikePlan(2));
 });
 
 describe("leaving the page", () => {
@@ -290,6 +290,7 @@ describe("leaving the page", () => {
     await shown.after(() => pasteOnPage(PLAN));
     await button("Old and new").click();
     expect(await warns()).toBe(true);
+    await button("Plan").click();
     await shown.clear();
     expect(await warns()).toBe(false);
     await shown.openOptions();
@@ -304,10 +305,8 @@ describe("leaving the page", () => {
     expect(await warns()).toBe(true);
   });
 
-  test("asks for a link's input only once it has changed", async () => {
+  test("asks for a link's input, which the address bar no longer has", async () => {
     await shown.after(openLink);
-    expect(await warns()).toBe(false);
-    await shown.after(() => shown.immutable("a").click());
     expect(await warns()).toBe(true);
   });
 });

@@ -133,7 +133,8 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
       rules.documentsChanged();
     }
     if ([...DOCUMENTS, ...SETTINGS].some((name) => changed.has(name))) analysis.schedule(input.debounceMs);
-    if (changed.has("precomputed") && this.precomputed) analysis.usePrecomputed(this.precomputed);
+    if (changed.has("precomputed") && this.precomputed)
+      analysis.usePrecomputed(this.precomputed, input.example !== undefined);
     input.beforeRender(changed);
   }
 

@@ -48,7 +48,7 @@ export function fixSections(
       ),
     );
   }
-  sections.push(...editSections(fix, canNormalize, options));
+  sections.push(...editSections(fix, canNormalize ? noise : [], options));
 
   const unavoidable = fix.unavoidable.filter((path) => !traps.some((trap) => trap.path === path));
   if (unavoidable.length > 0) {
@@ -65,7 +65,7 @@ export function fixSections(
 
 function editSections(
   { edits, unavoidable, remaining }: PairFix,
-  canNormalize: boolean,
+  normalizable: readonly PairEdit[],
   options: VerdictOptions,
 ): PairFixSection[] {
   const limit = limitOf("pairAttributes", options);
@@ -81,14 +81,19 @@ function editSections(
     const marker = forcing === 1 ? " to avoid the replacement" : " (forces replacement)";
     const line = (edit: PairEdit) => rich`${editText(edit)}${isMixed && edit.forcesReplace ? marker : ""}`;
     const action = when === "recommended" ? "Edit" : "Revert";
-    const sentence = options.surface === "page" ? conversionText(own) : null;
+    const isWorkaround = normalizable.length > 0 && when === "recommended";
+    const areNamed = isWorkaround && own.length === normalizable.length;
+    const sentence = options.surface === "page" ? conversionText(own, areNamed) : null;
     const listed = sentence ? [] : own;
     return {
       label: when === "recommended" ? "Fix" : "If unintended",
-      ...(canNormalize && when === "recommended" && { label: "Workaround", isWorkaround: true }),
+      ...(isWorkaround && { label: "Workaround", isWorkaround }),
       text: joinRich([
         sentence ?? rich`${action} ${pluralize(own.length, "key")} in New.`,
         index === groups.length - 1 ? rest : [],
+        when === "if-unintended" && unavoidable.length > 0
+          ? rich`That alone does not avoid the replacement.`
+          : [],
       ]),
       edits: { items: listed.slice(0, limit).map(line), omitted: Math.max(0, listed.length - limit) },
     };
@@ -101,7 +106,7 @@ export const editLines = ({ items, omitted }: Truncated<RichText>): RichText[] =
 ];
 
 /** One sentence for a few edits that all convert to the same type. */
-function conversionText(edits: readonly PairEdit[]): RichText | null {
+function conversionText(edits: readonly PairEdit[], areNamed: boolean): RichText | null {
   const type = edits[0]?.type;
   if (
     !type ||
@@ -109,7 +114,10 @@ function conversionText(edits: readonly PairEdit[]): RichText | null {
     edits.some((edit) => edit.kind !== "convert" || edit.type !== type)
   )
     return null;
-  return rich`In New, write ${keysText(edits.map(({ path }) => path))} as ${edits.length === 1 ? `a ${type}` : `${type}s`}.`;
+
+  const pronoun = edits.length === 1 ? "it" : "them";
+  const keys = areNamed ? [pronoun] : keysText(edits.map(({ path }) => path));
+  return rich`In New, write ${keys} as ${edits.length === 1 ? `a ${type}` : `${type}s`}.`;
 }
 
 function editText({ path, kind, type, value }: PairEdit): RichText {

@@ -1,10 +1,11 @@
 // The page's single verdict on two documents: a name, its reason and a footnote.
 
 import { conclusionOf } from "../../compat/conclusion.js";
+import type { Conclusion, Prediction } from "../../generated/types.js";
 import type { ComparedResource } from "../../model/report.js";
 import { isLess } from "../../model/verdict.js";
-import { capitalize, withPeriod } from "../../text/strings.js";
-import { joinRich, rich } from "../rich-text.js";
+import { capitalize, joined, pluralize, withPeriod } from "../../text/strings.js";
+import { joinRich } from "../rich-text.js";
 import type { PairVerdict, RichText } from "../types.js";
 import { verdictLabel } from "./verdict.js";
 
@@ -14,24 +15,49 @@ export interface PairSummary {
   reason: RichText;
   /** For example "Based on your rules and a strict comparison." */
   basis: string;
-  /** The verdict once the user's rules apply, such as "UPDATE OR REPLACE". */
-  withRules: string;
+  /** The outcomes as written and after normalizing. Empty if normalizing changes nothing. */
+  stages: Stage[];
+}
+
+export interface Stage extends Pick<Prediction, "verdict" | "action"> {
+  name: string;
+  text: string;
+}
+
+function stagesOf({ expected, normalized }: Conclusion): Stage[] {
+  const isStillOpen = normalized.verdict === "update-or-replace";
+  const hasFewerKeys = isStillOpen && normalized.paths.length < expected.paths.length;
+  if (
+    expected.verdict === "rejected" ||
+    (verdictLabel(expected) === verdictLabel(normalized) && !hasFewerKeys)
+  )
+    return [];
+
+  const stage = (name: string, prediction: Prediction): Stage => ({
+    name,
+    verdict: prediction.verdict,
+    action: prediction.action,
+    text: capitalize(verdictLabel(prediction).toLowerCase()),
+  });
+  const after = stage("After normalizing", normalized);
+  if (isStillOpen) after.text = pluralize(normalized.paths.length, "key still differs", "keys still differ");
+  return [stage("As written", expected), after];
 }
 
 export function pairSummary(
   resource: ComparedResource,
   { name, detail, explanation }: PairVerdict,
 ): PairSummary {
-  const { expected, normalized, withRules, inferred } = conclusionOf(resource);
+  const conclusion = conclusionOf(resource);
+  const { expected, withRules, inferred } = conclusion;
   const { verdict, coverage } = resource;
   const isLowered = !inferred && expected.verdict !== "rejected" && isLess(verdict.action, expected.action);
-  const label = verdictLabel(withRules ?? (isLowered ? normalized : expected));
-  const hasRuleOutcome = isLowered || withRules !== null;
-  const premise = inferred
-    ? "the inferred type and "
-    : hasRuleOutcome || coverage?.hasCostRules
-      ? "your rules and "
-      : "";
+  const premises = [
+    (isLowered || withRules !== null || coverage?.hasCostRules) && "your rules",
+    inferred !== undefined && "the inferred type",
+    (inferred ?? coverage)?.source ?? "a strict comparison",
+  ];
+
   return {
     name,
     reason: joinRich([
@@ -40,9 +66,8 @@ export function pairSummary(
       expected.action === "replace" && verdict.deleteBeforeReplace
         ? ["The old resource is destroyed first."]
         : [],
-      hasRuleOutcome ? rich`With your rules: ${label.toLowerCase()}.` : [],
     ]),
-    basis: `Based on ${premise}${(inferred ?? coverage)?.source ?? "a strict comparison"}.`,
-    withRules: label,
+    basis: `Based on ${joined(premises.filter((each) => typeof each === "string"))}.`,
+    stages: stagesOf(conclusion),
   };
 }

@@ -12,7 +12,7 @@ use crate::providers::facts::Mistyped;
 use crate::report::ReviewedPair;
 use crate::rules::Scope;
 use crate::schema::{
-    Action, Cause, ChangedBy, Classification, FixWhen, KnownTrap, PairEdit, PairEditKind, PairFix,
+    Action, Cause, ChangedBy, Classification, FixWhen, KnownTrap, PairEdit, PairEditKind, PairFix, PairTool,
     ReallyChanges, ValueType,
 };
 use coupled::Coupling;
@@ -81,7 +81,11 @@ pub fn fix(differences: &PairDifferences) -> Option<PairFix> {
     if let Some(applied) = differences.facts
         && differences.all.iter().any(|each| each.forces_as_written)
     {
-        fix.loses = data_of_type(applied.facts.tool.as_str(), &applied.facts.name).map(str::to_owned);
+        let data = match &applied.facts.schema_type {
+            Some(name) => data_of_type(PairTool::CloudFormation.as_str(), name),
+            None => data_of_type(applied.facts.tool.as_str(), &applied.facts.name),
+        };
+        fix.loses = data.map(str::to_owned);
     }
 
     let has_advice = !fix.edits.is_empty() || !fix.unavoidable.is_empty() || fix.traps.is_some();

@@ -119,8 +119,9 @@ impl ReviewedPlan {
                 is_same_input && !is_unreturned && difference.really_changes() == ReallyChanges::Yes;
             let property = difference.property();
             let marker = change.tool.public_parameter;
-            let has_public_parameter =
-                marker.is_some_and(|marker| value(&documents.old).is_some_and(|old| old.contains(marker)));
+            let has_public_parameter = marker.is_some_and(|marker| {
+                value(&documents.old).is_some_and(|old| old.contains(marker) && !old.contains("${"))
+            });
             let is_ruled_out = number < MAX_LOOKUPS
                 && (has_value(&documents.old, &property) || !has_value(&documents.new, &property));
             CausalAttribute {

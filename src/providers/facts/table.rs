@@ -18,6 +18,8 @@ pub struct TypeFacts {
     pub has_zero_values: bool,
     /// Whether the table omits attributes that it has no facts about.
     pub is_partial: bool,
+    /// The type whose `CloudFormation` schema gives the facts.
+    pub schema_type: Option<String>,
     /// Whether the type is a Pulumi name for a Terraform type.
     pub is_bridged: bool,
     pub is_manifest: bool,
@@ -119,6 +121,7 @@ impl TypeFacts {
             source: source.into(),
             has_zero_values: facts["sdk"] == true,
             is_partial: facts["partial"] == true,
+            schema_type: facts["line"].as_str().and_then(|line| line.split('|').next()).map(str::to_owned),
             is_bridged: target.is_some(),
             is_manifest,
             root: Attribute::default().with_children(&attributes, &own["names"]),

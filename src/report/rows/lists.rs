@@ -3,6 +3,7 @@
 use super::labels::{ancestry, values_at};
 use crate::diff::compare::Differences;
 use crate::report::{AssessedDifference, ReviewedResource};
+use crate::rules::Term;
 use json_diff::diff::{PairedElement, PathId, PathPart, pair_by_content};
 use json_diff::json::NodeKind;
 use json_diff::path::{Path, Step};
@@ -54,11 +55,10 @@ impl ReviewedResource {
 
         let is_normalized = matches!(paths.part(list), PathPart::Inside { .. });
         let ruled = if is_normalized { paths.parent(list) } else { list };
-        let is_fixed =
-            compared.rule_state(ruled).resolved.equalities().iter().any(|term| term.is_of_containers())
-                || compared.is_named_inside(list)
-                || self.has_positional_scope(&path)
-                || self.explained.masking.hides_structure(compared.rules(), documents.new, new, &path);
+        let is_fixed = compared.rule_state(ruled).resolved.equalities().iter().any(Term::is_of_containers)
+            || compared.is_named_inside(list)
+            || self.has_positional_scope(&path)
+            || self.explained.masking.hides_structure(compared.rules(), documents.new, new, &path);
         (!is_fixed).then(|| pair_by_content(documents, old, new, self.is_excerpt(&path)))
     }
 

@@ -145,7 +145,7 @@ impl<'r> RowBuilder<'r> {
             match lists.get(&place).and_then(|elements| self.list_rows(place, elements, &inside)) {
                 Some(of_list) => rows.extend(of_list),
                 None => {
-                    rows.extend(inside.iter().flat_map(|difference| self.difference_rows(difference, place)))
+                    rows.extend(inside.iter().flat_map(|difference| self.difference_rows(difference, place)));
                 }
             }
         }

@@ -143,9 +143,12 @@ impl StackParameters {
         self.sources.insert(name.to_owned(), sources);
     }
 
-    /// The public Systems Manager parameter from which a parameter takes its value.
+    /// The public Systems Manager parameter from which a parameter takes its value, unless that parameter is edited.
     pub fn public_source(&self, value: &Expr) -> Option<&str> {
         let Expr::Parameter(name) = value else { return None };
+        if self.changes.get(name).is_some_and(|change| *change > Chance::No) {
+            return None;
+        }
         self.sources.get(name)?.iter().find_map(ssm::public_path)
     }
 

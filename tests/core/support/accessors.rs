@@ -6,7 +6,7 @@ use whyreplace::schema::UnlistedKind;
 /// An accessor's output, for one resource if it takes one.
 pub type Accessor = fn(&Comparison, u32) -> String;
 
-pub const ACCESSORS: [(&str, Accessor); 33] = [
+pub const ACCESSORS: [(&str, Accessor); 37] = [
     ("is_unchanged", |comparison, id| comparison.is_unchanged(id).to_string()),
     ("report", |comparison, _| format!("{:?}", comparison.report())),
     ("overview", |comparison, _| format!("{:?}", comparison.overview())),
@@ -14,6 +14,7 @@ pub const ACCESSORS: [(&str, Accessor); 33] = [
     ("coverage", |comparison, id| format!("{:?}", comparison.coverage(id))),
     ("conclusion", |comparison, id| format!("{:?}", comparison.conclusion(id))),
     ("fact_rules", |comparison, _| format!("{:?}", comparison.fact_rules())),
+    ("top_level_keys", |comparison, _| format!("{:?}", comparison.top_level_keys())),
     ("suggested", |comparison, id| format!("{:?}", comparison.suggested(id))),
     ("findings", |comparison, id| format!("{:?}", comparison.findings(id))),
     ("main_findings", |comparison, id| format!("{:?}", comparison.main_findings(id))),

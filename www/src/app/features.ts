@@ -35,7 +35,7 @@ export function createApp(host: Context["host"]): App {
 }
 
 function onResult({ host, announcer, input, rules, plan, share }: App, result: Result): void {
-  if (input.separatesPlans(result)) return;
+  if (input.separatesPlans(result) || input.endsSettings(result)) return;
   plan.show(share.takeLinkedView());
   input.afterResult();
   const effect = rules.takeEffect(result);

@@ -26,13 +26,11 @@ export class Analysis implements ReactiveController {
   selection = NO_SELECTION;
   /** The paths whose sensitive values are shown. */
   revealed: readonly string[] = [];
-  rules: ParsedRules = { text: NO_RULES, types: [], section: "", keywords: new Map() };
+  rules: ParsedRules = { text: NO_RULES, types: [], section: "", keywords: new Map(), count: 0 };
   /** Increases whenever the documents change. */
   version = 0;
   /** Whether the documents come from undo or redo, and have not been analyzed since. */
   isRestored = false;
-  /** Whether the user has rejected the inferred type of these documents. */
-  isInferenceDismissed = false;
   /** Work that has run long enough to show progress. */
   readonly slowTasks = new Set<{ label: string }>();
 
@@ -94,13 +92,12 @@ export class Analysis implements ReactiveController {
   clear(): void {
     this.result = this.failure = undefined;
     this.problems = [];
-    this.isInferenceDismissed = false;
   }
 
   /** Shows a report of the current input instead of analyzing it, until `activate` is called or the input changes. */
-  usePrecomputed(report: string): void {
+  usePrecomputed(report: string, isExample: boolean): void {
     if (this.#isActive || this.isSaved) return;
-    this.#precomputed = openPrecomputed(report, this.host);
+    this.#precomputed = openPrecomputed(report, this.host, isExample);
     this.schedule();
   }
 
@@ -262,7 +259,6 @@ export class Analysis implements ReactiveController {
       ...settingsOf(host),
       reveal: this.revealed,
       infersType: host.infersType,
-      isInferenceDismissed: this.isInferenceDismissed,
     };
     const opened = await savedReportIn(host.plan);
     if (!isLatest()) throw new Superseded();

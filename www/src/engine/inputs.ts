@@ -49,19 +49,18 @@ export type Settings = ReturnType<typeof settingsOf> &
   Pick<Options, "facts"> & {
     reveal: readonly string[];
     infersType?: boolean;
-    isInferenceDismissed?: boolean;
   };
 
 export const pairOptions = ({
   providerFacts,
   facts,
   infersType,
-  isInferenceDismissed = false,
+  typeInference = true,
   ...options
 }: Settings) => ({
   ...options,
   ...(providerFacts !== false &&
-    facts && { facts: infersType ? withInference(facts, { onlyMasks: isInferenceDismissed }) : facts }),
+    facts && { facts: infersType ? withInference(facts, { onlyMasks: !typeInference }) : facts }),
 });
 
 /** The facts cannot be turned off for a plan, where they mask secrets. */

@@ -1,6 +1,7 @@
 // A report that was computed ahead of time. It is shown until the worker has analyzed the input.
 
 import type { TypeRules } from "#package/bridge/rules.js";
+import type { PairKeys } from "#package/bridge/source.js";
 import { NO_SELECTION, type Result } from "../report/types.js";
 import { DOCUMENTS, type Inputs, inputsOf, SETTINGS } from "./inputs.js";
 import { rulesForTarget } from "./rule-edits.js";
@@ -15,11 +16,13 @@ export interface Precomputed {
 }
 
 /** Undefined if the report is unreadable, so that the input is analyzed instead. */
-export function openPrecomputed(report: string, host: Inputs): Precomputed | undefined {
+export function openPrecomputed(report: string, host: Inputs, isExample: boolean): Precomputed | undefined {
   try {
     const queries = openSavedReport(report);
     const rules = rulesForTarget(host.rules, jsonRules(host.rules), { type: host.type, address: null });
-    return { inputs: inputsOf(host), queries, reply: { ...queries.result(NO_SELECTION), rules } };
+    const reply = { ...queries.result(NO_SELECTION), rules };
+    if (isExample && reply.pair) reply.pair.topLevel = exampleKeys(host);
+    return { inputs: inputsOf(host), queries, reply };
   } catch {
     return undefined;
   }
@@ -47,4 +50,18 @@ function jsonRules(text: string): TypeRules[] {
   } catch {
     return [];
   }
+}
+
+/** A report has no unchanged values, so the first screen reads them from its example, which is flat JSON without secrets. */
+function exampleKeys(example: Inputs): PairKeys {
+  const [old, now] = [JSON.parse(String(example.old)), JSON.parse(String(example.new))];
+  const keys = Object.keys(now).map((path) => ({
+    path,
+    isInOld: path in old,
+    isInNew: true,
+    isUnchanged: old[path] === now[path],
+    value: JSON.stringify(now[path]),
+    cost: null,
+  }));
+  return { statedType: null, keys };
 }

@@ -16,6 +16,8 @@ export interface ParsedRules {
   section: string;
   /** The keywords of that section, by path. */
   keywords: ReadonlyMap<string, string[]>;
+  /** The number of rules in all sections. */
+  count: number;
 }
 
 export type RuleEdit =
@@ -32,8 +34,15 @@ export function rulesForTarget(text: string, all: TypeRules[], target: RuleTarge
   const types = all.map(({ type }) => type).filter((type) => type !== ANY_TYPE);
   const section = sectionFor(target, types);
   const rules = all.find(({ type }) => type === section)?.rules ?? [];
+  const count = all.flatMap((each) => each.rules).length;
   // If a path has two rules, edits change the first.
-  return { text, section, types, keywords: new Map(rules.reverse().map(({ path, words }) => [path, words])) };
+  return {
+    text,
+    count,
+    section,
+    types,
+    keywords: new Map(rules.reverse().map(({ path, words }) => [path, words])),
+  };
 }
 
 function sectionFor({ type, address }: RuleTarget, types: readonly string[]): string {

@@ -2,7 +2,7 @@
 
 import type { Comparison, Diagnostic } from "whyreplace";
 import { mergeRules, toMarkdown, toPython, toRules, toTypeScript } from "whyreplace";
-import { differencesIn, supportedSuggestions } from "#package/model/differences.js";
+import { differencesIn, losslessConversion, supportedSuggestions } from "#package/model/differences.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan, resourcesOf } from "#package/model/resources.js";
 import { shownDiagnostics } from "#package/view/plan/fragment.js";
@@ -10,7 +10,7 @@ import { prettyJson } from "../report/export.js";
 import { Presenter, unlistedKeys } from "../report/presenter.js";
 import type { Result } from "../report/types.js";
 import { NO_RULES, pairOptions, planOptions, type Settings } from "./inputs.js";
-import { editRules } from "./rule-edits.js";
+import { editRules, parseRules } from "./rule-edits.js";
 
 export type ExportKind = "typescript" | "python" | "rules" | "markdown" | "report";
 
@@ -104,7 +104,13 @@ export class Session {
       supportedSuggestions(differencesIn(resource)),
     );
     if (isPlan(report)) return mergeRules(rules, [toRules(report, suggestions)]);
-    return editRules(rules, { type, address: null }, { suggestions });
+
+    const { section } = parseRules(rules, { type, address: null });
+    const conversions = report.findings.flatMap((finding) => {
+      const keyword = finding.reallyChanges === "yes" ? losslessConversion(finding) : undefined;
+      return keyword === undefined ? [] : [{ [section]: { [finding.path]: keyword } }];
+    });
+    return mergeRules(editRules(rules, { type, address: null }, { suggestions }), conversions);
   }
 
   get #redactedSettings(): Settings {

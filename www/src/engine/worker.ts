@@ -2,6 +2,7 @@
 
 import { call, instantiateFrom, start } from "#package/bridge/module.js";
 import { type BothSides, splitSides } from "#package/bridge/sides.js";
+import { topLevelKeysOf } from "#package/bridge/source.js";
 import { isPlan } from "#package/model/resources.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText, textBlob } from "../report/export.js";
@@ -117,6 +118,7 @@ function withFacts(settings: Settings): Settings {
 function outcome(selection: Selection): AnalysisReply {
   const { report, presenter, diagnostics, settings, fallbackRules } = current();
   const result = presenter.result(selection);
+  if (result.pair && !isPlan(report)) result.pair.topLevel = topLevelKeysOf(report);
   const problems = withExcerpts(diagnostics, { ...documents, rules: settings.rules });
   const lacksFacts = facts === null && needsFacts(report, settings);
   return { ...result, problems, fallbackRules, lacksFacts, sincePrevious, rules: rulesFor(result.detail) };

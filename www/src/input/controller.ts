@@ -21,17 +21,34 @@ import type { ShareController } from "../share/controller.js";
 import type { Context } from "../ui/context.js";
 import { History } from "./history.js";
 import { Opener } from "./opener.js";
-import { PairType } from "./pair-type.js";
+import {
+  afterComparison,
+  endingSettings,
+  isOtherResource,
+  NEW_SCOPE,
+  type SettingsScope,
+  type SettingValues,
+  settingValues,
+  withLasting,
+} from "./settings-scope.js";
 import { TypeField } from "./type-field.js";
 
 /** The pause in typing after which the input is analyzed, and after which its errors are shown and an undo step ends. */
 const TYPING_MS = { analyze: 200, showErrors: 600 };
 const OPTION_FIELDS = ["rules", "remote", "provider-diff", "update-outputs"] as const;
 
+/** The input of the hidden tab that the element's properties cannot hold. The two documents and their options stay there. */
+interface HiddenTab {
+  readonly isPlan: boolean;
+  readonly plan: Source;
+  /** Undefined if that tab has no input yet. */
+  readonly rules?: string | undefined;
+}
+
 /** Everything that undo restores. */
 interface Snapshot extends Inputs {
   example: Example | undefined;
-  parkedPlan: Source;
+  hiddenTab: HiddenTab;
   isPlanTab: boolean;
   isFromLink: boolean;
 }
@@ -44,11 +61,12 @@ export class InputController {
   readonly typeField: TypeField;
   readonly opener: Opener;
 
-  readonly #pairType: PairType;
+  #scope = NEW_SCOPE;
+  /** A scope is restored with its snapshot, but a change to it is no undo step. */
+  readonly #scopes = new WeakMap<Snapshot, SettingsScope>();
   readonly #history = new History(() => this.#snapshot());
   #isPlanTab = false;
-  /** The plan that the Plan tab shows again after a visit to the other tab. */
-  #parkedPlan: Source = "";
+  #hiddenTab: HiddenTab = { isPlan: true, plan: "" };
   /** The input that a script has set, once the user has changed it. */
   #original: Snapshot | undefined;
   /** Whether the user, rather than a script, has made the changes that are not rendered yet. */
@@ -65,15 +83,18 @@ export class InputController {
     readonly rules: RulesController,
     private readonly share: ShareController,
   ) {
-    this.typeField = new TypeField(context);
-    this.#pairType = new PairType(context.host, () => this.#set({ type: "" }));
-    this.opener = new Opener(context, this.#pairType, {
+    this.typeField = new TypeField(context, () =>
+      this.edit({ options: { ...context.host.options, typeInference: false } }),
+    );
+    this.opener = new Opener(context, {
+      onReplaced: (...sides) => this.#onReplaced(sides),
       hasExample: () => this.example !== undefined,
       leaveExample: (inputs) => this.#leaveExample(inputs),
       record: () => this.#record(),
       set: (inputs) => this.#set(inputs),
       setPlan: (plan) => this.#setPlan(plan),
     });
+    rules.afterLoad = async (addTo) => this.#keepRules(await addTo(this.#scope.lasting.rules));
     rules.beforeEdit = () => {
       this.#record();
       this.#isUserChange = true;
@@ -90,13 +111,14 @@ export class InputController {
     return this.#original !== undefined && this.#history.differs(this.#original);
   }
 
-  /** Whether leaving the page would discard input that neither an example nor a link holds. */
+  /** Whether leaving the page would discard input other than an example. A link's data leaves the address bar, so it counts too. */
   get isUnsaved(): boolean {
     const { host } = this.context;
-    const plan = this.isPlan ? host.plan : this.#parkedPlan;
-    const inputs = { ...inputsOf(host), plan };
+    const hiddenDocuments = this.#hiddenTab.isPlan ? [this.#hiddenTab.plan] : [host.old, host.new];
+    if (!hiddenDocuments.every(isEmpty)) return true;
+
     const hasSettings = ![NO_RULES, ""].includes(host.rules.trim()) || Object.keys(host.options).length > 0;
-    return this.example === undefined && (hasInput(inputs) || hasSettings) && !this.share.isLinked(inputs);
+    return this.example === undefined && (hasInput(host) || hasSettings);
   }
 
   get isFixApplied(): boolean {
@@ -107,9 +129,9 @@ export class InputController {
     return !isEmpty(this.context.host.plan);
   }
 
-  /** The type that the current pair did not inherit from the previous one. */
-  get clearedType(): string | undefined {
-    return this.context.host.type === "" ? this.#pairType.cleared : undefined;
+  /** The settings that the current pair did not inherit from the previous one. */
+  get endedSettings(): Partial<SettingValues> | undefined {
+    return this.#scope.ended;
   }
 
   get debounceMs(): number {
@@ -124,16 +146,13 @@ export class InputController {
   beforeRender(changed: PropertyValues): void {
     const { host, analysis } = this.context;
     const haveDocumentsChanged = DOCUMENTS.some((name) => changed.has(name));
-    if (haveDocumentsChanged && hasInput(host)) this.#isPlanTab = false;
-    if (haveDocumentsChanged && !this.#isUserChange) this.#forgetEdits();
-    if (this.#original && !this.#isUserChange)
-      for (const name of SETTINGS)
-        if (changed.has(name)) Object.assign(this.#original, { [name]: host[name] });
+    if (!this.#isUserChange) this.#acceptFromScript(changed, haveDocumentsChanged);
     this.#isUserChange = false;
     if (host.compact && !host.hasUpdated)
       this.panels.rules = host.rules !== NO_RULES || Object.keys(host.options).length > 0;
     const example = { ...DEFAULT_INPUTS, ...this.example?.inputs };
-    if (DOCUMENTS.some((name) => host[name] !== example[name])) this.example = undefined;
+    const shown = this.isPlan ? (["plan", "report"] as const) : DOCUMENTS;
+    if (shown.some((name) => host[name] !== example[name])) this.example = undefined;
     if (analysis.problems === this.#seenProblems) return;
     this.#seenProblems = analysis.problems;
     this.panels.rules ||= OPTION_FIELDS.some((field) => analysis.errorIn(field));
@@ -147,9 +166,23 @@ export class InputController {
     return areUnrelated;
   }
 
-  /** Ties the type to the compared pair, and focuses the result if the new input has replaced the focused control. */
+  /** Ends the settings if the documents are of another resource. Returns whether that makes the result obsolete. */
+  endsSettings({ pair }: Result): boolean {
+    if (pair?.topLevel === undefined) return false;
+
+    const isObsolete = isOtherResource(this.#scope, pair.topLevel) && this.#endSettings();
+    if (isObsolete) this.#clearResult();
+    else this.#scope = afterComparison(this.#scope, pair.topLevel, this.context.host);
+    return isObsolete;
+  }
+
+  restoreSettings(): void {
+    this.edit(this.#scope.ended ?? {});
+    this.#scope = { ...this.#scope, ended: undefined };
+  }
+
+  /** Focuses the result if the new input has replaced the focused control. */
   afterResult(): void {
-    if (this.context.analysis.result?.pair) this.#pairType.onCompared();
     if (this.#mayLoseFocus) void this.context.navigation.recover(".plan-summary, .verdict");
     this.#mayLoseFocus = false;
   }
@@ -167,19 +200,21 @@ export class InputController {
 
   showTab(isPlan: boolean): void {
     const { host } = this.context;
-    const plan = isPlan ? this.#parkedPlan : "";
-    const parked = this.example ? "" : host.plan;
+    const plan = isPlan ? this.#hiddenTab.plan : "";
     if (this.isPlan || !isEmpty(plan)) this.#setPlan(plan);
     else if (!isPlan && this.context.analysis.isSaved && !this.#isPlanTab) this.replace();
-    this.#parkedPlan = parked;
     this.#isPlanTab = isPlan && isEmpty(plan);
     host.requestUpdate();
   }
 
   clear(): void {
     const { isPlan } = this;
-    this.replace();
-    if (isPlan) this.showTab(true);
+    if (isPlan) {
+      this.#record();
+      this.#discardPlan();
+      this.showTab(true);
+    } else this.replace();
+
     if (isPlan) void this.context.navigation.to(".empty");
     else this.focusField("old");
   }
@@ -196,7 +231,7 @@ export class InputController {
     this.#reset(inputs);
   }
 
-  /** Replaces all inputs. */
+  /** Replaces the inputs of one tab. */
   replace(inputs: Partial<Inputs> = {}, example?: Example): void {
     if (hasInput(this.context.host) || this.isUnsaved) this.#record();
     this.#reset(inputs, example);
@@ -250,13 +285,16 @@ export class InputController {
   }
 
   chooseType(type: string): void {
-    this.#pairType.reset();
     this.edit({ type }, "type");
+    this.#scope = { ...this.#scope, ended: undefined };
   }
 
   type(field: Input, inputs: Partial<Inputs>): void {
     this.#record(field);
     this.#set(inputs);
+    if (inputs.rules !== undefined) this.#keepRules(inputs.rules);
+    this.#onReplaced(SIDES.filter((side) => inputs[side] === ""));
+
     this.#typingIn = field;
     this.example = undefined;
     clearTimeout(this.#typingTimer);
@@ -280,29 +318,105 @@ export class InputController {
     this.opener.openSidesAsStacks();
   }
 
+  #acceptFromScript(changed: PropertyValues, haveDocumentsChanged: boolean): void {
+    const { host } = this.context;
+    if (haveDocumentsChanged) {
+      this.#forgetEdits();
+      this.#scope = { lasting: settingValues(host) };
+      this.#hiddenTab = { isPlan: !this.isPlan, plan: "" };
+      if (hasInput(host)) this.#isPlanTab = false;
+    }
+
+    for (const name of SETTINGS.filter((name) => changed.has(name))) {
+      this.#scope = withLasting(this.#scope, { [name]: host[name] });
+      if (this.#original) Object.assign(this.#original, { [name]: host[name] });
+    }
+  }
+
+  #keepRules(rules: string): void {
+    if (!this.isPlan) this.#scope = withLasting(this.#scope, { rules });
+  }
+
+  /** An example's settings end with its documents, even if the new ones have the same keys. */
+  #onReplaced(sides: readonly Side[]): void {
+    const exampleSides = this.#scope.exampleSides?.filter((side) => !sides.includes(side));
+    this.#scope = { ...this.#scope, exampleSides };
+    if (exampleSides?.length === 0) this.#endSettings();
+  }
+
+  /** Returns whether any setting changed. */
+  #endSettings(): boolean {
+    const { host } = this.context;
+    const { lasting, exampleSides } = this.#scope;
+    const next = endingSettings(this.#scope, host);
+    const names = SETTINGS.filter((name) => name in next);
+
+    const canRestore = names.length > 0 && exampleSides === undefined;
+    this.#scope = {
+      lasting,
+      ended: canRestore ? Object.fromEntries(names.map((name) => [name, host[name]])) : undefined,
+    };
+    this.share.reset();
+    if (names.length > 0) this.#set(next);
+    return names.length > 0;
+  }
+
+  /** Shows a plan, or the two documents if it is empty. Each tab keeps its own rules. */
   #setPlan(plan: Source): void {
-    if (this.example !== undefined || this.context.analysis.isSaved) this.#leaveExample();
-    if (plan === this.context.host.plan) return;
+    const { host, analysis } = this.context;
+    if (this.example !== undefined || analysis.isSaved) this.#leaveExample();
+    this.#isPlanTab = false;
+    if (plan === host.plan) return;
+
     this.#history.endRun();
-    this.#parkedPlan = "";
     this.#clearResult();
+    this.#switchTo(plan);
+  }
+
+  #switchTo(plan: Source): void {
+    const { host } = this.context;
+    if (isEmpty(plan) === this.isPlan) {
+      const rules = this.#hiddenTab.rules ?? this.#scope.lasting.rules;
+      this.#hiddenTab = { isPlan: this.isPlan, plan: host.plan, rules: host.rules };
+      this.#set({ rules });
+    }
     this.#set({ plan });
   }
 
-  /** The rules and settings of an example must not apply to the user's input. A type that the user chose does. */
+  #discardPlan(): void {
+    this.#clearResult();
+    this.#switchTo("");
+    this.#hiddenTab = { isPlan: true, plan: "" };
+    this.example = undefined;
+    this.share.reset();
+  }
+
+  /** The settings of an example must not apply to the user's input. Those that the user chose meanwhile do. */
   #leaveExample(inputs: Partial<Inputs> = {}): void {
-    const { type } = this.context.host;
-    this.#reset({ ...inputs, type: type === this.example?.inputs.type ? "" : type });
+    if (this.isPlan) {
+      this.#discardPlan();
+      return;
+    }
+
+    this.#endSettings();
+    this.#clearResult();
+    this.#set({ old: "", new: "", report: undefined, ...inputs });
+    this.example = undefined;
+    this.context.analysis.schedule();
   }
 
   #reset(changes: Partial<Inputs>, example?: Example): void {
+    const inputs = { ...DEFAULT_INPUTS, ...changes };
+    this.#setPlan(inputs.plan);
     this.#clearResult();
-    this.#set({ ...DEFAULT_INPUTS, ...changes });
+    if (this.isPlan) this.#set({ rules: inputs.rules });
+    else {
+      this.#set(inputs);
+      this.#scope = { ...NEW_SCOPE, used: settingValues(inputs), exampleSides: example && SIDES };
+    }
+
     this.example = example;
     this.panels.menu = false;
-    this.#pairType.reset();
-    this.#parkedPlan = "";
-    this.#isPlanTab = false;
     // The inputs may equal the previous ones, which would not trigger a run.
     this.context.analysis.schedule();
     this.share.reset();
@@ -328,28 +442,31 @@ export class InputController {
   }
 
   #snapshot(): Snapshot {
-    return {
+    const snapshot = {
       ...inputsOf(this.context.host),
       example: this.example,
-      parkedPlan: this.#parkedPlan,
+      hiddenTab: this.#hiddenTab,
       isPlanTab: this.#isPlanTab,
       isFromLink: this.share.isFromLink,
     };
+    this.#scopes.set(snapshot, this.#scope);
+    return snapshot;
   }
 
-  #restore({ example, parkedPlan, isPlanTab, isFromLink, ...inputs }: Snapshot): void {
+  #restore(snapshot: Snapshot): void {
+    const { example, hiddenTab, isPlanTab, isFromLink, ...inputs } = snapshot;
     const { host, analysis, navigation } = this.context;
     const isOtherResult = inputs.plan !== host.plan || inputs.report !== host.report;
     analysis.isRestored ||= isOtherResult;
     if (isOtherResult) this.#clearResult();
     else if (inputs.rules !== host.rules) this.rules.expectEffect();
-    if (inputs.type !== host.type) this.#pairType.reset();
     // The focused control may belong to the view that goes away.
     if (navigation.focused !== null && (isOtherResult || isPlanTab !== this.#isPlanTab))
       void navigation.recover("[data-region]");
     this.#set(inputs);
     this.example = example;
-    this.#parkedPlan = parkedPlan;
+    this.#hiddenTab = hiddenTab;
+    this.#scope = this.#scopes.get(snapshot) ?? NEW_SCOPE;
     this.#isPlanTab = isPlanTab;
     this.share.isFromLink = isFromLink;
   }

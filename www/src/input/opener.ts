@@ -8,14 +8,15 @@ import { SIDES, type Side } from "../report/types.js";
 import type { Context } from "../ui/context.js";
 import { INPUT_NAME } from "../ui/diagnostics.js";
 import { oldThenNew, sideNamed } from "./file-names.js";
-import type { PairType } from "./pair-type.js";
-import { formatted, isDocument, isInsertion, replacesField } from "./paste.js";
+import { formatted, isDocument, isInsertion, isRevisionOf, replacesField } from "./paste.js";
 
 /** The owner of the inputs and their history. */
 interface Target {
   hasExample(): boolean;
   /** Keeps only the given inputs of the example. */
   leaveExample(inputs: Partial<Inputs>): void;
+  /** Notes that whole documents were replaced, rather than edited. */
+  onReplaced(...sides: Side[]): void;
   /** Starts an undo step. */
   record(): void;
   set(inputs: Partial<Inputs>): void;
@@ -32,7 +33,6 @@ export class Opener {
 
   constructor(
     private readonly context: Context,
-    private readonly pairType: PairType,
     private readonly target: Target,
   ) {}
 
@@ -40,7 +40,8 @@ export class Opener {
   interceptPaste(side: Side, field: TextField, text: string): boolean {
     const { context, target } = this;
     const { host, analysis } = context;
-    const previous = target.hasExample() ? "" : host[side];
+    const leavesExample = target.hasExample() && !isRevisionOf(field.value, text);
+    const previous = leavesExample ? "" : host[side];
     const areBothWhole = field.value === this.#lastPaste || (isDocument(field.value) && isDocument(text));
     const isSecond =
       areBothWhole &&
@@ -51,12 +52,12 @@ export class Opener {
       this.open(text, isSecond ? undefined : side);
       return true;
     }
-    if (target.hasExample()) {
-      // The field keeps the example until the editor pastes over it.
-      target.leaveExample({ [side]: host[side] });
-      field.select();
-    }
     if (isInsertion(field, text)) return false;
+
+    if (target.hasExample()) field.select();
+    // The field keeps the example until the editor pastes over it.
+    if (leavesExample) target.leaveExample({ [side]: host[side] });
+
     const isWhole = replacesField(field, text);
     this.#track(async () => {
       const kind = await analysis.classify(text);
@@ -64,7 +65,7 @@ export class Opener {
         target.setPlan(text);
         target.set({ [side]: previous });
       } else if (isWhole && typeof kind === "object") this.#setSides(kind);
-      else if (isWhole) this.#onReplaced(side);
+      else if (isWhole) this.target.onReplaced(side);
     });
     return false;
   }
@@ -102,13 +103,8 @@ export class Opener {
     this.pending.add(opened);
   }
 
-  #onReplaced(...sides: Side[]): void {
-    this.context.analysis.isInferenceDismissed = false;
-    this.pairType.onReplaced(...sides);
-  }
-
   #setSides({ old, new: now, type }: BothSides): void {
-    this.#onReplaced(...SIDES);
+    this.target.onReplaced(...SIDES);
     this.target.set({ old: formatted(old), new: formatted(now), ...(type && { type }) });
   }
 
@@ -121,7 +117,7 @@ export class Opener {
     const [old = "", now = ""] = await Promise.all(files.map(editableSource));
     this.#openPlan("");
     this.target.set({ old, new: now });
-    this.#onReplaced(...SIDES);
+    this.target.onReplaced(...SIDES);
     this.fileNames = files.map(({ name }) => name);
   }
 
@@ -138,7 +134,7 @@ export class Opener {
     const free = SIDES.find((side) => isEmpty(host[side])) ?? SIDES.find((side) => analysis.errorIn(side));
     const chosen = side ?? named ?? free;
     target.set(chosen === undefined ? { old: document, new: "" } : { [chosen]: document });
-    this.#onReplaced(...(chosen === undefined || followsPlan ? SIDES : [chosen]));
+    this.target.onReplaced(...(chosen === undefined || followsPlan ? SIDES : [chosen]));
     if (side === undefined) announcer.announce(`Opened as ${INPUT_NAME[chosen ?? "old"]}`);
   }
 }

@@ -4,7 +4,7 @@ import { html } from "lit";
 import type { SharedOptions } from "whyreplace";
 import type { LoadedRuleFile } from "../engine/rule-file.js";
 import { INPUT_NAME, note } from "../ui/diagnostics.js";
-import { checkbox, filePicker, inputValue, region, select } from "../ui/fields.js";
+import { button, checkbox, filePicker, inputValue, region, select } from "../ui/fields.js";
 import { count, omitted, showIf, type View } from "../ui/text.js";
 import type { InputController } from "./controller.js";
 import { textField } from "./field.js";
@@ -52,6 +52,10 @@ export function optionsView(input: InputController): View {
   const dialect = select("dialect", DIALECTS, host.dialect, (dialect) => input.edit({ dialect }));
   const settings = html`<div>
     ${checkbox("facts", "Use provider facts for the resource type", host.options.providerFacts !== false, (isOn) => input.edit(withOption("providerFacts", isOn && "")))}
+    ${showIf(
+      host.options.typeInference === false,
+      button("Infer the type again", () => input.edit(withOption("typeInference", ""))),
+    )}
     ${setting("oldIs", "Old is", oldIs)} ${setting("dialect", "Dialect", dialect)}
     ${setting("ignored", "Ignored changes", ignored, "The paths in the resource's ignoreChanges option, separated by commas.")}
   </div>`;

@@ -40,3 +40,9 @@ export function formatted(json: string): string {
     return token === "," ? `,${newline(0)}` : token === ":" ? ": " : token.trim();
   });
 }
+
+/** Whether pasted text mentions most of the keys of a JSON object, as an edited copy does. */
+export function isRevisionOf(document: string, text: string): boolean {
+  const keys = isJson(document) ? Object.keys(Object(JSON.parse(document))) : [];
+  return 2 * keys.filter((key) => text.includes(key)).length > keys.length;
+}

@@ -16,7 +16,10 @@ export class TypeField {
   #active = -1;
   #last: { key: string; matches: TypeMatches } | undefined;
 
-  constructor(private readonly context: Context) {}
+  constructor(
+    private readonly context: Context,
+    private readonly onDismiss: () => void,
+  ) {}
 
   /** The type that the user probably meant, once the list has closed on a typo. */
   get correction(): string | undefined {
@@ -69,14 +72,13 @@ export class TypeField {
   }
 
   #inferredView(type: string): View {
-    const { analysis, navigation } = this.context;
+    const { navigation } = this.context;
     const change = () => {
       this.#onFocus(true);
       void navigation.to("#type");
     };
     const dismiss = () => {
-      analysis.isInferenceDismissed = true;
-      analysis.schedule();
+      this.onDismiss();
       void navigation.to(".input");
     };
     return html`<div class="type-field" role="group" aria-labelledby="type-label">

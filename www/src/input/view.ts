@@ -12,6 +12,7 @@ import { button, filePicker, inputValue, region } from "../ui/fields.js";
 import { code, showIf, type View } from "../ui/text.js";
 import type { InputController } from "./controller.js";
 import { textField } from "./field.js";
+import { optionsInForce } from "./in-force.js";
 import { optionsView } from "./options.js";
 import { formatted, isMinified } from "./paste.js";
 
@@ -72,12 +73,13 @@ export function inputView(input: InputController): View {
         ${panels.documents ? null : button("Show the input", () => input.focusField("old"))}`;
   const swap = button("Swap", () => input.edit({ old: host.new, new: host.old }), "plain secondary");
   const reset = button("Reset", () => input.restoreOriginal(), "plain");
+  const inForce = analysis.rules.count + (isPlan ? 0 : optionsInForce(host).length);
   const content = html`<div class="bar controls">
-      ${source} <p class="note gap" id="type-hint">${showIf(!isPlan && !format, typeOffer(input)) ?? hint(input)}</p>
+      ${source} <p class="note gap" id="type-hint">${showIf(!isPlan && !format, restoreOffer(input) ?? typeOffer(input)) ?? hint(input)}</p>
       <div class="input-actions">
         ${host.compact ? showIf(input.isEdited, reset) : [showIf(!isPlan, swap), actions]}
         <button class="plain disclosure secondary" id="options" aria-expanded=${panels.rules}
-          @click=${() => input.setOpen("rules", !panels.rules)}>Rules and options</button>
+          @click=${() => input.setOpen("rules", !panels.rules)}>Rules and options${showIf(inForce > 0, ` (${inForce})`)}</button>
       </div>
     </div>
     ${panels.rules ? optionsView(input) : null}
@@ -85,25 +87,34 @@ export function inputView(input: InputController): View {
   return [region("Input", "input", content), planError(input)];
 }
 
-/** Offers the type of the previous pair, or the correction of a typo. */
+function restoreOffer(input: InputController): View {
+  if (input.endedSettings === undefined) return null;
+
+  const restore = () => {
+    input.restoreSettings();
+    void input.context.navigation.to(".input");
+  };
+  return html`<span class="cleared-type">The previous resource's settings were cleared. ${button("Restore them", restore, "link")}</span>`;
+}
+
+/** Offers the correction of a typo. */
 function typeOffer(input: InputController): View {
-  const type = input.clearedType ?? input.typeField.correction;
+  const type = input.typeField.correction;
   if (type === undefined) return null;
   const choose = () => {
     input.chooseType(type);
     void input.context.navigation.to("#type");
   };
   const use = button(["Use ", code(type)], choose, "link");
-  return input.clearedType
-    ? html`<span class="cleared-type">Type cleared for the new pair. ${use}</span>`
-    : html`<span class="unknown-type">Unknown type. ${use}</span>`;
+  return html`<span class="unknown-type">Unknown type. ${use}</span>`;
 }
 
-function hint({ context: { host, analysis }, example }: InputController): View {
+function hint({ context: { host, analysis }, example, isPlan }: InputController): View {
   return [
     analysis.result?.pair?.inferred && html`<span class="secondary">Inferred from the keys. </span>`,
     showIf(host.options.providerFacts === false, html`<span>Provider facts are off. </span>`),
-    example && html`<span class="example">This is an example. Paste your own anywhere.</span>`,
+    example &&
+      html`<span class="example">This is an example. ${isPlan ? "Paste your own anywhere." : "Edit it, or paste your own."}</span>`,
   ];
 }
 

@@ -18,12 +18,14 @@ export function fixView(input: InputController, exports: ExportController, pair:
     input.step("undo");
     void navigation.to(".verdict");
   };
+  const isWorkaround = pair.fix.some((section) => section.isWorkaround);
+  const style = isWorkaround ? "" : "primary";
   const correct =
     host.readonly || !isEditable(host.new)
-      ? button("Copy corrected New", () => exports.copyCorrected(), "primary")
-      : button("Try the fix", () => input.applyFix(), "primary");
+      ? button("Copy corrected New", () => exports.copyCorrected(), style)
+      : button(isWorkaround ? "Try the workaround" : "Try the fix", () => input.applyFix(), style);
   // A `diff()` helps only those who write the provider. The Export menu always has it.
-  const generate = button("Generate diff()", () => exports.show("typescript"), "");
+  const generate = button("Generate diff()", () => exports.show("typescript"), isWorkaround ? "primary" : "");
   const actions = html`<p class="remedy-actions">
     ${input.isFixApplied ? button("Undo the fix", undo, "") : showIf(pair.canCorrect, correct)}
     ${showIf(pair.isCustom && !input.isFixApplied, generate)}
@@ -37,12 +39,12 @@ export function fixView(input: InputController, exports: ExportController, pair:
   );
 }
 
-function sectionView({ label, text, edits: { items, omitted: hidden } }: PairFixSection): View {
+function sectionView({ label, text, isWorkaround, edits: { items, omitted: hidden } }: PairFixSection): View {
   const list = (edits: readonly RichText[]) =>
     showIf(edits.length > 0, html`<ul>${edits.map((edit) => html`<li>${richText(edit)}</li>`)}</ul>`);
   const shown = items.length > MAX_EDITS + 1 ? MAX_EDITS : items.length;
   const rest = items.slice(shown);
-  return html`<p><b>${label}:</b> ${richText(text)}</p>
+  return html`<p class=${isWorkaround ? "workaround" : ""}><b>${label}:</b> ${richText(text)}</p>
     ${list(items.slice(0, shown))}
     ${showIf(
       rest.length > 0,

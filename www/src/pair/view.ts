@@ -2,9 +2,11 @@
 
 import { html } from "lit";
 import type { Action } from "whyreplace";
+import type { Stage } from "#package/view/pair/summary.js";
 import type { OutcomeView } from "#package/view/types.js";
 import type { ExportController } from "../export/controller.js";
 import type { InputController } from "../input/controller.js";
+import { optionsInForce } from "../input/in-force.js";
 import type { PairResult, ResourceDetail } from "../report/types.js";
 import { differencesView } from "../table/table.js";
 import { unlistedKeysView } from "../table/unlisted-keys.js";
@@ -38,19 +40,32 @@ export function pairView(
   );
   const verdict = html`<span class="sign" aria-hidden="true">${symbol}</span>
     <h2 data-actions=${pair.outcomes.map(({ action }) => action).join(" ")}>${pair.name}</h2>
-    ${showIf(reason.length > 0, html`<p class="explanation">${reason}</p>`)}`;
+    ${showIf(reason.length > 0, html`<p class="explanation">${reason}</p>`)}
+    ${showIf(!context.host.compact && !context.host.readonly, stagesView(pair.stages))}`;
+  const options = context.analysis.isSaved ? [] : optionsInForce(context.host);
   return html`<div class="detail pair">
     ${region("Verdict", `verdict ${tone}`, verdict, "verdict")} ${fixView(input, exports, pair)}
     ${differencesView(rules, detail, pair.spellings)}
     <div class="foot">
-      ${unlistedKeysView(context, detail)} <p class="basis">${userText(pair.basis)}</p>
+      ${unlistedKeysView(context, detail)} <p class="basis">${userText(pair.basis)}${showIf(options.length > 0, ` Options: ${options.join(", ")}.`)}</p>
       ${showIf(stables.length > 0, html`<p class="stables">Known before apply: ${userText(stables.join(", "))}</p>`)}
     </div>
   </div>`;
 }
 
+function stagesView(stages: readonly Stage[]): View {
+  const [written, normalized] = stages.map(
+    (stage) => html`<p class=${signOf(stage)[0]}><small>${stage.name}</small> <b>${stage.text}</b></p>`,
+  );
+  return (
+    written && html`<div class="outcomes">${written} <span aria-hidden="true">→</span> ${normalized}</div>`
+  );
+}
+
 /** A spurious replacement still destroys the resource, so only the action decides the color. */
-function signOf(outcome: OutcomeView | undefined): [tone: string, symbol: string] {
+function signOf(
+  outcome: Pick<OutcomeView, "verdict" | "action"> | undefined,
+): [tone: string, symbol: string] {
   if (outcome === undefined || outcome.verdict === "update-or-replace") return ["open", "?"];
   if (outcome.verdict === "rejected") return [TONE.replace, "!"];
   return [TONE[outcome.action], SYMBOL[outcome.action] ?? "?"];

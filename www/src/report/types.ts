@@ -14,6 +14,7 @@ import type {
   UnlistedKind,
   ValueChange,
 } from "whyreplace";
+import type { PairKeys } from "#package/bridge/source.js";
 import type { TextStart } from "#package/text/strings.js";
 import type { KeyEffect } from "#package/view/pair/row-effects.js";
 import type { PairSummary } from "#package/view/pair/summary.js";
@@ -48,6 +49,8 @@ export interface Selection {
   /** The length limits of expanded values, by `valueKey`. */
   valueLimits: Readonly<Record<string, number>>;
   keyLimits: Partial<Record<UnlistedKind, number>>;
+  /** Whether every unchanged top-level key has a row. */
+  showsAllKeys?: boolean;
 }
 
 export const NO_SELECTION: Selection = {
@@ -139,6 +142,8 @@ export interface PairResult extends PairVerdict, PairSummary {
   isCustom: boolean;
   /** Whether the fix has edits that can be applied to New. */
   canCorrect: boolean;
+  /** A saved report lacks them. */
+  topLevel?: PairKeys;
 }
 
 export type Problem = Diagnostic & { excerpt?: Excerpt };

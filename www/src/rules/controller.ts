@@ -4,9 +4,10 @@ import type { ReactiveController } from "lit";
 import type { Family } from "whyreplace";
 import { isLess, outcomeText } from "#package/model/verdict.js";
 import { Canceled, WorkerClient } from "../engine/client.js";
-import { settingsOf } from "../engine/inputs.js";
+import { NO_RULES, settingsOf } from "../engine/inputs.js";
 import type { RuleEdit } from "../engine/rule-edits.js";
 import type { LoadedRuleFile } from "../engine/rule-file.js";
+import { FIELD_LIMIT } from "../engine/source.js";
 import { DisplayError } from "../report/errors.js";
 import type { Result, Row } from "../report/types.js";
 import type { Context } from "../ui/context.js";
@@ -15,6 +16,8 @@ import { describeKeyword } from "./keywords.js";
 export class RulesController implements ReactiveController {
   files: readonly LoadedRuleFile[] = [];
   beforeEdit: (() => void) | undefined;
+  /** Gets a function that adds the loaded files to other rules. */
+  afterLoad: ((addTo: (rules: string) => Promise<string>) => Promise<void>) | undefined;
 
   /** A separate worker, so that an edit neither waits for an analysis nor is canceled with it. */
   readonly #worker = new WorkerClient();
@@ -86,7 +89,20 @@ export class RulesController implements ReactiveController {
     try {
       const loaded = await Promise.all(files.map((file) => this.#worker.call("loadRuleFile", file, types)));
       if (version !== analysis.version) throw new Canceled();
-      await this.edit({ ruleSets: loaded.flatMap((file) => file.loaded?.text ?? []), types });
+
+      const ruleSets = loaded.flatMap((file) => file.loaded?.text ?? []);
+      await this.edit({ ruleSets, types });
+      // The next resource may have another type, so it gets the whole files.
+      await this.afterLoad?.(async (rules) => {
+        const merged = await this.#worker.call(
+          "editRules",
+          rules.trim() || NO_RULES,
+          { type: "", address: null },
+          { ruleSets, types: undefined },
+        );
+        return merged.text.length <= FIELD_LIMIT ? merged.text : host.rules;
+      });
+
       this.files = loaded;
       host.requestUpdate();
     } catch (error) {
@@ -106,7 +122,8 @@ export class RulesController implements ReactiveController {
     const { detail } = result;
     const before = this.#previous;
     this.#previous = undefined;
-    if (before === undefined || detail === null) return undefined;
+    // The verdict on two documents is in view, and says it all.
+    if (before === undefined || detail === null || result.pair !== null) return undefined;
     const { happens, verdict } = detail.resource;
     if (happens === null || happens.certainty === "past") {
       const after = verdictOf(result);
@@ -119,4 +136,4 @@ export class RulesController implements ReactiveController {
 }
 
 const verdictOf = (result: Result | undefined): string | undefined =>
-  result?.pair?.withRules ?? (result?.detail ? outcomeText(result.detail.resource.verdict) : undefined);
+  result?.detail ? outcomeText(result.detail.resource.verdict) : undefined;

@@ -11,6 +11,7 @@ import { inputValue } from "../ui/fields.js";
 import { code, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
 import type { RulesController } from "./controller.js";
 import { describeKeyword } from "./keywords.js";
+import { flagCheckboxes } from "./mutability.js";
 
 const GRADE = { certain: "Safe", likely: "Conditional", ask: "Needs confirmation" };
 
@@ -26,6 +27,7 @@ export function ruleControls(rules: RulesController, row: Row): View {
     <div class="choices">
       ${keywordSelect(rules, path, "On change", ["cost", "scope"], row.forcesReplace)}
       ${keywordSelect(rules, path, "Compare as", ["equality"], isEqualByRule)}
+      ${rules.context.analysis.result?.pair && flagCheckboxes(rules, path)}
     </div>`;
 }
 
@@ -74,35 +76,6 @@ function keywordSelect(
       ${showIf(current !== "" && offered.every(({ name }) => name !== current), option(current, own.join(" + ")))}
       ${offered.map(({ name, meaning, safe }) => option(name, name, `${meaning} Safe when: ${safe}`))}
     </select>
-  </label>`;
-}
-
-/** A key without a cost rule of its own may inherit one from a parent or a pattern. */
-function isImmutable(rules: RulesController, { path, forcesReplace }: Row): boolean {
-  const [cost] = rules.keywordsAt(path, "cost");
-  if (cost !== undefined) return cost === "immutable";
-  const { pair, detail } = rules.context.analysis.result ?? {};
-  return (
-    forcesReplace || (pair?.coverage?.resolvedForcing ?? detail?.resource.plain.replaces ?? []).includes(path)
-  );
-}
-
-export function immutableCheckbox(rules: RulesController, row: Row): View {
-  const { path } = row;
-  const [cost] = rules.keywordsAt(path, "cost");
-  const isChecked = isImmutable(rules, row);
-  const coverage = rules.context.analysis.result?.pair?.coverage;
-  const isFact = isChecked && coverage?.forcing.includes(path);
-  const fact = isFact
-    ? coverage?.source
-    : showIf(coverage?.conditional.includes(path) === true, "conditionally");
-  // Without a rule of its own, the key returns to unknown rather than to mutable.
-  const isOwn = cost === "immutable" && !coverage?.forcing.includes(path);
-  const keywords = isChecked ? (isOwn ? [] : ["mutable"]) : ["immutable"];
-  return html`<label class="immutable">
-    <input type="checkbox" aria-label="Immutable: ${path}" .checked=${live(isChecked)} ?disabled=${!rules.canEdit}
-      @change=${() => rules.edit({ path, families: ["cost"], keywords })}
-    >${cost === undefined ? fact : showIf(cost !== "immutable" && cost !== "mutable", cost)}
   </label>`;
 }
 

@@ -2,7 +2,7 @@
 
 import { fromFragment, type PlainReport, type Shared, type SharedView, toFragment } from "whyreplace";
 import { withOthers } from "#package/model/resources.js";
-import { type Inputs, inputsOf } from "../engine/inputs.js";
+import type { Inputs } from "../engine/inputs.js";
 import { StackFiles } from "../engine/source.js";
 import { textBlob } from "../report/export.js";
 import { copy } from "../ui/clipboard.js";
@@ -35,8 +35,6 @@ export class ShareController {
   isFromLink = false;
   linkError: string | undefined;
 
-  /** The input of the last link that was opened. */
-  #linkedInputs: Inputs | undefined;
   #linkedView: SharedView | undefined;
   #fragment = "";
   #filter = "";
@@ -47,13 +45,6 @@ export class ShareController {
   /** A link can hold one plan or two documents. */
   get canShareInput(): boolean {
     return !this.context.analysis.isSaved && !(this.context.host.plan instanceof StackFiles);
-  }
-
-  /** Whether the link that was opened holds these inputs. */
-  isLinked(inputs: Inputs): boolean {
-    return Object.entries(inputs).every(
-      ([name, value]) => value === this.#linkedInputs?.[name as keyof Inputs],
-    );
   }
 
   /** Opens the dialog, and preselects the input only if it shows no sign of a secret. */
@@ -109,7 +100,6 @@ export class ShareController {
       // In a link that uses the deprecated `olds`, `oldIs` is not enumerable.
       load("oldIs" in shared ? { ...inputs, oldIs: shared.oldIs } : inputs);
       this.isFromLink = true;
-      this.#linkedInputs = inputsOf(this.context.host);
       this.#linkedView = view;
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;

@@ -3,13 +3,15 @@
 import { html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { FieldAction, ValueChange } from "whyreplace";
+import type { TopLevelKey } from "#package/bridge/source.js";
 import { lacksValues, SPELLING_LABEL } from "#package/model/labels.js";
 import { textFor } from "#package/text/strings.js";
 import { forcingCaption } from "#package/view/captions.js";
 import { isPossibleCause } from "#package/view/values/attribute.js";
 import { type Column, PAGE_SIZE, type ResourceDetail, type Row, SIDES } from "../report/types.js";
 import type { RulesController } from "../rules/controller.js";
-import { equalityControls, immutableCheckbox, onlyInOldQuestion, ruleControls } from "../rules/controls.js";
+import { equalityControls, onlyInOldQuestion, ruleControls } from "../rules/controls.js";
+import { flagDetails, mutabilitySelect } from "../rules/mutability.js";
 import type { Context } from "../ui/context.js";
 import { region } from "../ui/fields.js";
 import {
@@ -25,6 +27,7 @@ import {
 import { showInEditor, showMoreRows, toggled, toggleRow } from "./actions.js";
 import { rowLabel, symbolOf, toneOf } from "./diagnosis.js";
 import { rowDetailView } from "./row-detail.js";
+import { unchangedKeys, unchangedRows } from "./unchanged.js";
 import { contextView, elementsView, lineDiff, REDACTED, valueView } from "./value.js";
 
 /** A longer list is described instead of printed. */
@@ -69,25 +72,41 @@ export function differencesView(
   const more = html`<button class="more-rows" @click=${() => showMoreRows(rules.context, items.length)}>
     Show ${number(Math.min(omitted, PAGE_SIZE))} more (${number(omitted)} left)
   </button>`;
+  const unchanged = detail.isThreeWay ? [] : unchangedKeys(rules.context);
   const content = [
-    tableView(table, "Differences", visible, spellings),
+    tableView(table, "Differences", visible, spellings, unchanged),
     showIf(collapsed.length > 0, hidden),
     showIf(omitted > 0, more),
   ];
-  return showIf(items.length + spellings.length > 0, region("Differences", "differences", content));
+  return showIf(
+    items.length + spellings.length + unchanged.length > 0,
+    region("Differences", "differences", content),
+  );
 }
 
-function tableView(table: Table, caption: string, rows: Row[], spellings: readonly ValueChange[]): View {
-  if (rows.length + spellings.length === 0) return null;
+function tableView(
+  table: Table,
+  caption: string,
+  rows: Row[],
+  spellings: readonly ValueChange[],
+  unchanged: readonly TopLevelKey[] = [],
+): View {
+  if (rows.length + spellings.length + unchanged.length === 0) return null;
   const headings = [
     table.detail.change ? "Attribute" : "Key",
     ...table.columns.map(({ name }) => name),
     "Diagnosis",
   ];
-  if (table.detail.change === null) headings.push("Effect");
-  if (table.isInteractive) headings.push("Immutable");
+  if (table.detail.change === null)
+    headings.push(table.rules.context.host.compact ? "Effect" : "Effect as written");
+  if (table.isInteractive) headings.push("Mutability");
   const firstOnlyInOld = rows.find((row) => row.onlyInOld);
-  const question = html`<tbody class="question"><tr>
+  const unchangedView = unchangedRows(
+    table.rules,
+    unchanged,
+    table.columns.map(({ name }) => name),
+  );
+  const question = html`${unchangedView}<tbody class="question"><tr>
     <td colspan=${headings.length}>${onlyInOldQuestion(table.rules, table.detail.onlyInOld)}</td>
   </tr></tbody>`;
   // The question has a key of its own, so that it keeps the focus when its rows change.
@@ -98,6 +117,7 @@ function tableView(table: Table, caption: string, rows: Row[], spellings: readon
     <thead><tr>${headings.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
     ${repeat(items, (row) => row?.path, render)}
     ${spellings.map((spelling) => spellingRow(spelling, headings.length))}
+    ${showIf(firstOnlyInOld === undefined, unchangedView)}
   </table>`;
 }
 
@@ -127,14 +147,16 @@ function rowView(table: Table, row: Row, width: number): View {
   const key = html`<button class="key" tabindex="-1" title="Show in the editor"
     @click=${() => showInEditor(rules.context, row)}>${pathView(row.label ?? row.path)}</button>`;
   const hasEditor = isInteractive && !rules.context.host.readonly;
+  const hasOnlyFlags = hasEditor && !rules.context.host.compact && row.onlyInOld === "computed";
+  const label = diagnosis(rules.context, row);
   return html`<tbody class="row ${toneOf(row)} ${symbolOf(row)} ${classes.join(" ")}" data-path=${row.path} data-class=${row.class} part="row"
     @focusin=${() => hasEditor && navigation.link(row.path)} @focusout=${() => navigation.link(undefined)}>
     <tr tabindex="-1">
       <th scope="row">${hasEditor ? key : pathView(row.label ?? row.path)} ${showIf(isFlagged, html`<span class="flag">${flag}</span>`)}${row.context?.map(contextView)}</th>
       ${valueCells(table, row, isOpen)}
-      ${cell("Diagnosis", html`${diagnosis(rules.context, row)} ${evidence(table, row)} ${positionsButton(rules.context, row)}`)}
+      ${cell("Diagnosis", html`${hasOnlyFlags ? flagDetails(rules, row.path, label) : label} ${evidence(table, row)} ${positionsButton(rules.context, row)}`)}
       ${showIf(detail.change === null, cell("Effect", effectView(row)))}
-      ${isInteractive ? cell("Immutable", showIf(row.onlyInOld !== "computed", immutableCheckbox(rules, row))) : null}
+      ${isInteractive ? cell("Mutability", mutabilitySelect(rules, row)) : null}
     </tr>
     ${isOpen ? expandedRow(rules, row, width) : null}
   </tbody>`;

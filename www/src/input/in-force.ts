@@ -1,0 +1,17 @@
+// Names the settings that decide a verdict, so that none is hidden in the closed panel.
+
+import type { Inputs } from "../engine/inputs.js";
+
+export function optionsInForce({ oldIs, dialect, options }: Inputs): string[] {
+  const isInForce = {
+    "Old is state": oldIs === "state",
+    "Pulumi dialect": dialect === "pulumi",
+    "ignored changes": options.ignoreChanges?.length,
+    "live state": options.remote,
+    "provider Diff response": options.providerDiff,
+    "update outputs": options.updateOutputs,
+    "no provider facts": options.providerFacts === false,
+    "no inferred type": options.typeInference === false,
+  };
+  return Object.entries(isInForce).flatMap(([name, isSet]) => (isSet ? name : []));
+}

@@ -1,0 +1,91 @@
+// The controls that classify a key: its mutability, and whether it is unique or stable.
+
+import { html } from "lit";
+import { live } from "lit/directives/live.js";
+import type { Row } from "../report/types.js";
+import { inputValue } from "../ui/fields.js";
+import { showIf, type View } from "../ui/text.js";
+import type { RulesController } from "./controller.js";
+
+const CHOICES = new Map([
+  ["immutable", "Immutable"],
+  ["increase-only", "Increase-only"],
+  ["mutable", "Mutable"],
+  ["computed", "Set by the service"],
+]);
+
+const FLAGS = [
+  { keyword: "unique", label: "Unique", hint: "Replacing it deletes the old resource first." },
+  { keyword: "stable", label: "Stable", hint: "An update never changes it." },
+];
+
+/** An unchanged key has only a path. */
+type ClassifiedKey = Pick<Row, "path" | "effect" | "onlyInOld">;
+
+export function mutabilitySelect(rules: RulesController, key: ClassifiedKey): View {
+  const { path } = key;
+  const scope = rules.keywordsAt(path, "scope");
+  const current = [...rules.keywordsAt(path, "cost"), ...scope.filter((word) => word === "computed")].join(
+    ", ",
+  );
+  const inherited = current === "" ? inheritedAnswer(rules, key) : undefined;
+  const isUnanswered = current === "" && inherited === undefined;
+  const isAssumed =
+    isUnanswered &&
+    rules.context.analysis.result?.pair?.coverage?.hasCostRules &&
+    key.effect?.kind !== "undecided";
+
+  // Other scope keywords stay, because `secret` is one of them.
+  const choose = (choice: string) => {
+    const keywords = [choice, ...scope.filter((word) => word !== "computed")].filter(Boolean);
+    return rules.edit({ path, families: ["cost", "scope"], keywords });
+  };
+  const option = (value: string, text: string) =>
+    html`<option value=${value} .selected=${live(value === current)}>${text}</option>`;
+
+  return html`<select class="mutability ${isUnanswered ? "unanswered open" : ""}" aria-label="Mutability: ${path}"
+    ?disabled=${!rules.canEdit} @change=${(event: Event) => choose(inputValue(event))}>
+    ${option("", inherited ?? (isAssumed ? "Assumed mutable" : "Choose…"))}
+    ${showIf(current !== "" && !CHOICES.has(current), option(current, current))}
+    ${[...CHOICES].map(([value, text]) => option(value, text))}
+  </select>`;
+}
+
+/** Names what classifies a key that has no rule of its own: an option, a broader rule or the provider facts. */
+function inheritedAnswer(
+  { context }: RulesController,
+  { path, effect, onlyInOld }: ClassifiedKey,
+): string | undefined {
+  if (onlyInOld === "computed") return "Treated as computed";
+
+  const { pair } = context.analysis.result ?? {};
+  const cost = pair?.topLevel?.keys.find((each) => each.path === path)?.cost;
+  if (cost) return `${CHOICES.get(cost) ?? cost} (inherited)`;
+
+  const coverage = pair?.inferred ?? pair?.coverage;
+  const isByFacts =
+    coverage?.forcing.includes(path) || (!coverage?.hasCostRules && effect?.kind !== "undecided");
+  if (coverage?.source && isByFacts) return `As in ${coverage.source}`;
+  return effect?.kind === "replace" ? "Replaces (inherited)" : undefined;
+}
+
+export function flagCheckboxes(rules: RulesController, path: string): View {
+  const current = rules.keywordsAt(path, "flag");
+  return FLAGS.map(({ keyword, label, hint }) => {
+    const isOn = current.includes(keyword);
+    const keywords = isOn ? current.filter((each) => each !== keyword) : [...current, keyword];
+    return html`<label class="key-flag" title=${hint}>
+      <input type="checkbox" aria-label="${label}: ${path}" .checked=${live(isOn)} ?disabled=${!rules.canEdit}
+        @change=${() => rules.edit({ path, families: ["flag"], keywords })}>${label}
+    </label>`;
+  });
+}
+
+/** The details of a key without a finding. Its label names the rules that the select does not show. */
+export function flagDetails(rules: RulesController, path: string, label: View): View {
+  const scope = rules.keywordsAt(path, "scope").filter((word) => word !== "computed");
+  const others = [...rules.keywordsAt(path, "equality"), ...scope, ...rules.keywordsAt(path, "flag")];
+  return html`<details class="key-details">
+    <summary class="disclosure">${label}${others.map((word) => ` · ${word}`)}</summary> ${flagCheckboxes(rules, path)}
+  </details>`;
+}
