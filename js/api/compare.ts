@@ -14,7 +14,7 @@ import { liveValues } from "../bridge/live-values.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
 import type { PairRow } from "../bridge/rows.js";
-import { isSameData } from "../bridge/same-data.js";
+import { compareData } from "../bridge/same-data.js";
 import { comparisonOf } from "../lazy/reports.js";
 import type { JsonInput, Options } from "../model/options.js";
 import type { Comparison } from "../model/report.js";
@@ -39,10 +39,13 @@ export function compareDocuments(
   const ignored = { depth: 1, has: (steps: readonly Step[]) => isIgnored(steps, options) };
   const live = liveValues(options);
   const mayBeData = live.replacer === undefined && isPlainObject(old);
-  const isSame = mayBeData && isSameData(old, now);
-  const isData = mayBeData && (isSame || isPlainData(old));
+  const likeness = mayBeData && isPlainObject(now) ? compareData(old, now) : "not-data";
+  const isData = mayBeData && (likeness !== "not-data" || isPlainData(old));
   const oldText = isData ? JSON.stringify(old) : encodedSide(old, "old", live, ignored);
-  const newText = isSame ? oldText : encodedSide(now, "new", live, ignored);
+  let newText = oldText;
+  if (likeness === "different") newText = JSON.stringify(now);
+  if (likeness === "not-data") newText = encodedSide(now, "new", live, ignored);
+
   const given = checkedOptions(options, false, live);
   const [isOldObject, isNewObject] = [isObjectInput(old), isObjectInput(now)];
   const compared = () =>

@@ -1,30 +1,51 @@
+// Tests two values for equality in the walk that checks whether they are plain data.
+
 import { isPlain, isPlainData, LEVELS } from "./encode.js";
 
-/** Whether both values are plain data with the same JSON text. One walk is cheaper than checking and serializing each. */
-export function isSameData(old: unknown, now: unknown, levels = LEVELS): boolean {
-  if (typeof old !== "object" || old === null) return old === now && isPlainData(old);
-  if (typeof now !== "object" || now === null || levels === 0 || !isPlain(old) || !isPlain(now)) return false;
-
-  if (Array.isArray(old)) return Array.isArray(now) && haveSameElements(old, now, levels - 1);
-  return !Array.isArray(now) && haveSameMembers(old as Members, now as Members, levels - 1);
-}
+/** "same" means the same JSON text. Unless the result is "not-data", `JSON.stringify` can serialize both values. */
+type Likeness = "same" | "different" | "not-data";
 
 type Members = Readonly<Record<string, unknown>>;
 
-function haveSameElements(old: readonly unknown[], now: readonly unknown[], levels: number): boolean {
-  if (old.length !== now.length) return false;
+export const isSameData = (old: unknown, now: unknown): boolean => compareData(old, now) === "same";
 
-  for (let index = 0; index < old.length; index++) {
-    if (!isSameData(old[index], now[index], levels)) return false;
+export function compareData(old: unknown, now: unknown, levels = LEVELS): Likeness {
+  if (typeof old !== "object" || old === null || typeof now !== "object" || now === null) {
+    const isSame = old === now && (typeof old === "string" || isPlainData(old));
+    return isSame ? "same" : checkEach(old, now);
   }
-  return true;
+  if (levels === 0 || !isPlain(old) || !isPlain(now)) return "not-data";
+
+  if (Array.isArray(old) && Array.isArray(now)) return compareElements(old, now, levels - 1);
+  if (Array.isArray(old) || Array.isArray(now)) return checkEach(old, now);
+  return compareMembers(old as Members, now as Members, levels - 1);
 }
 
-function haveSameMembers(old: Members, now: Members, levels: number): boolean {
+const checkEach = (old: unknown, now: unknown): Likeness =>
+  isPlainData(old) && isPlainData(now) ? "different" : "not-data";
+
+function compareElements(old: readonly unknown[], now: readonly unknown[], levels: number): Likeness {
+  if (old.length !== now.length) return checkEach(old, now);
+
+  let likeness: Likeness = "same";
+  for (let index = 0; index < old.length; index++) {
+    const inner = compareData(old[index], now[index], levels);
+    if (inner === "not-data") return inner;
+    if (inner === "different") likeness = inner;
+  }
+  return likeness;
+}
+
+function compareMembers(old: Members, now: Members, levels: number): Likeness {
   const keys = Object.keys(now);
+  let likeness: Likeness = "same";
   let index = 0;
   for (const key in old) {
-    if (key !== keys[index++] || !isSameData(old[key], now[key], levels)) return false;
+    if (key !== keys[index++]) return checkEach(old, now);
+
+    const inner = compareData(old[key], now[key], levels);
+    if (inner === "not-data") return inner;
+    if (inner === "different") likeness = inner;
   }
-  return index === keys.length;
+  return index === keys.length ? likeness : checkEach(old, now);
 }

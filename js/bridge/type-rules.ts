@@ -4,8 +4,9 @@
 
 import type { Diagnostic } from "../generated/types.js";
 import { type EncodedDocument, encoded } from "./documents.js";
-import { isPlainObject } from "./encode.js";
+import { isPlainData, isPlainObject } from "./encode.js";
 import { buffer, call, isStarted } from "./module.js";
+import { isSameData } from "./same-data.js";
 
 type RuleObject = Readonly<Record<string, unknown>>;
 
@@ -16,9 +17,39 @@ let lastChecked = { text: "", isValid: false };
 
 /** An invalid rule set is passed whole, so that the core reports its errors and assumes the worst. */
 export function encodedRules(rules: unknown, type: string | undefined): EncodedDocument {
-  if (type === undefined || !isPlainObject(rules) || !isValid(rules)) return encoded(rules, "rules");
+  if (!isPlainObject(rules)) return encoded(rules, "rules");
+  if (type === undefined || !isValid(rules)) return cachedText("", rules, undefined, () => rules);
+
   const entry = (name: string) => (Object.hasOwn(rules, name) ? rules[name] : undefined);
-  return encoded({ "*": entry("*"), [type]: entry(type) }, "rules");
+  const [general, own] = [entry("*"), entry(type)];
+  return cachedText(type, own, general, () => ({ "*": general, [type]: own }));
+}
+
+/** The text that a type's rules had last, and copies of the entries that gave it. */
+interface SerializedRules {
+  text: EncodedDocument;
+  own: unknown;
+  general: unknown;
+}
+
+const MAX_CACHED_TYPES = 4096;
+const serialized = /* @__PURE__ */ new Map<string, SerializedRules>();
+
+/** Comparing the entries with their copies is cheaper than serializing and hashing them again. */
+function cachedText(
+  type: string,
+  own: unknown,
+  general: unknown,
+  ruleSet: () => RuleObject,
+): EncodedDocument {
+  const last = serialized.get(type);
+  if (last && isSameData(last.own, own) && isSameData(last.general, general)) return last.text;
+
+  const text = encoded(ruleSet(), "rules");
+  if (serialized.size >= MAX_CACHED_TYPES) serialized.clear();
+  if (isPlainData([own, general]))
+    serialized.set(type, { text, ...JSON.parse(JSON.stringify({ own, general })) });
+  return text;
 }
 
 function isValid(rules: RuleObject): boolean {

@@ -35,6 +35,14 @@ pub fn restore(selected: &Selection) -> Edit {
 
     // An undo names only what was edited. A fix for a spurious change is code to paste, which has to be complete.
     let is_undo = !selected.are_spurious();
+    if is_undo {
+        let differences = &plan.analysis(index).differences;
+        paths = paths
+            .into_iter()
+            .flat_map(|path| removed_elements(differences, &path).unwrap_or(vec![path]))
+            .collect();
+    }
+
     let value_at = |path: &Path| {
         if is_undo && has_unchanged_parts(reviewed, path) {
             None
@@ -66,6 +74,19 @@ pub fn restore(selected: &Selection) -> Edit {
         && change.written.is_none()
         && paths.iter().all(|path| is_zero(&reviewed.documents.new, path));
     edit
+}
+
+/// The elements that a list loses, if they are few and nothing else in it changes.
+fn removed_elements(differences: &[AssessedDifference], list: &Path) -> Option<Vec<Path>> {
+    let mut removed = Vec::new();
+    for each in differences.iter().filter(|each| list.contains(&each.path)) {
+        let is_element = matches!(each.path.0[list.0.len()..], [Step::Index(_)]);
+        if !is_element || each.kind != ChangeKind::Delete || removed.len() == MAX_OTHER_CHANGES {
+            return None;
+        }
+        removed.push(each.path.clone());
+    }
+    (!removed.is_empty()).then_some(removed)
 }
 
 /// Whether an old `""` stands for an argument that was not set. State records it that way, but providers may reject it as input.

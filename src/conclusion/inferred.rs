@@ -1,10 +1,10 @@
 //! Combines the user's rules with the type that the keys of two documents suggest.
 
-use super::verdict::{assume, predict};
+use super::verdict::predict;
 use super::{PairDifferences, differences_of};
 use crate::providers::facts::fitting_types;
 use crate::report::{ReviewedPair, ReviewedResource};
-use crate::schema::{Action, Conclusion, Coverage, PredictedVerdict};
+use crate::schema::{Action, Conclusion, Coverage};
 use json_diff::diagnostic::Code;
 use json_diff::path::Path;
 
@@ -129,14 +129,4 @@ fn forcing_paths(typed: &ReviewedPair) -> Vec<Path> {
     let by_facts =
         differences.all.iter().filter(|each| each.assessed.forces_replace && !each.has_users_cost());
     by_facts.map(|each| each.assessed.path.clone()).collect()
-}
-
-/// Under an assumed type, no verdict is definite.
-pub fn hedge(conclusion: &mut Conclusion) {
-    for prediction in [&mut conclusion.expected, &mut conclusion.normalized] {
-        if prediction.verdict == PredictedVerdict::NoChange {
-            assume(prediction);
-        }
-        prediction.verdict = prediction.verdict.hedged();
-    }
 }

@@ -2,7 +2,6 @@
 
 use super::differences::{PairDifference, PairDifferences};
 use super::embedded::embedded_mismatches;
-use super::inferred::hedge;
 use crate::input::dispatch::manifest_type;
 use crate::providers::facts::converted_type;
 use crate::schema::{
@@ -109,7 +108,7 @@ fn normalized(
     prediction
 }
 
-pub(super) fn assume(prediction: &mut Prediction) {
+fn assume(prediction: &mut Prediction) {
     prediction.is_assumed = true;
     if prediction.verdict == PredictedVerdict::NoChange {
         prediction.verdict = PredictedVerdict::LikelyNoChange;
@@ -225,4 +224,14 @@ fn reasons(differences: &PairDifferences) -> Vec<KeyReason> {
         );
     }
     reasons
+}
+
+/// Under an assumed type, no verdict is definite.
+fn hedge(conclusion: &mut Conclusion) {
+    for prediction in [&mut conclusion.expected, &mut conclusion.normalized] {
+        if prediction.verdict == PredictedVerdict::NoChange {
+            assume(prediction);
+        }
+        prediction.verdict = prediction.verdict.hedged();
+    }
 }

@@ -8,10 +8,16 @@ use json_diff::pulumi_value::Scalar;
 const SECONDS_PER_DAY: u32 = 86_400;
 
 pub enum Magnitude {
-    /// The most significant part comes first, as in a version or a timestamp. An amount has one part.
+    Number(Decimal),
+    /// A bare number has no order beside a duration, because its unit is unknown.
+    Seconds(Decimal),
+    /// The most significant part comes first, as in a version or a timestamp.
     Parts(Vec<Part>),
     /// A month has no fixed length, so some periods have no order.
-    Period { months: Decimal, seconds: Decimal },
+    Period {
+        months: Decimal,
+        seconds: Decimal,
+    },
 }
 
 /// As in a pre-release version, numbers precede words.
@@ -31,13 +37,15 @@ impl Magnitude {
         };
 
         let ordered = terms.iter().find_map(|term| read_as(term, text));
-        ordered.or_else(|| Some(Magnitude::Parts(vec![Part::Number(scalar.numeric()?)])))
+        ordered.or_else(|| scalar.numeric().map(Magnitude::Number))
     }
 
     pub fn is_at_most(&self, other: &Magnitude) -> bool {
         match (self, other) {
-            // A bare number has no order beside a value with a unit or several parts.
-            (Self::Parts(low), Self::Parts(high)) => (low.len() == 1) == (high.len() == 1) && low <= high,
+            (Self::Number(low), Self::Number(high)) | (Self::Seconds(low), Self::Seconds(high)) => {
+                low <= high
+            }
+            (Self::Parts(low), Self::Parts(high)) => low <= high,
             (
                 Self::Period { months, seconds },
                 Self::Period { months: more_months, seconds: more_seconds },
@@ -56,10 +64,7 @@ fn read_as(term: &Term, text: &str) -> Option<Magnitude> {
 
     let form = quantity(word, term, text)?;
     match word {
-        EqualityWord::Duration => {
-            let seconds = Decimal::parse(form.strip_suffix('s')?)?;
-            Some(Magnitude::Parts(vec![Part::Number(seconds), Part::Word("s".to_owned())]))
-        }
+        EqualityWord::Duration => Decimal::parse(form.strip_suffix('s')?).map(Magnitude::Seconds),
         EqualityWord::Iso8601Duration => period(&form),
         EqualityWord::Timestamp => numbers(form.strip_suffix('Z')?, &['-', 'T', ':']),
         EqualityWord::TimeOfDay => numbers(&form, &[':']),

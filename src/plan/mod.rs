@@ -10,6 +10,7 @@ mod causes;
 mod conversation;
 mod evaluate;
 mod graph;
+mod indexes;
 mod parts;
 mod problems;
 mod renames;
@@ -35,9 +36,9 @@ use crate::secrets::SecretTexts;
 use analysis::analyzed::{CascadeVerdict, ResourceAnalysis};
 use evaluate::fixpoint::PlanInputs;
 use evaluate::resource::ResourceOutcome;
+use indexes::{PartIndexes, SharedObjects};
 use json_diff::diagnostic::{Code, Problem};
 use renames::Moves;
-use shared_objects::SharedObjects;
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -68,7 +69,7 @@ pub struct ReviewedPlan {
     is_destructive: OnceCell<bool>,
     waits_for_destruction: OnceCell<Vec<bool>>,
     shared_objects: OnceCell<SharedObjects>,
-    parts: parts::PartIndexes,
+    parts: PartIndexes,
     causes: OnceCell<Vec<PlanCause>>,
     /// By ID, the resource that takes another's place.
     successors: OnceCell<BTreeMap<u32, u32>>,
@@ -117,10 +118,6 @@ impl ReviewedPlan {
                 action => action == Action::Replace,
             })
         })
-    }
-
-    fn shared_objects(&self) -> &SharedObjects {
-        self.shared_objects.get_or_init(|| shared_objects::find(&self.inputs))
     }
 
     /// All instances of the resource that a change belongs to.

@@ -1,13 +1,13 @@
 //! Relates a part, such as a rule or an access block, to the parent that the same plan creates or destroys.
 
 use super::ReviewedPlan;
-use crate::model::{OldObject, ResourceChange, Section};
+use super::indexes::NameIndex;
+use crate::model::{ATTRIBUTES, OldObject, ResourceChange, Section};
 use crate::providers::quirks::fold_name;
 use crate::schema::Action;
 use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::pulumi_value;
-use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Words in the types that only configure access to another object.
 const ATTACHED_WORDS: [&str; 13] = [
@@ -46,22 +46,6 @@ const SCOPE: &str = "scope";
 
 /// The attributes that hold the content of a secret's version.
 const SECRET_CONTENTS: [&str; 3] = ["secret_binary", "secret_data", "secret_string"];
-
-/// Changes by their stack and by each name that refers to them.
-type NameIndex = BTreeMap<(usize, String), Vec<usize>>;
-
-/// Each index is built on first use.
-#[derive(Default)]
-pub struct PartIndexes {
-    created: OnceCell<NameIndex>,
-    destroyed: OnceCell<NameIndex>,
-    /// For each folded type that gets new objects, whether all of them are creations rather than replacements.
-    new_types: OnceCell<BTreeMap<String, bool>>,
-    rewritten: OnceCell<BTreeSet<usize>>,
-    /// The addresses to which updated and replaced resources refer.
-    used_by_existing: OnceCell<BTreeSet<String>>,
-    attaches_to_existing: OnceCell<bool>,
-}
 
 /// An attribute such as `security_group_id`.
 struct ParentReference {
@@ -227,11 +211,8 @@ fn folded_type(change: &ResourceChange) -> String {
 fn stem_of(key: &str) -> String {
     let folded = fold_name(key);
     let singular = folded.strip_suffix('s').unwrap_or(&folded);
-    ["id", "name", "arn", "url"]
-        .iter()
-        .find_map(|suffix| singular.strip_suffix(suffix))
-        .unwrap_or(singular)
-        .to_owned()
+    let mut suffixes = ATTRIBUTES.identities.iter().map(String::as_str).chain(["name", "url"]);
+    suffixes.find_map(|suffix| singular.strip_suffix(suffix)).unwrap_or(singular).to_owned()
 }
 
 fn known_text(document: &Document, node: NodeId) -> Option<String> {

@@ -2,7 +2,9 @@
 //!
 //! Equal state is no proof, because plans omit provider aliases. The objects need an identifier that is unique across accounts.
 
+use super::ReviewedPlan;
 use super::evaluate::fixpoint::PlanInputs;
+use super::indexes::SharedObjects;
 use super::renames::identities_in;
 use crate::diff::decide::limits;
 use crate::model::address::is_data_source;
@@ -16,10 +18,13 @@ use std::collections::{BTreeMap, BTreeSet};
 const GENERATED_DIGITS: usize = 17;
 const UUID_GROUPS: [usize; 5] = [8, 4, 4, 4, 12];
 
-/// Maps each change that destroys a shared object to another change that holds it.
-pub type SharedObjects = BTreeMap<usize, usize>;
+impl ReviewedPlan {
+    pub(super) fn shared_objects(&self) -> &SharedObjects {
+        self.shared_objects.get_or_init(|| find(&self.inputs))
+    }
+}
 
-pub fn find(inputs: &PlanInputs) -> SharedObjects {
+fn find(inputs: &PlanInputs) -> SharedObjects {
     let changes = &inputs.plan.changes;
     let destroyed_types: BTreeSet<&str> =
         changes.iter().filter(|change| destroys(change)).map(|change| change.r#type.as_str()).gather();

@@ -193,3 +193,8 @@ test.each([
   const [finding] = compare({ [key]: '"hello" "world"' }, { [key]: "helloworld" }).findings;
   expect(finding?.suggestion?.rule.includes("dns-txt") ?? false).toBe(isSuggested);
 });
+
+test("the undo of a removed element names only that element", () => {
+  const change = updated("acme_app.main", '{"hosts": ["a", "b", "c"]}', '{"hosts": ["a", "c"]}');
+  expect(review(planOf([change])).resources[0]?.fixes[0]?.summary).toMatch(/^Include `"b"` in `hosts`/);
+});

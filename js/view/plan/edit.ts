@@ -42,6 +42,7 @@ export function editView(
   const unfolded = rows.filter(({ id }) => !shifted.has(id));
   const isNotable = (resource: Resource) =>
     mayLoseData(resourceHeading(resource)) ||
+    resource.atStake?.caveat === "identifier" ||
     mayWeaken(resource) ||
     (cause.kind === "rename" && variantOf(resource).attributes.length > 0);
   const isSummarized =

@@ -12,7 +12,7 @@ use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::fixpoint::PlanInputs;
 use crate::plan::renames::{KnownValue, MIN_NAME_LENGTH, Values, identities_in};
-use crate::plan::values::rows::is_computed;
+use crate::plan::values::computed::is_computed;
 use crate::providers::quirks::fold_name;
 use crate::report::{AssessedDifference, FindingFilter, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Finding, Group, GroupingKeys, ReallyChanges};

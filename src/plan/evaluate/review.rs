@@ -7,6 +7,7 @@ use crate::plan::evaluate::fixpoint::PlanInputs;
 use crate::plan::evaluate::resource::{DependencyEffects, ResourceOutcome};
 use crate::plan::graph::cascade;
 use crate::plan::graph::cascade::{DependencyGraph, caused_by};
+use crate::plan::indexes::PartIndexes;
 use crate::plan::{ResourceCache, ReviewedPlan};
 use crate::report::ReviewedResource;
 use crate::schema::{Action, Certainty, LinkKind, Options, Resource};
@@ -96,7 +97,7 @@ impl ReviewedPlan {
             successors: OnceCell::new(),
             pending_count: OnceCell::new(),
             deleted_identities: OnceCell::new(),
-            parts: crate::plan::parts::PartIndexes::default(),
+            parts: PartIndexes::default(),
             type_indexes: OnceCell::new(),
             cascade_verdicts: OnceCell::new(),
             caches,

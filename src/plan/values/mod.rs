@@ -1,7 +1,8 @@
 //! Reads the values of a resource without comparing them.
 
 pub mod attribute_values;
+pub mod computed;
 pub mod resource_values;
-pub mod rows;
+mod rows;
 pub mod settings;
 mod successors;

@@ -1,9 +1,10 @@
 //! The diff and the name of a plan's resource.
 
+use super::computed::is_computed;
 use crate::diff::decide::limits;
-use crate::model::{ATTRIBUTES, ResourceChange, Section};
-use crate::plan::{ReviewedPlan, is_derived};
-use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
+use crate::model::Section;
+use crate::plan::ReviewedPlan;
+use crate::report::RowFacts;
 use crate::schema::{Action, DiffRow};
 use crate::syntax::cursor::Cursor;
 use json_diff::path::{Path, Step};
@@ -84,40 +85,4 @@ fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
     }
     steps.push(Step::Key("name".to_owned()));
     (r#type.starts_with("kubernetes") && is_name(metadata.get("name")?)).then_some(Path(steps))
-}
-
-/// Whether an unknown value comes from the provider rather than from the configuration.
-pub fn is_computed(
-    change: &ResourceChange,
-    reviewed: &ReviewedResource,
-    difference: &AssessedDifference,
-) -> bool {
-    let (path, facts) = (&difference.path, reviewed.type_facts.as_ref());
-    if difference.forces_replace && difference.consequence.is_none() {
-        return false;
-    }
-    // Other tools list only the inputs.
-    if !change.tool.plans_state {
-        return difference.consequence.is_some();
-    }
-
-    let is_supplied =
-        facts.filter(|facts| facts.can_force(path).is_some()).map(|facts| facts.is_computed(path));
-    if is_supplied == Some(false) {
-        return false;
-    }
-    if let Some(written) = &change.written {
-        let keys = path.0.iter().rposition(|step| matches!(step, Step::Key(_))).map_or(0, |last| last + 1);
-        let is_inside_argument =
-            is_supplied.is_none() && (1..keys).any(|length| written.has_attribute(&path.0[..length]));
-        return difference.consequence.is_some() || !(written.has_attribute(&path.0) || is_inside_argument);
-    }
-
-    let is_in_security_rule =
-        is_supplied.is_none() && path.0.len() > 2 && reviewed.knowledge().security_sensitive(path).is_some();
-    (change.stated_action() != Some(Action::Update) && !is_in_security_rule)
-        || difference.is_property_in(&ATTRIBUTES.identities)
-        || is_derived(&difference.property())
-        || facts.is_some_and(|facts| facts.is_read_only(path))
-        || reviewed.knowledge().read_only(path).is_some()
 }

@@ -1,6 +1,6 @@
 //! Names the list elements on the path to a difference, and collects their context.
 
-use super::siblings::{ElementIdentity, Siblings, is_named_value};
+use super::siblings::{ElementIdentity, SiblingElements, is_named_value};
 use crate::diff::compare::Differences;
 use crate::report::ReviewedResource;
 use crate::schema::ElementContext;
@@ -77,7 +77,7 @@ pub struct Labeler<'r> {
     reviewed: &'r ReviewedResource,
     /// The credentials of both documents, collected on first use.
     credentials: &'r OnceCell<SecretTexts>,
-    siblings: BTreeMap<Path, Siblings>,
+    siblings: BTreeMap<Path, SiblingElements>,
     elements: BTreeMap<PathId, Rc<LabeledElement>>,
 }
 
@@ -154,7 +154,7 @@ impl<'r> Labeler<'r> {
             let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().differences.rules());
             values.iter().all(|element| masking.shows_unchanged(rules, credentials, *element, path, steps))
         };
-        let siblings = self.siblings.entry(list).or_insert_with(|| Siblings::new(lists, is_excerpt));
+        let siblings = self.siblings.entry(list).or_insert_with(|| SiblingElements::new(lists, is_excerpt));
         let mut identity = siblings.identify(values, &is_visible);
         if !needs_context {
             identity.context.clear();

@@ -35,7 +35,7 @@ struct PlainSetting<'d> {
 }
 
 /// The plain settings of all elements of an old and a new list.
-pub struct Siblings {
+pub struct SiblingElements {
     /// How many elements on each side have a setting.
     counts: BTreeMap<String, [usize; 2]>,
     length: usize,
@@ -43,9 +43,9 @@ pub struct Siblings {
     is_excerpt: bool,
 }
 
-impl Siblings {
-    pub fn new(lists: [Cursor; 2], is_excerpt: bool) -> Siblings {
-        let mut siblings = Siblings { counts: BTreeMap::new(), length: 0, is_excerpt };
+impl SiblingElements {
+    pub fn new(lists: [Cursor; 2], is_excerpt: bool) -> SiblingElements {
+        let mut siblings = SiblingElements { counts: BTreeMap::new(), length: 0, is_excerpt };
         for (side, list) in lists.into_iter().enumerate() {
             siblings.length = siblings.length.max(list.elements().len());
             for setting in list.elements().flat_map(settings_of) {

@@ -1,0 +1,23 @@
+//! Lookup tables that relate the changes of a plan.
+
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Maps each change that destroys a shared object to another change that holds it.
+pub type SharedObjects = BTreeMap<usize, usize>;
+
+/// Changes by their stack and by each name that refers to them.
+pub type NameIndex = BTreeMap<(usize, String), Vec<usize>>;
+
+/// Each index is built on first use.
+#[derive(Default)]
+pub struct PartIndexes {
+    pub created: OnceCell<NameIndex>,
+    pub destroyed: OnceCell<NameIndex>,
+    /// For each folded type that gets new objects, whether all of them are creations rather than replacements.
+    pub new_types: OnceCell<BTreeMap<String, bool>>,
+    pub rewritten: OnceCell<BTreeSet<usize>>,
+    /// The addresses to which updated and replaced resources refer.
+    pub used_by_existing: OnceCell<BTreeSet<String>>,
+    pub attaches_to_existing: OnceCell<bool>,
+}
