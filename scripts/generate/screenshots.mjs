@@ -41,7 +41,7 @@ const STATES = {
     await page.locator("#types").waitFor();
   },
   facts: (page) => example(page, "database"),
-  options: (page) => click(page, "Rules and options", "#rules-field"),
+  options: (page) => click(page, /^Rules and options/, "#rules-field"),
   export: (page) => click(page, "Generate diff()", "pre.preview"),
   "plan-tab": (page) => click(page, "Plan", "#plan-field"),
   docs: async (page) => {

@@ -35,8 +35,8 @@ pub fn restore(selected: &Selection) -> Edit {
 
     // An undo names only what was edited. A fix for a spurious change is code to paste, which has to be complete.
     let is_undo = !selected.are_spurious();
+    let differences = &plan.analysis(index).differences;
     if is_undo {
-        let differences = &plan.analysis(index).differences;
         paths = paths
             .into_iter()
             .flat_map(|path| removed_elements(differences, &path).unwrap_or(vec![path]))
@@ -69,7 +69,10 @@ pub fn restore(selected: &Selection) -> Edit {
     edit.is_literal =
         edit.properties.iter().all(|each| each.recorded.is_some() && each.form != PropertyForm::Member);
     locate(selected, &assigned, &mut edit);
-    edit.adds_only = attributes.iter().all(|attribute| attribute.difference.kind == ChangeKind::Delete);
+    edit.adds_only = attributes.iter().all(|attribute| {
+        attribute.difference.kind == ChangeKind::Delete
+            || (is_undo && removed_elements(differences, attribute.path()).is_some())
+    });
     edit.may_be_default = change.tool.plans_state
         && change.written.is_none()
         && paths.iter().all(|path| is_zero(&reviewed.documents.new, path));

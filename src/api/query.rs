@@ -189,7 +189,10 @@ impl Comparison {
     fn findings_where(&self, resource: u32, is_wanted: FindingFilter) -> Vec<Finding> {
         match self.read_plan(resource, |plan, id| Some(plan.findings(id, is_wanted))) {
             Some(findings) => findings,
-            None => self.read(resource, |pair| pair.findings(pair.differences())),
+            None => self.content.read(|content| match content {
+                ReviewedContent::Pair(pair) if resource == 0 => pair.findings(),
+                _ => Vec::new(),
+            }),
         }
     }
 

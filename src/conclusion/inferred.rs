@@ -4,7 +4,8 @@ use super::verdict::predict;
 use super::{PairDifferences, differences_of};
 use crate::providers::facts::fitting_types;
 use crate::report::{ReviewedPair, ReviewedResource};
-use crate::schema::{Action, Conclusion, Coverage};
+use crate::schema::{Action, Conclusion, Coverage, Finding};
+use indexmap::IndexMap;
 use json_diff::diagnostic::Code;
 use json_diff::path::Path;
 
@@ -56,6 +57,20 @@ impl ComparedPair {
             }
         }
         differences
+    }
+
+    /// `verdict` ignores an inferred type, so a difference that only this type settles keeps its suggested rule.
+    pub fn findings(&self) -> Vec<Finding> {
+        let of = |pair: &ReviewedPair| pair.resource().findings(pair.resource().differences());
+        let TypeInference::Applied(typed) = &self.inference else { return of(&self.stated) };
+
+        let mut suggestions: IndexMap<_, _> =
+            of(&self.stated).into_iter().map(|each| (each.path, each.suggestion)).collect();
+        let mut findings = of(typed);
+        for finding in findings.iter_mut().filter(|each| each.class.is_same() && each.suggestion.is_none()) {
+            finding.suggestion = suggestions.swap_remove(&finding.path).flatten();
+        }
+        findings
     }
 
     /// Names the types that a conclusion assumes.

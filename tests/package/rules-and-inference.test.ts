@@ -50,3 +50,12 @@ test("a type of the random provider is not inferred", () => {
   ).conclusion;
   expect(inferred ?? candidates).toBeUndefined();
 });
+
+test("a mismatch that only the inferred type converts keeps its suggested rule", () => {
+  const { findings } = compare(
+    { ...DATABASE, port: "5432" },
+    { ...DATABASE, port: 5432 },
+    { facts: withInference(facts) },
+  );
+  expect(findings).toMatchObject([{ class: "spurious", suggestion: { rule: ["integer"] } }]);
+});

@@ -186,7 +186,7 @@ describe("an invalid report", () => {
     const report = pair();
     const findings = report.findings;
     for (const finding of findings) Object.assign(finding, { message: markup, path: markup });
-    for (const row of report.rows) Object.assign(row, { label: markup, path: markup });
+    for (const row of report.rows ?? []) Object.assign(row, { label: markup, path: markup });
     report.diagnostics.push({
       code: "x",
       severity: "note",

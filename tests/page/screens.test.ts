@@ -165,3 +165,32 @@ test.each(["spurious", "inferred", "unanswered", "modules"])("axe finds no viola
   await page.setViewportSize(PHONE);
   expect(await violations(shown)).toEqual([]);
 });
+
+test("a deferred policy document shows its known statements", async () => {
+  const document = {
+    address: "data.aws_iam_policy_document.trust",
+    mode: "data",
+    type: "aws_iam_policy_document",
+    change: {
+      actions: ["read"],
+      before: null,
+      after: { statement: [{ actions: ["sts:TagSession"] }] },
+      after_unknown: { json: true },
+    },
+  };
+  const role = {
+    address: "aws_iam_role.app",
+    type: "aws_iam_role",
+    change: {
+      actions: ["update"],
+      before: { assume_role_policy: "{}" },
+      after: {},
+      after_unknown: { assume_role_policy: true },
+    },
+  };
+  await shown.after(() =>
+    shown.set({ plan: json({ format_version: "1.2", resource_changes: [document, role] }) }),
+  );
+  await page.locator(".filter[data-filter=read] input").check();
+  await expect.poll(() => page.locator(".detail").innerText()).toContain("sts:TagSession");
+});

@@ -39,16 +39,13 @@ export function fixSections(
   // Without a known tool, the comparison is the user's own.
   const stillDiffering = new Set(normalized.paths);
   const noise = fix.edits.filter(({ when, path }) => when === "recommended" && !stillDiffering.has(path));
-  const canNormalize = tool === null && noise.length > 0;
-  if (canNormalize) {
-    sections.push(
-      plainSection(
-        "Fix",
-        rich`Normalize ${keysText(noise.map(({ path }) => path))} on both sides in the provider.`,
-      ),
-    );
+  for (const section of editSections(fix, tool === null ? noise : [], options)) {
+    if (section.isWorkaround) {
+      const keys = keysText(noise.map(({ path }) => path));
+      sections.push(plainSection("Fix", rich`Normalize ${keys} on both sides in the provider.`));
+    }
+    sections.push(section);
   }
-  sections.push(...editSections(fix, canNormalize ? noise : [], options));
 
   const unavoidable = fix.unavoidable.filter((path) => !traps.some((trap) => trap.path === path));
   if (unavoidable.length > 0) {

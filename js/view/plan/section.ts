@@ -31,7 +31,10 @@ export function sectionRows(
     destructive: explain(outline.destructive, limitOf("changes", options), places, options),
     updates: explain(outline.updates, limitOf("changes", options), places, options),
     others: explain(
-      [...outline.others, ...(options.verbose ? deferredDocuments(outline) : [])],
+      [
+        ...outline.others,
+        ...(options.verbose ? outline.unchanged.filter(isDeferredDocument).map(groupOf) : []),
+      ],
       listed,
       places,
       options,
@@ -48,9 +51,9 @@ export function sectionRows(
   };
 }
 
-/** The policy documents that are read during apply. Their known statements are all that a plan shows of the new policy. */
-const deferredDocuments = ({ unchanged }: Outline): ChangeGroup[] =>
-  unchanged.filter((each) => happensTo(each).action === "read" && each.values.length > 0).map(groupOf);
+/** Whether a policy document is read during apply. Its known statements are all that a plan shows of the new policy. */
+export const isDeferredDocument = (resource: Resource): boolean =>
+  happensTo(resource).action === "read" && resource.values.length > 0;
 
 /** Groups can overlap, but each resource has one row. */
 interface Places {

@@ -16,6 +16,7 @@ import { changeView } from "#package/view/plan/change.js";
 import { shownDiagnostics } from "#package/view/plan/fragment.js";
 import { isListed } from "#package/view/plan/outline.js";
 import { riskView } from "#package/view/plan/risk-view.js";
+import { isDeferredDocument } from "#package/view/plan/section.js";
 import { isCompletePlan, planSummary } from "#package/view/plan/summary.js";
 import { traceLines } from "#package/view/plan/trace.js";
 import { valueRow } from "#package/view/values/attribute.js";
@@ -89,7 +90,10 @@ export class Presenter {
       risk: riskView(report.resources, isCompletePlan(report)).headline,
       causes: this.listing?.causes ?? "",
       counts: report.summary,
-      size: report.resources.filter(isListed).length + report.drift.length + report.outputs.length,
+      size:
+        report.resources.filter((each) => isListed(each) || isDeferredDocument(each)).length +
+        report.drift.length +
+        report.outputs.length,
       names: all.flatMap(({ type, address }) => [type, address]),
     };
     return { ...result, problems: shownDiagnostics(report), plan };

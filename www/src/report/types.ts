@@ -124,7 +124,7 @@ export interface PlanResult {
   risk: RichText;
   /** The `summary` field of the report, for the verdict event. */
   counts: Summary;
-  /** The number of changes, drift entries and outputs. */
+  /** The number of changes, deferred policy documents, drift entries and outputs. */
   size: number;
   /** The types and addresses that rules can name. */
   names: string[];
