@@ -263,9 +263,7 @@ describe("hostile keys", () => {
     // Waits for each verdict, because a late one would be mistaken for the next.
     await shown.after(() => shown.field("old").fill(document('"1"')));
     await shown.after(() => shown.field("new").fill(document("1")));
-    await shown.openOptions();
-    await shown.after(() => shown.page.locator("#type").fill(""));
-    await shown.after(() => shown.field("rules").fill("{}"));
+    expect([await shown.page.locator("#type").inputValue(), await shown.rules()]).toEqual(["", "{}"]);
     expect(await shown.page.locator(".path").allInnerTexts()).toEqual(PATHS);
     let last = await shown.after(() => shown.compareAs("__proto__", "integer"));
     expect(last.counts).toMatchObject({ spurious: 1, real: KEYS.length - 1 });
@@ -371,9 +369,7 @@ test("compares two documents of 10 MB", async () => {
   await expect
     .poll(() => shown.page.locator(".chip").allInnerTexts())
     .toEqual([expect.stringContaining("a.json"), expect.stringContaining("b.json")]);
-  await expect
-    .poll(() => shown.rows())
-    .toEqual([expect.stringMatching(/^items\[name="item 149999"\]\.on.* \| true \| false/s)]);
+  await expect.poll(() => shown.rows()).toEqual(["items[149999].on | true | false"]);
 });
 
 describe("the worker", () => {

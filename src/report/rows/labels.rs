@@ -16,6 +16,8 @@ use std::rc::Rc;
 
 /// Deeper lists keep their indexes and their pairing, which keeps the work linear.
 pub const MAX_LIST_DEPTH: usize = 32;
+/// Longer lists keep their indexes: proving a selector unique reads every element, which would take seconds.
+const MAX_LIST_LENGTH: usize = 10_000;
 
 /// The labeled elements on a path, outermost first.
 #[derive(Clone, Default)]
@@ -139,6 +141,10 @@ impl<'r> Labeler<'r> {
     pub fn identify(&mut self, path: &Path, lists: [Cursor; 2], values: [Cursor; 2]) -> ElementIdentity {
         let (reviewed, credentials, list) = (self.reviewed, self.credentials, list_of(path));
         if !values.iter().all(|value| value.is_map()) || reviewed.has_positional_scope(path) {
+            return ElementIdentity::default();
+        }
+
+        if lists.iter().any(|list| list.length() as usize > MAX_LIST_LENGTH) {
             return ElementIdentity::default();
         }
 
