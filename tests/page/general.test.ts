@@ -369,7 +369,7 @@ test("compares two documents of 10 MB", async () => {
   await expect
     .poll(() => shown.page.locator(".chip").allInnerTexts())
     .toEqual([expect.stringContaining("a.json"), expect.stringContaining("b.json")]);
-  await expect.poll(() => shown.rows()).toEqual(["items[149999].on | true | false"]);
+  await expect.poll(() => shown.rows()).toEqual(["items[149999].on | true | false | Changed"]);
 });
 
 describe("the worker", () => {
