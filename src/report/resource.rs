@@ -13,6 +13,7 @@ use crate::schema::{
     Action, ChangedBy, FieldAction, Finding, FindingDetail, Grade, Group, Outcome, PropertyDiff,
     ReallyChanges, Resource, SuggestedOutcomes, UnlistedKeys, UnlistedKind, Verdict,
 };
+use crate::secret_names::NameKind;
 use crate::secrets::SecretTexts;
 use json_diff::diff::DocumentRefs;
 use json_diff::path::Path;
@@ -39,11 +40,24 @@ pub struct ReviewCache {
     differences: OnceCell<Vec<AssessedDifference>>,
     three_way_findings: OnceCell<Vec<Finding>>,
     knowledge: OnceCell<ResourceKnowledge>,
-    pub(super) credentials: OnceCell<SecretTexts>,
+    credentials: OnceCell<SecretTexts>,
     three_way_suggestions: OnceCell<Vec<ThreeWaySuggestion>>,
 }
 
 impl ReviewedResource {
+    /// The credentials that an unchanged value may repeat. For two documents, masking searches only the differences.
+    pub(super) fn credentials(&self) -> &SecretTexts {
+        self.cache.credentials.get_or_init(|| {
+            let mut texts = SecretTexts::default();
+            if !self.explained.display.has_credentials {
+                for document in [&self.documents.old, &self.documents.new] {
+                    texts.add_credentials(document, document.root(), NameKind::Plain);
+                }
+            }
+            texts
+        })
+    }
+
     /// The reported resource, without plan metadata.
     pub fn resource(&self) -> Resource {
         let resource = self.decision().resource(&self.documents);

@@ -88,7 +88,10 @@ fn unmasked_value(reviewed: &ReviewedResource, path: &Path) -> Option<String> {
     let rules = reviewed.decision().differences.rules();
     let is_masked =
         [old, new].iter().any(|side| reviewed.explained.masking.reason_at(rules, side, path).is_some());
-    (!is_masked).then(|| new.raw(node).to_owned())
+    if is_masked || reviewed.credentials().are_in(new, node) {
+        return None;
+    }
+    Some(new.raw(node).to_owned())
 }
 
 fn users_cost(reviewed: &ReviewedResource, key: &str) -> Option<String> {

@@ -4,13 +4,10 @@ use super::siblings::{ElementIdentity, SiblingElements, is_named_value};
 use crate::diff::compare::Differences;
 use crate::report::ReviewedResource;
 use crate::schema::ElementContext;
-use crate::secret_names::NameKind;
-use crate::secrets::SecretTexts;
 use crate::syntax::cursor::Cursor;
 use json_diff::diff::{PathId, PathPart};
 use json_diff::json::Document;
 use json_diff::path::{Path, Step};
-use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -77,20 +74,13 @@ fn push_steps(text: &mut String, steps: &[Step]) {
 /// Labels the paths of one comparison.
 pub struct Labeler<'r> {
     reviewed: &'r ReviewedResource,
-    /// The credentials of both documents, collected on first use.
-    credentials: &'r OnceCell<SecretTexts>,
     siblings: BTreeMap<Path, SiblingElements>,
     elements: BTreeMap<PathId, Rc<LabeledElement>>,
 }
 
 impl<'r> Labeler<'r> {
     pub fn new(reviewed: &'r ReviewedResource) -> Labeler<'r> {
-        Labeler {
-            reviewed,
-            credentials: &reviewed.cache.credentials,
-            siblings: BTreeMap::new(),
-            elements: BTreeMap::new(),
-        }
+        Labeler { reviewed, siblings: BTreeMap::new(), elements: BTreeMap::new() }
     }
 
     /// Extends the label of the compared value to a path inside it.
@@ -139,7 +129,7 @@ impl<'r> Labeler<'r> {
     }
 
     pub fn identify(&mut self, path: &Path, lists: [Cursor; 2], values: [Cursor; 2]) -> ElementIdentity {
-        let (reviewed, credentials, list) = (self.reviewed, self.credentials, list_of(path));
+        let (reviewed, list) = (self.reviewed, list_of(path));
         if !values.iter().all(|value| value.is_map()) || reviewed.has_positional_scope(path) {
             return ElementIdentity::default();
         }
@@ -156,7 +146,7 @@ impl<'r> Labeler<'r> {
         }
 
         let is_visible = |steps: &[Step]| {
-            let credentials = credentials.get_or_init(|| all_credentials(reviewed));
+            let credentials = reviewed.credentials();
             let (masking, rules) = (&reviewed.explained.masking, reviewed.decision().differences.rules());
             values.iter().all(|element| masking.shows_unchanged(rules, credentials, *element, path, steps))
         };
@@ -167,17 +157,6 @@ impl<'r> Labeler<'r> {
         }
         identity
     }
-}
-
-/// Masking searches only the differences of two documents, but an unchanged value can repeat an unchanged credential.
-fn all_credentials(reviewed: &ReviewedResource) -> SecretTexts {
-    let mut texts = SecretTexts::default();
-    if !reviewed.explained.display.has_credentials {
-        for document in [&reviewed.documents.old, &reviewed.documents.new] {
-            texts.add_credentials(document, document.root(), NameKind::Plain);
-        }
-    }
-    texts
 }
 
 fn list_of(element: &Path) -> Path {
