@@ -1382,7 +1382,7 @@ causedBy: CausedBy | null,
 updateBody: UpdateBody | null, };
 
 /**
- * What a row alone would do to the resource.
+ * The effect of a single row on the resource.
  */
 export type RowEffect = { verdict: PredictedVerdict, 
 /**
@@ -1526,7 +1526,7 @@ snapshot: string | null,
  */
 safeOrder: Array<string>, 
 /**
- * What qualifies the loss in a report. Gates ignore it.
+ * A caveat on the reported loss. Gates ignore it.
  */
 caveat?: StakeCaveat, };
 

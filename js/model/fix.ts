@@ -17,7 +17,7 @@ export interface Fix {
   address: string;
   /** The advice, with code in backticks. */
   text: string;
-  /** What a review prints instead, if `text` guesses at a cause or undoes only part of the change. Empty if it prints nothing. */
+  /** The text for a review, if `text` guesses at a cause or undoes only part of the change. Empty if a review omits the fix. */
   reviewText?: string;
   /** With `steps`, the part of `text` before them. */
   introduction?: string;

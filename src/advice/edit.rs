@@ -21,27 +21,12 @@ const MAX_OTHER_CHANGES: usize = 20;
 
 pub fn restore(selected: &Selection) -> Edit {
     let Selection { changed, attributes, .. } = selected;
-    let (plan, index, change, reviewed) = (changed.plan, changed.index, changed.change, &*changed.reviewed);
-    let mut edit = Edit::default();
-    let mut paths: Vec<Path> = attributes.iter().map(|attribute| attribute.path().clone()).collect();
-    if changed.is_replaced() && !reviewed.has_three_sides() {
-        paths.extend(related_changes(reviewed, &plan.analysis(index).differences, attributes));
-    }
-
-    // An index names no element in a list whose elements move.
-    for list in reviewed.mispaired_paths(&plan.analysis(index).differences) {
-        paths.iter_mut().filter(|path| list.contains(path)).for_each(|path| path.clone_from(&list));
-    }
+    let (change, reviewed) = (changed.change, &*changed.reviewed);
+    let differences = &changed.plan.analysis(changed.index).differences;
 
     // An undo names only what was edited. A fix for a spurious change is code to paste, which has to be complete.
     let is_undo = !selected.are_spurious();
-    let differences = &plan.analysis(index).differences;
-    if is_undo {
-        paths = paths
-            .into_iter()
-            .flat_map(|path| removed_elements(differences, &path).unwrap_or(vec![path]))
-            .collect();
-    }
+    let paths = paths_to_restore(selected, differences, is_undo);
 
     let value_at = |path: &Path| {
         if is_undo && has_unchanged_parts(reviewed, path) {
@@ -53,6 +38,8 @@ pub fn restore(selected: &Selection) -> Edit {
     let mut assignments: Vec<_> = paths.iter().map(|path| assignment(changed, path, &value_at)).collect();
     let enclosing: Vec<Path> = assignments.iter().map(|(path, _)| path.clone()).collect();
     assignments.retain(|(path, _)| !enclosing.iter().any(|other| other != path && other.contains(path)));
+
+    let mut edit = Edit::default();
     let mut assigned: Vec<Path> = Vec::new();
     for (path, form) in assignments {
         if !assigned.contains(&path) {
@@ -63,6 +50,7 @@ pub fn restore(selected: &Selection) -> Edit {
             assigned.push(path);
         }
     }
+
     if changed.can_ignore() {
         edit.ignorable = selected.properties();
     }
@@ -77,6 +65,25 @@ pub fn restore(selected: &Selection) -> Edit {
         && change.written.is_none()
         && paths.iter().all(|path| is_zero(&reviewed.documents.new, path));
     edit
+}
+
+fn paths_to_restore(selected: &Selection, differences: &[AssessedDifference], is_undo: bool) -> Vec<Path> {
+    let Selection { changed, attributes, .. } = selected;
+    let reviewed = &*changed.reviewed;
+    let mut paths: Vec<Path> = attributes.iter().map(|attribute| attribute.path().clone()).collect();
+    if changed.is_replaced() && !reviewed.has_three_sides() {
+        paths.extend(related_changes(reviewed, differences, attributes));
+    }
+
+    // An index names no element in a list whose elements move.
+    for list in reviewed.mispaired_paths(differences) {
+        paths.iter_mut().filter(|path| list.contains(path)).for_each(|path| path.clone_from(&list));
+    }
+
+    if !is_undo {
+        return paths;
+    }
+    paths.into_iter().flat_map(|path| removed_elements(differences, &path).unwrap_or(vec![path])).collect()
 }
 
 /// The elements that a list loses, if they are few and nothing else in it changes.

@@ -1,4 +1,4 @@
-//! Finds what qualifies a loss in a report. Gates ignore it, and assume the worst.
+//! Finds the caveat on a reported loss. Gates ignore it, and assume the worst.
 
 use super::catalog::ResourceType;
 use super::facts::TYPES;

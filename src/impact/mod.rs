@@ -50,7 +50,7 @@ pub fn assess(plan: &ReviewedPlan, id: u32) -> Option<(Impact, Option<Stake>)> {
     Some((impact, stake))
 }
 
-/// What an object of a stateful type holds, or may hold.
+/// Describes the data that a stateful type may store.
 pub fn data_of_type(tool: &str, name: &str) -> Option<&'static str> {
     let resource_type = ResourceType::new(tool, name);
     let category = resource_type.category.filter(|category| category.holds_data != HoldsData::No)?;

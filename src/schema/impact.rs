@@ -84,7 +84,7 @@ pub struct Stake {
     pub snapshot: Option<String>,
     /// Steps that preserve the data during an intended replacement.
     pub safe_order: Vec<&'static str>,
-    /// What qualifies the loss in a report. Gates ignore it.
+    /// A caveat on the reported loss. Gates ignore it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub caveat: Option<StakeCaveat>,

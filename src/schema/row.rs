@@ -71,7 +71,7 @@ pub struct ElementMove {
     pub to: u32,
 }
 
-/// What a row alone would do to the resource.
+/// The effect of a single row on the resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct RowEffect {

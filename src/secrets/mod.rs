@@ -6,7 +6,6 @@ mod state;
 mod texts;
 mod tool_messages;
 
-pub use crate::credentials::may_hold_secret;
 pub use masking::{Masking, add_differing_credentials, holds_secret, shown_value, shown_values};
 pub use state::{StateSecret, may_have_state_secrets, state_secrets};
 pub use texts::SecretTexts;

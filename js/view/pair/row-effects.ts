@@ -1,4 +1,4 @@
-// Words the effect that the core gives each row of two documents.
+// Formats the effect that the core gives each row of two documents.
 
 import type { DiffRow, PredictedVerdict, RowEffect } from "../../generated/types.js";
 import type { Difference } from "../../model/differences.js";

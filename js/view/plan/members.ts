@@ -28,7 +28,7 @@ export interface Variant extends Pick<ChangeView, "attributes" | "hidden"> {
 export const moveNote = ({ previousAddress }: Resource): RichText =>
   previousAddress === null ? [] : rich`Moved from ${code(shortAddress(previousAddress))}.`;
 
-/** What a cause and the forcing rows already say. A `Name` tag often repeats it. */
+/** The substitutions in a cause and the forcing rows. A `Name` tag often repeats them. */
 function substitutionsOf(resource: Resource, cause: PlanCause): Substitution[] {
   const forcing = rowsOf(resource)
     .filter(({ forcesReplace }) => forcesReplace)

@@ -1,4 +1,4 @@
-// Words the risks to security.
+// Formats security notices.
 
 import type { SecurityChange } from "../../generated/types.js";
 import type { Resource } from "../../model/report.js";

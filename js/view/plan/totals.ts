@@ -59,7 +59,7 @@ export function headlineOf(
   return others.length === 0 ? "No changes" : ["No resource changes", ...others].join(", ");
 }
 
-/** What changes apart from resources, such as "2 changed outputs". */
+/** Counts of outputs, drift and actions, such as "2 changed outputs". */
 export function otherChanges({
   outputs,
   drift,

@@ -57,7 +57,7 @@ function isPlainEdit(row: DiffRow, resource: Partial<Pick<Resource, "fixes">> | 
   return lead === undefined ? row.evidence === null : lead.reviewText !== undefined;
 }
 
-/** Of the rows inside a list or document, only those with one of its grants weaken it. */
+/** Inside a list or document, a row weakens security only if it contains a broad grant. */
 export function securityOf(row: DiffRow, resource: SecurityOf): AttributeView["security"] {
   const security = securityAt(resource, row.within ?? row.path);
   if (row.within === undefined || security === undefined || security.grants.length === 0) return security;

@@ -1,4 +1,4 @@
-//! Tells the unknown values that a provider computes from those that the configuration supplies.
+//! Distinguishes the unknown values that a provider computes from those that the configuration supplies.
 
 use crate::model::{ATTRIBUTES, ResourceChange, is_zero};
 use crate::report::{AssessedDifference, ReviewedResource};

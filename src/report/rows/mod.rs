@@ -26,7 +26,7 @@ use values::{embedded_document, row_values};
 /// How many lists and documents inside one another are compared again.
 const MAX_NESTING: usize = 6;
 
-/// What a plan knows about a resource beyond the compared values.
+/// Plan metadata that rows need in addition to the compared values.
 #[derive(Clone, Copy)]
 pub struct RowFacts<'f> {
     /// Whether an unknown value comes from the provider rather than from the configuration.
@@ -166,16 +166,7 @@ impl<'r> RowBuilder<'r> {
         {
             let inner = self.compared.with_documents(site, old, new);
             let mut rows = self.inner_rows(&inner, site.path, false);
-            // Inside a document, an empty string is a value, as in a policy's condition.
-            for row in rows.iter_mut().filter(|row| row.really_changes == ReallyChanges::Unknown) {
-                if [&row.old, &row.new]
-                    .into_iter()
-                    .flatten()
-                    .any(|value| value.text.as_deref() == Some("\"\""))
-                {
-                    (row.cause, row.really_changes) = (Cause::Real, ReallyChanges::Yes);
-                }
-            }
+            mark_empty_strings_as_real(&mut rows);
             if let Some(rows) = self.in_place_of(difference, rows) {
                 return rows;
             }
@@ -284,6 +275,18 @@ impl<'r> RowBuilder<'r> {
             }
         }
         Some(rows)
+    }
+}
+
+/// Inside a document, an empty string is a value, as in a policy's condition.
+fn mark_empty_strings_as_real(rows: &mut [DiffRow]) {
+    for row in rows {
+        let has_empty_string =
+            row.old.iter().chain(&row.new).any(|value| value.text.as_deref() == Some("\"\""));
+        if has_empty_string && row.really_changes == ReallyChanges::Unknown {
+            row.cause = Cause::Real;
+            row.really_changes = ReallyChanges::Yes;
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! Tells a list element from its siblings by its unchanged values.
+//! Distinguishes a list element from its siblings by its unchanged values.
 
 use super::plain_settings::{is_locator, is_long_arn, is_plain_member, is_value_key, name_rank, plain_text};
 use crate::schema::ContextValue;

@@ -8,7 +8,7 @@ export type SettingValues = Pick<Inputs, (typeof SETTINGS)[number]>;
 
 /** It is immutable, so that undo can restore it. */
 export interface SettingsScope {
-  /** What outlives a resource: the rules that the user wrote or loaded, and whatever a script supplied. */
+  /** Settings that persist across resources: rules that the user wrote or loaded, and those that a script set. */
   readonly lasting: SettingValues;
   /** The resource that was compared last. */
   readonly resource?: PairKeys | undefined;

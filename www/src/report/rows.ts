@@ -37,7 +37,7 @@ export function differenceRow({ finding, findings, group }: Difference, selectio
   };
 }
 
-/** What the diff's rows add to a difference: its label and context, or the changes inside it. */
+/** The label and context of a difference, or its nested changes. */
 export function diffFields(rows: readonly DiffRow[]): Pick<Row, "label" | "context" | "elements" | "lines"> {
   const [first] = rows;
   if (first === undefined) return {};

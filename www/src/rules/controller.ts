@@ -122,7 +122,7 @@ export class RulesController implements ReactiveController {
     const { detail } = result;
     const before = this.#previous;
     this.#previous = undefined;
-    // The verdict on two documents is in view, and says it all.
+    // Two documents need no toast, because their verdict is visible.
     if (before === undefined || detail === null || result.pair !== null) return undefined;
     const { happens, verdict } = detail.resource;
     if (happens === null || happens.certainty === "past") {
