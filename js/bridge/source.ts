@@ -1,6 +1,6 @@
 // Links a live report object to its comparison in the module, and reads what the public fields omit.
 
-import type { Advice, Finding, Format, Stack } from "../generated/types.js";
+import type { Advice, AttributeValue, Finding, Format, Stack } from "../generated/types.js";
 import type { Options } from "../model/options.js";
 import type { Comparison, PlainPlan, PlainReport, Resource } from "../model/report.js";
 import type { Assessment } from "./assessments.js";
@@ -136,3 +136,7 @@ export interface PairKeys {
 /** For the live page only: unchanged values are not part of a report. */
 export const topLevelKeysOf = (comparison: Comparison): PairKeys =>
   handleOf(comparison).use((held) => held.topLevelKeys()) as PairKeys;
+
+/** For the live page only. A saved report has none. */
+export const unchangedValuesOf = (plan: PlainPlan, { id }: Resource): AttributeValue[] =>
+  liveSource(plan)?.handle.use((held) => held.unchangedValues(id) as AttributeValue[]) ?? [];

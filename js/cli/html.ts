@@ -9,11 +9,24 @@ import { asJson } from "./json.js";
 
 const STYLE = `
 :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; }
-body { margin: 0 auto; max-width: 1600px; padding: 0 clamp(12px, 2vw, 24px) 48px; }
+body { margin: 0 auto; max-width: 1200px; padding: 0 clamp(12px, 2vw, 24px) 48px; }
 header { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 16px; }
 header * { overflow-wrap: anywhere; }
 header ul { flex-basis: 100%; margin-top: 0; }
 h1 { font-size: 1.0625rem; }
+`;
+
+/** The element leaves the URL to its page. An address that was typed may have a stray percent sign. */
+const FRAGMENT_SCRIPT = `
+const element = document.querySelector("why-replace");
+function showLinkedResource() {
+  let address = location.hash.slice(1);
+  try { address = decodeURIComponent(address); } catch {}
+  if (address) element.showResource(address);
+}
+element.linksByFragment = true;
+addEventListener("hashchange", showLinkedResource);
+showLinkedResource();
 `;
 
 interface HtmlOptions {
@@ -29,7 +42,7 @@ export function* asHtml(report: PlainReport, { title, gate }: HtmlOptions): Gene
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${hashSource(script)}; style-src ${hashSource(STYLE)}; img-src data:; base-uri 'none'; form-action 'none'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${hashSource(script)} ${hashSource(FRAGMENT_SCRIPT)}; style-src ${hashSource(STYLE)}; img-src data:; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>${heading}</title>
@@ -47,6 +60,7 @@ export function* asHtml(report: PlainReport, { title, gate }: HtmlOptions): Gene
 </why-replace>
 </main>
 <script type="module">${script}</script>
+<script type="module">${FRAGMENT_SCRIPT}</script>
 </body>
 </html>
 `;

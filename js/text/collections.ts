@@ -56,3 +56,9 @@ export const totalOf = ({ items, omitted }: Truncated<unknown>): number => items
 
 export const sumBy = <Element>(items: readonly Element[], amount: (item: Element) => number): number =>
   items.reduce((sum, item) => sum + amount(item), 0);
+
+export function chunksOf<Element>(items: readonly Element[], size: number): Element[][] {
+  const chunks: Element[][] = [];
+  for (let start = 0; start < items.length; start += size) chunks.push(items.slice(start, start + size));
+  return chunks;
+}

@@ -14,6 +14,7 @@ import type {
   ComparisonView,
   GateView,
   MemberView,
+  PlanAlert,
   PlanSummary,
   ResourceHeading,
   ResourceSet,
@@ -45,6 +46,20 @@ export function forcingCaption({
 /** Returns the resources whose impact an alert already describes. */
 export const alertedResources = ({ alerts }: PlanSummary): ReadonlySet<number> =>
   new Set(alerts.flatMap(({ resources }) => resources));
+
+const CAVEATS: readonly PlanAlert["kind"][] = ["failed", "incomplete", "obstacle", "deferred", "prediction"];
+
+/** Whether an alert qualifies the whole report. The title and the causes say what the other alerts do. */
+export const isCaveat = ({ kind }: PlanAlert): boolean => CAVEATS.includes(kind);
+
+/** Whether a change that destroys nothing still gets a heading of its own. */
+export const needsHeading = ({ edit, advice, effects }: ChangeView): boolean =>
+  edit !== null || advice.length + effects.data.length > 0;
+
+export function headingOf({ cause, causeIsUnstated, title }: ChangeView): RichText {
+  if (causeIsUnstated) return ["The plan states no cause"];
+  return cause.length > 0 ? cause : title;
+}
 
 /** The sentences between a resource's heading and its diff. */
 export function remarksOf(change: ChangeView, alerted: ReadonlySet<number>): RichText[] {

@@ -11,6 +11,10 @@ const LIMITS = {
   members: 50,
   /** Rows of their values. The last resource keeps all of its rows. */
   memberRows: 90,
+  /** Elements that are edited as they shift to another index. */
+  shifts: 50,
+  /** Policy documents that are read during apply. A stack that has more shows none. */
+  documents: 2,
   /** Nodes of a cascade. */
   nodes: 40,
   /** Keys named for a wildcard, snippets of one fix, and the lines of a gate. */
@@ -38,5 +42,23 @@ const LIMITS = {
   snippetCharacters: 4_000,
 };
 
-export const limitOf = (name: keyof typeof LIMITS, { verbose }: ViewOptions): number =>
-  verbose ? Number.POSITIVE_INFINITY : LIMITS[name];
+type Limit = keyof typeof LIMITS;
+
+/** The page lists every resource. These limits only keep a single huge one from freezing the browser. */
+const PAGE_LIMITS: Partial<Record<Limit, number>> = {
+  shifts: 500,
+  related: 500,
+  secondary: 500,
+  attributes: 500,
+  values: 500,
+  createdValues: 500,
+  valueLines: 1_000,
+  moves: 500,
+  changedCharacters: 20_000,
+  snippetCharacters: 1_000_000,
+};
+
+export function limitOf(name: Limit, { verbose, isPage }: ViewOptions): number {
+  if (verbose) return Number.POSITIVE_INFINITY;
+  return isPage ? (PAGE_LIMITS[name] ?? LIMITS[name]) : LIMITS[name];
+}

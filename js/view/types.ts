@@ -27,6 +27,8 @@ export interface ViewOptions {
   gated?: boolean | undefined;
   /** Whether the reader reviews intended changes, as in a comment. A review does not speculate about causes. */
   isReview?: boolean | undefined;
+  /** Whether the plan inspector shows the view. It has far more room than a terminal or a comment. */
+  isPage?: boolean | undefined;
 }
 
 /** The number of resources with one action. */

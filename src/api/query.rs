@@ -9,9 +9,9 @@ use crate::plan::ReviewedPlan;
 use crate::report::{FindingFilter, PairKeys, Redact, ReviewedResource, coverage};
 use crate::rules::WrittenRule;
 use crate::schema::{
-    Affects, ChangedProperty, Conclusion, Coverage, Diagnostic, DiffRow, Finding, FindingDetail, Group,
-    GroupingKeys, Impact, PlanCause, PropertyDiff, ReallyChanges, Report, Resource, Stake, SuggestedOutcomes,
-    UnlistedKeys, UnlistedKind, ValueChange,
+    Affects, AttributeValue, ChangedProperty, Conclusion, Coverage, Diagnostic, DiffRow, Finding,
+    FindingDetail, Group, GroupingKeys, Impact, PlanCause, PropertyDiff, ReallyChanges, Report, Resource,
+    Stake, SuggestedOutcomes, UnlistedKeys, UnlistedKind, ValueChange,
 };
 
 impl Comparison {
@@ -292,6 +292,11 @@ impl Comparison {
     /// Returns the named attributes from a resource's state, as JSON.
     pub fn settings(&self, resource: u32, names: &[String]) -> Vec<Option<String>> {
         self.read_plan(resource, |plan, id| plan.settings(id, names))
+    }
+
+    /// Returns the masked attributes that a change leaves as they are.
+    pub fn unchanged_values(&self, resource: u32) -> Vec<AttributeValue> {
+        self.read_plan(resource, ReviewedPlan::unchanged_values)
     }
 
     /// Returns the resources affected by a change to this one.

@@ -194,6 +194,12 @@ impl ComparisonHandle {
         to_js(&self.0.top_level_keys())
     }
 
+    /// See [`api::Comparison::unchanged_values`].
+    #[wasm_bindgen(js_name = unchangedValues)]
+    pub fn unchanged_values(&self, resource: u32) -> Answer {
+        to_js(&self.0.unchanged_values(resource))
+    }
+
     /// The report without its findings.
     pub fn report(&self) -> Answer {
         to_js(&rows::plan_row(&self.0))

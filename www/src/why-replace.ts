@@ -14,7 +14,7 @@ import { DEFAULT_INPUTS, DOCUMENTS, SETTINGS } from "./engine/inputs.js";
 import type { Source } from "./engine/source.js";
 import type { Example } from "./examples/examples.js";
 import { handleDrag, handlePaste } from "./input/drop.js";
-import { focusOf, helpDialog, keyName } from "./keyboard/shortcuts.js";
+import { focusOf, helpDialog, isTyping, keyName } from "./keyboard/shortcuts.js";
 import type { WhyReplaceElement } from "./public.js";
 import styles from "./styles.css?inline";
 import { showIf, type View } from "./ui/text.js";
@@ -64,6 +64,8 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
 
   /** Whether two documents without a type get an inferred one. Only the standalone page sets it. */
   infersType = false;
+  /** Whether `#address` links to a row. Only a report from `--html` sets it, and calls `showResource`. */
+  linksByFragment = false;
 
   readonly #app: App = createApp(this);
   readonly #shortcuts = shortcutsOf(this.#app);
@@ -76,6 +78,8 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
     Object.assign(this, DEFAULT_INPUTS, { examples: [], readonly: false, compact: false });
     this.addEventListener("focusin", () => (WhyReplace.active = this));
     for (const type of ["focusin", "click"]) this.addEventListener(type, () => this.activate());
+    for (const type of ["keydown", "keypress", "keyup"] as const)
+      this.addEventListener(type, (event) => this.#keepTyping(event));
   }
 
   /** @deprecated Use `oldIs`. */
@@ -96,6 +100,11 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
   open(fragment: string): Promise<void> {
     const { share, input } = this.#app;
     return share.openLink(fragment, (inputs) => input.openLinked(inputs));
+  }
+
+  /** Opens the row of a plan's resource, and scrolls to it. */
+  showResource(address: string): void {
+    this.#app.plan.followLink({ resource: address });
   }
 
   /** Starts the worker, which a precomputed report otherwise defers until the reader interacts. */
@@ -163,6 +172,14 @@ export class WhyReplace extends LitElement implements WhyReplaceElement {
     const action = this.#shortcuts.map(([, actions]) => actions[name]).find(Boolean);
     if (action !== undefined) event.preventDefault();
     action?.();
+  }
+
+  /** Outside the shadow root, the event's target is not a text field, so a host page would take the key for its own shortcut. */
+  #keepTyping(event: KeyboardEvent): void {
+    if (!isTyping(event)) return;
+
+    event.stopPropagation();
+    if (event.type === "keydown") this.#onKey(event);
   }
 
   #onPaste(event: ClipboardEvent): void {

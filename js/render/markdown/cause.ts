@@ -1,9 +1,10 @@
 // One cause in a comment: the edit as heading, its resources, one diff, the effect on data, and the advice.
 
 import { capitalize, joined, pluralize, unlessEmpty } from "../../text/strings.js";
-import { adviceLabel, treeOf } from "../../view/captions.js";
+import { adviceLabel, headingOf, treeOf } from "../../view/captions.js";
+import { isDeep } from "../../view/plan/cascade.js";
 import { code, joinRich, plainText, rich } from "../../view/rich-text.js";
-import type { AdviceView, CascadeView, ChangeView, RichText } from "../../view/types.js";
+import type { AdviceView, ChangeView, RichText } from "../../view/types.js";
 import { diffBlock } from "./diff.js";
 import { bold, codeBlock, inline, inlineHtml } from "./escape.js";
 import { cascadeHunks, editHunks, similarLines } from "./hunks.js";
@@ -32,15 +33,6 @@ export function causeBlocks(change: ChangeView, place: RichText, continues = fal
     blocks.push(paragraph("graph", details("Dependency graph", mermaidBlock(cascade))));
   return [parent, ...blocks.map((block) => ({ ...block, parent }))];
 }
-
-export function headingOf({ cause, causeIsUnstated, title }: ChangeView): RichText {
-  if (causeIsUnstated) return ["The plan states no cause"];
-  return cause.length > 0 ? cause : title;
-}
-
-/** Whether a dependent depends on another. */
-const isDeep = ({ nodes }: CascadeView): boolean =>
-  nodes.some(({ edges }) => edges.some(({ from }) => (nodes[from]?.depth ?? 0) > 0));
 
 /** For example "**Replaces** `aws_db_instance.main` (`orders`)". */
 function actionsText({ effects, objectName }: ChangeView): string {

@@ -1,7 +1,7 @@
 // The body of a plan's comment: one line of totals, an overview of the stacks, and their changes.
 
 import type { NonEmpty } from "../../text/collections.js";
-import { RESOLVED_TITLE } from "../../view/captions.js";
+import { isCaveat, RESOLVED_TITLE } from "../../view/captions.js";
 import { enumerate, rich } from "../../view/rich-text.js";
 import type { GateView, PlanAlert, PlanView, SectionView } from "../../view/types.js";
 import { bold, inline, listItem } from "./escape.js";
@@ -11,9 +11,6 @@ import { footer } from "./omissions.js";
 import { type CommentPart, sectionParts } from "./section.js";
 import { overviewBlocks, sharedSections } from "./stacks.js";
 import { totalsText } from "./title.js";
-
-/** The title and the causes say what the other alerts do. */
-const CAVEATS: readonly PlanAlert["kind"][] = ["failed", "incomplete", "obstacle", "deferred", "prediction"];
 
 export function planBlocks(view: PlanView, verbose: boolean, gate?: GateView): MarkdownBlock[] {
   const { sections } = view;
@@ -29,7 +26,7 @@ export function planBlocks(view: PlanView, verbose: boolean, gate?: GateView): M
   return [
     paragraph(gate ? "gate line" : "summary line", secondLine(view, gate)),
     ...(gate ? gateNotes(gate) : []),
-    ...view.summary.alerts.filter(({ kind }) => CAVEATS.includes(kind)).map(caveatBlock),
+    ...view.summary.alerts.filter(isCaveat).map(caveatBlock),
     ...overviewBlocks(sections, groups, gate),
     ...parts.flatMap(({ blocks }) => blocks),
     { kind: "note", open: `### ${RESOLVED_TITLE}\n\n`, rows: resolved.map(listItem) },

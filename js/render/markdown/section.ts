@@ -1,11 +1,11 @@
 // The changes of one stack in a comment: its causes, and then one diff of everything else.
 
 import { groupBy } from "../../text/collections.js";
-import { remarksOf } from "../../view/captions.js";
+import { headingOf, needsHeading, remarksOf } from "../../view/captions.js";
 import { TRACE_TITLE } from "../../view/plan/trace.js";
 import { code, joinRich, plainText } from "../../view/rich-text.js";
 import type { ChangeView, RichText, SectionView } from "../../view/types.js";
-import { causeBlocks, headingOf } from "./cause.js";
+import { causeBlocks } from "./cause.js";
 import { attributesDiff, type DiffHunk, diffBlock } from "./diff.js";
 import { inline, listItem } from "./escape.js";
 import { cascadeHunks, commentLines, hunkOf, hunkTitle, similarLines } from "./hunks.js";
@@ -22,8 +22,7 @@ export interface CommentPart {
 /** `place` names the stacks, and may be empty. */
 export function sectionParts(section: SectionView, place: RichText): CommentPart[] {
   const destructive = new Set(section.destructive.items);
-  const isCause = (change: ChangeView) =>
-    destructive.has(change) || change.edit !== null || change.advice.length + change.effects.data.length > 0;
+  const isCause = (change: ChangeView) => destructive.has(change) || needsHeading(change);
   const causes = changesOf(section).filter(isCause);
   const others = changesOf(section).filter((change) => !isCause(change));
   const heading = (title: string) => `### ${inline(joinRich([place, [title]], ": "))}`;

@@ -1,7 +1,7 @@
 // The overview of several stacks, and the stacks that share a section.
 
 import { groupBy, type NonEmpty } from "../../text/collections.js";
-import { RISKS } from "../../view/plan/risk-view.js";
+import { stackRank } from "../../view/plan/stacks.js";
 import { joinRich, rich } from "../../view/rich-text.js";
 import type { GateView, SectionView } from "../../view/types.js";
 import { bold, inline, tableHeader, tableRow } from "./escape.js";
@@ -22,11 +22,10 @@ export function sharedSections(sections: readonly SectionView[], gate?: GateView
     const result = [isIn(gate?.stacks.failed, section), isIn(gate?.stacks.excepted, section)];
     return JSON.stringify([headline, stack.risk.label, result, text]);
   };
-  const isUrgent = (section: SectionView) =>
-    Number(section.stack?.isComplete === false || isIn(gate?.stacks.failed, section));
-  const rankOf = ({ stack }: SectionView) => RISKS.indexOf(stack?.risk.worst ?? "none");
+  const rankOf = (section: SectionView) => stackRank(section, isIn(gate?.stacks.failed, section));
+
   const changed = sections.filter(({ stack }) => !stack?.isUnchanged);
-  changed.sort((a, b) => isUrgent(b) - isUrgent(a) || rankOf(a) - rankOf(b));
+  changed.sort((a, b) => rankOf(a) - rankOf(b));
   return [...groupBy(changed, keyOf).values()];
 }
 

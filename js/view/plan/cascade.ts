@@ -30,7 +30,7 @@ interface Parent {
   isDirect: boolean;
 }
 
-const LINK_TEXT: Partial<Record<Link["kind"], string>> = {
+export const LINK_TEXT: Partial<Record<Link["kind"], string>> = {
   trigger: "replace_triggered_by",
   provider: "provider",
 };
@@ -105,6 +105,10 @@ export function cascadeView(
   return abridge(cascade, limitOf("nodes", {}));
 }
 
+/** Whether a dependent depends on another. */
+export const isDeep = ({ nodes }: CascadeView): boolean =>
+  nodes.some(({ edges }) => edges.some(({ from }) => (nodes[from]?.depth ?? 0) > 0));
+
 const totalsOf = (resources: readonly Resource[]): string[] =>
   actionTotals(resources).map(({ text }) => text);
 
@@ -137,7 +141,7 @@ function parentsIn(
 }
 
 /** A data source is not a change, so its parents take its place. */
-function throughReads(parent: Resource | undefined, lookup: Lookup): Resource[] {
+export function throughReads(parent: Resource | undefined, lookup: Lookup): Resource[] {
   const all = new Set(parent && [parent]);
   const isRead = (resource: Resource) => happensTo(resource).action === "read";
   for (const resource of all) {

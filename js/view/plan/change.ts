@@ -167,7 +167,7 @@ export function driftView(resource: Resource, options: ChangeOptions = {}): Chan
   };
 }
 
-function notesOf(resource: Resource, tool: Tool | undefined): RichText[] {
+export function notesOf(resource: Resource, tool: Tool | undefined): RichText[] {
   const { deferred, because } = resource;
   const { action, reasons } = happensTo(resource);
   const notes: RichText[] = [];

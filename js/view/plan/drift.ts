@@ -4,7 +4,7 @@ import type { Finding, Tool } from "../../generated/types.js";
 import { hasAction, isPast } from "../../model/actions.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
 import { addressKey } from "../../model/stacks.js";
-import { emptyList, truncate } from "../../text/collections.js";
+import { truncate } from "../../text/collections.js";
 import { limitOf } from "../limits.js";
 import type { ChangeView, Truncated } from "../types.js";
 import { driftView } from "./change.js";
@@ -14,24 +14,37 @@ import { mayWeaken, securityRank } from "./security.js";
 
 type StackContents = Pick<PlainPlan, "resources" | "drift">;
 
-export function driftRows(
-  { drift, resources }: StackContents,
-  options: ChangeOptions,
-): Truncated<ChangeView> {
-  if (drift.length === 0) return emptyList();
+export interface DriftSelection {
+  listed: Resource[];
+  /** Drift that a report only counts. */
+  counted: Resource[];
+  /** Drift that causes a change, and is shown with it. */
+  causing: Resource[];
+}
+
+export function driftRows(contents: StackContents, options: ChangeOptions): Truncated<ChangeView> {
+  const { listed, counted } = selectDrift(contents, options);
+  const rows = truncate(listed, limitOf("secondary", options), (each) => driftView(each, options));
+  return { ...rows, omitted: rows.omitted + counted.length };
+}
+
+export function selectDrift({ drift, resources }: StackContents, options: ChangeOptions): DriftSelection {
+  const drifted = drift.filter(hasAction);
+  if (options.verbose || drifted.length === 0) return { listed: drifted, counted: [], causing: [] };
 
   const changing = new Map(resources.filter(hasAction).map((each) => [addressKey(each), each]));
   const isCause = (resource: Resource) =>
     changing.get(addressKey(resource))?.because.some(({ by, event }) => by !== "local" || event === "gone");
   const isRoutine = byGroupingKey("shape", isOnlyEmptied);
-  const drifted = drift.filter(
-    (resource) => hasAction(resource) && (options.verbose || !(isCause(resource) || isRoutine(resource))),
-  );
+  const others = drifted.filter((each) => !isCause(each) && !isRoutine(each));
 
-  const remaining = drifted.filter((each) => !changing.has(addressKey(each)) || mayWeaken(each));
-  const listed = options.verbose ? drifted : listedDrift({ drift: remaining, resources }, options.tool);
-  const { items } = truncate(listed, limitOf("secondary", options), (each) => driftView(each, options));
-  return { items, omitted: drifted.length - items.length };
+  const remaining = others.filter((each) => !changing.has(addressKey(each)) || mayWeaken(each));
+  const listed = new Set(listedDrift({ drift: remaining, resources }, options.tool));
+  return {
+    listed: [...listed],
+    counted: others.filter((each) => !listed.has(each)),
+    causing: drifted.filter(isCause),
+  };
 }
 
 /** Drift in security settings, worst first. If drift is what the input is about, the rest follows. */

@@ -47,8 +47,8 @@ export function editView(
     (cause.kind === "rename" && variantOf(resource).attributes.length > 0);
   const isSummarized =
     cause.kind === "module-removal" || (cause.kind === "rename" && rows.length > MAX_RENAMED);
-  const listed = options.listsAll ? rows : unfolded.filter((each) => !isSummarized || isNotable(each));
-  const folded = options.listsAll ? 0 : rows.length - unfolded.length;
+  const listed = unfolded.filter((each) => !isSummarized || isNotable(each));
+  const folded = rows.length - unfolded.length;
   const values =
     listed.length > 0 ? groupValues(listed as NonEmpty<Resource>, options, variantOf) : undefined;
   const items = values?.members.items ?? [];
@@ -119,11 +119,12 @@ function caption({ kind, probable }: PlanCause, { roots, created }: ChangeGroup)
     .join(", ")})${creations}`;
 }
 
-/** An alert describes the effect on data, but not that on an identity. */
-const impactNote = (resource: Resource): RichText =>
-  resource.atStake?.holdsData === "no" ? impactText(resource) : [];
+/** An alert describes the effect on data, but not that on an identity. On the page, each row has both. */
+const impactNote = (resource: Resource, { isPage }: ChangeOptions): RichText =>
+  resource.atStake?.holdsData === "no" && !isPage ? impactText(resource) : [];
 
-function editReader(
+/** Returns a function that gives the rows of a resource under the heading of its edit. */
+export function editReader(
   group: ChangeGroup,
   cause: PlanCause,
   options: ChangeOptions,
@@ -147,7 +148,7 @@ function editReader(
     }
     const variant = read(resource);
     const { attributes, hidden } = variant;
-    const note = joinRich([variant.note, impactNote(resource)]);
+    const note = joinRich([variant.note, impactNote(resource, options)]);
     const overflow = variant.hidden.some(({ reason }) => reason === "overflow") ? resource.id : "";
     return {
       attributes,
@@ -170,6 +171,6 @@ function destroyedVariant(
   const attributes = [...names.filter(({ path }) => !changed.some((row) => row.path === path)), ...changed];
   const omitted = resource.values.length - attributes.filter(({ symbol }) => symbol !== "+").length;
   const hidden = isRename || omitted <= 0 ? folded : [hiddenCount("destroyed", omitted)];
-  const note = isRename ? [] : impactNote(resource);
+  const note = isRename ? [] : impactNote(resource, options);
   return { attributes, hidden, note, key: JSON.stringify([attributes, note, resource.impact.dataLoss]) };
 }

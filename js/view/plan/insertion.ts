@@ -44,7 +44,7 @@ export function editedShifts(
       attributes: successorDiff(from, from, cause, options).attributes,
     }))
     .filter(({ attributes }) => attributes.length > 0);
-  return truncate(shifts, limitOf("members", options), (shift) => shift);
+  return truncate(shifts, limitOf("shifts", options), (shift) => shift);
 }
 
 export function shiftViews(

@@ -8,8 +8,6 @@ export interface ChangeOptions extends ViewOptions, AdviceOptions {
   tool?: Tool | undefined;
   /** Whether names include their stack. */
   qualified?: boolean;
-  /** Whether lists that scroll name every resource of a group. */
-  listsAll?: boolean;
   /** Tells whether a resource has its row in another group. */
   isElsewhere?: (resource: Resource, isRoot: boolean) => boolean;
 }

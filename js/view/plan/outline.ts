@@ -30,8 +30,6 @@ export interface ChangeGroup {
   isEdit: boolean;
   lookup: Lookup;
   resourceOf(id: number): Resource | undefined;
-  /** Returns the group for some of its roots. */
-  narrowed(roots: NonEmpty<Resource>): ChangeGroup;
 }
 
 export interface Outline {
@@ -60,7 +58,6 @@ export const groupOf = (root: Resource): ChangeGroup => ({
   isEdit: false,
   lookup: () => undefined,
   resourceOf: () => undefined,
-  narrowed: () => groupOf(root),
 });
 
 export const membersOf = ({ roots, dependents, created }: ChangeGroup): Resource[] => [
@@ -111,7 +108,6 @@ export function outlineOf(resources: readonly Resource[], causes: readonly PlanC
       ),
       causes: own,
       isEdit: edit !== undefined,
-      narrowed: (some) => group(some, edit),
     };
   };
   const edits = present.filter(isEdit).map((cause) => group(find(cause.forces) as NonEmpty<Resource>, cause));

@@ -22,38 +22,52 @@ export function sectionRows(
 ): Omit<SectionView, "title" | "stack" | "headline"> {
   const options = { shownAdvice: new Map<string, string>(), ...given };
   const hasRow = new Set([...outline.destructive, ...outline.updates].flatMap(({ roots }) => roots));
-  const [listed, secondary] = [limitOf("listed", options), limitOf("secondary", options)];
+  const listed = limitOf("listed", options);
   const outputRows = truncate(outputs.filter(hasAction), listed, (output) => outputViews(output, options));
-  // A provider log has calls for every resource, and other inputs have none.
-  const isLog = resources.slice(0, secondary).some(({ conversation }) => conversation.length > 0);
   const places = { hasRow, counted: new Set<Resource>(), shown: new Set<Resource>() };
   return {
     destructive: explain(outline.destructive, limitOf("changes", options), places, options),
     updates: explain(outline.updates, limitOf("changes", options), places, options),
     others: explain(
-      [
-        ...outline.others,
-        ...(options.verbose ? outline.unchanged.filter(isDeferredDocument).map(groupOf) : []),
-      ],
+      [...outline.others, ...shownDocuments(outline, options).map(groupOf)],
       listed,
       places,
       options,
     ),
     drift: driftRows({ drift, resources }, options),
     outputs: { ...outputRows, items: outputRows.items.flat() },
-    traces: truncate(isLog ? resources.filter(hasNotableTrace) : [], secondary, (resource) => ({
-      name: displayName(resource, options.qualified ?? false),
-      calls: traceLines(resource),
-    })),
+    traces: traceViews(resources, options),
     unchanged: options.tool?.countsUnchanged
       ? outline.unchanged.filter((each) => happensTo(each).action === "no-op").length
       : 0,
   };
 }
 
+export function traceViews(resources: readonly Resource[], options: ChangeOptions): SectionView["traces"] {
+  // A provider log has calls for every resource, and other inputs have none.
+  const limit = limitOf("secondary", options);
+  const isLog = resources.slice(0, limit).some(({ conversation }) => conversation.length > 0);
+
+  return truncate(isLog ? resources.filter(hasNotableTrace) : [], limit, (resource) => ({
+    name: displayName(resource, options.qualified ?? false),
+    calls: traceLines(resource),
+  }));
+}
+
 /** Whether a policy document is read during apply. Its known statements are all that a plan shows of the new policy. */
 export const isDeferredDocument = (resource: Resource): boolean =>
   happensTo(resource).action === "read" && resource.values.length > 0;
+
+/** A report has room for the statements of a few documents. A `depends_on` defers documents that nobody edited. */
+function shownDocuments({ unchanged }: Outline, options: ChangeOptions): Resource[] {
+  const documents = unchanged.filter(isDeferredDocument);
+  if (options.verbose) return documents;
+
+  const withUnknowns = documents.filter((each) =>
+    happensTo(each).reasons.includes("read_because_config_unknown"),
+  );
+  return withUnknowns.length <= limitOf("documents", options) ? withUnknowns : [];
+}
 
 /** Groups can overlap, but each resource has one row. */
 interface Places {
@@ -99,7 +113,7 @@ function explain(
   return { items, omitted: groups.flatMap(count).length };
 }
 
-function outputViews(output: Resource, options: ChangeOptions): AttributeView[] {
+export function outputViews(output: Resource, options: ChangeOptions): AttributeView[] {
   const name = displayName(output, false);
   const { attributes, hidden } = attributesOf(output, options, { showsAll: true });
   const rows = attributes.map((row) => ({

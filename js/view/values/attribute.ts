@@ -24,8 +24,6 @@ export function attributeView(
   if (options.isReview && isPlainEdit(row, resource))
     return attributeView({ ...row, reallyChanges: "yes", evidence: null }, options, resource);
 
-  const isObvious =
-    row.class === "real" ? row.reallyChanges === "yes" : ["unknown", "masked"].includes(row.class);
   const isPossible = row.forcesReplace && resource !== undefined && isPossibleCause(resource, row.path);
   const security = securityOf(row, resource);
   const context = row.context?.map(({ element, values }) => ({
@@ -42,9 +40,16 @@ export function attributeView(
     ...(security && { security }),
     ...(context && { context }),
     label: labelOf(row.moves && row.reallyChanges === "yes" ? { ...row, reallyChanges: "unknown" } : row),
-    notable: !isObvious || isTypeMismatch(row) || row.moves !== undefined,
+    notable: hasDiagnosis(row),
     note: joinRich([movesText(row.moves ?? [], options), noteOf(row, source)]),
   };
+}
+
+/** Whether a row's label says more than its symbol and values do. */
+export function hasDiagnosis(row: DiffRow): boolean {
+  const isObvious =
+    row.class === "real" ? row.reallyChanges === "yes" : ["unknown", "masked"].includes(row.class);
+  return !isObvious || isTypeMismatch(row) || row.moves !== undefined;
 }
 
 /** Whether a value is set or removed, and only a guess suggests that nobody edited it. */

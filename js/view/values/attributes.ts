@@ -86,8 +86,8 @@ function valuesOf(resource: Resource, options: ViewOptions): DiffView {
   const isCreated = ["create", "read"].includes(happensTo(resource).action);
   const reasonOf = ({ value, origin }: AttributeValue): HiddenCount["reason"] | null => {
     if (options.verbose) return null;
-    if (value.type === "unknown") return "computed";
-    return origin === "set" ? null : "default";
+    if (origin === "set") return null;
+    return value.type === "unknown" ? "computed" : "default";
   };
   const byReason = groupBy(resource.values, reasonOf);
   const wanted = byReason.get(null) ?? [];

@@ -44,14 +44,22 @@ impl ReviewedPlan {
         }
 
         let Some(reviewed) = self.resource(id) else { return Vec::new() };
-        let document = if is_created { &reviewed.documents.new } else { &reviewed.documents.old };
-        let mut lister =
-            ValueLister { change, reviewed: &reviewed, document, is_created, values: Vec::new() };
-        if !is_empty(document, document.root()) {
-            lister.visit(document.root(), &mut Path::default(), NameKind::Plain);
-        }
-        lister.values
+        values_of_side(change, &reviewed, is_created)
     }
+}
+
+/// The attributes of the new document, or else those of the old one.
+pub(super) fn values_of_side(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    is_new: bool,
+) -> Vec<AttributeValue> {
+    let document = if is_new { &reviewed.documents.new } else { &reviewed.documents.old };
+    let mut lister = ValueLister { change, reviewed, document, is_created: is_new, values: Vec::new() };
+    if !is_empty(document, document.root()) {
+        lister.visit(document.root(), &mut Path::default(), NameKind::Plain);
+    }
+    lister.values
 }
 
 struct ValueLister<'r> {
@@ -135,12 +143,20 @@ impl ValueLister<'_> {
             )
         };
         let origin = match value.r#type {
+            ValueType::Unknown if self.is_referenced_security_setting(path) => AttributeOrigin::Set,
             ValueType::Unknown => AttributeOrigin::Computed,
             // Any other origin would reveal something about the value.
             _ if value.masked == Some(MaskReason::Declared) => AttributeOrigin::Set,
             _ => self.origin(node, path),
         };
         self.values.push(AttributeValue { path: path.to_string(), value, origin });
+    }
+
+    /// Whether the configuration builds a security setting, such as a policy, from another resource. A reviewer cannot read it.
+    fn is_referenced_security_setting(&self, path: &Path) -> bool {
+        let [Step::Key(name)] = &path.0[..] else { return false };
+        let has_reference = self.change.dependencies.iter().any(|used| used.property.as_ref() == Some(name));
+        has_reference && self.reviewed.knowledge().security_sensitive(path).is_some()
     }
 
     /// Whether the provider copies a sensitive attribute to this one without its mark, as from `input` to `output`.

@@ -6,3 +6,4 @@ pub mod resource_values;
 mod rows;
 pub mod settings;
 mod successors;
+mod unchanged_values;

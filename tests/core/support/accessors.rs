@@ -15,6 +15,7 @@ pub const ACCESSORS: [(&str, Accessor); 37] = [
     ("conclusion", |comparison, id| format!("{:?}", comparison.conclusion(id))),
     ("fact_rules", |comparison, _| format!("{:?}", comparison.fact_rules())),
     ("top_level_keys", |comparison, _| format!("{:?}", comparison.top_level_keys())),
+    ("unchanged_values", |comparison, id| format!("{:?}", comparison.unchanged_values(id))),
     ("suggested", |comparison, id| format!("{:?}", comparison.suggested(id))),
     ("findings", |comparison, id| format!("{:?}", comparison.findings(id))),
     ("main_findings", |comparison, id| format!("{:?}", comparison.main_findings(id))),

@@ -3,7 +3,9 @@
 import { editorAt } from "../editor/directive.js";
 import type { Shortcut } from "../keyboard/shortcuts.js";
 import type { Row } from "../report/types.js";
+import type { RuleEditor } from "../rules/controller.js";
 import { showInEditor, toggleKeys, toggleRow } from "../table/actions.js";
+import { inResource } from "../ui/navigation.js";
 import type { App } from "./features.js";
 
 export function shortcutsOf(app: App): Shortcut[] {
@@ -12,7 +14,7 @@ export function shortcutsOf(app: App): Shortcut[] {
     analysis.isSaved ? announcer.announce("Not available in a saved report.") : action();
   const toggleRule = () =>
     rules.canEdit
-      ? withFocusedRow(app, (row) => rules.toggle(row))
+      ? withFocusedRow(app, (row, editor) => editor.toggle(row))
       : announcer.announce("Rules cannot be changed here.");
   const setInputOpen = (isOpen: boolean) => () => input.setOpen("documents", isOpen);
   const analyze = () => {
@@ -20,16 +22,22 @@ export function shortcutsOf(app: App): Shortcut[] {
     analysis.schedule();
   };
   return [
-    ["Next / previous difference", { j: () => navigation.stepRow(1), k: () => navigation.stepRow(-1) }],
-    ["Next / previous resource", { n: () => plan.step(1), p: () => plan.step(-1) }],
+    ["Next / previous difference", { j: () => stepDifference(app, 1), k: () => stepDifference(app, -1) }],
+    [
+      "Next / previous resource",
+      { n: () => navigation.stepResource(1), p: () => navigation.stepResource(-1) },
+    ],
     ["Search resources", { "/": () => navigation.to("#search") }],
     ["Toggle the Destroy filter", { d: () => plan.toggleFilter("delete") }],
     ["Toggle the Replace filter", { r: () => plan.toggleFilter("replace") }],
-    ["Toggle the row's details", { o: unlessSaved(() => withFocusedRow(app, (row) => toggleRow(app, row))) }],
+    [
+      "Toggle the row's details",
+      { o: unlessSaved(() => withFocusedRow(app, (row, { context }) => toggleRow(context, row))) },
+    ],
     ["Toggle the row's rule", { x: toggleRule }],
-    ["List unchanged keys", { u: unlessSaved(() => toggleKeys(app, "unchanged")) }],
+    ["List unchanged keys", { u: unlessSaved(() => showUnchanged(app)) }],
     ["Copy as Markdown", { m: () => exports.copy("markdown") }],
-    ["Share a link", { l: () => showShareDialog(app) }],
+    ["Share a link", { l: () => plan.shareLink() }],
     ["Collapse / expand the input", { "[": setInputOpen(false), "]": setInputOpen(true) }],
     ["Show shortcuts", { "?": () => showHelp(app) }],
     [
@@ -43,8 +51,25 @@ export function shortcutsOf(app: App): Shortcut[] {
   ];
 }
 
-export const showShareDialog = ({ share, plan }: App): Promise<void> =>
-  share.showDialog(plan.request.filter ?? "changes");
+/** In a plan, opens the row that has the focus, or else the first. */
+async function openFocusedResource({ analysis, navigation, plan }: App): Promise<void> {
+  if (!analysis.result?.plan || navigation.focusedPath !== undefined) return;
+
+  if (navigation.focusedResource === undefined) navigation.stepResource(1);
+  if (navigation.focusedResource !== undefined) await plan.goTo(navigation.focusedResource);
+}
+
+async function stepDifference(app: App, step: 1 | -1): Promise<void> {
+  await openFocusedResource(app);
+  app.navigation.stepRow(step);
+}
+
+async function showUnchanged(app: App): Promise<void> {
+  if (!app.analysis.result?.plan) return toggleKeys(app, "unchanged");
+
+  await openFocusedResource(app);
+  await app.navigation.to(inResource(app.navigation.focusedResource, ".values > summary"));
+}
 
 export async function showHelp({ navigation }: App): Promise<void> {
   (await navigation.find<HTMLDialogElement>("#help"))?.showModal();
@@ -57,10 +82,15 @@ function followLink(app: App): void {
   else if (linkedPath !== undefined) void app.navigation.toRow(linkedPath);
 }
 
-function withFocusedRow({ analysis, navigation, announcer }: App, action: (row: Row) => unknown): void {
+function withFocusedRow(
+  { navigation, announcer, plan, rules }: App,
+  action: (row: Row, editor: RuleEditor) => unknown,
+): void {
   const path = navigation.focusedPath;
-  const row = analysis.result?.detail?.rows.items.find((row) => row.path === path);
-  if (row !== undefined) action(row);
+  const editor = plan.focused?.editor ?? rules;
+  const row = editor.context.table.detail?.rows.items.find((row) => row.path === path);
+
+  if (row !== undefined) action(row, editor);
   else if (path === undefined) announcer.announce("No row is focused. Press j to go to the first row.");
   else announcer.announce("Only the notation differs: this row has no details and needs no rule.");
 }

@@ -25,22 +25,29 @@ export interface App extends Context {
 
 export function createApp(host: Context["host"]): App {
   const analysis = new Analysis(host, (result) => onResult(app, result));
-  const context = { host, analysis, navigation: new Navigation(host), announcer: new Announcer(host) };
+  const context = {
+    host,
+    analysis,
+    table: analysis,
+    navigation: new Navigation(host),
+    announcer: new Announcer(host),
+  };
   const rules = new RulesController(context);
   const share = new ShareController(context);
   const input = new InputController(context, rules, share);
-  const plan = new PlanController(context);
+  const plan = new PlanController(context, rules, share);
   const app: App = { ...context, input, rules, plan, share, exports: new ExportController(context) };
   return app;
 }
 
-function onResult({ host, announcer, input, rules, plan, share }: App, result: Result): void {
+function onResult({ host, announcer, input, plan, share }: App, result: Result): void {
   if (input.separatesPlans(result) || input.endsSettings(result)) return;
-  plan.show(share.takeLinkedView());
+
+  const linked = share.takeLinkedView();
+  if (linked && result.plan) plan.followLink(linked);
   input.afterResult();
-  const effect = rules.takeEffect(result);
-  if (effect === undefined) announcer.announce(announcement(result));
-  else announcer.toast(effect);
+  announcer.announce(announcement(result));
+
   const detail = verdictDetail(result);
   host.dispatchEvent(new CustomEvent("why-replace-verdict", { detail, bubbles: true, composed: true }));
 }

@@ -15,7 +15,7 @@ import { INPUT_NAME, notesView } from "../ui/diagnostics.js";
 import { button } from "../ui/fields.js";
 import { failureView, progressView, stalenessView } from "../ui/status.js";
 import { showIf, type View } from "../ui/text.js";
-import { showHelp, showShareDialog } from "./commands.js";
+import { showHelp } from "./commands.js";
 import type { App } from "./features.js";
 
 const NO_FACTS = "Provider facts were not applied, because provider-facts.js could not be loaded.";
@@ -56,7 +56,7 @@ function toolbar(app: App, examples: View): View {
     () => navigation.to("#list, tbody.row > tr, .pair:not(:has(.row)) .verdict"),
     "skip",
   );
-  const share = html`<button ?disabled=${!hasResult} @click=${() => showShareDialog(app)}>Share</button>`;
+  const share = html`<button ?disabled=${!hasResult} @click=${() => app.plan.shareLink()}>Share</button>`;
   return html`<div class="bar toolbar">
     ${showIf(hasResult, skip)} <slot name="brand"></slot>
     <div class="tabs gap">${tab("Old and new", false)} ${tab("Plan", true)}</div>
@@ -86,7 +86,7 @@ function resultView(app: App): View {
   const others = notes.filter((problem) => !isUrgent(problem));
   return html`${stalenessView(app)}
     <div class=${isStale ? "stale" : ""}>
-      ${plan && planView(app.plan, app.rules, { ...result, plan }, notesView("Warnings", notes.filter(isUrgent)))}
+      ${plan && planView(app.plan, { ...result, plan }, notesView("Warnings", notes.filter(isUrgent)))}
       ${pair && detail && pairView(app.input, app.exports, pair, detail)}
     </div>
     ${showIf(result.lacksFacts === true, html`<p class="note no-facts">${NO_FACTS}</p>`)} ${notesView("Messages", others)}`;

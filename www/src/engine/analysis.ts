@@ -3,6 +3,7 @@
 import type { ReactiveController, ReactiveControllerHost } from "lit";
 import type { Input } from "whyreplace";
 import { DisplayError } from "../report/errors.js";
+import type { ResourceDetail } from "../report/types.js";
 import { NO_SELECTION, type Problem, type Result, type Selection, SIDES } from "../report/types.js";
 import { type Args, Canceled, type Method, type Returned, Superseded, WorkerClient } from "./client.js";
 import { hasInput, type Inputs, NO_RULES, settingsOf } from "./inputs.js";
@@ -10,12 +11,13 @@ import { confirms, describes, openPrecomputed, type Precomputed } from "./precom
 import type { ParsedRules } from "./rule-edits.js";
 import { openSavedReport, type Queries, savedReportIn } from "./saved-report.js";
 import { isEmpty, type Source, StackFiles } from "./source.js";
+import type { TableState } from "./table-state.js";
 import { loadFacts, loadSchemas } from "./tables.js";
 import type { AnalysisReply, InputKind } from "./worker.js";
 
 const PROGRESS_DELAY_MS = 500;
 
-export class Analysis implements ReactiveController {
+export class Analysis implements ReactiveController, TableState {
   /** The latest result that could be computed. */
   result: Result | undefined;
   /** Whether the result is for earlier input. */
@@ -44,6 +46,7 @@ export class Analysis implements ReactiveController {
   #running: Promise<void> | undefined;
   #workerVersion = -1;
   #resultVersion = -1;
+  #recoveredVersion = -1;
   #run = 0;
   #detecting: Promise<unknown> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -66,6 +69,10 @@ export class Analysis implements ReactiveController {
   /** Whether the input is a saved report, whose documents are not available. */
   get isSaved(): boolean {
     return this.host.report !== undefined || this.host.plan === this.#savedPlan;
+  }
+
+  get detail(): ResourceDetail | null {
+    return this.result?.detail ?? null;
   }
 
   get isCurrent(): boolean {
@@ -139,22 +146,25 @@ export class Analysis implements ReactiveController {
 
   /** Queries the current report. */
   async query<M extends Method>(method: M, ...args: Args<M>): Returned<M> {
-    // A precomputed report can list a plan and show its resources. Other queries need the documents.
-    const isBrowsing = method === "list" || (method === "select" && this.result?.plan);
+    // A precomputed report can show a plan and open its rows. Other queries need the documents.
+    const isBrowsing =
+      this.result?.plan && method !== "export" && method in (this.#precomputed?.queries ?? {});
     const saved = this.#saved ?? (isBrowsing ? this.#precomputed?.queries : undefined);
     if (saved !== undefined) return Reflect.apply(Reflect.get(saved, method), undefined, args);
     if (this.#precomputed) await this.#track("Loading…", this.#workerResult());
     return this.#track("Preparing the report…", this.#worker.call(method, ...args));
   }
 
-  async selectResource(resource: number): Promise<void> {
-    if (resource === this.selection.resource || this.isPending) return;
-    this.selection = { ...NO_SELECTION, resource };
-    if (this.revealed.length > 0) this.reveal([]);
-    else await this.select({});
+  /** Handles a failed query. The report may have been lost with its worker, so the input is analyzed once more. */
+  recoverFrom(error: unknown): void {
+    if (error instanceof Canceled || this.isPending) return;
+
+    if (this.#recoveredVersion === this.version) this.failure = failureMessage(error);
+    else this.schedule();
+    this.#recoveredVersion = this.version;
+    this.host.requestUpdate();
   }
 
-  /** Opens or closes parts of the selected resource. */
   async select(change: Partial<Selection>): Promise<void> {
     if (this.isPending) return;
     const selection = { ...this.selection, ...change };
@@ -167,8 +177,7 @@ export class Analysis implements ReactiveController {
       this.rules = rules ?? this.rules;
       this.host.requestUpdate();
     } catch (error) {
-      // The report was lost with its worker.
-      if (!(error instanceof Canceled)) this.schedule();
+      this.recoverFrom(error);
     }
   }
 

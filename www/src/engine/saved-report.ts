@@ -6,6 +6,8 @@ import { HEAD_BYTES, mayBeSavedReport, savedReportText } from "#package/compat/d
 import { InvalidReport } from "#package/compat/migrate.js";
 import { readReport } from "#package/compat/read-report.js";
 import { isGzip } from "#package/text/decode.js";
+import type { DocumentQueries } from "../report/document.js";
+import { documentQueries } from "../report/document.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText, prettyJson } from "../report/export.js";
 import { Presenter } from "../report/presenter.js";
@@ -13,9 +15,10 @@ import type { Selection } from "../report/types.js";
 import { readSource, type Source, StackFiles } from "./source.js";
 import type { AnalysisReply, Methods } from "./worker.js";
 
-export type Queries = Pick<Methods, "select" | "list" | "export"> & {
-  result(selection: Selection): AnalysisReply;
-};
+export type Queries = Pick<Methods, "select" | "export"> &
+  DocumentQueries & {
+    result(selection: Selection): AnalysisReply;
+  };
 
 /** @throws DisplayError if the value is not a report. */
 export function openSavedReport(value: unknown): Queries {
@@ -24,7 +27,7 @@ export function openSavedReport(value: unknown): Queries {
   return {
     result: (selection) => ({ ...presenter.result(selection), rules: null }),
     select: (selection) => ({ detail: presenter.detail(selection), rules: null }),
-    list: (request) => presenter.listing?.page(request),
+    ...documentQueries(() => presenter.document),
     export: (kind) =>
       exportedText(
         kind === "markdown" ? toMarkdown(report) : prettyJson(aliasReport(structuredClone(report))),

@@ -8,7 +8,7 @@ import { isPlan, resourcesOf } from "#package/model/resources.js";
 import { shownDiagnostics } from "#package/view/plan/fragment.js";
 import { prettyJson } from "../report/export.js";
 import { Presenter, unlistedKeys } from "../report/presenter.js";
-import type { Result } from "../report/types.js";
+import type { ResourceDetail, Result, Selection } from "../report/types.js";
 import { NO_RULES, pairOptions, planOptions, type Settings } from "./inputs.js";
 import { editRules, parseRules } from "./rule-edits.js";
 
@@ -21,7 +21,7 @@ export class Session {
   readonly diagnostics: Diagnostic[];
   readonly fallbackRules: Result["fallbackRules"];
   readonly #validRules: string | undefined;
-  /** Values that are revealed for one resource stay redacted in exports and in the list. */
+  /** Values that are revealed in two documents stay redacted in exports. */
   readonly #redacted: Report;
   #withoutRules: Report | undefined;
 
@@ -42,16 +42,11 @@ export class Session {
       this.report = this.#decide(this.fallbackRules === "none" ? withoutRules : this.#redactedSettings);
       report.dispose();
     }
-    const withoutRules = () => {
-      if (settings.rules === NO_RULES) return this.report;
-      this.#withoutRules ??= this.report.decide({ ...planOptions(settings), rules: NO_RULES, reveal: [] });
-      return this.#withoutRules;
-    };
     this.#redacted = settings.reveal.length === 0 ? this.report : this.#decide(this.#redactedSettings);
     const computed = isPlan(this.report) ? [] : this.#computedKeys(this.report);
     this.presenter = new Presenter(
       this.report,
-      { report: this.report, redacted: this.#redacted, withoutRules, computed },
+      { report: this.report, withoutRules: () => this.#reportWithoutRules(), computed },
       previous?.presenter,
     );
   }
@@ -61,6 +56,19 @@ export class Session {
     const next = new Session(this.#decide(settings), settings, this);
     for (const report of [this.report, this.#redacted]) report.dispose();
     return next;
+  }
+
+  /** Values that are revealed in a plan are part of this one answer, and never of the document or its search. */
+  detail(selection: Selection, reveal: readonly string[]): ResourceDetail | null {
+    if (reveal.length === 0) return this.presenter.detail(selection);
+
+    const report = this.#decide({ ...this.#redactedSettings, reveal });
+    try {
+      const live = { report, withoutRules: () => this.#reportWithoutRules(), computed: [] };
+      return new Presenter(report, live, this.presenter).detail(selection);
+    } finally {
+      report.dispose();
+    }
   }
 
   dispose(): void {
@@ -74,6 +82,12 @@ export class Session {
     const rules = withSuggestions ? this.#suggestedRules(report) : this.settings.rules;
     if (kind === "rules" || isPlan(report)) return rules;
     return (kind === "python" ? toPython : toTypeScript)(rules, report);
+  }
+
+  #reportWithoutRules(): Report {
+    if (this.settings.rules === NO_RULES) return this.report;
+    this.#withoutRules ??= this.report.decide({ ...planOptions(this.settings), rules: NO_RULES, reveal: [] });
+    return this.#withoutRules;
   }
 
   /** Compares again without what makes these keys computed. All other rules stay, because they may mask values. */

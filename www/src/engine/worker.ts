@@ -4,9 +4,9 @@ import { call, instantiateFrom, start } from "#package/bridge/module.js";
 import { type BothSides, splitSides } from "#package/bridge/sides.js";
 import { topLevelKeysOf } from "#package/bridge/source.js";
 import { isPlan } from "#package/model/resources.js";
+import { documentQueries } from "../report/document.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText, textBlob } from "../report/export.js";
-import type { ListRequest } from "../report/list-page.js";
 import type { ResourceDetail, Result, Selection } from "../report/types.js";
 import {
   analyze,
@@ -81,11 +81,11 @@ const METHODS = {
     session = current().withSettings(withFacts(given));
     return facts === undefined && needsFacts(session.report, given) ? null : outcome(selection);
   },
-  select(selection: Selection): Pick<AnalysisReply, "detail" | "rules"> {
-    const detail = current().presenter.detail(selection);
+  select(selection: Selection, reveal: readonly string[] = []): Pick<AnalysisReply, "detail" | "rules"> {
+    const detail = current().detail(selection, reveal);
     return { detail, rules: rulesFor(detail) };
   },
-  list: (request: ListRequest) => current().presenter.listing?.page(request),
+  ...documentQueries(() => current().presenter.document),
   export: (kind: ExportKind, withSuggestions = false) =>
     exportedText(current().export(kind, withSuggestions)),
   correctedNew(): Blob {

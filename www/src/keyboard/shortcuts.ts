@@ -37,6 +37,12 @@ export function keyName(event: Key, focus: Focus, singleKeys: boolean): string |
   return focus === "page" && singleKeys && key.length === 1 ? key : undefined;
 }
 
+/** Whether a key press types a character into a text field. AltGr is reported as Ctrl+Alt. */
+export function isTyping(event: KeyboardEvent): boolean {
+  const isCommand = event.metaKey || (event.ctrlKey && !event.altKey);
+  return event.key?.length === 1 && !isCommand && focusOf(event) === "text";
+}
+
 export function helpDialog(
   shortcuts: readonly Shortcut[],
   singleKeys: boolean,
@@ -48,7 +54,7 @@ export function helpDialog(
     <h2 id="help-name" tabindex="-1">Keyboard shortcuts</h2>
     <dl>
       ${shortcuts.map(([description, actions]) => entry(Object.keys(actions), description))}
-      ${entry(["↑", "↓", "Home", "End"], "Select a resource in the list; Enter goes to its details")}
+      ${entry(["Enter"], "Open or close a resource")}
       ${entry(["Esc"], "Close a dialog or menu")}
     </dl>
     ${checkbox("letters", "Use single-key shortcuts outside text fields", singleKeys, onChange)}

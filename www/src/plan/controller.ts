@@ -1,95 +1,188 @@
-// The state of the resource list.
+// The reader's state in a plan's document: the filter, the search and the open rows.
 
+import type { ReactiveController } from "lit";
 import type { SharedView } from "whyreplace";
-import type { Filter, ListPage, ListRequest } from "../report/list-page.js";
+import type { DocumentEntry, Filter, SearchMatches } from "../report/document-types.js";
+import type { PlanResult } from "../report/types.js";
+import type { RulesController } from "../rules/controller.js";
+import type { ShareController } from "../share/controller.js";
 import type { Context } from "../ui/context.js";
-import { count } from "../ui/text.js";
+import { count, number } from "../ui/text.js";
+import { DocumentLoader } from "./loader.js";
+import { OpenResource } from "./open-resource.js";
 
-/** The label of each filter. */
-export const FILTERS = {
-  changes: "All",
-  replace: "Replace",
-  delete: "Destroy",
-  update: "Update",
-  create: "Create",
-  import: "Import",
-  forget: "Remove from state",
-  move: "Move",
-  defer: "Deferred",
-  read: "Read",
-  "no-op": "Unchanged",
-  drift: "Drift",
-  outputs: "Outputs",
-  "data-loss": "Data loss",
-  "possible-data-loss": "Possible data loss",
-  avoidable: "Avoidable",
-} satisfies Record<Filter, string>;
+/** A filter or a search loads up to this many of the matching rows that load on request. */
+const MAX_LOADED_MATCHES = 100;
 
-export class PlanController {
-  list: ListPage | undefined;
-  /** The latest request, which `list` may not answer yet. */
-  request: ListRequest = { query: "" };
-  #isLoading = false;
+export class PlanController implements ReactiveController {
+  filter: Filter = "changes";
+  query = "";
+  /** The result of the latest search that has finished. Undefined without a query. */
+  matches: SearchMatches | undefined;
+  /** By resource ID, in the order of opening. */
+  readonly opened = new Map<number, OpenResource>();
+  readonly loader: DocumentLoader;
+  /** The version of the input that is shown. */
+  version = -1;
 
-  constructor(readonly context: Context) {}
+  #shown: PlanResult | undefined;
+  #linked: SharedView | undefined;
+  #isSearching = false;
 
-  /** Lists a new result. `view` is the position stored in a shared link. */
-  show({ filter = "", resource }: SharedView = {}): void {
-    const selected = this.context.analysis.selection.resource;
-    if (selected === null) this.list = undefined;
-    const linked = Object.hasOwn(FILTERS, filter) ? (filter as Filter) : undefined;
-    const kept = selected === null ? { query: "", filter: linked } : { resource: selected };
-    void this.#load(resource === undefined ? kept : { query: "", filter: linked, resource, reveals: true });
+  constructor(
+    readonly context: Context,
+    private readonly rules: RulesController,
+    private readonly share: ShareController,
+  ) {
+    this.loader = new DocumentLoader(context);
+    context.host.addController(this);
   }
 
-  async update(change: { filter: Filter } | { query: string }): Promise<void> {
-    if (await this.#load(change)) this.context.announcer.announce(count(this.list?.total ?? 0, "result"));
+  /** Follows the result of the analysis. */
+  hostUpdate(): void {
+    const { result, version, isPending } = this.context.analysis;
+    if (version !== this.version) this.opened.clear();
+    if (!result?.plan || isPending) return;
+
+    if (version !== this.version) this.#start(result.plan, version);
+    else if (result.plan !== this.#shown) void this.#refresh(result.plan);
+    this.#shown = result.plan;
+
+    if (this.#linked) void this.#openLinked(this.#linked, result.plan);
+    this.#linked = undefined;
   }
 
-  toggleFilter(filter: Filter): void {
-    if (this.list) void this.update({ filter: this.request.filter === filter ? "changes" : filter });
+  get isFiltered(): boolean {
+    return this.filter !== "changes" || this.matches !== undefined;
   }
 
-  async select(row: number): Promise<void> {
-    if (!(await this.#load({ row }))) return;
-    (await this.context.navigation.find("#list [aria-selected=true]"))?.scrollIntoView({ block: "nearest" });
+  /** For example "4 of 21 rows". */
+  get matchCaption(): string {
+    return `${number(this.#visibleEntries().length)} of ${count(this.loader.document.entries.size, "row")}`;
   }
 
-  /** Selects a resource by its ID or address. One outside the current row may need another filter. */
-  goTo(resource: number | string, isInRow = true): void {
-    const request = isInRow ? { resource, row: this.list?.selected } : { resource, reveals: true };
-    // Below an edit, the selected resource comes last.
-    void this.#load(request).then(
-      () => this.list?.group?.edit && this.context.navigation.to(".edit ~ .verdict"),
+  /** The open row that has the focus. */
+  get focused(): OpenResource | undefined {
+    return this.opened.get(this.context.navigation.focusedResource ?? -1);
+  }
+
+  isVisible(id: number): boolean {
+    if (this.matches?.has(id) === false) return false;
+    return (
+      this.filter === "changes" ||
+      (this.loader.document.entries.get(id)?.filters.includes(this.filter) ?? false)
     );
   }
 
-  step(distance: number): void {
-    if (this.list === undefined) return;
-    const row = (this.request.row ?? this.list.selected) + distance;
-    void this.context.navigation.to("#list");
-    void this.select(Math.max(0, Math.min(row, this.list.total - 1)));
+  setFilter(filter: Filter): void {
+    this.filter = filter;
+    void this.#showMatches();
   }
 
-  /** Requests that arrive while one is running are merged, so that typing does not queue a search for each key. */
-  async #load(change: Partial<ListRequest>): Promise<boolean> {
-    const { analysis, host } = this.context;
-    const { filter, query } = this.request;
-    this.request = { filter, query, ...change };
-    if (this.#isLoading) return false;
-    this.#isLoading = true;
-    let request: ListRequest;
-    let list: ListPage | undefined;
-    do {
-      request = this.request;
-      list = await analysis.query("list", request).catch(() => undefined);
-      if (request === this.request && list?.resource != null) await analysis.selectResource(list.resource);
-    } while (request !== this.request);
-    this.#isLoading = false;
-    if (list === undefined) return false;
-    this.list = list;
-    this.request = { filter: list.filter, query: list.query };
-    host.requestUpdate();
-    return true;
+  toggleFilter(filter: Filter): void {
+    if (this.context.analysis.result?.plan) this.setFilter(this.filter === filter ? "changes" : filter);
+  }
+
+  /** Queries that arrive during a search are merged, so that typing does not queue a search for each key. */
+  async search(query: string): Promise<void> {
+    const { analysis } = this.context;
+    this.query = query;
+    if (this.#isSearching || analysis.isPending) return;
+
+    this.#isSearching = true;
+    const matches =
+      query.trim() === "" ? undefined : await analysis.query("search", query).catch(() => undefined);
+    this.#isSearching = false;
+    if (query !== this.query) return this.search(this.query);
+
+    this.matches = matches;
+    await this.#showMatches();
+  }
+
+  async open(id: number): Promise<void> {
+    if (this.opened.has(id)) return;
+
+    const resource = new OpenResource(id, this.rules);
+    this.opened.set(id, resource);
+    await resource.select({});
+  }
+
+  close(id: number): void {
+    // A member of a folded row leaves the page, and its name takes the focus.
+    if (this.opened.delete(id)) void this.context.navigation.recover(`[data-member="${id}"]`);
+  }
+
+  /** Opens a row and scrolls to it. Clears the filter and the search if they hide it. */
+  async goTo(id: number): Promise<void> {
+    const { version } = this;
+    if (!this.loader.document.entries.has(id)) await this.loader.finished;
+    await this.loader.request([id]);
+    if (version !== this.version) return;
+
+    if (!this.isVisible(id)) this.#clearFilters();
+    await this.open(id);
+    await this.context.navigation.toResource(id);
+  }
+
+  async goToAddress(address: string): Promise<void> {
+    const id = await this.context.analysis.query("locate", address, this.filter).catch(() => undefined);
+    if (id === undefined) this.context.announcer.toast("The plan has no change at that address.");
+    else await this.goTo(id);
+  }
+
+  /** Goes to the position in a link, as soon as there is a plan. */
+  followLink(view: SharedView): void {
+    this.#linked = view;
+    this.context.host.requestUpdate();
+  }
+
+  /** By default, the link leads to the row that was opened last. */
+  shareLink(id = [...this.opened.keys()].at(-1)): Promise<void> {
+    const isDrift = this.opened.get(id ?? -1)?.detail?.section === "drift";
+    return this.share.showDialog(isDrift ? "drift" : this.filter, id);
+  }
+
+  #start({ firstBatch }: PlanResult, version: number): void {
+    this.version = version;
+    this.#clearFilters();
+    this.loader.start(firstBatch);
+  }
+
+  /** Shows the same plan under other rules. */
+  async #refresh({ firstBatch }: PlanResult): Promise<void> {
+    this.loader.reload(firstBatch);
+    if (this.query !== "") void this.search(this.query);
+
+    await Promise.all([...this.opened.values()].map((resource) => resource.select({})));
+    const effect = this.rules.takeEffect();
+    if (effect !== undefined) this.context.announcer.toast(effect);
+  }
+
+  async #openLinked(
+    { filter = "changes", resource }: SharedView,
+    { filterCounts }: PlanResult,
+  ): Promise<void> {
+    if (filter !== this.filter && Object.hasOwn(filterCounts, filter)) this.setFilter(filter as Filter);
+    if (resource) await this.goToAddress(resource);
+  }
+
+  async #showMatches(): Promise<void> {
+    this.context.host.requestUpdate();
+    await this.loader.finished;
+    this.context.announcer.announce(this.matchCaption);
+
+    if (!this.isFiltered) return;
+    const first = this.#visibleEntries().slice(0, MAX_LOADED_MATCHES);
+    await this.loader.request(first.map(({ id }) => id));
+  }
+
+  #visibleEntries(): DocumentEntry[] {
+    return [...this.loader.document.entries.values()].filter(({ id }) => this.isVisible(id));
+  }
+
+  #clearFilters(): void {
+    this.filter = "changes";
+    this.query = "";
+    this.matches = undefined;
   }
 }

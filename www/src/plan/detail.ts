@@ -1,120 +1,104 @@
-// The selected resource: its action and cause, differences, fixes and affected resources.
+// The content of an open row: all differences with their rule controls, further values, and the next steps.
 
 import { html } from "lit";
 import { guard } from "lit/directives/guard.js";
-import type { Snippet } from "whyreplace";
 import { qualifiedName } from "#package/model/stacks.js";
 import { ORDER, outcomeText } from "#package/model/verdict.js";
+import type { Truncated } from "#package/text/collections.js";
 import { shortAddress } from "#package/text/names.js";
 import { textFor } from "#package/text/strings.js";
-import { adviceLabel } from "#package/view/captions.js";
+import type { RowView } from "#package/view/document/types.js";
 import { TRACE_TITLE } from "#package/view/plan/trace.js";
-import type { AdviceView, ChangeView } from "#package/view/types.js";
-import { labeledCause } from "../report/cause.js";
+import { plainText } from "#package/view/rich-text.js";
+import type { AdviceView, AttributeView } from "#package/view/types.js";
 import type { ResourceDetail } from "../report/types.js";
-import type { RulesController } from "../rules/controller.js";
+import { PAGE_SIZE } from "../report/types.js";
 import { differencesView } from "../table/table.js";
 import { unlistedKeysView } from "../table/unlisted-keys.js";
-import { copyWithToast } from "../ui/clipboard.js";
-import { region } from "../ui/fields.js";
-import {
-  breakable,
-  breakableText,
-  code,
-  paragraph,
-  richText,
-  screenReaderText,
-  showIf,
-  userText,
-  type View,
-} from "../ui/text.js";
-import { TONE } from "../ui/tone.js";
+import { valueText } from "../table/value.js";
+import { button } from "../ui/fields.js";
+import type { View } from "../ui/text.js";
+import { breakable, code, count, number, numberedList, showIf, userText } from "../ui/text.js";
+import { adviceView } from "./advice.js";
 import type { PlanController } from "./controller.js";
-import { graphView } from "./graph.js";
-import { membersView, valuesView } from "./values.js";
+import type { OpenResource } from "./open-resource.js";
 
-const LANGUAGE: Record<Snippet["language"], string> = {
-  hcl: "HCL",
-  shell: "Shell",
-  typescript: "TypeScript",
-  python: "Python",
-  yaml: "YAML",
-  json: "JSON",
-};
+export function detailView(plan: PlanController, opened: OpenResource, row: RowView): View {
+  const { detail, editor } = opened;
+  if (!detail?.change) return null;
 
-export function detailView(
-  plan: PlanController,
-  rules: RulesController,
-  detail: ResourceDetail,
-  group: ChangeView,
-): View {
-  const { change } = detail;
-  if (change === null) return null;
-  const { otherAdvice, trace } = change;
-  const isRoot = [group, ...group.members.items].some(({ id }) => id === change.id);
-  const { advice } = group.edit ? group : change;
-  const fixes = html`<section role="group" class="advice" aria-label="Next steps">
-    ${advice.map((fix) => adviceView(plan, fix))}
-    ${showIf(otherAdvice.length > 0, html`<details><summary>${advice.length > 0 ? "Other options" : "Options"}</summary>${otherAdvice.map((fix) => adviceView(plan, fix))}</details>`)}
-  </section>`;
-  const calls = html`<details class="trace" open>
-    <summary>${TRACE_TITLE}</summary>
-    <ol>${trace.map((line) => html`<li>${richText(line)}</li>`)}</ol>
-  </details>`;
-  // The edit that a row names is known only to its group.
-  const named =
-    isRoot && group.count === 1 && !group.edit
-      ? {
-          ...change,
-          cause: group.cause,
-          causeIsInDiff: group.causeIsInDiff,
-          causeIsProbable: group.causeIsProbable,
-        }
-      : change;
-  const resource = html`${region(group.edit ? "Selected resource" : "Verdict", `verdict ${TONE[change.action]}`, headingView(plan, detail, named))}
-    ${differencesView(rules, detail)} ${valuesView(detail)}`;
-  const edit = html`<h2>${richText(group.cause)}</h2> ${group.notes.map((note) => html`<p class="note">${breakableText(note)}</p>`)}`;
-  const graph = guard(
-    [group.cascade, change.id],
-    () => group.cascade && graphView(plan, group.cascade, change.id),
-  );
-  const steps = showIf(advice.length + otherAdvice.length > 0, fixes);
+  const { trace } = detail.change;
   return html`<div class="detail">
-    ${group.edit ? region("Verdict", "verdict edit", edit) : resource} ${membersView(plan, group, change.id)}
-    ${group.edit ? [steps, graph, resource] : [graph, steps]} ${showIf(trace.length > 0, calls)}
-    ${factsView(detail)} ${unlistedKeysView(plan.context, detail)}
+    ${differencesView(editor, detail)}
+    ${valuesView(opened, detail, row)}
+    ${unlistedKeysView(editor.context, detail)}
+    ${nextSteps(plan, detail.change)}
+    ${showIf(trace.length > 0, html`<details class="trace" open><summary>${TRACE_TITLE}</summary>${numberedList(trace)}</details>`)}
+    ${factsView(detail)}
+    <p class="row-links">${rootCauseLink(plan, detail)} ${resourceLink(plan, detail)}</p>
   </div>`;
 }
 
-function headingView(plan: PlanController, { resource }: ResourceDetail, change: ChangeView): View {
-  const { address, type, stack, causedBy } = resource;
-  const scope = [resource.qualifiedAddress && stack, !address.includes(type) && type].filter(Boolean);
-  const root =
-    causedBy &&
-    html`<p class="root-cause">Root cause: <button class="link"
-      @click=${() => plan.goTo(qualifiedName(stack, causedBy.address), false)}>${code(shortAddress(causedBy.address))}</button></p>`;
-  return html`${showIf(scope.length > 0, html`<p class="note" dir="auto">${userText(scope.join(" · "))}</p>`)}
-    <h2 class="address" title=${address} data-id=${change.id}>
-      <span class="sign" aria-hidden="true">${change.symbol}</span> <code dir="auto">${breakable(change.name)}</code>
-      <span class="badge action">${change.label}</span>
-    </h2>
-    ${paragraph("cause", change.causeIsInDiff ? [] : labeledCause(change))}
-    ${paragraph(change.dataLoss === "no" ? "impact" : "impact data-loss", change.impact)}
-    ${paragraph("assessment", change.assessment)} ${change.notes.map((note) => paragraph("note", note))} ${root}`;
+/** The values that the closed row does not show. */
+function valuesView(opened: OpenResource, { values }: ResourceDetail, row: RowView): View {
+  if (values === null) return null;
+
+  const inRow = new Set(values.areUnchanged ? [] : row.attributes.map(({ path }) => path));
+  const list = ({ items, omitted }: Truncated<AttributeView>, label: string, isOpen: boolean) => {
+    const shown = items.filter(({ path }) => !inRow.has(path));
+    if (shown.length + omitted === 0) return null;
+
+    const showMore = () =>
+      opened.select({ keyLimits: { ...opened.selection.keyLimits, unchanged: items.length + PAGE_SIZE } });
+    return html`<details class="values" ?open=${isOpen}>
+      <summary>${count(shown.length + omitted, label)}</summary>
+      <dl>${guard([items, row], () => shown.map((value) => html`<dt><code dir="auto">${breakable(value.path)}</code></dt><dd>${valueText(value)}</dd>`))}</dl>
+      ${showIf(omitted > 0, button(`Show more (${number(omitted)} left)`, showMore))}
+    </details>`;
+  };
+
+  if (values.areUnchanged)
+    return [list(values.set, "unchanged value", true), list(values.unset, "empty value", false)];
+  return [list(values.set, "other value", true), list(values.unset, "empty or unknown value", false)];
 }
 
-function adviceView({ context }: PlanController, advice: AdviceView): View {
-  const { kind, text, steps, snippets } = advice;
-  const snippetView = ({ language, code }: Snippet) => html`<div class="snippet">
-    ${showIf(snippets.length > 1, html`<small>${textFor(LANGUAGE, language)}</small>`)}
-    <pre tabindex="0" aria-label=${textFor(LANGUAGE, language)}><code>${userText(code)}</code></pre>
-    <button class="small" @click=${() => copyWithToast(context, code)}>Copy${screenReaderText(` ${textFor(LANGUAGE, language)} code`)}</button>
+/** Repeats the card's advice only to add its code. */
+function nextSteps(
+  plan: PlanController,
+  { id, advice, otherAdvice }: NonNullable<ResourceDetail["change"]>,
+): View {
+  const { entries, cards } = plan.loader.document;
+  const inCard = cards.get(entries.get(id)?.card ?? "")?.view.advice ?? [];
+  const isInCard = (fix: AdviceView) =>
+    inCard.some(
+      ({ text, snippets }) =>
+        plainText(text) === plainText(fix.text) && snippets.length >= fix.snippets.length,
+    );
+
+  const view = (fix: AdviceView) => adviceView(plan.context, fix);
+  const others = html`<details><summary>${advice.length > 0 ? "Other options" : "Options"}</summary>${otherAdvice.map(view)}</details>`;
+  return html`<div class="advice">
+    ${advice.filter((fix) => !isInCard(fix)).map(view)} ${showIf(otherAdvice.length > 0, others)}
   </div>`;
-  const list = showIf(
-    steps.length > 0,
-    html`<ol>${steps.map((step) => html`<li>${richText(step)}</li>`)}</ol>`,
+}
+
+function rootCauseLink(plan: PlanController, { resource: { stack, causedBy } }: ResourceDetail): View {
+  if (!causedBy) return null;
+
+  const goToRoot = () => plan.goToAddress(qualifiedName(stack, causedBy.address));
+  return html`<span class="root-cause">Root cause: ${button(code(shortAddress(causedBy.address)), goToRoot, "link")}</span>`;
+}
+
+function resourceLink(plan: PlanController, { resource, section }: ResourceDetail): View {
+  const { linksByFragment, shareBase } = plan.context.host;
+  const label = "Link to this resource";
+
+  if (linksByFragment && section !== "drift")
+    return html`<a class="link" href="#${encodeURIComponent(resource.qualifiedAddress ?? resource.address)}">${label}</a>`;
+  return showIf(
+    shareBase !== undefined,
+    button(label, () => plan.shareLink(resource.id), "link"),
   );
-  return html`<div class="fix" data-kind=${kind}><h3>${richText(adviceLabel(advice))}</h3><p>${richText(text)}</p>${list}${snippets.map(snippetView)}</div>`;
 }
 
 function factsView({ resource, section }: ResourceDetail): View {

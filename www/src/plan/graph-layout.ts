@@ -7,8 +7,8 @@ import { elide } from "#package/view/values/text-diff.js";
 /** In pixels, for the monospace fonts in graph.css. */
 const NODE = { character: 7.3, padding: 18, height: 32, heightWithCaption: 40 };
 const SMALL_CHARACTER = 6.7;
-/** About the width of the detail pane on a desktop. */
-const MAX_WIDTH = 820;
+/** About the width of a card on a desktop, if the graph shrinks a little. */
+const MAX_WIDTH = 1300;
 
 type Point = { x: number; y: number };
 type LabeledNode = CascadeNode & { caption: string; text: string };

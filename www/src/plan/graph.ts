@@ -1,9 +1,9 @@
-// Draws a cascade. Its nodes are a list of buttons, which CSS either positions over the edges or shows as a tree.
+// Draws a cascade. Its nodes are a list of buttons, which CSS positions over the edges. Each opens its row.
 
 import { html, svg } from "lit";
-import { actionCaption, cascadeCaption, edgesCaption } from "#package/view/captions.js";
+import { actionCaption, edgesCaption } from "#package/view/captions.js";
 import type { CascadeNode, CascadeView } from "#package/view/types.js";
-import { omitted, richText, userText, type View } from "../ui/text.js";
+import { richText, userText, type View } from "../ui/text.js";
 import { TONE } from "../ui/tone.js";
 import type { PlanController } from "./controller.js";
 import { graphLayout } from "./graph-layout.js";
@@ -14,7 +14,7 @@ const LOSS: Partial<Record<CascadeNode["dataLoss"], string>> = {
   possible: "possible data loss",
 };
 
-export function graphView(plan: PlanController, cascade: CascadeView, selected: number): View {
+export function graphView(plan: PlanController, cascade: CascadeView): View {
   const { nodes } = cascade;
   const names = nodeNames(nodes.map(({ name }) => name));
   // The module and the data loss have a line of their own, which keeps the graph narrow.
@@ -32,16 +32,14 @@ export function graphView(plan: PlanController, cascade: CascadeView, selected: 
   const items = labels.map(({ caption, text, ...node }, index) => {
     const { x, y, width } = boxes[index] ?? {};
     const edges = node.isExternal ? ["changes for another cause"] : edgesCaption(node, cascade, true);
-    return html`<li .style="--x: ${x}; --y: ${y}; --width: ${width}; --depth: ${Math.min(node.depth, 6)}">
+    return html`<li .style="--x: ${x}; --y: ${y}; --width: ${width}">
       <button class="node ${TONE[node.action]}" data-loss=${node.dataLoss} ?data-external=${node.isExternal}
-        aria-current=${node.id === selected} title="${node.name} (${actionCaption(node)})"
-        @click=${() => plan.goTo(node.id, !node.isExternal)}>${caption && html`<span class="caption">${userText(caption)}</span>`}<span aria-hidden="true">${node.symbol} </span>${userText(text)}</button>
-      <small>${actionCaption(node)}${edges.length > 0 ? ", " : ""}${richText(edges)}</small>
+         title="${node.name} (${actionCaption(node)})"
+        @click=${() => plan.goTo(node.id)}>${caption && html`<span class="caption">${userText(caption)}</span>`}<span aria-hidden="true">${node.symbol} </span>${userText(text)}</button>
+      <small class="visually-hidden">${actionCaption(node)}${edges.length > 0 ? ", " : ""}${richText(edges)}</small>
     </li>`;
   });
   return html`<section role="group" class="cascade" aria-label="Affected resources" .style="--graph-width: ${width}">
-    <h3>${cascadeCaption(cascade)}</h3> <label><input type="checkbox"> Show as a list</label>
     <div class="graph"><svg aria-hidden="true" viewBox="0 0 ${width} ${height}">${arrows}</svg><ul>${items}</ul></div>
-    ${omitted(cascade.omitted, "resource")}
   </section>`;
 }

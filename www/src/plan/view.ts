@@ -1,58 +1,73 @@
-// The result for a plan: the headline and alerts, then the resource list next to the selected resource.
+// The result for a plan, as one document: its worst consequence, the filters, and then the cards of each stack.
 
 import { html } from "lit";
-import { live } from "lit/directives/live.js";
+import { keyed } from "lit/directives/keyed.js";
 import { repeat } from "lit/directives/repeat.js";
+import { groupBy } from "#package/text/collections.js";
+import { isCaveat } from "#package/view/captions.js";
+import { CARD_KINDS } from "#package/view/document/types.js";
+import type { StackHeading } from "#package/view/plan/stacks.js";
 import type { PlanAlert, PlanSummary } from "#package/view/types.js";
-import type { Filter, ListPage } from "../report/list-page.js";
+import type { DocumentOverview } from "../report/document-types.js";
 import type { PlanResult, Result } from "../report/types.js";
-import type { RulesController } from "../rules/controller.js";
-import { region } from "../ui/fields.js";
-import { breakableText, number, omitted, paragraph, richText, showIf, type View } from "../ui/text.js";
-import { FILTERS, type PlanController } from "./controller.js";
-import { detailView } from "./detail.js";
-import { listView } from "./list.js";
+import { button, region } from "../ui/fields.js";
+import type { View } from "../ui/text.js";
+import { breakableText, omitted, paragraph, richText, showIf, userText } from "../ui/text.js";
+import { cardView } from "./card.js";
+import type { PlanController } from "./controller.js";
+import { filterBar } from "./filter-bar.js";
+import type { LoadedCard } from "./loaded-document.js";
 
-/** The filters that belong to the alerts of the same name. */
-const ALERT_FILTERS: readonly string[] = ["data-loss", "possible-data-loss", "avoidable"];
+/** In a longer document, the browser lays out only the cards and rows near the viewport. */
+const MAX_EAGER_ROWS = 150;
 
 export const headline = (summary: PlanSummary): string => `${summary.subject}: ${summary.headline}`;
 
-export function planView(
-  plan: PlanController,
-  rules: RulesController,
-  result: Result & { plan: PlanResult },
-  warnings: View,
-): View {
-  const { summary, risk, causes, size } = result.plan;
-  const { list } = plan;
-  const { sincePrevious, detail } = result;
-  const previous =
-    sincePrevious &&
-    html`<div class="previous-plan">
-    <p><b>${sincePrevious.summary.subject} since the previous plan:</b> ${sincePrevious.summary.headline}</p>
-    ${sincePrevious.lines.items.map((line) => paragraph("", line))} ${omitted(sincePrevious.lines.omitted, "resource")}
-    ${sincePrevious.summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
-  </div>`;
-  const alerts = summary.alerts.filter(({ kind }) => kind !== "avoidable");
-  const hasRisk = risk.length > 0;
-  const content = html`<h2>${hasRisk ? breakableText(risk) : headline(summary)}</h2>
-    ${showIf(hasRisk, html`<p class="note totals">${headline(summary)}</p>`)} ${causes && html`<p class="note causes">${causes}</p>`}
-    ${alerts.map(alertView)} ${previous}`;
-  const resources =
-    list &&
-    html`${showIf(size > 1, filtersView(plan, list, summary))}
-    <div class="plan-container">
-      <div class="plan">
-        ${listView(plan, list, size > 1)} ${detail && list.group && detailView(plan, rules, detail, list.group)}
-      </div>
+export function planView(plan: PlanController, result: Result & { plan: PlanResult }, warnings: View): View {
+  const overview = result.plan;
+  const { entries, next } = plan.loader.document;
+  const hasFilters = entries.size > 1 || plan.isFiltered;
+
+  return html`${region("Summary", "plan-summary", summaryView(plan, overview, result.sincePrevious), "verdict")}
+    ${warnings}
+    ${showIf(hasFilters, filterBar(plan, overview))}
+    <div id="list" class="plan" part="list" role="group" aria-label="Resources" aria-busy=${next !== null} data-region tabindex="-1"
+      ?data-filtered=${plan.isFiltered} ?data-long=${entries.size > MAX_EAGER_ROWS}>
+      ${keyed(plan.version, stacksView(plan, overview.stacks))}
+      ${showIf(next !== null, html`<p class="note">Loading more changes…</p>`)}
     </div>`;
-  return [
-    region("Summary", "plan-summary", content, "verdict"),
-    warnings,
-    showIf(size > 0, resources),
-    summary.remarks.map((remark) => paragraph("note", remark)),
-  ];
+}
+
+function summaryView(
+  plan: PlanController,
+  overview: DocumentOverview,
+  previous: Result["sincePrevious"],
+): View {
+  const { summary, risk, causes, isIncomplete, atRisk } = overview;
+  const hasRisk = risk.headline.length > 0;
+  const title = hasRisk ? breakableText(risk.headline) : headline(summary);
+  const links = atRisk.items.map(
+    ({ id, name }) => html`${button(userText(name), () => plan.goTo(id), "link")} `,
+  );
+
+  return html`<h2 data-risk=${risk.worst}>${showIf(isIncomplete, "Incomplete input · ")}${title}</h2>
+    ${showIf(links.length > 0, html`<p class="at-risk"><small>At risk:</small> ${links} ${omitted(atRisk.omitted, "resource")}</p>`)}
+    ${summary.alerts.filter(isCaveat).map(alertView)}
+    ${paragraph("security", risk.security)}
+    <p class="note">
+      <span class="other-risks">${richText(risk.data)}</span>
+      ${showIf(hasRisk, html`<span class="totals">${headline(summary)}.</span>`)}
+      ${causes && html`<span class="causes">${causes}.</span>`}
+    </p>
+    ${previous && previousPlanView(previous)}`;
+}
+
+function previousPlanView({ summary, lines }: NonNullable<Result["sincePrevious"]>): View {
+  return html`<div class="previous-plan">
+    <p><b>${summary.subject} since the previous plan:</b> ${summary.headline}</p>
+    ${lines.items.map((line) => paragraph("", line))} ${omitted(lines.omitted, "resource")}
+    ${summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
+  </div>`;
 }
 
 function alertView({ kind, level, text, details }: PlanAlert): View {
@@ -62,28 +77,22 @@ function alertView({ kind, level, text, details }: PlanAlert): View {
   </div>`;
 }
 
-/** A radio button for each filter that matches something. */
-function filtersView(
-  plan: PlanController,
-  { counts, filter: applied }: ListPage,
-  { alerts }: PlanSummary,
-): View {
-  const isAlerted = alerts.some(({ kind }) => kind === "avoidable");
-  const labels = { ...FILTERS, ...(!isAlerted && { avoidable: "Avoidable updates" }) };
-  const radio = (filter: Filter) => html`<label class="filter" data-filter=${filter}>
-    <input type="radio" name="filter" .checked=${live(filter === plan.request.filter)} @change=${() => plan.update({ filter })}>
-    ${labels[filter]} <b>${number(counts[filter] ?? 0)}</b>
-  </label>`;
-  const filters = (Object.keys(FILTERS) as Filter[]).filter(
-    (filter) => filter in counts || filter === applied,
-  );
-  const radios = (areAlerts: boolean) =>
-    repeat(
-      filters.filter((filter) => ALERT_FILTERS.includes(filter) === areAlerts),
-      (filter) => filter,
-      radio,
-    );
-  return html`<fieldset class="filters">
-    <legend class="visually-hidden">Filter resources</legend> <div>${radios(false)}</div> ${radios(true)}
-  </fieldset>`;
+function stacksView(plan: PlanController, stacks: readonly StackHeading[]): View {
+  const rankOf = ({ view }: LoadedCard) => CARD_KINDS.indexOf(view.kind);
+  const cards = [...plan.loader.document.cards.values()].sort((a, b) => rankOf(a) - rankOf(b));
+  const byStack = groupBy(cards, ({ view }) => view.stack);
+
+  return stacks.map(({ title, stack, headline }, index) => {
+    const heading =
+      stack &&
+      html`<header class="stack-heading">
+      <h2>${richText(title)}</h2>
+      <p>${headline}${showIf(!stack.isUnchanged, html` · <span data-risk=${stack.risk.worst}>${stack.risk.label}</span>`)}</p>
+    </header>`;
+    return html`${heading} ${repeat(
+      byStack.get(index) ?? [],
+      ({ view }) => view.id,
+      (card) => cardView(plan, card),
+    )}`;
+  });
 }

@@ -1,6 +1,6 @@
 // Builds the data that the page displays from the view model. Runs in the worker, or in the page for a saved report.
 
-import type { Finding, PlainPlan, PlainReport, Resource, UnlistedKey, UnlistedKind } from "whyreplace";
+import type { Finding, PlainReport, Resource, UnlistedKey, UnlistedKind } from "whyreplace";
 import { conclusionOf } from "#package/compat/conclusion.js";
 import type { DiffRow } from "#package/generated/types.js";
 import { type Difference, differenceOf, differencesOf, isServerSet } from "#package/model/differences.js";
@@ -12,18 +12,12 @@ import { pairDifferences, possiblyComputed } from "#package/view/pair/index.js";
 import { EFFECTS, type KeyEffect, NOT_COMPARED, rowEffects } from "#package/view/pair/row-effects.js";
 import { pairSummary } from "#package/view/pair/summary.js";
 import { pairVerdict } from "#package/view/pair/verdict.js";
-import { changeView } from "#package/view/plan/change.js";
 import { shownDiagnostics } from "#package/view/plan/fragment.js";
-import { isListed } from "#package/view/plan/outline.js";
-import { riskView } from "#package/view/plan/risk-view.js";
-import { isDeferredDocument } from "#package/view/plan/section.js";
-import { isCompletePlan, planSummary } from "#package/view/plan/summary.js";
-import { traceLines } from "#package/view/plan/trace.js";
-import { valueRow } from "#package/view/values/attribute.js";
+import { hasDiagnosis } from "#package/view/values/attribute.js";
 import { foldedRows } from "#package/view/values/attributes.js";
-import { displayPath } from "#package/view/values/json-format.js";
-import type { Section } from "./list-page.js";
-import { Listing, sideView } from "./listing.js";
+import { PlanDocument } from "./document.js";
+import type { Section } from "./document-types.js";
+import { changeOf, valuesOf } from "./planned-detail.js";
 import { rowDetail } from "./row-detail.js";
 import { differenceRow, diffFields, findingRow, keepOrder, truncateValue } from "./rows.js";
 import {
@@ -38,8 +32,6 @@ import {
 /** Access to the core, which a saved report lacks. */
 interface LiveReport {
   report: Report;
-  /** The same without revealed values. */
-  redacted: Report;
   withoutRules(): Report;
   /** The keys that only Old has and that the user treats as computed. The report has no findings for them. */
   computed: { kind: UnlistedKind; finding: Finding }[];
@@ -62,8 +54,8 @@ interface OpenEntry extends Entry {
 
 export class Presenter {
   readonly #entries: Map<number, Entry>;
-  readonly listing: Listing | undefined;
-  #opened: OpenEntry | undefined;
+  readonly #opened: Map<number, OpenEntry>;
+  #document: PlanDocument | undefined;
 
   /** `previous` presents the same input under other rules. Its order of rows is kept. */
   constructor(
@@ -72,9 +64,13 @@ export class Presenter {
     previous?: Presenter,
   ) {
     this.#entries = new Map(entriesOf(report).map((entry) => [entry.resource.id, entry]));
-    const listed = live?.redacted ?? report;
-    this.listing = isPlan(listed) ? new Listing(listed) : undefined;
-    if (previous !== undefined) this.#opened = previous.#opened;
+    this.#opened = new Map(previous ? previous.#opened : []);
+  }
+
+  get document(): PlanDocument {
+    if (!isPlan(this.report)) throw new Error("the report is not a plan");
+    this.#document ??= new PlanDocument(this.report);
+    return this.#document;
   }
 
   result(selection: Selection): Result {
@@ -82,19 +78,16 @@ export class Presenter {
     const detail = this.detail(selection);
     const result = { format: report.format, plan: null, pair: null, detail, problems: report.diagnostics };
     if (report.format === "refused") return result;
-    if (!isPlan(report))
-      return { ...result, pair: this.#opened ? this.#pair(this.#opened, report.identical) : null };
-    const all = withOthers(report);
+
+    if (!isPlan(report)) {
+      const opened = this.#opened.get(0);
+      return { ...result, pair: opened ? this.#pair(opened, report.identical) : null };
+    }
+
     const plan = {
-      summary: planSummary(report),
-      risk: riskView(report.resources, isCompletePlan(report)).headline,
-      causes: this.listing?.causes ?? "",
+      ...this.document.overview(),
       counts: report.summary,
-      size:
-        report.resources.filter((each) => isListed(each) || isDeferredDocument(each)).length +
-        report.drift.length +
-        report.outputs.length,
-      names: all.flatMap(({ type, address }) => [type, address]),
+      names: withOthers(report).flatMap(({ type, address }) => [type, address]),
     };
     return { ...result, problems: shownDiagnostics(report), plan };
   }
@@ -102,8 +95,17 @@ export class Presenter {
   detail(selection: Selection): ResourceDetail | null {
     const entry = this.#entries.get(isPlan(this.report) ? (selection.resource ?? -1) : 0);
     if (entry === undefined) return null;
-    const opened = this.#opened?.resource === entry.resource ? this.#opened : this.#open(entry);
-    this.#opened = opened;
+
+    const known = this.#opened.get(entry.resource.id);
+    const opened = known?.resource === entry.resource ? known : this.#open(entry, known?.differences);
+    this.#opened.set(entry.resource.id, opened);
+
+    const values = isPlan(this.report) ? valuesOf(entry.resource, this.report, selection) : null;
+    const listsUnchanged = values !== null && values.set.items.length + values.unset.items.length > 0;
+    const unlisted = this.#unlisted(entry.resource, selection).filter(
+      ({ kind }) => kind !== "unchanged" || !listsUnchanged,
+    );
+
     const { findings, groups: _groups, values: _values, ...resource } = entry.resource;
     const removed = removedKeys(opened).map(({ path }) => path);
     return {
@@ -111,17 +113,16 @@ export class Presenter {
       section: entry.section,
       change: opened.change,
       rows: this.#rows(opened, selection),
-      values: valuesOf(opened),
+      values,
       isThreeWay: findings.some(({ action }) => action !== null),
       onlyInOld: { removed, computed: this.live?.computed.map(({ finding }) => finding.path) ?? [] },
-      unlisted: this.#unlisted(entry.resource, selection),
+      unlisted,
     };
   }
 
-  #open(entry: Entry): OpenEntry {
+  #open(entry: Entry, previous: Difference[] | undefined): OpenEntry {
     const { report, live } = this;
     const { resource } = entry;
-    const previous = this.#opened?.resource.id === resource.id ? this.#opened.differences : undefined;
     const unruled = live && isPlan(report) && resource.happens ? withOthers(live.withoutRules()) : [];
     const differences = isPlan(report) ? differencesOf(resource) : pairDifferences(resource);
     const rows = rowsByDifference(rowsOf(resource), differences);
@@ -134,7 +135,7 @@ export class Presenter {
       effects,
       planned: unruled.find(({ id }) => id === resource.id) ?? resource,
       differences: previous ? keepOrder(previous, differences) : differences,
-      change: isPlan(report) && this.listing ? changeOf(entry, report, this.listing) : null,
+      change: isPlan(report) ? changeOf(resource, entry.section, report) : null,
       rowDetails: new Map(),
     };
   }
@@ -191,6 +192,7 @@ export class Presenter {
         forcesReplace: forces.get(row.path) ?? row.forcesReplace,
         collapsed:
           change === null ? isServerSet(difference) : !diffRows(difference).some((each) => shown.has(each)),
+        isOrdinary: change !== null && !diffRows(difference).some(hasDiagnosis),
         effect: member ? undefined : opened.effects?.get(difference),
         ...diffFields(member ? [] : diffRows(difference)),
         detail: openRows.includes(row.path) ? this.#rowDetail(opened, row) : undefined,
@@ -248,21 +250,6 @@ function entriesOf(report: PlainReport): Entry[] {
   return (["resources", "drift", "outputs"] as const).flatMap((section) =>
     sections[section].map((resource) => ({ section, resource })),
   );
-}
-
-function valuesOf({ resource, change }: OpenEntry): ResourceDetail["values"] {
-  const shown = resource.values.length > 0 ? (change?.attributes ?? []) : [];
-  const paths = new Set(shown.map(({ path }) => path));
-  const rest = resource.values.filter(({ path }) => !paths.has(displayPath(path))).slice(0, PAGE_SIZE);
-  const items = shown.slice(0, PAGE_SIZE);
-  const folded = rest.map((value) => valueRow(value, change?.action === "create", {}));
-  return { items, folded, omitted: resource.values.length - items.length - folded.length };
-}
-
-function changeOf({ section, resource }: Entry, plan: PlainPlan, listing: Listing): ResourceDetail["change"] {
-  if (section !== "resources") return { ...sideView(section, resource), otherAdvice: [], trace: [] };
-  const tool = plan.stacks.find(({ name }) => name === resource.stack)?.tool;
-  return { ...changeView(resource, { tool }), ...listing.adviceOn(resource), trace: traceLines(resource) };
 }
 
 function effectsOf(resource: Resource, rows: OpenEntry["rows"]): Map<Difference, KeyEffect> {

@@ -28,8 +28,8 @@ import type {
   RichText,
   Truncated,
 } from "#package/view/types.js";
+import type { DocumentOverview, Section } from "./document-types.js";
 import type { Excerpt } from "./excerpt.js";
-import type { Section } from "./list-page.js";
 
 export const SIDES = ["old", "new"] as const;
 export type Side = (typeof SIDES)[number];
@@ -40,6 +40,7 @@ export const PAGE_SIZE = 500;
 
 /** The part of a report that the user has opened. */
 export interface Selection {
+  /** The ID of a plan's resource. Null for two documents. */
   resource: number | null;
   rowLimit: number;
   /** The paths of lists whose positions are shown. */
@@ -78,6 +79,8 @@ export interface Row extends Omit<Finding, Column>, Record<Column, Value | null>
   /** Only for two documents. */
   effect?: KeyEffect | undefined;
   collapsed?: boolean;
+  /** In a plan, whether the diagnosis says no more than the values do. */
+  isOrdinary?: boolean;
   /** For two documents, how a key that only Old has is treated. */
   onlyInOld?: "removed" | "computed" | undefined;
   lines?: DiffLine[] | null | undefined;
@@ -100,15 +103,15 @@ export interface RowDetail {
   unmoved: number;
 }
 
-/** The selected resource of a plan, or the two documents. */
+/** An open resource of a plan, or the two documents. */
 export interface ResourceDetail {
   resource: Omit<Resource, "findings" | "groups" | "values">;
   section: Section;
   /** Null for two documents. */
   change: (ChangeView & { otherAdvice: AdviceView[]; trace: RichText[] }) | null;
   rows: Truncated<Row>;
-  /** For a created or destroyed resource. */
-  values: Truncated<AttributeView> & { folded: AttributeView[] };
+  /** The values that have no table row. Null for two documents. */
+  values: { areUnchanged: boolean; set: Truncated<AttributeView>; unset: Truncated<AttributeView> } | null;
   isThreeWay: boolean;
   /** The paths of all keys that only Old has, including those beyond the loaded rows. */
   onlyInOld: Record<"removed" | "computed", string[]>;
@@ -116,16 +119,9 @@ export interface ResourceDetail {
   unlisted: (UnlistedKeys & { kind: UnlistedKind })[];
 }
 
-export interface PlanResult {
-  summary: PlanSummary;
-  /** For example "3 causes explain 27 replacements". May be empty. */
-  causes: string;
-  /** The worst risk, as in a comment's title. May be empty. */
-  risk: RichText;
+export interface PlanResult extends DocumentOverview {
   /** The `summary` field of the report, for the verdict event. */
   counts: Summary;
-  /** The number of changes, deferred policy documents, drift entries and outputs. */
-  size: number;
   /** The types and addresses that rules can name. */
   names: string[];
 }

@@ -2,16 +2,20 @@
 
 import type { ReactiveController } from "lit";
 import type { Family } from "whyreplace";
-import { isLess, outcomeText } from "#package/model/verdict.js";
 import { Canceled, WorkerClient } from "../engine/client.js";
 import { NO_RULES, settingsOf } from "../engine/inputs.js";
 import type { RuleEdit } from "../engine/rule-edits.js";
 import type { LoadedRuleFile } from "../engine/rule-file.js";
 import { FIELD_LIMIT } from "../engine/source.js";
+import type { TableState } from "../engine/table-state.js";
 import { DisplayError } from "../report/errors.js";
-import type { Result, Row } from "../report/types.js";
+import type { ResourceDetail, Row } from "../report/types.js";
 import type { Context } from "../ui/context.js";
+import { effectText } from "./effect.js";
 import { describeKeyword } from "./keywords.js";
+
+/** Reads and edits the rules of one table. */
+export type RuleEditor = Pick<RulesController, "context" | "canEdit" | "keywordsAt" | "edit" | "toggle">;
 
 export class RulesController implements ReactiveController {
   files: readonly LoadedRuleFile[] = [];
@@ -23,7 +27,9 @@ export class RulesController implements ReactiveController {
   readonly #worker = new WorkerClient();
   /** The keywords that `toggle` removed, by section and path. */
   readonly #disabled = new Map<string, readonly string[]>();
-  #previous: string | undefined;
+  /** The table whose rules were edited last, and its content before the pending edits. */
+  #edited: TableState | undefined;
+  #previous: ResourceDetail | null | undefined;
 
   constructor(readonly context: Context) {
     context.host.addController(this);
@@ -38,45 +44,64 @@ export class RulesController implements ReactiveController {
     return !host.readonly && !analysis.isStale && !analysis.isSaved && !analysis.result?.fallbackRules;
   }
 
+  /** The controller itself edits the table of two documents. */
+  editorFor(table: TableState): RuleEditor {
+    const canEdit = () => this.canEdit;
+    return {
+      context: { ...this.context, table },
+      get canEdit() {
+        return canEdit();
+      },
+      keywordsAt: (path, family) => this.keywordsAt(path, family, table),
+      edit: (edit) => this.edit(edit, table),
+      toggle: (row) => this.toggle(row, table),
+    };
+  }
+
   documentsChanged(): void {
+    this.#edited = undefined;
     this.#disabled.clear();
     this.#previous = undefined;
     this.files = [];
   }
 
   /** The keywords of the rule for exactly this path. */
-  keywordsAt(path: string, family?: Family): readonly string[] {
-    const { isSaved, rules } = this.context.analysis;
-    const all = isSaved ? [] : (rules.keywords.get(path) ?? []);
+  keywordsAt(path: string, family?: Family, table = this.context.table): readonly string[] {
+    const all = this.context.analysis.isSaved ? [] : (table.rules.keywords.get(path) ?? []);
     return all.filter((keyword) => family === undefined || describeKeyword(keyword)?.family === family);
   }
 
-  async edit(edit: RuleEdit): Promise<void> {
+  async edit(edit: RuleEdit, table = this.context.table): Promise<void> {
     const { host, analysis } = this.context;
-    const { version, result } = analysis;
+    const { version } = analysis;
     const { rules } = settingsOf(host);
-    const { type, address } = (result?.plan && result.detail?.resource) ?? { type: host.type, address: null };
+    const { type, address } = table.detail?.change
+      ? table.detail.resource
+      : { type: host.type, address: null };
+
     const edited = await this.#worker
       .call("editRules", rules, { type, address }, edit)
       .catch(() => undefined);
     if (edited === undefined || version !== analysis.version) return;
-    if (rules !== settingsOf(host).rules) return this.edit(edit);
-    analysis.rules = edited;
+    if (rules !== settingsOf(host).rules) return this.edit(edit, table);
+
+    table.rules = edited;
     if (edited.text === host.rules) return;
     this.beforeEdit?.();
+    this.#edited = table;
     this.expectEffect();
     host.rules = edited.text;
   }
 
   /** Removes the normalizers of a row. If it has none, restores the removed ones or adds the suggested ones. */
-  async toggle({ path, suggestion }: Row): Promise<void> {
-    const current = this.keywordsAt(path, "equality");
-    const key = JSON.stringify([this.context.analysis.rules.section, path]);
+  async toggle({ path, suggestion }: Row, table = this.context.table): Promise<void> {
+    const current = this.keywordsAt(path, "equality", table);
+    const key = JSON.stringify([table.rules.section, path]);
     const keywords = current.length > 0 ? [] : this.#disabled.get(key);
     if (current.length > 0) this.#disabled.set(key, current);
-    if (keywords !== undefined) await this.edit({ path, keywords, families: ["equality"] });
+    if (keywords !== undefined) await this.edit({ path, keywords, families: ["equality"] }, table);
     else if (suggestion !== null && suggestion.grade !== "ask")
-      await this.edit({ suggestions: [suggestion] });
+      await this.edit({ suggestions: [suggestion] }, table);
     else this.context.announcer.announce("This row has no rule or suggestion.");
   }
 
@@ -114,26 +139,16 @@ export class RulesController implements ReactiveController {
 
   /** Keeps the current verdict for `takeEffect`. */
   expectEffect(): void {
-    this.#previous ??= verdictOf(this.context.analysis.result);
+    this.#previous ??= this.#edited?.detail;
   }
 
   /** Describes the effect of the edits since the previous result, if there were any. */
-  takeEffect(result: Result): string | undefined {
-    const { detail } = result;
+  takeEffect(): string | undefined {
     const before = this.#previous;
+    const after = this.#edited?.detail;
     this.#previous = undefined;
-    // Two documents need no toast, because their verdict is visible.
-    if (before === undefined || detail === null || result.pair !== null) return undefined;
-    const { happens, verdict } = detail.resource;
-    if (happens === null || happens.certainty === "past") {
-      const after = verdictOf(result);
-      return `Rules changed: ${before === after ? "still" : `${before} →`} ${after}`;
-    }
-    return isLess(verdict.action, happens.action)
-      ? `Marked as equivalent. The plan still ${happens.action}s this resource.`
-      : "Rules changed. The planned actions are not affected.";
+
+    // A row that was closed meanwhile has no new content.
+    return before && after && before !== after ? effectText(before, after) : undefined;
   }
 }
-
-const verdictOf = (result: Result | undefined): string | undefined =>
-  result?.detail ? outcomeText(result.detail.resource.verdict) : undefined;

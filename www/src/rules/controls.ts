@@ -9,16 +9,16 @@ import type { RuleEdit } from "../engine/rule-edits.js";
 import type { ResourceDetail, Row } from "../report/types.js";
 import { inputValue } from "../ui/fields.js";
 import { code, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
-import type { RulesController } from "./controller.js";
+import type { RuleEditor } from "./controller.js";
 import { describeKeyword } from "./keywords.js";
 import { flagCheckboxes } from "./mutability.js";
 
 const GRADE = { certain: "Safe", likely: "Conditional", ask: "Needs confirmation" };
 
-const editButton = (rules: RulesController, edit: RuleEdit, label: string, target: string, style = "small") =>
+const editButton = (rules: RuleEditor, edit: RuleEdit, label: string, target: string, style = "small") =>
   html`<button class=${style} ?disabled=${!rules.canEdit} @click=${() => rules.edit(edit)}>${label}${screenReaderText(target)}</button>`;
 
-export function ruleControls(rules: RulesController, row: Row): View {
+export function ruleControls(rules: RuleEditor, row: Row): View {
   const { path, settledBy, suggestion } = row;
   const isEqualByRule = row.class === "spurious" && settledBy?.kind === "rule";
   return html`
@@ -31,10 +31,10 @@ export function ruleControls(rules: RulesController, row: Row): View {
     </div>`;
 }
 
-function suggestionView(rules: RulesController, suggestion: Suggestion): View {
+function suggestionView(rules: RuleEditor, suggestion: Suggestion): View {
   const { grade, path, rule, inside, left } = suggestion;
-  const { result, rules: parsed } = rules.context.analysis;
-  const isForType = result?.plan != null && parsed.section === result.detail?.resource.type;
+  const { detail, rules: parsed } = rules.context.table;
+  const isForType = detail?.change != null && parsed.section === detail.resource.type;
   const nested = inside.length > 0 ? ` and ${count(inside.length, "nested rule")}` : "";
   return html`<div class="suggestion">
     <div>
@@ -54,7 +54,7 @@ const ruleText = ({ path, rule, sameIf }: InnerRule): View => [
 
 /** `hasEffect` is true if some rule of these families applies to the path, possibly through a parent or pattern. */
 function keywordSelect(
-  rules: RulesController,
+  rules: RuleEditor,
   path: string,
   label: string,
   families: Family[],
@@ -80,7 +80,7 @@ function keywordSelect(
 }
 
 /** Accepts the suggested rule of a row, or takes back the rule that makes its values equal. */
-export function equalityControls(rules: RulesController, { path, suggestion, class: kind }: Row): View {
+export function equalityControls(rules: RuleEditor, { path, suggestion, class: kind }: Row): View {
   const keywords = rules.keywordsAt(path, "equality");
   if (kind === "spurious" && keywords.length > 0) {
     const undo = editButton(
@@ -98,7 +98,7 @@ export function equalityControls(rules: RulesController, { path, suggestion, cla
 
 /** One question for all keys that only Old has. They count as removed until the user says otherwise. */
 export function onlyInOldQuestion(
-  rules: RulesController,
+  rules: RuleEditor,
   { removed, computed }: ResourceDetail["onlyInOld"],
 ): View {
   const { host, analysis } = rules.context;

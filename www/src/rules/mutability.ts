@@ -5,7 +5,7 @@ import { live } from "lit/directives/live.js";
 import type { Row } from "../report/types.js";
 import { inputValue } from "../ui/fields.js";
 import { showIf, type View } from "../ui/text.js";
-import type { RulesController } from "./controller.js";
+import type { RuleEditor } from "./controller.js";
 
 const CHOICES = new Map([
   ["immutable", "Immutable"],
@@ -22,7 +22,7 @@ const FLAGS = [
 /** An unchanged key has only a path. */
 type ClassifiedKey = Pick<Row, "path" | "effect" | "onlyInOld">;
 
-export function mutabilitySelect(rules: RulesController, key: ClassifiedKey): View {
+export function mutabilitySelect(rules: RuleEditor, key: ClassifiedKey): View {
   const { path } = key;
   const scope = rules.keywordsAt(path, "scope");
   const current = [...rules.keywordsAt(path, "cost"), ...scope.filter((word) => word === "computed")].join(
@@ -53,7 +53,7 @@ export function mutabilitySelect(rules: RulesController, key: ClassifiedKey): Vi
 
 /** Names what classifies a key that has no rule of its own: an option, a broader rule or the provider facts. */
 function inheritedAnswer(
-  { context }: RulesController,
+  { context }: RuleEditor,
   { path, effect, onlyInOld }: ClassifiedKey,
 ): string | undefined {
   if (onlyInOld === "computed") return "Treated as computed";
@@ -69,7 +69,7 @@ function inheritedAnswer(
   return effect?.kind === "replace" ? "Replaces (inherited)" : undefined;
 }
 
-export function flagCheckboxes(rules: RulesController, path: string): View {
+export function flagCheckboxes(rules: RuleEditor, path: string): View {
   const current = rules.keywordsAt(path, "flag");
   return FLAGS.map(({ keyword, label, hint }) => {
     const isOn = current.includes(keyword);
@@ -82,7 +82,7 @@ export function flagCheckboxes(rules: RulesController, path: string): View {
 }
 
 /** The details of a key without a finding. Its label names the rules that the select does not show. */
-export function flagDetails(rules: RulesController, path: string, label: View): View {
+export function flagDetails(rules: RuleEditor, path: string, label: View): View {
   const scope = rules.keywordsAt(path, "scope").filter((word) => word !== "computed");
   const others = [...rules.keywordsAt(path, "equality"), ...scope, ...rules.keywordsAt(path, "flag")];
   return html`<details class="key-details">

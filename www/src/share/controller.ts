@@ -38,6 +38,8 @@ export class ShareController {
   #linkedView: SharedView | undefined;
   #fragment = "";
   #filter = "";
+  /** The ID of the resource whose row the link opens. */
+  #resource: number | undefined;
   #content: Promise<[Shared | undefined, PlainReport | undefined]> | undefined;
 
   constructor(private readonly context: Context) {}
@@ -48,12 +50,13 @@ export class ShareController {
   }
 
   /** Opens the dialog, and preselects the input only if it shows no sign of a secret. */
-  async showDialog(filter: string): Promise<void> {
+  async showDialog(filter: string, resource: number | undefined): Promise<void> {
     const { host, analysis, navigation } = this.context;
     if (host.shareBase === undefined || !analysis.isCurrent) return;
     const draft: Draft = { mode: "masked" };
     this.draft = draft;
     this.#filter = filter;
+    this.#resource = resource;
     this.#content = Promise.all([
       this.canShareInput ? sharedInputs(host) : undefined,
       this.#redactedReport(),
@@ -67,17 +70,18 @@ export class ShareController {
   }
 
   async setMode(mode: Mode): Promise<void> {
-    const { host, analysis } = this.context;
+    const { host } = this.context;
     const draft: Draft = { mode };
     this.draft = draft;
     host.requestUpdate();
     const [inputs, redacted] = (await this.#content) ?? [];
     const report = redacted && mode === "types" ? typesOnly(redacted) : redacted;
     const content = mode === "values" ? inputs : report && { report };
-    const selected = report && withOthers(report).find(({ id }) => id === analysis.selection.resource);
+    const selected = report && withOthers(report).find(({ id }) => id === this.#resource);
     // The address comes from the shared report, in which it may be redacted.
     const resource = selected?.qualifiedAddress ?? selected?.address;
-    const view = resource ? { view: { filter: this.#filter, resource } } : {};
+    const hasPosition = resource !== undefined || this.#filter !== "changes";
+    const view = hasPosition ? { view: { filter: this.#filter, ...(resource && { resource }) } } : {};
     const fragment = content && (await toFragment({ ...content, ...view }).catch(() => null));
     const link = `${host.shareBase}${fragment}`;
     draft.report = report;

@@ -2,6 +2,7 @@
 
 import type { UnlistedKind } from "whyreplace";
 import { editorAt } from "../editor/directive.js";
+import type { TableState } from "../engine/table-state.js";
 import { PAGE_SIZE, type Row } from "../report/types.js";
 import type { Context } from "../ui/context.js";
 import { count } from "../ui/text.js";
@@ -10,9 +11,9 @@ import { count } from "../ui/text.js";
 export const toggled = (paths: readonly string[], path: string): string[] =>
   paths.includes(path) ? paths.filter((other) => other !== path) : [...paths, path];
 
-export async function toggleRow({ analysis, announcer, navigation }: Context, { path }: Row): Promise<void> {
-  await analysis.select({ openRows: toggled(analysis.selection.openRows, path) });
-  if (!analysis.selection.openRows.includes(path)) return;
+export async function toggleRow({ table, announcer, navigation }: Context, { path }: Row): Promise<void> {
+  await table.select({ openRows: toggled(table.selection.openRows, path) });
+  if (!table.selection.openRows.includes(path)) return;
   (await navigation.find("tbody:focus-within .row-detail"))?.scrollIntoView({ block: "nearest" });
   announcer.announce(`Showing details for ${path}`);
 }
@@ -24,25 +25,28 @@ export async function showInEditor({ navigation }: Context, row: Row): Promise<v
   if (range) editorAt(await navigation.find(`#${side}-field`))?.select(range);
 }
 
-export async function showMoreRows({ analysis, navigation }: Context, shown: number): Promise<void> {
-  await analysis.select({ rowLimit: shown + PAGE_SIZE });
-  const next = analysis.result?.detail?.rows.items[shown];
-  if (next !== undefined) await navigation.toRow(next.path);
+export async function showMoreRows({ table, navigation }: Context, shown: number): Promise<void> {
+  await table.select({ rowLimit: shown + PAGE_SIZE });
+  const next = table.detail?.rows.items[shown];
+  if (next !== undefined) await navigation.toRow(next.path, table.selection.resource);
 }
 
+export const unlistedId = ({ selection: { resource } }: TableState, kind: UnlistedKind): string =>
+  resource === null ? `unlisted-${kind}` : `unlisted-${kind}-${resource}`;
+
 export async function listKeys(
-  { analysis, navigation }: Context,
+  { table, navigation }: Context,
   kind: UnlistedKind,
   limit: number,
 ): Promise<void> {
-  await analysis.select({ keyLimits: { ...analysis.selection.keyLimits, [kind]: limit } });
-  await navigation.recover(`#unlisted-${kind}`);
+  await table.select({ keyLimits: { ...table.selection.keyLimits, [kind]: limit } });
+  await navigation.recover(`#${unlistedId(table, kind)}`);
 }
 
 export async function toggleKeys(context: Context, kind: UnlistedKind): Promise<void> {
-  const list = context.analysis.result?.detail?.unlisted.find((list) => list.kind === kind);
+  const list = context.table.detail?.unlisted.find((list) => list.kind === kind);
   if (list === undefined) return;
   await listKeys(context, kind, list.keys.length > 0 ? 0 : PAGE_SIZE);
-  await context.navigation.to(`#unlisted-${kind}`);
+  await context.navigation.to(`#${unlistedId(context.table, kind)}`);
   if (list.keys.length === 0) context.announcer.announce(`Listing ${count(list.total, "key")}`);
 }

@@ -9,7 +9,7 @@ import { textFor } from "#package/text/strings.js";
 import { forcingCaption } from "#package/view/captions.js";
 import { isPossibleCause } from "#package/view/values/attribute.js";
 import { type Column, PAGE_SIZE, type ResourceDetail, type Row, SIDES } from "../report/types.js";
-import type { RulesController } from "../rules/controller.js";
+import type { RuleEditor } from "../rules/controller.js";
 import { equalityControls, onlyInOldQuestion, ruleControls } from "../rules/controls.js";
 import { flagDetails, mutabilitySelect } from "../rules/mutability.js";
 import type { Context } from "../ui/context.js";
@@ -44,7 +44,7 @@ const FIELD_ACTION: Record<FieldAction, string> = {
 };
 
 interface Table {
-  rules: RulesController;
+  rules: RuleEditor;
   detail: ResourceDetail;
   columns: { id: Column; name: string }[];
   /** Whether rows have the controls that determine the verdict on two documents. */
@@ -52,7 +52,7 @@ interface Table {
 }
 
 export function differencesView(
-  rules: RulesController,
+  rules: RuleEditor,
   detail: ResourceDetail,
   spellings: readonly ValueChange[] = [],
 ): View {
@@ -166,7 +166,7 @@ const effectView = ({ effect }: Row): View =>
   effect &&
   html`<b class="effect">${effect.text}</b> ${effect.note && html`<small>(${effect.note})</small>`}`;
 
-function expandedRow(rules: RulesController, row: Row, width: number): View {
+function expandedRow(rules: RuleEditor, row: Row, width: number): View {
   return html`<tr class="expanded"><td colspan=${width}>
     <p class="message" dir="auto">${message(row.message, row.path)}</p>
     ${rules.context.analysis.isSaved ? null : ruleControls(rules, row)}
@@ -191,13 +191,13 @@ function valueCells({ rules, columns, detail }: Table, row: Row, isOpen: boolean
   if (lacksValues(row))
     return cell("Differences", html`<span class="note">(values not shown)</span>`, columns.length);
   // Only value cells have the live value and the Hide button.
-  const needsValues = isOpen || detail.isThreeWay || rules.context.analysis.revealed.includes(row.path);
+  const needsValues = isOpen || detail.isThreeWay || rules.context.table.revealed.includes(row.path);
   if (!needsValues || row.positions !== undefined) {
     if (row.elements) return cell("Differences", elementsView(row.elements), columns.length);
     if (row.lines) return cell("Differences", lineDiff(row.lines), columns.length);
     if (isSummarized(row)) return cell("Differences", message(row.message, row.path), columns.length);
   }
-  return columns.map(({ id, name }) => cell(name, valueView(rules.context.analysis, row, id)));
+  return columns.map(({ id, name }) => cell(name, valueView(rules.context, row, id)));
 }
 
 /** Whether a description says more than both values: for a long list, or a change inside an embedded document. */
@@ -208,17 +208,21 @@ function isSummarized({ positions, old, new: now, cause, suggestion }: Row): boo
 
 function diagnosis(context: Context, row: Row): View {
   const { action, reason } = row;
-  const badge =
-    context.analysis.isSaved || row.onlyInOld === "computed"
-      ? html`<span class="badge class" part="badge">${rowLabel(row)}</span>`
-      : html`<button class="badge class disclosure" part="badge" aria-expanded=${row.detail !== undefined}
-        aria-label="${rowLabel(row)}: details for ${row.path}"
-        @click=${() => toggleRow(context, row)}>${rowLabel(row)}</button>`;
   return [
-    badge,
+    diagnosisBadge(context, row),
     action &&
       html`<small class="field-action">${textFor(FIELD_ACTION, action)}${reason && userText(` (${reason})`)}</small>`,
   ];
+}
+
+function diagnosisBadge(context: Context, row: Row): View {
+  const label = rowLabel(row);
+  if (context.analysis.isSaved || row.onlyInOld === "computed")
+    return showIf(!row.isOrdinary, html`<span class="badge class" part="badge">${label}</span>`);
+
+  const name = row.isOrdinary ? "Details" : `${label}: details`;
+  return html`<button class="${row.isOrdinary ? "plain" : "badge class"} disclosure" part="badge" aria-expanded=${row.detail !== undefined}
+    aria-label="${name} for ${row.path}" @click=${() => toggleRow(context, row)}>${row.isOrdinary ? name : label}</button>`;
 }
 
 /** The evidence for the label or, without any, the condition that only the user can confirm. */
@@ -239,10 +243,10 @@ function evidence({ rules, isInteractive }: Table, row: Row): View {
   ];
 }
 
-function positionsButton({ analysis }: Context, { path, positions }: Row): View {
+function positionsButton({ table }: Context, { path, positions }: Row): View {
   if (positions === undefined) return null;
   const { listed, total, isOpen } = positions;
-  const toggle = () => analysis.select({ openGroups: toggled(analysis.selection.openGroups, path) });
+  const toggle = () => table.select({ openGroups: toggled(table.selection.openGroups, path) });
   return html`<button class="link" aria-expanded=${isOpen} @click=${toggle}>
     ${isOpen ? "Hide" : "Show"} ${showIf(listed < total, `${listed} of`)}
     ${count(total, "position")}${screenReaderText(` in ${path}`)}

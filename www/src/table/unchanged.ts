@@ -3,7 +3,7 @@
 import { html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { TopLevelKey } from "#package/bridge/source.js";
-import type { RulesController } from "../rules/controller.js";
+import type { RuleEditor } from "../rules/controller.js";
 import { flagDetails, mutabilitySelect } from "../rules/mutability.js";
 import type { Context } from "../ui/context.js";
 import { button } from "../ui/fields.js";
@@ -19,7 +19,7 @@ export function unchangedKeys({ host, analysis }: Context): TopLevelKey[] {
 
 /** `columns` names the columns of values. */
 export function unchangedRows(
-  rules: RulesController,
+  rules: RuleEditor,
   keys: readonly TopLevelKey[],
   columns: readonly string[],
 ): View {

@@ -3,8 +3,8 @@ import { contextCaptions, diagnosisCaption } from "#package/view/captions.js";
 import { plainText } from "#package/view/rich-text.js";
 import type { AttributeView, DiffLine, Truncated, ValueSpan } from "#package/view/types.js";
 import { commonWordEnds } from "#package/view/values/text-diff.js";
-import type { Analysis } from "../engine/analysis.js";
 import { type Column, type Row, valueKey } from "../report/types.js";
+import type { Context } from "../ui/context.js";
 import { code, count, omitted, screenReaderText, showIf, userText, type View } from "../ui/text.js";
 import { toggled } from "./actions.js";
 
@@ -14,17 +14,17 @@ const EXPAND_FACTOR = 100;
 const LINE_PREFIX = { same: "  ", skip: "  ", delete: "- ", insert: "+ " };
 
 /** A value, with buttons to expand or reveal it. */
-export function valueView(analysis: Analysis, row: Row, column: Column): View {
+export function valueView({ analysis, table }: Context, row: Row, column: Column): View {
   const [value, other] = [row[column], row[column === "old" ? "new" : "old"]];
   if (value === null) return html`<span class="note">not set</span>`;
   if (value.type === "unknown") return html`<span class="note">(known after apply)</span>`;
   const { text, type, before, more } = value;
   const expand = () => {
     const limit = { [valueKey(row.path, column)]: (text?.length ?? 0) * EXPAND_FACTOR };
-    return analysis.select({ valueLimits: { ...analysis.selection.valueLimits, ...limit } });
+    return table.select({ valueLimits: { ...table.selection.valueLimits, ...limit } });
   };
   const canReveal = text === null && type !== "secret" && !analysis.isSaved && !analysis.isStale;
-  const reveal = html`<button class="link" @click=${() => analysis.reveal(toggled(analysis.revealed, row.path))}>
+  const reveal = html`<button class="link" @click=${() => table.reveal(toggled(table.revealed, row.path))}>
     ${text === null ? "Show" : "Hide"}${screenReaderText(` the values of ${row.path}`)}
   </button>`;
   const content = text === null ? REDACTED : spansView(highlight(text, other?.text ?? ""));
@@ -32,7 +32,7 @@ export function valueView(analysis: Analysis, row: Row, column: Column): View {
   return html`<code class="value" dir="auto">${showIf(before > 0, "… ")}${content}${showIf(more > 0, " …")}</code>
     ${showIf(before + more > 0, html`<button class="link" @click=${expand}>… ${count(before + more, "more character")}</button>`)}
     ${showIf(typesDiffer, html`<span class="type differs" part="badge">${type}</span>`)}
-    ${showIf(canReveal || analysis.revealed.includes(row.path), reveal)}`;
+    ${showIf(canReveal || table.revealed.includes(row.path), reveal)}`;
 }
 
 export const lineDiff = (lines: readonly DiffLine[]): View =>
@@ -40,10 +40,13 @@ export const lineDiff = (lines: readonly DiffLine[]): View =>
     ({ op, spans }) => html`<code class="value diff-line ${op}">${LINE_PREFIX[op]}${spansView(spans)}</code>`,
   );
 
-export const valueText = ({ old, new: now, lines, summary }: AttributeView): View =>
-  lines
-    ? lineDiff(lines)
-    : html`<code class="value" dir="auto">${summary}${old && spansView(old.spans)}${old && now && " → "}${now && spansView(now.spans)}</code>`;
+export function valueText({ old, new: now, lines, summary }: AttributeView): View {
+  if (lines) return lineDiff(lines);
+
+  if (old && now)
+    return html`<code class="value" dir="auto">${spansView(old.spans)} <span class="new-value">→ ${spansView(now.spans)}</span></code>`;
+  return html`<code class="value" dir="auto">${summary}${spansView((old ?? now)?.spans ?? [])}</code>`;
+}
 
 export const elementsView = (elements: Truncated<AttributeView>): View => [
   elements.items.map(

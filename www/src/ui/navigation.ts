@@ -4,10 +4,13 @@ import type { LitElement, ReactiveController } from "lit";
 
 const ROWS = "tbody.row > tr[tabindex]";
 
+const RESOURCES = ".resource:not([hidden]) > summary, li:not([hidden]) > [data-member]";
+
 export class Navigation implements ReactiveController {
   /** The row that is highlighted together with its lines in the editors. */
   linkedPath: string | undefined;
   #pathBeforeUpdate: string | undefined;
+  #resourceBeforeUpdate: number | undefined;
 
   constructor(private readonly host: LitElement) {
     host.addController(this);
@@ -15,12 +18,13 @@ export class Navigation implements ReactiveController {
 
   hostUpdate(): void {
     this.#pathBeforeUpdate = this.focusedPath;
+    this.#resourceBeforeUpdate = this.focusedResource;
   }
 
   /** If an update removes the focused row or button, the row that replaces it gets the focus. */
   hostUpdated(): void {
     if (this.#pathBeforeUpdate !== undefined && this.focused === null)
-      void this.toRow(this.#pathBeforeUpdate);
+      void this.toRow(this.#pathBeforeUpdate, this.#resourceBeforeUpdate);
   }
 
   get focused(): Element | null {
@@ -29,6 +33,14 @@ export class Navigation implements ReactiveController {
 
   get focusedPath(): string | undefined {
     return pathOf(this.focused);
+  }
+
+  /** The ID of the plan's resource that has the focus. */
+  get focusedResource(): number | undefined {
+    const id =
+      this.focused?.getAttribute("data-member") ??
+      this.focused?.closest(".resource")?.getAttribute("data-id");
+    return id ? Number(id) : undefined;
   }
 
   link(path: string | undefined): void {
@@ -54,26 +66,39 @@ export class Navigation implements ReactiveController {
   }
 
   /** Focuses the row of a path, or else the first row inside that path. */
-  async toRow(path: string): Promise<void> {
+  async toRow(path: string, resource?: number | null): Promise<void> {
     await this.host.updateComplete;
-    const rows = this.#all(ROWS);
+    const rows = this.#all(inResource(resource, ROWS));
     const row = rows.find((row) => pathOf(row) === path) ?? rows.find((row) => pathOf(row)?.startsWith(path));
     row?.closest("details")?.setAttribute("open", "");
     focus(row);
   }
 
+  async toResource(id: number): Promise<void> {
+    const summary = await this.find(inResource(id, "> summary"));
+    summary?.focus({ preventScroll: true });
+    summary?.scrollIntoView({ block: "start" });
+  }
+
+  stepResource(step: 1 | -1): void {
+    const stops = this.#all(RESOURCES);
+    const rows = stops.map((stop) => stop.parentElement ?? stop);
+    focus(stops[this.#nextIndex(rows, step)]);
+  }
+
   stepRow(step: 1 | -1): void {
-    const rows = this.#all(ROWS);
+    const rows = this.#all(inResource(this.focusedResource, ROWS));
     focus(rows[this.#nextIndex(rows, step)]);
   }
 
   stepRegion(step: 1 | -1): void {
-    const regions = this.#all("[data-region]");
+    const regions = this.#all("[data-region]:not(.resource[hidden] *)");
     focus(regions.at(this.#nextIndex(regions, step) % regions.length));
   }
 
   #nextIndex(elements: HTMLElement[], step: 1 | -1): number {
-    const index = elements.findIndex((element) => element.contains(this.focused));
+    // Regions nest, and the innermost comes last.
+    const index = elements.map((element) => element.contains(this.focused)).lastIndexOf(true);
     return (index === -1 && step === -1 ? elements.length : index) + step;
   }
 
@@ -81,6 +106,10 @@ export class Navigation implements ReactiveController {
     return [...this.host.renderRoot.querySelectorAll<HTMLElement>(selector)];
   }
 }
+
+/** Limits a selector to the row of a plan's resource, if there is one. */
+export const inResource = (id: number | null | undefined, selector: string): string =>
+  id == null ? selector : `.resource[data-id="${id}"] ${selector}`;
 
 const pathOf = (element: Element | null) => element?.closest("tbody")?.getAttribute("data-path") ?? undefined;
 

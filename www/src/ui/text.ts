@@ -47,9 +47,8 @@ export const breakableText = (text: RichText): View =>
 
 export const screenReaderText = (text: string): View => html`<span class="visually-hidden">${text}</span>`;
 
-/** Precedes a list that scrolls. Phones show no scrollbar until it is touched. */
-export const scrollCue = (rows: number): View =>
-  html`<p class="note scroll-cue">Scroll the list to see all ${count(rows, "row")}.</p>`;
+export const numberedList = (items: readonly RichText[]): View =>
+  showIf(items.length > 0, html`<ol>${items.map((item) => html`<li>${richText(item)}</li>`)}</ol>`);
 
 /** Counts the items that a list leaves out. */
 export const omitted = (value: number, noun: string): View =>

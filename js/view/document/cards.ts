@@ -1,0 +1,235 @@
+// Arranges the groups of a stack as cards, under the same headings as in a comment.
+
+import { happensTo, hasAction } from "../../model/actions.js";
+import type { Resource } from "../../model/report.js";
+import { emptyList } from "../../text/collections.js";
+import { headingOf, needsHeading, remarksOf } from "../captions.js";
+import { isDeep } from "../plan/cascade.js";
+import { groupView } from "../plan/change.js";
+import type { DriftSelection } from "../plan/drift.js";
+import { selectDrift } from "../plan/drift.js";
+import { nameList } from "../plan/heading.js";
+import { dataRisk } from "../plan/impact.js";
+import type { ChangeOptions } from "../plan/options.js";
+import type { ChangeGroup } from "../plan/outline.js";
+import { membersOf } from "../plan/outline.js";
+import { isDeferredDocument, traceViews } from "../plan/section.js";
+import { mayWeaken } from "../plan/security.js";
+import type { OutlinedStack } from "../plan/stacks.js";
+import { actionTotals } from "../plan/totals.js";
+import { TRACE_TITLE } from "../plan/trace.js";
+import { nonEmpty, plainText, rich } from "../rich-text.js";
+import type { AdviceView, CascadeView, ChangeView, RichText } from "../types.js";
+import { diffOf } from "../values/attributes.js";
+import { driftRow, groupSlots, outputRow, resourceRow } from "./rows.js";
+import type { CardKind, CardPart, CardView, RowSlot, RowView } from "./types.js";
+
+/** A larger graph is harder to read than the indented rows. */
+const MAX_GRAPH_NODES = 12;
+
+interface SharedCard {
+  card: CardView;
+  resources: Resource[];
+}
+
+export class StackCards {
+  readonly drift: DriftSelection;
+
+  readonly #options: ChangeOptions;
+  readonly #groups: ChangeGroup[];
+  /** Groups can overlap. A resource has its row in the first group that it is a root of, or else in the first that has it. */
+  readonly #roots: Set<Resource>;
+  readonly #placed = new Set<Resource>();
+  readonly #sharedCards = new Map<string, SharedCard>();
+  readonly #foldKeys = new Map<string, number>();
+  #cardCount = 0;
+
+  constructor(
+    private readonly stack: OutlinedStack,
+    private readonly index: number,
+  ) {
+    const { destructive, updates, others } = stack.outline;
+    this.#options = stack.options;
+    this.#groups = [...destructive, ...updates, ...others];
+    this.#roots = new Set(this.#groups.flatMap(({ roots }) => roots));
+    this.drift = selectDrift(stack, stack.options);
+  }
+
+  /** Explains one group at a time, so that the first cards need not wait for the last. */
+  *parts(): Generator<CardPart> {
+    const { destructive } = this.stack.outline;
+    const options = { ...this.#options, shownAdvice: new Map<string, string>() };
+    for (const [index, group] of this.#groups.entries()) {
+      const view = groupView(group, options);
+      yield this.#groupPart(group, view, index < destructive.length || needsHeading(view));
+    }
+
+    const hasCauses = this.#cardCount > 1;
+    for (const { card, resources } of this.#sharedCards.values()) {
+      const title = card.kind === "other" && hasCauses ? ["Other changes"] : card.title;
+      yield { card: { ...card, title, totals: totalsLabel(resources) }, slots: [] };
+    }
+
+    yield* this.#closingParts().filter(({ card, slots }) => slots.length + card.traces.items.length > 0);
+  }
+
+  #groupPart(group: ChangeGroup, view: ChangeView, isCause: boolean): CardPart {
+    const resources = this.#claim(group, view);
+    const slots = (remarks: RichText[]) =>
+      groupSlots(resources, { group, view, remarks, options: this.#options }, this.#foldKeys);
+
+    if (!isCause) {
+      const remarks = remarksOf({ ...view, impact: [] }, new Set());
+      return { card: this.#sharedCard("other", ["Changes"], resources), slots: slots(remarks) };
+    }
+
+    const advice = cardAdvice(view);
+    const isPlainRemoval =
+      view.action === "delete" && view.edit === null && view.cascade === null && advice.length === 0;
+    if (isPlainRemoval)
+      return { card: this.#sharedCard("cause", headingOf(view), resources), slots: slots(view.notes) };
+
+    const card = {
+      ...this.#card("cause", headingOf(view)),
+      totals: totalsLabel(membersOf(group)),
+      notes: nonEmpty(view.assessment, ...view.notes, elsewhereNote(group, resources)),
+      advice,
+      graph: graphOf(view),
+      shifts: view.edit?.shifts ?? emptyList(),
+    };
+    return { card, slots: slots([]) };
+  }
+
+  /** Returns the members that get their row in this group, and records that they have one. */
+  #claim(group: ChangeGroup, view: ChangeView): Resource[] {
+    const others = [...group.dependents, ...group.created].filter((each) => !this.#roots.has(each));
+    const members = new Set([...notableFirst(group.roots, view), ...others]);
+    const unplaced = [...members].filter((each) => !this.#placed.has(each));
+
+    for (const resource of unplaced) this.#placed.add(resource);
+    return unplaced;
+  }
+
+  #closingParts(): CardPart[] {
+    const options = this.#options;
+    const { listed, counted, causing } = this.drift;
+    const rest = this.stack.resources.filter((each) => !this.#placed.has(each));
+    const reads = rest.filter(isRead);
+
+    const slots = (resources: Resource[], loading: RowSlot["loading"], build: typeof driftRow): RowSlot[] =>
+      resources.map((resource) => ({ resource, loading, build: () => build(resource, options) }));
+    return [
+      {
+        card: this.#card("outputs", ["Outputs"]),
+        slots: slots(this.stack.outputs.filter(hasAction), "always", outputRow),
+      },
+      {
+        card: this.#card("drift", ["Drift"]),
+        slots: [
+          ...slots(listed, "always", driftRow),
+          ...slots([...causing, ...counted], "on-request", driftRow),
+        ],
+      },
+      {
+        card: { ...this.#card("traces", [TRACE_TITLE]), traces: traceViews(this.stack.resources, options) },
+        slots: [],
+      },
+      {
+        card: this.#card("reads", ["Read during apply"]),
+        slots: [
+          ...slots(reads.filter(isDeferredDocument), "routine", restingRow),
+          ...slots(
+            reads.filter((each) => !isDeferredDocument(each)),
+            "on-request",
+            restingRow,
+          ),
+        ],
+      },
+      {
+        card: this.#card("unchanged", ["Unchanged"]),
+        slots: slots(
+          rest.filter((each) => !isRead(each)),
+          "on-request",
+          restingRow,
+        ),
+      },
+    ];
+  }
+
+  #sharedCard(kind: CardKind, title: RichText, resources: readonly Resource[]): CardView {
+    const shared = this.#sharedCards.get(plainText(title)) ?? {
+      card: this.#card(kind, title),
+      resources: [],
+    };
+    this.#sharedCards.set(plainText(title), shared);
+
+    for (const resource of resources) shared.resources.push(resource);
+    return shared.card;
+  }
+
+  #card(kind: CardKind, title: RichText): CardView {
+    const id = `${this.index}-${this.#cardCount++}`;
+    return {
+      id,
+      stack: this.index,
+      kind,
+      title,
+      totals: "",
+      notes: [],
+      advice: [],
+      graph: null,
+      shifts: emptyList(),
+      traces: emptyList(),
+    };
+  }
+}
+
+/** The steps of a migration are in the open row of their resource. A card introduces them only if it has no other advice. */
+function cardAdvice({ advice }: ChangeView): AdviceView[] {
+  const isMigration = ({ when, steps, repeated }: AdviceView) =>
+    when === "if-intended" && (steps.length > 0 || repeated);
+  const others = advice.filter((fix) => !isMigration(fix));
+  if (others.length > 0) return others;
+
+  return advice.map((fix) => ({
+    ...fix,
+    text: rich`${fix.repeated ? fix.summary : fix.text} Open the row for the steps.`,
+    steps: [],
+    snippets: [],
+  }));
+}
+
+const isRead = (resource: Resource): boolean => happensTo(resource).action === "read";
+
+/** The row of a resource that is read or left unchanged. */
+const restingRow = (resource: Resource, options: ChangeOptions): RowView =>
+  resourceRow(resource, { ...diffOf(resource, options), notes: [] });
+
+const totalsLabel = (resources: readonly Resource[]): string =>
+  actionTotals([...new Set(resources)])
+    .map(({ text }) => text)
+    .join(", ");
+
+/** Risks to data and security come first, and then the unusual values, in the terminal's order. */
+function notableFirst(roots: readonly Resource[], { members }: ChangeView): Resource[] {
+  const singles = members.items.filter(({ count }) => count === 1);
+  const order = new Map(singles.map(({ id }, index) => [id, index]));
+  const positionOf = ({ id }: Resource) => order.get(id) ?? order.size;
+  const riskOf = (resource: Resource) => 2 * dataRisk(resource) + Number(mayWeaken(resource));
+
+  return [...roots].sort((a, b) => riskOf(b) - riskOf(a) || positionOf(a) - positionOf(b));
+}
+
+function elsewhereNote(group: ChangeGroup, resources: readonly Resource[]): RichText {
+  const inCard = new Set(resources);
+  const elsewhere = membersOf(group).filter((each) => !inCard.has(each));
+  return elsewhere.length === 0 ? [] : rich`Listed separately: ${nameList(elsewhere, false)}.`;
+}
+
+function graphOf({ cascade, effects, count }: ChangeView): CascadeView | null {
+  if (cascade === null || cascade.nodes.length > MAX_GRAPH_NODES || !isDeep(cascade)) return null;
+
+  const [root, ...others] = cascade.nodes;
+  if (root === undefined || root.action === "read" || effects.namesAll) return cascade;
+  return { ...cascade, nodes: [{ ...root, name: `${count} resources`, count: 1 }, ...others] };
+}

@@ -1,0 +1,188 @@
+// Builds one row for each resource of a group, from the changed lines that the terminal prints.
+
+import { happensTo } from "../../model/actions.js";
+import { isLost } from "../../model/impact.js";
+import type { PlanCause, Resource } from "../../model/report.js";
+import { covers, rowsOf } from "../../model/rows.js";
+import { isLess } from "../../model/verdict.js";
+import { shortAddress } from "../../text/names.js";
+import { limitOf } from "../limits.js";
+import { LINK_TEXT } from "../plan/cascade.js";
+import { driftView, notesOf } from "../plan/change.js";
+import { dependentReader } from "../plan/dependents.js";
+import { editReader } from "../plan/edit.js";
+import { displayName, objectNameOf, resourceHeading } from "../plan/heading.js";
+import { impactText } from "../plan/impact.js";
+import { moveNote, variantReader } from "../plan/members.js";
+import type { ChangeOptions } from "../plan/options.js";
+import type { ChangeGroup } from "../plan/outline.js";
+import { outputViews } from "../plan/section.js";
+import { mayWeaken } from "../plan/security.js";
+import { successorsOf } from "../plan/successors.js";
+import { code, nonEmpty, rich } from "../rich-text.js";
+import type { AttributeView, ChangeView, ResourceHeading, RichText } from "../types.js";
+import { isPossibleCause } from "../values/attribute.js";
+import { hiddenCount, totalHidden } from "../values/hidden.js";
+import { displayPath } from "../values/json-format.js";
+import type { TreePosition } from "./tree.js";
+import { treeOrder } from "./tree.js";
+import type { LinkView, RowChanges, RowSlot, RowView } from "./types.js";
+
+type ChangeReader = (resource: Resource) => RowChanges;
+
+export interface GroupContext {
+  group: ChangeGroup;
+  view: ChangeView;
+  options: ChangeOptions;
+  /** Sentences for the row of each root, if no card states them. */
+  remarks: RichText[];
+}
+
+/** `resources` are those of the group that have no row elsewhere. */
+export function groupSlots(
+  resources: readonly Resource[],
+  context: GroupContext,
+  foldKeys: Map<string, number>,
+): RowSlot[] {
+  const changesOf = changeReader(context);
+  return treeOrder(resources, context.group).map((position) => ({
+    resource: position.resource,
+    loading: isRoutine(position) ? "routine" : "always",
+    build: () => {
+      const row = { ...resourceRow(position.resource, changesOf(position.resource)), depth: position.depth };
+      return { ...row, foldKey: foldKeyOf(row, position, foldKeys) };
+    },
+  }));
+}
+
+function isRoutine({ resource, hasDependents }: TreePosition): boolean {
+  if (hasDependents || isLost(resource) || mayWeaken(resource)) return false;
+  return ["update", "create"].includes(happensTo(resource).action);
+}
+
+export function resourceRow(resource: Resource, changes: RowChanges): RowView {
+  const heading = resourceHeading(resource);
+  return {
+    ...plainRow(heading, changes),
+    ...objectNameOf([resource], changes.attributes),
+    impact: impactText(resource),
+    mayWeaken: mayWeaken(resource),
+    isEquivalentByRules: isLess(resource.verdict.action, heading.action),
+  };
+}
+
+export function driftRow(resource: Resource, options: ChangeOptions): RowView {
+  const view = driftView(resource, options);
+  return { ...plainRow(harmlessHeading(resource, view.label), view), mayWeaken: mayWeaken(resource) };
+}
+
+export const outputRow = (output: Resource, options: ChangeOptions): RowView =>
+  plainRow(harmlessHeading(output, "output"), {
+    attributes: outputViews(output, options),
+    hidden: [],
+    notes: [],
+  });
+
+const harmlessHeading = (resource: Resource, label: string): ResourceHeading => ({
+  ...resourceHeading(resource),
+  label,
+  destructive: false,
+  dataLoss: "no",
+});
+
+function plainRow(heading: ResourceHeading, { attributes, hidden, notes, links = [] }: RowChanges): RowView {
+  // Additions and removals have no limit of their own.
+  const limit = limitOf("attributes", { isPage: true });
+  const shown = attributes.filter((line, index) => index < limit || line.security?.mayWeaken);
+  const overflow = attributes.length - shown.length;
+
+  return {
+    ...heading,
+    attributes: shown,
+    hidden: overflow === 0 ? hidden : totalHidden([hiddenCount("overflow", overflow), ...hidden]),
+    notes,
+    links,
+    impact: [],
+    mayWeaken: false,
+    isEquivalentByRules: false,
+    depth: 0,
+    foldKey: null,
+  };
+}
+
+/** Changes over the limit may differ although the rows are equal. */
+function foldKeyOf(row: RowView, position: TreePosition, foldKeys: Map<string, number>): number | null {
+  if (position.hasDependents || row.hidden.some(({ reason }) => reason === "overflow")) return null;
+
+  const { id: _id, name: _name, objectName: _objectName, hidden: _hidden, ...content } = row;
+  const text = JSON.stringify([position.source?.id, content]);
+  const key = foldKeys.get(text) ?? foldKeys.size;
+  foldKeys.set(text, key);
+  return key;
+}
+
+function changeReader(context: GroupContext): ChangeReader {
+  const { group, options } = context;
+  const [cause] = group.causes;
+  const dependents = new Set(group.dependents);
+  const readRoot = group.isEdit && cause ? editChanges(context, cause) : similarChanges(context);
+  const readDependent = dependentReader(undefined, options);
+
+  return (resource) => {
+    if (!dependents.has(resource)) return readRoot(resource);
+
+    const notes = [...nonEmpty(moveNote(resource)), ...notesOf(resource, options.tool)];
+    const diff = readDependent(resource);
+    return { ...diff, notes, links: linksOf(resource, diff.attributes) };
+  };
+}
+
+function similarChanges({ view, options, remarks }: GroupContext): ChangeReader {
+  if (view.count === 1) return () => ({ attributes: view.attributes, hidden: view.hidden, notes: remarks });
+
+  const variantOf = variantReader(options);
+  return (resource) => {
+    const { attributes, hidden, note } = variantOf(resource);
+    return { attributes, hidden, notes: nonEmpty(...remarks, note) };
+  };
+}
+
+function editChanges({ group, options }: GroupContext, cause: PlanCause): ChangeReader {
+  const variantOf = editReader(group, cause, options);
+  const successors = successorsOf(cause, group);
+  const predecessors = new Map([...successors].map(([id, successor]) => [successor, group.resourceOf(id)]));
+
+  return (resource) => {
+    const predecessor = predecessors.get(resource);
+    if (predecessor && cause.kind === "rename" && !mayWeaken(resource)) {
+      const note = rich`Takes the place of ${code(displayName(predecessor, false))}.`;
+      const isImpliedByHeading = cause.old !== cause.new;
+      const { length } = resource.values;
+      return {
+        attributes: [],
+        hidden: length > 0 ? [hiddenCount("repeated", length)] : [],
+        notes: isImpliedByHeading ? [] : [note],
+      };
+    }
+
+    const { attributes, hidden, note } = variantOf(resource);
+    const successor = successors.get(resource.id);
+    if (successor && attributes.some(({ symbol }) => symbol !== "-"))
+      return { attributes, hidden, notes: [rich`Compared with ${code(displayName(successor, false))}.`] };
+    return { attributes, hidden, notes: [...nonEmpty(note), ...notesOf(resource, options.tool)] };
+  };
+}
+
+/** A link is marked as forcing replacement, unless its attribute has that mark in one of the `lines`. */
+function linksOf(resource: Resource, lines: readonly AttributeView[]): LinkView[] {
+  const shown = new Set(lines.map(({ path }) => path));
+  const forcing = rowsOf(resource).filter(
+    ({ forcesReplace, label }) => forcesReplace && !shown.has(displayPath(label)),
+  );
+  return resource.parents.map(({ from, property, kind }) => ({
+    via: property ?? LINK_TEXT[kind] ?? "",
+    source: shortAddress(from),
+    forcesReplacement: property !== null && forcing.some(({ path }) => covers(property, path)),
+    isPossible: isPossibleCause(resource, property ?? ""),
+  }));
+}

@@ -1,0 +1,54 @@
+// Orders the resources of a card, so that each dependent follows its source.
+
+import type { Resource } from "../../model/report.js";
+import { groupBy } from "../../text/collections.js";
+import { throughReads } from "../plan/cascade.js";
+import type { ChangeGroup } from "../plan/outline.js";
+
+export interface TreePosition {
+  resource: Resource;
+  depth: number;
+  source: Resource | undefined;
+  hasDependents: boolean;
+}
+
+/** `resources` are those of the group that have their row in the card. A dependent without a source among them is not indented. */
+export function treeOrder(resources: readonly Resource[], group: ChangeGroup): TreePosition[] {
+  const inCard = new Set(resources);
+  const dependents = new Set(group.dependents);
+  const bySource = groupBy(resources, (resource) => {
+    if (!dependents.has(resource)) return undefined;
+    return sourcesOf(resource, group).find((source) => source !== resource && inCard.has(source));
+  });
+
+  // The walk has a stack of its own, because a chain can have thousands of links. Cycles come last.
+  const positions = new Map<Resource, TreePosition>();
+  const pending: { resource: Resource; above?: TreePosition }[] = [
+    ...(bySource.get(undefined) ?? []),
+    ...resources,
+  ]
+    .map((resource) => ({ resource }))
+    .reverse();
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    const { resource, above } = next;
+    if (positions.has(resource)) continue;
+
+    const below = bySource.get(resource) ?? [];
+    const position = {
+      resource,
+      depth: above ? above.depth + 1 : 0,
+      source: above?.resource,
+      hasDependents: below.length > 0,
+    };
+    positions.set(resource, position);
+    for (const dependent of [...below].reverse()) pending.push({ resource: dependent, above: position });
+  }
+  return [...positions.values()];
+}
+
+/** Reports from earlier releases have no parents, and name only the root. */
+function sourcesOf(resource: Resource, { lookup }: ChangeGroup): Resource[] {
+  const { parents, causedBy } = resource;
+  const addresses = parents.length === 0 && causedBy ? [causedBy.address] : parents.map(({ from }) => from);
+  return addresses.flatMap((address) => throughReads(lookup(resource, address), lookup));
+}

@@ -1,0 +1,38 @@
+// A fix, with its steps and code.
+
+import { html } from "lit";
+import type { Snippet } from "whyreplace";
+import { textFor } from "#package/text/strings.js";
+import { adviceLabel } from "#package/view/captions.js";
+import type { AdviceView } from "#package/view/types.js";
+import { copyWithToast } from "../ui/clipboard.js";
+import type { Context } from "../ui/context.js";
+import type { View } from "../ui/text.js";
+import { numberedList, richText, screenReaderText, showIf, userText } from "../ui/text.js";
+
+const LANGUAGE: Record<Snippet["language"], string> = {
+  hcl: "HCL",
+  shell: "Shell",
+  typescript: "TypeScript",
+  python: "Python",
+  yaml: "YAML",
+  json: "JSON",
+};
+
+export function adviceView(context: Context, advice: AdviceView): View {
+  const { kind, text, steps, snippets } = advice;
+  return html`<div class="fix" data-kind=${kind}>
+    <p><b>${richText(adviceLabel(advice))}:</b> ${richText(text)}</p>
+    ${numberedList(steps)}
+    ${snippets.map((snippet) => snippetView(context, snippet, snippets.length > 1))}
+  </div>`;
+}
+
+function snippetView(context: Context, { language, code }: Snippet, namesLanguage: boolean): View {
+  const name = textFor(LANGUAGE, language);
+  return html`<div class="snippet">
+    ${showIf(namesLanguage, html`<small>${name}</small>`)}
+    <pre tabindex="0" aria-label=${name}><code>${userText(code)}</code></pre>
+    <button class="small" @click=${() => copyWithToast(context, code)}>Copy${screenReaderText(` ${name} code`)}</button>
+  </div>`;
+}

@@ -1,0 +1,130 @@
+// A card: the cause, its totals and its fix, and then a row for each resource.
+
+import { html } from "lit";
+import { guard } from "lit/directives/guard.js";
+import { repeat } from "lit/directives/repeat.js";
+import type { NonEmpty, Truncated } from "#package/text/collections.js";
+import { chunksOf, groupBy } from "#package/text/collections.js";
+import type { CardKind, CardView, RowView } from "#package/view/document/types.js";
+import type { ShiftView, TraceView } from "#package/view/types.js";
+import { totalHidden } from "#package/view/values/hidden.js";
+import type { DocumentEntry } from "../report/document-types.js";
+import { PAGE_SIZE } from "../report/types.js";
+import { button } from "../ui/fields.js";
+import type { View } from "../ui/text.js";
+import { breakableText, code, count, number, numberedList, omitted, paragraph, showIf } from "../ui/text.js";
+import { adviceView } from "./advice.js";
+import type { PlanController } from "./controller.js";
+import { graphView } from "./graph.js";
+import { changedLines } from "./lines.js";
+import type { LoadedCard } from "./loaded-document.js";
+import { foldView, resourceView } from "./row.js";
+
+/** Up to this many rows with equal changes are shown one by one. */
+const MAX_UNFOLDED = 5;
+/** The rows that are rendered, and skipped by the browser, together. */
+const CHUNK_ROWS = 20;
+
+const UNLOADED_NOUN: Partial<Record<CardKind, string>> = {
+  drift: "drifted resource",
+  reads: "data source",
+  unchanged: "unchanged resource",
+};
+
+export function cardView(plan: PlanController, card: LoadedCard): View {
+  const { view, entries } = card;
+  return memoized(plan, entries, [card], () => {
+    const visible = entries.filter(({ id }) => plan.isVisible(id));
+    const rows = entries.flatMap(({ row }) => row ?? []);
+    const unloaded = visible.filter(({ row }) => row === null);
+
+    return html`<section class="plan-card" data-kind=${view.kind} ?hidden=${plan.isFiltered && visible.length === 0}>
+      ${guard([view], () => cardHeader(plan, view))}
+      ${chunksOf(folded(rows), CHUNK_ROWS).map((chunk) => chunkView(plan, chunk))}
+      ${unloadedView(plan, view, unloaded)}
+      ${guard([view], () => [shiftsView(view.shifts), tracesView(view.traces)])}
+      ${guard([card], () => foldedAttributesView(rows))}
+    </section>`;
+  });
+}
+
+/** Renders again only if the content or the filters change, or while one of the resources is open. */
+function memoized(
+  plan: PlanController,
+  resources: readonly { id: number }[],
+  content: readonly unknown[],
+  render: () => View,
+): View {
+  const hasOpenRow = plan.opened.size > 0 && resources.some(({ id }) => plan.opened.has(id));
+  return html`${guard([...content, plan.filter, plan.matches, hasOpenRow && Symbol()], render)}`;
+}
+
+function cardHeader(plan: PlanController, { title, totals, notes, advice, graph }: CardView): View {
+  return html`<header>
+    <div class="card-title"><h3>${breakableText(title)}</h3> <p class="note card-totals">${totals}</p></div>
+    ${notes.map((note) => paragraph("note", note))}
+    ${advice.map((fix) => adviceView(plan.context, fix))}
+    ${graph && graphView(plan, graph)}
+  </header>`;
+}
+
+/** Groups the rows that share one. Each group is at the place of its first row. */
+function folded(rows: readonly RowView[]): NonEmpty<RowView>[] {
+  const equal = groupBy(rows, (row) => row.foldKey ?? row);
+  const isFolded = ({ foldKey }: RowView) =>
+    foldKey !== null && (equal.get(foldKey)?.length ?? 0) > MAX_UNFOLDED;
+  return [...groupBy(rows, (row) => (isFolded(row) ? row.foldKey : row)).values()];
+}
+
+function chunkView(plan: PlanController, chunk: readonly NonEmpty<RowView>[]): View {
+  const all = chunk.flat();
+  const render = (rows: NonEmpty<RowView>) =>
+    rows.length === 1 ? resourceView(plan, rows[0]) : foldView(plan, rows);
+
+  return memoized(
+    plan,
+    all,
+    all,
+    () => html`<div class="chunk" ?hidden=${!all.some(({ id }) => plan.isVisible(id))}
+    .style="--rows: ${chunk.length}">${repeat(chunk, ([first]) => first.id, render)}</div>`,
+  );
+}
+
+function unloadedView(plan: PlanController, { kind }: CardView, unloaded: readonly DocumentEntry[]): View {
+  const next = unloaded.slice(0, PAGE_SIZE).map(({ id }) => id);
+  if (next.length === 0) return null;
+
+  const load = async () => {
+    await plan.loader.request(next);
+    await plan.context.navigation.recover(`[data-id="${next[0]}"] > summary, [data-member="${next[0]}"]`);
+  };
+  const share = next.length < unloaded.length ? `${number(next.length)} of ` : "";
+  const label = `Show ${share}${count(unloaded.length, UNLOADED_NOUN[kind] ?? "more routine change")}`;
+  return html`<p class="unloaded">${button(label, load, "link")}</p>`;
+}
+
+function foldedAttributesView(rows: readonly RowView[]): View {
+  const counts = totalHidden(rows.flatMap(({ hidden }) => hidden)).map(({ text }) => text);
+  return showIf(
+    counts.length > 0,
+    html`<p class="folded-attributes"><small>Attributes shown only in open rows: ${counts.join(", ")}.</small></p>`,
+  );
+}
+
+function shiftsView(shifts: Truncated<ShiftView>): View {
+  const items = shifts.items.map(
+    ({ from, to, value, attributes }) =>
+      html`<li class="shift">${code(`${from} → ${to}`)} ${code(value)} ${changedLines(attributes)}</li>`,
+  );
+  return showIf(
+    items.length > 0,
+    html`<footer>
+    <h4>Existing elements at a new index</h4> <ul>${items}</ul> ${omitted(shifts.omitted, "element")}
+  </footer>`,
+  );
+}
+
+function tracesView(traces: Truncated<TraceView>): View {
+  const items = traces.items.map(({ name, calls }) => html`<h4>${code(name)}</h4> ${numberedList(calls)}`);
+  return showIf(items.length > 0, html`<footer>${items} ${omitted(traces.omitted, "trace")}</footer>`);
+}

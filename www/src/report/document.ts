@@ -1,0 +1,163 @@
+// Serves a plan's document in batches, so that its first screen appears before the other rows are built.
+
+import type { PlainPlan, Resource } from "#package/model/report.js";
+import { qualifiedName } from "#package/model/stacks.js";
+import { countBy, emptyList, truncate } from "#package/text/collections.js";
+import { StackCards } from "#package/view/document/cards.js";
+import type { CardView, RowSlot, RowView } from "#package/view/document/types.js";
+import { displayName } from "#package/view/plan/heading.js";
+import { risksOf } from "#package/view/plan/risks.js";
+import type { OutlinedStack } from "#package/view/plan/stacks.js";
+import { stackRank, stacksOf } from "#package/view/plan/stacks.js";
+import { planHeading } from "#package/view/report.js";
+import type { RiskView } from "#package/view/types.js";
+import type {
+  DocumentBatch,
+  DocumentEntry,
+  DocumentOverview,
+  Filter,
+  SearchMatches,
+} from "./document-types.js";
+import { filtersByResource } from "./filters.js";
+import { PlanSearch } from "./search.js";
+
+const FIRST_BATCH_ROWS = 25;
+const BATCH_ROWS = 50;
+/** After this many rows, routine updates and creations load on request. */
+const MAX_AUTOMATIC_ROWS = 3_000;
+const MAX_LINKED_RESOURCES = 6;
+
+/** A card, or one of its rows. */
+interface DocumentItem {
+  card: CardView;
+  slot?: RowSlot;
+}
+
+export class PlanDocument {
+  readonly #stacks: OutlinedStack[];
+  readonly #filters: Map<Resource, Filter[]>;
+  readonly #search: PlanSearch;
+  readonly #unread: Iterator<DocumentItem>;
+  readonly #items: DocumentItem[] = [];
+
+  constructor(private readonly plan: PlainPlan) {
+    this.#stacks = stacksOf(plan, { isPage: true }).sort(
+      (a, b) => stackRank(a.heading) - stackRank(b.heading),
+    );
+    const cards = this.#stacks.map((stack, index) => new StackCards(stack, index));
+
+    this.#filters = filtersByResource(
+      plan,
+      cards.map(({ drift }) => drift),
+    );
+    this.#search = new PlanSearch(plan);
+    this.#unread = itemsOf(cards);
+  }
+
+  overview(): DocumentOverview {
+    const heading = planHeading(this.plan, this.#stacks, {});
+    return {
+      ...heading,
+      atRisk: resourcesAtRisk(this.plan, heading.risk),
+      stacks: this.#stacks.map((stack) => stack.heading),
+      filterCounts: Object.fromEntries(countBy([...this.#filters.values()].flat())),
+      firstBatch: this.batch(0),
+    };
+  }
+
+  batch(from: number): DocumentBatch {
+    const cards: CardView[] = [];
+    const entries: DocumentEntry[] = [];
+    let room = from === 0 ? FIRST_BATCH_ROWS : BATCH_ROWS;
+
+    for (let index = from; ; index++) {
+      const item = this.#itemAt(index);
+      if (item === undefined) return { cards, entries, next: null };
+      if (room === 0) return { cards, entries, next: index };
+
+      const { card, slot } = item;
+      if (slot === undefined) {
+        cards.push(card);
+        continue;
+      }
+
+      const row = slot.loading === "on-request" ? null : slot.build();
+      entries.push({
+        id: slot.resource.id,
+        card: card.id,
+        filters: this.#filters.get(slot.resource) ?? [],
+        row,
+      });
+      if (row !== null) room--;
+    }
+  }
+
+  /** Builds rows that their batch left out. */
+  rows(ids: readonly number[]): RowView[] {
+    const wanted = new Set(ids);
+    const rows: RowView[] = [];
+    for (let index = 0; rows.length < wanted.size; index++) {
+      const item = this.#itemAt(index);
+      if (item === undefined) break;
+      if (item.slot && wanted.has(item.slot.resource.id)) rows.push(item.slot.build());
+    }
+    return rows;
+  }
+
+  search(query: string): SearchMatches {
+    return this.#search.find(this.#filters.keys(), query);
+  }
+
+  /** The ID of the resource at an address. The filter tells a resource from its drift. */
+  locate(name: string, filter: Filter): number | undefined {
+    const named = [...this.#filters.keys()].filter(
+      ({ stack, address }) => name === address || name === qualifiedName(stack, address),
+    );
+    const filtered = named.find((each) => this.#filters.get(each)?.includes(filter));
+    return (filtered ?? named[0])?.id;
+  }
+
+  #itemAt(index: number): DocumentItem | undefined {
+    while (this.#items.length <= index) {
+      const { done, value } = this.#unread.next();
+      if (done) return undefined;
+      this.#items.push(value);
+    }
+    return this.#items[index];
+  }
+}
+
+export type DocumentQueries = Pick<PlanDocument, "batch" | "rows" | "search" | "locate">;
+
+/** The queries that the worker and a saved report both answer. */
+export const documentQueries = (document: () => PlanDocument): DocumentQueries => ({
+  batch: (from) => document().batch(from),
+  rows: (ids) => document().rows(ids),
+  search: (query) => document().search(query),
+  locate: (name, filter) => document().locate(name, filter),
+});
+
+function* itemsOf(stacks: readonly StackCards[]): Generator<DocumentItem> {
+  let rows = 0;
+  for (const stack of stacks) {
+    for (const { card, slots } of stack.parts()) {
+      yield { card };
+      for (const slot of slots) {
+        if (slot.loading !== "on-request") rows++;
+        const isPutOff = slot.loading === "routine" && rows > MAX_AUTOMATIC_ROWS;
+        yield { card, slot: isPutOff ? { ...slot, loading: "on-request" } : slot };
+      }
+    }
+  }
+}
+
+function resourcesAtRisk(plan: PlainPlan, { worst }: RiskView): DocumentOverview["atRisk"] {
+  if (worst === "none" || worst === "destruction") return emptyList();
+
+  const resources = risksOf(plan.resources).get(worst) ?? [];
+  const uses = countBy(resources.slice(0, MAX_LINKED_RESOURCES).map(({ objectName }) => objectName ?? ""));
+  return truncate(resources, MAX_LINKED_RESOURCES, (resource) => {
+    const { id, objectName } = resource;
+    return { id, name: objectName && uses.get(objectName) === 1 ? objectName : displayName(resource) };
+  });
+}

@@ -1,0 +1,41 @@
+// Assigns each row of a plan's document to the filters that show it.
+
+import { happensTo, hasAction, isPast } from "#package/model/actions.js";
+import { isLost } from "#package/model/impact.js";
+import type { PlainPlan, Resource } from "#package/model/report.js";
+import type { DriftSelection } from "#package/view/plan/drift.js";
+import { resourceHeading } from "#package/view/plan/heading.js";
+import { looksAvoidable } from "#package/view/plan/summary.js";
+import { actionTotals } from "#package/view/plan/totals.js";
+import type { Filter } from "./document-types.js";
+
+export function filtersByResource(
+  plan: PlainPlan,
+  drift: readonly DriftSelection[],
+): Map<Resource, Filter[]> {
+  // The filter counts what the summary does, and offers the avoidable updates only if that is nothing.
+  const avoidable = plan.resources.filter(looksAvoidable);
+  const destructive = avoidable.filter((resource) => isLost(resource) && !isPast(resource));
+  const offered = new Set(destructive.length > 0 ? destructive : avoidable);
+
+  const filters = new Map<Resource, Filter[]>();
+  for (const resource of plan.resources) filters.set(resource, filtersOf(resource, offered.has(resource)));
+  for (const output of plan.outputs.filter(hasAction)) filters.set(output, ["changes", "outputs"]);
+  for (const { listed, counted, causing } of drift) {
+    for (const resource of listed) filters.set(resource, ["changes", "drift"]);
+    for (const resource of [...causing, ...counted]) filters.set(resource, ["drift"]);
+  }
+  return filters;
+}
+
+function filtersOf(resource: Resource, isAvoidable: boolean): Filter[] {
+  const kinds = actionTotals([resource]).map(({ kind }) => kind);
+  if (kinds.length === 0) return [happensTo(resource).action];
+
+  const filters: Filter[] = ["changes", ...kinds];
+  const { dataLoss } = resourceHeading(resource);
+  if (dataLoss === "yes") filters.push("data-loss");
+  if (dataLoss === "possible") filters.push("possible-data-loss");
+  if (isAvoidable) filters.push("avoidable");
+  return filters;
+}

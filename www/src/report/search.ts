@@ -1,0 +1,67 @@
+// Searches the names, attributes and values of a plan's resources. A masked value has no text, so it never matches.
+
+import { unchangedValuesOf } from "#package/bridge/source.js";
+import type { ShownValue } from "#package/generated/types.js";
+import { hasAction } from "#package/model/actions.js";
+import type { PlainPlan, Resource } from "#package/model/report.js";
+import { rowsOf } from "#package/model/rows.js";
+import { qualifiedName } from "#package/model/stacks.js";
+import { displayPath } from "#package/view/values/json-format.js";
+import type { SearchMatches } from "./document-types.js";
+
+interface SearchedField {
+  path: string;
+  /** The path and its values, in lowercase. */
+  text: string;
+}
+
+export class PlanSearch {
+  readonly #fields = new Map<Resource, SearchedField[]>();
+
+  constructor(private readonly plan: PlainPlan) {}
+
+  /** A resource matches if it has every word of the query. */
+  find(resources: Iterable<Resource>, query: string): SearchMatches {
+    const words = query.toLowerCase().match(/\S+/g) ?? [];
+    const matches = new Map<number, string>();
+
+    for (const resource of resources) {
+      const { stack, address, previousAddress, constructPath, type } = resource;
+      const name = [qualifiedName(stack, address), previousAddress, constructPath, type]
+        .join(" ")
+        .toLowerCase();
+      const found = words
+        .filter((word) => !name.includes(word))
+        .map((word) => this.#fieldsOf(resource).find(({ text }) => text.includes(word)));
+      if (!found.includes(undefined)) matches.set(resource.id, found.at(-1)?.path ?? "");
+    }
+    return matches;
+  }
+
+  #fieldsOf(resource: Resource): SearchedField[] {
+    const fields = this.#fields.get(resource) ?? fieldsOf(resource, this.plan);
+    this.#fields.set(resource, fields);
+    return fields;
+  }
+}
+
+function fieldsOf(resource: Resource, plan: PlainPlan): SearchedField[] {
+  const changed = rowsOf(resource).map((row) => {
+    const context = row.context?.flatMap(({ values }) => values.map(({ text }) => text)) ?? [];
+    return field(row.label, [textOf(row.old), textOf(row.new), ...context]);
+  });
+
+  const values = [...resource.values, ...(hasAction(resource) ? unchangedValuesOf(plan, resource) : [])];
+  return [
+    ...changed,
+    field("", [resource.objectName ?? ""]),
+    ...values.map(({ path, value }) => field(path, [textOf(value)])),
+  ];
+}
+
+const field = (path: string, texts: readonly string[]): SearchedField => ({
+  path: displayPath(path),
+  text: [path, ...texts].join(" ").toLowerCase(),
+});
+
+const textOf = (value: ShownValue | null): string => value?.text ?? value?.redactedText ?? "";
