@@ -1,12 +1,18 @@
 //! Lists the attributes that a change leaves as they are. Only the live page shows them, so no report has them.
 
 use super::attribute_values::values_of_side;
+use crate::model::ResourceChange;
 use crate::plan::ReviewedPlan;
 use crate::report::ReviewedResource;
-use crate::schema::{AttributeValue, ValueType};
+use crate::schema::{AttributeValue, DiffRow, ValueType};
 use indexmap::IndexMap;
+use json_diff::diff::HIDDEN_MEMBERS;
 use json_diff::json;
 use json_diff::path::{Path, PathSyntax, Step};
+use std::collections::BTreeSet;
+
+/// The JSON that the readers of plan text write for a value that it omits.
+const FILLERS: [&str; 3] = ["\"(unchanged)\"", "\"...\"", "\"…\""];
 
 impl ReviewedPlan {
     /// The attributes that are equal on both sides and not null, in input order. A mask on either side applies.
@@ -21,11 +27,17 @@ impl ReviewedPlan {
         let [old_values, new_values] = [false, true].map(|is_new| values_of_side(change, &reviewed, is_new));
         let old_indexes: IndexMap<String, usize> =
             old_values.iter().enumerate().map(|(index, old)| (old.path.clone(), index)).collect();
+        let changed = ChangedPaths::new(change, &self.rows(id));
 
         let mut unchanged = Vec::new();
         for new in &new_values {
             let Some(old) = old_indexes.get(&new.path).map(|index| &old_values[*index]) else { continue };
-            if is_unchanged(&reviewed, old, new) {
+            let Ok(path) = Path::parse(&new.path, PathSyntax::Own) else { continue };
+
+            if !changed.overlap(&path)
+                && is_stated(change, &reviewed, &path, new)
+                && are_equal(&reviewed, &path, old, new)
+            {
                 unchanged.push(more_masked(old, new));
             }
         }
@@ -33,23 +45,77 @@ impl ReviewedPlan {
     }
 }
 
-fn is_unchanged(reviewed: &ReviewedResource, old: &AttributeValue, new: &AttributeValue) -> bool {
-    if new.value.r#type == ValueType::Unknown {
+/// The paths of a diff. Equal text does not rule out a change: an inserted element may resemble the one that it displaces.
+#[derive(Default)]
+struct ChangedPaths {
+    paths: BTreeSet<String>,
+    ancestors: BTreeSet<String>,
+}
+
+impl ChangedPaths {
+    fn new(change: &ResourceChange, rows: &[DiffRow]) -> ChangedPaths {
+        let mut changed = ChangedPaths::default();
+        for path in rows.iter().filter_map(|row| Path::parse(&row.path, PathSyntax::Own).ok()) {
+            changed.add(&path);
+        }
+        for (path, _) in &change.hidden_changes {
+            changed.add(path);
+        }
+        changed
+    }
+
+    fn add(&mut self, path: &Path) {
+        self.paths.insert(path.to_string());
+        for ancestor in prefixes(path) {
+            self.ancestors.insert(ancestor.to_string());
+        }
+    }
+
+    fn overlap(&self, path: &Path) -> bool {
+        self.ancestors.contains(&path.to_string())
+            || prefixes(path).any(|prefix| self.paths.contains(&prefix.to_string()))
+    }
+}
+
+/// From the root to the path itself.
+fn prefixes(path: &Path) -> impl Iterator<Item = Path> {
+    (0..=path.0.len()).map(|length| Path(path.0[..length].to_vec()))
+}
+
+/// Whether the input has the whole value, and its place. Plan text omits list elements, and the indexes of blocks.
+fn is_stated(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    path: &Path,
+    attribute: &AttributeValue,
+) -> bool {
+    if attribute.value.r#type == ValueType::Unknown {
         return false;
     }
+    if !reviewed.decision().plan_facts.is_printed {
+        return true;
+    }
+
+    let text = attribute.value.text.as_deref().unwrap_or_default();
+    let is_filler = FILLERS.iter().any(|filler| text.contains(filler))
+        || matches!(path.0.last(), Some(Step::Key(key)) if key == HIDDEN_MEMBERS);
+    let is_partial = change.inexact_paths.contains(path);
+    let lacks_index = prefixes(path).any(|list| reviewed.omits_indexes(&list));
+
+    !is_filler && !is_partial && !lacks_index
+}
+
+fn are_equal(reviewed: &ReviewedResource, path: &Path, old: &AttributeValue, new: &AttributeValue) -> bool {
     if let (Some(old), Some(new)) = (&old.value.text, &new.value.text) {
         return json::are_same(old.as_bytes(), new.as_bytes());
     }
 
-    // A masked value has no text to compare, and the input itself may have only a placeholder for it.
-    let Ok(path) = Path::parse(&new.path, PathSyntax::Own) else { return false };
-    !reviewed.differences().iter().any(|difference| may_overlap(&difference.path, &path))
-}
-
-/// Whether one path may contain the other. Indexes are ignored, because a list's elements may be paired in any order.
-fn may_overlap(a: &Path, b: &Path) -> bool {
-    let [a, b] = [a, b].map(|path| path.0.iter().filter(|step| matches!(step, Step::Key(_))));
-    a.zip(b).all(|(a, b)| a == b)
+    // A masked value is compared in its documents, because a rule may ignore its difference.
+    let documents = [&reviewed.documents.old, &reviewed.documents.new];
+    let [Some(old), Some(new)] = documents.map(|document| Some(document.raw(path.find(document)?))) else {
+        return false;
+    };
+    json::are_same(old.as_bytes(), new.as_bytes())
 }
 
 fn more_masked(old: &AttributeValue, new: &AttributeValue) -> AttributeValue {
