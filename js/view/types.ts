@@ -284,8 +284,6 @@ export interface ValueView {
 export interface DiffLine {
   op: "same" | "delete" | "insert" | "skip";
   spans: ValueSpan[];
-  /** The lines of a created or destroyed value that a skip stands for. */
-  hidden?: DiffLine[];
 }
 
 /** One changed attribute. */

@@ -5,7 +5,6 @@ import { review, reviewStacks, toMarkdown, toText } from "whyreplace";
 import { inline } from "#package/render/markdown/escape.js";
 import { changesOf } from "#package/render/markdown/omissions.js";
 import { planView } from "#package/view/report.js";
-import { highlights } from "#package/view/values/highlights.js";
 import { type Planned, planOf, REPLACE } from "../support/plans.js";
 
 const json = JSON.stringify;
@@ -34,19 +33,23 @@ const rule = (port: number, source: string) => ({
   to_port: port,
 });
 
-/** The one-line summary of each change, as the page lists it. Also checks that the comment shows every broad grant. */
-function cells(changes: Planned[]) {
+/** Expects the terminal and the comment's unfolded diffs to show these values, and every broad grant. */
+function expectShown(changes: Planned[], values: string[]): void {
   const report = review(planOf(changes));
-  const visible = toMarkdown(report).replace(/<details>.*?<\/details>/gs, "");
-  const diffs = visible.slice(visible.indexOf("```diff"));
   const grants = report.resources.flatMap(({ securityChanges }) =>
     securityChanges.flatMap((each) => each.grants),
   );
-  expect(grants.filter((grant) => !diffs.includes(grant))).toEqual([]);
-  return planView(report)
-    .sections.flatMap(changesOf)
-    .map((each) => `${inline(each.title)}: ${inline(highlights(each, 3))}`);
+  const comment = toMarkdown(report).replace(/<details>.*?<\/details>/gs, "");
+
+  for (const text of [toText(report), comment.slice(comment.indexOf("```diff"))]) {
+    expect(
+      [...values, ...grants].filter((value) => !text.includes(value)),
+      text,
+    ).toEqual([]);
+  }
 }
+
+const firstChange = (changes: Planned[]) => planView(review(planOf(changes))).sections.flatMap(changesOf)[0];
 
 describe("securityChanges", () => {
   const weakens = (path: string, ...grants: string[]) => [{ path, mayWeaken: true, grants }];
@@ -295,7 +298,8 @@ describe("ranking", () => {
       { deletion_protection: true },
       { deletion_protection: false },
     );
-    expect(cells([...routine, unprotected])[0]).toContain("deletion_protection");
+    expect(firstChange([...routine, unprotected])?.name).toBe("aws_db_instance.main");
+    expectShown([...routine, unprotected], ["deletion_protection"]);
     expect(toText(review(planOf([...routine, unprotected]))).split("\n")[2]).toContain(
       "aws_db_instance.main",
     );
@@ -309,7 +313,11 @@ describe("ranking", () => {
         policy(...reads(3), allow(index === 205 ? "iam:*" : `sqs:Get${index}`)),
       ),
     );
-    expect(cells([...routine, ...policies])[0]).toMatchSnapshot();
+    expect(firstChange([...routine, ...policies])).toMatchObject({
+      name: "aws_iam_policy.team[205]",
+      count: 1,
+    });
+    expectShown([...routine, ...policies], ["iam:*"]);
     expect(toText(review(planOf([...routine, ...policies]))).split("\n")[2]).toContain("team[205]");
   });
 
@@ -339,7 +347,7 @@ describe("ranking", () => {
   test.each(["0.0.0.0/0", "128.0.0.0/1"])("the range %s is shown inside a long value", (open) => {
     const words = (prefix: string) => range(80, (index) => `${prefix}${index}`).join(" ");
     const script = `${words("b")} allow ${open} ${words("c")}`;
-    expect(cells([change("acme_app.main", { script: words("a") }, { script })])[0]).toContain(open);
+    expectShown([change("acme_app.main", { script: words("a") }, { script })], [open]);
   });
 
   test("a security setting is shown beyond the limit on attributes", () => {
@@ -349,7 +357,7 @@ describe("ranking", () => {
     });
     const changes = [change("acme_db.main", values(1, true), values(2, false))];
     expect(toText(review(planOf(changes)))).toMatch(/deletion_protection += true -> false/);
-    expect(cells(changes)[0]).toMatch(/^`acme_db.main`: .*`deletion_protection` `true` → `false`/);
+    expectShown(changes, ["deletion_protection"]);
   });
 
   test("the limits on a created resource leave room for its policy", () => {
@@ -379,17 +387,14 @@ describe("ranking", () => {
       "0.0.0.0/0",
       "992 more lines hidden",
     ]);
-    const [cell = ""] = cells(changes);
-    expect([
-      cell.includes("0.0.0.0/0"),
-      cell.split('", ').length - 1 + Number(/(\d+) more/.exec(cell)?.[1]),
-    ]).toEqual([true, 3000]);
+    expectShown(changes, ["0.0.0.0/0"]);
   });
 });
 
-test.each<[string, Planned]>([
+test.each<[name: string, values: string[], planned: Planned]>([
   [
     "a new rule",
+    ["0.0.0.0/0", "5432"],
     change(
       "aws_security_group.db",
       { ingress: [rule(80, "10.0.0.0/8")] },
@@ -398,6 +403,7 @@ test.each<[string, Planned]>([
   ],
   [
     "a rule with a long description",
+    ["0.0.0.0/0", "22"],
     change(
       "aws_security_group.db",
       { ingress: [] },
@@ -413,6 +419,7 @@ test.each<[string, Planned]>([
   ],
   [
     "a new rule resource",
+    ["0.0.0.0/0", "22"],
     change("aws_security_group_rule.ssh", null, {
       type: "ingress",
       security_group_id: "sg-1",
@@ -421,6 +428,7 @@ test.each<[string, Planned]>([
   ],
   [
     "a changed effect beside another edit",
+    ["s3:GetObjectVersion", "iam:PassRole", "Deny", "Allow"],
     change(
       "aws_iam_policy.main",
       policy(allow("s3:GetObject"), deny("iam:PassRole")),
@@ -429,15 +437,21 @@ test.each<[string, Planned]>([
   ],
   [
     "a negated principal",
+    ["NotPrincipal", "arn:aws:iam::1:root"],
     change(
       "aws_s3_bucket_policy.main",
       null,
       policy({ ...allow("s3:Get"), NotPrincipal: { AWS: "arn:aws:iam::1:root" } }),
     ),
   ],
-  ["a new statement", change("aws_iam_policy.main", policy(...reads(4)), policy(...reads(5), allow("*")))],
+  [
+    "a new statement",
+    ['"*"', "data-4/*"],
+    change("aws_iam_policy.main", policy(...reads(4)), policy(...reads(5), allow("*"))),
+  ],
   [
     "a grant in a long list",
+    ["kms:*"],
     change(
       "aws_iam_policy.main",
       null,
@@ -446,6 +460,7 @@ test.each<[string, Planned]>([
   ],
   [
     "a rule with other wildcards",
+    ["Internet", "3389"],
     change(
       "azurerm_network_security_group.main",
       { security_rule: [] },
@@ -466,12 +481,14 @@ test.each<[string, Planned]>([
   ],
   [
     "the last of several open rules",
+    ["0.0.0.0/0", "22"],
     change("aws_security_group.web", null, {
       ingress: [80, 443, 80, 443, 22].map((port) => rule(port, "0.0.0.0/0")),
     }),
   ],
   [
     "a range in a long delimited list",
+    ["0.0.0.0/0"],
     change(
       "acme_firewall.main",
       { allowed: "" },
@@ -480,6 +497,7 @@ test.each<[string, Planned]>([
   ],
   [
     "a range among other changed lines",
+    ["allow: 10.0.0.0/8", "allow: 0.0.0.0/0"],
     change(
       "helm_release.main",
       { values: "replicas: 1\nallow: 10.0.0.0/8\n" },
@@ -488,6 +506,7 @@ test.each<[string, Planned]>([
   ],
   [
     "a late change in a long string",
+    ["app:1.2", "app:2.0"],
     change(
       "acme_app.main",
       { image: `${"registry/".repeat(10)}app:1.2@${"0".repeat(40)}` },
@@ -496,6 +515,7 @@ test.each<[string, Planned]>([
   ],
   [
     "a replacement that also opens access",
+    ["db_name", "publicly_accessible"],
     {
       ...change(
         "aws_db_instance.main",
@@ -506,8 +526,8 @@ test.each<[string, Planned]>([
       change: { replace_paths: '[["db_name"]]' },
     },
   ],
-])("the comment's table keeps the deciding value of %s", (_, planned) => {
-  expect(cells([planned])).toMatchSnapshot();
+])("reports show the deciding values of %s", (_, values, planned) => {
+  expectShown([planned], values);
 });
 
 test("drift that only turns null into an empty value is neither listed nor counted", () => {

@@ -131,9 +131,9 @@ function firstLines(all: DiffLine[], limit: number, grants: readonly string[]): 
   const shown = lines.slice(0, limit);
   let end = limit;
   const skipTo = (start: number) => {
-    const hidden = lines.slice(end, start);
-    const text = `(${pluralize(hidden.length, "more line")} hidden)`;
-    if (hidden.length > 0) shown.push({ op: "skip", spans: [{ text, changed: false }], hidden });
+    const hidden = start - end;
+    const text = `(${pluralize(hidden, "more line")} hidden)`;
+    if (hidden > 0) shown.push({ op: "skip", spans: [{ text, changed: false }] });
   };
   for (const index of granting.filter((index) => index >= limit).slice(0, limitOf("related", {}))) {
     const start = Math.max(end, index - GRANT_CONTEXT);
