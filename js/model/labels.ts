@@ -67,13 +67,17 @@ const CHANGE = { add: "Added", delete: "Removed", update: "Changed", move: "Chan
 export const lacksValues = (difference: LabelFields): boolean =>
   difference.class === "unknown" && difference.old === null && difference.new === null;
 
+/** Whether the input leaves out both values, or a part of one. */
+export function isOmitted(difference: LabelFields): boolean {
+  if (difference.class !== "unknown") return false;
+
+  const hasGap = [difference.old, difference.new].some((side) => side?.text?.includes(OMITTED_SENTINEL));
+  return lacksValues(difference) || hasGap;
+}
+
 export function labelOf(difference: LabelFields): string {
   const { kind, cause, reallyChanges, old, new: now } = difference;
-  if (
-    lacksValues(difference) ||
-    (difference.class === "unknown" && [old, now].some((side) => side?.text?.includes(OMITTED_SENTINEL)))
-  )
-    return "Omitted from the input";
+  if (isOmitted(difference)) return "Omitted from the input";
   if (isTypeMismatch(difference)) {
     const isReordered = reallyChanges === "unknown" && old?.type === now?.type;
     return isReordered ? "Type mismatch, order differs" : textFor(TYPE_MISMATCH, reallyChanges);

@@ -65,7 +65,8 @@ export class Session {
     const report = this.#decide({ ...this.#redactedSettings, reveal });
     try {
       const live = { report, withoutRules: () => this.#reportWithoutRules(), computed: [] };
-      return new Presenter(report, live, this.presenter).detail(selection);
+      // Some fields are read lazily, which fails once the report is disposed.
+      return structuredClone(new Presenter(report, live, this.presenter).detail(selection));
     } finally {
       report.dispose();
     }

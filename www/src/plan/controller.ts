@@ -115,8 +115,8 @@ export class PlanController implements ReactiveController {
   /** Opens a row and scrolls to it. Clears the filter and the search if they hide it. */
   async goTo(id: number): Promise<void> {
     const { version } = this;
-    if (!this.loader.document.entries.has(id)) await this.loader.finished;
-    await this.loader.request([id]);
+    if (!this.loader.document.entries.has(id)) await this.loader.finished();
+    if (version === this.version) await this.loader.request([id]);
     if (version !== this.version) return;
 
     if (!this.isVisible(id)) this.#clearFilters();
@@ -163,12 +163,17 @@ export class PlanController implements ReactiveController {
     { filterCounts }: PlanResult,
   ): Promise<void> {
     if (filter !== this.filter && Object.hasOwn(filterCounts, filter)) this.setFilter(filter as Filter);
-    if (resource) await this.goToAddress(resource);
+    if (!resource) return;
+
+    // Later batches would move the row out of view.
+    const { version } = this;
+    await this.loader.finished();
+    if (version === this.version) await this.goToAddress(resource);
   }
 
   async #showMatches(): Promise<void> {
     this.context.host.requestUpdate();
-    await this.loader.finished;
+    await this.loader.finished();
     this.context.announcer.announce(this.matchCaption);
 
     if (!this.isFiltered) return;

@@ -11,9 +11,8 @@ const REQUESTED_ROWS_PER_BATCH = 50;
 
 export class DocumentLoader {
   document = new LoadedDocument();
-  /** Resolves when all batches have arrived. */
-  finished: Promise<void> = Promise.resolve();
 
+  #filling: Promise<void> | undefined;
   #run = 0;
   readonly #requested = new Set<number>();
 
@@ -23,12 +22,21 @@ export class DocumentLoader {
   start(firstBatch: DocumentBatch): void {
     this.#requested.clear();
     this.document = new LoadedDocument();
-    this.finished = this.#fill(this.document, firstBatch);
+    this.#filling = this.#fill(this.document, firstBatch);
   }
 
   /** Replaces the document only when its successor is complete, so that the reader keeps their place. */
   reload(firstBatch: DocumentBatch): void {
-    this.finished = this.#fill(new LoadedDocument(), firstBatch);
+    this.#filling = this.#fill(new LoadedDocument(), firstBatch);
+  }
+
+  /** Resolves when all batches have arrived, also if the rules change meanwhile. */
+  async finished(): Promise<void> {
+    let awaited: Promise<void> | undefined;
+    while (awaited !== this.#filling) {
+      awaited = this.#filling;
+      await awaited;
+    }
   }
 
   /** Loads rows that their batch left out. */

@@ -26,13 +26,14 @@ export const headline = (summary: PlanSummary): string => `${summary.subject}: $
 export function planView(plan: PlanController, result: Result & { plan: PlanResult }, warnings: View): View {
   const overview = result.plan;
   const { entries, next } = plan.loader.document;
+  const isLong = Math.max(entries.size, overview.filterCounts.changes ?? 0) > MAX_EAGER_ROWS;
   const hasFilters = entries.size > 1 || plan.isFiltered;
 
   return html`${region("Summary", "plan-summary", summaryView(plan, overview, result.sincePrevious), "verdict")}
     ${warnings}
     ${showIf(hasFilters, filterBar(plan, overview))}
     <div id="list" class="plan" part="list" role="group" aria-label="Resources" aria-busy=${next !== null} data-region tabindex="-1"
-      ?data-filtered=${plan.isFiltered} ?data-long=${entries.size > MAX_EAGER_ROWS}>
+      ?data-filtered=${plan.isFiltered} ?data-long=${isLong}>
       ${keyed(plan.version, stacksView(plan, overview.stacks))}
       ${showIf(next !== null, html`<p class="note">Loading more changes…</p>`)}
     </div>`;

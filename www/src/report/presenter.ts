@@ -4,6 +4,7 @@ import type { Finding, PlainReport, Resource, UnlistedKey, UnlistedKind } from "
 import { conclusionOf } from "#package/compat/conclusion.js";
 import type { DiffRow } from "#package/generated/types.js";
 import { type Difference, differenceOf, differencesOf, isServerSet } from "#package/model/differences.js";
+import { isOmitted } from "#package/model/labels.js";
 import type { Report } from "#package/model/report.js";
 import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/model/resources.js";
 import { rowsByDifference, rowsOf } from "#package/model/rows.js";
@@ -192,7 +193,7 @@ export class Presenter {
         forcesReplace: forces.get(row.path) ?? row.forcesReplace,
         collapsed:
           change === null ? isServerSet(difference) : !diffRows(difference).some((each) => shown.has(each)),
-        isOrdinary: change !== null && !diffRows(difference).some(hasDiagnosis),
+        isOrdinary: change !== null && !diffRows(difference).some(needsLabel),
         effect: member ? undefined : opened.effects?.get(difference),
         ...diffFields(member ? [] : diffRows(difference)),
         detail: openRows.includes(row.path) ? this.#rowDetail(opened, row) : undefined,
@@ -238,6 +239,8 @@ export function unlistedKeys(
   }
   return keys;
 }
+
+const needsLabel = (row: DiffRow): boolean => hasDiagnosis(row) || isOmitted(row);
 
 const removedKeys = ({ resource, differences, change }: OpenEntry): Difference[] =>
   change ? [] : possiblyComputed(resource, differences).filter((each) => each.class !== "ignored");

@@ -27,7 +27,7 @@ export class PlanSearch {
 
     for (const resource of resources) {
       const { stack, address, previousAddress, constructPath, type } = resource;
-      const name = [qualifiedName(stack, address), previousAddress, constructPath, type]
+      const name = [qualifiedName(stack, address), address, previousAddress, constructPath, type]
         .join(" ")
         .toLowerCase();
       const found = words

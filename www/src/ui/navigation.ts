@@ -25,6 +25,9 @@ export class Navigation implements ReactiveController {
   hostUpdated(): void {
     if (this.#pathBeforeUpdate !== undefined && this.focused === null)
       void this.toRow(this.#pathBeforeUpdate, this.#resourceBeforeUpdate);
+
+    // A filter has hidden the row that has the focus.
+    if (this.focused?.closest("#list [hidden]")) focus(this.#all("#list")[0]);
   }
 
   get focused(): Element | null {
@@ -82,6 +85,8 @@ export class Navigation implements ReactiveController {
 
   stepResource(step: 1 | -1): void {
     const stops = this.#all(RESOURCES);
+    if (stops.length === 0) void this.to("#list");
+
     const rows = stops.map((stop) => stop.parentElement ?? stop);
     focus(stops[this.#nextIndex(rows, step)]);
   }
