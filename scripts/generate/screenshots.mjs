@@ -31,7 +31,8 @@ const STATES = {
     await page.locator(".choices").waitFor();
   },
   plan: (page) => example(page, "terraform"),
-  "three-sides": (page) => example(page, "databricks"),
+  "open-row": (page) => openFirstRow(page, "terraform"),
+  "three-sides": (page) => openFirstRow(page, "databricks"),
   invalid: (page) => untilError(page, { example: "invalid" }),
   refused: (page) => untilError(page, { plan: "not a plan" }),
   cascade: (page) => openPlan(page, "cascade.json"),
@@ -123,11 +124,17 @@ async function untilVerdict(page, action) {
   }));
   await action();
   const { format } = await next.evaluate(({ verdict }) => verdict);
-  await page.locator(format === "pair" ? ".pair .verdict" : ".plan .detail").waitFor();
+  await page.locator(format === "pair" ? ".pair .verdict" : "#list[aria-busy=false]").waitFor();
 }
 
 function set(page, properties) {
   return page.locator("why-replace").evaluate((element, all) => void Object.assign(element, all), properties);
+}
+
+async function openFirstRow(page, id) {
+  await example(page, id);
+  await page.locator(".resource > summary").first().click();
+  await page.locator(".resource .detail").waitFor();
 }
 
 function example(page, id) {

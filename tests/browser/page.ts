@@ -32,7 +32,7 @@ const FLAGS = [
   "--js-flags=--no-opt --no-maglev --liftoff-only --no-wasm-dynamic-tiering --no-wasm-tier-up",
 ];
 
-const VIEWPORT = { width: 1280, height: 900 };
+export const VIEWPORT = { width: 1280, height: 900 };
 const CLIPBOARD = ["clipboard-read", "clipboard-write"];
 
 /** The detail of the `why-replace-verdict` event. */
@@ -293,7 +293,7 @@ export class Shown {
       .locator("tbody.row > tr:first-child")
       .evaluateAll((rows) =>
         rows.map((row) =>
-          [".path", "td:nth-of-type(1)", "td:nth-of-type(2)", ".class"]
+          [".path", "td:nth-of-type(1)", "td:nth-of-type(2)", ".class, .disclosure"]
             .map((part) => row.querySelector<HTMLElement>(part)?.innerText.replace(/\s+/g, " ").trim())
             .join(" | "),
         ),
@@ -331,7 +331,7 @@ export class Shown {
 
   /** Looks into a row of two documents, unless it is open. */
   async open(path: string) {
-    const what = this.row(path).locator("button.class");
+    const what = this.row(path).locator("button.disclosure");
     if ((await what.getAttribute("aria-expanded")) !== "true") await what.click();
     await this.comparison(path).waitFor();
   }
@@ -373,7 +373,7 @@ interface Updating extends HTMLElement {
   updateComplete: Promise<boolean>;
 }
 
-const exactly = (text: string) => new RegExp(`^${text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")}$`);
+export const exactly = (text: string) => new RegExp(`^${text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")}$`);
 
 /** The color schemes. Motion is off, because contrast varies during a transition. */
 const LOOKS = {

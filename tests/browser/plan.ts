@@ -66,6 +66,20 @@ const CHANGES: readonly Change[] = [
   { address: "store_key.same", actions: ["no-op"], before: { name: "k" }, after: { name: "k" } },
 ];
 
+export const TOTALS = "Plan: 1 to create, 1 to update, 4 to replace, 1 to destroy.";
+
+/** The rows of the plan's document. The last is an output. The drift loads on request. */
+export const ROWS = [
+  "store_topic.orders",
+  "store_view.latest",
+  "store_key.gone",
+  "store_topic.events",
+  "store_topic.renamed",
+  "store_bucket.logs",
+  "store_key.fresh",
+  "address",
+];
+
 const EXPRESSIONS = {
   "store_view.latest": { topic: { references: ["store_topic.orders.id", "store_topic.orders"] } },
 };
@@ -151,6 +165,21 @@ export function alikePlan(count: number): string {
     configuration: { root_module: { resources } },
   });
 }
+
+/** Only the live page may show it. */
+export const UNCHANGED_VALUE = "kept-as-it-is";
+
+export const WITH_UNCHANGED_VALUE = JSON.stringify({
+  format_version: "1.2",
+  resource_changes: [
+    entry({
+      address: "store_disk.main",
+      actions: ["update"],
+      before: { size: 1, note: UNCHANGED_VALUE },
+      after: { size: 2, note: UNCHANGED_VALUE },
+    }),
+  ],
+});
 
 /** A Databricks plan. Each change has three sides, an action and sometimes a reason. */
 export function databricksPlan(): string {

@@ -17,8 +17,8 @@ const PATIENCE = 10_000;
 const OLD = '{"name": "orders", "partitions": "6", "cleanup_policy": "delete"}';
 const NEW = '{"name": "orders", "partitions": 6, "cleanup_policy": "DELETE"}';
 
-const DETAILED = ".detail .address code";
-const CHOSEN = "#list [aria-selected=true] .name";
+const OPENED = ".resource[open] .address";
+const FOCUSED = "summary:focus .address";
 
 /** The result for OLD and NEW, without the verdict's wording. */
 const PAIR_RESULT = {
@@ -66,21 +66,22 @@ const JOURNEYS = {
       paste(terraformPlan()),
       {
         ".plan-summary": /4 to replace/,
-        "#list": /^store_topic\.orders/,
+        ".resource .address": "store_topic.orders",
       },
     ],
     [
-      click("#list li", "store_topic.renamed"),
-      { [DETAILED]: "store_topic.renamed", ".detail tbody.row": /^name forces replacement "a" "b"/ },
+      click(".resource .address", "store_topic.renamed"),
+      { [OPENED]: "store_topic.renamed", ".detail tbody.row": /^name forces replacement "a" "b"/ },
     ],
   ],
   "a plan is read with the keyboard alone": [
-    [paste(terraformPlan()), { [DETAILED]: "store_topic.orders" }],
+    [paste(terraformPlan()), { ".resource .address": "store_topic.orders" }],
     [press("/"), { "#search:focus": "" }],
-    [press("Tab"), { "#list:focus": /./ }],
-    [press("ArrowDown"), { [CHOSEN]: "store_key.gone", [DETAILED]: "store_key.gone" }],
-    [press("ArrowUp"), { [CHOSEN]: "store_topic.orders", [DETAILED]: "store_topic.orders" }],
-    [press("Enter"), { ".detail :focus": /^-\/\+ store_topic\.orders replace/ }],
+    [press("ArrowDown"), { [FOCUSED]: "store_topic.orders" }],
+    [press("Tab"), { [FOCUSED]: "store_view.latest" }],
+    [press("p"), { [FOCUSED]: "store_topic.orders" }],
+    [press("Enter"), { [OPENED]: "store_topic.orders", ".values dl": 'name "orders"' }],
+    [press("j"), { "tr:focus .path": "partitions" }],
     [press("/"), { "#search:focus": "" }],
   ],
   "a link opens with the same verdict": [

@@ -6,11 +6,14 @@ import { describe, expect, test } from "vitest";
 import type { Plan, Resource } from "whyreplace";
 import { compare, init, review } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
-import { happensTo } from "#package/model/actions.js";
+import { unchangedValuesOf } from "#package/bridge/source.js";
+import { happensTo, hasAction } from "#package/model/actions.js";
 import { isListed } from "#package/view/plan/outline.js";
 import { planSummary } from "#package/view/plan/summary.js";
+import { displayPath } from "#package/view/values/json-format.js";
 import type { Inputs } from "../../www/src/engine/inputs.js";
 import { EXAMPLES } from "../../www/src/examples/examples.js";
+import { Inspector } from "../browser/inspector.js";
 import { Site } from "../browser/page.js";
 
 await init();
@@ -119,9 +122,10 @@ describe("a plan", () => {
     const report = review(plan, { rules });
     const withoutRules = review(plan);
     const resources = ({ resources, drift, outputs }: Plan) => [...resources, ...drift, ...outputs];
-    const all = resources(report);
+    const all = [...report.resources, ...report.drift, ...report.outputs.filter(hasAction)];
     await give({ ...NOTHING, plan, rules });
-    await shown.page.locator("#list li").first().waitFor();
+    const inspector = new Inspector(shown.page);
+    await inspector.loaded();
     expect(await shown.page.locator(".plan-summary").innerText()).toContain(planSummary(report).headline);
     const { totals } = planSummary(report);
     for (const { kind } of totals) {
@@ -129,7 +133,7 @@ describe("a plan", () => {
       const count = totals.reduce((sum, total) => sum + (total.kind === kind ? total.count : 0), 0);
       expect(await shown.page.locator(`.filter[data-filter=${kind}] b`).innerText()).toBe(String(count));
     }
-    const heading = shown.page.locator(".detail .address");
+
     for (const resource of all) {
       const section = (["drift", "outputs"] as const).find((name) =>
         report[name].some(({ id }) => id === resource.id),
@@ -137,20 +141,32 @@ describe("a plan", () => {
       const filter = section || (isListed(resource) ? "changes" : happensTo(resource).action);
       await shown.page.getByRole("searchbox").fill(resource.address);
       await shown.page.locator(`.filter[data-filter=${filter}] input`).check();
-      await expect
-        .poll(() => heading.getAttribute("data-id"), { message: resource.address })
-        .toBe(String(resource.id));
+
+      const row = shown.page.locator(`.resource[data-id="${resource.id}"]`);
+      const toggle = row.locator("> summary .action");
+      await toggle.or(shown.page.locator(`[data-member="${resource.id}"]`)).click();
+      await row.locator(".detail").waitFor();
       await expectShown(
         resource,
         resources(withoutRules).find(({ id }) => id === resource.id),
       );
+
+      // Unchanged values take the place of the count of their keys.
+      const values = [...resource.values, ...unchangedValuesOf(report, resource)];
       const unlisted = (["unchanged", "ignored", "unmanaged"] as const).flatMap((which) => {
         const { total } = report.keys(resource.id, which);
-        return total === 0 ? [] : [total];
+        return total === 0 || (which === "unchanged" && values.length > 0) ? [] : [total];
       });
       const counts = await shown.page.locator("[id^=unlisted-]").allInnerTexts();
       expect(counts.map((text) => Number.parseInt(text, 10))).toEqual(unlisted);
-      expect(await shown.page.locator(":not(.members *).values tr").count()).toBe(resource.values.length);
+
+      const paths = await row.locator(".values dt, .line-path").allTextContents();
+      expect(paths.map((path) => path.replace(/^[-+~] /, ""))).toEqual(
+        expect.arrayContaining(values.map(({ path }) => displayPath(path))),
+      );
+
+      await toggle.click();
+      await row.locator(".detail").waitFor({ state: "detached" });
     }
     report.dispose();
     withoutRules.dispose();

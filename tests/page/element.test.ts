@@ -7,8 +7,9 @@ import { build } from "vite";
 import { describe, expect, test } from "vitest";
 import type { Summary } from "whyreplace";
 import { type HostPage, Hosts, slotted } from "../browser/host.js";
+import { Inspector } from "../browser/inspector.js";
 import { actionsIn, editorText, violations } from "../browser/page.js";
-import { terraformPlan } from "../browser/plan.js";
+import { TOTALS, terraformPlan } from "../browser/plan.js";
 
 const hosts = await Hosts.open();
 
@@ -27,6 +28,35 @@ const HEADLINE = "Spurious replacement";
 const CHANGED = "Update or replacement";
 const SPURIOUS = slotted(TOPIC, 'type="topic"');
 const REAL = slotted({ ...TOPIC, new: { partitions: 6, policy: "compact" } }, 'type="topic"');
+
+test.each([
+  ["an editor", SPURIOUS, "#new-field"],
+  ["the search box", slotted({ plan: terraformPlan() }), "#search"],
+])("typing in %s triggers no shortcut of the host", { tags: "feature" }, async (_name, body, selector) => {
+  const script = `window.keys = [];
+    for (const type of ["keydown", "keypress", "keyup"]) addEventListener(type, ({ key }) => keys.push(key));`;
+  const { page } = await hosts.show({ body, script });
+  const hostKeys = () => page.evaluate(() => Reflect.get(window, "keys"));
+  const field = page.locator(selector);
+
+  await field.pressSequentially("10.0.0.0/16");
+  expect(await (selector === "#search" ? field.inputValue() : editorText(field))).toContain("10.0.0.0/16");
+  expect(await hostKeys()).toEqual([]);
+
+  await page.keyboard.press("Control+k");
+  expect(await hostKeys()).toContain("k");
+});
+
+test("going to a row leaves the host's URL alone", async () => {
+  const { page } = await hosts.show({ body: slotted({ plan: terraformPlan() }) });
+  const inspector = new Inspector(page);
+  const url = page.url();
+
+  const row = await inspector.open("store_view.latest");
+  await row.locator(".root-cause button").click();
+  await expect.poll(inspector.focusedAddresses).toEqual(["store_topic.orders"]);
+  expect([page.url(), await page.locator("#list a").count()]).toEqual([url, 0]);
+});
 
 describe("inputs", () => {
   test("documents in slots, settings in attributes", { tags: "feature" }, () =>
@@ -64,7 +94,7 @@ describe("inputs", () => {
       { old: '{"a": "1", "b": 2}', new: '{"a": 1}', oldIs: "guess" },
       "1 type mismatch can cause a spurious update or replacement",
     ],
-    ["a plan", { plan: terraformPlan() }, "Plan: 1 to create, 1 to update, 4 to replace, 1 to destroy"],
+    ["a plan", { plan: terraformPlan() }, TOTALS],
   ])("properties: %s", (_, set, title) =>
     within({ body: "<why-replace></why-replace>" }, async (host) => {
       await host.set(set);
@@ -459,7 +489,7 @@ describe("the manifest", () => {
   test("lists the actual parts and CSS properties", { tags: "feature" }, () =>
     within({ body: slotted({ plan: terraformPlan() }) }, async (host) => {
       await host.title().waitFor();
-      await host.element().locator("[role=option]").first().click();
+      await new Inspector(host.page).open();
       await host.element().locator("tbody.row").first().waitFor();
       const parts = await host
         .element()

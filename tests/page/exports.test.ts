@@ -5,8 +5,9 @@ import { readFileSync } from "node:fs";
 
 import { beforeEach, describe, expect, test } from "vitest";
 import { init, review, toMarkdown } from "whyreplace";
+import { Inspector } from "../browser/inspector.js";
 import { Site, violations } from "../browser/page.js";
-import { databricksPlan, terraformPlan } from "../browser/plan.js";
+import { databricksPlan, terraformPlan, UNCHANGED_VALUE, WITH_UNCHANGED_VALUE } from "../browser/plan.js";
 
 await init();
 const site = await Site.open();
@@ -37,7 +38,7 @@ async function openPlan(plan = terraformPlan()) {
   await shown.page.evaluate((plan) => {
     Object.assign(document.querySelector("why-replace") ?? {}, { plan, rules: "{}" });
   }, plan);
-  await shown.page.locator(".detail .address").waitFor();
+  await new Inspector(shown.page).loaded();
 }
 
 /** These use the prototype's getter, because some tests replace `navigator.clipboard`. */
@@ -149,7 +150,9 @@ describe("rules", () => {
     expect(JSON.parse(rules)).toMatchObject({ store_topic: { partitions: ["immutable", "integer"] } });
     await close();
     await shown.field("rules").fill(rules);
-    await expect.poll(() => shown.page.locator("#list [data-badge^=equivalent]").count()).toBe(2);
+    await expect
+      .poll(new Inspector(shown.page).equivalentAddresses)
+      .toEqual(["store_topic.orders", "store_view.latest", "store_topic.events"]);
   });
 
   test("reflect accepted suggestions", async () => {
@@ -185,10 +188,20 @@ describe("a long export", () => {
   });
 });
 
+test("unchanged values are not exported", async () => {
+  await openPlan(WITH_UNCHANGED_VALUE);
+  const row = await new Inspector(shown.page).open();
+  expect(await row.innerText()).toContain(UNCHANGED_VALUE);
+
+  for (const name of TABS) {
+    await openTab(name);
+    expect(await copy(), name).not.toContain(UNCHANGED_VALUE);
+  }
+});
+
 test("revealed secrets are not exported", { tags: "feature" }, async () => {
   await openPlan();
-  await shown.page.locator("#list li", { hasText: "store_bucket.logs" }).click();
-  await expect.poll(() => shown.page.locator(".detail .address code").innerText()).toBe("store_bucket.logs");
+  await new Inspector(shown.page).open("store_bucket.logs");
   await shown.row("password").getByRole("button", { name: "Show" }).first().click();
   await expect.poll(() => shown.page.locator(".detail").innerText()).toMatch(/correct horse/);
   for (const name of TABS) {

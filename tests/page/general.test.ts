@@ -632,11 +632,11 @@ test("single letters can be switched off", { tags: "feature" }, async () => {
   await shown.page.keyboard.press("?");
   await shown.page.getByRole("checkbox", { name: /single-key/ }).uncheck();
   await shown.page.keyboard.press("Escape");
+
+  const verdict = shown.page.locator(".verdict");
+  await verdict.focus();
   await shown.page.keyboard.press("j");
-  const active = await shown.page.evaluate(
-    () => document.querySelector("why-replace")?.shadowRoot?.activeElement?.tagName,
-  );
-  expect(active).not.toBe("TR");
+  expect(await verdict.evaluate((element) => element.matches(":focus"))).toBe(true);
 });
 
 test("properties set before the element is upgraded apply", async () => {

@@ -4,7 +4,9 @@ import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
+import { Inspector } from "../browser/inspector.js";
 import { onDisk, Site } from "../browser/page.js";
+import { terraformPlan as samplePlan, UNCHANGED_VALUE, WITH_UNCHANGED_VALUE } from "../browser/plan.js";
 import { PLANS, pair, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
 import { runCli, runCliIn, runCliWith, terraformPlan } from "../support/run-cli.js";
 
@@ -49,11 +51,39 @@ test("the HTML report shows markup as text, and makes no request", async () => {
   const requests: string[] = [];
   page.on("request", (request) => requests.push(request.url()));
   await page.goto(url);
-  expect(await page.locator(".detail").innerText()).toContain(MARKUP);
+  expect(await (await new Inspector(page).open()).innerText()).toContain(MARKUP);
   expect(await page.title()).toBe(MARKUP);
   expect(await page.locator("body > header").innerText()).toContain("Gate failed (--fail-on");
   await shown.openExport("markdown");
   expect(requests).toEqual([url]);
+});
+
+test("a fragment opens a row of the HTML report, and each row links to itself", async () => {
+  const address = 'store_key.gone["50% a/b"]';
+  const plan = samplePlan(300).replaceAll('"store_key.gone"', JSON.stringify(address));
+  const url = pathToFileURL(onDisk("report.html", runCli(JSON.parse(plan), "--html").stdout)).href;
+  const { page } = await site.tab();
+  const inspector = new Inspector(page);
+
+  await page.goto(`${url}#store_item.n250`);
+  await expect.poll(inspector.openAddresses).toEqual(["store_item.n250"]);
+  expect(await inspector.isInView("store_item.n250")).toBe(true);
+
+  const fragment = `#${encodeURIComponent(address)}`;
+  await page.goto(url + fragment);
+  await expect.poll(inspector.focusedAddresses).toEqual([address]);
+  expect(await inspector.isInView(address)).toBe(true);
+  expect(await inspector.resource(address).getByRole("link").getAttribute("href")).toBe(fragment);
+
+  await page.goto(`${url}#100%`);
+  await expect.poll(() => inspector.texts(".toast")).toEqual(["The plan has no change at that address."]);
+});
+
+test("the HTML report has no unchanged values", () => {
+  const { stdout } = runCli(JSON.parse(WITH_UNCHANGED_VALUE), "--html");
+  expect(["store_disk.main", UNCHANGED_VALUE].filter((text) => stdout.includes(text))).toEqual([
+    "store_disk.main",
+  ]);
 });
 
 test("the page opens a pasted or compressed report, and a plan after it", async () => {

@@ -6,6 +6,7 @@ import { gzipSync } from "node:zlib";
 import { beforeEach, describe, expect, test } from "vitest";
 import { readSource } from "../../www/src/engine/source.js";
 import { EXAMPLES } from "../../www/src/examples/examples.js";
+import { Inspector } from "../browser/inspector.js";
 import { Site, violations } from "../browser/page.js";
 import { alikePlan, terraformPlan } from "../browser/plan.js";
 
@@ -19,7 +20,9 @@ const example = (name: string) => readFileSync(`www/src/examples/inputs/${name}`
 const PLAN_TEXT = example("terraform-plan.txt");
 
 const format = () => page.locator(".format").getAttribute("data-format");
-const actions = () => shown.attributes("#list li", "data-action");
+const inspector = new Inspector(page);
+/** The actions of the resources that depend on no other. */
+const actions = () => shown.attributes(".resource:not(:has([data-dependent]))", "data-action");
 const alerts = () => shown.attributes(".alert", "data-kind");
 const notes = () => shown.attributes(".notes li", "data-code");
 const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, "utf16le");
@@ -46,11 +49,13 @@ describe("pasted text", () => {
     await shown.paste(PLAN_TEXT);
     await expect.poll(actions).toEqual(["replace", "update"]);
     expect([await format(), await notes()]).toEqual(["terraform-text", ["plan-text"]]);
+    await inspector.open();
     await shown.row("storage_encrypted").locator(".flag").waitFor();
   });
 
   test("a fragment is explained and marked as incomplete", async () => {
     await shown.paste('~ port = "5432" -> 5432 # forces replacement');
+    await inspector.open();
     await shown.row("port").waitFor();
     expect(await alerts()).not.toContain("incomplete");
     expect(await shown.page.locator('[data-code="plan-fragment"]').getAttribute("data-severity")).toBe(
@@ -88,10 +93,8 @@ describe("pasted text", () => {
     site.requests.length = 0;
     await pasteBoth(example("template-old.yaml"), example("template-new.yaml"));
     await expect.poll(actions).toEqual(["replace"]);
-    expect([await format(), await alerts()]).toEqual([
-      "cloudformation-templates",
-      ["data-loss", "prediction"],
-    ]);
+    expect([await format(), await alerts()]).toEqual(["cloudformation-templates", ["prediction"]]);
+    expect(await shown.attributes(".plan-summary h2", "data-risk")).toEqual(["data-loss"]);
     expect(await shown.attributes(".filter", "data-filter")).toContain("data-loss");
     expect(site.requests).toEqual([]);
   });
@@ -113,7 +116,8 @@ describe("files", () => {
     await page.getByText("Waiting for New.").waitFor();
     await openFiles({ "terraform.tfstate": state(2, "battery staple") });
     expect(await format()).toBe("terraform-state");
-    await expect.poll(() => shown.rows()).toContain("size | 1 | 2 | Changed");
+    await inspector.open();
+    expect(await shown.rows()).toContain("size | 1 | 2 | Details");
     expect(await page.locator(".plan").innerHTML()).not.toMatch(/horse|staple/);
   });
 
@@ -124,10 +128,7 @@ describe("files", () => {
       "test.json.gz": gzipSync(alikePlan(0)),
     });
     await expect.poll(actions).toHaveLength(4);
-    const headings = await shown.attributes("#list ul", "aria-label");
-    expect(new Set(headings.map((heading) => heading?.split(":")[0]))).toEqual(
-      new Set(["dev", "prod", "test"]),
-    );
+    expect(await inspector.texts(".stack-heading code")).toEqual(["prod", "dev", "test"]);
     await button("Share").click();
     await page.locator("#share input[readonly]").waitFor();
     expect(await shown.attributes("#share [type=radio]", "aria-describedby")).toEqual([
@@ -140,7 +141,7 @@ describe("files", () => {
   test("an unreadable file among several is named", async () => {
     await openFiles({ "dev.json": alikePlan(0), "broken.json": "{", "test.json": alikePlan(0) });
     expect(await page.locator("[data-severity=error], .problem").first().innerText()).toContain("broken");
-    expect(await alerts()).not.toContain("stateless");
+    expect(await page.locator(".plan-summary").innerText()).not.toContain("No known");
   });
 
   test("two plans of one stack are before and after, unless the user chooses stacks", async () => {
@@ -152,7 +153,7 @@ describe("files", () => {
 
   test("two unrelated plans are separate stacks, so that the first one's data loss is shown", async () => {
     await shown.after(() => openFiles({ "prod.txt": PLAN_TEXT, "network.json": alikePlan(0) }));
-    expect(await page.locator(".alert[data-kind=data-loss]").innerText()).toMatch(
+    expect(await page.locator("h2[data-risk=data-loss]").innerText()).toMatch(
       /prod.*aws_db_instance\.orders/,
     );
     expect(await alerts()).not.toContain("obstacle");
@@ -207,18 +208,21 @@ describe("slow work", () => {
       };
     }, method);
 
-  test.each(["classify", "read", "analyze", "select"])(
+  test.each(["classify", "read", "analyze", "batch", "select"])(
     "in %s shows progress, and can be canceled and retried",
     async (method) => {
       await shown.compare("1", "2");
       await stall(method);
-      await openFiles({ "plan.json": terraformPlan() }, "#old-file");
+      await openFiles({ "plan.json": terraformPlan(30) }, "#old-file");
+      if (method === "select") await page.locator(".resource > summary").first().click();
       await page.waitForFunction(() => String(Worker.prototype.postMessage).includes("[native code]"));
       await page.getByRole("progressbar").waitFor();
       await button("Cancel").click();
       await page.getByRole("progressbar").waitFor({ state: "detached" });
       await shown.after(() => page.keyboard.press("Enter"));
-      await page.locator(".verdict").waitFor();
+      await page
+        .locator(method === "select" ? ".resource .detail" : ".verdict, #list[aria-busy=false]")
+        .waitFor();
       expect(await page.locator(".failure, .staleness").count()).toBe(0);
     },
   );
@@ -228,7 +232,7 @@ test("at 390 px, the toolbar takes one line and no plan example overflows", asyn
   await page.setViewportSize({ width: 390, height: 664 });
   for (const { id } of EXAMPLES.filter(({ group }) => group === "Plans")) {
     await shown.after(() => shown.example(id));
-    await page.locator(".detail .address").waitFor();
+    await inspector.openAll();
     await page.locator("details").evaluateAll((all: HTMLDetailsElement[]) => {
       for (const details of all) details.open = true;
     });

@@ -3,6 +3,7 @@
 
 import { beforeEach, expect, test } from "vitest";
 import { init, review } from "whyreplace";
+import { Inspector } from "../browser/inspector.js";
 import { Site } from "../browser/page.js";
 import { terraformPlan } from "../browser/plan.js";
 
@@ -13,10 +14,7 @@ beforeEach(() => site.page());
 
 const status = () => shown.page.locator("#status").innerText();
 const title = () => shown.page.locator(".plan-summary").innerText();
-const choose = async (address: string) => {
-  await shown.page.locator("#list li", { hasText: address }).first().click();
-  await expect.poll(() => shown.page.locator(".detail .address").innerText()).toContain(address);
-};
+const inspector = new Inspector(shown.page);
 
 async function set(properties: object) {
   await shown.page.evaluate((properties) => {
@@ -26,7 +24,7 @@ async function set(properties: object) {
 
 async function openPlan(rules = "{}") {
   await set({ plan: terraformPlan(), rules });
-  await shown.page.locator("#list li").first().waitFor();
+  await shown.page.locator(".resource:visible").first().waitFor();
 }
 
 test("a saved plan is unaffected by the previous comparison", async () => {
@@ -48,8 +46,9 @@ test("a saved result ignores shortcuts that need the documents", async () => {
   );
   await set({ report: JSON.parse(JSON.stringify(report)) });
   report.dispose();
-  await shown.page.locator(".detail .address").waitFor();
+  await inspector.loaded();
   await shown.page.keyboard.press("j");
+  await shown.page.locator("tr:focus").waitFor();
   for (const [key, says] of [
     ["o", "Not available in a saved report."],
     ["x", "Rules cannot be changed here."],
@@ -64,7 +63,7 @@ test("a saved result ignores shortcuts that need the documents", async () => {
 
 test("undo restores a removed rule only in its original place", async () => {
   await openPlan('{"store_topic": {"partitions": "integer"}}');
-  await choose("store_topic.events");
+  await inspector.open("store_topic.events");
   const row = shown.row("partitions").locator("tr").first();
   await row.focus();
   await shown.page.keyboard.press("x");
@@ -131,13 +130,13 @@ test("rule files that finish loading too late are ignored", async () => {
 test("a list that becomes empty keeps the focus", async () => {
   const updated = { address: "a.b", type: "a", action: "update", old: { n: 1 }, new: { n: 2 } };
   await set({ plan: JSON.stringify([updated]), rules: "{}" });
-  await shown.page.locator("#list li").first().waitFor();
+  await shown.page.locator(".resource:visible").first().waitFor();
   await shown.page.locator("#list").focus();
   await shown.page.keyboard.press("r");
-  await expect.poll(() => shown.page.locator("#list li").count()).toBe(0);
+  await expect.poll(() => shown.page.locator(".resource:visible").count()).toBe(0);
   expect(
     await shown.page.evaluate(() => document.querySelector("why-replace")?.shadowRoot?.activeElement?.id),
   ).toBe("list");
   await shown.page.keyboard.press("r");
-  await expect.poll(() => shown.page.locator("#list li").count()).toBeGreaterThan(0);
+  await expect.poll(() => shown.page.locator(".resource:visible").count()).toBeGreaterThan(0);
 });

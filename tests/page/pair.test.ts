@@ -275,12 +275,12 @@ describe("pasting a pair shows every differing key without a click", () => {
 
   test.each<[name: string, action: string, labels: Record<string, string>]>([
     [
-      "1rds",
+      "rds-type-mismatches",
       "update",
       { port: LOSSLESS, multi_az: LOSSLESS, allocated_storage: LOSSLESS, engine_version: LOSSY },
     ],
     [
-      "2azure",
+      "azure-equivalent-values",
       "update",
       {
         id: "Removed",
@@ -291,9 +291,9 @@ describe("pasting a pair shows every differing key without a click", () => {
         subnet_id: "Likely equivalent",
       },
     ],
-    ["3float", "no-op", { num_workers: NOTATION, "autoscale.min": NOTATION }],
+    ["float-notation", "no-op", { num_workers: NOTATION, "autoscale.min": NOTATION }],
     [
-      "4removed",
+      "removed-keys",
       "update",
       {
         id: "Removed",
@@ -304,7 +304,7 @@ describe("pasting a pair shows every differing key without a click", () => {
       },
     ],
     [
-      "5mix",
+      "lossy-and-lossless-types",
       "update",
       {
         account: CHANGED,

@@ -75,7 +75,7 @@ describe("a paste into a field with the untouched example", () => {
   test("is detected as a plan, and leaves no old input", async () => {
     await clickInto("new");
     await shown.paste(terraformPlan());
-    await shown.page.locator("#list li").first().waitFor();
+    await shown.page.locator(".resource").first().waitFor();
     await shown.page.getByRole("button", { name: "Old and new" }).click();
     expect(await texts()).toEqual(["", ""]);
   });

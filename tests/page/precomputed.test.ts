@@ -4,11 +4,13 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { compare, resourceTypes } from "whyreplace";
+import { compare, resourceTypes, review } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 import { isCustomType } from "../../www/src/engine/needs-facts.js";
 import { Hosts, slotted } from "../browser/host.js";
+import { Inspector } from "../browser/inspector.js";
 import { editorText, Site, type VerdictEvent } from "../browser/page.js";
+import { terraformPlan } from "../browser/plan.js";
 
 const site = await Site.open();
 const hosts = await Hosts.open();
@@ -72,7 +74,7 @@ describe("the page, before the module has loaded,", () => {
     await shown.field("old").click();
     await shown.paste(/\/\/ plan\n(.*?)```/s.exec(readFileSync("docs/renames.md", "utf8"))?.[1] ?? "");
     release();
-    await page.locator("#list li").first().waitFor();
+    await page.locator(".resource").first().waitFor();
   });
 
   test("keeps typed text, and marks the example's verdict as stale", async () => {
@@ -130,6 +132,26 @@ describe("a playground", () => {
     await Promise.all([page.waitForEvent("worker"), page.locator("#new-field").focus()]);
     await waitForWorker(page);
     expect(await actions()).toEqual(["replace"]);
+  });
+
+  test("opens and searches a plan before the module has loaded, and then adds unchanged values", async () => {
+    const plan = terraformPlan(60);
+    const { page } = await show({ plan, precomputed: JSON.stringify(review(plan)) });
+    const inspector = new Inspector(page);
+    await inspector.loaded();
+    expect(page.workers()).toEqual([]);
+
+    const release = await holdModule(page);
+    await inspector.search("topic.events");
+    await expect.poll(inspector.addresses).toEqual(["store_topic.events"]);
+    const row = await inspector.open();
+    await row.locator("button.disclosure").click();
+    expect(await inspector.texts(".values dt")).toEqual([]);
+
+    release();
+    await row.locator(".choices").waitFor();
+    await expect.poll(() => inspector.texts(".values dt")).toEqual(["id", "name"]);
+    expect(await inspector.addresses()).toEqual(["store_topic.events"]);
   });
 
   test("analyzes input that a script changes", async () => {

@@ -66,7 +66,7 @@ test("for a plan, only rules for its types are loaded, and the others are counte
   await shown.page.evaluate((plan) => {
     Object.assign(document.querySelector("why-replace") ?? {}, { plan });
   }, terraformPlan());
-  await shown.page.locator("#list li").first().waitFor();
+  await shown.page.locator(".resource").first().waitFor();
   const [said] = await load(
     ruleSet("all.json", { store_topic: { name: "immutable" }, other: { a: "set" }, "*": { b: "set" } }),
   );

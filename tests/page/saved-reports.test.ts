@@ -4,8 +4,9 @@
 import { afterEach, describe, expect, test } from "vitest";
 import type { PlainReport } from "whyreplace";
 import * as whyreplace from "whyreplace";
+import { Inspector } from "../browser/inspector.js";
 import { Site, violations } from "../browser/page.js";
-import { terraformPlan } from "../browser/plan.js";
+import { ROWS, terraformPlan } from "../browser/plan.js";
 
 const site = await Site.open();
 const shown = await site.tab();
@@ -44,7 +45,7 @@ async function set(report: unknown) {
 async function show(report: unknown) {
   await strict();
   await set(report);
-  await shown.page.locator(".verdict").first().waitFor();
+  await shown.page.locator("[part=verdict]").first().waitFor();
 }
 
 const texts = (selector: string) => shown.page.locator(selector).allInnerTexts();
@@ -110,14 +111,15 @@ describe("a pair", () => {
 });
 
 describe("a plan", () => {
-  test("has its list, and each of its resources", { tags: "feature" }, async () => {
+  test("has rows that can be searched and opened", { tags: "feature" }, async () => {
     await show(plain(whyreplace.review(terraformPlan())));
-    await shown.page.locator(".detail .address").waitFor();
-    const options = await texts("[role=option]");
-    expect(options.length).toBeGreaterThan(4);
-    await expect.poll(() => texts("#list .cause code")).toContain("partitions");
-    await shown.page.locator("[role=option]", { hasText: "store_bucket.logs" }).click();
-    await expect.poll(() => texts(".detail .address code")).toEqual(["store_bucket.logs"]);
+    const inspector = new Inspector(shown.page);
+    await expect.poll(inspector.addresses).toEqual(ROWS);
+    expect(await texts(".line-path")).toContain("~ partitions");
+
+    await inspector.search("days 30");
+    await expect.poll(inspector.addresses).toEqual(["store_bucket.logs"]);
+    await inspector.open("store_bucket.logs");
     expect(await shown.page.locator("select").count()).toBe(0);
     expect(await violations(shown)).toEqual([]);
   });
@@ -224,7 +226,7 @@ test("a report gives way to documents, and back", async () => {
     const event = new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true });
     document.body.dispatchEvent(event);
   }, terraformPlan());
-  await shown.page.locator("[role=option]").first().waitFor();
+  await shown.page.locator(".resource").first().waitFor();
   expect(await texts(".source strong")).toEqual(["Pasted text"]);
   workers.length = 0;
 });

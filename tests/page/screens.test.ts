@@ -138,9 +138,9 @@ test("list elements are matched by key", async () => {
 });
 
 describe("a plan", () => {
-  test("has an alert for data loss, and a graph that fits", async () => {
+  test("has data loss as its title, and a graph that fits", async () => {
     await shown.after(() => shown.set({ plan: readFileSync("examples/cascade.json", "utf8") }));
-    expect((await texts(".alert"))[0]).toMatch(/^Data loss in 1 resource/);
+    expect(await shown.attributes(".plan-summary h2", "data-risk")).toEqual(["data-loss"]);
     await page.locator(".graph svg").waitFor();
     for (const width of [1440, 1100, 950, 390]) {
       await page.setViewportSize({ width, height: 900 });
@@ -154,7 +154,9 @@ describe("a plan", () => {
     const plan = gunzipSync(readFileSync("tests/corpus/moves/inserted.json.gz")).toString();
     await shown.after(() => shown.set({ plan }));
     await page.locator(".shift").first().waitFor();
-    expect((await texts(".members"))[0]).toMatch(/New element: \+.*Same values, new index \[\d\] → \[\d\]/i);
+    expect((await texts(".plan-card"))[0]).toMatch(
+      /New element.* \+.*Existing elements at a new index \[\d\] → \[\d\]/i,
+    );
   });
 });
 
@@ -191,6 +193,5 @@ test("a deferred policy document shows its known statements", async () => {
   await shown.after(() =>
     shown.set({ plan: json({ format_version: "1.2", resource_changes: [document, role] }) }),
   );
-  await page.locator(".filter[data-filter=read] input").check();
-  await expect.poll(() => page.locator(".detail").innerText()).toContain("sts:TagSession");
+  await expect.poll(() => page.locator("[data-kind=reads]").innerText()).toContain("sts:TagSession");
 });

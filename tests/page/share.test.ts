@@ -3,8 +3,9 @@
 
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { beforeEach, describe, expect, test } from "vitest";
+import { Inspector } from "../browser/inspector.js";
 import { Shown, Site, violations } from "../browser/page.js";
-import { terraformPlan } from "../browser/plan.js";
+import { alikePlan, terraformPlan, UNCHANGED_VALUE, WITH_UNCHANGED_VALUE } from "../browser/plan.js";
 import { PLANS, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
 
 const site = await Site.open();
@@ -61,7 +62,7 @@ const openPlan = async (plan: string, rules = "{}") => {
   await shown.page.evaluate((given) => {
     Object.assign(document.querySelector("why-replace") ?? {}, given);
   }, given);
-  await shown.page.locator(".detail .address").waitFor();
+  await shown.page.locator("#list").waitFor();
 };
 
 /** Letters that look random, and are the same each time. */
@@ -136,22 +137,49 @@ describe("a link opens its content", () => {
     expect(told.verdict.action).toBe("update");
   });
 
-  test("a plan keeps its list and selected resource", async () => {
+  test("a plan keeps its filter and open row", async () => {
     await openPlan(terraformPlan());
     await shown.page.getByRole("radio", { name: "Replace" }).check();
-    await shown.page.locator("[role=option]", { hasText: "store_topic.renamed" }).click();
-    await expect
-      .poll(() => shown.page.locator(".detail .address code").innerText())
-      .toBe("store_topic.renamed");
+    await new Inspector(shown.page).open("store_topic.renamed");
     for (const mode of MODES) {
       const other = await opened(await share(mode));
-      await expect
-        .poll(() => other.page.locator(".detail .address code").innerText())
-        .toBe("store_topic.renamed");
+      await expect.poll(new Inspector(other.page).openAddresses).toEqual(["store_topic.renamed"]);
       expect(await other.page.getByRole("radio", { name: "Replace" }).isChecked()).toBe(true);
       await other.page.close();
       await shown.page.keyboard.press("Escape");
     }
+  });
+
+  test("a row links to itself, although another was opened later", async () => {
+    const inspector = new Inspector(shown.page);
+    await openPlan(terraformPlan());
+    await shown.page.locator("[data-kind=drift] .unloaded button").click();
+    const drift = await inspector.open("store_key.same");
+    await inspector.open("store_key.gone");
+    await drift.getByRole("button", { name: "Link to this resource" }).click();
+
+    const other = await opened(await field().inputValue());
+    await expect.poll(() => new Inspector(other.page).texts(".resource[open] .action")).toEqual(["drifted"]);
+  });
+
+  test.each([
+    ["a short plan", terraformPlan(), "store_key.fresh"],
+    ["the first batch of a long plan", terraformPlan(600), "store_item.n17"],
+    ["a later batch", terraformPlan(600), "store_item.n450"],
+    ["a fold", alikePlan(300), "store_host.n250"],
+    ["the rows that load on request", terraformPlan(3_100), "store_item.n3050"],
+  ])("scrolled to a row in %s", async (_place, plan, resource) => {
+    await openPlan(terraformPlan());
+    const content = JSON.parse(payloadOf(await share("Full input")), (key, value) =>
+      key === "plan" ? plan : value,
+    );
+    const other = await opened(site.url + fragmentOf({ ...content, view: { filter: "changes", resource } }));
+
+    const inspector = new Inspector(other.page);
+    await inspector.loaded();
+    await expect.poll(inspector.focusedAddresses).toEqual([resource]);
+    expect(await inspector.openAddresses()).toEqual([resource]);
+    expect(await inspector.isInView(resource)).toBe(true);
   });
 
   test("an opened report can be shared again, without the documents", async () => {
@@ -167,30 +195,47 @@ describe("a link opens its content", () => {
 });
 
 describe("content that a link must omit", () => {
+  test.each<Mode>(["Redacted", "Types only"])("%s: no unchanged value of an open row", async (mode) => {
+    await openPlan(WITH_UNCHANGED_VALUE);
+    const row = await new Inspector(shown.page).open();
+
+    expect(await row.innerText()).toContain(UNCHANGED_VALUE);
+    expect(payloadOf(await share(mode))).not.toContain(UNCHANGED_VALUE);
+  });
+
   test.each(["terraform", "preview"])("a plan's secret, which the page also hides: %s", async (format) => {
     const logged: string[] = [];
     shown.page.on("console", (message) => logged.push(message.text()));
     await openPlan(PLANS[format]?.() ?? "", SECRET_BY_RULE);
-    const resources = shown.page.locator("#list [role=option]");
-    await expect.poll(() => resources.count()).toBeGreaterThan(4);
+    await new Inspector(shown.page).loaded();
+
     // Each resource fully expanded, including attribute values.
-    const seen = await resources.evaluateAll(async (all) => {
-      const markup: string[] = [];
-      for (const resource of all as HTMLElement[]) {
-        resource.click();
-        const root = document.querySelector("why-replace")?.shadowRoot;
-        const pause = () => new Promise((resolve) => setTimeout(resolve, 10));
-        while (resource.ariaSelected !== "true") await pause();
-        markup.push(root?.innerHTML ?? "");
-        const closed = () => root?.querySelector<HTMLElement>(".detail [aria-expanded=false]");
-        for (let button = closed(); button; button = closed()) {
-          button.click();
-          while (button === closed()) await pause();
+    const seen = await shown.page.locator("#list").evaluate(async (list) => {
+      const pause = () => new Promise((resolve) => setTimeout(resolve, 10));
+      const closed = () => list.querySelectorAll<HTMLElement>(".detail [aria-expanded=false]");
+      const markup = [(list.getRootNode() as ShadowRoot).innerHTML];
+
+      for (const opener of list.querySelectorAll<HTMLElement>(
+        ".resource > summary, .members li:first-child button",
+      )) {
+        opener.click();
+        while (!list.querySelector(".detail")) await pause();
+        const row = list.querySelector(".resource[open]") as HTMLDetailsElement;
+        markup.push(row.innerHTML);
+
+        for (let buttons = [...closed()]; buttons.length > 0; buttons = [...closed()]) {
+          for (const button of buttons) button.click();
+          while (buttons.some((button) => button.isConnected && button.ariaExpanded === "false"))
+            await pause();
         }
-        markup.push(root?.innerHTML ?? "");
+        markup.push(row.innerHTML);
+
+        row.open = false;
+        while (list.querySelector(".detail")) await pause();
       }
       return markup;
     });
+
     const links = [payloadOf(await share("Redacted"))];
     await shown.page.keyboard.press("Escape");
     links.push(payloadOf(await share("Types only")));
@@ -337,9 +382,8 @@ describe("link length", () => {
       expect(await field().count()).toBe(0);
     }
     await shown.page.keyboard.press("Escape");
-    await shown.page.locator("#list").focus();
-    await shown.page.keyboard.press("End");
-    await expect.poll(() => shown.page.locator(".detail .address code").innerText()).toMatch(/./);
+    for (const key of ["n", "Enter"]) await shown.page.keyboard.press(key);
+    await shown.page.locator(".resource .detail").waitFor();
   });
 });
 

@@ -125,7 +125,7 @@ describe("undo", () => {
     await button("Undo").click();
     await expect.poll(inputs).toEqual(before);
     await page
-      .locator(start === "a plan" || start === "templates" ? "#list li" : "tbody.row")
+      .locator(start === "a plan" || start === "templates" ? ".resource" : "tbody.row")
       .first()
       .waitFor();
     expect(await button("Undo").isDisabled()).toBe(true);

@@ -18,6 +18,15 @@ export function readPlan(name: string): Buffer {
   return path.endsWith(".gz") ? gunzipSync(readFileSync(path)) : readFileSync(path);
 }
 
+/** The JSON plans in a folder of either corpus, by their names for `readPlan`. */
+export function plansIn(folder: string): string[] {
+  const directories = [COMMITTED, EXTERNAL].map((corpus) => join(corpus, folder)).filter(existsSync);
+  const files = directories.flatMap((directory) => readdirSync(directory));
+
+  const names = files.map((file) => `${folder}/${file.replace(/\.gz$/, "")}`);
+  return [...new Set(names)].filter((name) => name.endsWith(".json") && !name.endsWith("/expectations.json"));
+}
+
 /** The recorded Pulumi previews of the external corpus, if it is present. */
 export function externalPreviews(): string[] {
   const directories = ["pulumi", "pulumi-text", "pulumi-text-only"].map((name) => join(EXTERNAL, name));

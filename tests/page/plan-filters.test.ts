@@ -1,0 +1,88 @@
+// Filters and search, which only hide the rows of a plan.
+/** @module-tag thorough */
+
+import { describe, expect, test } from "vitest";
+import { sharedInspector } from "../browser/inspector.js";
+import { alikePlan, ROWS } from "../browser/plan.js";
+import { root } from "../support/cascades.js";
+import { planOf, replaced, updated } from "../support/plans.js";
+
+const { page, inspector } = await sharedInspector();
+
+describe("filters", () => {
+  test("have counts, and show unchanged resources only on request", { tags: "feature" }, async () => {
+    await inspector.show();
+    expect(await inspector.filters()).toEqual([
+      "All 8",
+      "Replace 4",
+      "Destroy 1",
+      "Update 1",
+      "Create 1",
+      "Unchanged 1",
+      "Drift 1",
+      "Outputs 1",
+      "Avoidable 3",
+    ]);
+
+    for (const [name, expected] of [
+      ["Avoidable", ["store_topic.orders", "store_view.latest", "store_topic.events"]],
+      ["Destroy", ["store_key.gone"]],
+      ["Drift", ["store_key.same"]],
+      ["outputs", ["address"]],
+      ["unchanged", ["store_key.same"]],
+    ] as const) {
+      await inspector.filter(name).check();
+      await expect.poll(inspector.addresses, { message: name }).toEqual(expected);
+    }
+    await expect.poll(inspector.status).toBe("1 of 10 rows");
+  });
+
+  test("count avoidable changes as the summary of the other outputs does", async () => {
+    const update = updated("c.c", '{"size": "1"}', '{"size": 1}');
+    const real = replaced("b.b", "name", '"a"', '"b"');
+    await inspector.showRow(planOf([replaced("a.a", "port", '"80"', "80"), real, update]), "a.a");
+    expect((await inspector.filters()).at(-1)).toBe("Avoidable 1");
+    await inspector.paste(planOf([real, update]));
+    await expect.poll(async () => (await inspector.filters()).at(-1)).toBe("Avoidable updates 1");
+  });
+
+  test("are not offered for a single change", async () => {
+    await inspector.showRow(alikePlan(0), "store_net.main");
+    expect(await page.locator(".filters, #search").count()).toBe(0);
+  });
+});
+
+describe("search", () => {
+  test("finds addresses, attributes and unmasked values", { tags: "feature" }, async () => {
+    await inspector.show();
+
+    for (const [query, expected] of [
+      ["STORE_topic renam", ["store_topic.renamed"]],
+      ["days 30", ["store_bucket.logs"]],
+      ["horse", []],
+      ['"y"', ["address"]],
+      ["", ROWS],
+    ] as const) {
+      await inspector.search(query);
+      await expect.poll(inspector.addresses, { message: query }).toEqual(expected);
+    }
+  });
+
+  test("names the attribute of a match that the closed row does not show", async () => {
+    await inspector.show(
+      planOf([updated("db.a", '{"port": 5432, "size": 1}', '{"port": 5432, "size": 2}'), root("t.b")]),
+    );
+    await inspector.search("5432");
+
+    await expect.poll(inspector.addresses).toEqual(["db.a"]);
+    expect(await inspector.texts(".match code")).toEqual(["port"]);
+  });
+
+  test("combines with a filter", async () => {
+    await inspector.show();
+    await inspector.search("store_key");
+    await inspector.filter("Create").check();
+
+    await expect.poll(inspector.addresses).toEqual(["store_key.fresh"]);
+  });
+});

@@ -1,0 +1,250 @@
+// Loading a plan into the page, and replacing it with another.
+/** @module-tag thorough */
+
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { oneLine, sharedInspector } from "../browser/inspector.js";
+import { violations } from "../browser/page.js";
+import { alikePlan, calmPlan, ROWS, TOTALS, terraformPlan } from "../browser/plan.js";
+
+const { site, shown, page, inspector } = await sharedInspector();
+
+describe("a plan is loaded", () => {
+  test("from a paste anywhere, and leads with its destructive changes", { tags: "feature" }, async () => {
+    await inspector.show();
+
+    expect(await inspector.totals()).toBe(TOTALS);
+    expect(await shown.attributes(".format", "data-format")).toEqual(["terraform-plan"]);
+    expect(await shown.field("old").count()).toBe(0);
+    await expect.poll(inspector.status).toContain(TOTALS.slice(0, -1));
+    expect(await inspector.addresses()).toEqual(ROWS);
+    expect(await inspector.texts(".resource:has(.diagnosis:text('type mismatch')) .address")).toEqual(
+      expect.arrayContaining(["store_topic.orders", "store_topic.events"]),
+    );
+    expect(await inspector.texts(".plan-summary .causes")).toEqual([
+      "3 causes explain 4 of 5 destructive changes.",
+    ]);
+    expect(await inspector.texts(".plan-summary > *, .plan-card > header, .row-content")).toMatchSnapshot();
+  });
+
+  test.each(["#old-field", "#new-field"])("from a paste into %s", async (field) => {
+    await inspector.paste(terraformPlan(), field);
+    await page.locator("#list").waitFor();
+    await page.getByRole("button", { name: "Old and new" }).click();
+    expect(await shown.text("old")).toBe("");
+    expect(await shown.text("new")).toBe("");
+  });
+
+  test("from a file, whose name is shown until another document replaces it", {
+    tags: "feature",
+  }, async () => {
+    const file = (name: string, text: string) => ({ name, mimeType: "text/json", buffer: Buffer.from(text) });
+    await page.locator("#new-file").setInputFiles(file("plan.json", terraformPlan()));
+    await page.locator("#list").waitFor();
+    expect(await page.locator(".source strong").innerText()).toBe("plan.json");
+    await page.locator("#open-files").setInputFiles(file("more.json", terraformPlan(20)));
+    await expect.poll(inspector.filters).toContain("Update 21");
+    await page.locator("#open-files").setInputFiles(file("old.json", '{"a": 1}'));
+    await expect.poll(() => shown.text("old")).toBe('{"a": 1}');
+    expect(await page.locator(".source").count()).toBe(0);
+  });
+
+  test("and closed: the earlier documents return", async () => {
+    await shown.field("old").fill('{"a": 1}');
+    await shown.after(() => shown.field("new").fill('{"a": 2}'));
+    await inspector.showRow();
+    const left = await shown.after(() => page.getByRole("button", { name: "Old and new" }).click());
+    expect([left.verdict.action, await shown.text("new")]).toEqual(["update", '{"a": 2}']);
+  });
+
+  test("from a paste while the page still starts", async () => {
+    const context = await site.context();
+    const page = await context.newPage();
+    await page.addInitScript((plan) => {
+      const paste = () => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData("text", plan);
+        const how = { clipboardData, bubbles: true, composed: true, cancelable: true };
+        document.body.dispatchEvent(new ClipboardEvent("paste", how));
+      };
+      void customElements.whenDefined("why-replace").then(() => requestAnimationFrame(paste));
+    }, terraformPlan());
+    await page.goto(site.url);
+    await page.locator(".resource").first().waitFor();
+    expect(await page.locator(".source strong").innerText()).toBe("Pasted text");
+    await context.close();
+  });
+
+  test("but a pair stays a pair", async () => {
+    await inspector.paste('{"partitions": "6"}');
+    await expect.poll(() => shown.text("old")).toBe('{"partitions": "6"}');
+    const told = await shown.after(() => inspector.paste('{"partitions": 6}'));
+    expect(told.counts.real).toBe(1);
+  });
+});
+
+test("repeated errors are one counted entry, which lists each position", async () => {
+  const plan = JSON.parse(terraformPlan());
+  for (let index = 0; index < 20; index += 1)
+    plan.resource_changes.push({
+      address: `t.n${index}`,
+      type: "t",
+      name: `n${index}`,
+      change: { actions: [] },
+    });
+  await inspector.showRow(JSON.stringify(plan, null, 1));
+  const errors = page.locator(".notes [data-severity=error]");
+  expect([await errors.count(), await errors.locator("li:visible").count()]).toEqual([1, 0]);
+  await errors.locator("summary", { hasText: "19" }).click();
+  expect(new Set((await errors.innerText()).match(/line \d+/g)).size).toBe(20);
+  expect(await violations(shown)).toEqual([]);
+});
+
+describe("the text of cdk diff", () => {
+  test("is a plan whose cascade names constructs", { tags: "feature" }, async () => {
+    await inspector.paste(readFileSync("tests/corpus/cdk-diff/cascade.txt", "utf8"));
+    await expect.poll(inspector.addresses).toEqual(expect.arrayContaining(["Queue", "Mapping", "Inline"]));
+    expect(await shown.attributes(".format", "data-format")).toEqual(["cdk-diff"]);
+    expect(await inspector.texts(".resource[data-loss=yes] .address")).toEqual(["Queue"]);
+    expect(await inspector.texts("[data-dependent] .address")).toEqual(["Mapping", "Inline"]);
+  });
+
+  test("does not call a value that it omits unset", async () => {
+    await inspector.paste(`Stack Shop
+Resources
+[~] AWS::RDS::DBInstance Database DatabaseB269D8BB replace
+ └─ [~] StorageEncrypted (requires replacement)
+`);
+    await inspector.open();
+    const cells = await shown.row("StorageEncrypted").locator("td").allInnerTexts();
+    expect(cells.map(oneLine)).toEqual(["(values not shown)", "Omitted from the input"]);
+  });
+});
+
+describe("an example of each tool", () => {
+  test.each<[id: string, format: RegExp, cascade: string, avoidable: string | null, secret: string]>([
+    [
+      "terraform",
+      /Terraform plan/,
+      "aws_ecs_service.api",
+      "aws_ecs_task_definition.api",
+      "aws_db_instance.orders",
+    ],
+    ["pulumi", /Pulumi preview/, "Acl::orders-readers", "Topic::orders", "User::billing"],
+    [
+      "databricks",
+      /Databricks plan/,
+      "resources.jobs.nightly",
+      // There is no evidence that its trailing slash is harmless.
+      null,
+      "resources.jobs.nightly",
+    ],
+  ])("%s: a cascade, any avoidable replacement, a secret", async (...example) => {
+    const [id, format, cascade, avoidable, secret] = example;
+    await page.locator("[data-menu=Examples] > summary").click();
+    await page.locator(".menu .more-examples summary").click();
+    await page.locator(`.menu [data-example=${id}]`).click();
+    await inspector.loaded();
+    expect(await page.locator(".source").innerText()).toMatch(format);
+    await expect.poll(inspector.totals).toContain("2 to replace");
+
+    await inspector.filter("All").waitFor();
+    if (avoidable === null) expect(await inspector.filter("Avoidable").count()).toBe(0);
+    else {
+      await inspector.filter("Avoidable").check();
+      await expect.poll(inspector.addresses).toContainEqual(expect.stringContaining(avoidable));
+      await inspector.filter("All").check();
+    }
+
+    await inspector.openAll();
+    expect(await inspector.resource(new RegExp(cascade)).locator(".root-cause").count()).toBe(1);
+    expect(await inspector.resource(new RegExp(secret)).innerText()).toContain("password");
+    expect(await page.locator("#list").innerHTML()).not.toMatch(/horse|staple/);
+  });
+
+  test("is closed by another document, and its rules are cleared", async () => {
+    await shown.example("terraform");
+    await inspector.resource("aws_db_instance.orders").waitFor();
+    await inspector.showRow();
+    expect(await shown.rules()).toBe("{}");
+    await page.evaluate(() => document.querySelector("why-replace")?.removeAttribute("example"));
+  });
+});
+
+describe("a plan that changes no resource", () => {
+  test("shows a message, without search or filters", async () => {
+    await inspector.paste(calmPlan());
+    await expect.poll(inspector.totals).toContain("No changes");
+    expect(await page.locator(".filters, #search, .resource, .waiting").count()).toBe(0);
+  });
+
+  test("lists its outputs", async () => {
+    await inspector.show(calmPlan("output_changes"));
+    expect(await inspector.addresses()).toEqual(["address"]);
+  });
+
+  test("counts routine drift, as the terminal does, and lists it on request", async () => {
+    await inspector.show(calmPlan("resource_drift"));
+    await page.getByRole("button", { name: "Show 1 drifted resource" }).click();
+    await expect.poll(inspector.focusedAddresses).toEqual(["store_key.same"]);
+  });
+});
+
+test("a new plan leads with its comparison to the previous one", { tags: "feature" }, async () => {
+  await inspector.showRow();
+  await inspector.paste(
+    terraformPlan()
+      .replace(/"partitions":6\b/, '"partitions":"6"')
+      .replace('["delete","create"]', '["no-op"]'),
+  );
+  await expect
+    .poll(async () => oneLine((await page.locator(".previous-plan").allInnerTexts()).join()))
+    .toMatch(/1 resolved.*store_topic\.orders/);
+});
+
+describe("several inputs in a row", () => {
+  test("keep no filter, search, open row or revealed value", { tags: "feature" }, async () => {
+    const row = await inspector.showRow(terraformPlan(), "store_bucket.logs");
+    await row.getByRole("button", { name: "Show the values" }).first().click();
+    await row.getByText("horse").waitFor();
+    await inspector.filter("Update").check();
+    await inspector.search("days");
+
+    await inspector.show(terraformPlan(1));
+    expect(await inspector.addresses()).toHaveLength(ROWS.length + 1);
+    expect(await page.locator(".resource[open]").count()).toBe(0);
+    expect(await page.getByRole("searchbox").inputValue()).toBe("");
+
+    await inspector.open("store_bucket.logs");
+    expect(await row.innerText()).not.toContain("horse");
+  });
+
+  test("keep no batch of a plan that was still loading", async () => {
+    for (const plan of [terraformPlan(2_000), alikePlan(500), terraformPlan()])
+      await shown.after(() => shown.set({ plan }));
+
+    await inspector.open("store_key.gone");
+    expect(await inspector.addresses()).toEqual(ROWS);
+  });
+});
+
+test("hostile addresses are text", { tags: "feature" }, async () => {
+  const hostile = "<img src=x onerror=alert(1)>\u202e";
+  await inspector.showRow(terraformPlan().replaceAll("store_key.gone", JSON.stringify(hostile).slice(1, -1)));
+  await inspector.filter("Destroy").check();
+  await expect.poll(inspector.addresses).toEqual(["<img src=x onerror=alert(1)>U+202E"]);
+  expect(await page.locator("#list img").count()).toBe(0);
+});
+
+test("no request is made while a plan is analyzed", async () => {
+  const asked: string[] = [];
+  page.on("request", (request) => asked.push(request.url()));
+  await page.context().setOffline(true);
+  await inspector.showRow();
+  await inspector.compareAs("partitions", "integer");
+  await expect.poll(inspector.equivalentAddresses).toContain("store_topic.events");
+  expect(asked.filter((url) => !url.startsWith("blob:"))).toEqual([]);
+  const stored = () => [Object.keys(localStorage), sessionStorage.length];
+  expect(await page.evaluate(stored)).toEqual([[], 0]);
+  await page.context().setOffline(false);
+});
