@@ -293,7 +293,7 @@ export class Shown {
       .locator("tbody.row > tr:first-child")
       .evaluateAll((rows) =>
         rows.map((row) =>
-          [".path", "td:nth-of-type(1)", "td:nth-of-type(2)", ".class, .disclosure"]
+          [".path", "td:nth-of-type(1)", "td:nth-of-type(2)", ".class, button.disclosure"]
             .map((part) => row.querySelector<HTMLElement>(part)?.innerText.replace(/\s+/g, " ").trim())
             .join(" | "),
         ),

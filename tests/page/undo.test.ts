@@ -4,6 +4,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { toFragment } from "whyreplace";
 import { FIELD_LIMIT } from "../../www/src/engine/source.js";
+import { Inspector } from "../browser/inspector.js";
 import { Site, violations } from "../browser/page.js";
 import { alikePlan, terraformPlan } from "../browser/plan.js";
 import { planOf, updated } from "../support/plans.js";
@@ -241,6 +242,7 @@ describe("a value that only the previous plan marks as sensitive", () => {
     await shown.compare(PAIR.old, PAIR.new);
     for (const plan of [marked, planOf([change])]) await shown.after(() => pasteOnPage(plan));
     await detour();
+    await new Inspector(page).open("store_db.main");
     await shown.row("note").waitFor();
     expect((await inputs()).plan).toBe(planOf([change]));
     expect(await page.locator(".plan").innerHTML()).not.toContain("horse");
