@@ -183,8 +183,8 @@ Reference the package's JSON Schema to get completion and keyword descriptions:
 const NORMALIZERS: &str = "\
 ## Equality: normalizers
 
-Use a normalizer only if the cloud API treats both forms alike. Parentheses name the source of its definition.
-[`catalogue()`](api.md#rules) also gives a typical use for each.
+Use a normalizer only if the cloud API treats both forms alike. If a normalizer follows a standard or another
+tool, its effect names that source in parentheses.
 
 ### Types";
 
@@ -204,18 +204,7 @@ const TABLES: [(&str, &str); 12] = [
     ("iam-policy", "### Cloud documents"),
 ];
 
-/// Normalizers whose typical use states a limit that the rest of the row does not imply.
-const LIMITED_USE: [&str; 9] = [
-    "size-unit",
-    "cidr",
-    "ssh-key",
-    "sql-identifier",
-    "arn-id",
-    "gcp-link",
-    "gcp-iam",
-    "bigquery-schema",
-    "ecs-containers",
-];
+const COLUMNS: &str = "| Keyword | Effect | Use when | Avoid when |\n|---|---|---|---|";
 
 /// The reference page.
 fn reference() -> String {
@@ -224,12 +213,7 @@ fn reference() -> String {
     for word in whyreplace::catalogue() {
         if let Some((_, heading)) = TABLES.iter().find(|(first, _)| *first == word.name) {
             family = word.family;
-            let columns = if family == Family::Equality {
-                "| Keyword | Effect | Avoid when |\n|---|---|---|"
-            } else {
-                "| Keyword | Effect | Use when | Avoid when |\n|---|---|---|---|"
-            };
-            writeln!(text, "\n{heading}\n\n{columns}").unwrap();
+            writeln!(text, "\n{heading}\n\n{COLUMNS}").unwrap();
         }
         assert_eq!(word.family, family, "{} is in another family's table", word.name);
         writeln!(text, "| {} |", cells(&word).join(" | ")).unwrap();
@@ -246,9 +230,6 @@ fn cells(word: &WordDescription) -> Vec<String> {
     if !word.arguments.is_empty() {
         write!(effect, " <br>Arguments: {}", word.arguments).unwrap();
     }
-    if LIMITED_USE.contains(&word.name) {
-        write!(effect, " <br>Use when: {}", word.safe).unwrap();
-    }
     if word.written != word.name && word.equal.is_some() {
         write!(effect, " <br>With `{}`:", word.written).unwrap();
     }
@@ -258,10 +239,6 @@ fn cells(word: &WordDescription) -> Vec<String> {
             write!(effect, " <br>{} {sign} {}", value(old), value(new)).unwrap();
         }
     }
-    let mut cells = vec![format!("<a id=\"{0}\"></a>`{0}`", word.name), effect];
-    if word.family != Family::Equality {
-        cells.push(word.safe.to_owned());
-    }
-    cells.push(word.unsafe_when.to_owned());
-    cells
+    let keyword = format!("<a id=\"{0}\"></a>`{0}`", word.name);
+    vec![keyword, effect, word.safe.to_owned(), word.unsafe_when.to_owned()]
 }
