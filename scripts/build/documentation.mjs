@@ -37,6 +37,7 @@ const MENU = {
   Reference: {
     "command-line.md": "CLI",
     "input-formats.md": "Input formats",
+    "report-rules.md": "Reports",
     "cloudformation.md": "CloudFormation and CDK",
     "api.md": "API",
     "rules.md": "Rules",
@@ -119,10 +120,10 @@ function writeRedirects(folder) {
 
 const searchText = (markdown) => markdown.replace(/\]\([^)]*\)|<br>|[`[]/g, "");
 
-/** In the repository, a link to the README explains how to start the inspector. On the site, it opens the inspector. */
-const HOME = "../README.md";
+/** In the repository, this link explains how to open the inspector. On the site, it opens the inspector. */
+const HOME = "installation.md#opening-the-page";
 
-const htmlOf = (file) => (file === HOME ? "../index.html" : file.replace(/\.md$/, ".html"));
+const htmlOf = (file) => file.replace(/\.md$/, ".html");
 
 /** A page, with its headings and what it links. */
 function pageOf(file) {
@@ -156,7 +157,8 @@ function pageOf(file) {
         if (child.type !== "link_open") continue;
         const [path, anchor] = child.attrGet("href").split("#");
         links.push({ path, anchor });
-        child.attrSet("href", [htmlOf(path), ...(anchor === undefined ? [] : [anchor])].join("#"));
+        const target = [htmlOf(path), ...(anchor === undefined ? [] : [anchor])].join("#");
+        child.attrSet("href", child.attrGet("href") === HOME ? "../index.html" : target);
       }
     }
   });
@@ -247,7 +249,7 @@ function checkLinks(pages) {
   const anchors = new Map(pages.map(({ source, headings }) => [source, headings.map(({ id }) => id)]));
   const broken = pages.flatMap(({ source, links }) =>
     links
-      .filter(({ path }) => path !== HOME && !/^https?:/.test(path))
+      .filter(({ path }) => !/^https?:/.test(path))
       .filter(({ path, anchor }) => {
         const found = anchors.get(path || source);
         return found === undefined || (anchor !== undefined && !found.includes(anchor));
