@@ -16,15 +16,13 @@ const site = await Site.open(join(pageFolder, "docs"));
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, "..", "..", path), "utf8");
 
-/** Examples of the causes that docs/causes.md describes in words. */
-const EXAMPLES: Record<string, Record<string, string>> = JSON.parse(read("tests/page/cause-examples.json"));
-
-/** Each row of docs/causes.md: its cause and example. */
-const CAUSES = [...read("docs/causes.md").matchAll(/^\| `(?!cause`)(.+?)` \|(?: `(.+?)` → `(.+?)`)?/gm)].map(
-  ([, cause = "", old, now]) => ({
-    cause,
-    parts: EXAMPLES[cause] ?? { old: `{"value": ${old}}`, new: `{"value": ${now}}` },
-  }),
+/** Each section of docs/causes.md: its cause, and the parts of its example by name. */
+const CAUSES = [...read("docs/causes.md").matchAll(/^### .+\n\n`(.+?)`[\s\S]*?```jsonc\n([^`]+)/gm)].map(
+  ([, cause = "", example = ""]) => {
+    const entries = [...example.matchAll(/^\/\/ (\w+)\s(.+)/gm)].map(([, name, text]) => [name, text]);
+    const parts: Record<string, string> = Object.fromEntries(entries);
+    return { cause, parts };
+  },
 );
 
 test("each cause is explained once", () => {
@@ -72,6 +70,13 @@ const REACT = `declare module "react" {
   type DetailedHTMLProps<Attributes, Element> = Attributes & { ref?: { current: Element | null } };
 }`;
 
+/** The types of Pulumi's Automation API that the documentation uses. */
+const PULUMI = `declare module "@pulumi/pulumi/automation/index.js" {
+  interface EngineEvent { sequence: number; timestamp: number }
+  interface Stack { preview(options: { onEvent?: (event: EngineEvent) => void }): Promise<unknown> }
+  class LocalWorkspace { static selectStack(args: { stackName: string; workDir: string }): Promise<Stack> }
+}`;
+
 test("code samples compile in strict mode", () => {
   const { folder } = packed();
   for (const file of ["README.md", ...Object.keys(PAGES).map((page) => `docs/${page}`)]) {
@@ -79,6 +84,7 @@ test("code samples compile in strict mode", () => {
       writeFileSync(join(folder, `${basename(file)}-${index}.m${language}`), code);
   }
   writeFileSync(join(folder, "react.d.ts"), REACT);
+  writeFileSync(join(folder, "pulumi.d.ts"), PULUMI);
   const compilerOptions = {
     module: "nodenext",
     target: "es2022",
@@ -199,8 +205,10 @@ describe("the site", () => {
       .poll(() => first.locator(".class").allInnerTexts())
       .toEqual(["Type mismatch", "Type mismatch"]);
     expect(await last.locator(".verdict").count()).toBe(0);
-    await first.locator("#new-field").fill('{ "partitions": 7, "retention_ms": 604800000 }');
-    await expect.poll(() => first.locator(".row.is-changed .path").allInnerTexts()).toEqual(["partitions"]);
+    await first.locator("#new-field").fill('{ "replication_factor": 7, "retention_ms": 604800000 }');
+    await expect
+      .poll(() => first.locator(".row.is-changed .path").allInnerTexts())
+      .toEqual(["replication_factor"]);
     await last.scrollIntoViewIfNeeded();
     await last.locator(".verdict h2").waitFor();
   });
