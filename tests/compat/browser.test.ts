@@ -1,14 +1,15 @@
 // Links, saved reports and host pages of earlier releases, in a browser.
 /** @module-tag slow */
 
-import { readFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { pageFolder } from "../../scripts/build/built.mjs";
 import { type HostPage, Hosts, slotted } from "../browser/host.js";
-import { Site } from "../browser/page.js";
-import { fixture, now, old, plan, RELEASES, rules, state, topic } from "./support.js";
+import { onDisk, Site } from "../browser/page.js";
+import { cli, fixture, now, old, plan, RELEASES, rules, state, topic } from "./support.js";
 
 const site = await Site.open();
 const hosts = await Hosts.open();
@@ -123,7 +124,7 @@ const REPLACE = { verdict: { action: "replace" } };
 const YAML = { old: given("old.yaml"), new: given("new.yaml"), rules: given("rules.yaml") };
 const REMOVED_KEY = `old='{"a":1,"b":2}' new='{"a":1}'`;
 
-describe.each(["e588486", "2a6c3e32", "579668c5"])("release %s", (release) => {
+describe.each(["e588486", "2a6c3e32", "579668c5", "146220ea"])("release %s", (release) => {
   const saved = (name: string) => slotted({ report: fixture(`${release}/${name}-report.json`) });
   const links: Record<string, string> = JSON.parse(fixture(`${release}/links.json`));
 
@@ -166,5 +167,45 @@ test.each([
 test("frame: plan text", async () => {
   expect(await frameAnswer({ plan: given("plan.txt") })).toMatchObject({
     verdict: { format: "terraform-text" },
+  });
+});
+
+describe("new in release 146220ea", () => {
+  const inputs = {
+    old: '{"partitions":"6"}',
+    new: '{"partitions":6}',
+    rules: '{"*":{"partitions":"immutable"}}',
+  };
+  const playground = (precomputed: string) => slotted({ ...inputs, precomputed }, "compact");
+
+  test.each(["key", "insertion", "removal", "inferred", "event"])(
+    "element: saved %s report",
+    async (name) => {
+      const report = fixture(`146220ea/${name}-report.json`);
+      expect(await hostVerdict({ body: slotted({ report }) })).toMatchObject({
+        format: JSON.parse(report).format,
+      });
+    },
+  );
+
+  test("element: precomputed, without the module", async () => {
+    cpSync(join(hosts.folder, "package", "element.js"), join(hosts.folder, "alone", "element.js"));
+    const body = playground(fixture("146220ea/precomputed.json"));
+    expect(await hostVerdict({ body, element: "./alone/element.js" })).toMatchObject(REPLACE);
+  });
+
+  test("element: an unreadable precomputed report", async () => {
+    expect(await hostVerdict({ body: playground("{") })).toMatchObject(REPLACE);
+  });
+
+  test("--html opens from a file, with no request", async () => {
+    const { href } = pathToFileURL(onDisk("report.html", cli("../146220ea/gate-plan.json --html").stdout));
+    const { page } = await site.tab();
+    const requests: string[] = [];
+    page.on("request", (request) => requests.push(request.url()));
+
+    await page.goto(href);
+    await page.getByText("ledger").filter({ visible: true }).first().waitFor();
+    expect(requests.filter((url) => !/^(data|blob):/.test(url))).toEqual([href]);
   });
 });

@@ -1,17 +1,18 @@
-// Workflows and GitLab jobs written against release e588486 (0.2.0), against a local mock of the comment APIs.
+// Workflows and GitLab jobs written for releases e588486 (0.2.0) and 146220ea (0.5.0), run against a local mock of the comment APIs.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { json } from "node:stream/consumers";
-import { expect, inject, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { onDisk } from "../browser/page.js";
 import { FIXTURES, fixture, missingNames, require } from "./support.js";
 
 const TOKEN = "made-up-token";
+const COMMIT = "0123456789abcdef0123456789abcdef01234567";
 const { markers } = JSON.parse(fixture("e588486/surface.json"));
 const definition = readFileSync("action.yml", "utf8");
 
@@ -57,8 +58,14 @@ async function action(inputs: Record<string, string>, comments: string[] = []) {
   const environment = (api: string) => ({
     ...Object.fromEntries(variables),
     GITHUB_API_URL: api,
+    GITHUB_SERVER_URL: api,
+    GITHUB_RUN_ID: "42",
+    GITHUB_EVENT_NAME: "pull_request",
     GITHUB_REPOSITORY: "shop/infra",
-    GITHUB_EVENT_PATH: onDisk("event", '{"pull_request": {"number": 7}}'),
+    GITHUB_EVENT_PATH: onDisk(
+      "event",
+      JSON.stringify({ pull_request: { number: 7, head: { sha: COMMIT } } }),
+    ),
     GITHUB_STEP_SUMMARY: summary,
     GITHUB_OUTPUT: output,
   });
@@ -79,8 +86,11 @@ function gitlab(args: string[], comments: string[] = []) {
 const REPORT = expect.stringContaining("aws_db_instance.ledger");
 
 test.each([
-  ["inputs", "plan baseline fail-on only allow rules title comment token working-directory"],
-  ["outputs", "exit-code"],
+  [
+    "inputs",
+    "plan baseline fail-on only allow rules title comment token working-directory except skip-empty html",
+  ],
+  ["outputs", "exit-code create update replace delete import move forget data-loss stateful"],
 ])("action: %s", (section, names) => {
   const block = definition.split(/^(?=\w)/m).find((block) => block.startsWith(`${section}:`));
   expect(missingNames(names.split(" "), block?.match(/(?<=^ {2})[\w-]+/gm) ?? [])).toEqual([]);
@@ -132,5 +142,75 @@ test("gitlab: updates this release's note", async () => {
   expect(await gitlab(["plan.txt"], [`${markers.untitled}\nold`])).toMatchObject({
     status: 0,
     writes: [{ call: "PUT /projects/3/merge_requests/7/notes/9" }],
+  });
+});
+
+describe("release 146220ea", () => {
+  const planFile = (name: string) => join(FIXTURES, "146220ea", `${name}-plan.json`);
+  const methodsOf = (writes: { call: string }[]) => writes.map(({ call }) => call.split(" ")[0]);
+  const earlier = [`${JSON.parse(fixture("146220ea/surface.json")).markers.untitled}\nold`];
+  const counts = {
+    create: 4,
+    update: 3,
+    replace: 1,
+    delete: 2,
+    import: 1,
+    move: 2,
+    forget: 1,
+    "data-loss": 1,
+    stateful: 3,
+  };
+
+  test("action: counts include exempt resources", async () => {
+    const except = "aws_ebs_volume.data\naws_ebs_volume.old*";
+    const { status, output } = await action({ plan: planFile("counts"), "fail-on": "stateful", except });
+    expect(status).toBe(0);
+    for (const [name, count] of Object.entries(counts)) expect(output).toContain(`${name}=${count}\n`);
+  });
+
+  test("action: incomplete input", async () => {
+    const { writes, output } = await action({ plan: planFile("errored"), "skip-empty": "true" });
+    expect(methodsOf(writes)).toEqual(["POST"]);
+    for (const name of Object.keys(counts)) expect(output).toContain(`${name}=unknown\n`);
+  });
+
+  test.each([
+    ["empty", [], []],
+    ["empty", ["PATCH"], earlier],
+    ["gate", ["POST"], []],
+  ])("action: skip-empty on the %s plan sends %j", async (name, methods, comments) => {
+    const { writes } = await action({ plan: planFile(name), "skip-empty": "true" }, comments);
+    expect(methodsOf(writes)).toEqual(methods);
+  });
+
+  test("action: html, commit and run", async () => {
+    const html = join(dirname(onDisk("summary", "")), "new", "report.html");
+    const { status, writes } = await action({ plan: planFile("gate"), "fail-on": "stateful", html });
+    expect(status).toBe(1);
+    expect(writes[0]?.body).toContain(COMMIT.slice(0, 7));
+    expect(writes[0]?.body).toContain("/shop/infra/actions/runs/42");
+
+    const report = readFileSync(html, "utf8");
+    expect(report).toMatch(/^<!doctype html>/i);
+    expect(report).not.toContain("CANARY");
+  });
+
+  test.each([
+    [[], []],
+    [["PUT"], earlier],
+  ])("gitlab: --skip-empty sends %j", async (methods, comments) => {
+    const { writes } = await gitlab([planFile("empty"), "--skip-empty"], comments);
+    expect(methodsOf(writes)).toEqual(methods);
+  });
+
+  test("gitlab: --except", async () => {
+    const { status } = await gitlab([
+      planFile("gate"),
+      "--fail-on",
+      "stateful",
+      "--except",
+      "aws_db_instance",
+    ]);
+    expect(status).toBe(0);
   });
 });

@@ -48,11 +48,11 @@ export function missingFields(saved: unknown, current: unknown, path = ""): stri
 const JUDGMENTS = /\.(fixes|diagnostics|notes|evidence|suggestion|atStake|because)$/;
 
 /** The paths in `saved` that `current` lacks, apart from those inside judgments. */
-export function lostFields(saved: unknown, current: unknown, path = ""): string[] {
+export function lostFields(saved: unknown, current: unknown, judgments = JUDGMENTS, path = ""): string[] {
   if (current === undefined) return [path];
   if (typeof saved !== "object" || saved === null) return [];
-  if (JUDGMENTS.test(path) && (current === null || Array.isArray(current))) return [];
+  if (judgments.test(path) && (current === null || Array.isArray(current))) return [];
   return Object.entries(saved).flatMap(([key, value]) =>
-    lostFields(value, Object(current)[key], `${path}.${key}`),
+    lostFields(value, Object(current)[key], judgments, `${path}.${key}`),
   );
 }
