@@ -162,6 +162,8 @@ function pageOf(file) {
       }
     }
   });
+  // A wide table scrolls, so the keyboard must be able to reach it.
+  rules.table_open = () => '<table tabindex="0">\n';
   const fence = rules.fence;
   // What is wider than the page is scrolled, with keys too.
   const code = (...all) => `<div class="code">${fence(...all).replace("<pre", '<pre tabindex="0"')}</div>`;
