@@ -40,7 +40,7 @@ async function measureAll() {
     const file = join(folder, `${name}.json`);
     const plan = make(count);
     writeFileSync(file, plan);
-    await row(`${name} plan`, plan.length, (page) => chosen(page, { old: file }, "#list li"));
+    await row(`${name} plan`, plan.length, (page) => chosen(page, { old: file }, ".row-content"));
   }
   const items = (changed) =>
     Array.from({ length: 175_000 }, (_, id) => ({ id, name: `item ${id}`, on: id !== changed }));
