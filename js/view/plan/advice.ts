@@ -79,8 +79,10 @@ function withoutRepetition(advice: AdviceView, root: Resource, options: AdviceOp
   const isProcedure = when === "if-intended" && !options.isFragment;
   const isLong = options.isQuestion && plainText(text).length > MAX_REPEATED_TEXT;
   if (repeated || snippets.length > 0 || !(isProcedure || isLong)) return advice;
+
   const earlier = shownFor(JSON.stringify([text, steps]), root, options);
   if (earlier === undefined) return advice;
+
   const reference = isProcedure
     ? rich`${summary} Follow the steps for ${code(earlier)}.`
     : rich`As for ${code(earlier)}.`;
@@ -106,6 +108,7 @@ function dependentAdvice({ dependents }: AdvisedGroup, options: AdviceOptions): 
   );
   const examples = [...stateful.values()].slice(0, MAX_NAMED).map(([first]) => first);
   const triggered = dependents.filter((each) => hasEvent(each, "trigger")).slice(0, 1);
+
   return [...new Set([...examples, ...triggered])].flatMap((resource) => {
     const group: AdvisedGroup = { roots: [resource], dependents: [] };
     const isTriggered = hasEvent(resource, "trigger");
@@ -131,11 +134,12 @@ function forReview(fix: Fix): Fix[] {
 function defaultFixes({ roots: [root], dependents }: AdvisedGroup, { isQuestion }: AdviceOptions): Fix[] {
   const isRisky = happensTo(root).action === "replace" || dataRisk(root) > 0 || dependents.some(isLost);
   const fixes = isQuestion ? root.fixes : root.fixes.flatMap(forReview);
-  return fixes.filter(
-    ({ primary, when, notable }) =>
-      (primary || !Object.hasOwn(LABEL, when)) &&
-      (when !== "if-unintended" || notable || isQuestion || isRisky),
-  );
+
+  return fixes.filter(({ primary, when, notable }) => {
+    const isFromNewerRelease = !Object.hasOwn(LABEL, when);
+    const isRelevant = when !== "if-unintended" || notable || isQuestion || isRisky;
+    return (primary || isFromNewerRelease) && isRelevant;
+  });
 }
 
 function labelOf({ kind, when }: Fix): string {
@@ -162,13 +166,14 @@ function adviceView(fix: Fix, sentences: string[], snippets: Snippet[] = []): Ad
 }
 
 function fixView(fix: Fix, { roots }: AdvisedGroup, options: AdviceOptions): AdviceView {
-  const { kind, when, text, cost, steps } = fix;
+  const { when, text, cost, steps } = fix;
   if (steps !== undefined) {
     const introduction = introductionOf(fix);
     if (options.isFragment && !options.verbose)
       return adviceView(fix, [introduction, "Use `--verbose` for the steps.", cost]);
     return { ...adviceView(fix, [introduction, cost], fix.snippets), steps: steps.map(fromMarkup) };
   }
+
   // The caveat of a command makes no sense where the command is not shown.
   const isCommand = fix.snippets[0]?.language === "shell";
   const isBrief = when === "if-unintended" && !fix.notable;
@@ -177,37 +182,61 @@ function fixView(fix: Fix, { roots }: AdvisedGroup, options: AdviceOptions): Adv
     return fixView(fix, { roots: [root], dependents: [] }, { verbose: true });
   if (fix.snippets.length === 0 || (isBrief && !options.verbose))
     return adviceView(fix, [text, isCommand ? "" : cost]);
+
+  const { snippets, omitted, earlier } = collectSnippets(fix, roots, options);
+  if (snippets.length === 0 && omitted === 0 && earlier !== undefined) {
+    const reference = rich`The code for ${code(earlier)} covers this too.`;
+    const view = adviceView(fix, options.verbose ? [text, cost] : []);
+    return { ...view, text: joinRich([view.text, reference]), repeated: true };
+  }
+
+  const omissionNote =
+    omitted === 0 ? "" : `The code for ${pluralize(omitted, "resource")} is only in the verbose report.`;
+  return adviceView(fix, [text, cost, omissionNote], coversStack(fix) ? snippets : mergeByLanguage(snippets));
+}
+
+/** One snippet keeps the logical IDs of a whole stack, and part of it can do more harm than none. */
+const coversStack = ({ kind }: Fix): boolean => kind === "pin";
+
+interface CollectedSnippets {
+  snippets: Snippet[];
+  /** The number of resources whose code exceeds a display limit. */
+  omitted: number;
+  /** The name of a resource for which the report has already shown some of the code. */
+  earlier: string | undefined;
+}
+
+/** Collects the code of the first root's `fix` and of the matching fixes of the others, and records it as shown. */
+function collectSnippets(fix: Fix, roots: AdvisedGroup["roots"], options: AdviceOptions): CollectedSnippets {
+  const [root] = roots;
+  const isMatching = ({ kind, when }: Fix) => kind === fix.kind && when === fix.when;
   const snippets = new Map<string, Snippet>();
-  let [omitted, earlier]: [number, string | undefined] = [0, undefined];
-  // One snippet keeps the logical IDs of a whole stack, and part of it can do more harm than none.
-  const isWhole = kind === "pin";
-  for (const resource of isWhole ? [root] : roots) {
+  let omitted = 0;
+  let earlier: string | undefined;
+
+  for (const resource of coversStack(fix) ? [root] : roots) {
     if (snippets.size > limitOf("related", options)) {
       omitted++;
       continue;
     }
-    const own =
-      resource === root ? fix : resource.fixes.find((each) => each.kind === kind && each.when === when);
-    for (const snippet of own?.snippets.slice(0, options.verbose ? undefined : 1) ?? []) {
+
+    const resourceFix = resource === root ? fix : resource.fixes.find(isMatching);
+    const available = resourceFix?.snippets ?? [];
+    for (const snippet of options.verbose ? available : available.slice(0, 1)) {
       const { length } = snippet.code;
-      if (!isWhole && length > limitOf("snippetCharacters", options)) omitted++;
-      else if (options.verbose && length <= MAX_REPEATED) snippets.set(snippet.code, snippet);
-      else {
+      if (!coversStack(fix) && length > limitOf("snippetCharacters", options)) {
+        omitted++;
+      } else if (options.verbose && length <= MAX_REPEATED) {
+        snippets.set(snippet.code, snippet);
+      } else {
         const first = shownFor(`${root.stack}\n${snippet.code}`, resource, options);
         if (first === undefined) snippets.set(snippet.code, snippet);
         earlier ??= first;
       }
     }
   }
-  if (snippets.size === 0 && omitted === 0 && earlier !== undefined) {
-    const reference = rich`The code for ${code(earlier)} covers this too.`;
-    const view = adviceView(fix, options.verbose ? [text, cost] : []);
-    return { ...view, text: joinRich([view.text, reference]), repeated: true };
-  }
-  const rest =
-    omitted === 0 ? "" : `The code for ${pluralize(omitted, "resource")} is only in the verbose report.`;
-  const all = [...snippets.values()];
-  return adviceView(fix, [text, cost, rest], isWhole ? all : mergeByLanguage(all));
+
+  return { snippets: [...snippets.values()], omitted, earlier };
 }
 
 /** Returns the name of the resource for which the report has already shown this content, or else records it for this one. */

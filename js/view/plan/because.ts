@@ -76,6 +76,7 @@ export function becauseText(resource: Resource, because = resource.because): Ric
       "; ",
     );
   };
+
   // An event without a path explains the whole action, so attribute changes are left to the diff.
   const events = because.filter(({ event }) => event !== null);
   const isExplained = describe(events.filter(({ path }) => path === null)).length > 0;
@@ -106,12 +107,14 @@ function clause(causes: [Because, ...Because[]], resource: Resource): RichText {
     causes.length >= MAX_REASONS,
   );
   const other = of ? code(shortAddress(of)) : null;
+
   if (event !== null) {
     const text = EVENT_TEXT[event] ?? event;
     return typeof text === "string"
       ? fromMarkup(text)
       : text({ paths, other, isCreation: action === "create", reasons });
   }
+
   if (other !== null) return rich`${paths} ${labels.length === 1 ? "depends" : "depend"} on ${other}`;
   return rich`${paths} ${textFor(CHANGED_BY, by)}`;
 }
@@ -147,6 +150,7 @@ export const isOwnAttribute = ({ event, of }: Because): boolean => event === nul
 /** Explains why a change is avoidable. Empty if there is no evidence that it is. */
 export function assessmentText(resource: Resource): RichText {
   if (!isAvoidable(resource)) return [];
+
   const { because, reallyChanges } = resource;
   const { action } = happensTo(resource);
   const isCertain = reallyChanges === "no";
@@ -157,6 +161,7 @@ export function assessmentText(resource: Resource): RichText {
       ? rich`Spurious ${noun}: ${values} are equivalent.`
       : rich`Likely spurious ${noun}: ${values} appear equivalent.`;
   }
+
   if (!isDestroyed(resource) || isPast(resource)) return [];
   if (isCertain) return ["This change is avoidable."];
   return [

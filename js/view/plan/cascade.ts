@@ -16,6 +16,7 @@ import type {
   ModuleTotal,
   ResourceSet,
 } from "../types.js";
+import type { DiffView } from "../values/attributes.js";
 import { totalHidden } from "../values/hidden.js";
 import { collapse, MIN_COLLAPSED, resourceSet } from "./collapse.js";
 import { dependentReader, hasOwnEdits } from "./dependents.js";
@@ -28,6 +29,18 @@ interface Parent {
   resource: Resource;
   via: string;
   isDirect: boolean;
+}
+
+/** The resources that share a node, and their heading. */
+interface NodeContents {
+  resources: NonEmpty<Resource>;
+  set: ResourceSet;
+}
+
+interface TreePosition {
+  /** The node's index in the unabridged cascade. */
+  index: number;
+  depth: number;
 }
 
 export const LINK_TEXT: Partial<Record<Link["kind"], string>> = {
@@ -44,19 +57,46 @@ export function cascadeView(
   root: ResourceSet,
   options: ChangeOptions,
 ): CascadeView | null {
-  const { roots } = group;
   const { qualified = false, isElsewhere } = options;
   if (group.dependents.length === 0) return null;
+
   const byPlace = groupBy(group.dependents, (each) => isElsewhere?.(each, false) ?? false);
-  const [dependents = [], elsewhere = []] = [byPlace.get(false), byPlace.get(true)];
+  const dependents = byPlace.get(false) ?? [];
+  const elsewhere = byPlace.get(true) ?? [];
+
   const diffOf = dependentReader(group.causes[0], options);
-  const editsOf = (resource: Resource) => diffOf(resource).attributes;
+  const { nodes, modules } = buildGraph({ ...group, dependents }, root, diffOf, qualified);
+
+  const verb = dependents.length > 0 ? "Also affects" : "Affects";
+  const cascade = {
+    nodes,
+    total: dependents.length,
+    totals: totalsOf(dependents),
+    omitted: 0,
+    hidden: totalHidden(dependents.flatMap((each) => diffOf(each).hidden)),
+    modules,
+    elsewhere:
+      elsewhere.length === 0 ? [] : rich`${verb} ${nameList(elsewhere, qualified)}, listed separately.`,
+  };
+  return abridge(cascade, limitOf("nodes", {}));
+}
+
+/** Builds the nodes of the root, its dependents and their external parents, and totals the modules that roll up. */
+function buildGraph(
+  group: ChangeGroup,
+  root: ResourceSet,
+  diffOf: (resource: Resource) => DiffView,
+  qualified: boolean,
+): Pick<CascadeView, "nodes" | "modules"> {
+  const { roots, dependents } = group;
   const members = new Set([...roots, ...dependents]);
   const parents = new Map(dependents.map((each) => [each, parentsIn(group, members, each)]));
   const external = new Set(
     [...parents.values()].flat().flatMap(({ resource }) => (members.has(resource) ? [] : resource)),
   );
-  const sets = [
+
+  const editsOf = (resource: Resource) => diffOf(resource).attributes;
+  const sets: NodeContents[] = [
     { resources: roots, set: root },
     ...collapseDependents(parents, editsOf, qualified),
     ...collapse([...external]).map((resources) => ({ resources, set: resourceSet(resources, qualified) })),
@@ -64,45 +104,45 @@ export function cascadeView(
   const nodeOf = new Map(
     sets.flatMap(({ resources }, node) => resources.map((each) => [each, node] as const)),
   );
-  const canRollUp = ({ resources: [first], set }: (typeof sets)[number]) =>
+
+  const canRollUp = ({ resources: [first], set }: NodeContents) =>
     parents.has(first) && moduleOf(first) !== "" && !mayLoseData(set) && !hasOwnEdits(diffOf(first));
   const rolledUp = new Set(sets.length - external.size > MAX_TREE ? sets.filter(canRollUp) : []);
+
   const nodes = sets.map((entry, node): CascadeNode => {
     const { resources, set } = entry;
-    const links = groupBy(
-      resources.flatMap((each) => parents.get(each) ?? []),
-      ({ resource }) => nodeOf.get(resource) ?? 0,
-    );
-    links.delete(node);
-    const edges = [...links].map(([from, all]) => ({
-      from,
-      via: [...new Set(all.map(({ via }) => via).filter(Boolean))].join(", "),
-      isDirect: all.some(({ isDirect }) => isDirect),
-    }));
-    const attributes = parents.has(resources[0]) ? editsOf(resources[0]) : [];
+    const [first] = resources;
+    const isDependent = parents.has(first);
+    const attributes = isDependent ? editsOf(first) : [];
+    const nodeParents = resources.flatMap((each) => parents.get(each) ?? []);
     return {
       ...set,
-      ...(parents.has(resources[0]) && set.destructive && objectNameOf(resources, attributes)),
-      edges,
+      ...(isDependent && set.destructive && objectNameOf(resources, attributes)),
+      edges: incomingEdges(node, nodeParents, nodeOf),
       depth: 0,
-      isExternal: external.has(resources[0]),
+      isExternal: external.has(first),
       attributes,
       isRolledUp: rolledUp.has(entry),
     };
   });
-  const cascade = {
-    nodes,
-    total: dependents.length,
-    totals: totalsOf(dependents),
-    omitted: 0,
-    hidden: totalHidden(dependents.flatMap((each) => diffOf(each).hidden)),
-    modules: moduleTotals([...rolledUp].flatMap(({ resources }) => resources)),
-    elsewhere:
-      elsewhere.length === 0
-        ? []
-        : rich`${dependents.length > 0 ? "Also affects" : "Affects"} ${nameList(elsewhere, qualified)}, listed separately.`,
-  };
-  return abridge(cascade, limitOf("nodes", {}));
+
+  return { nodes, modules: moduleTotals([...rolledUp].flatMap(({ resources }) => resources)) };
+}
+
+/** Merges the parents of a node's resources into one edge from each other node. */
+function incomingEdges(
+  node: number,
+  parents: readonly Parent[],
+  nodeOf: ReadonlyMap<Resource, number>,
+): CascadeEdge[] {
+  const links = groupBy(parents, ({ resource }) => nodeOf.get(resource) ?? 0);
+  links.delete(node);
+
+  return [...links].map(([from, all]) => ({
+    from,
+    via: [...new Set(all.map(({ via }) => via).filter(Boolean))].join(", "),
+    isDirect: all.some(({ isDirect }) => isDirect),
+  }));
 }
 
 /** Whether a dependent depends on another. */
@@ -135,6 +175,7 @@ function parentsIn(
       isDirect: parent === lookup(resource, from),
     })),
   );
+
   if (parents.some((parent) => members.has(parent.resource))) return parents;
   const via = resource.because.find(({ of }) => of !== null)?.path ?? "";
   return [{ resource: roots[0], via, isDirect: false }, ...parents];
@@ -156,8 +197,9 @@ function collapseDependents(
   parents: ReadonlyMap<Resource, Parent[]>,
   editsOf: (resource: Resource) => AttributeView[],
   qualified: boolean,
-) {
-  const inner = new Set([...parents.values()].flat().map(({ resource }) => resource));
+): NodeContents[] {
+  const withChildren = new Set([...parents.values()].flat().map(({ resource }) => resource));
+
   // The links of a chain stay apart, although their names may differ only in a number.
   const sets = collapse([...parents.keys()]).flatMap((all) => {
     const members = new Set(all);
@@ -166,31 +208,38 @@ function collapseDependents(
       ? all.map((each): NonEmpty<Resource> => [each])
       : [...groupBy(all, (each) => JSON.stringify(editsOf(each))).values()];
   });
+
   const siblings = groupBy(sets, ([resource, ...others]) => {
     const heading = resourceHeading(resource);
-    if (others.length > 0 || inner.has(resource) || mayLoseData(heading) || editsOf(resource).length > 0)
-      return resource;
+    const staysApart =
+      others.length > 0 || withChildren.has(resource) || mayLoseData(heading) || editsOf(resource).length > 0;
+    if (staysApart) return resource;
     return JSON.stringify([
       resource.type,
       heading.label,
       parents.get(resource)?.map((each) => [each.resource.id, each.via]),
     ]);
   });
+
   return [...siblings.values()].flatMap((all) => {
     if (all.length < MIN_COLLAPSED)
       return all.map((resources) => ({ resources, set: resourceSet(resources, qualified) }));
     const resources = all.flat() as NonEmpty<Resource>;
-    const keys = resources
-      .slice(0, limitOf("related", {}))
-      .map((each) => resourceHeading(each, qualified).name);
-    const set = {
-      ...resourceHeading(resources[0], qualified),
-      name: resources[0].type,
-      count: resources.length,
-      keys,
-    };
-    return [{ resources, set }];
+    return [{ resources, set: siblingSet(resources, qualified) }];
   });
+}
+
+/** Names a set of leaves after their type. */
+function siblingSet(resources: NonEmpty<Resource>, qualified: boolean): ResourceSet {
+  const keys = resources
+    .slice(0, limitOf("related", {}))
+    .map((each) => resourceHeading(each, qualified).name);
+  return {
+    ...resourceHeading(resources[0], qualified),
+    name: resources[0].type,
+    count: resources.length,
+    keys,
+  };
 }
 
 /**
@@ -200,16 +249,10 @@ function collapseDependents(
 export function abridge(cascade: CascadeView, limit: number): CascadeView {
   const { nodes } = cascade;
   const parentOf = breadthFirst(nodes);
-  const rankOf = (index: number) => {
-    const node = nodes[index] as CascadeNode;
-    return (
-      4 * Number(mayLoseData(node)) +
-      2 * Number(hasOwnEdits(node)) +
-      Number(!node.isRolledUp || node.destructive)
-    );
-  };
+  const rankOf = (index: number) => importanceOf(nodes[index] as CascadeNode);
   const inTree = [...parentOf.keys()].sort((a, b) => rankOf(b) - rankOf(a)).slice(0, limit - 1);
   const kept = new Set([0, ...inTree]);
+
   const keptParentOf = (node: number): number => {
     let parent = parentOf.get(node) ?? 0;
     while (!kept.has(parent)) parent = parentOf.get(parent) ?? 0;
@@ -219,26 +262,17 @@ export function abridge(cascade: CascadeView, limit: number): CascadeView {
     inTree.sort((a, b) => a - b),
     keptParentOf,
   );
-  const preorder = (node: number, depth: number): [node: number, depth: number][] => [
-    [node, depth],
-    ...(children.get(node) ?? []).flatMap((child) => preorder(child, depth + 1)),
-  ];
+
   const sources = new Set(inTree.flatMap((node) => nodes[node]?.edges.map(({ from }) => from) ?? []));
   const external = [...sources].filter((node) => nodes[node]?.isExternal).slice(0, limit - kept.size);
-  const order = [...preorder(0, 0), ...external.map((node) => [node, 0] as const)];
-  const positions = new Map(order.map(([node], position) => [node, position]));
-  const shown = order.map(([index, depth]): CascadeNode => {
+  const order = [...preorder(children, 0, 0), ...external.map((index) => ({ index, depth: 0 }))];
+
+  const newIndexes = new Map(order.map(({ index }, newIndex) => [index, newIndex]));
+  const shown = order.map(({ index, depth }): CascadeNode => {
     const node = nodes[index] as CascadeNode;
-    const from = keptParentOf(index);
-    const first: CascadeEdge = node.edges.find((edge) => edge.from === from) ?? {
-      from,
-      via: node.edges[0]?.via ?? "",
-      isDirect: false,
-    };
-    const edges =
-      depth === 0 ? [] : [first, ...node.edges.filter((edge) => edge !== first && positions.has(edge.from))];
-    return { ...node, depth, edges: edges.map((edge) => ({ ...edge, from: positions.get(edge.from) ?? 0 })) };
+    return { ...node, depth, edges: depth === 0 ? [] : keptEdges(node, keptParentOf(index), newIndexes) };
   });
+
   return {
     ...cascade,
     nodes: shown,
@@ -246,16 +280,50 @@ export function abridge(cascade: CascadeView, limit: number): CascadeView {
   };
 }
 
+/** Each criterion outweighs all those after it. */
+function importanceOf(node: CascadeNode): number {
+  return (
+    4 * Number(mayLoseData(node)) +
+    2 * Number(hasOwnEdits(node)) +
+    Number(!node.isRolledUp || node.destructive)
+  );
+}
+
+/** Lists a subtree, each node before its children. */
+function preorder(children: ReadonlyMap<number, number[]>, index: number, depth: number): TreePosition[] {
+  const descendants = (children.get(index) ?? []).flatMap((child) => preorder(children, child, depth + 1));
+  return [{ index, depth }, ...descendants];
+}
+
+/** Renumbers the edges from kept nodes. The edge from `parent` comes first, and is added if there is none. */
+function keptEdges(
+  node: CascadeNode,
+  parent: number,
+  newIndexes: ReadonlyMap<number, number>,
+): CascadeEdge[] {
+  const treeEdge: CascadeEdge = node.edges.find(({ from }) => from === parent) ?? {
+    from: parent,
+    via: node.edges[0]?.via ?? "",
+    isDirect: false,
+  };
+  const others = node.edges.filter((edge) => edge !== treeEdge && newIndexes.has(edge.from));
+
+  return [treeEdge, ...others].map((edge) => ({ ...edge, from: newIndexes.get(edge.from) ?? 0 }));
+}
+
 /** Maps each dependent to its parent on a shortest path from the root, nearest first. A cycle is attached to the root. */
 function breadthFirst(nodes: readonly CascadeNode[]): Map<number, number> {
   const edges = nodes.flatMap((node, to) => node.edges.map(({ from }) => ({ from, to })));
   const outgoing = groupBy(edges, ({ from }) => from);
+
   const parentOf = new Map([[0, 0]]);
   for (const node of parentOf.keys()) {
     for (const { to } of outgoing.get(node) ?? []) if (!parentOf.has(to)) parentOf.set(to, node);
   }
+
   for (const [index, { isExternal }] of nodes.entries())
     if (!isExternal && !parentOf.has(index)) parentOf.set(index, 0);
+
   parentOf.delete(0);
   return parentOf;
 }

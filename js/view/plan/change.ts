@@ -7,7 +7,7 @@ import { emptyList } from "../../text/collections.js";
 import { firstOf } from "../../text/strings.js";
 import { setName } from "../captions.js";
 import { code, joinRich, nonEmpty, rich } from "../rich-text.js";
-import type { AdviceView, ChangeView, ResourceSet, RichText } from "../types.js";
+import type { AdviceView, AttributeView, ChangeView, ResourceSet, RichText } from "../types.js";
 import { diffOf } from "../values/attributes.js";
 import { adviceFor, causeAdvice } from "./advice.js";
 import {
@@ -50,14 +50,17 @@ export function groupView(group: ChangeGroup, options: ChangeOptions): ChangeVie
   const { roots, causes } = group;
   const sets = collapse(roots);
   const { title, set } = titleOf(roots, sets.length === 1, options);
+
   const rows = roots.filter((root) => !options.isElsewhere?.(root, true));
   const fields =
     group.isEdit && causes[0]
       ? editView(group, causes[0], rows, options)
       : similarView(group, rows.length === 0, options);
+
   const isDeferral = group.isEdit && causes[0]?.kind === "deferred-read";
   const root = { ...set, dataLoss: fields.dataLoss, label: fields.label, ...(isDeferral && DEFERRAL_NODE) };
   const cascade = cascadeView(group, root, options);
+
   return {
     ...fields,
     title,
@@ -78,27 +81,25 @@ function similarView(
   const isModified = modifiesObject(root);
   const values = groupValues(roots, options);
   const rows = [...values.attributes, ...(values.members.items[0]?.attributes ?? [])];
+
   const edits = joinRich(causes.filter(({ kind }) => kind !== "rename").map(editHeading), ". ");
+  const namesEdit = edits.length > 0;
   // The members of a group name their own counterparts.
   const because = root.because.map((cause) =>
     roots.length > 1 && cause.event === "renamed" ? { ...cause, of: null } : cause,
   );
   // The plan may state a cause that its excerpt lacks.
   const mayOmitCause = options.isFragment && because.length === 0;
+
   return {
     ...resourceHeading(root, options.qualified),
     ...objectNameOf(roots, rows),
     ...values,
     ...(isRepeated && { attributes: [], hidden: [] }),
-    cause: edits.length > 0 || mayOmitCause ? edits : becauseText(root, because),
-    causeIsInDiff:
-      edits.length === 0 &&
-      !isRepeated &&
-      root.because.length > 0 &&
-      root.because.every((cause) => isOwnAttribute(cause) && cause.by === "local" && !cause.probable) &&
-      rows.some(({ forcesReplacement }) => forcesReplacement || happensTo(root).action === "update"),
-    causeIsProbable: edits.length === 0 && hasProbableReason(root),
-    ...(edits.length === 0 && !mayOmitCause && isCauseUnstated(root) && { causeIsUnstated: true }),
+    cause: namesEdit || mayOmitCause ? edits : becauseText(root, because),
+    causeIsInDiff: !namesEdit && !isRepeated && rowsShowCause(root, rows),
+    causeIsProbable: !namesEdit && hasProbableReason(root),
+    ...(!namesEdit && !mayOmitCause && isCauseUnstated(root) && { causeIsUnstated: true }),
     impact: impactText(root),
     avoidable: isModified && isAvoidable(root),
     assessment: isModified ? assessmentText(root) : [],
@@ -112,13 +113,25 @@ function similarView(
   };
 }
 
+function rowsShowCause(root: Resource, rows: readonly AttributeView[]): boolean {
+  const isOwnEdit =
+    root.because.length > 0 &&
+    root.because.every((cause) => isOwnAttribute(cause) && cause.by === "local" && !cause.probable);
+  return (
+    isOwnEdit &&
+    rows.some(({ forcesReplacement }) => forcesReplacement || happensTo(root).action === "update")
+  );
+}
+
 /** The advice for a group that is not an edit. */
 export function groupAdvice(group: ChangeGroup, options: ChangeOptions, valuesDiffer = false): AdviceView[] {
   const [root] = group.roots;
   if (!modifiesObject(root) && happensTo(root).action !== "forget") return [];
-  const own = group.causes.flatMap((cause) => causeAdvice(cause, root));
-  const ending = options.isQuestion && own.length === 0 ? unexplainedAdvice(group, options.isFragment) : [];
-  return [...own, ...ending, ...adviceFor(group, options, valuesDiffer)];
+
+  const forCauses = group.causes.flatMap((cause) => causeAdvice(cause, root));
+  const fallback =
+    options.isQuestion && forCauses.length === 0 ? unexplainedAdvice(group, options.isFragment) : [];
+  return [...forCauses, ...fallback, ...adviceFor(group, options, valuesDiffer)];
 }
 
 function titleOf(
@@ -131,6 +144,7 @@ function titleOf(
     const set = resourceSet(roots, qualified);
     return { title: setName(set), set };
   }
+
   const types = [...new Set(roots.map(({ type }) => type))];
   const name = firstOf(types.filter(Boolean), MAX_TYPES).join(", ");
   return {
@@ -173,20 +187,22 @@ export function notesOf(resource: Resource, tool: Tool | undefined): RichText[] 
   const notes: RichText[] = [];
   if (deferred !== null) notes.push(rich`Deferred to a later run: ${code(deferred)}.`);
   if (isPast(resource)) return notes;
+
   if (action === "replace" && reasons.includes("forget") && resource.atStake === null)
     notes.push(["The old object is removed from state, not destroyed."]);
-  if (
+
+  const importFails =
     action === "import" &&
     tool?.strictImports &&
-    resource.findings.some((finding) => finding.class === "real")
-  )
-    notes.push(["The import will fail until the configuration matches the existing object."]);
-  if (
+    resource.findings.some((finding) => finding.class === "real");
+  if (importFails) notes.push(["The import will fail until the configuration matches the existing object."]);
+
+  const revertsDrift =
     action === "update" &&
     because.every(isOwnAttribute) &&
     because.some(({ by }) => by === "remote") &&
-    !resource.fixes.some(({ recurring }) => recurring)
-  )
-    notes.push(["Applying reverts this drift."]);
+    !resource.fixes.some(({ recurring }) => recurring);
+  if (revertsDrift) notes.push(["Applying reverts this drift."]);
+
   return notes;
 }

@@ -55,6 +55,7 @@ export function comparisonSummary(plans: ComparedPlans, options: ViewOptions = {
   const changes = isComparable ? categoriesOf(plans).flatMap(([, resources]) => resources) : [];
   const unconfirmed = isComparable ? withFate(plans, "open") : [];
   const risks = risksOf(changes);
+
   return {
     subject: "Destructive changes",
     headline: isComparable ? comparisonHeadline(plans) : "Not compared",
@@ -79,6 +80,7 @@ function comparisonHeadline(plans: ComparedPlans): string {
     [isCertain ? "resolved" : "no longer planned"]: withFate(plans, "gone").length,
   });
   if (counts.every(([, count]) => count === 0)) return isCertain ? "None in either plan" : "Unknown";
+
   const shown = counts.filter(([name, count]) => count > 0 || (isCertain && name === "new"));
   return shown.map(([name, count]) => `${count} ${name}`).join(", ");
 }
@@ -89,11 +91,15 @@ const UNCONFIRMED_TEXT = {
   created: "no longer in state, and planned for creation",
 };
 
+function unconfirmedReason({ new: now }: Loss): keyof typeof UNCONFIRMED_TEXT {
+  if (now === null) return "missing";
+  return now.deferred === null ? "created" : "deferred";
+}
+
 function unconfirmedAlerts(losses: readonly Loss[]): PlanAlert[] {
   if (losses.length === 0) return [];
-  const groups = groupBy(losses, ({ new: now }) =>
-    now === null ? "missing" : now.deferred === null ? "created" : "deferred",
-  );
+
+  const groups = groupBy(losses, unconfirmedReason);
   const details = [...groups].map(
     ([reason, group]) =>
       rich`${nameList(group.flatMap(({ old }) => old ?? []))}: ${UNCONFIRMED_TEXT[reason]}`,
@@ -106,11 +112,13 @@ export function comparedPlansView(plans: ComparedPlans, { verbose, gated }: View
   const isComparable = areComparable(plans);
   const options = { verbose, isReview: true, qualified: true, shownAdvice: new Map<string, string>() };
   const categories = isComparable ? categoriesOf(plans).filter(([, { length }]) => length > 0) : [];
+
   const isComplete = plans.obstacle === null && withFate(plans, "open").length === 0;
   const risk = riskView(
     categories.flatMap(([, resources]) => resources),
     isComplete,
   );
+
   return {
     kind: "plan",
     causes: "",

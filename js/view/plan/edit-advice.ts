@@ -18,20 +18,24 @@ export function editAdvice(
   options: AdviceOptions,
 ): AdviceView[] {
   if (isPast(roots[0])) return [];
-  const own = causeAdvice(cause, roots[0]);
+
+  const forCause = causeAdvice(cause, roots[0]);
+
   const kinds = [...groupBy(roots, (root) => `${root.type} ${impactKey(root)}`).values()];
   // Each shifted list has its own moves, and none may be left out.
   const limit = roots[0].fixes[0]?.when === "recommended" ? undefined : MAX_KINDS;
   const examples =
     cause.kind === "rename" ? [roots] : kinds.sort(([a], [b]) => dataRisk(b) - dataRisk(a)).slice(0, limit);
+
   const further = examples.flatMap((all, index) =>
     adviceFor({ roots: all, dependents: index === 0 ? dependents : [] }, options).map((advice) =>
       examples.length > 1 ? { ...advice, subject: advice.subject ?? displayName(all[0], false) } : advice,
     ),
   );
+
   const distinct = groupBy(further, ({ text, steps, snippets }) => JSON.stringify([text, steps, snippets]));
   return [
-    ...own,
+    ...forCause,
     ...[...distinct.values()].flatMap(([first]) => (first.repeated && examples.length > 1 ? [] : first)),
   ];
 }

@@ -70,12 +70,14 @@ function valueHeading(cause: PlanCause): RichText {
     const names = enumerate([source, ...others], (each) => sourceName(each));
     return rich`${became || "A value changed"}, ${probable ? "likely " : ""}from ${names}`;
   }
+
   const argument = isArgument(source) ? undefined : cause.sources.find(isArgument);
   const subject =
     source.kind === "data" ? rich`The result of ${sourceName(source)}` : sourceName(source, "The");
   // Whole values are in the diff.
   const detail = became && path === null ? rich`: ${became}` : "";
-  return rich`${subject} ${probable ? "likely " : ""}changed${argument ? rich`, through ${sourceName(argument)}` : ""}${detail}`;
+  const through = argument ? rich`, through ${sourceName(argument)}` : "";
+  return rich`${subject} ${probable ? "likely " : ""}changed${through}${detail}`;
 }
 
 function keyHeading({ old, new: now, sources }: PlanCause): RichText {
@@ -112,9 +114,10 @@ function renameHeading({ old, new: now, sources: [module, ...others], forces }: 
 
 /** The sentences that follow the heading. */
 export function editDetails(cause: PlanCause, resourceOf: (id: number) => Resource | undefined): RichText[] {
-  const [reads = [], pending = []] = [cause.reads, cause.pending].map((ids) =>
-    ids.flatMap((id) => resourceOf(id) ?? []),
-  );
+  const resourcesOf = (ids: readonly number[]) => ids.flatMap((id) => resourceOf(id) ?? []);
+  const reads = resourcesOf(cause.reads);
+  const pending = resourcesOf(cause.pending);
+
   const names = [...new Set(reads.map(({ address }) => addressParts(address).name.replace(/\[.*/s, "")))];
   const more = names.length > MAX_READS ? rich` and ${names.length - MAX_READS} more` : "";
   const waiting =

@@ -37,24 +37,22 @@ export function editView(
   options: ChangeOptions,
 ): EditFields {
   const { roots } = group;
-  const variantOf = editReader(group, cause, options);
   const shifted = new Set(cause.shifted?.map(({ to }) => to));
   const unfolded = rows.filter(({ id }) => !shifted.has(id));
-  const isNotable = (resource: Resource) =>
-    mayLoseData(resourceHeading(resource)) ||
-    resource.atStake?.caveat === "identifier" ||
-    mayWeaken(resource) ||
-    (cause.kind === "rename" && variantOf(resource).attributes.length > 0);
+  const folded = rows.length - unfolded.length;
+
+  const variantOf = editReader(group, cause, options);
   const isSummarized =
     cause.kind === "module-removal" || (cause.kind === "rename" && rows.length > MAX_RENAMED);
-  const listed = unfolded.filter((each) => !isSummarized || isNotable(each));
-  const folded = rows.length - unfolded.length;
+  const listed = isSummarized ? unfolded.filter((each) => isNotable(each, cause, variantOf)) : unfolded;
   const values =
     listed.length > 0 ? groupValues(listed as NonEmpty<Resource>, options, variantOf) : undefined;
   const items = values?.members.items ?? [];
+
   const advice = editAdvice(group, cause, options);
   const heading = resourceHeading(roots[0], options.qualified);
   const isUniform = roots.every(({ impact }) => impact.dataLoss === roots[0].impact.dataLoss);
+
   return {
     ...heading,
     label: joined([...new Set(roots.map((each) => actionLabel(each)))]),
@@ -71,19 +69,34 @@ export function editView(
     assessment: [],
     notes: editDetails(cause, group.resourceOf),
     advice,
-    edit: {
-      kind: cause.kind,
-      caption: caption(cause, group),
-      shifts:
-        cause.kind === "removal" || cause.kind === "reorder"
-          ? editedShifts(cause, group, options)
-          : shiftViews(cause, group, options),
-      created: truncate(cause.kind === "key" ? group.created : [], limitOf("members", options), (each) => ({
-        ...resourceHeading(each, options.qualified),
-        ...objectNameOf([each], []),
-      })),
-      moves: movesOf(cause, group, options),
-    },
+    edit: editSummary(cause, group, options),
+  };
+}
+
+/** Whether a resource keeps its row when its edit is summarized. */
+function isNotable(
+  resource: Resource,
+  cause: PlanCause,
+  variantOf: (resource: Resource) => Variant,
+): boolean {
+  if (mayLoseData(resourceHeading(resource)) || resource.atStake?.caveat === "identifier") return true;
+  if (mayWeaken(resource)) return true;
+  return cause.kind === "rename" && variantOf(resource).attributes.length > 0;
+}
+
+function editSummary(cause: PlanCause, group: ChangeGroup, options: ChangeOptions): EditView {
+  return {
+    kind: cause.kind,
+    caption: caption(cause, group),
+    shifts:
+      cause.kind === "removal" || cause.kind === "reorder"
+        ? editedShifts(cause, group, options)
+        : shiftViews(cause, group, options),
+    created: truncate(cause.kind === "key" ? group.created : [], limitOf("members", options), (each) => ({
+      ...resourceHeading(each, options.qualified),
+      ...objectNameOf([each], []),
+    })),
+    moves: movesOf(cause, group, options),
   };
 }
 
@@ -107,6 +120,7 @@ function caption({ kind, probable }: PlanCause, { roots, created }: ChangeGroup)
   if (kind === "rename") return `Destroys ${resources}, and creates ${them} again`;
   if (kind === "module-removal")
     return `Destroys ${resources} (${firstOf([...new Set(roots.map(({ type }) => type))], MAX_TYPES).join(", ")})`;
+
   const creations = created.length > 0 ? `, and creates ${created.length}` : "";
   const isReplaced = (resource: Resource) => {
     const { action, certainty } = happensTo(resource);
@@ -114,9 +128,9 @@ function caption({ kind, probable }: PlanCause, { roots, created }: ChangeGroup)
   };
   if (roots.every(isReplaced))
     return `${kind === "deferred-read" && probable ? "Likely forces" : "Forces"} replacement of ${resources}${creations}`;
-  return `Changes ${resources} (${actionTotals(roots)
-    .map(({ text }) => text)
-    .join(", ")})${creations}`;
+
+  const totals = actionTotals(roots).map(({ text }) => text);
+  return `Changes ${resources} (${totals.join(", ")})${creations}`;
 }
 
 /** An alert describes the effect on data, but not that on an identity. On the page, each row has both. */
@@ -136,26 +150,33 @@ export function editReader(
   );
   const inserted = new Map(cause.inserted?.map((element) => [element.resource, element]));
   const shifted = new Set(cause.shifted?.map(({ to }) => to));
+
   return (resource) => {
     if (shifted.has(resource.id))
       return { attributes: [], hidden: [], note: ["Existing element at a new index."], key: "shifted" };
+
     const element = inserted.get(resource.id);
     if (element !== undefined) return insertedVariant(element, options);
+
     if (successors.has(resource.id)) {
       const successor = successors.get(resource.id);
       const changed = successorDiff(resource, successor, cause, options, newIds);
       return destroyedVariant(resource, changed, cause, options);
     }
-    const variant = read(resource);
-    const { attributes, hidden } = variant;
-    const note = joinRich([variant.note, impactNote(resource, options)]);
-    const overflow = variant.hidden.some(({ reason }) => reason === "overflow") ? resource.id : "";
-    return {
-      attributes,
-      hidden,
-      note,
-      key: JSON.stringify([attributes, note, overflow, resource.impact.dataLoss]),
-    };
+
+    return withImpact(read(resource), resource, options);
+  };
+}
+
+function withImpact(variant: Variant, resource: Resource, options: ChangeOptions): Variant {
+  const { attributes, hidden } = variant;
+  const note = joinRich([variant.note, impactNote(resource, options)]);
+  const overflow = variant.hidden.some(({ reason }) => reason === "overflow") ? resource.id : "";
+  return {
+    attributes,
+    hidden,
+    note,
+    key: JSON.stringify([attributes, note, overflow, resource.impact.dataLoss]),
   };
 }
 
@@ -169,6 +190,7 @@ function destroyedVariant(
   const isRename = cause.kind === "rename";
   const names = isRename ? [] : identifyingRows(resource, options, cause.path);
   const attributes = [...names.filter(({ path }) => !changed.some((row) => row.path === path)), ...changed];
+
   const omitted = resource.values.length - attributes.filter(({ symbol }) => symbol !== "+").length;
   const hidden = isRename || omitted <= 0 ? folded : [hiddenCount("destroyed", omitted)];
   const note = isRename ? [] : impactNote(resource, options);

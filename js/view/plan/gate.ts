@@ -17,7 +17,7 @@ import { shellWord } from "../../text/literals.js";
 import { HIDDEN, pluralize } from "../../text/strings.js";
 import { actionCaption, setName } from "../captions.js";
 import { limitOf } from "../limits.js";
-import { joinRich, MAX_NAMED, nonEmpty, plainText, rich } from "../rich-text.js";
+import { joinRich, MAX_NAMED, plainText, rich } from "../rich-text.js";
 import type { GateView, RichText, ViewOptions } from "../types.js";
 import { becauseText } from "./because.js";
 import { collapse, resourceSet } from "./collapse.js";
@@ -35,8 +35,10 @@ export interface GateOutcome extends Partial<GateResult> {
 /** A comment collapses the allow entries, so it has room for more. */
 export function gateView(outcome: GateOutcome, options: ViewOptions & { isComment: boolean }): GateView {
   const { result, report, resources = [], isApprovable, approved = [], exempted = [] } = outcome;
-  const limit = limitOf("related", options);
   const plan = isPlan(report) ? report : undefined;
+  const limit = limitOf("related", options);
+  const entryLimit = options.isComment ? limitOf("changes", options) : limit;
+
   return {
     result,
     flags: flagsOf(outcome),
@@ -47,10 +49,7 @@ export function gateView(outcome: GateOutcome, options: ViewOptions & { isCommen
     },
     causes: plan ? causeLines(resources, plan.causes, limit) : emptyList(),
     notes: notesOf(outcome, limit),
-    allowEntries:
-      plan && isApprovable
-        ? allowEntries(resources, plan, options.isComment ? limitOf("changes", options) : limit)
-        : emptyList(),
+    allowEntries: plan && isApprovable ? allowEntries(resources, plan, entryLimit) : emptyList(),
     approved: truncate(approved, limit, ({ resource, approval: { reason, until } }) => ({
       ...resourceHeading(resource, true),
       reason,
@@ -78,29 +77,25 @@ function flagsOf({ options: { failOn, only = [], except = [] }, report }: GateOu
 
 /** Expired approvals come before unused ones, because they explain a failure. */
 function notesOf({ reasons = [], exempted = [], warnings = [] }: GateOutcome, limit: number): RichText[] {
+  const notes: RichText[] = reasons
+    .filter(({ code }) => code === "action")
+    .map(() => ["The apply invokes actions, which are not analyzed."]);
+  if (exempted.length > 0)
+    notes.push(rich`Exempted ${pluralize(exempted.length, "resource")}: ${namesOf(exempted)}`);
+
   const withCode = (wanted: GateWarning["code"]) => warnings.filter(({ code }) => code === wanted);
+  for (const { message } of withCode("unused-pattern")) notes.push([message]);
+
   const entries = truncate(
     [...withCode("expired-approval"), ...withCode("unused-approval")],
     limit,
     ({ message }) => rich`Allow entry for ${message}`,
   );
-  return [
-    ...reasons
-      .filter(({ code }) => code === "action")
-      .map(() => ["The apply invokes actions, which are not analyzed."]),
-    ...nonEmpty(
-      exempted.length === 0
-        ? []
-        : rich`Exempted ${pluralize(exempted.length, "resource")}: ${namesOf(exempted)}`,
-    ),
-    ...withCode("unused-pattern").map(({ message }) => [message]),
-    ...entries.items,
-    ...nonEmpty(
-      entries.omitted === 0
-        ? []
-        : [`Not shown: ${pluralize(entries.omitted, "unused allow entry", "unused allow entries")}.`],
-    ),
-  ];
+  for (const entry of entries.items) notes.push(entry);
+  if (entries.omitted > 0)
+    notes.push([`Not shown: ${pluralize(entries.omitted, "unused allow entry", "unused allow entries")}.`]);
+
+  return notes;
 }
 
 /** A resource with several causes is listed under the first that changes it directly. */
@@ -114,6 +109,7 @@ function causeLines(
     causes.flatMap((cause) => cause[link].flatMap((id) => (byId.has(id) ? { id, cause } : []))),
   );
   const causesOf = groupBy(linked, ({ id }) => id);
+
   const described = failing.map((resource) => {
     const cause = causesOf.get(resource.id)?.[0].cause;
     const edit = cause ? editHeading(cause) : [];
@@ -121,6 +117,7 @@ function causeLines(
     const text = edit.length > 0 ? edit : becauseText(root);
     return { resource, text, key: `${edit.length > 0 ? "" : root.type}\n${plainText(text)}` };
   });
+
   const groups = [...groupBy(described, ({ key }) => key).values()];
   const shown = groups.slice(0, limit);
   return {
@@ -155,6 +152,7 @@ function allowEntries(failing: readonly Resource[], plan: PlainPlan, limit: numb
     const members = Object.entries({ ...fields, reason: "", until: "" });
     return `{${members.map(([key, value]) => `"${key}": ${quote(value)}`).join(", ")}}`;
   });
+
   const { items, omitted } = truncate([...new Set(entries)], limit, (entry) => entry);
   return { items, omitted: omitted + failing.length - printable.length };
 }

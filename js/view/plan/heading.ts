@@ -115,9 +115,9 @@ export function actionLabel(resource: Resource, form: "label" | "statement" = "l
   const terms = onlyLeftState(resource) ? ACTION_TERMS.forget : termsOf(resource);
   if (certainty === "past") return terms.past;
 
-  const [verb, importing] = [terms, ACTION_TERMS.import].map((each) =>
-    form === "label" ? each.verb : each.present,
-  ) as [string, string];
+  const wording = form === "label" ? "verb" : "present";
+  const verb = terms[wording];
+  const importing = ACTION_TERMS.import[wording];
   if (resource.deferred !== null) return `${verb}, deferred`;
   if (!hasAction(resource)) return verb;
   if (action !== "import" && reasons.includes("importing")) return `${importing} and ${verb}`;

@@ -14,16 +14,17 @@ export function causesHeadline(outlines: readonly Outline[]): string {
   const causes = groups.filter(
     (group) => group.isEdit || (isKnownCause(group) && membersOf(group).some(isCounted)),
   );
+
   const countedIn = (all: ChangeGroup[]) => [...new Set(all.flatMap(membersOf))].filter(isCounted);
-  const [count, explained, all] = [
-    new Set(causes.flatMap(causeKeys)).size,
-    countedIn(causes),
-    countedIn(groups),
-  ];
+  const count = new Set(causes.flatMap(causeKeys)).size;
+  const explained = countedIn(causes);
+  const all = countedIn(groups);
   if (count >= explained.length) return "";
+
   const limit = explained.some((each) => happensTo(each).certainty === "possible") ? "up to " : "";
   const share = explained.length < all.length ? `${explained.length} of ` : "";
-  return `${pluralize(count, "cause explains", "causes explain")} ${limit}${share}${all.length} ${all.some(isDeleted) ? "destructive changes" : "replacements"}`;
+  const noun = all.some(isDeleted) ? "destructive changes" : "replacements";
+  return `${pluralize(count, "cause explains", "causes explain")} ${limit}${share}${all.length} ${noun}`;
 }
 
 const isCounted = (resource: Resource): boolean => isReplaced(resource) || isDeleted(resource);
@@ -39,6 +40,7 @@ function causeKeys({ roots, causes }: ChangeGroup): unknown[] {
   const [root] = roots;
   if (causes.some(({ kind }) => kind !== "resource")) return causes;
   if (isDeleted(root)) return causes;
+
   const variantOf = variantReader({});
   return roots.some((each) => each !== root && variantOf(each).key !== variantOf(root).key)
     ? collapse(roots)

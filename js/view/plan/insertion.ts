@@ -5,7 +5,7 @@ import type { PlanCause, Resource } from "../../model/report.js";
 import { groupBy, truncate } from "../../text/collections.js";
 import { INSTANCE_KEY } from "../../text/names.js";
 import { limitOf } from "../limits.js";
-import type { ShiftView, Truncated, ViewOptions } from "../types.js";
+import type { AttributeView, ShiftView, Truncated, ViewOptions } from "../types.js";
 import { valueRow } from "../values/attribute.js";
 import { diffOf } from "../values/attributes.js";
 import { spanText } from "../values/display.js";
@@ -57,15 +57,13 @@ export function shiftViews(
     const [from, to] = [resourceOf(element.from), resourceOf(element.to)];
     return from && to ? { from, to } : [];
   });
+
   const keys = new RegExp(INSTANCE_KEY, "g");
   const isOneList = groupBy(pairs, ({ from }) => from.address.replace(keys, "")).size === 1;
   const indexOf = ({ address }: Resource) => address.match(keys)?.join("") ?? "";
+
   return truncate(pairs, limitOf("related", options), ({ from, to }) => {
-    const rows = diffOf(from, options).attributes.filter(({ old }) => old !== null && !old.placeholder);
-    const row =
-      rows.find((each) => /^(?:name|description)$/.test(each.path)) ??
-      rows.find((each) => each.path === path) ??
-      rows[0];
+    const row = identifyingRow(from, path, options);
     return {
       from: isOneList ? indexOf(from) : displayName(from, false),
       to: indexOf(to),
@@ -73,4 +71,18 @@ export function shiftViews(
       value: row ? `${row.path} = ${spanText(row.old?.spans ?? [])}` : "",
     };
   });
+}
+
+/** The row whose old value best identifies a shifted element. */
+function identifyingRow(
+  from: Resource,
+  path: string | null,
+  options: ViewOptions,
+): AttributeView | undefined {
+  const rows = diffOf(from, options).attributes.filter(({ old }) => old !== null && !old.placeholder);
+  return (
+    rows.find((each) => /^(?:name|description)$/.test(each.path)) ??
+    rows.find((each) => each.path === path) ??
+    rows[0]
+  );
 }

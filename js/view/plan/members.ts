@@ -25,6 +25,11 @@ export interface Variant extends Pick<ChangeView, "attributes" | "hidden"> {
   note: RichText;
 }
 
+/** A variant and the resources that have it. */
+interface VariantGroup extends Variant {
+  resources: Resource[];
+}
+
 export const moveNote = ({ previousAddress }: Resource): RichText =>
   previousAddress === null ? [] : rich`Moved from ${code(shortAddress(previousAddress))}.`;
 
@@ -46,12 +51,14 @@ export function variantReader(options: ViewOptions, cause?: PlanCause): (resourc
     const diff = diffOf(resource, options, { substitutions: cause && substitutionsOf(resource, cause) });
     return { ...diff, key: JSON.stringify(diff.attributes), note: [] };
   });
+
   return (resource) => {
     const isRenamed = resource.because[0]?.event === "renamed";
     const variant = read(resource);
     // Changes over the limit may differ although the rows are equal.
     const overflow = variant.hidden.find(({ reason }) => reason === "overflow");
     if (!isRenamed && resource.previousAddress === null && !overflow) return variant;
+
     const note = joinRich([
       isRenamed ? rich`${becauseText(resource)}.` : [],
       moveNote(resource),
@@ -69,6 +76,7 @@ export function groupValues(
 ): Pick<ChangeView, "attributes" | "hidden" | "members" | "variants"> {
   if (roots.length === 1 && !reader)
     return { ...diffOf(roots[0], options), members: emptyList(), variants: 1 };
+
   const variantOf = reader ?? variantReader(options);
   const candidates = candidatesOf(roots);
   const examined = candidates
@@ -82,6 +90,7 @@ export function groupValues(
     ...all[0].variant,
     resources: all.map(({ resource }) => resource),
   }));
+
   const uses = countBy(variants.flatMap(({ attributes }) => [...new Set(attributes.map(rowKey))]));
   const isShared = (row: AttributeView) =>
     uses.get(rowKey(row)) === variants.length && !candidates?.varies(row.path);
@@ -91,17 +100,35 @@ export function groupValues(
   }));
   const shared = variantOf(roots[0]).attributes.filter(isShared);
 
-  const items: MemberView[] = [];
   const ranked = unusualFirst(differing, ({ attributes }) => attributes.map(rankedValue));
-  const risk = ({ resources }: { resources: Resource[] }) =>
+  const items = memberViews(reader ? riskiestFirst(ranked) : ranked, shared, options);
+  return {
+    attributes: shared,
+    hidden: totalHidden(entries.flatMap(({ variant }) => variant.hidden)),
+    members: { items, omitted: roots.length - sumBy(items, ({ count }) => count) },
+    variants: candidates?.variants ?? variants.length,
+  };
+}
+
+function riskiestFirst(variants: Iterable<VariantGroup>): VariantGroup[] {
+  const risk = ({ resources }: VariantGroup) =>
     2 * Number(resources.some((each) => mayLoseData(resourceHeading(each)))) +
     Number(resources.some(mayWeaken));
-  for (const { resources, attributes, note } of reader
-    ? [...ranked].sort((a, b) => risk(b) - risk(a))
-    : ranked) {
+  return [...variants].sort((a, b) => risk(b) - risk(a));
+}
+
+/** Lists the resources of each variant, up to the limits on members and their rows. */
+function memberViews(
+  variants: Iterable<VariantGroup>,
+  shared: readonly AttributeView[],
+  options: ViewOptions & { qualified?: boolean },
+): MemberView[] {
+  const items: MemberView[] = [];
+  for (const { resources, attributes, note } of variants) {
     const room = limitOf("members", options) - items.length;
     const rows = sumBy(items, (item) => item.attributes.length);
     if (room <= 0 || rows >= limitOf("memberRows", options)) break;
+
     for (const all of collapse(resources).slice(0, room))
       items.push({
         ...resourceSet(all, options.qualified),
@@ -110,12 +137,7 @@ export function groupValues(
         note,
       });
   }
-  return {
-    attributes: shared,
-    hidden: totalHidden(entries.flatMap(({ variant }) => variant.hidden)),
-    members: { items, omitted: roots.length - sumBy(items, ({ count }) => count) },
-    variants: candidates?.variants ?? variants.length,
-  };
+  return items;
 }
 
 const rankedValue = ({ path, old, new: now }: AttributeView) => ({

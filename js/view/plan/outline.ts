@@ -80,63 +80,15 @@ const isEdit = ({ kind, forces }: PlanCause): boolean =>
 
 /** The causes may refer to further resources, which are left out. */
 export function outlineOf(resources: readonly Resource[], causes: readonly PlanCause[]): Outline {
-  const byId = new Map(
-    resources
-      .filter((each) => hasAction(each) || happensTo(each).action === "read")
-      .map((each) => [each.id, each]),
-  );
-  const find = (ids: readonly number[]) =>
-    [...new Set(ids)].sort((a, b) => a - b).flatMap((id) => byId.get(id) ?? []);
-  const present = causes.filter(({ forces }) => forces.some((id) => byId.has(id)));
-  const rooted = present
-    .filter((cause) => !isEdit(cause))
-    .flatMap((cause) => cause.forces.map((id) => ({ id, cause })));
-  const byRoot = groupBy(rooted, ({ id }) => id);
-  const causesOf = (roots: readonly Resource[]) => [
-    ...new Set(roots.flatMap(({ id }) => byRoot.get(id)?.map(({ cause }) => cause) ?? [])),
-  ];
-  const context = { lookup: lookupIn(resources), resourceOf: (id: number) => byId.get(id) };
-  const group = (roots: NonEmpty<Resource>, edit?: PlanCause): ChangeGroup => {
-    const own = edit ? [edit] : causesOf(roots);
-    const isRoot = new Set(roots);
-    return {
-      ...context,
-      roots,
-      dependents: find(own.flatMap(({ affects }) => affects)).filter((each) => !isRoot.has(each)),
-      created: find([...(edit?.creates ?? []), ...(edit?.shifted ?? []).map(({ to }) => to)]).filter(
-        (each) => happensTo(each).action === "create",
-      ),
-      causes: own,
-      isEdit: edit !== undefined,
-    };
-  };
-  const edits = present.filter(isEdit).map((cause) => group(find(cause.forces) as NonEmpty<Resource>, cause));
-  const crowded = new Set(present.flatMap((cause) => withOwnGroup(cause, find(cause.affects))));
-  const inEdit = new Set(edits.flatMap(({ roots, created }) => [...roots, ...created]));
-  const affected = new Set(present.flatMap(({ affects }) => affects));
-  const destroying = new Set(present.filter(({ affects }) => find(affects).some(isLost)));
-  const byCategory = groupBy(resources, (resource): keyof Outline | "covered" => {
-    const isCovered = inEdit.has(resource) || (affected.has(resource.id) && !crowded.has(resource));
-    if (isCovered && !byRoot.has(resource.id)) return "covered";
-    if (!isChanging(resource) && !mayWeaken(resource)) return isListed(resource) ? "others" : "unchanged";
-    return isLost(resource) || causesOf([resource]).some((cause) => destroying.has(cause))
-      ? "destructive"
-      : "updates";
-  });
-  // Only the instances of one resource share a cascade, because others would hide which root affects what.
-  const separate = (roots: NonEmpty<Resource>): NonEmpty<Resource>[] =>
-    roots.length > 1 && causesOf(roots).some(({ affects }) => affects.length > 0) ? collapse(roots) : [roots];
-  // A row that names its edit stands alone.
-  const keyOf = (resource: Resource) => {
-    const [first] = causesOf([resource]);
-    return first?.kind === "value" ? first : similarityKey(resource);
-  };
+  const index = indexPlan(resources, causes);
+  const edits = index.causes
+    .filter(isEdit)
+    .map((cause) => buildGroup(index.find(cause.forces) as NonEmpty<Resource>, index, cause));
+  const byCategory = categorize(resources, edits, index);
+
   const groups = (category: keyof Outline): ChangeGroup[] => [
     ...edits.filter((edit) => category === (membersOf(edit).some(isLost) ? "destructive" : "updates")),
-    ...[...groupBy(byCategory.get(category) ?? [], keyOf).values()]
-      .flatMap(split)
-      .flatMap(separate)
-      .map((roots) => group(roots)),
+    ...similarGroups(byCategory.get(category) ?? [], index),
   ];
   return {
     destructive: sortByDanger(groups("destructive")),
@@ -144,6 +96,102 @@ export function outlineOf(resources: readonly Resource[], causes: readonly PlanC
     others: groups("others").sort((a, b) => otherRank(a) - otherRank(b) || sizeOf(b) - sizeOf(a)),
     unchanged: byCategory.get("unchanged") ?? [],
   };
+}
+
+interface PlanIndex extends Pick<ChangeGroup, "lookup" | "resourceOf"> {
+  /** The causes that directly change at least one of the resources. */
+  causes: PlanCause[];
+  /** The changed or read resources with these IDs, in ID order and without duplicates. */
+  find(ids: readonly number[]): Resource[];
+  /** Whether a cause other than an edit directly changes the resource. */
+  hasOwnCause(resource: Resource): boolean;
+  /** The causes that directly change the roots, other than edits. */
+  causesOf(roots: readonly Resource[]): PlanCause[];
+}
+
+function indexPlan(resources: readonly Resource[], causes: readonly PlanCause[]): PlanIndex {
+  const byId = new Map(
+    resources
+      .filter((each) => hasAction(each) || happensTo(each).action === "read")
+      .map((each) => [each.id, each]),
+  );
+
+  const present = causes.filter(({ forces }) => forces.some((id) => byId.has(id)));
+  const rooted = present
+    .filter((cause) => !isEdit(cause))
+    .flatMap((cause) => cause.forces.map((id) => ({ id, cause })));
+  const byRoot = groupBy(rooted, ({ id }) => id);
+
+  return {
+    causes: present,
+    lookup: lookupIn(resources),
+    resourceOf: (id) => byId.get(id),
+    find: (ids) => [...new Set(ids)].sort((a, b) => a - b).flatMap((id) => byId.get(id) ?? []),
+    hasOwnCause: ({ id }) => byRoot.has(id),
+    causesOf: (roots) => [
+      ...new Set(roots.flatMap(({ id }) => byRoot.get(id)?.map(({ cause }) => cause) ?? [])),
+    ],
+  };
+}
+
+function buildGroup(roots: NonEmpty<Resource>, index: PlanIndex, edit?: PlanCause): ChangeGroup {
+  const causes = edit ? [edit] : index.causesOf(roots);
+  const rootSet = new Set(roots);
+  const affected = index.find(causes.flatMap(({ affects }) => affects));
+  const successors = index.find([...(edit?.creates ?? []), ...(edit?.shifted ?? []).map(({ to }) => to)]);
+
+  return {
+    lookup: index.lookup,
+    resourceOf: index.resourceOf,
+    roots,
+    dependents: affected.filter((each) => !rootSet.has(each)),
+    created: successors.filter((each) => happensTo(each).action === "create"),
+    causes,
+    isEdit: edit !== undefined,
+  };
+}
+
+/** A covered resource needs no group of its own, because an edit or a cascade shows it. */
+type Category = keyof Outline | "covered";
+
+function categorize(
+  resources: readonly Resource[],
+  edits: readonly ChangeGroup[],
+  { causes, find, hasOwnCause, causesOf }: PlanIndex,
+): Map<Category, Resource[]> {
+  const separated = new Set(causes.flatMap((cause) => withOwnGroup(cause, find(cause.affects))));
+  const inEdit = new Set(edits.flatMap(({ roots, created }) => [...roots, ...created]));
+  const affected = new Set(causes.flatMap(({ affects }) => affects));
+  const destroying = new Set(causes.filter(({ affects }) => find(affects).some(isLost)));
+
+  return groupBy(resources, (resource): Category => {
+    const isInCascade = affected.has(resource.id) && !separated.has(resource);
+    const isCovered = inEdit.has(resource) || isInCascade;
+    if (isCovered && !hasOwnCause(resource)) return "covered";
+    if (!isChanging(resource) && !mayWeaken(resource)) return isListed(resource) ? "others" : "unchanged";
+
+    const isDestructive = isLost(resource) || causesOf([resource]).some((cause) => destroying.has(cause));
+    return isDestructive ? "destructive" : "updates";
+  });
+}
+
+function similarGroups(resources: readonly Resource[], index: PlanIndex): ChangeGroup[] {
+  const { causesOf } = index;
+
+  // A row that names its edit stands alone.
+  const keyOf = (resource: Resource) => {
+    const [first] = causesOf([resource]);
+    return first?.kind === "value" ? first : similarityKey(resource);
+  };
+
+  // Only the instances of one resource share a cascade, because others would hide which root affects what.
+  const separate = (roots: NonEmpty<Resource>): NonEmpty<Resource>[] =>
+    roots.length > 1 && causesOf(roots).some(({ affects }) => affects.length > 0) ? collapse(roots) : [roots];
+
+  return [...groupBy(resources, keyOf).values()]
+    .flatMap(split)
+    .flatMap(separate)
+    .map((roots) => buildGroup(roots, index));
 }
 
 function withOwnGroup(cause: PlanCause, dependents: readonly Resource[]): Resource[] {
@@ -197,19 +245,31 @@ function rowShape(row: DiffRow): string {
 /** Separates changes to different attributes, and the values of a group that has only a few. */
 function split(similar: NonEmpty<Resource>): NonEmpty<Resource>[] {
   if (similar.length === 1) return [similar];
+
   const shapeOf = byGroupingKey("shape", (resource) =>
     [...new Set(foldedRows(resource, {}).shown.map(rowShape))].join("\n"),
   );
   const hasDiff = ["update", "replace"].includes(happensTo(similar[0]).action);
+  const byShape = hasDiff ? [...groupBy(similar, shapeOf).values()] : [similar];
+
   const variantOf = variantReader({});
-  return (hasDiff ? [...groupBy(similar, shapeOf).values()] : [similar]).flatMap((roots) => {
-    const seen = new Set<string>();
-    const isVaried =
-      roots.length === 1 || roots.some((root) => seen.add(variantOf(root).key).size > MAX_SEPARATE);
-    return isVaried || seen.size === 1 || areLongCreations(roots, variantOf)
-      ? [roots]
-      : [...groupBy(roots, (root) => variantOf(root).key).values()];
-  });
+  return byShape.flatMap((roots) => splitByValues(roots, variantOf));
+}
+
+function splitByValues(
+  roots: NonEmpty<Resource>,
+  variantOf: (resource: Resource) => Variant,
+): NonEmpty<Resource>[] {
+  if (roots.length === 1) return [roots];
+
+  const seen = new Set<string>();
+  for (const root of roots) {
+    seen.add(variantOf(root).key);
+    if (seen.size > MAX_SEPARATE) return [roots];
+  }
+
+  if (seen.size === 1 || areLongCreations(roots, variantOf)) return [roots];
+  return [...groupBy(roots, (root) => variantOf(root).key).values()];
 }
 
 /** Creations need no advice of their own, so they stay together if that saves repeating many values. */

@@ -21,10 +21,12 @@ export function sectionRows(
   given: ChangeOptions,
 ): Omit<SectionView, "title" | "stack" | "headline"> {
   const options = { shownAdvice: new Map<string, string>(), ...given };
-  const hasRow = new Set([...outline.destructive, ...outline.updates].flatMap(({ roots }) => roots));
   const listed = limitOf("listed", options);
   const outputRows = truncate(outputs.filter(hasAction), listed, (output) => outputViews(output, options));
+
+  const hasRow = new Set([...outline.destructive, ...outline.updates].flatMap(({ roots }) => roots));
   const places = { hasRow, counted: new Set<Resource>(), shown: new Set<Resource>() };
+
   return {
     destructive: explain(outline.destructive, limitOf("changes", options), places, options),
     updates: explain(outline.updates, limitOf("changes", options), places, options),
@@ -79,38 +81,58 @@ interface Places {
   shown: Set<Resource>;
 }
 
+/** Builds the views of the groups that fit the limit, and counts the resources of the rest. */
 function explain(
   groups: readonly ChangeGroup[],
   limit: number,
   { hasRow, counted, shown }: Places,
   options: ChangeOptions,
 ): Truncated<ChangeView> {
-  const count = (group: ChangeGroup) =>
-    membersOf(group).filter((resource) => !counted.has(resource) && counted.add(resource));
-  if (options.verbose) {
-    const items = groups.flatMap((group) => {
-      const roots = new Set(group.roots);
-      const causesOf = (each: Resource) =>
-        roots.has(each) && (group.isEdit || roots.size === 1) ? group.causes : [];
-      return count(group).map((each) => groupView({ ...groupOf(each), causes: causesOf(each) }, options));
-    });
-    return { items, omitted: 0 };
-  }
-  // Avoidable destructions have a limit of their own, so that other changes cannot crowd them out.
-  const notable = groups.filter(({ roots: [root] }) => isLost(root) && isAvoidable(root));
+  if (options.verbose)
+    return { items: groups.flatMap((group) => explainEachMember(group, counted, options)), omitted: 0 };
+
   const isElsewhere = (resource: Resource, isRoot: boolean) =>
     shown.has(resource) || (!isRoot && hasRow.has(resource));
-  const weakening = groups.filter(({ roots }) => roots.some(mayWeaken));
-  const items = [...new Set([...groups.slice(0, limit), ...weakening, ...notable.slice(0, limit)])].map(
-    (group) => {
-      const view = groupView(group, { ...options, isElsewhere });
-      for (const each of [...group.roots, ...group.dependents.filter((each) => !hasRow.has(each))])
-        shown.add(each);
-      count(group);
-      return view;
-    },
+  const items: ChangeView[] = [];
+  for (const group of selectGroups(groups, limit)) {
+    items.push(groupView(group, { ...options, isElsewhere }));
+
+    for (const root of group.roots) shown.add(root);
+    for (const dependent of group.dependents) if (!hasRow.has(dependent)) shown.add(dependent);
+    claimMembers(group, counted);
+  }
+
+  let omitted = 0;
+  for (const group of groups) omitted += claimMembers(group, counted).length;
+  return { items, omitted };
+}
+
+/** The verbose report has one view for each resource. */
+function explainEachMember(group: ChangeGroup, claimed: Set<Resource>, options: ChangeOptions): ChangeView[] {
+  const roots = new Set(group.roots);
+  const rootCauses = group.isEdit || roots.size === 1 ? group.causes : [];
+
+  return claimMembers(group, claimed).map((member) =>
+    groupView({ ...groupOf(member), causes: roots.has(member) ? rootCauses : [] }, options),
   );
-  return { items, omitted: groups.flatMap(count).length };
+}
+
+function selectGroups(groups: readonly ChangeGroup[], limit: number): Set<ChangeGroup> {
+  // Avoidable destructions have a limit of their own, so that other changes cannot crowd them out.
+  const notable = groups.filter(({ roots: [root] }) => isLost(root) && isAvoidable(root));
+  const weakening = groups.filter(({ roots }) => roots.some(mayWeaken));
+  return new Set([...groups.slice(0, limit), ...weakening, ...notable.slice(0, limit)]);
+}
+
+/** Returns the members that no earlier group has claimed, and claims them. */
+function claimMembers(group: ChangeGroup, claimed: Set<Resource>): Resource[] {
+  const unclaimed: Resource[] = [];
+  for (const member of membersOf(group)) {
+    if (claimed.has(member)) continue;
+    claimed.add(member);
+    unclaimed.push(member);
+  }
+  return unclaimed;
 }
 
 export function outputViews(output: Resource, options: ChangeOptions): AttributeView[] {
@@ -121,14 +143,13 @@ export function outputViews(output: Resource, options: ChangeOptions): Attribute
     path: name + (/^(?:\[|$)/.test(row.path) ? "" : ".") + row.path,
   }));
   if (rows.length > 0 && hidden.length === 0) return rows;
-  const { action } = happensTo(output);
-  const symbol = action === "create" ? "+" : action === "delete" ? "-" : "~";
+
   const label = hidden.map(({ text }) => text).join(", ");
   return [
     ...rows,
     {
       path: name,
-      symbol,
+      symbol: outputSymbol(output),
       old: null,
       new: null,
       lines: null,
@@ -138,4 +159,10 @@ export function outputViews(output: Resource, options: ChangeOptions): Attribute
       note: [],
     },
   ];
+}
+
+function outputSymbol(output: Resource): AttributeView["symbol"] {
+  const { action } = happensTo(output);
+  if (action === "create") return "+";
+  return action === "delete" ? "-" : "~";
 }

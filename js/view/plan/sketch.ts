@@ -25,6 +25,7 @@ export interface Candidates {
 /** Returns null if the group has few enough distinct values to build the rows of all. */
 export function candidatesOf(roots: readonly Resource[]): Candidates | null {
   if (roots.length <= MAX_CANDIDATES) return null;
+
   const keyOf = ({ path, key }: ValueSketch) => `${path}\n${key}`;
   const sketched = roots.map((resource) => ({ resource, values: sketchesOf(resource) }));
   const variants = [...groupBy(sketched, ({ values }) => values.map(keyOf).join("\n")).values()].map(
@@ -34,12 +35,14 @@ export function candidatesOf(roots: readonly Resource[]): Candidates | null {
     }),
   );
   if (variants.length <= MAX_CANDIDATES) return null;
+
   const all = variants.flatMap(({ values }) => values);
   const uses = countBy(all.map(keyOf));
   const isVarying = (value: ValueSketch) => uses.get(keyOf(value)) !== variants.length;
   // A row may name a list element by its key, where a sketch has its index.
   const baseOf = (path: string) => path.split("[", 1)[0] ?? "";
   const bases = [...new Set(all.filter(isVarying).map(({ path }) => baseOf(path)))];
+
   return {
     resources: unusualFirst(variants, ({ values }) => values.filter(isVarying))
       .slice(0, MAX_CANDIDATES)

@@ -1,4 +1,4 @@
-// The headline and alerts of a plan. The alerts word its list of risks.
+// The headline of a plan, and the alerts that describe its risks.
 
 import { happensTo, hasAction, hasPlanErrors, isAvoidable, modifiesObject } from "../../model/actions.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
@@ -29,8 +29,9 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
   const totals = actionTotals(report.resources);
   const others = otherChanges({ ...report, drift: listedDrift(report, report.stacks[0]?.tool) });
   const risks = risksOf(changes);
+
   return {
-    subject: caveat ? "Prediction" : arePast(report.resources) ? "Changes" : "Plan",
+    subject: subjectOf(report),
     headline: headlineOf(totals, others, { isComplete, isFragment }),
     totals,
     dataLoss: dataLossCounts(changes),
@@ -43,6 +44,11 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
     remarks: riskRemarks(risks, options),
     isFragment,
   };
+}
+
+function subjectOf({ format, resources }: PlainPlan): PlanSummary["subject"] {
+  if (PREDICTION_CAVEAT[format]) return "Prediction";
+  return arePast(resources) ? "Changes" : "Plan";
 }
 
 export const dataLossCounts = (changes: readonly Resource[]): PlanSummary["dataLoss"] => ({
@@ -64,13 +70,16 @@ function incompleteAlert(report: PlainPlan): PlanAlert {
   const isSubset = partial.length > 0 && partial.length < stacks.length;
   const plan = isSubset ? rich`The plan for ${enumerate(partial, ({ name }) => code(name))}` : "The plan";
   const warning = "It may omit changes, including destructive ones.";
+
   if (report.format in PREDICTION_CAVEAT)
     return planAlert("failed", "danger", rich`The prediction is incomplete. ${warning}`);
   if (diagnostics.some(({ code }) => code === "plan-incomplete"))
     return planAlert("failed", "danger", rich`${plan} failed or is truncated. ${warning}`);
-  return diagnostics.some(
+
+  const hasReadError = diagnostics.some(
     ({ document, severity, code }) => document === "plan" && severity === "error" && code !== "plan-fragment",
-  )
+  );
+  return hasReadError
     ? planAlert("incomplete", "danger", rich`${plan} could not be read in full. ${warning}`)
     : planAlert("incomplete", "warning", rich`${plan} is partial. ${warning}`);
 }
@@ -164,6 +173,7 @@ function impactDetails(resources: readonly Resource[]): Pick<PlanAlert, "details
     (resource) => `${actionKey(resource)} ${impactKey(resource)}`,
     (a, b) => sharesImpact(a, b) && actionKey(a) === actionKey(b),
   );
+
   const shown = [...groups.values()].slice(0, MAX_DETAILS);
   const omitted = resources.length - sumBy(shown, ({ length }) => length);
   const details = shown.map(

@@ -12,8 +12,10 @@ type KindCounts = Map<ActionTotal["kind"], number>;
 
 /** As in Terraform, a resource that is imported and updated counts toward both totals. So does one that is moved. */
 function countKinds(resources: readonly Resource[]): { definite: KindCounts; possible: KindCounts } {
-  const [definite, possible]: [KindCounts, KindCounts] = [new Map(), new Map()];
+  const definite: KindCounts = new Map();
+  const possible: KindCounts = new Map();
   const add = (kind: ActionTotal["kind"], counts = definite) => counts.set(kind, (counts.get(kind) ?? 0) + 1);
+
   for (const resource of resources) {
     if (resource.deferred !== null) {
       add("defer");

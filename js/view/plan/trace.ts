@@ -33,6 +33,7 @@ export function traceLines({
     if (line.length > 0) lines.set(JSON.stringify(line), line);
     context.earlier.add(call.method === "read" && !call.hasOld ? "import" : call.method);
   }
+
   const omitted = conversation.length - lines.size;
   return [
     ...lines.values(),
@@ -41,9 +42,7 @@ export function traceLines({
 }
 
 function callText(call: ProviderCall, context: CallContext): RichText {
-  const { method, preview, hasOld, disagreements, ignoreChanges } = call;
-  const isRecheck = method === "check" && !hasOld && context.earlier.has("diff");
-  const qualifier = preview ? " (preview)" : isRecheck ? " (for the replacement)" : "";
+  const { method, disagreements, ignoreChanges } = call;
   const result = resultText(call, context);
   const text = joinRich([
     result.length === 0 ? [] : rich`${result}.`,
@@ -52,8 +51,16 @@ function callText(call: ProviderCall, context: CallContext): RichText {
       ? rich`Ignored paths: ${enumerate(ignoreChanges, code)}.`
       : [],
   ]);
+
   // A disagreement names its own method.
-  return result.length === 0 ? text : rich`${capitalize(method)}${qualifier}: ${text}`;
+  return result.length === 0 ? text : rich`${capitalize(method)}${qualifierOf(call, context)}: ${text}`;
+}
+
+function qualifierOf({ method, preview, hasOld }: ProviderCall, context: CallContext): string {
+  if (preview) return " (preview)";
+
+  const isRecheck = method === "check" && !hasOld && context.earlier.has("diff");
+  return isRecheck ? " (for the replacement)" : "";
 }
 
 function resultText(call: ProviderCall, context: CallContext): RichText {
@@ -119,6 +126,7 @@ function diffText(
   if (happens === null) return ["undecided, so the engine compares the inputs"];
   const { action, order, reasons } = happens;
   if (action === "no-op") return ignoreChanges.length === 0 ? [] : ["no changes"];
+
   const paths = reasons.length > 0 ? enumerate(reasons, code) : pathList(changes);
   const detail = paths.length === 0 ? "" : rich` (${paths})`;
   if (earlier.has("import"))

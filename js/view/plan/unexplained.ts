@@ -7,7 +7,7 @@ import { code, joinRich, rich } from "../rich-text.js";
 import type { AdviceView } from "../types.js";
 import type { ChangeGroup } from "./outline.js";
 
-/** Whether the report says only that the resource's own attributes change. Of a whole plan, advice for an intended change is an answer. */
+/** Whether the report says only that the resource's own attributes change. In a whole plan, advice for an intended change counts as an explanation. */
 function isUnexplained({ roots: [root], causes }: ChangeGroup, isFragment: boolean): boolean {
   const { action } = happensTo(root);
   return (
@@ -28,6 +28,7 @@ const attributeOf = ({ because }: Resource): string => /^\w*/.exec(because[0]?.p
 
 export function unexplainedAdvice(group: ChangeGroup, isFragment = false): AdviceView[] {
   if (!isUnexplained(group, isFragment)) return [];
+
   const [root] = group.roots;
   // A type that the address does not name is only inferred.
   const link = root.address.includes(root.type) ? issueSearch(root.type, attributeOf(root)) : null;

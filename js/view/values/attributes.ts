@@ -54,6 +54,7 @@ export function attributesOf(
     isUnknown(row) && !row.context && (isDependent ? !isDocument(row.old) : wasUnset(row));
   const named = shown.filter(isOnlyNamed);
   if (named.length < (isDependent ? 1 : 2)) return { attributes: shown.map(view), hidden };
+
   return { attributes: [...shown.filter((row) => !isOnlyNamed(row)).map(view), unknownNames(named)], hidden };
 }
 
@@ -63,8 +64,8 @@ function sourcesOf(rows: readonly DiffRow[], resource: Resource): Map<DiffRow, D
 
   const differences = differencesOf({ findings: mainFindings(resource), groups: resource.groups });
   return new Map(
-    [...rowsByDifference(rows, differences)].flatMap(([source, own]) =>
-      own.map((row) => [row, source] as const),
+    [...rowsByDifference(rows, differences)].flatMap(([source, sourceRows]) =>
+      sourceRows.map((row) => [row, source] as const),
     ),
   );
 }
@@ -91,19 +92,31 @@ function valuesOf(resource: Resource, options: ViewOptions): DiffView {
   };
   const byReason = groupBy(resource.values, reasonOf);
   const wanted = byReason.get(null) ?? [];
-  const securityOf = ({ path }: AttributeValue) => (isCreated ? securityAt(resource, path) : undefined);
-  const weakening = new Set(wanted.filter((each) => securityOf(each)?.mayWeaken));
-  // A rule's ports and protocol are beside its address range.
-  const blocks = new Set([...weakening].map(({ path }) => blockOf(path)).filter((block) => block !== ""));
-  const optional = topLevelFirst(wanted)
-    .filter((each) => !weakening.has(each) && !blocks.has(blockOf(each.path)))
-    .sort((a, b) => Number(!securityOf(a)) - Number(!securityOf(b)));
+
+  const optional = optionalValues(wanted, resource, isCreated);
   const dropped = new Set(optional.slice(limitOf(isCreated ? "createdValues" : "values", options)));
   const shown = wanted.filter((value) => !dropped.has(value));
+
   return {
     attributes: shown.map((each) => valueRow(each, isCreated, options, isCreated ? resource : undefined)),
     hidden: hiddenCounts(byReason, wanted.length - shown.length),
   };
+}
+
+/** The values that a display limit may hide, most important first. Those that may weaken security are always shown. */
+function optionalValues(
+  values: readonly AttributeValue[],
+  resource: Resource,
+  isCreated: boolean,
+): AttributeValue[] {
+  const securityOf = ({ path }: AttributeValue) => (isCreated ? securityAt(resource, path) : undefined);
+  const weakening = new Set(values.filter((each) => securityOf(each)?.mayWeaken));
+  // A rule's ports and protocol are beside its address range.
+  const blocks = new Set([...weakening].map(({ path }) => blockOf(path)).filter((block) => block !== ""));
+
+  return topLevelFirst(values)
+    .filter((each) => !weakening.has(each) && !blocks.has(blockOf(each.path)))
+    .sort((a, b) => Number(!securityOf(a)) - Number(!securityOf(b)));
 }
 
 /** Top-level attributes identify an object better than the contents of its blocks do. */
