@@ -73,7 +73,7 @@ impl Assessor {
             knowledge: ResourceKnowledge::for_equivalence(
                 &resource_type.unwrap_or_default(),
                 documents,
-                decision.plan_facts.has_elided_values,
+                decision.plan_metadata.has_elided_values,
             ),
             ancestors: RefCell::default(),
         }

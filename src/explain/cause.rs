@@ -2,7 +2,7 @@
 
 use super::explanation::RuleSuggestion;
 use crate::diff::compare;
-use crate::diff::decide::{NewIs, PlanFacts, SiteContext};
+use crate::diff::decide::{NewIs, PlanMetadata, SiteContext};
 use crate::diff::equivalence::is_arm_expression;
 use crate::normalize;
 use crate::rules::{Scope, Word};
@@ -32,7 +32,7 @@ pub fn cause(context: &SiteContext, class: Classification, suggested: Option<&Ru
 
 /// Whether a value of two documents is an ARM template expression, which may evaluate to the other value. In a plan or an embedded
 /// document, the expression is text that is stored as written.
-pub fn is_unevaluated(context: &SiteContext, plan_facts: &PlanFacts) -> bool {
+pub fn is_unevaluated(context: &SiteContext, plan_metadata: &PlanMetadata) -> bool {
     let SiteContext { differences, site, documents, old, new, .. } = *context;
     let is_expression = |document: &Document, node: Option<NodeId>| {
         node.and_then(|node| Scalar::text_at(document, node)).is_some_and(|text| is_arm_expression(&text))
@@ -45,8 +45,8 @@ pub fn is_unevaluated(context: &SiteContext, plan_facts: &PlanFacts) -> bool {
         ChangeKind::Add => is_expression(documents.new, new) && differences.paths.ends_with_key(site.path),
         ChangeKind::Delete => false,
     };
-    plan_facts.stated.is_none()
-        && plan_facts.new_is == NewIs::Inputs
+    plan_metadata.stated.is_none()
+        && plan_metadata.new_is == NewIs::Inputs
         && has_expression()
         && differences.pair_at(site.path).dialect == Dialect::Json
         && !differences.is_in_text(site.path)

@@ -2,7 +2,7 @@
 
 use super::explanation::{Explanation, RuleSuggestion, SiteExplanation};
 use crate::diff::compare::Differences;
-use crate::diff::decide::{PlanFacts, ResourceDecision, SiteContext};
+use crate::diff::decide::{PlanMetadata, ResourceDecision, SiteContext};
 use crate::explain::suggest::accepted::AcceptedWords;
 use crate::rules::Term;
 use crate::schema::{Classification, Grade, OldIs};
@@ -19,7 +19,7 @@ pub struct Explainer<'m> {
     pub masking: &'m Masking,
     old_is: OldIs,
     pub resource_type: &'m str,
-    pub plan_facts: &'m PlanFacts,
+    pub plan_metadata: &'m PlanMetadata,
     pub accepted: AcceptedWords,
     /// Wildcard patterns whose rules would hide a real change in one list element. Each element gets its own rule.
     pub narrowed: BTreeSet<Path>,
@@ -29,12 +29,12 @@ pub struct Explainer<'m> {
 
 impl<'m> Explainer<'m> {
     pub fn new(masking: &'m Masking, decision: &'m ResourceDecision) -> Explainer<'m> {
-        let ResourceDecision { options, plan_facts, .. } = decision;
+        let ResourceDecision { options, plan_metadata, .. } = decision;
         Explainer {
             masking,
             old_is: options.old_is,
             resource_type: options.r#type.as_deref().unwrap_or_default(),
-            plan_facts,
+            plan_metadata,
             accepted: AcceptedWords::default(),
             narrowed: BTreeSet::default(),
             depth: DEPTH,
@@ -43,7 +43,7 @@ impl<'m> Explainer<'m> {
 
     /// Explains every unresolved difference.
     pub fn explain(&mut self, differences: &Differences) -> Explanation {
-        if self.plan_facts.is_fixed() {
+        if self.plan_metadata.is_fixed() {
             let sites = vec![SiteExplanation::default(); differences.all.len()];
             return Explanation { sites, ..Explanation::default() };
         }

@@ -60,12 +60,13 @@ impl ExplainedDecision {
 pub fn masking(decision: &ResourceDecision, display: &DisplayContext) -> Masking {
     let r#type = decision.options.r#type.as_deref().unwrap_or_default();
     let pair = decision.differences.pairs.documents(PairId::MAIN);
-    let paths = secret_paths(pair, r#type, decision.plan_facts.secrets.list(), display.lacks_state_secrets);
+    let paths =
+        secret_paths(pair, r#type, decision.plan_metadata.secrets.list(), display.lacks_state_secrets);
     let mut texts = Rc::clone(&display.secret_texts);
     if !display.has_credentials {
         add_differing_credentials(Rc::make_mut(&mut texts), decision);
     }
-    Masking::new(&decision.options.reveal, paths, texts, r#type).hiding(decision.plan_facts.hidden.clone())
+    Masking::new(&decision.options.reveal, paths, texts, r#type).hiding(decision.plan_metadata.hidden.clone())
 }
 
 /// Paths marked as secret outside the value: by the plan, a Terraform state or a stack reference.

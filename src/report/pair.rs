@@ -5,7 +5,7 @@ use super::explained_decision::{DisplayContext, ExplainedDecision};
 use super::resource::{ReviewCache, ReviewedResource};
 use super::update_body::{self, UpdateMask, update_body};
 use crate::diagnostics::diagnostics;
-use crate::diff::decide::{Documents, PairRules, PlanFacts, ResourceDecision, ThreeWay, limits};
+use crate::diff::decide::{Documents, PairRules, PlanMetadata, ResourceDecision, ThreeWay, limits};
 use crate::explain::{SecretTexts, may_have_state_secrets, state_secrets};
 use crate::input::align::AlignedPair;
 use crate::input::dispatch::{ignore_server_fields, many_resources_warning};
@@ -118,9 +118,9 @@ impl ReviewedPair {
         let hidden = marked.iter().filter(|secret| secret.hides_keys && remote.is_none());
         let hidden = hidden
             .flat_map(|secret| aligned.moved(&secret.pattern).into_iter().chain([secret.pattern.clone()]));
-        let plan_facts = Rc::new(PlanFacts { hidden: hidden.collect(), ..PlanFacts::default() });
+        let plan_metadata = Rc::new(PlanMetadata { hidden: hidden.collect(), ..PlanMetadata::default() });
         let decision =
-            Rc::new(ResourceDecision::with_lists(&documents, in_force, options, plan_facts, lists));
+            Rc::new(ResourceDecision::with_lists(&documents, in_force, options, plan_metadata, lists));
         let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));
         let mut resource = decision.resource(&documents);
         resource.happens =

@@ -1,7 +1,7 @@
 //! Merges the differences inside a value that the tool hides, because their paths would show its keys.
 
 use super::effect::SiteDecision;
-use super::plan_facts::{NewIs, PlanFacts};
+use super::plan_metadata::{NewIs, PlanMetadata};
 use crate::diff::compare::{Difference, Differences};
 use crate::schema::Classification;
 use json_diff::diff::{DiffSite, PathId};
@@ -12,15 +12,15 @@ use json_diff::path::Path;
 pub fn merge_hidden(
     differences: &mut Differences,
     decisions: &mut Vec<SiteDecision>,
-    plan_facts: &PlanFacts,
+    plan_metadata: &PlanMetadata,
 ) {
-    if plan_facts.hidden.is_empty() {
+    if plan_metadata.hidden.is_empty() {
         return;
     }
     for (difference, decision) in
         std::mem::take(&mut differences.all).into_iter().zip(std::mem::take(decisions))
     {
-        let Some(path) = hidden_ancestor(differences, difference.site.path, plan_facts) else {
+        let Some(path) = hidden_ancestor(differences, difference.site.path, plan_metadata) else {
             differences.all.push(difference);
             decisions.push(decision);
             continue;
@@ -43,10 +43,10 @@ pub fn merge_hidden(
 }
 
 /// The outermost hidden value above a path.
-fn hidden_ancestor(differences: &Differences, path: PathId, plan_facts: &PlanFacts) -> Option<PathId> {
+fn hidden_ancestor(differences: &Differences, path: PathId, plan_metadata: &PlanMetadata) -> Option<PathId> {
     let Differences { paths, pairs, .. } = differences;
     let (mut found, mut path) = (None, path);
-    while path != PathId::ROOT && is_inside_hidden(&paths.positional(pairs, path), plan_facts) {
+    while path != PathId::ROOT && is_inside_hidden(&paths.positional(pairs, path), plan_metadata) {
         path = paths.parent(path);
         found = Some(path);
     }
@@ -54,14 +54,14 @@ fn hidden_ancestor(differences: &Differences, path: PathId, plan_facts: &PlanFac
 }
 
 /// The attribute names of a resource are public, even if all of it is sensitive.
-fn is_inside_hidden(path: &Path, plan_facts: &PlanFacts) -> bool {
-    path.0.len() > usize::from(plan_facts.new_is != NewIs::Output) && plan_facts.hidden.surround(path)
+fn is_inside_hidden(path: &Path, plan_metadata: &PlanMetadata) -> bool {
+    path.0.len() > usize::from(plan_metadata.new_is != NewIs::Output) && plan_metadata.hidden.surround(path)
 }
 
 /// Shortens a path to the part that may be displayed.
-pub fn visible_part(path: &Path, plan_facts: &PlanFacts) -> Path {
+pub fn visible_part(path: &Path, plan_metadata: &PlanMetadata) -> Path {
     let mut path = path.clone();
-    while !plan_facts.hidden.is_empty() && is_inside_hidden(&path, plan_facts) {
+    while !plan_metadata.hidden.is_empty() && is_inside_hidden(&path, plan_metadata) {
         path.0.pop();
     }
     path

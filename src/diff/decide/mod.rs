@@ -3,7 +3,7 @@
 //!
 //! - `resource` compares old and new, and `three_way` adds the remote state.
 //! - `effect` assigns and combines actions.
-//! - `plan_facts` has the plan's metadata, and `plan_mismatch` finds where it contradicts the values.
+//! - `plan_metadata` has the plan's metadata, and `plan_mismatch` finds where it contradicts the values.
 //! - `rule_selection` selects the rules for a resource.
 
 mod documents;
@@ -11,7 +11,7 @@ mod effect;
 mod hidden;
 mod normalized_cost;
 mod option_path;
-mod plan_facts;
+mod plan_metadata;
 mod plan_mismatch;
 mod resource;
 mod rule_selection;
@@ -20,7 +20,7 @@ mod three_way;
 pub use documents::{Documents, limits};
 pub use effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision};
 pub use hidden::visible_part;
-pub use plan_facts::{NewIs, PlanFacts, PlanMismatch, UPSTREAM_REASONS, Upstream};
+pub use plan_metadata::{NewIs, PlanMetadata, PlanMismatch, UPSTREAM_REASONS, Upstream};
 pub use resource::ResourceDecision;
 pub use rule_selection::{PairRules, PlanRules, ReadRules, type_warnings};
 pub use three_way::join::{JoinedDifference, ThreeNodes, node_at};

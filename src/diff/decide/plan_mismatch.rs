@@ -3,7 +3,7 @@
 use super::documents::Documents;
 use super::effect::SiteDecision;
 use super::hidden::visible_part;
-use super::plan_facts::{PlanFacts, PlanMismatch};
+use super::plan_metadata::{PlanMetadata, PlanMismatch};
 use crate::diff::compare::Differences;
 use json_diff::diff::DiffSite;
 use json_diff::path::Path;
@@ -13,12 +13,12 @@ use std::collections::BTreeSet;
 
 /// Compares the plan's paths with the differences found.
 pub fn plan_mismatch(
-    plan_facts: &PlanFacts,
+    plan_metadata: &PlanMetadata,
     differences: &Differences,
     decisions: &[SiteDecision],
     documents: &Documents,
 ) -> PlanMismatch {
-    let PlanFacts { replace_paths, changed_paths, .. } = plan_facts;
+    let PlanMetadata { replace_paths, changed_paths, .. } = plan_metadata;
     let sites = differences.all.iter().map(|difference| difference.site);
     let found: Vec<(&SiteDecision, DiffSite)> =
         decisions.iter().zip(sites).filter(|(decision, _)| decision.is_difference()).collect();
@@ -28,13 +28,13 @@ pub fn plan_mismatch(
         let inputs = LazyCell::new(|| top_level_names(documents));
         unseen(changed_paths, differences, sites())
             .filter(|path| !replace_paths.end_at(path) && inputs.contains(&path.first_name()))
-            .map(|path| visible_part(path, plan_facts))
+            .map(|path| visible_part(path, plan_metadata))
             .collect()
     });
     PlanMismatch {
         differs: found.iter().any(|(decision, _)| !decision.is_consequence),
         unseen_replace_paths: unseen(replace_paths, differences, sites())
-            .map(|path| visible_part(path, plan_facts))
+            .map(|path| visible_part(path, plan_metadata))
             .collect(),
         unseen_changed_paths,
     }

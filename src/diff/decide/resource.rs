@@ -6,7 +6,7 @@ use super::documents::Documents;
 use super::effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision, insert_sorted};
 use super::hidden::merge_hidden;
 use super::option_path::option_path;
-use super::plan_facts::{MinimumAction, PlanFacts, PlanMismatch};
+use super::plan_metadata::{MinimumAction, PlanMetadata, PlanMismatch};
 use super::plan_mismatch::plan_mismatch;
 use crate::diff::compare::{Difference, Differences, OptionPaths};
 use crate::rules::{Flag, Rules, Word};
@@ -36,7 +36,7 @@ pub struct ResourceDecision {
     unchanged: u32,
     /// Equal values that differ in notation.
     spelling: u32,
-    pub plan_facts: Rc<PlanFacts>,
+    pub plan_metadata: Rc<PlanMetadata>,
     /// Where plan and values disagree.
     pub mismatch: PlanMismatch,
     minimum: MinimumAction,
@@ -55,9 +55,9 @@ impl ResourceDecision {
         documents: &Documents,
         rules: Rc<Rules>,
         options: Options,
-        plan_facts: Rc<PlanFacts>,
+        plan_metadata: Rc<PlanMetadata>,
     ) -> ResourceDecision {
-        ResourceDecision::with_lists(documents, rules, options, plan_facts, ListMode::Positions)
+        ResourceDecision::with_lists(documents, rules, options, plan_metadata, ListMode::Positions)
     }
 
     /// Decides with list elements matched by identity or similarity, where `lists` and the rules allow it. The outcome is unaffected.
@@ -65,7 +65,7 @@ impl ResourceDecision {
         documents: &Documents,
         rules: Rc<Rules>,
         options: Options,
-        plan_facts: Rc<PlanFacts>,
+        plan_metadata: Rc<PlanMetadata>,
         lists: ListMode,
     ) -> ResourceDecision {
         let pairs = DocumentPairs::new(Rc::clone(&documents.old), Rc::clone(&documents.new), options.dialect);
@@ -81,10 +81,10 @@ impl ResourceDecision {
             replace_on_changes: parsed(&options.replace_on_changes, "replaceOnChanges"),
         };
         let mut differences = Differences::new(pairs, paths, rules, Rc::new(option_paths));
-        if found.shifts.iter().any(|list| needs_positions(&differences, &plan_facts, *list)) {
-            return ResourceDecision::new(documents, Rc::clone(differences.rules()), options, plan_facts);
+        if found.shifts.iter().any(|list| needs_positions(&differences, &plan_metadata, *list)) {
+            return ResourceDecision::new(documents, Rc::clone(differences.rules()), options, plan_metadata);
         }
-        differences.counts_removed_keys = plan_facts.counts_removed_keys;
+        differences.counts_removed_keys = plan_metadata.counts_removed_keys;
         differences.shifts = found.shifts;
         differences.shifts.order();
         differences.repeated_keys = found.repeated_keys;
@@ -94,7 +94,7 @@ impl ResourceDecision {
             differences,
             unchanged: found.unchanged,
             spelling: found.spelling,
-            plan_facts,
+            plan_metadata,
             mismatch: PlanMismatch::default(),
             minimum: MinimumAction::default(),
             plain: OutcomeBuilder::default(),
@@ -106,7 +106,7 @@ impl ResourceDecision {
             let classifications = decision.differences.classify_found(&found.sites);
             decision.decisions = decision.decide_sites(&decision.differences);
             decision.exempt_consequences();
-            merge_hidden(&mut decision.differences, &mut decision.decisions, &decision.plan_facts);
+            merge_hidden(&mut decision.differences, &mut decision.decisions, &decision.plan_metadata);
             decision.combined = decision.combined_outcome();
             decision.plain = if has_equality {
                 decision.plain_outcome(&found.sites, &classifications)
@@ -114,10 +114,10 @@ impl ResourceDecision {
                 decision.combined.clone()
             };
         }
-        if decision.plan_facts.stated.is_some() {
+        if decision.plan_metadata.stated.is_some() {
             decision.mismatch =
-                plan_mismatch(&decision.plan_facts, &decision.differences, &decision.decisions, documents);
-            decision.minimum = decision.plan_facts.minimum_action(&decision.mismatch);
+                plan_mismatch(&decision.plan_metadata, &decision.differences, &decision.decisions, documents);
+            decision.minimum = decision.plan_metadata.minimum_action(&decision.mismatch);
         }
         if decision.is_decided_by_position() {
             let ResourceDecision { plain, combined, mismatch, minimum, .. } = decision.by_position(documents);
@@ -135,14 +135,14 @@ impl ResourceDecision {
     fn has_positional_outcome(&self, list: PathId) -> bool {
         let context = self.context(DiffSite { path: list, kind: ChangeKind::Update });
         let SiteContext { documents, old, new, site, .. } = context;
-        self.plan_facts.stated.is_none()
+        self.plan_metadata.stated.is_none()
             && self.differences.is_plain(site)
             && old.map(|old| documents.old.len(old)) != new.map(|new| documents.new.len(new))
     }
 
     fn by_position(&self, documents: &Documents) -> ResourceDecision {
-        let (rules, plan_facts) = (Rc::clone(self.differences.rules()), Rc::clone(&self.plan_facts));
-        ResourceDecision::new(documents, rules, self.options.clone(), plan_facts)
+        let (rules, plan_metadata) = (Rc::clone(self.differences.rules()), Rc::clone(&self.plan_metadata));
+        ResourceDecision::new(documents, rules, self.options.clone(), plan_metadata)
     }
 
     /// Whether a known value changes, which explains the resource's computed values regardless of other resources.
@@ -161,22 +161,22 @@ impl ResourceDecision {
 
     /// A value that is unknown only as a consequence has no cost, provided that something else does change.
     fn exempt_consequences(&mut self) {
-        let plan_facts = Rc::clone(&self.plan_facts);
-        if plan_facts.consequences.is_empty() && plan_facts.unchanged_dependencies.is_empty() {
+        let plan_metadata = Rc::clone(&self.plan_metadata);
+        if plan_metadata.consequences.is_empty() && plan_metadata.unchanged_dependencies.is_empty() {
             return;
         }
         let is_consequence = |decision: &SiteDecision, site: DiffSite| {
             decision.classification == Classification::Unknown
-                && plan_facts.is_consequence(&self.context(site).path())
+                && plan_metadata.is_consequence(&self.context(site).path())
         };
         let consequences: Vec<bool> =
             self.site_decisions().map(|(decision, site)| is_consequence(decision, site)).collect();
         let mut others = self.decisions.iter().zip(&consequences);
         let counts = |decision: &SiteDecision| {
-            if plan_facts.unknowns_may_change { decision.has_effect() } else { decision.is_finding() }
+            if plan_metadata.unknowns_may_change { decision.has_effect() } else { decision.is_finding() }
         };
         let has_other = others.any(|(decision, is_consequence)| counts(decision) && !is_consequence);
-        let has_reason = !plan_facts.other_reasons.is_empty() || plan_facts.upstream.is_some();
+        let has_reason = !plan_metadata.other_reasons.is_empty() || plan_metadata.upstream.is_some();
         if has_other || has_reason {
             for (decision, is_consequence) in self.decisions.iter_mut().zip(consequences) {
                 if is_consequence {
@@ -205,7 +205,7 @@ impl ResourceDecision {
         let decision = |Difference { site, classification, replaced_by }: &Difference| {
             let context = self.context_in(differences, *site);
             let classification = match context.classify(*classification) {
-                Classification::Masked if !self.plan_facts.may_have_changed(&context.path()) => {
+                Classification::Masked if !self.plan_metadata.may_have_changed(&context.path()) => {
                     Classification::Unchanged
                 }
                 classification => classification,
@@ -323,7 +323,7 @@ impl ResourceDecision {
 
     /// Non-property reasons for the change.
     fn reasons(&self) -> Vec<String> {
-        let PlanFacts { other_reasons, changes_secrecy, .. } = &*self.plan_facts;
+        let PlanMetadata { other_reasons, changes_secrecy, .. } = &*self.plan_metadata;
         let of_secrecy = changes_secrecy.then_some("sensitivity");
         other_reasons.iter().copied().chain(of_secrecy).map(str::to_owned).collect()
     }
@@ -462,7 +462,7 @@ impl ResourceDecision {
         if !(self.differences.rules().are_faulty && is_of_values && differs) {
             return values;
         }
-        let action = values.action.max(self.plan_facts.stated.unwrap_or(Action::Replace));
+        let action = values.action.max(self.plan_metadata.stated.unwrap_or(Action::Replace));
         let mut replaces = values.replaces;
         replaces.retain(|property| self.can_replace(property));
         Outcome { action, at_least: Action::NoOp, replaces, ..values }
@@ -470,7 +470,7 @@ impl ResourceDecision {
 
     /// Whether a property may be named as forcing a replacement. Providers act on that, so a typo in its rules must not cause it.
     pub fn can_replace(&self, property: &str) -> bool {
-        self.plan_facts.stated.is_some() || !self.differences.rules().are_faulty_for(property)
+        self.plan_metadata.stated.is_some() || !self.differences.rules().are_faulty_for(property)
     }
 
     /// Adds one difference to an outcome.
@@ -489,14 +489,14 @@ impl ResourceDecision {
 }
 
 /// Whether rules, options or the plan refer to a list's elements by position.
-fn needs_positions(differences: &Differences, plan_facts: &PlanFacts, list: PathId) -> bool {
+fn needs_positions(differences: &Differences, plan_metadata: &PlanMetadata, list: PathId) -> bool {
     let path = differences.paths.path(&differences.pairs, list);
     // Only the plan's positional paths tell whether a redacted value changes.
-    let may_be_redacted = plan_facts.changed_paths.is_some()
+    let may_be_redacted = plan_metadata.changed_paths.is_some()
         && !differences.is_plain(DiffSite { path: list, kind: ChangeKind::Update });
     differences.do_positions_matter(list)
         || may_be_redacted
-        || plan_facts.replace_paths.lead_inside(&path)
-        || plan_facts.secrets.lead_inside(&path)
-        || plan_facts.redacted.lead_inside(&path)
+        || plan_metadata.replace_paths.lead_inside(&path)
+        || plan_metadata.secrets.lead_inside(&path)
+        || plan_metadata.redacted.lead_inside(&path)
 }

@@ -1,6 +1,6 @@
 //! Candidate normalizers and their preconditions, least permissive first.
 
-use crate::diff::decide::{NewIs, PlanFacts, SiteContext};
+use crate::diff::decide::{NewIs, PlanMetadata, SiteContext};
 use crate::diff::equivalence::is_lossless_number;
 use crate::normalize::{self, NormalValue};
 use crate::rules::{EqualityWord, Scope, Term, Word};
@@ -357,7 +357,7 @@ impl CandidateWord {
 /// A difference's values, prepared for `Fits` tests.
 pub struct CandidateSite<'c> {
     context: &'c SiteContext<'c>,
-    plan_facts: &'c PlanFacts,
+    plan_metadata: &'c PlanMetadata,
     /// Both values; `None` if one is missing.
     sides: Option<[Value<'c>; 2]>,
     /// Caches the last test: candidates with the same precondition are adjacent in the table.
@@ -368,12 +368,12 @@ pub struct CandidateSite<'c> {
 type Value<'c> = (ValueType, Cow<'c, [u8]>);
 
 impl<'c> CandidateSite<'c> {
-    pub fn new(context: &'c SiteContext<'c>, plan_facts: &'c PlanFacts) -> CandidateSite<'c> {
+    pub fn new(context: &'c SiteContext<'c>, plan_metadata: &'c PlanMetadata) -> CandidateSite<'c> {
         let value = |document, node| (pulumi_value::type_of(document, node), written(document, node));
         let sides = context.old.zip(context.new);
         let sides =
             sides.map(|(old, new)| [value(context.documents.old, old), value(context.documents.new, new)]);
-        CandidateSite { context, plan_facts, sides, last: None }
+        CandidateSite { context, plan_metadata, sides, last: None }
     }
 
     pub fn fits(&mut self, fits: Fits) -> bool {
@@ -404,7 +404,7 @@ impl<'c> CandidateSite<'c> {
         let is_free = || context.resolved().scope.is_none() && is_member();
         let is_in_text = context.differences.is_in_text(context.site.path);
         let is_left_out = || {
-            context.site.kind == ChangeKind::Delete && is_free() && self.plan_facts.new_is == NewIs::Inputs
+            context.site.kind == ChangeKind::Delete && is_free() && self.plan_metadata.new_is == NewIs::Inputs
         };
         let is_default = context.differences.is_recorded_default(context.site.path);
         let Some([(old_type, old), (new_type, new)]) = &self.sides else {

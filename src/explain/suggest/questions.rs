@@ -1,6 +1,6 @@
 //! Suggestions that only the user can confirm.
 
-use crate::diff::decide::{NewIs, PlanFacts, SiteContext};
+use crate::diff::decide::{NewIs, PlanMetadata, SiteContext};
 use crate::explain::cause;
 use crate::rules::{EqualityWord, Scope, Term, Word};
 use crate::schema::{Cause, Classification};
@@ -26,12 +26,12 @@ impl Question {
     }
 
     /// For a value that differs.
-    pub fn of_different(context: &SiteContext, plan_facts: &PlanFacts) -> Option<Question> {
+    pub fn of_different(context: &SiteContext, plan_metadata: &PlanMetadata) -> Option<Question> {
         if let record @ Some(_) = cause::bookkeeping(context) {
             let same_if = "you did not change the underlying code";
             return Some(Question { record, ..Question::ignore(same_if) });
         }
-        let is_gone = context.site.kind == ChangeKind::Delete && plan_facts.new_is == NewIs::Inputs;
+        let is_gone = context.site.kind == ChangeKind::Delete && plan_metadata.new_is == NewIs::Inputs;
         if is_gone && matches!(context.path().0.last(), Some(Step::Match(_))) {
             return Some(Question::ignore("the cloud API manages this item"));
         }
@@ -55,10 +55,11 @@ impl Question {
     }
 
     /// For a value known after apply.
-    pub fn of_unknown(context: &SiteContext, plan_facts: &PlanFacts) -> Option<Question> {
+    pub fn of_unknown(context: &SiteContext, plan_metadata: &PlanMetadata) -> Option<Question> {
         let is_pulumi = context.differences.pair_at(context.site.path).dialect == Dialect::Pulumi;
-        let is_set = || plan_facts.configured.as_ref().is_some_and(|set| set.contains(&context.property()));
-        if is_pulumi || is_set() || plan_facts.replace_paths.meet(&context.path()) {
+        let is_set =
+            || plan_metadata.configured.as_ref().is_some_and(|set| set.contains(&context.property()));
+        if is_pulumi || is_set() || plan_metadata.replace_paths.meet(&context.path()) {
             // The configuration sets it, as it does all Pulumi inputs.
             return None;
         }

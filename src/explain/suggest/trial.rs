@@ -59,7 +59,7 @@ impl Explainer<'_> {
             // The pattern is too long for a rule.
             return FoundSuggestion::default();
         }
-        let mut seen = CandidateSite::new(context, self.plan_facts);
+        let mut seen = CandidateSite::new(context, self.plan_metadata);
         let mut partial = None;
         // If so, only accepted keywords apply.
         let is_settled = self.is_settled(&site);
@@ -99,22 +99,24 @@ impl Explainer<'_> {
             !*is_secret
                 && (!question.term.to_string().contains('(') || self.masking.reason(context).is_none())
         };
-        let suggestion = Question::of_different(context, self.plan_facts).filter(is_safe).map(|question| {
-            let number = question.record.as_ref().map_or(site.number, |record| self.accepted.number(record));
-            let cause = match cause::of_place(context) {
-                Cause::Real => cause::of_word(question.term.word).unwrap_or(Cause::Real),
-                cause => cause,
-            };
-            let suggestion = self.question_suggestion(&site, &question, cause);
-            self.accepted.add(number, &[question.term], Grade::Ask);
-            suggestion
-        });
+        let suggestion =
+            Question::of_different(context, self.plan_metadata).filter(is_safe).map(|question| {
+                let number =
+                    question.record.as_ref().map_or(site.number, |record| self.accepted.number(record));
+                let cause = match cause::of_place(context) {
+                    Cause::Real => cause::of_word(question.term.word).unwrap_or(Cause::Real),
+                    cause => cause,
+                };
+                let suggestion = self.question_suggestion(&site, &question, cause);
+                self.accepted.add(number, &[question.term], Grade::Ask);
+                suggestion
+            });
         FoundSuggestion { suggestion, nested: None }
     }
 
     /// The suggestion for a value known after apply.
     pub fn suggest_for_unknown(&mut self, context: &SiteContext) -> FoundSuggestion {
-        let question = Question::of_unknown(context, self.plan_facts)
+        let question = Question::of_unknown(context, self.plan_metadata)
             .map(|question| (self.trial_site(context), question));
         let suggestion =
             question.map(|(site, question)| self.question_suggestion(&site, &question, Cause::Unknown));
@@ -193,13 +195,13 @@ impl Explainer<'_> {
         let words = self.words_with(site, terms, grade);
         if terms.iter().any(|term| matches!(term.word, Word::Scope(_))) {
             // Scope keywords cover values that the cloud API adds or never returns.
-            return (self.plan_facts.new_is != NewIs::Service).then_some(Trial { words, opened: None });
+            return (self.plan_metadata.new_is != NewIs::Service).then_some(Trial { words, opened: None });
         }
         let trial = site.context.differences.retry(site.context.site, &equalities(&words));
         if let Classification::Same(_) = trial.classification {
             return Some(Trial { words, opened: None });
         }
-        if !terms.iter().any(Term::opens) || self.plan_facts.hidden.cover(&site.context.path()) {
+        if !terms.iter().any(Term::opens) || self.plan_metadata.hidden.cover(&site.context.path()) {
             // These keywords expose no new nested values, or ones whose keys are hidden.
             return None;
         }

@@ -18,7 +18,7 @@ pub fn causal_differences(
     let mut differences = reviewed.independent(all);
     if action == Action::Replace {
         // The plan's replace paths apply even if a rule equates the values.
-        let replace_paths = &reviewed.decision().plan_facts.replace_paths;
+        let replace_paths = &reviewed.decision().plan_metadata.replace_paths;
         retain_if_any(&mut differences, |each| each.forces_replace || replace_paths.meet(&each.path));
     }
     // The tool applies a change that the user's rules ignore. In a three-way plan, the tool itself skips it.

@@ -35,7 +35,7 @@ pub fn grouping_keys(
             difference.consequence.is_some(),
             difference.suggested.is_some(),
             difference.assessment.evidence.is_some(),
-            decision.plan_facts.secrets.meet(&difference.path) || context.resolved().is_secret,
+            decision.plan_metadata.secrets.meet(&difference.path) || context.resolved().is_secret,
         ];
         shape.push_str(&difference.path.to_string());
         shape.extend([

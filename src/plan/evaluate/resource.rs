@@ -2,7 +2,9 @@
 
 use super::listed_state::listed_state;
 use super::state_values::with_state_values;
-use crate::diff::decide::{Documents, NewIs, PlanFacts, ResourceDecision, StatedChanges, Upstream, limits};
+use crate::diff::decide::{
+    Documents, NewIs, PlanMetadata, ResourceDecision, StatedChanges, Upstream, limits,
+};
 use crate::explain::{SecretTexts, SideLabels};
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans, unmarked_copies};
 use crate::providers::facts::TypeFacts;
@@ -97,7 +99,7 @@ pub fn decide(
     let sensitive =
         type_facts.iter().flat_map(|facts| facts.sensitive_paths(&[&documents.old, &documents.new]));
     let secrets: Vec<Path> = change.secrets.iter().cloned().chain(sensitive).collect();
-    let plan_facts = PlanFacts {
+    let plan_metadata = PlanMetadata {
         stated: change.stated.as_ref().map(|stated| stated.action).filter(|_| !is_sum),
         other_reasons: change.other_reasons.clone(),
         replace_paths: change.replace_paths.iter().cloned().collect(),
@@ -133,7 +135,7 @@ pub fn decide(
         has_elided_values: change.has_elided_values(),
         counts_removed_keys: plan.sides == ComparedSides::Printed,
     };
-    let plan_facts = Rc::new(plan_facts);
+    let plan_metadata = Rc::new(plan_metadata);
     let changes = match &change.values {
         ChangeValues::Changes(changes) => {
             let limits = limits(options.limits);
@@ -142,14 +144,14 @@ pub fn decide(
                 changes,
                 &rules,
                 &options,
-                &Rc::new(for_changes(&plan_facts)),
+                &Rc::new(for_changes(&plan_metadata)),
                 limits,
             )?)
         }
         _ => None,
     };
     let decision =
-        Rc::new(ResourceDecision::with_lists(&documents, rules, options, plan_facts, ListMode::Shifts));
+        Rc::new(ResourceDecision::with_lists(&documents, rules, options, plan_metadata, ListMode::Shifts));
     let display = DisplayContext {
         labels: side_labels(plan, change),
         secret_texts: Rc::clone(secret_texts),
@@ -168,9 +170,9 @@ pub fn decide(
 }
 
 /// The facts that apply to each change, without the resource-level ones.
-fn for_changes(plan_facts: &PlanFacts) -> PlanFacts {
-    let PlanFacts { secrets, unchanged_dependencies, .. } = plan_facts.clone();
-    PlanFacts { secrets, unchanged_dependencies, ..PlanFacts::default() }
+fn for_changes(plan_metadata: &PlanMetadata) -> PlanMetadata {
+    let PlanMetadata { secrets, unchanged_dependencies, .. } = plan_metadata.clone();
+    PlanMetadata { secrets, unchanged_dependencies, ..PlanMetadata::default() }
 }
 
 /// How messages name the two sides of a change.

@@ -139,7 +139,7 @@ fn secrets_beside(plan: &Plan, limits: Limits) -> SecretTexts {
 
 /// Collects the secrets in a resource's values.
 fn add_secrets(texts: &mut SecretTexts, r#type: &str, reviewed: &ReviewedResource) {
-    let marked = &reviewed.decision().plan_facts.secrets;
+    let marked = &reviewed.decision().plan_metadata.secrets;
     for document in [&reviewed.documents.old, &reviewed.documents.new] {
         if let Some(plain) = plain_attribute(r#type, Cursor::root(document)) {
             let others = marked.list().iter().filter(|path| path.name() != Some(plain));
@@ -149,7 +149,7 @@ fn add_secrets(texts: &mut SecretTexts, r#type: &str, reviewed: &ReviewedResourc
         }
         texts.add_credentials(document, document.root(), NameKind::Plain);
         texts.add_of(document, reviewed.decision().differences.rules());
-        if reviewed.decision().plan_facts.stated.is_none() {
+        if reviewed.decision().plan_metadata.stated.is_none() {
             texts.add_state(document);
         }
     }

@@ -51,7 +51,9 @@ impl FindingReader<'_> {
             Some(group) => group.cause,
             None if class != Classification::Different => explain::cause(context, class, suggestion),
             None if self.is_never_returned(context) => Cause::Contract,
-            None if explain::is_unevaluated(context, &self.explained.decision.plan_facts) => Cause::Unknown,
+            None if explain::is_unevaluated(context, &self.explained.decision.plan_metadata) => {
+                Cause::Unknown
+            }
             None => explain::cause(context, class, suggestion),
         };
         let is_masked =
@@ -80,7 +82,7 @@ impl FindingReader<'_> {
         let inherited = self.inherited.clone().filter(|_| observation.class == Classification::Different);
         let assessment = inherited
             .unwrap_or_else(|| self.assessor.get_or_init(|| Assessor::new(decision)).assess(observation));
-        if assessment.really_changes.is_spurious() && decision.plan_facts.redacted.meet(path) {
+        if assessment.really_changes.is_spurious() && decision.plan_metadata.redacted.meet(path) {
             return Assessment::new(
                 ReallyChanges::Unknown,
                 "Equal placeholders may stand for different values.",
@@ -92,9 +94,9 @@ impl FindingReader<'_> {
     /// Whether a value is computed or empty, in a surviving element of a set that forces replacement by gaining or losing another.
     fn is_incidental(&self, path: &Path, class: Classification, cause: Cause) -> bool {
         let resource = &self.explained.decision;
-        let plan_facts = &resource.plan_facts;
+        let plan_metadata = &resource.plan_metadata;
         let is_noise = match class {
-            Classification::Unknown => plan_facts.consequences.cover(path),
+            Classification::Unknown => plan_metadata.consequences.cover(path),
             _ => matches!(cause, Cause::Empty | Cause::NullMissing),
         };
         let resized = || {
@@ -103,10 +105,10 @@ impl FindingReader<'_> {
                 let is_whole = matches!(context.site.kind, ChangeKind::Add | ChangeKind::Delete);
                 (is_whole && matches!(steps.pop(), Some(Step::Index(_)))).then_some(Path(steps))
             });
-            elements.filter(|list| plan_facts.replace_paths.cover(list)).collect()
+            elements.filter(|list| plan_metadata.replace_paths.cover(list)).collect()
         };
         is_noise
-            && plan_facts.new_is == NewIs::Planned
+            && plan_metadata.new_is == NewIs::Planned
             && matches!(path.0.last(), Some(Step::Key(_)))
             && self.resized_replace_paths.get_or_init(resized).cover(path)
     }
@@ -127,7 +129,7 @@ impl ExplainedDecision {
     /// the plan says so.
     fn consequence(&self, context: &SiteContext, decision: SiteDecision) -> Option<Consequence> {
         if decision.is_consequence {
-            return Some(if self.decision.is_replaced() && !self.decision.plan_facts.is_in_place() {
+            return Some(if self.decision.is_replaced() && !self.decision.plan_metadata.is_in_place() {
                 Consequence::OfReplacement
             } else {
                 Consequence::OfChange

@@ -185,7 +185,7 @@ impl<'d> FindingReader<'d> {
     ) -> Finding {
         let FindingReader { explained, differences, explanation, .. } = *self;
         let AssessedDifference { path, class, cause, assessment, consequence, .. } = assessed;
-        let (decision, plan_facts) = (self.decisions[index], &explained.decision.plan_facts);
+        let (decision, plan_metadata) = (self.decisions[index], &explained.decision.plan_metadata);
         let context = &self.site_context(index);
         let SiteExplanation { suggestion, group, nested } = &explanation.sites[index];
         let [old, new] = self.shown(context);
@@ -193,7 +193,7 @@ impl<'d> FindingReader<'d> {
         let action = self.reported_action(path, decision);
         // An update is only the default if neither a plan nor a rule gives the action.
         let is_undetermined = action == Action::Update
-            && plan_facts.stated.is_none()
+            && plan_metadata.stated.is_none()
             && !self.has_cost_rules.get_or_init(|| explained.decision.has_cost_rules());
         let message = explain::message(&explain::MessageFacts {
             context: *context,
@@ -205,9 +205,9 @@ impl<'d> FindingReader<'d> {
             worst_action: if is_incidental || is_undetermined { Action::NoOp } else { action },
             consequence: *consequence,
             labels: explained.display.labels,
-            is_in_place: plan_facts.is_in_place(),
-            is_named: plan_facts.has_changed(path),
-            is_stated: plan_facts.replace_paths.meet(path),
+            is_in_place: plan_metadata.is_in_place(),
+            is_named: plan_metadata.has_changed(path),
+            is_stated: plan_metadata.replace_paths.meet(path),
             suggestion: suggestion.map(|index| &explanation.suggestions[index]),
             nested: nested.as_ref().filter(|_| !explained.masking.hides_whole(context)),
             group_reason,
@@ -229,14 +229,14 @@ impl<'d> FindingReader<'d> {
     /// The action to report. No-op for an unknown value if a real difference explains the planned replacement.
     fn reported_action(&self, path: &Path, decision: SiteDecision) -> Action {
         let resource = &self.explained.decision;
-        if resource.plan_facts.is_fixed() {
+        if resource.plan_metadata.is_fixed() {
             return Action::NoOp;
         }
         let is_explained = || {
             let explained = self.explained_replace_paths.get_or_init(|| {
                 let real: PatternSet =
                     resource.contexts(SiteDecision::is_real).map(|(_, context)| context.path()).collect();
-                let stated = resource.plan_facts.replace_paths.list().iter();
+                let stated = resource.plan_metadata.replace_paths.list().iter();
                 stated.filter(|path| real.meet(path)).cloned().collect()
             });
             explained.meet(path)
@@ -308,8 +308,8 @@ impl<'d> FindingReader<'d> {
         let decision = &self.explained.decision;
         let forcing = group.members.iter().find(|index| self.decisions[**index].forces_replace())?;
         let context = self.site_context(*forcing);
-        let is_stated = decision.plan_facts.replace_paths.meet(&context.path());
-        let is_in_place = decision.plan_facts.is_in_place();
+        let is_stated = decision.plan_metadata.replace_paths.meet(&context.path());
+        let is_in_place = decision.plan_metadata.is_in_place();
         Some(if is_in_place { String::new() } else { explain::replace_reason(&context, is_stated) })
     }
 

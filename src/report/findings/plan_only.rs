@@ -17,7 +17,7 @@ pub fn count(decision: &ResourceDecision) -> u32 {
 pub fn assess_differences(decision: &ResourceDecision, documents: &Documents) -> Vec<AssessedDifference> {
     let PlanMismatch { unseen_replace_paths, unseen_changed_paths, .. } = &decision.mismatch;
     let assess = |path: &Path, forces_replace| {
-        let is_secret = decision.plan_facts.secrets.meet(path);
+        let is_secret = decision.plan_metadata.secrets.meet(path);
         let sides = sides(documents, path);
         let holds_secret =
             |(document, node): &ValueAt| node.is_some_and(|node| explain::holds_secret(document, node));
@@ -62,7 +62,7 @@ pub fn finding(
     let message = match cause {
         Cause::WriteOnly => format!("`{name}` is marked as changed, but the plan omits its value.{price}"),
         Cause::Masked => format!("`{name}` changes (sensitive value).{price}"),
-        _ if decision.plan_facts.is_printed => {
+        _ if decision.plan_metadata.is_printed => {
             format!("`{name}` is marked as changed, but the text does not show the difference.{price}")
         }
         _ => format!(

@@ -49,7 +49,7 @@ impl<'d> ThreeWayReader<'d> {
             && contexts
                 .iter()
                 .flatten()
-                .all(|context| explain::is_unevaluated(context, &self.local.plan_facts));
+                .all(|context| explain::is_unevaluated(context, &self.local.plan_metadata));
         let cause = if is_unevaluated {
             Cause::Unknown
         } else {

@@ -71,7 +71,7 @@ impl ReviewedResource {
         let mut rules = self.decision().differences.rules().rules().iter();
         // Plan text does not contain the values that it marks.
         let has_mark =
-            !self.decision().plan_facts.is_printed && self.explained.masking.marks().any(is_positional);
+            !self.decision().plan_metadata.is_printed && self.explained.masking.marks().any(is_positional);
         has_mark
             || rules.any(|rule| {
                 is_positional(&rule.pattern) && rule.words.iter().any(|term| term.word.cost().is_none())
@@ -80,12 +80,12 @@ impl ReviewedResource {
 
     /// Whether plan text prints some blocks of a list without saying where they are.
     pub fn omits_indexes(&self, list: &Path) -> bool {
-        self.decision().plan_facts.unindexed.end_at(list) && !self.is_single(list)
+        self.decision().plan_metadata.unindexed.end_at(list) && !self.is_single(list)
     }
 
     /// Whether a list may have elements that plan text does not print.
     pub(super) fn is_excerpt(&self, list: &Path) -> bool {
-        let abridged = &self.decision().plan_facts.abridged;
+        let abridged = &self.decision().plan_metadata.abridged;
         self.omits_indexes(list) || (abridged.cover(list) && !self.is_single(list))
     }
 

@@ -261,7 +261,7 @@ impl<'r> RowBuilder<'r> {
 
         let has_edit = rows.iter().any(is_edit);
         let has_cause = rows.iter().any(|row| row.forces_replace && row.moves.is_none());
-        let all_force = !has_cause || self.reviewed.decision().plan_facts.replace_paths.cover(&whole.path);
+        let all_force = !has_cause || self.reviewed.decision().plan_metadata.replace_paths.cover(&whole.path);
         for row in &mut rows {
             let is_incidental = has_edit && !is_edit(row) && (row.moves.is_none() || has_cause);
             row.forces_replace = whole.forces_replace && !is_incidental && (all_force || row.forces_replace);

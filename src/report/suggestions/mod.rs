@@ -180,7 +180,7 @@ impl ExplainedDecision {
             documents,
             rules,
             self.decision.options.clone(),
-            Rc::clone(&self.decision.plan_facts),
+            Rc::clone(&self.decision.plan_metadata),
         );
         for (decision, site) in again.site_decisions().filter(|(decision, _)| decision.has_effect()) {
             if !settled.contains(&again.context(site).path()) {
@@ -240,12 +240,12 @@ mod tests {
             let again = |count: usize| {
                 let rules =
                     explained.decision.differences.rules().behind(rules_of(suggestions[..count].iter()));
-                let plan_facts = Rc::clone(&explained.decision.plan_facts);
+                let plan_metadata = Rc::clone(&explained.decision.plan_metadata);
                 let again = ResourceDecision::new(
                     &documents,
                     Rc::new(rules),
                     explained.decision.options.clone(),
-                    plan_facts,
+                    plan_metadata,
                 );
                 Some(again.verdict_outcome(&documents))
             };

@@ -157,8 +157,8 @@ fn outcome_with(sides: &ThreeSides, accepted: &[&RuleSuggestion]) -> Outcome {
 /// Reevaluates with suggestions accepted.
 fn accepting<'s>(sides: &ThreeSides, accepted: impl Iterator<Item = &'s RuleSuggestion>) -> ThreeWay {
     let rules = Rc::new(sides.local.differences.rules().behind(rules_of(accepted)));
-    let ResourceDecision { options, plan_facts, .. } = &**sides.local;
-    let local = ResourceDecision::new(sides.documents, rules, options.clone(), Rc::clone(plan_facts));
+    let ResourceDecision { options, plan_metadata, .. } = &**sides.local;
+    let local = ResourceDecision::new(sides.documents, rules, options.clone(), Rc::clone(plan_metadata));
     sides.three_way.decide_again(sides.documents, &Rc::new(local))
 }
 

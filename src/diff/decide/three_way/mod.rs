@@ -167,7 +167,12 @@ impl ThreeWay {
         } else {
             let sides = against_new(&remote, documents);
             let rules = Rc::clone(local.differences.rules());
-            Rc::new(ResourceDecision::new(&sides, rules, local.options.clone(), Rc::clone(&local.plan_facts)))
+            Rc::new(ResourceDecision::new(
+                &sides,
+                rules,
+                local.options.clone(),
+                Rc::clone(&local.plan_metadata),
+            ))
         };
         let difference = join::at_path(&local.differences, Some(&drift.differences), path.clone());
         let stated = by_plan.stated.as_ref();

@@ -8,7 +8,7 @@ use super::policy::{PolicyDecision, PolicyStep};
 use super::{StatedDecision, ThreeSides, ThreeWay};
 use crate::diff::decide::documents::Documents;
 use crate::diff::decide::effect::insert_sorted;
-use crate::diff::decide::plan_facts::PlanFacts;
+use crate::diff::decide::plan_metadata::PlanMetadata;
 use crate::diff::decide::resource::ResourceDecision;
 use crate::model::{Plan, StatedChange};
 use crate::rules::Rules;
@@ -37,7 +37,7 @@ impl StatedChanges {
         changes: &[StatedChange],
         rules: &Rc<Rules>,
         options: &Options,
-        plan_facts: &Rc<PlanFacts>,
+        plan_metadata: &Rc<PlanMetadata>,
         limits: Limits,
     ) -> Result<StatedChanges, Problem> {
         let mut decided = Vec::new();
@@ -51,12 +51,16 @@ impl StatedChanges {
             let text = |span: Option<Span>| span.map(|span| plan.source.slice(span));
             let is_recorded = text(change.remote) == text(change.old);
             let remote = if is_recorded { Rc::clone(&documents.old) } else { document(change.remote)? };
-            let local =
-                ResourceDecision::new(&documents, Rc::clone(rules), options.clone(), Rc::clone(plan_facts));
+            let local = ResourceDecision::new(
+                &documents,
+                Rc::clone(rules),
+                options.clone(),
+                Rc::clone(plan_metadata),
+            );
             let local = Rc::new(local);
             let by_plan = StatedDecision {
                 stated: stated(change),
-                regardless_of_values: regardless_of_values(change, plan_facts),
+                regardless_of_values: regardless_of_values(change, plan_metadata),
             };
             let three_way = ThreeWay::of_change(&documents, &local, remote, change.path.clone(), by_plan);
             decided.push(DecidedChange { documents, local, three_way });
@@ -117,9 +121,9 @@ pub fn combined_outcome(outcomes: impl Iterator<Item = Outcome>) -> Outcome {
 /// A decision that ignores the change's values.
 fn regardless_of_values(
     change: &StatedChange,
-    plan_facts: &PlanFacts,
+    plan_metadata: &PlanMetadata,
 ) -> Option<(PolicyDecision, Classification)> {
-    let is_unchanged = plan_facts.unchanged_dependencies.cover(&change.path);
+    let is_unchanged = plan_metadata.unchanged_dependencies.cover(&change.path);
     let has_values = change.old.or(change.new).or(change.remote).is_some();
     if is_unchanged {
         let reason = Some(FOLLOWS.to_owned());

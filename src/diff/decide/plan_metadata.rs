@@ -13,7 +13,7 @@ use std::rc::Rc;
 /// A resource's plan metadata. Empty for a pair of documents.
 #[derive(Clone, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
-pub struct PlanFacts {
+pub struct PlanMetadata {
     /// The planned action.
     pub stated: Option<Action>,
     /// Non-property reasons for the action: taint, a request, a trigger.
@@ -92,7 +92,7 @@ pub struct PlanMismatch {
     pub unseen_changed_paths: Vec<Path>,
 }
 
-impl PlanFacts {
+impl PlanMetadata {
     /// Whether a masked value may have changed: the plan lists it, or has no list.
     pub fn may_have_changed(&self, path: &Path) -> bool {
         self.changed_paths.as_ref().is_none_or(|names| names.meet(path))
@@ -165,7 +165,7 @@ pub enum MinimumAction {
 /// A reason why a planned action holds regardless of values.
 struct MinimumRule {
     stated: Action,
-    holds: fn(&PlanFacts, &PlanMismatch) -> bool,
+    holds: fn(&PlanMetadata, &PlanMismatch) -> bool,
     certainty: Certainty,
 }
 
@@ -256,7 +256,7 @@ mod tests {
     use json_diff::path::PathSyntax;
 
     /// Sets up the plan facts and the mismatch for one rule.
-    type Case = (fn(&mut PlanFacts), fn(&mut PlanMismatch));
+    type Case = (fn(&mut PlanMetadata), fn(&mut PlanMismatch));
 
     fn path() -> Path {
         Path::parse("a.b", PathSyntax::Own).unwrap()
@@ -283,7 +283,7 @@ mod tests {
             ),
         ];
         for (index, (rule, (state, miss))) in MINIMUM_RULES.iter().zip(table).enumerate() {
-            let mut facts = PlanFacts { stated: Some(rule.stated), ..PlanFacts::default() };
+            let mut facts = PlanMetadata { stated: Some(rule.stated), ..PlanMetadata::default() };
             let mut mismatch = PlanMismatch::default();
             state(&mut facts);
             miss(&mut mismatch);
