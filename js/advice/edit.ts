@@ -31,6 +31,7 @@ export function editing(
   const isCode =
     edit.isLiteral && externalModule === null && properties.every(({ recorded }) => recorded !== null);
   const snippets = (isCode && tool.assign?.(target, edit)) || [];
+
   // A report prints the snippet only of a fix that is recommended or recurring.
   const showsCode = snippets.length > 0 && (when === "recommended" || recurring);
   // An attribute's value is not that of the input from which a module computes it.
@@ -38,6 +39,7 @@ export function editing(
   const setTo = (isUndo: boolean) =>
     setText({ ...edit, properties }, showsCode || isComputed, isUndo, tool.syntax ?? YAML) +
     placeText(edit, externalModule);
+
   const scope = edit.ignorable.some(({ form }) => form === "block")
     ? " (a set can only be ignored as a whole)"
     : "";
@@ -45,6 +47,7 @@ export function editing(
     edit.ignorable.length > 0 && tool.ignoreOption
       ? `add ${code(tool.ignoreOption(edit.ignorable))}${scope}`
       : "";
+
   const cost = tool.editCaveat?.(target, { ...edit, properties, isLiteral: isCode });
   return {
     ...prose({ names: attributeNames(properties), set: setTo(false), restore: setTo(true), ignore }),

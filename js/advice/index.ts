@@ -29,10 +29,12 @@ export function fixOf(advice: Advice, stack: Stack | undefined): Fix {
   const { ignoreOption, ...general } = TOOL_ADVICE[stack?.tool.id ?? ""] ?? GENERIC_ADVICE;
   const tool = ignoreOption && !resource.isExternal ? { ...general, ignoreOption } : general;
   const target = { ...resource, cli: stack?.tool.cli ?? "", version: stack?.version ?? null };
+
   const template = TEMPLATES[situation.name] as (situation: Situation, context: AdviceContext) => Wording;
   const context = { ...advice, tool, target };
   const wording = template(situation, context);
   const { reading, text, more, steps = [], cost = "", snippets = [], avoids } = wording;
+
   const introduction = sentences(
     reading,
     text,
@@ -40,6 +42,7 @@ export function fixOf(advice: Advice, stack: Stack | undefined): Fix {
     externalModuleText(advice),
     remainingText(advice, wording),
   );
+
   return {
     kind,
     when,

@@ -32,20 +32,19 @@ export function comparePlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
 function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   const [before, after] = [byObject(old), byObject(now)];
   const obstacle = OBSTACLES.find(([, holds]) => holds(old, now))?.[0] ?? null;
-  // An empty preview does not name its stack.
-  const covers = (was: Resource | null) =>
-    now.stacks.some(
-      ({ name, omitsUnchanged }) =>
-        omitsUnchanged && (name === was?.stack || (now.resources.length === 0 && old.stacks.length === 1)),
-    );
-  const missing = (was: Resource | null) => (obstacle === null && covers(was) ? "gone" : "open");
-  const losses = [...new Set([...after.keys(), ...before.keys()])].flatMap((object): Loss[] => {
-    const [was, is] = [before.get(object) ?? null, after.get(object) ?? null];
-    return (was && isDestroyed(was)) || (is && isDestroyed(is))
-      ? [{ fate: fateOf(was, is, missing(was)), old: was, new: is }]
-      : [];
-  });
-  const newChanges = [...after].filter(([object, is]) => isMore(before.get(object), is));
+
+  const losses: Loss[] = [];
+  for (const object of new Set([...after.keys(), ...before.keys()])) {
+    const was = before.get(object) ?? null;
+    const is = after.get(object) ?? null;
+    const isLoss = (was && isDestroyed(was)) || (is && isDestroyed(is));
+    if (!isLoss) continue;
+
+    const fateIfMissing = obstacle === null && isUnchangedIfOmitted(was, old, now) ? "gone" : "open";
+    losses.push({ fate: fateOf(was, is, fateIfMissing), old: was, new: is });
+  }
+
+  const newChanges = [...after].filter(([object, is]) => hasMoreChanges(before.get(object), is));
   return {
     schema: 1,
     obstacle,
@@ -57,6 +56,15 @@ function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
       ...aboutSide(now, "new"),
     ],
   };
+}
+
+/** Whether the new plan covers the resource's stack, and lists only the resources that change. */
+function isUnchangedIfOmitted(resource: Resource | null, old: PlainPlan, now: PlainPlan): boolean {
+  // An empty preview does not name its stack.
+  const isStackImplied = now.resources.length === 0 && old.stacks.length === 1;
+  return now.stacks.some(
+    ({ name, omitsUnchanged }) => omitsUnchanged && (name === resource?.stack || isStackImplied),
+  );
 }
 
 /** Whether the input is definitely a plan, rather than a resource that resembles an empty one. */
@@ -130,6 +138,7 @@ function byObject(plan: PlainPlan): Map<string, Resource> {
   };
   const lastStack = new Map(resources.map((each) => [origin(each), each.stack]));
   const shared = new Set(resources.filter((each) => lastStack.get(origin(each)) !== each.stack).map(origin));
+
   const counts = new Map<string, number>();
   const sorted = [...resources].sort((a, b) => Number(isCreated(a)) - Number(isCreated(b)));
   return new Map(
@@ -150,7 +159,7 @@ const isCreated = (resource: Resource): boolean => happensTo(resource).action ==
 function fateOf(old: Resource | null, now: Resource | null, missing: Fate): Fate {
   if (old === null || !isDestroyed(old)) return "new";
   if (now === null) return missing;
-  // Who creates it does not know the old object any more.
+  // A plan that creates the resource no longer tracks the old object.
   if (now.deferred !== null || isCreated(now)) return "open";
   if (!isDestroyed(now)) return "gone";
   const { action } = happensTo(now);
@@ -159,7 +168,7 @@ function fateOf(old: Resource | null, now: Resource | null, missing: Fate): Fate
 }
 
 /** Whether an existing resource has more non-destructive changes than before. */
-function isMore(old: Resource | undefined, now: Resource): boolean {
+function hasMoreChanges(old: Resource | undefined, now: Resource): boolean {
   if (now.deferred !== null || isDestroyed(now)) return false;
   if (isLost(now) && !(old && isLost(old) && !isDestroyed(old))) return true;
   const { action } = happensTo(now);

@@ -41,6 +41,7 @@ export function compareDocuments(
   const mayBeData = live.replacer === undefined && isPlainObject(old);
   const likeness = mayBeData && isPlainObject(now) ? compareData(old, now) : "not-data";
   const isData = mayBeData && (likeness !== "not-data" || isPlainData(old));
+
   const oldText = isData ? JSON.stringify(old) : encodedSide(old, "old", live, ignored);
   let newText = oldText;
   if (likeness === "different") newText = JSON.stringify(now);
@@ -61,6 +62,7 @@ export function compareDocuments(
     );
   const length = rereadableLength([oldText, newText, ...given]);
   const handle = new Handle(compared, length);
+
   const isIdentical = isData && isNewObject && oldText === newText && !WIRE_VALUE.test(oldText as string);
   if (!isIdentical || !isSimple(options, given)) return comparisonOf(handle, live, options);
   return comparisonOf(handle, live, options, identicalRow(handle, given[0], shapeOf(old, options)));

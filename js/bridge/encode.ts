@@ -45,6 +45,7 @@ interface OpenValue {
 export function jsonText(root: object, name: string, live?: LiveValues, ignored?: Ignored): string {
   const replacer = live?.replacer;
   if (replacer === undefined && isPlainData(root)) return JSON.stringify(root);
+
   /** Undefined omits a member. */
   const replaced = (holder: object, key: MemberKey, value: unknown) => {
     const replace = (each: unknown) => (replacer ? replacer.call(holder, String(key), each) : each);
@@ -52,12 +53,14 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
     const result = first === value && isSecret(value) ? secret(replace(contentOf(value))) : first;
     return contentOf(result) === undefined ? undefined : result;
   };
+
   const warnedClasses = new Set<string>();
   const out: string[] = [];
   const open = new Set<object>();
   /** The open arrays and objects, outermost first. */
   const around: OpenValue[] = [];
   const tasks: Task[] = [{ value: replaced({ "": root }, "", root), path: "", key: "" }];
+
   for (let task = tasks.pop(); task !== undefined; task = tasks.pop()) {
     if ("text" in task) out.push(task.text);
     else if ("leave" in task) leave(task.leave);
@@ -139,11 +142,13 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
       content = contentOf(value);
       value = plain(content, String(key));
     }
+
     if (isSecret(current.value)) {
       if (live !== undefined) live.hasSecrets = true;
       out.push(SECRET_START);
       tasks.push({ text: "}" });
     }
+
     current.data = value;
     if (typeof value === "object" && value !== null) writeContainer(value, path);
     else out.push(scalar(value, path));
@@ -156,6 +161,7 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
     if (elsewhere !== undefined) {
       throw refusal(withArticle(elsewhere.name ?? classOf(value)), path, elsewhere.remedy);
     }
+
     const inside: Task[] = Array.isArray(value)
       ? elements(value, path, replaced)
       : members(value, path, replaced);

@@ -32,38 +32,43 @@ export async function readAllowFiles(files: readonly string[]): Promise<FiledApp
 
 function parseAllowFile(bytes: Uint8Array, name: string): Approval[] {
   const list = parseDocument(bytes, name);
-  if (!Array.isArray(list)) {
-    const expected = "expected a list of exceptions, each an object with address, action, reason, until";
-    const [key] = keysOf(list);
-    throw new UserError(
-      key === undefined
-        ? `${name}: ${expected}.`
-        : `${name}${keyPosition(bytes, list, [], key)}: unexpected top-level key ${JSON.stringify(key)}; ${expected}.`,
-    );
-  }
+  if (!Array.isArray(list)) throw notAListError(bytes, list, name);
+
   const warnings = new Map<string, string>();
   for (const [index, entry] of list.entries()) {
     const keys = keysOf(entry);
-    for (const key of keys.filter(
+    const unknownKeys = keys.filter(
       (key) => !Object.hasOwn(APPROVAL_FIELDS, key) && !isDeposedKey(entry, key),
-    )) {
+    );
+    for (const key of unknownKeys) {
       const problem = () =>
         `${name}${keyPosition(bytes, list, [index], key)}: unknown key ${JSON.stringify(key)} in exception ${index + 1}`;
       const field = intendedField(key, keys);
       if (field !== undefined) throw new UserError(`${problem()}; did you mean "${field}"?`);
       if (!warnings.has(key)) warnings.set(key, `warning: ${problem()} does not limit the approval.`);
     }
-    for (const [field, [is, expected]] of Object.entries(APPROVAL_FIELDS)) {
-      if (is((entry as Record<string, unknown> | null)?.[field])) continue;
+
+    for (const [field, [isValid, expected]] of Object.entries(APPROVAL_FIELDS)) {
+      if (isValid((entry as Record<string, unknown> | null)?.[field])) continue;
       const position = keys.includes(field) ? keyPosition(bytes, list, [index], field) : "";
       throw new UserError(`${name}${position}: "${field}" of exception ${index + 1} must be ${expected}.`);
     }
   }
   printMessages([...warnings.values()]);
+
   return (list as ParsedApproval[]).map((entry, index) => ({
     ...entry,
     deposed: deposedKey(bytes, list, index, name),
   }));
+}
+
+function notAListError(bytes: Uint8Array, document: unknown, name: string): UserError {
+  const expected = "expected a list of exceptions, each an object with address, action, reason, until";
+  const [key] = keysOf(document);
+  if (key === undefined) return new UserError(`${name}: ${expected}.`);
+
+  const position = keyPosition(bytes, document, [], key);
+  return new UserError(`${name}${position}: unexpected top-level key ${JSON.stringify(key)}; ${expected}.`);
 }
 
 /** About 2% of the keys have only digits. As a number, `00123456` or `1234e567` would be another key. */

@@ -59,12 +59,15 @@ export async function readPlan(file: string, executable: string | undefined): Pr
   const bytes = await readInput(file);
   const saved = mayBeSavedPlan(bytes) ? savedPlan(bufferOf(bytes), displayName(file)) : undefined;
   if (saved === undefined) return bytes;
+
   // The input may be a pipe or compressed, so the command gets a private copy.
   const directory = mkdtempSync(join(tmpdir(), "whyreplace-"));
   try {
-    const [copy, outputs] = [join(directory, "tfplan"), join(directory, "outputs")];
+    const copy = join(directory, "tfplan");
+    const outputs = join(directory, "outputs");
     writeFileSync(copy, bytes);
     writeFileSync(outputs, "");
+
     // The wrappers of setup-terraform and setup-opentofu copy the unredacted plan to this file, or print it again if it is unset.
     const env = { ...io.env, GITHUB_OUTPUT: outputs };
     const executables = executable ? [executable] : executablesOn(process.platform, saved.executables);
@@ -102,6 +105,7 @@ function parseObject(bytes: Buffer): object {
 function showJson(file: string, copy: string, env: NodeJS.ProcessEnv, saved: SavedPlan): Uint8Array {
   const failures = new Set<string>();
   const installed = new Set(saved.executables);
+
   for (const cwd of workingDirectories(file, env)) {
     for (const name of installed) {
       const program = name === basename(name) ? name : resolve(name);
@@ -116,12 +120,14 @@ function showJson(file: string, copy: string, env: NodeJS.ProcessEnv, saved: Sav
         ]);
         return stdout;
       }
+
       if (isMissing(error)) installed.delete(name);
       const place = isMissing(error) || cwd === "." ? "" : ` (in ${cwd})`;
       failures.add(`${name}${place}: ${failureReason(error, String(stderr)) ?? `exit code ${status}`}`);
     }
     if (installed.size === 0) break;
   }
+
   throw new UserError(
     [`${displayName(file)}: cannot convert the ${saved.noun}.`, ...failures, saved.advice].join("\n"),
   );

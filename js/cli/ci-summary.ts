@@ -32,6 +32,7 @@ export function ciSummary({ shown, gated: report }: Reports, factsAreRules: bool
   const hasOtherEffects =
     (isPlan(report) && report.outputs.some(hasAction)) ||
     report.diagnostics.some(({ code }) => code === "plan-actions");
+
   return {
     counts: {
       ...Object.fromEntries(

@@ -52,6 +52,8 @@ export async function assemblyReport(
     flags,
     [...old, ...now].map(([name, { template }]) => [name, template]),
   );
+
+  const [oldAssignments, newAssignments] = flags;
   const stacks = pairStacks(old, now).map(([name, before, after]) => {
     if (after === undefined)
       printMessages([`note: stack ${name} is reported as deleted, but \`cdk deploy\` leaves it in place.`]);
@@ -59,8 +61,8 @@ export async function assemblyReport(
       name,
       old: before?.template ?? "{}",
       now: after?.template ?? "{}",
-      oldParameters: valuesFor(name, flags[0]),
-      parameters: { ...before?.environment, ...after?.environment, ...valuesFor(name, flags[1]) },
+      oldParameters: valuesFor(name, oldAssignments),
+      parameters: { ...before?.environment, ...after?.environment, ...valuesFor(name, newAssignments) },
       oldNestedTemplates: before?.nested,
       nestedTemplates: after?.nested,
       ...(before?.tags && after?.tags && { oldTags: before.tags, tags: after.tags }),
@@ -96,6 +98,7 @@ function pairStacks(old: AssemblyStacks, now: AssemblyStacks): StackPair[] {
     [...old].filter(([id]) => !now.has(id)).map(([id, stack]) => [identity(stack), id]),
   );
   renamed.delete("{}");
+
   const pairs = [...now].map(([id, after]): StackPair => {
     const oldId = old.has(id) ? id : (renamed.get(identity(after)) ?? id);
     const before = remaining.get(oldId);
@@ -106,6 +109,7 @@ function pairStacks(old: AssemblyStacks, now: AssemblyStacks): StackPair[] {
     remaining.delete(oldId);
     return [id, before, after];
   });
+
   return [
     ...pairs,
     ...[...remaining].map(([id, before]): StackPair => [now.has(id) ? `${id} (old)` : id, before, undefined]),

@@ -60,16 +60,19 @@ export async function runGate(
     allow: flags.allow && (await readAllowFiles(flags.allow)),
     name: flagName,
   };
+
   const undecided: GateOutcome = { result: "undecided", options: request, report };
   if (report.format === "refused") return { exit: EXIT.refused, messages: [], outcome: undecided };
   if (flags.failOn.length === 0) {
     const messages = stackCountErrors(report).map((error) => diagnosticText(error, names));
-    if (isUsedWhole(report) && messages.length === 0) return { exit: EXIT.fine, messages };
+    if (hasValidResponses(report) && messages.length === 0) return { exit: EXIT.fine, messages };
     return { exit: EXIT.refused, messages, outcome: undecided };
   }
+
   const gate = evaluateGate(report, request, factsAreRules);
   const refusal = gate.reasons.find(({ code }) => code === "unsupported");
   if (refusal !== undefined) throw new UserError(refusal.message);
+
   const unrelated =
     "losses" in shown ? unrelatedPlans(shown, resourcesOf(report), scopeOf(report, request).isFailing) : [];
   const result = unrelated.length > 0 ? "undecided" : gate.result;
@@ -80,6 +83,7 @@ export async function runGate(
     ),
     ...unrelated,
   ];
+
   const isApprovable =
     result === "failed" &&
     gate.reasons.every(({ code }) => code === "matched") &&
@@ -145,7 +149,7 @@ function unknownTypes(resources: readonly Resource[]): string[] {
 }
 
 /** Whether the provider responses passed with two documents are valid. */
-const isUsedWhole = ({ diagnostics }: Report) =>
+const hasValidResponses = ({ diagnostics }: Report) =>
   diagnostics.every(
     ({ severity, document }) =>
       severity !== "error" || !["provider-diff", "update-outputs"].includes(document),

@@ -23,46 +23,67 @@ import { isDirectory, stackFiles } from "./stack-files.js";
 import { printMessages } from "./terminal.js";
 
 export async function reportsOf(request: Request, combined: CombinedRules): Promise<Reports | SavedReport> {
-  const { documents, pair, extra, terraformBin, parameters } = request;
+  const { documents, terraformBin } = request;
   const rules = await ruleOptions(request, combined);
-  const load = (file: string) => readPlan(file, terraformBin);
-  if ("stacks" in documents) {
-    const inputs: StackInput[] = [];
-    for (const { name, file } of stackFiles(documents.stacks)) {
-      const input = await load(file);
-      // The core marks it as an unreadable stack.
-      if (savedReportText(input) !== undefined)
-        printMessages([`warning: ${file}: a saved report cannot be one of several stacks. Pass it alone.`]);
-      inputs.push({ name, input });
-    }
-    return alone(reviewStacks(inputs, rules));
-  }
+
+  if ("stacks" in documents)
+    return alone(reviewStacks(await readStacks(documents.stacks, terraformBin), rules));
   if ("plan" in documents) return reportOfOne(documents.plan, request, rules);
-  const ofMany = (what: string, reports: Reports): Reports => {
-    const foreign = Object.keys({ ...pair, ...extra }).map(optionName);
-    if (foreign.length === 0) return reports;
-    throw new UserError(`${joined(foreign)} cannot be used with two ${what}.`);
-  };
-  if (isDirectory(documents.old))
-    return ofMany(
-      "directories",
-      alone(await assemblyReport(documents.old, documents.now, parameters, rules)),
-    );
-  const [old, now] = [await load(documents.old), await load(documents.now)];
-  refuseSavedReport(old, documents.old);
-  refuseSavedReport(now, documents.now);
+  return reportsOfTwo(documents.old, documents.now, request, rules);
+}
+
+async function readStacks(paths: readonly string[], terraformBin: string | undefined): Promise<StackInput[]> {
+  const inputs: StackInput[] = [];
+  for (const { name, file } of stackFiles(paths)) {
+    const input = await readPlan(file, terraformBin);
+    // The core marks it as an unreadable stack.
+    if (savedReportText(input) !== undefined)
+      printMessages([`warning: ${file}: a saved report cannot be one of several stacks. Pass it alone.`]);
+    inputs.push({ name, input });
+  }
+  return inputs;
+}
+
+/** Compares two `cdk.out` directories, templates, states, plans or resources. */
+async function reportsOfTwo(
+  oldPath: string,
+  newPath: string,
+  request: Request,
+  rules: PlanOptions,
+): Promise<Reports> {
+  const { terraformBin, parameters } = request;
+  if (isDirectory(oldPath)) {
+    const report = await assemblyReport(oldPath, newPath, parameters, rules);
+    refusePairOptions(request, "directories");
+    return alone(report);
+  }
+
+  const old = await readPlan(oldPath, terraformBin);
+  const now = await readPlan(newPath, terraformBin);
+  refuseSavedReport(old, oldPath);
+  refuseSavedReport(now, newPath);
+
   const prediction = templateReport(old, now, parameters, rules);
-  if (prediction !== undefined) return ofMany("templates", alone(prediction));
+  if (prediction !== undefined) {
+    refusePairOptions(request, "templates");
+    return alone(prediction);
+  }
+
   const options = await pairOptions(request, rules);
   const many = reportsOfMany(old, now, rules);
-  if (many !== undefined) {
-    const reports = ofMany(many.what, many.reports);
-    // A gate prints its own hint.
-    if (request.gate.failOn.length === 0 && areUnrelatedPlans(reports))
-      printMessages(["note: to review these plans as separate stacks, add --stacks."]);
-    return reports;
-  }
-  return alone(compare(old, now, options));
+  if (many === undefined) return alone(compare(old, now, options));
+
+  refusePairOptions(request, many.what);
+  // A gate prints its own hint.
+  if (request.gate.failOn.length === 0 && areUnrelatedPlans(many.reports))
+    printMessages(["note: to review these plans as separate stacks, add --stacks."]);
+  return many.reports;
+}
+
+/** Throws if the request has options that apply only to a single resource. */
+function refusePairOptions({ pair, extra }: Request, inputKind: string): void {
+  const flags = Object.keys({ ...pair, ...extra }).map(optionName);
+  if (flags.length > 0) throw new UserError(`${joined(flags)} cannot be used with two ${inputKind}.`);
 }
 
 /** Reads a plan, a saved report, or a document that holds both sides of one resource. */
@@ -77,6 +98,7 @@ async function reportOfOne(
     if (input.length === 0 && !request.hasArguments) throw noInput("standard input is empty");
     const saved = readSavedReport(input, file, request);
     if (saved !== undefined) return saved;
+
     plan ??= review(input, rules);
     const sides = plan.format === "refused" ? splitSides(input) : null;
     if (sides !== null)
@@ -87,6 +109,7 @@ async function reportOfOne(
         }),
       );
   }
+
   if (request.pairOption !== undefined) throw requiresPair(request.pairOption);
   return alone(plan);
 }

@@ -47,22 +47,16 @@ export function parseRequest(
   isPiped: boolean,
 ): Request | "help" | "short-help" | "version" {
   const { values: flags, positionals, tokens } = parseArguments(args);
-  if (flags.help)
-    return tokens.some((token) => token.kind === "option" && token.rawName === "--help")
-      ? "help"
-      : "short-help";
+  if (flags.help) {
+    const isLongForm = tokens.some((token) => token.kind === "option" && token.rawName === "--help");
+    return isLongForm ? "help" : "short-help";
+  }
   if (flags.version) return "version";
+
   const documents = parseDocuments(positionals, flags, isPiped);
-  const pairOption = Object.keys({ ...PAIR_OPTIONS, ...TEMPLATE_OPTIONS }).find((name) => name in flags);
-  // One document may hold both sides.
-  const mayBePair =
-    "old" in documents ||
-    ("plan" in documents && !Object.keys(TEMPLATE_OPTIONS).some((name) => name in flags));
-  if (pairOption && !mayBePair) throw requiresPair(pairOption);
-  const [format, otherFormat] = FORMATS.filter((name) => flags[name]);
-  if (otherFormat) throw usage(`--${format} cannot be used with --${otherFormat}`);
-  if (flags.title !== undefined && !flags.markdown && !flags.html)
-    throw usage("--title requires --markdown or --html");
+  const pairOption = firstPairOption(flags, documents);
+  const output = parseOutput(flags);
+
   const { rules = [], allow = [], remote } = flags;
   const extra = withoutUndefined({
     remote,
@@ -71,10 +65,11 @@ export function parseRequest(
   });
   const files = [...Object.values(documents).flat(), ...rules, ...Object.values(extra), ...allow];
   if (files.filter((file) => file === "-").length > 1) throw usage("standard input can be used only once");
+
   return {
     documents,
     hasArguments: args.length > 0,
-    output: format ?? "text",
+    output,
     emit: parseEmit(flags, documents),
     title: flags.title,
     verbose: flags.verbose === true,
@@ -114,6 +109,24 @@ function parseDocuments(paths: readonly string[], { stacks }: Flags, isPiped: bo
   const areAssemblies = paths.length === 2 && paths.every(isAssembly);
   if (stacks || paths.length > 2 || (paths.some(isDirectory) && !areAssemblies)) return { stacks: paths };
   return second === undefined ? { plan: first } : { old: first, now: second };
+}
+
+/** Returns the first flag that requires two documents. Throws if the input cannot be a pair. */
+function firstPairOption(flags: Flags, documents: Documents): string | undefined {
+  const pairOption = Object.keys({ ...PAIR_OPTIONS, ...TEMPLATE_OPTIONS }).find((name) => name in flags);
+  const hasTemplateOption = Object.keys(TEMPLATE_OPTIONS).some((name) => name in flags);
+  // One document may hold both sides.
+  const mayBePair = "old" in documents || ("plan" in documents && !hasTemplateOption);
+  if (pairOption && !mayBePair) throw requiresPair(pairOption);
+  return pairOption;
+}
+
+function parseOutput(flags: Flags): Request["output"] {
+  const [format, otherFormat] = FORMATS.filter((name) => flags[name]);
+  if (otherFormat) throw usage(`--${format} cannot be used with --${otherFormat}`);
+  if (flags.title !== undefined && !flags.markdown && !flags.html)
+    throw usage("--title requires --markdown or --html");
+  return format ?? "text";
 }
 
 function parseEmit(flags: Flags, documents: Documents): Request["emit"] {

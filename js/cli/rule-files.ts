@@ -26,18 +26,21 @@ export async function combinedRules(names: readonly string[]): Promise<CombinedR
     const content = await readInput(name);
     files.push({ ...usable(name, readRuleFile(content)), content });
   }
+
   const [first, ...others] = files;
   const [name = ""] = names;
   if (first === undefined) return { text: undefined, file: undefined, messages: [] };
   if (others.length === 0 && !first.isConverted) {
     return { text: first.content, file: displayName(name), messages: [] };
   }
+
   const converted = files.filter(({ isConverted }) => isConverted);
   const read = readRules(converted.map(({ content }) => content));
   // Other tools' files are converted together, because their order affects their meaning.
-  const ruleSets = files.flatMap((file) =>
-    file === converted[0] ? read.rules : file.isConverted ? [] : file.content,
-  );
+  const ruleSets = files.flatMap((file) => {
+    if (file === converted[0]) return read.rules;
+    return file.isConverted ? [] : file.content;
+  });
   return { text: mergeRules("{}", ruleSets), file: undefined, messages: messagesOf(read.diagnostics) };
 }
 

@@ -40,17 +40,21 @@ async function run(args: readonly string[]): Promise<Exit> {
   if (request === "help") return print([help()], EXIT.fine);
   if (request === "short-help") return print([shortHelp()], EXIT.fine);
   if (request === "version") return print([`${version()}\n`], EXIT.fine);
+
   const rules = await combinedRules(request.rules);
   printMessages(rules.messages);
   const reports = await reportsOf(request, rules);
   if ("saved" in reports) return printSaved(reports.saved, request);
+
   const { shown, gated } = reports;
   checkStackCount(shown, gated, request.expectedStacks);
   const names = namesOf(request, rules);
   if (request.emit === "moves") return print([emitMoves(gated, names, request.verbose)], EXIT.fine);
+
   const gatedNames = shown === gated ? names : { ...names, plan: names.new };
   const { exit, messages, outcome } = await runGate(reports, request.gate, gatedNames);
   printMessages(messages);
+
   startProgress();
   const gate = request.gate.failOn.length > 0 ? outcome : undefined;
   const html = () =>
@@ -62,6 +66,7 @@ async function run(args: readonly string[]): Promise<Exit> {
     () => (exit === EXIT.refused ? UNKNOWN_SUMMARY : ciSummary(reports, request.gate.factsAreRules)),
     html,
   );
+
   if (request.output !== "html") return print(printed(shown, request, names, outcome), exit);
   if (gated.format === "refused") printDiagnostics(shown, names);
   else if (shown !== gated) printMessages(["note: the HTML report shows only the second plan."]);
@@ -88,26 +93,22 @@ function printed(
   outcome: GateOutcome | undefined,
 ): Iterable<string> {
   if (output === "json") return asJson(shown);
+
   const isAboutPlans = "losses" in shown;
   const options = { verbose, gated: gate.failOn.length > 0, isReview: output === "markdown" };
   const view = () => (isAboutPlans ? comparedPlansView(shown, options) : reportView(shown, options));
   const result = outcome && gateView(outcome, { verbose, isComment: output === "markdown" });
   if (output === "markdown") return [renderMarkdown(view(), { title, verbose }, result)];
-  if ((isAboutPlans ? shown.obstacle : shown.format) !== "refused") {
-    const { columns = COLUMNS } = io.stdout;
-    const color = !noColor && supportsColor(io.stdout, io.env);
-    return [
-      renderText(view(), {
-        color,
-        columns,
-        names,
-        gate: result,
-        verboseHint: "Use --verbose to show hidden details.",
-      }),
-    ];
+
+  if ((isAboutPlans ? shown.obstacle : shown.format) === "refused") {
+    printDiagnostics(shown, names);
+    return [];
   }
-  printDiagnostics(shown, names);
-  return [];
+
+  const { columns = COLUMNS } = io.stdout;
+  const color = !noColor && supportsColor(io.stdout, io.env);
+  const verboseHint = "Use --verbose to show hidden details.";
+  return [renderText(view(), { color, columns, names, gate: result, verboseHint })];
 }
 
 function printDiagnostics({ diagnostics }: PlainReport | ComparedPlans, names: DocumentNames): void {
@@ -115,8 +116,8 @@ function printDiagnostics({ diagnostics }: PlainReport | ComparedPlans, names: D
 }
 
 function namesOf({ documents, extra }: Request, { file }: CombinedRules): DocumentNames {
-  const name = (of: string, file: string | undefined) =>
-    file === undefined ? {} : { [of]: displayName(file) };
+  const name = (input: string, file: string | undefined) =>
+    file === undefined ? {} : { [input]: displayName(file) };
   return {
     ...("plan" in documents && name("plan", documents.plan)),
     ...("old" in documents && { ...name("old", documents.old), ...name("new", documents.now) }),

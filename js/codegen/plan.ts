@@ -69,19 +69,12 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
     const here = matching.filter(({ ahead }) => ahead.length === 0);
     const further = matching.filter(({ ahead }) => ahead.length > 0);
     const next = new Set(further.flatMap(({ ahead }) => ahead.slice(0, 1)));
+
     const around = { ...reached, next, inside: further.flatMap(({ rule }) => rule.terms) };
     const scope = termsOf(here, "scope", around);
     const { taken, left } = termsOf(here, "equality", around);
     const equality = (taken ?? []).filter((term) => !(isOrder(term) && further.some(needsPositions)));
-    const inside = (last: PatternStep) => {
-      const rules = further.flatMap((open) => advance(open, last, equality));
-      const isInKeyedElement = reached.isInKeyedElement || equality.some(isOneOf("keyed"));
-      return rules.length === 0
-        ? null
-        : nodeOf(rules, { last, isInKeyedElement, inheritedCost: cost ?? reached.inheritedCost });
-    };
-    const named = <Name>(steps: PatternStep[], nameOf: (step: PatternStep) => Name) =>
-      new Map(steps.map((step) => [nameOf(step), inside(step) as RuleNode]));
+
     // A string that is not decoded hides the costs inside it.
     const hidden = left.some(isEmbedding) ? further.filter(({ rule }) => rule.terms.some(forcesReplace)) : [];
     for (const { rule } of hidden) omit(rule, rule.terms.filter(forcesReplace), WIDENED);
@@ -91,12 +84,19 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
     const unordered = hasDirection
       ? [...equality.filter(hasOwnOrder), ...left.filter((term) => hasOwnOrder(term) || isSize(term))]
       : [];
-    for (const { rule } of here)
-      omit(
-        rule,
-        rule.terms.filter((term) => unordered.includes(term)),
-        UNORDERED,
-      );
+    for (const { rule } of here) {
+      const unorderedTerms = rule.terms.filter((term) => unordered.includes(term));
+      omit(rule, unorderedTerms, UNORDERED);
+    }
+
+    const childAt = (last: PatternStep) => {
+      const rules = further.flatMap((open) => advance(open, last, equality));
+      if (rules.length === 0) return null;
+      const isInKeyedElement = reached.isInKeyedElement || equality.some(isOneOf("keyed"));
+      return nodeOf(rules, { last, isInKeyedElement, inheritedCost: cost ?? reached.inheritedCost });
+    };
+    const namedChildren = <Name>(steps: PatternStep[], nameOf: (step: PatternStep) => Name) =>
+      new Map(steps.map((step) => [nameOf(step), childAt(step) as RuleNode]));
 
     return {
       cost: hidden.length + unordered.length > 0 ? "immutable" : cost,
@@ -105,10 +105,10 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
       equality,
       options: here.flatMap(optionsOf),
       left: [...scope.left, ...left],
-      keys: named([...next].filter(isKey), (step) => String(step).slice(1)),
-      at: named(equality.some(isOrder) ? [] : [...next].filter(Number.isInteger), Number),
-      each: inside(ELEMENT),
-      others: inside(ANY),
+      keys: namedChildren([...next].filter(isKey), (step) => String(step).slice(1)),
+      at: namedChildren(equality.some(isOrder) ? [] : [...next].filter(Number.isInteger), Number),
+      each: childAt(ELEMENT),
+      others: childAt(ANY),
     };
   }
 

@@ -15,43 +15,49 @@ import { optionTerm, patternRule } from "./terms.js";
 export function normalizerIn(language: Language, material: Material): string {
   const { oldIs, dialect, deleteBeforeReplace } = material.options;
   const { root, omissions } = planFor(language, material);
-  const [isPulumi, hasUnique] = [dialect === "pulumi", deleteBeforeReplace === undefined];
+  const isPulumi = dialect === "pulumi";
+  const hasUnique = deleteBeforeReplace === undefined;
   const table =
     (isPulumi ? null : flatTable(language, root, hasUnique)) ??
     treeTable(language, root, isPulumi, hasUnique);
+
   const features = new Set(oldIs === "state" ? [...table.features, "state"] : table.features);
   const sample = sampleSlots(language, material.differing, omissions);
+  const deletesFirstByOption = deleteBeforeReplace ? "always" : "never";
   const slots = {
     ...table.slots,
     ...sample,
     STABLES: language.stables[features.has("stable") ? "some" : "none"],
-    DELETES_FIRST:
-      language.deletesFirst[features.has("unique") ? "unique" : deleteBeforeReplace ? "always" : "never"],
+    DELETES_FIRST: language.deletesFirst[features.has("unique") ? "unique" : deletesFirstByOption],
   };
+
   const expanded = (templates: readonly string[]) => templates.map((each) => expand(each, features, slots));
   const isTree = features.has("tree");
-  const own = expanded(isTree ? language.tree : language.flat);
+  const main = expanded(isTree ? language.tree : language.flat);
   const test = expanded(sample === null ? [] : [language.test]);
   const available = [
     ...Object.values(language.words),
     ...(isTree ? language.treeHelpers : []),
     ...language.helpers,
   ];
-  const used = usedBy(language, own.join("\n"), expanded(available));
-  const isFunction = (source: string) => /^(?:def|function) /m.test(source);
-  const names = namesIn(language, [...own, ...used, ...test].join("\n"));
+  const helpers = usedBy(language, main.join("\n"), expanded(available));
+
+  const names = namesIn(language, [...main, ...helpers, ...test].join("\n"));
   const head = [
     headerLines(language, material, omissions).map((line) =>
       `${language.comment} ${withNamedCharacters(line)}`.trimEnd(),
     ),
     Object.entries(language.imports).flatMap(([name, line]) => (names.has(name) ? line : [])),
     table.constants,
-    used.filter((source) => !isFunction(source)),
+    helpers.filter((source) => !isFunction(source)),
   ];
   const opening = head.flatMap((lines) => (lines.length === 0 ? [] : lines.join("\n"))).join("\n\n");
+
   const divider = `${language.comment} Helpers. They do not depend on your keys.`;
-  return `${[opening, ...own, divider, ...used.filter(isFunction), ...test].join(language.gap)}\n`;
+  return `${[opening, ...main, divider, ...helpers.filter(isFunction), ...test].join(language.gap)}\n`;
 }
+
+const isFunction = (source: string): boolean => /^(?:def|function) /m.test(source);
 
 /** Plans the rules together with the options that take paths. */
 function planFor(language: Language, { rules, options }: Material) {

@@ -46,6 +46,7 @@ export function treeTable(
   const value = (each: unknown) => valueCode(language, each);
   const start: Above = { depth: 0, isElement: false, cost: "mutable", flags: [], scope: [] };
   const table = objectCode(language, fieldsOf(root, start));
+
   if (features.has("set") || features.has("keyed")) features.add("order");
   if (features.has("direction") || features.has("innerCost")) features.add("values");
   const inherited = INHERITED.filter((name) => name === "cost" || features.has(name)).map(language.field);
@@ -66,6 +67,7 @@ export function treeTable(
       flags: node.flags ?? above.flags,
       scope: node.scope?.some(isOneOf("optional")) ? [] : (node.scope ?? above.scope),
     };
+
     if (node.left.length > 0) fields.push(`${language.comment} Compared without ${listed(node.left)}.`);
     put("pulumi", above.depth === 0 && isPulumi && value(true));
     putCost(node, above, put);
@@ -77,18 +79,14 @@ export function treeTable(
 
     const code = (inner: RuleNode | null, isElement: boolean) =>
       objectCode(language, inner === null ? [] : fieldsOf(inner, { ...below, isElement }));
-    const [each, others] = [code(node.each, true), code(node.others, false)];
+    const each = code(node.each, true);
+    const others = code(node.others, false);
     const named = (nodes: ReadonlyMap<string | number, RuleNode>, isElement: boolean, fallback: string) => {
-      const members = [...nodes]
-        .map(([name, inner]) => [language.member(name), code(inner, isElement)])
-        .filter(([, inner]) => inner !== "{}" || fallback !== "{}");
-      return (
-        members.length > 0 &&
-        objectCode(
-          language,
-          members.map((member) => member.join("")),
-        )
-      );
+      const members = [...nodes].flatMap(([name, inner]) => {
+        const innerCode = code(inner, isElement);
+        return innerCode === "{}" && fallback === "{}" ? [] : language.member(name) + innerCode;
+      });
+      return members.length > 0 && objectCode(language, members);
     };
     put("keys", named(node.keys, false, others));
     put("at", named(node.at, true, each));
@@ -105,11 +103,13 @@ export function treeTable(
       const fallback = equality.find(isDefault);
       put("default", fallback && value(fallback.arguments[0]));
     }
+
     for (const flag of hasUnique ? (["unique", "stable"] as const) : (["stable"] as const)) {
       const [has, had] = [flags ?? above.flags, above.flags].map((terms) => terms.some(isOneOf(flag)));
       // Only top-level properties are reported as stable.
       put(flag, has !== had && (flag === "unique" || above.depth <= 1) && value(has));
     }
+
     for (const option of ["replaceOnChanges", "ignoreChanges"] as const) {
       put(option, options.some(isOneOf(option)) && value(true));
     }
@@ -120,12 +120,15 @@ export function treeTable(
     const optional = scope.find(isOneOf("optional"));
     const tests = scope.flatMap((term) => callOf(language, term) ?? []);
     const patterns = scope.filter(isExtraKeys).flatMap(keyPatterns);
+
     put("scope", (tests.length > 0 || above.scope.length > 0) && listCode(language, tests));
     put("extraKeys", (patterns.length > 0 || above.scope.some(isExtraKeys)) && value(patterns));
     if (patterns.length > 0) features.add("scope");
+
     const isBlock = optional?.arguments.some((each) => typeof each === "object" && each !== null) === true;
     put("optional", optional && value(isBlock ? [] : optional.arguments));
     put("block", isBlock && value(true));
+
     if (scope.some(isIgnore)) features.add("ignore");
     if (scope.some(isOneOf("computed"))) features.add("computedScope");
     if (above.isElement && tests.length > 0) features.add("itemScope");
@@ -136,12 +139,14 @@ export function treeTable(
     // A relation sees the output of the normalizers before it.
     const relations = terms.flatMap((term, index) => {
       if (!isRelation(term)) return [];
-      const [call, forms] = [callOf(language, term) ?? "", terms.slice(0, index).filter(isForm)];
+      const call = callOf(language, term) ?? "";
+      const forms = terms.slice(0, index).filter(isForm);
       const sides = language.pair.map((side) => applied(language, forms, side));
       return forms.length === 0
         ? call
         : language.lambda(language.pair.join(", "), `${call}(${sides.join(", ")})`);
     });
+
     const isSet = terms.some(isOneOf("set"));
     const keyed = terms.find(isOneOf("keyed"));
     put("form", terms.some(isForm) && formCode(language, terms.filter(isForm)));
@@ -150,6 +155,7 @@ export function treeTable(
     put("ignoreKeyCase", terms.some(isOneOf("keys-case-insensitive")) && value(true));
     put("set", isSet && value(true));
     put("keyed", !isSet && keyed && value(keyed.arguments.map(String)));
+
     if (terms.some(isOneOf("json"))) features.add("json");
     if (terms.some(isAbsence)) features.add("absence");
     if (terms.some((term) => isAbsence(term) || term.name === "empty-is-missing")) features.add("unset");
@@ -188,55 +194,36 @@ function isSimple(node: RuleNode): boolean {
   );
 }
 
+type NodeTest = (node: RuleNode) => boolean | undefined;
+
 /** Renders the rules as lists of property names; null if they need a tree. */
 export function flatTable(language: Language, root: RuleNode, hasUnique: boolean): RuleTable | null {
   const isBare = isLeaf({ ...root, keys: new Map() }) && (root.cost ?? root.flags ?? root.scope) === null;
   if (!isBare || ![...root.keys.values()].every(isSimple)) return null;
-  const features = new Set<Feature>();
-  const namesWith = (has: (node: RuleNode) => boolean | undefined) =>
+
+  const namesWith = (has: NodeTest) =>
     [...root.keys].flatMap(([name, node]) => (has(node) ? [name] : [])).sort();
   const list = (name: string, names: string[]) => language.constant(name, valueCode(language, names));
-  const ifUsed = (name: string, feature: Feature, names: string[]) => {
-    if (names.length > 0) features.add(feature);
-    return names.length > 0 ? [list(name, names)] : [];
-  };
+  const immutable = namesWith(({ cost, options }) => cost === "immutable" || options.length > 0);
   const constants = [
     `${language.comment} A key that is not listed updates in place.`,
-    list(
-      "IMMUTABLE",
-      namesWith(({ cost, options }) => cost === "immutable" || options.length > 0),
-    ),
-    ...ifUsed(
-      "INCREASE_ONLY",
-      "increase",
-      namesWith(({ cost }) => cost === "increase-only"),
-    ),
-    ...ifUsed(
-      "DECREASE_ONLY",
-      "decrease",
-      namesWith(({ cost }) => cost === "decrease-only"),
-    ),
-    ...ifUsed(
-      "UNIQUE",
-      "unique",
-      namesWith(({ flags }) => hasUnique && flags?.some(isOneOf("unique"))),
-    ),
-    ...ifUsed(
-      "STABLE",
-      "stable",
-      namesWith(({ flags }) => flags?.some(isOneOf("stable"))),
-    ),
-    ...ifUsed(
-      "SET_BY_SERVICE",
-      "computed",
-      namesWith(({ scope }) => scope?.some(isOneOf("computed"))),
-    ),
-    ...ifUsed(
-      "IGNORED",
-      "ignore",
-      namesWith(({ scope }) => scope?.some(isIgnore)),
-    ),
+    list("IMMUTABLE", immutable),
   ];
+
+  const features = new Set<Feature>();
+  const addList = (name: string, feature: Feature, has: NodeTest) => {
+    const names = namesWith(has);
+    if (names.length === 0) return;
+    features.add(feature);
+    constants.push(list(name, names));
+  };
+  addList("INCREASE_ONLY", "increase", ({ cost }) => cost === "increase-only");
+  addList("DECREASE_ONLY", "decrease", ({ cost }) => cost === "decrease-only");
+  addList("UNIQUE", "unique", ({ flags }) => hasUnique && flags?.some(isOneOf("unique")));
+  addList("STABLE", "stable", ({ flags }) => flags?.some(isOneOf("stable")));
+  addList("SET_BY_SERVICE", "computed", ({ scope }) => scope?.some(isOneOf("computed")));
+  addList("IGNORED", "ignore", ({ scope }) => scope?.some(isIgnore));
+
   const forms = [...root.keys].flatMap(([name, { equality }]) => {
     const sortedLast = [...equality.filter((term) => !isOrder(term)), ...equality.filter(isOrder)];
     return equality.length > 0 ? language.member(name) + formCode(language, sortedLast) : [];

@@ -6,34 +6,7 @@ import { type Lookup, lookupIn } from "../model/lookup.js";
 import type { PlanCause, Resource } from "../model/report.js";
 
 export function rootCauses(resources: readonly Resource[]): PlanCause[] {
-  const lookup = lookupIn(resources);
-  const changes = resources.filter(isChanging);
-  const dependents = new Map<Resource, Resource[]>();
-  const sources = new Map<Resource, Resource[]>();
-  for (const resource of changes) {
-    const found = sourcesOf(resource, lookup);
-    const others = found.filter((source) => source !== undefined);
-    if (others.length > 0) sources.set(resource, others);
-    if (others.length === 0 || others.length < found.length) dependents.set(resource, []);
-  }
-  const roots = new Map<Resource, Resource>();
-  // A source is usually a root, but a trigger can be a dependent itself. A cycle ends where it is first entered again.
-  const rootOf = (source: Resource): Resource => {
-    const chain = new Set<Resource>();
-    let last = source;
-    while (!dependents.has(last) && !roots.has(last) && !chain.has(last)) {
-      chain.add(last);
-      last = sources.get(last)?.[0] ?? last;
-    }
-    const root = roots.get(last) ?? last;
-    if (!dependents.has(root)) dependents.set(root, []);
-    for (const each of chain) roots.set(each, root);
-    return root;
-  };
-  for (const [resource, all] of sources) {
-    for (const root of new Set(all.map(rootOf))) if (root !== resource) dependents.get(root)?.push(resource);
-  }
-  return [...dependents].map(([root, affected]) => ({
+  return [...dependentsByRoot(resources)].map(([root, affected]) => ({
     kind: "resource",
     sources: [],
     probable: false,
@@ -47,6 +20,41 @@ export function rootCauses(resources: readonly Resource[]): PlanCause[] {
     pending: [],
     fixes: [],
   }));
+}
+
+function dependentsByRoot(resources: readonly Resource[]): Map<Resource, Resource[]> {
+  const lookup = lookupIn(resources);
+  const changes = resources.filter(isChanging);
+  const dependents = new Map<Resource, Resource[]>();
+  const sources = new Map<Resource, Resource[]>();
+  for (const resource of changes) {
+    const found = sourcesOf(resource, lookup);
+    const others = found.filter((source) => source !== undefined);
+    if (others.length > 0) sources.set(resource, others);
+    const isRoot = others.length === 0 || others.length < found.length;
+    if (isRoot) dependents.set(resource, []);
+  }
+
+  const roots = new Map<Resource, Resource>();
+  // A source is usually a root, but a trigger can be a dependent itself. A cycle ends where it is first entered again.
+  const rootOf = (source: Resource): Resource => {
+    const chain = new Set<Resource>();
+    let last = source;
+    while (!dependents.has(last) && !roots.has(last) && !chain.has(last)) {
+      chain.add(last);
+      last = sources.get(last)?.[0] ?? last;
+    }
+
+    const root = roots.get(last) ?? last;
+    if (!dependents.has(root)) dependents.set(root, []);
+    for (const each of chain) roots.set(each, root);
+    return root;
+  };
+
+  for (const [resource, all] of sources) {
+    for (const root of new Set(all.map(rootOf))) if (root !== resource) dependents.get(root)?.push(resource);
+  }
+  return dependents;
 }
 
 const LINKING_EVENTS: readonly Because["event"][] = [null, "dependency", "trigger", "provider"];

@@ -23,9 +23,11 @@ function derived(resource: ComparedResource): Conclusion {
   const effective = compared.filter(({ finding }) => finding?.settledBy?.source === undefined);
   const unresolved = effective.filter((each) => each.class !== "spurious");
   const remaining = unresolved.filter((each) => !isNormalized(each));
+
   const isByFacts = effective.length < compared.length && unresolved.length === effective.length;
   const forcing = strictlyForcing(resource, effective);
   const expected = prediction(resource, isByFacts ? verdict : plain, effective, (each) => forcing.has(each));
+
   const lowest =
     remaining.length < unresolved.length ? restore(suggested.likely, remaining.filter(hasRule)) : verdict;
   const isAssumed = effective.some(
@@ -33,13 +35,14 @@ function derived(resource: ComparedResource): Conclusion {
   );
   const normalized = { ...prediction(resource, lowest, remaining, forces), isAssumed };
   if (isAssumed && normalized.verdict === "no-change") normalized.verdict = "likely-no-change";
-  const isThird = ![expected.action, normalized.action].includes(verdict.action);
+
+  const differsWithRules = ![expected.action, normalized.action].includes(verdict.action);
   const isLocal = compared.every(({ finding }) => (finding?.side ?? "local") === "local");
   return {
     tool: null,
     expected,
     normalized,
-    withRules: isThird ? prediction(resource, verdict, unresolved, forces) : null,
+    withRules: differsWithRules ? prediction(resource, verdict, unresolved, forces) : null,
     reasons: [],
     fix: isLocal ? derivedFix(resource, effective) : null,
   };
@@ -63,9 +66,11 @@ function prediction(
   const causes =
     action === "update" ? differences : differences.filter((each) => action === "replace" && isForcing(each));
   const paths = causes.map(({ path }) => path);
-  const verdict =
-    action === "update" ? updateVerdict(resource, causes) : action === "no-op" ? "no-change" : action;
-  return { verdict: verdict as PredictedVerdict, action, atLeast, certainty, paths, isAssumed: false };
+
+  let verdict = action as PredictedVerdict;
+  if (action === "update") verdict = updateVerdict(resource, causes);
+  if (action === "no-op") verdict = "no-change";
+  return { verdict, action, atLeast, certainty, paths, isAssumed: false };
 }
 
 function updateVerdict(

@@ -38,15 +38,18 @@ export function migrateReport(stored: unknown): PlainReport {
   if (isLive(report)) return report;
   checkSchema(report);
   if (report.schema !== SCHEMA) throw new InvalidReport("schema", String(SCHEMA));
+
   const { summary, resources, drift, outputs, identical, ...fields } = report;
   const diagnostics = mapObjects(fields.diagnostics, "diagnostics", migrateDiagnostic);
-  if ("verdict" in report || resources === undefined) {
+  const isComparison = "verdict" in report || resources === undefined;
+  if (isComparison) {
     return {
       ...migrateDifferences(fields as unknown as ComparedResource, ""),
       identical,
       diagnostics,
     } as PlainReport;
   }
+
   const sections = {
     resources: mapObjects(resources, "resources", migrateFields),
     drift: mapObjects(drift, "drift", migrateFields),
@@ -55,6 +58,7 @@ export function migrateReport(stored: unknown): PlainReport {
   if ((fields.format as string) === "pair") {
     return { ...fields, identical, ...unwrapPair(sections.resources), diagnostics } as PlainReport;
   }
+
   if ([resources, drift, outputs].some((section) => section.some(isLegacy))) deriveExplanations(sections);
   const plan = withStacks({ ...fields, summary: migrateSummary(summary), ...sections, diagnostics });
   if (plan.causes !== undefined) {
@@ -168,11 +172,13 @@ function migrateLegacyFields(stored: AliasedResource, path: string): Resource {
     ? { ...resource, affects: { total: affects.length, hasMore: false, listed: affects } }
     : { ...resource, affects: { ...affects } };
   requireList(migrated.affects.listed, `${path}.affects.listed`);
+
   if (!isLegacy(stored)) return migrated;
   requireList(requireObject(raw, `${path}.raw`).replaces, `${path}.raw.replaces`);
   if (typeof resource.type !== "string") throw new InvalidReport(`${path}.type`, "a string");
   requireList(requireObject(resource.verdict, `${path}.verdict`).reasons, `${path}.verdict.reasons`);
   if (stated) requireList(stated.reasons, `${path}.stated.reasons`);
+
   return {
     ...migrated,
     plain: raw,

@@ -14,6 +14,7 @@ export function derivedFix(resource: ComparedResource, differences: readonly Dif
   const values = [...groupBy(differences, propertyOf).values()].flatMap((inside) => [
     ...groupBy(inside, hostFinder(inside)),
   ]);
+
   const fix: PairFix = { edits: [], unavoidable: [], remaining: [], action: "no-op" };
   for (const [path, parts] of values) {
     const forcesReplace = parts.some((part) => forcing.has(part));
@@ -23,6 +24,7 @@ export function derivedFix(resource: ComparedResource, differences: readonly Dif
     else fix[forcesReplace ? "unavoidable" : "remaining"].push(path);
   }
   fix.edits.sort((a, b) => Number(b.forcesReplace) - Number(a.forcesReplace));
+
   if (fix.unavoidable.length > 0) return { ...fix, action: "replace" };
   return fix.edits.length === 0 ? null : { ...fix, action: fix.remaining.length > 0 ? "update" : "no-op" };
 }
@@ -43,7 +45,8 @@ export function strictlyForcing(
 /** The top-level key, as `replaces` names it. */
 function propertyOf({ findings }: Difference): string {
   const [step = ""] = findings[0]?.steps ?? [];
-  return typeof step === "number" ? `[${step}]` : typeof step === "string" ? step : "";
+  if (typeof step === "number") return `[${step}]`;
+  return typeof step === "string" ? step : "";
 }
 
 const NUMBER = /^"?([+-]?[\d.]+)"?$/;

@@ -7,24 +7,17 @@ import { qualify } from "../model/stacks.js";
 /** Concatenated Terraform plans stay one stack: the stored report does not record their boundaries. */
 export function withStacks(plan: PlainPlan): PlainPlan {
   if (plan.stacks !== undefined) return plan;
+
   const { format, resources, drift, outputs, diagnostics } = plan;
-  const cli = /^(?:terraform|pulumi|databricks)/.exec(format)?.[0] ?? null;
-  const isPulumi = cli === "pulumi";
-  const tool: Tool = {
-    id: cli ?? "custom",
-    cli,
-    appliesPlan: cli === "terraform",
-    countsUnchanged: !isPulumi,
-    strictImports: isPulumi,
-    namesStacks: isPulumi,
-  };
+  const tool = toolOfFormat(format);
   const nameOf = ({ address }: Resource) => {
-    const urn = isPulumi ? /^urn:pulumi:([^:]+)::([^:]+)::/.exec(address) : null;
+    const urn = tool.cli === "pulumi" ? /^urn:pulumi:([^:]+)::([^:]+)::/.exec(address) : null;
     return urn && `${urn[2]}/${urn[1]}`;
   };
   const [first = "default", ...others] = new Set(
     [...resources, ...drift].flatMap((each) => nameOf(each) ?? []),
   );
+
   const complete = !diagnostics.some(
     ({ document, severity, code }) =>
       document === "plan" && (severity === "error" || code === "plan-continued"),
@@ -37,6 +30,7 @@ export function withStacks(plan: PlainPlan): PlainPlan {
     complete,
     omitsUnchanged: format === "pulumi-preview",
   }));
+
   const assign = (resource: Resource) => qualify({ ...resource, stack: nameOf(resource) ?? first }, stacks);
   return {
     ...plan,
@@ -44,5 +38,18 @@ export function withStacks(plan: PlainPlan): PlainPlan {
     resources: resources.map(assign),
     drift: drift.map(assign),
     outputs: outputs.map(assign),
+  };
+}
+
+function toolOfFormat(format: string): Tool {
+  const cli = /^(?:terraform|pulumi|databricks)/.exec(format)?.[0] ?? null;
+  const isPulumi = cli === "pulumi";
+  return {
+    id: cli ?? "custom",
+    cli,
+    appliesPlan: cli === "terraform",
+    countsUnchanged: !isPulumi,
+    strictImports: isPulumi,
+    namesStacks: isPulumi,
   };
 }

@@ -4,7 +4,7 @@ import { typeInference } from "./infer.js";
 import { schemaLine } from "./schema-line.js";
 
 /**
- * What providers' schemas say about their resource types: which attributes force replacement, which are computed or sensitive, their
+ * Facts about resource types, from providers' schemas: which attributes force replacement, which are computed or sensitive, their
  * defaults, and the spellings that they treat as equal. Import it from `whyreplace/provider-facts`. Its fields are not a stable interface.
  */
 export interface ProviderFacts {

@@ -40,6 +40,7 @@ export function applyApprovals(all: readonly Approval[], report: Report): Applie
   const byAddress = groupBy(all.length === 0 ? [] : resourcesOf(report), addressOf);
   const stackNames = isPlan(report) ? report.stacks.map(({ name }) => name) : [];
   const today = new Date().toISOString().slice(0, 10);
+
   const tests = new Map<Approval, (resource: Resource) => boolean>();
   const warnings: GateWarning[] = [];
   for (const approval of all) {
@@ -49,11 +50,13 @@ export function applyApprovals(all: readonly Approval[], report: Report): Applie
       addressOf(each) === address &&
       (deposed === undefined || deposed === each.deposed);
     const isMatch = (each: Resource) => isSameChange(each) && (stack ?? each.stack) === each.stack;
+
     const atAddress = byAddress.get(address) ?? [];
     const shown = atAddress[0]?.address ?? redacted(address, report);
     const entry = `${action} ${shown}${stack === undefined ? "" : ` in stack ${stack}`}`;
     const warn = (code: GateWarning["code"], problem: string) =>
       warnings.push({ code, message: `${entry}${problem}`, approval });
+
     const matching = new Set(atAddress.filter(isMatch).map((each) => each.stack));
     // Count the report's stacks, not distinct names: two inputs can have the same name.
     const stacks = stackNames.filter((name) => matching.has(name));
@@ -75,6 +78,7 @@ export function applyApprovals(all: readonly Approval[], report: Report): Applie
       tests.set(approval, (each) => isMatch(each) && matching.has(each.stack));
     }
   }
+
   return { approvalOf: (resource) => all.find((each) => tests.get(each)?.(resource)), warnings };
 }
 

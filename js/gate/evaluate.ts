@@ -87,10 +87,12 @@ function evaluate(report: Report, request: GateRequest): GateResult {
     return undecided(reason("unreadable", "the input could not be read.", report.diagnostics));
   const refusal = unsupported(report, request) ?? malformedPattern(report, request);
   if (refusal !== undefined) return undecided(reason("unsupported", refusal));
+
   const scope = scopeOf(report, request);
   const included = resourcesOf(report).filter(scope.isIncluded);
   const gated = included.filter((resource) => !scope.isExempt(resource));
   const resources = mostDestructiveFirst(gated.filter(scope.isFailing));
+
   const failures = [...matched(report, resources, request), ...invokedActions(report, request)];
   const obstacles = [...unreadParts(report, request), ...unknownCosts(report, request)];
   // These can only hide further failures.
@@ -101,9 +103,10 @@ function evaluate(report: Report, request: GateRequest): GateResult {
       ...skippedWrapper(report, request),
       ...foreignRules(report, request),
     );
+
   const reasons = [...failures, ...obstacles];
   return {
-    result: obstacles.length > 0 ? "undecided" : failures.length > 0 ? "failed" : "passed",
+    result: resultOf(failures, obstacles),
     resources,
     reasons,
     approved: gated.filter(scope.meetsCondition).flatMap((resource) => {
@@ -117,6 +120,11 @@ function evaluate(report: Report, request: GateRequest): GateResult {
       ...(reasons.length === 0 ? assumedUpdate(report, request) : []),
     ],
   };
+}
+
+function resultOf(failures: readonly GateReason[], obstacles: readonly GateReason[]): GateResult["result"] {
+  if (obstacles.length > 0) return "undecided";
+  return failures.length > 0 ? "failed" : "passed";
 }
 
 export const mostDestructiveFirst = (resources: Resource[]): Resource[] =>

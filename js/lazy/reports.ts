@@ -73,6 +73,7 @@ export function comparisonOf(
   const [schema, identical, resource] = row;
   const format = resource === null ? "refused" : "pair";
   const source: FieldSource = { handle, id: 0, format, options, live };
+
   if (resource === null) {
     const unread = { schema, format, identical, ...structuredClone(UNREAD) };
     return withFields(withMethods(COMPARISON_PROTOTYPE, unread), PAIR_FIELDS, source);
@@ -81,6 +82,7 @@ export function comparisonOf(
     const unchanged = withMethods(COMPARISON_PROTOTYPE, { schema, format, identical });
     return withFields(Object.assign(unchanged, unchangedPair(resource[0], resource[1])), PAIR_FIELDS, source);
   }
+
   const { type, happens, plain, verdict, counts, updateBody } = fieldsOf(resource);
   const fields = { schema, format, identical, type, happens, plain, verdict, counts, updateBody };
   const comparison = withMethods(COMPARISON_PROTOTYPE, fields);
@@ -92,6 +94,7 @@ export function comparisonOf(
 /** Builds the report for a plan, taking ownership of the handle. */
 export function planOf(handle: Handle, hasRules: boolean, live?: LiveValues): Plan {
   const [schema, format, summary, stacks, templates, rows] = handle.report();
+
   const stacksByName = new Map(stacks.map((stack) => [stack.name, stack]));
   const builders = templates.map(([text, isUnchanged]) => {
     const template = fieldsOf(text);
@@ -101,10 +104,14 @@ export function planOf(handle: Handle, hasRules: boolean, live?: LiveValues): Pl
         ? unchangedResource(template, instance)
         : changedResource(text, instance, { handle, id: instance[0], format, stack });
   });
+
   const [resources, drift, outputs] = JSON.parse(rows) as SectionRows;
-  const sections = sectionsOf({ resources, drift, outputs }, (row: InstanceRow) =>
-    qualify((builders[row[3]] as (typeof builders)[number])(row), stacks),
-  );
+  const sections = sectionsOf({ resources, drift, outputs }, (row: InstanceRow) => {
+    const templateIndex = row[3];
+    const build = builders[templateIndex] as (typeof builders)[number];
+    return qualify(build(row), stacks);
+  });
+
   const source: FieldSource = { handle, id: 0, format, hasRules, live };
   return withFields(
     withMethods(PLAN_PROTOTYPE, {
@@ -130,12 +137,15 @@ function changedResource(template: ResourceText, instance: InstanceRow, source: 
   return withFields(fields, source.format === "diff-log" ? LOGGED_FIELDS : RESOURCE_FIELDS, source);
 }
 
-type Sections<Of> = Record<"resources" | "drift" | "outputs", Of[]>;
+type Sections<Item> = Record<"resources" | "drift" | "outputs", Item[]>;
 
-const sectionsOf = <Of>(plan: Sections<Of>, made: (resource: Of) => Resource): Sections<Resource> => ({
-  resources: plan.resources.map(made),
-  drift: plan.drift.map(made),
-  outputs: plan.outputs.map(made),
+const sectionsOf = <Item>(
+  plan: Sections<Item>,
+  toResource: (item: Item) => Resource,
+): Sections<Resource> => ({
+  resources: plan.resources.map(toResource),
+  drift: plan.drift.map(toResource),
+  outputs: plan.outputs.map(toResource),
 });
 
 /** Evaluates all lazy fields. */

@@ -44,6 +44,7 @@ export function unchangedResource(
   };
   const plain = noOp();
   const suggested = { certain: noOp(), likely: noOp() };
+
   return withDefaultFields<Omit<Resource & ResourceAliases, keyof PlanFields>>({
     id: instance[0],
     stack: template.stack,

@@ -39,7 +39,8 @@ export function assumedImpact({
 }: Pick<Resource, "happens" | "verdict" | "deferred" | "atStake">): Impact {
   const { action } = happens ?? verdict;
   const destroys = (action === "replace" || action === "delete") && !happens?.reasons.includes("forget");
-  const destruction = !destroys ? "never" : deferred ? "deferred" : "now";
+  const timing = deferred ? "deferred" : "now";
+  const destruction = destroys ? timing : "never";
   if (!atStake) {
     return {
       destruction,
@@ -47,8 +48,11 @@ export function assumedImpact({
       unknownType: destroys,
     };
   }
+
   // Earlier releases trusted some safeguards that providers override.
   const isSafe = atStake.holdsData === "no" || atStake.ending === "kept";
+  if (isSafe) return { destruction, dataLoss: "no", unknownType: false };
+
   const isCertain = atStake.holdsData === "surely" && atStake.ending === "deleted";
-  return { destruction, dataLoss: isSafe ? "no" : isCertain ? "yes" : "possible", unknownType: false };
+  return { destruction, dataLoss: isCertain ? "yes" : "possible", unknownType: false };
 }

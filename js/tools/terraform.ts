@@ -78,6 +78,7 @@ function unknownAdvice(
     if (!mayBeDeferred) return { reading, text: `${applyFirst}, to see whether the value really changes.` };
     return { reading, text: `If it comes from a data source, ${undefer}.`, more: `${applyFirst}.` };
   }
+
   const name = code(source.address);
   if (!source.isDataSource)
     return {

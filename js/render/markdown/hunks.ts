@@ -75,15 +75,18 @@ function memberLines(change: ChangeView): string[] {
   return [...(sole ? attributesDiff([sole]) : ["# Resources:"]), ...lines, ...moreLines(omitted)];
 }
 
-export function editHunks(change: ChangeView, { moves, shifts, created }: EditView): DiffHunk[] {
+function editMemberHunks(change: ChangeView, moves: EditView["moves"]): DiffHunk[] {
   const { members, attributes, count } = change;
   const hasMoves = moves.items.length > 0;
   const isSingle = members.items.length === 1;
   // The line above the diff names it.
   const isSubject = members.items[0]?.count === count;
-  const memberHunks = briefMembers(change).flatMap((member) => {
+
+  return briefMembers(change).flatMap((member) => {
     const rows = isSingle ? [...member.attributes, ...attributes] : member.attributes;
-    if (hasMoves && moves.omitted === 0 && rows.length + attributes.length === 0) return [];
+    const isCoveredByMoves = hasMoves && moves.omitted === 0 && rows.length + attributes.length === 0;
+    if (isCoveredByMoves) return [];
+
     const title =
       hasMoves && rows.length > 0
         ? `also changes in ${plainText(setName(member))}`
@@ -93,12 +96,21 @@ export function editHunks(change: ChangeView, { moves, shifts, created }: EditVi
       lines: [...commentLines(plainText(member.note)), ...keyLines(member), ...attributesDiff(rows)],
     };
   });
+}
+
+export function editHunks(change: ChangeView, { moves, shifts, created }: EditView): DiffHunk[] {
+  const { members, attributes } = change;
+  const hasMoves = moves.items.length > 0;
+  const isSingle = members.items.length === 1;
+  const memberHunks = editMemberHunks(change, moves);
+
   const areAlike =
     memberHunks.every(({ lines }) => lines.length === 0) &&
     members.omitted + shifts.items.length + created.items.length === 0 &&
     members.items.every((member) => member.objectName === undefined);
   if (change.effects.namesAll && areAlike && !hasMoves)
     return hunkOf("", [...attributesDiff(attributes), ...hiddenLines(change)]);
+
   const moveLines = moves.items.flatMap(({ from, to }) => [`- ${from}`, `+ ${to}`]);
   const shiftLines = shifts.items.flatMap((shift) => [
     `  ${shift.from} -> ${shift.to}  ${shift.value}`,
@@ -106,6 +118,7 @@ export function editHunks(change: ChangeView, { moves, shifts, created }: EditVi
   ]);
   const createdLines = created.items.map((each) => `+ ${hunkTitle(each, [each.name])}`);
   const unlisted = hasMoves || members.items.length === 0 ? 0 : members.omitted;
+
   return [
     { title: "", lines: [...moveLines, ...moreLines(moves.omitted)] },
     ...memberHunks,

@@ -34,7 +34,8 @@ export function mermaidBlock(whole: CascadeView): string {
 
 function classOf(node: CascadeNode): keyof typeof CLASSES | undefined {
   if (node.isExternal) return "external";
-  return mayLoseData(node) ? "loss" : node.destructive ? "destroyed" : undefined;
+  if (mayLoseData(node)) return "loss";
+  return node.destructive ? "destroyed" : undefined;
 }
 
 const nodeLabel = (node: CascadeNode): string =>

@@ -31,10 +31,11 @@ function comparisonBlocks(view: ComparisonView): MarkdownBlock[] {
   const diffs = rows.flatMap((row) =>
     row.lines === null ? [] : { title: "", lines: attributesDiff([{ ...row, note: [] }]) },
   );
+
   return [
-    { kind: "summary line", rows: nonEmpty(explanation).map((text) => `${inline(text)}\n`) },
+    summaryLine(explanation),
     { kind: "alert", rows: [outcomes.map(outcomeItem).join("")] },
-    { kind: "summary line", rows: nonEmpty(note).map((text) => `${inline(text)}\n`) },
+    summaryLine(note),
     ...fix.map(
       ({ label, text, edits }): MarkdownBlock => ({
         kind: "summary line",
@@ -46,12 +47,17 @@ function comparisonBlocks(view: ComparisonView): MarkdownBlock[] {
       open: tableHeader(["Key", "Old", "New", ...(isThreeWay ? ["Remote", "Action"] : []), "Diagnosis"]),
       rows: rows.map((row) => differenceRow(row, isThreeWay)),
     },
-    { kind: "summary line", rows: nonEmpty(onlyInOld.question).map((text) => `${inline(text)}\n`) },
+    summaryLine(onlyInOld.question),
     { kind: "summary line", rows: unlisted === "" ? [] : [`${unlisted}\n`] },
     diffBlock("diff", diffs),
     { kind: "suggestion", rows: rows.flatMap(noteItem) },
   ];
 }
+
+const summaryLine = (text: RichText): MarkdownBlock => ({
+  kind: "summary line",
+  rows: nonEmpty(text).map((line) => `${inline(line)}\n`),
+});
 
 const outcomeItem = ({ name, text, detail }: OutcomeView): string =>
   `- ${name}: **${text}**${detail.length === 0 ? "" : ` (${inline(detail)})`}\n`;
@@ -61,11 +67,15 @@ const keyOf = ({ path }: PairAttribute): RichText => (path === "" ? ["(root)"] :
 function differenceRow(row: PairAttribute, isThreeWay: boolean): string {
   const { old, new: now, lines, threeWay, label, forcesReplacement } = row;
   const hasValues = old !== null || now !== null || threeWay !== null;
+  const sideCell = (value: ValueView | null) => {
+    if (value && lines) return `${value.type} (see diff)`;
+    return hasValues ? valueCell(value) : "";
+  };
+
   return tableRow([
     inline(joinRich([keyOf(row), ...(row.context ?? []).map(({ text }) => rich`with ${code(text)}`)])),
-    ...[old, now].map((value) =>
-      value && lines ? `${value.type} (see diff)` : hasValues ? valueCell(value) : "",
-    ),
+    sideCell(old),
+    sideCell(now),
     ...(isThreeWay ? [threeWay ? valueCell(threeWay.remote) : "", inline(threeWay?.action ?? [])] : []),
     label + (forcesReplacement ? `, **${forcingCaption(row)}**` : ""),
   ]);

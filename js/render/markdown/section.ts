@@ -26,11 +26,13 @@ export function sectionParts(section: SectionView, place: RichText): CommentPart
     destructive.has(change) || change.edit !== null || change.advice.length + change.effects.data.length > 0;
   const causes = changesOf(section).filter(isCause);
   const others = changesOf(section).filter((change) => !isCause(change));
+
   const heading = (title: string) => `### ${inline(joinRich([place, [title]], ": "))}`;
   const traces = section.traces.items.map(
     ({ name, calls }) => `${inline(code(name))}\n\n${calls.map(listItem).join("")}\n`,
   );
   const drift = diffBlock("routine change", section.drift.items.flatMap(changeHunks));
+
   return [
     ...causeParts(causes, place),
     {

@@ -68,6 +68,7 @@ function editLines(
 ): Line[] {
   const { cause, notes, members, attributes, cascade, advice } = change;
   const width = columns - 2;
+
   const rows = briefMembers(change).flatMap((member) => {
     const details = [
       ...keyLines(member, width - 6),
@@ -76,6 +77,7 @@ function editLines(
     ];
     return [headingLine(member, setName(member), 3), ...indent(details, 4)];
   });
+
   const shared = indent(attributeLines(attributes, width - 6), 4);
   const list = [
     ...rows,
@@ -90,6 +92,7 @@ function editLines(
     ]),
     ...hiddenLines(change, width - 2),
   ];
+
   const body = [
     ...notes.flatMap((note) => wrap(richLine(note), width)),
     ...wrap([`${caption}${list.length > 0 ? ":" : "."}`], width),
@@ -150,15 +153,18 @@ function treeLines(cascade: CascadeView, columns: number): Line[] {
     const width = columns - 2 * node.depth;
     const heading = headingLine(node, setName({ ...node, name: compactName(node.name) }));
     const edges = richLine([plainText(edgesCaption(node, cascade))], "dim");
-    const isShort = widthOf([...heading, ...edges]) < width;
-    const first = widthOf(edges) > 0 && isShort ? [...heading, " ", ...edges] : heading;
+    const hasEdges = widthOf(edges) > 0;
+    const fitsOneLine = widthOf([...heading, ...edges]) < width;
+
+    const first = hasEdges && fitsOneLine ? [...heading, " ", ...edges] : heading;
     const rest = [
-      ...(isShort || widthOf(edges) === 0 ? [] : wrap(edges, width - 4)),
+      ...(hasEdges && !fitsOneLine ? wrap(edges, width - 4) : []),
       ...keyLines(node, width - 4),
       ...attributeLines(node.attributes, width - 4),
     ];
     return indent([first, ...indent(rest, node.symbol.length + 1)], 2 * node.depth);
   });
+
   const nameWidth = Math.max(0, ...modules.map(({ name }) => name.length));
   const totals = modules.map(({ name, totals }) => [name.padEnd(nameWidth), "  ", totals.join(", ")]);
   return [

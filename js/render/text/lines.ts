@@ -40,9 +40,10 @@ export const paragraphs = (blocks: readonly (readonly Line[])[]): Line[] =>
   blocks.flatMap((lines) => (lines.length === 0 ? [] : [[], ...lines])).slice(1);
 
 export const richLine = (text: RichText, style?: Style): Line =>
-  text.map((part) =>
-    typeof part !== "string" ? styled("cyan", part.code) : style ? styled(style, part) : part,
-  );
+  text.map((part) => {
+    if (typeof part !== "string") return styled("cyan", part.code);
+    return style ? styled(style, part) : part;
+  });
 
 /** Wraps prose at spaces. Code is never split, so that it can be copied. */
 export function wrap(line: Line, columns: number, hanging: Piece = "  "): Line[] {

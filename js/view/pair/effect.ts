@@ -14,16 +14,16 @@ export function keyEffects(
   const conclusion = conclusionOf(resource);
   const { expected, inferred, reasons } = conclusion;
   const coverage = inferred ?? resource.coverage;
+
   const at = (paths: readonly string[] = []) => new Set(listedIn(paths, differences));
   const withReason = (...kinds: KeyReasonKind[]) =>
     at(reasons.flatMap(({ kind, path }) => (kinds.includes(kind) ? path : [])));
   const causes = inferred ? new Set(causesOf(expected, differences)) : at(expected.paths);
-  const [conditional, unlisted, unset] = [
-    at(coverage?.conditional),
-    at(coverage?.unlisted),
-    at(inferred?.unset),
-  ];
-  const [converted, unmatched] = [withReason("converted"), withReason("unmatched")];
+  const conditional = at(coverage?.conditional);
+  const unlisted = at(coverage?.unlisted);
+  const unset = at(inferred?.unset);
+  const converted = withReason("converted");
+  const unmatched = withReason("unmatched");
   const doubted = withReason(
     "suppressed",
     "unevaluated",
@@ -32,6 +32,7 @@ export function keyEffects(
     "zero-value",
     "other-format",
   );
+
   const hasVerdict = !isUnaligned(conclusion) && ["no-op", "update", "replace"].includes(expected.action);
   const noChange: KeyEffect = {
     kind: "no-op",
@@ -42,28 +43,29 @@ export function keyEffects(
     if (key.class === "ignored") return NOT_COMPARED;
     if (!hasVerdict) return { kind: "undecided", text: "Unknown" };
     if (expected.verdict === "rejected" && causes.has(key)) return { kind: "replace", text: "Rejected" };
+
     if (converted.has(key)) return { ...noChange, note: "converted" };
     const isSettled = key.class === "spurious" && key.findings[0]?.settledBy?.source !== undefined;
     if (!causes.has(key) && (isSettled || unset.has(key) || expected.action === "no-op")) return noChange;
-    const mayBeEqual = diagnosisOf(key).reallyChanges !== "yes";
+
     const isHidden = isUncomparable(key);
     if (key.forcesReplace || (expected.action === "replace" && causes.has(key))) {
+      if (isHidden || expected.certainty === "possible")
+        return { kind: "replace", text: "May force replacement" };
       const isLikely = expected.verdict === "likely-replace" || doubted.has(key);
-      const verb =
-        isHidden || expected.certainty === "possible" ? "May force" : isLikely ? "Likely forces" : "Forces";
-      return { kind: "replace", text: `${verb} replacement` };
+      return { kind: "replace", text: isLikely ? "Likely forces replacement" : "Forces replacement" };
     }
+
     const isDefinite = expected.verdict === "update" || coverage?.hasCostRules;
-    if (
-      conditional.has(key) ||
-      unmatched.has(key) ||
-      (!isDefinite && (!coverage?.source || unlisted.has(key)))
-    )
+    const lacksFacts = !coverage?.source || unlisted.has(key);
+    if (conditional.has(key) || unmatched.has(key) || (!isDefinite && lacksFacts))
       return { kind: "undecided", text: isHidden ? "May update or replace" : "Updates or replaces" };
+
     // The findings do not say which values an inferred type treats as equal.
-    const isPossible = isHidden || (inferred && mayBeEqual && !causes.has(key));
-    const verb = isPossible ? "May update" : isDefinite ? "Updates" : "Likely updates";
-    return { kind: "update", text: `${verb} in place` };
+    const mayBeEqual = inferred && diagnosisOf(key).reallyChanges !== "yes" && !causes.has(key);
+    if (isHidden || mayBeEqual) return { kind: "update", text: "May update in place" };
+    return { kind: "update", text: isDefinite ? "Updates in place" : "Likely updates in place" };
   };
+
   return new Map(differences.map((difference) => [difference, effectOf(difference)]));
 }

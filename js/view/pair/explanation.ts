@@ -18,7 +18,7 @@ import { keysText } from "./fix.js";
 interface Basis {
   /** The provider and its version. */
   source: string;
-  /** The causes that one of the coverage's lists has. */
+  /** The paths of the causes that are in the named list of the coverage. */
   listed(name: "forcing" | "conditional" | "unlisted"): string[];
   /** Words each distinct reason of a kind, with its keys. */
   reasons(kind: KeyReasonKind, word: (keys: RichText, detail: string, count: number) => RichText): RichText;
@@ -33,38 +33,16 @@ export function explanationText(
   mismatches: readonly DiffRow[],
   options: VerdictOptions,
 ): RichText {
-  const { tool, expected, normalized, reasons, inferred, candidates } = conclusion;
+  const { tool, expected, normalized, inferred, candidates } = conclusion;
   if (isUnaligned(conclusion))
     return ["Compare only the resource's attributes on both sides to get a verdict."];
+
   const coverage = inferred ?? stated;
   const isLowered = normalized.action === "no-op" || isLess(normalized.action, expected.action);
   const shown = isLowered || expected.verdict === "rejected" ? expected : normalized;
-  const paths = new Set(shown.paths);
   const causes = causesOf(shown, differences);
-  const relevant = reasons.filter(({ kind, path }) => kind === "converted" || paths.has(path));
-  const basis: Basis = {
-    source: coverage?.source ?? "The provider",
-    listed: (name) =>
-      inferred?.[name].filter((path) => paths.has(path)) ??
-      listedIn(coverage?.[name] ?? [], causes).map(({ path }) => path),
-    reasons: (wanted, word) =>
-      joinRich(
-        [
-          ...groupBy(
-            relevant.filter(({ kind }) => kind === wanted),
-            ({ detail }) => detail,
-          ),
-        ]
-          .slice(0, MAX_NAMED)
-          .map(([detail, same]) => word(keysText(same.map(({ path }) => path)), detail, same.length)),
-      ),
-    explained: new Set(
-      relevant.flatMap(({ kind, path }) =>
-        kind === "conditional" || kind === "omitted-from-set" ? path : [],
-      ),
-    ),
-  };
-  const converts = `${tool === null ? "" : textFor(PAIR_TOOL_NAMES, tool)} ${tool === "pulumi" ? "usually " : ""}converts`;
+  const basis = basisOf(conclusion, coverage, shown, causes);
+
   // The terminal names the forcing keys in its outcome lines, which the page lacks.
   const byFacts = new Set([...basis.listed("forcing"), ...basis.explained]);
   const namesKeys = options.surface === "page" && shown.verdict === "replace";
@@ -72,6 +50,7 @@ export function explanationText(
   const forcing = namesKeys ? named.filter(({ path }) => !byFacts.has(path)) : [];
   const isByMismatch =
     forcing.length > 0 && forcing.map(diagnosisOf).every((each) => isTypeMismatch(each) && isCleared(each));
+
   return joinRich([
     inferred && options.surface !== "page"
       ? rich`Assuming ${code(inferred.type)}, inferred from the keys.`
@@ -83,12 +62,46 @@ export function explanationText(
       ? rich`In each of them, ${keysText(shown.paths)} forces replacement.`
       : [],
     verdictText(shown, basis, coverage, options),
-    basis.reasons(
-      "converted",
-      (keys, type, count) => rich`${converts} ${keys} to ${count === 1 ? `a ${type}` : `${type}s`}.`,
-    ),
+    conversionText(tool, basis),
     unsetText(coverage?.unset ?? [], basis.source, options),
   ]);
+}
+
+function basisOf(
+  { reasons, inferred }: Conclusion,
+  coverage: Coverage | undefined,
+  shown: Prediction,
+  causes: readonly Difference[],
+): Basis {
+  const paths = new Set(shown.paths);
+  const relevant = reasons.filter(({ kind, path }) => kind === "converted" || paths.has(path));
+  const conditions = relevant.filter(({ kind }) => kind === "conditional" || kind === "omitted-from-set");
+
+  return {
+    source: coverage?.source ?? "The provider",
+    listed(name) {
+      if (inferred) return inferred[name].filter((path) => paths.has(path));
+      return listedIn(coverage?.[name] ?? [], causes).map(({ path }) => path);
+    },
+    reasons(wanted, word) {
+      const matching = relevant.filter(({ kind }) => kind === wanted);
+      const byDetail = [...groupBy(matching, ({ detail }) => detail)].slice(0, MAX_NAMED);
+      return joinRich(
+        byDetail.map(([detail, group]) =>
+          word(keysText(group.map(({ path }) => path)), detail, group.length),
+        ),
+      );
+    },
+    explained: new Set(conditions.map(({ path }) => path)),
+  };
+}
+
+function conversionText(tool: Conclusion["tool"], basis: Basis): RichText {
+  const converts = `${tool === null ? "" : textFor(PAIR_TOOL_NAMES, tool)} ${tool === "pulumi" ? "usually " : ""}converts`;
+  return basis.reasons(
+    "converted",
+    (keys, type, count) => rich`${converts} ${keys} to ${count === 1 ? `a ${type}` : `${type}s`}.`,
+  );
 }
 
 function causeText(
@@ -118,6 +131,7 @@ function mismatchText(
     ...pathsOf("embedded-mismatch").filter((path) => !inRows.has(path)),
   ];
   if (paths.length === 0) return [];
+
   const isOpen = expected.verdict === "update-or-replace";
   const cleared = differences.map(diagnosisOf).filter((each) => isTypeMismatch(each) && isCleared(each));
   // Without a real change, the headline says what a mismatch can cause.
@@ -142,27 +156,7 @@ function verdictText(
       "conditional",
       (keys, when) => rich`In ${source}, ${keys} forces replacement ${only}when ${when}.`,
     );
-  const doubts = () =>
-    joinRich([
-      basis.reasons("suppressed", () => [
-        "The provider has its own comparison, which may find the values equal.",
-      ]),
-      basis.reasons(
-        "unrecorded",
-        (keys) => rich`Old omits ${keys}, so the service may have chosen the same value.`,
-      ),
-      basis.reasons(
-        "live-only",
-        (keys) => rich`Only the live object has ${keys}, which the cluster may have set.`,
-      ),
-      basis.reasons("zero-value", (keys) => rich`The zero value of ${keys} may count as omitted.`),
-      basis.reasons("other-format", () => [
-        "Old has another format, which may write the same value differently.",
-      ]),
-      basis.reasons("unevaluated", () => [
-        "Intrinsic functions are not evaluated, so the values may be equal.",
-      ]),
-    ]);
+
   switch (verdict) {
     case "rejected":
       return joinRich([
@@ -177,7 +171,7 @@ function verdictText(
       return joinRich([
         forcingText(unexplained(basis.listed("forcing")), source, coverage?.isManifest ?? false),
         conditions(""),
-        verdict === "replace" ? [] : joinRich([doubts(), rich`Confirm with ${preview(coverage)}.`]),
+        verdict === "replace" ? [] : joinRich([doubtsText(basis), rich`Confirm with ${preview(coverage)}.`]),
       ]);
     case "likely-update":
       return joinRich([
@@ -210,6 +204,18 @@ function verdictText(
     default:
       return [];
   }
+}
+
+/** Explains why a replacement is only likely. */
+function doubtsText({ reasons }: Basis): RichText {
+  return joinRich([
+    reasons("suppressed", () => ["The provider has its own comparison, which may find the values equal."]),
+    reasons("unrecorded", (keys) => rich`Old omits ${keys}, so the service may have chosen the same value.`),
+    reasons("live-only", (keys) => rich`Only the live object has ${keys}, which the cluster may have set.`),
+    reasons("zero-value", (keys) => rich`The zero value of ${keys} may count as omitted.`),
+    reasons("other-format", () => ["Old has another format, which may write the same value differently."]),
+    reasons("unevaluated", () => ["Intrinsic functions are not evaluated, so the values may be equal."]),
+  ]);
 }
 
 function forcingText(paths: readonly string[], source: string, isManifest: boolean): RichText {

@@ -73,20 +73,22 @@ function editSections(
       : rich`After that, ${keysText(remaining)} still ${remaining.length === 1 ? "differs" : "differ"}.`;
   const forcing = unavoidable.length + edits.filter(({ forcesReplace }) => forcesReplace).length;
 
-  return groups.map(([when, own], index): PairFixSection => {
-    const isMixed = own.some(({ forcesReplace }) => !forcesReplace);
+  return groups.map(([when, group], index): PairFixSection => {
+    const isMixed = group.some(({ forcesReplace }) => !forcesReplace);
     const marker = forcing === 1 ? " to avoid the replacement" : " (forces replacement)";
     const line = (edit: PairEdit) => rich`${editText(edit)}${isMixed && edit.forcesReplace ? marker : ""}`;
+
     const action = when === "recommended" ? "Edit" : "Revert";
     const isWorkaround = normalizable.length > 0 && when === "recommended";
-    const areNamed = isWorkaround && own.length === normalizable.length;
-    const sentence = options.surface === "page" ? conversionText(own, areNamed) : null;
-    const listed = sentence ? [] : own;
+    const areNamed = isWorkaround && group.length === normalizable.length;
+    const sentence = options.surface === "page" ? conversionText(group, areNamed) : null;
+    const listed = sentence ? [] : group;
+
     return {
       label: when === "recommended" ? "Fix" : "If unintended",
       ...(isWorkaround && { label: "Workaround", isWorkaround }),
       text: joinRich([
-        sentence ?? rich`${action} ${pluralize(own.length, "key")} in New.`,
+        sentence ?? rich`${action} ${pluralize(group.length, "key")} in New.`,
         index === groups.length - 1 ? rest : [],
         when === "if-unintended" && unavoidable.length > 0
           ? rich`That alone does not avoid the replacement.`

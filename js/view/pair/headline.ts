@@ -37,6 +37,7 @@ export function changedHeadline(
   mismatches: number,
 ): Headline {
   if (isUnaligned(conclusion)) return { name: "No verdict", detail: "the documents have different shapes" };
+
   const { expected, normalized, reasons } = conclusion;
   const { action, verdict, certainty, isAssumed } = normalized;
   const remaining = causesOf(normalized, differences);
@@ -44,12 +45,14 @@ export function changedHeadline(
   if (expected.verdict === "rejected")
     return { name: "Rejected", detail: `${pluralize(expected.paths.length, "value")} of the wrong type` };
   if (action === "replace") return replacementHeadline(normalized, remaining);
+
   const spurious = isAssumed ? "Likely spurious" : "Spurious";
   const nothing = isAssumed ? "the values are likely equivalent" : "nothing really changes";
   if (expected.action === "replace") {
     const rest = verdict === "update" ? "an update is enough" : "the keys that force it are equivalent";
     return { name: `${spurious} replacement`, detail: action === "no-op" ? nothing : rest };
   }
+
   if (expected.action === "no-op") {
     const isConverted = reasons.filter(({ kind }) => kind === "converted").length === differences.length;
     const why = isConverted
@@ -57,32 +60,35 @@ export function changedHeadline(
       : "the provider treats the values as equal";
     return { name: expected.isAssumed ? "Likely no changes" : "No changes", detail: why };
   }
+
   if (verdict === "update-or-replace" && reasons.some(({ kind }) => kind === "unmatched"))
     return { name: "Undecided", detail: "the documents have different formats" };
   if ((action === "no-op" ? expected : normalized).verdict === "update-or-replace")
     return openHeadline(causesOf(expected, differences), remaining, mismatches);
   if (action === "no-op") return { name: `${spurious} update`, detail: nothing };
-  const update =
-    certainty === "possible" ? "Possible update" : verdict === "update" ? "Update" : "Likely an update";
-  return { name: `${update} in place`, detail: changeCount(remaining) };
+
+  const detail = changeCount(remaining);
+  if (certainty === "possible") return { name: "Possible update in place", detail };
+  return { name: verdict === "update" ? "Update in place" : "Likely an update in place", detail };
 }
 
-function replacementHeadline({ verdict, certainty }: Prediction, forcing: readonly Difference[]): Headline {
-  const replacement =
-    certainty === "possible"
-      ? "Possible replacement"
-      : verdict === "replace"
-        ? "Replacement"
-        : "Likely replacement";
-  if (forcing.length === 0) return { name: replacement };
-  const keys = changeCount(forcing.some(isReal) ? forcing.filter(isReal) : forcing, "immutable key");
-  return {
-    name: `${replacement}${replacement === "Replacement" && !forcing.some(isReal) ? " that may be spurious" : ""}`,
-    detail: keys,
-  };
+function replacementHeadline(prediction: Prediction, forcing: readonly Difference[]): Headline {
+  const name = replacementName(prediction, forcing);
+  if (forcing.length === 0) return { name };
+
+  const counted = forcing.some(isReal) ? forcing.filter(isReal) : forcing;
+  return { name, detail: changeCount(counted, "immutable key") };
 }
 
-/** Nothing says which keys are immutable. */
+function replacementName({ verdict, certainty }: Prediction, forcing: readonly Difference[]): string {
+  if (certainty === "possible") return "Possible replacement";
+  if (verdict !== "replace") return "Likely replacement";
+
+  const mayBeSpurious = forcing.length > 0 && !forcing.some(isReal);
+  return mayBeSpurious ? "Replacement that may be spurious" : "Replacement";
+}
+
+/** The headline if it is unknown which keys are immutable. */
 function openHeadline(
   differences: readonly Difference[],
   remaining: readonly Difference[],
@@ -101,7 +107,8 @@ const isReal = (difference: Difference): boolean => diagnosisOf(difference).real
 
 /** A headline has one count: "2 keys change", "2 keys may change", or "3 keys differ" for both. */
 function changeCount(differences: readonly Difference[], noun = "key"): string {
-  const [keys, real] = [pluralize(differences.length, noun), differences.filter(isReal).length];
+  const keys = pluralize(differences.length, noun);
+  const real = differences.filter(isReal).length;
   if (real === 0) return `${keys} may change`;
   return real < differences.length ? `${keys} differ` : `${keys} ${real === 1 ? "changes" : "change"}`;
 }

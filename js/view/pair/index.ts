@@ -70,7 +70,7 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   const isLog = report.format === "diff-log";
   const listed = options.verbose ? differences : differences.filter((each) => !isServerSet(each));
   const assigned = [...rowsByDifference(rowsOf(resource), listed)];
-  const sources = new Map(assigned.flatMap(([source, own]) => own.map((row) => [row, source] as const)));
+  const sources = new Map(assigned.flatMap(([source, rows]) => rows.map((row) => [row, source] as const)));
   const all = [...sources.keys()];
   const { shown } = foldRows(all, resource, { showsAll: true, limit: limitOf("pairAttributes", options) });
 
@@ -78,28 +78,30 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   const onlyInOld = new Set(
     shown.filter((row) => row.within === undefined && removals.has(sources.get(row))),
   );
-  const printed = new Set<string>();
+
   const removed = settledRemovals(resource);
   const conclusion = conclusionOf(resource);
   const { expected, inferred } = conclusion;
   const rejected = new Set(expected.verdict === "rejected" ? expected.paths : []);
+  // The facts, or the question above the row, make a suggested `computed` redundant. No rule helps a rejected value.
+  const omitsSuggestion = (row: DiffRow) =>
+    inferred ||
+    isUnaligned(conclusion) ||
+    removed.has(row.path) ||
+    rejected.has(row.path) ||
+    (onlyInOld.has(row) && isTopLevel(row));
+
+  const printed = new Set<string>();
   const rowOf = (row: DiffRow): PairAttribute => ({
     ...attributeView(row, options, resource, sources.get(row)),
     ...forcingMarker(row),
     ...embeddedNote(embeddedMismatches(conclusion, row.path)),
     threeWay: threeWayOf(sources.get(row)?.finding, options),
-    // The facts, or the question above the row, make a suggested `computed` redundant. No rule helps a rejected value.
-    suggestion:
-      inferred ||
-      isUnaligned(conclusion) ||
-      removed.has(row.path) ||
-      rejected.has(row.path) ||
-      (onlyInOld.has(row) && isTopLevel(row))
-        ? []
-        : once(suggestionText(sources.get(row)), printed),
+    suggestion: omitsSuggestion(row) ? [] : once(suggestionText(sources.get(row)), printed),
   });
   const rows = shown.filter((row) => !onlyInOld.has(row)).map(rowOf);
   const spellings = spellingsOf(report).map((spelling) => spellingRow(spelling, options));
+
   const unlisted = Object.entries({
     unchanged: resource.counts.unchanged,
     "set by Kubernetes": differences.length - listed.length,
@@ -164,6 +166,7 @@ function suggestionText(difference: Difference | undefined): RichText {
   const diagnosis = diagnosisOf(difference);
   const isConditional = grade === "ask" || left > 0 || difference.finding?.action != null;
   if (!isConditional && diagnosis.reallyChanges === "yes") return [];
+
   const ruleText = ({ path, rule, sameIf }: InnerRule) =>
     rich`${code(`${JSON.stringify(path)}: ${JSON.stringify(rule.length === 1 ? rule[0] : rule)}`)}${isConditional && sameIf !== null ? fromMarkup(` (only if ${sameIf})`) : ""}`;
   // A later rule for the same path includes the earlier one.

@@ -45,12 +45,15 @@ export function pairVerdict(
   const compared = differences.filter((difference) => difference.class !== "ignored");
   const hasBothSides = resource.plain.action === "update" || resource.plain.action === "replace";
   const mismatches = rowsOf(resource).filter(isTypeMismatch);
-  const unset = (conclusion.inferred ?? resource.coverage)?.unset.length ?? 0;
-  const ignored = resource.counts.ignored - unset - differences.filter(isServerSet).length;
   const { name, detail = "" }: Headline =
     hasBothSides && compared.length > 0
       ? changedHeadline(conclusion, compared, mismatches.length)
       : { name: unchangedHeadline(resource, conclusion, isIdentical) };
+
+  const coverage = conclusion.inferred ?? resource.coverage;
+  const unset = coverage?.unset.length ?? 0;
+  const ignored = resource.counts.ignored - unset - differences.filter(isServerSet).length;
+
   return {
     headline: detail === "" ? name : `${name}: ${detail}`,
     name,
@@ -63,7 +66,7 @@ export function pairVerdict(
         : [],
     ]),
     ...outcomes(resource, conclusion),
-    fix: fixSections(conclusion, (conclusion.inferred ?? resource.coverage)?.type ?? "", options),
+    fix: fixSections(conclusion, coverage?.type ?? "", options),
   };
 }
 

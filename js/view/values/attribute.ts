@@ -122,6 +122,7 @@ const GRANT_CONTEXT = 8;
 function firstLines(all: DiffLine[], limit: number, grants: readonly string[]): DiffLine[] {
   const lines = spanText(all.at(-1)?.spans ?? []) === "" ? all.slice(0, -1) : all;
   if (lines.length <= limit) return lines;
+
   const granting = lines.flatMap(({ spans }, index) => (hasGrant(spanText(spans), grants) ? index : []));
   const shown = lines.slice(0, limit);
   let end = limit;
@@ -130,6 +131,7 @@ function firstLines(all: DiffLine[], limit: number, grants: readonly string[]): 
     const text = `(${pluralize(hidden.length, "more line")} hidden)`;
     if (hidden.length > 0) shown.push({ op: "skip", spans: [{ text, changed: false }], hidden });
   };
+
   for (const index of granting.filter((index) => index >= limit).slice(0, limitOf("related", {}))) {
     const start = Math.max(end, index - GRANT_CONTEXT);
     skipTo(start);
@@ -150,9 +152,14 @@ export function isPossibleCause(resource: Pick<Resource, "happens" | "verdict">,
 
 /** As in Terraform, setting a null attribute is an addition, and the reverse is a removal. */
 export function symbolOf({ old, new: now }: Pick<Finding, "old" | "new">): AttributeView["symbol"] {
-  const presence = (value: Finding["old"]) => (value === null ? 0 : value.type === "null" ? 1 : 2);
   if (presence(old) === presence(now)) return "~";
   return presence(old) < presence(now) ? "+" : "-";
+}
+
+/** Ranks a missing value below null, and null below any other value. */
+function presence(value: Finding["old"]): number {
+  if (value === null) return 0;
+  return value.type === "null" ? 1 : 2;
 }
 
 /** Causes that the two values do not reveal, so the core's message is needed. */

@@ -53,6 +53,7 @@ export function valueDiff(
 ): Pick<AttributeView, "old" | "new" | "lines"> {
   const [before, after] = [valueView(old, options), valueView(now, options)];
   const [oldText, newText] = [visibleText(old), visibleText(now)];
+
   if (before && after && oldText !== null && newText !== null) {
     [before.spans, after.spans] = diffSpans(singleLine(oldText), singleLine(newText), options);
   } else if (before && now?.type === "unknown" && isJsonDocument(oldText) && !options.verbose) {
@@ -65,6 +66,7 @@ export function valueDiff(
     // There is no new value to compare the old one with.
     before.spans = limitedSpans(elide(singleLine(oldText), 40), options);
   }
+
   const isVisible = !before?.placeholder && !after?.placeholder;
   const types = new Set([old, now].flatMap((value) => (value && value.type !== "null" ? value.type : [])));
   return {

@@ -22,8 +22,10 @@ const MAX_INLINE_LIST = 50;
 /** The elements that stand for those which plan text omits. On a line of their own, they appear as context in a diff. */
 const ELIDED = ['"..."', '"(unchanged)"'];
 
-const displayToken = (token: string): string =>
-  token === OMITTED_SENTINEL ? "(omitted)" : UNKNOWN_SENTINELS.includes(token) ? UNKNOWN_VALUE : token;
+function displayToken(token: string): string {
+  if (token === OMITTED_SENTINEL) return "(omitted)";
+  return UNKNOWN_SENTINELS.includes(token) ? UNKNOWN_VALUE : token;
+}
 
 const isCollection = (json: string): boolean => /^\s*[[{]/.test(json);
 

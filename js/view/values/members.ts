@@ -25,7 +25,8 @@ export function rankOf(member: string, grants: readonly string[]): number {
   if (USUAL.test(member)) return 4;
   if (hasGrant(member, grants) || /^effect = /i.test(member)) return 0;
   if (MINOR.test(member)) return 4;
-  return DECIDING.test(member) ? 1 : member.endsWith('"*"') ? 2 : 3;
+  if (DECIDING.test(member)) return 1;
+  return member.endsWith('"*"') ? 2 : 3;
 }
 
 interface Member {
@@ -46,26 +47,8 @@ export function abbreviateMembers(
   grants: readonly string[],
 ): string {
   const members = membersOf(lines, op);
-  const elements = [...groupBy(members, ({ element }) => element).values()].sort(
-    (a, b) => b.length - a.length,
-  );
-  const having = (wanted: readonly string[]) =>
-    elements.find((all) => all.some(({ text }) => hasGrant(text, wanted)));
-  const shown = having(grants) ?? having(["*"]) ?? elements[0] ?? [];
-  const granting = new Set(shown.flatMap(({ text, list }) => (list && hasGrant(text, grants) ? list : [])));
-  // Beside a broad grant, the other items of its list add nothing.
-  const filled = shown.filter(
-    ({ text, list = "" }) => !EMPTY.test(text) && (!granting.has(list) || hasGrant(text, grants)),
-  );
-  const kept = new Set<Member>();
-  let room = MAX_LENGTH;
-  for (const member of (filled.length > 0 ? filled : shown).sort(
-    (a, b) => rankOf(a.text, grants) - rankOf(b.text, grants),
-  )) {
-    if (kept.size > 0 && member.text.length > room) continue;
-    kept.add(member);
-    room -= member.text.length;
-  }
+  const kept = fittingMembers(mainElement(members, grants), grants);
+
   const byList = groupBy(
     members.filter((member) => kept.has(member)),
     (member) => member.list ?? member,
@@ -74,10 +57,41 @@ export function abbreviateMembers(
     const items = all.map(({ text }) => elideAround(text, MAX_LENGTH / 2, grants));
     return items.join().replaceAll(`…],${all[0].list} = [`, "");
   });
-  const more = members.length - kept.size;
   if (members.length === 1) return texts.join();
+
+  const more = members.length - kept.size;
   const list = [...texts, ...(more > 0 ? [`…${more} more`] : [])].join(", ");
   return texts.some((text) => KEYED.test(text)) ? `{${list}}` : `[${list}]`;
+}
+
+/** The members of the largest list element, preferring one with a grant, and then one with a wildcard. */
+function mainElement(members: readonly Member[], grants: readonly string[]): Member[] {
+  const elements = [...groupBy(members, ({ element }) => element).values()];
+  elements.sort((a, b) => b.length - a.length);
+
+  const having = (wanted: readonly string[]) =>
+    elements.find((all) => all.some(({ text }) => hasGrant(text, wanted)));
+  return having(grants) ?? having(["*"]) ?? elements[0] ?? [];
+}
+
+/** The most significant members that fit in `MAX_LENGTH`. The first is kept whatever its length. */
+function fittingMembers(members: Member[], grants: readonly string[]): Set<Member> {
+  const granting = new Set(members.flatMap(({ text, list }) => (list && hasGrant(text, grants) ? list : [])));
+  // Beside a broad grant, the other items of its list add nothing.
+  const informative = members.filter(
+    ({ text, list = "" }) => !EMPTY.test(text) && (!granting.has(list) || hasGrant(text, grants)),
+  );
+  const candidates = informative.length > 0 ? informative : members;
+  candidates.sort((a, b) => rankOf(a.text, grants) - rankOf(b.text, grants));
+
+  const kept = new Set<Member>();
+  let room = MAX_LENGTH;
+  for (const member of candidates) {
+    if (kept.size > 0 && member.text.length > room) continue;
+    kept.add(member);
+    room -= member.text.length;
+  }
+  return kept;
 }
 
 /** Shows the changed line of a text that has a grant, or else the first, and counts the others. */

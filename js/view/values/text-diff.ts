@@ -29,9 +29,13 @@ interface Hunk {
 function hunksOf(old: string[], now: string[], maxEditLength: number): Hunk[] {
   const changes = old.length > 0 && now.length > 0 ? diffArrays(old, now, { maxEditLength }) : undefined;
   if (changes === undefined) return [{ same: [], deleted: old, inserted: now }];
+
   const hunks: Hunk[] = [];
   for (const { added, removed, value } of changes) {
-    const field = added ? "inserted" : removed ? "deleted" : "same";
+    let field: keyof Hunk = "same";
+    if (added) field = "inserted";
+    else if (removed) field = "deleted";
+
     const last = hunks.at(-1);
     if (field === "same" || last === undefined)
       hunks.push({ same: [], deleted: [], inserted: [], [field]: value });
@@ -113,8 +117,10 @@ export function diffLines(old: string[], now: string[], options: ViewOptions): D
 
   return hunks.flatMap((hunk, index) => {
     const changed = changedLines(hunk, options);
-    const head = options.verbose ? hunk.same.length : index === 0 ? 0 : CONTEXT_LINES;
-    return [...contextLines(hunk.same, head, changed.length === 0 ? 0 : CONTEXT_LINES, options), ...changed];
+    const afterPreviousChange = index === 0 ? 0 : CONTEXT_LINES;
+    const head = options.verbose ? hunk.same.length : afterPreviousChange;
+    const tail = changed.length === 0 ? 0 : CONTEXT_LINES;
+    return [...contextLines(hunk.same, head, tail, options), ...changed];
   });
 }
 

@@ -26,26 +26,30 @@ export function unusualFirst<Item extends { resources: unknown[] }>(
       words: text.split(/\W+/, MAX_WORDS).map((word, index) => `${path}\n${index}\n${word}`),
     })),
   }));
+
   const all = described.flatMap(({ values }) => values);
-  const forms = countBy(all.map(({ form }) => form));
-  const words = countBy(all.flatMap((value) => value.words));
+  const pathCounts = countBy(all.map(({ path }) => path));
+  const formCounts = countBy(all.map(({ form }) => form));
+  const wordCounts = countBy(all.flatMap(({ words }) => words));
+
   // For each path, the count of its most frequent form, or of its absence.
-  const usual = new Map(
-    [...countBy(all.map(({ path }) => path))].map(([path, count]) => [path, items.length - count]),
+  const usual = new Map([...pathCounts].map(([path, count]) => [path, items.length - count]));
+  for (const { path, form } of all)
+    usual.set(path, Math.max(usual.get(path) ?? 0, formCounts.get(form) ?? 0));
+
+  const shareOf = (path: string, form: string) => (formCounts.get(form) ?? 0) / (usual.get(path) ?? 1);
+  const isCommon = (word: string) => Number((wordCounts.get(word) ?? 0) > items.length / 2);
+  const scored = described.map(({ item, values }) => ({
+    item,
+    lowestShare: values.reduce((lowest, { path, form }) => Math.min(lowest, shareOf(path, form)), 1),
+    commonWords: sumBy(values, ({ words }) => sumBy(words, isCommon)),
+  }));
+
+  scored.sort(
+    (a, b) =>
+      a.lowestShare - b.lowestShare ||
+      a.commonWords - b.commonWords ||
+      a.item.resources.length - b.item.resources.length,
   );
-  for (const { path, form } of all) usual.set(path, Math.max(usual.get(path) ?? 0, forms.get(form) ?? 0));
-  const isCommon = (word: string) => Number((words.get(word) ?? 0) > items.length / 2);
-  return described
-    .map(({ item, values }) => ({
-      item,
-      share: values.reduce(
-        (share, { path, form }) => Math.min(share, (forms.get(form) ?? 0) / (usual.get(path) ?? 1)),
-        1,
-      ),
-      common: sumBy(values, (value) => sumBy(value.words, isCommon)),
-    }))
-    .sort(
-      (a, b) => a.share - b.share || a.common - b.common || a.item.resources.length - b.item.resources.length,
-    )
-    .map(({ item }) => item);
+  return scored.map(({ item }) => item);
 }
