@@ -12,6 +12,7 @@ import {
   keymap,
   lineNumbers,
   placeholder,
+  type ViewUpdate,
 } from "@codemirror/view";
 import type { Position, Range } from "whyreplace";
 import { commonEnds } from "#package/view/values/text-diff.js";
@@ -54,10 +55,12 @@ function decorationsOf(doc: Text, { range, tone, isLinked, title, path }: Mark) 
   const [from, to] = [offsetOf(doc, range.start), offsetOf(doc, range.end)];
   const [first, last] = [doc.lineAt(from), doc.lineAt(to)];
   const spec = { class: `marked ${tone}${isLinked ? " linked" : ""}`, attributes: { title }, path, tone };
+
   const before = doc.sliceString(Math.max(first.from, from - 200), from);
   const start = from - (/(?:"[^"]*"|'[^']*'|[\w.-]+)\s*:\s*$/.exec(before)?.[0].length ?? 0);
   const others = doc.sliceString(first.from, start) + doc.sliceString(to, last.to);
   if (start < to && !/^[\s,-]*(?:#|\/\/|$)/.test(others)) return Decoration.mark(spec).range(start, to);
+
   const lines = Array.from({ length: last.number - first.number + 1 }, (_, at) =>
     doc.line(first.number + at),
   );
@@ -115,9 +118,11 @@ export class Editor implements TextField {
     if (isReplaced) this.#showText();
     if (isReplaced) this.#isNew = !this.#isStepping;
     this.#isStepping = false;
+
     if (signature === this.#marks && !isReplaced) return;
     this.#marks = signature;
     view.dispatch({ effects: options.marks ? setMarks.of(options.marks) : [] });
+
     const linked = options.marks?.find(({ isLinked }) => isLinked);
     const first = this.#isNew ? options.marks?.[0] : undefined;
     const target = first ?? (view.hasFocus ? undefined : linked);
@@ -154,6 +159,7 @@ export class Editor implements TextField {
       this.#options.onMark(this.#pathAt(from), true);
       return true;
     };
+
     const extensions = [
       [marksField, gutterSymbols, highlightSpecialChars(), EditorView.lineWrapping],
       [lineNumbers({ domEventHandlers: { click } }), placeholder(this.#options.placeholder)],
@@ -166,19 +172,21 @@ export class Editor implements TextField {
           inputType.startsWith("history") && step(inputType === "historyUndo" ? "undo" : "redo"),
         blur: () => this.#options.onBlur(),
       }),
-      EditorView.updateListener.of(({ docChanged, view, startState, transactions }) => {
-        if (docChanged) {
-          const { from, to } = startState.selection.main;
-          this.#isNew =
-            to - from === startState.doc.length &&
-            transactions.some((each) => each.isUserEvent("input.paste"));
-          this.#text = this.value;
-          this.#options.onInput(this.#text);
-        }
-        if (view.hasFocus) this.#options.onMark(this.#pathAt(this.selectionStart), false);
-      }),
+      EditorView.updateListener.of((update) => this.#onUpdate(update)),
     ];
     return EditorState.create({ doc: this.#text, extensions });
+  }
+
+  #onUpdate({ docChanged, view, startState, transactions }: ViewUpdate): void {
+    if (docChanged) {
+      const { from, to } = startState.selection.main;
+      const wasAllSelected = to - from === startState.doc.length;
+      this.#isNew = wasAllSelected && transactions.some((each) => each.isUserEvent("input.paste"));
+      this.#text = this.value;
+      this.#options.onInput(this.#text);
+    }
+
+    if (view.hasFocus) this.#options.onMark(this.#pathAt(this.selectionStart), false);
   }
 
   #pathAt(offset: number): string | undefined {

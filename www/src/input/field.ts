@@ -1,7 +1,7 @@
 import { html } from "lit";
 import type { Input } from "whyreplace";
 import { editor, editorAt } from "../editor/directive.js";
-import type { EditorOptions, Mark } from "../editor/types.js";
+import type { EditorOptions, Mark, TextField } from "../editor/types.js";
 import { hasInput, type Inputs } from "../engine/inputs.js";
 import { rowLabel, symbolOf, toneOf } from "../table/diagnosis.js";
 import { INPUT_NAME, problemView } from "../ui/diagnostics.js";
@@ -19,7 +19,7 @@ interface Field extends Pick<EditorOptions, "text" | "placeholder"> {
 export function textField(input: InputController, id: Input, { toInputs, ...field }: Field): View {
   const { host, analysis, navigation } = input.context;
   const error = input.errorAt(id);
-  const side = id === "old" || id === "new" ? id : undefined;
+
   const options: EditorOptions = {
     ...field,
     isDeferred: !analysis.hasRun && hasInput(host),
@@ -36,14 +36,7 @@ export function textField(input: InputController, id: Input, { toInputs, ...fiel
       ? [{ range: error.range, tone: "destroy is-error", title: "Error" }]
       : marksOf(input, id),
     onInput: (text) => input.type(id, toInputs(text)),
-    onPaste(target, data) {
-      const text = data.getData("text");
-      if (text !== "") input.beforePaste(id);
-      if (side && data.files.length > 0) input.opener.openFiles([...data.files], side);
-      if (text === "" || (side && input.opener.interceptPaste(side, target, text))) return true;
-      if (replacesField(target, text)) target.select();
-      return false;
-    },
+    onPaste: (target, data) => handlePaste(input, id, target, data),
     onStep: (direction) => input.step(direction),
     onBlur() {
       input.stopTyping();
@@ -52,10 +45,25 @@ export function textField(input: InputController, id: Input, { toInputs, ...fiel
     onMark: (path, isClicked) =>
       isClicked && path !== undefined ? navigation.toRow(path) : navigation.link(path),
   };
+
   const goToError = async () =>
     editorAt(await navigation.find(`#${id}-field`))?.select(error?.range ?? undefined);
   return html`<div class="editor" ${editor(options)}></div>
     ${problemView(id, error, error?.range && button("Go to error", goToError))}`;
+}
+
+/** Returns true if the editor must not insert the text. */
+function handlePaste(input: InputController, id: Input, target: TextField, data: DataTransfer): boolean {
+  const side = id === "old" || id === "new" ? id : undefined;
+  const text = data.getData("text");
+  if (text !== "") input.beforePaste(id);
+  if (side && data.files.length > 0) input.opener.openFiles([...data.files], side);
+
+  if (text === "") return true;
+  if (side && input.opener.interceptPaste(side, target, text)) return true;
+
+  if (replacesField(target, text)) target.select();
+  return false;
 }
 
 /** Each differing value has the color of its effect and the symbol of its diagnosis. */
@@ -64,7 +72,8 @@ function marksOf({ context: { analysis, navigation } }: InputController, id: Inp
   if (isStale || !result?.pair || (id !== "old" && id !== "new" && id !== "remote")) return [];
   if (isPending) return undefined;
   return result.detail?.rows.items.flatMap((row) => {
-    const [range, path] = [row[id]?.range, row.path];
+    const { path } = row;
+    const range = row[id]?.range;
     const mark = { path, tone: `${toneOf(row)} ${symbolOf(row)}`, isLinked: path === navigation.linkedPath };
     return range && row.group === null ? { ...mark, range, title: `${path}: ${rowLabel(row)}` } : [];
   });

@@ -42,6 +42,7 @@ export class Opener {
     const { host, analysis } = context;
     const leavesExample = target.hasExample() && !isRevisionOf(field.value, text);
     const previous = leavesExample ? "" : host[side];
+
     const areBothWhole = field.value === this.#lastPaste || (isDocument(field.value) && isDocument(text));
     const isSecond =
       areBothWhole &&

@@ -28,41 +28,14 @@ const setting = (id: string, label: string, control: View, hint?: string): View 
 export function optionsView(input: InputController): View {
   const { rules, context } = input;
   const { host, analysis } = context;
-  const withOption = (name: keyof SharedOptions, value: string | string[] | false) => {
-    const { [name]: _previous, ...others } = host.options;
-    return { options: String(value).trim() === "" ? others : { ...others, [name]: value } };
-  };
-  const documents = EXTRA_DOCUMENTS.filter(([name]) => !host.compact || name in host.options).map(
-    ([name, id, hint]) => {
-      const toInputs = (text: string) => withOption(name, text);
-      const field = textField(input, id, { text: host.options[name] ?? "", placeholder: "JSON", toInputs });
-      return setting(id, INPUT_NAME[id], field, hint);
-    },
-  );
-  const setIgnored = (event: Event) => {
-    const paths = inputValue(event)
-      .trim()
-      .split(/\s*,\s*/);
-    input.edit(withOption("ignoreChanges", paths.filter(Boolean)));
-  };
-  const ignored = html`<input id="ignored" placeholder="tags, spec.replicas" aria-describedby="ignored-hint"
-    spellcheck="false" autocomplete="off" data-gramm="false" .value=${host.options.ignoreChanges?.join(", ") ?? ""}
-    @change=${setIgnored}>`;
-  const oldIs = select("oldIs", OLD_IS, host.olds, (oldIs) => input.edit({ oldIs }));
-  const dialect = select("dialect", DIALECTS, host.dialect, (dialect) => input.edit({ dialect }));
-  const settings = html`<div>
-    ${checkbox("facts", "Use provider facts for the resource type", host.options.providerFacts !== false, (isOn) => input.edit(withOption("providerFacts", isOn && "")))}
-    ${showIf(
-      host.options.typeInference === false,
-      button("Infer the type again", () => input.edit(withOption("typeInference", ""))),
-    )}
-    ${setting("oldIs", "Old is", oldIs)} ${setting("dialect", "Dialect", dialect)}
-    ${setting("ignored", "Ignored changes", ignored, "The paths in the resource's ignoreChanges option, separated by commas.")}
-  </div>`;
+  const documents = extraDocumentFields(input);
+  const settings = pairSettings(input);
+
   const files = html`${filePicker("rule-files", "Rules", "Load rule files…", (files) => rules.loadFiles(files))}
     <div role="status"><ul class="loaded">${rules.files.map(fileView)}</ul></div>`;
   const toInputs = (rules: string) => ({ rules });
   const field = textField(input, "rules", { text: host.rules, placeholder: "{}", toInputs });
+
   const isPair = !input.isPlan && !analysis.result?.plan;
   const content = html`<div class="rules">
       ${setting("rules", "Rules", field, "Rules map a resource type and a path to keywords. Your answers in the table are saved here.")}
@@ -70,6 +43,48 @@ export function optionsView(input: InputController): View {
     </div>
     ${showIf(isPair, [showIf(!host.compact, settings), documents])}`;
   return region("Rules and options", "options", content);
+}
+
+/** Returns the edit that sets an option. A blank value removes it. */
+function withOption(input: InputController, name: keyof SharedOptions, value: string | string[] | false) {
+  const { [name]: _previous, ...others } = input.context.host.options;
+  return { options: String(value).trim() === "" ? others : { ...others, [name]: value } };
+}
+
+function extraDocumentFields(input: InputController): View {
+  const { host } = input.context;
+  const shown = EXTRA_DOCUMENTS.filter(([name]) => !host.compact || name in host.options);
+  return shown.map(([name, id, hint]) => {
+    const toInputs = (text: string) => withOption(input, name, text);
+    const field = textField(input, id, { text: host.options[name] ?? "", placeholder: "JSON", toInputs });
+    return setting(id, INPUT_NAME[id], field, hint);
+  });
+}
+
+/** The settings that apply only to two documents. */
+function pairSettings(input: InputController): View {
+  const { host } = input.context;
+  const setIgnored = (event: Event) => {
+    const paths = inputValue(event)
+      .trim()
+      .split(/\s*,\s*/);
+    input.edit(withOption(input, "ignoreChanges", paths.filter(Boolean)));
+  };
+  const ignored = html`<input id="ignored" placeholder="tags, spec.replicas" aria-describedby="ignored-hint"
+    spellcheck="false" autocomplete="off" data-gramm="false" .value=${host.options.ignoreChanges?.join(", ") ?? ""}
+    @change=${setIgnored}>`;
+
+  const oldIs = select("oldIs", OLD_IS, host.olds, (oldIs) => input.edit({ oldIs }));
+  const dialect = select("dialect", DIALECTS, host.dialect, (dialect) => input.edit({ dialect }));
+  const setFacts = (isOn: boolean) => input.edit(withOption(input, "providerFacts", isOn ? "" : false));
+  const inferAgain = () => input.edit(withOption(input, "typeInference", ""));
+
+  return html`<div>
+    ${checkbox("facts", "Use provider facts for the resource type", host.options.providerFacts !== false, setFacts)}
+    ${showIf(host.options.typeInference === false, button("Infer the type again", inferAgain))}
+    ${setting("oldIs", "Old is", oldIs)} ${setting("dialect", "Dialect", dialect)}
+    ${setting("ignored", "Ignored changes", ignored, "The paths in the resource's ignoreChanges option, separated by commas.")}
+  </div>`;
 }
 
 function fileView({ name, diagnostics, loaded }: LoadedRuleFile): View {

@@ -37,7 +37,8 @@ export function formatted(json: string): string {
   return json.replace(/"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, (token) => {
     if (token === "{" || token === "[") return token + newline(1);
     if (token === "}" || token === "]") return newline(-1) + token;
-    return token === "," ? `,${newline(0)}` : token === ":" ? ": " : token.trim();
+    if (token === ",") return `,${newline(0)}`;
+    return token === ":" ? ": " : token.trim();
   });
 }
 

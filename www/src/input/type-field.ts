@@ -34,12 +34,14 @@ export class TypeField {
     // Once the user types, the documents have a type, and so no candidates.
     if (!pair?.coverage?.type) this.#fitting = pair?.candidates ?? [];
     if (pair?.inferred && host.type === "" && !this.#hasFocus) return this.#inferredView(pair.inferred.type);
+
     const matches = this.#isOpen ? this.#matches() : undefined;
     const options = matches?.types ?? [];
     const choose = (type = host.type, isOpen = false) => {
       onType(type);
       this.#show(isOpen);
     };
+
     const onKey = async (event: KeyboardEvent) => {
       const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
       if (event.key === "Escape") this.#show(false);
@@ -49,6 +51,7 @@ export class TypeField {
       this.#show(true, Math.max(0, Math.min(this.#active + step, options.length - 1)));
       (await navigation.find(`#type-${this.#active}`))?.scrollIntoView({ block: "nearest" });
     };
+
     const option = (type: string, index: number) =>
       html`<li role="option" id="type-${index}" aria-selected=${index === this.#active} @click=${() => choose(type)}>${type}</li>`;
     const stated = analysis.result?.pair?.coverage?.type;

@@ -60,20 +60,18 @@ export function inputView(input: InputController): View {
     result?.plan &&
     html`<span class="format" data-format=${result.format}>${textFor(FORMAT, result.format)}</span>`;
   const actions = html`${historyButtons(input, !isSaved)} ${button("Clear", () => input.clear(), "plain")}`;
+
   if (isSaved) {
     const content = html`<p><strong>Saved report</strong>${format && [" · ", format]}</p>
       <p class="note gap">The original input is not included, so you cannot change rules or reveal sensitive values.</p>`;
     return region("Input", "bar source saved", [content, showIf(!host.compact, actions)]);
   }
-  const source = isPlan
-    ? html`<p class="source">${input.example ? html`<strong>${input.example.name}</strong>` : sourceLabel(host.plan)}${format && [" · ", format]}</p>
-        ${host.compact ? button("Back to the documents", () => input.showTab(false), "plain") : planPicker(input)}`
-    : html`${format ?? input.typeField.render((type) => input.chooseType(type))}
-        ${result?.sincePrevious && button("Review as separate stacks", () => input.treatSidesAsStacks())}
-        ${panels.documents ? null : button("Show the input", () => input.focusField("old"))}`;
+
+  const source = isPlan ? planControls(input, format) : pairControls(input, format);
   const swap = button("Swap", () => input.edit({ old: host.new, new: host.old }), "plain secondary");
   const reset = button("Reset", () => input.restoreOriginal(), "plain");
   const inForce = analysis.rules.count + (isPlan ? 0 : optionsInForce(host).length);
+
   const content = html`<div class="bar controls">
       ${source} <p class="note gap" id="type-hint">${showIf(!isPlan && !format, restoreOffer(input) ?? typeOffer(input)) ?? hint(input)}</p>
       <div class="input-actions">
@@ -85,6 +83,20 @@ export function inputView(input: InputController): View {
     ${panels.rules ? optionsView(input) : null}
     ${isPlan ? null : html`<div class="panes" ?hidden=${!panels.documents}>${SIDES.map((side) => paneView(input, side))}</div>`}`;
   return [region("Input", "input", content), planError(input)];
+}
+
+function planControls(input: InputController, format: View): View {
+  const { host } = input.context;
+  const name = input.example ? html`<strong>${input.example.name}</strong>` : sourceLabel(host.plan);
+  return html`<p class="source">${name}${format && [" · ", format]}</p>
+    ${host.compact ? button("Back to the documents", () => input.showTab(false), "plain") : planPicker(input)}`;
+}
+
+function pairControls(input: InputController, format: View): View {
+  const { result } = input.context.analysis;
+  return html`${format ?? input.typeField.render((type) => input.chooseType(type))}
+    ${result?.sincePrevious && button("Review as separate stacks", () => input.treatSidesAsStacks())}
+    ${input.panels.documents ? null : button("Show the input", () => input.focusField("old"))}`;
 }
 
 function restoreOffer(input: InputController): View {

@@ -61,19 +61,24 @@ function keywordSelect(
   hasEffect: boolean,
 ): View {
   const offered = CATALOGUE.filter(({ family, standsAlone }) => standsAlone && families.includes(family));
-  const own = rules
+  const selected = rules
     .keywordsAt(path)
     .filter((keyword) => offered.some((entry) => entry === describeKeyword(keyword)));
-  const current = own.join(" ");
+  const current = selected.join(" ");
+
   const option = (value: string, text: string, title = "") =>
     html`<option value=${value} title=${title} .selected=${live(value === current)}>${text}</option>`;
-  const change = (value: string) =>
-    rules.edit({ path, families, keywords: value === current ? own : value === "" ? [] : [value] });
+  const keywordsFor = (value: string) => {
+    if (value === current) return selected;
+    return value === "" ? [] : [value];
+  };
+  const change = (value: string) => rules.edit({ path, families, keywords: keywordsFor(value) });
+
   return html`<label>${label}
     <select aria-label="${label}: ${path}" ?disabled=${!rules.canEdit}
       @change=${(event: Event) => change(inputValue(event))}>
       ${option("", hasEffect && current === "" ? "inherited" : "not set")}
-      ${showIf(current !== "" && offered.every(({ name }) => name !== current), option(current, own.join(" + ")))}
+      ${showIf(current !== "" && offered.every(({ name }) => name !== current), option(current, selected.join(" + ")))}
       ${offered.map(({ name, meaning, safe }) => option(name, name, `${meaning} Safe when: ${safe}`))}
     </select>
   </label>`;

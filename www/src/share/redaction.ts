@@ -46,7 +46,7 @@ export function secretWarning(mayHoldSecret: boolean, report: PlainReport | unde
 /** Removes source ranges, which reveal the length of redacted values. */
 export function withoutRanges(report: PlainReport): PlainReport {
   const shown = (value: ShownValue | null) => value && { ...value, range: null };
-  const reduced = ofResources(
+  const reduced = mapResources(
     report,
     (resource) => resource,
     (resource) => ({
@@ -75,7 +75,7 @@ export function withoutRanges(report: PlainReport): PlainReport {
  */
 export function typesOnly(report: PlainReport): PlainReport {
   const names = new Names();
-  const bare = ofResources(
+  const bare = mapResources(
     report,
     (resource) => barePlace(resource, names),
     (resource) => bareResource(resource, names),
@@ -101,7 +101,7 @@ function bareCause(cause: PlanCause, names: Names): PlanCause {
 }
 
 /** Maps the plan fields and the comparison fields of every resource. */
-function ofResources(
+function mapResources(
   report: PlainReport,
   place: (resource: Resource) => Pick<Resource, PlaceInPlan>,
   compared: (resource: ComparedResource) => ComparedResource,
@@ -178,6 +178,7 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     property: property && names.path(property),
     kind,
   });
+
   return {
     id,
     deferred,
@@ -213,7 +214,6 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     atStake: atStake && { ...atStake, snapshot: null },
     // Snippets and provider calls contain values.
     fixes: [],
-
     conversation: [],
     causedBy: causedBy && {
       address: names.address(causedBy.address),
@@ -259,6 +259,7 @@ function bareResource(resource: ComparedResource, names: Names): ComparedResourc
 function bareConclusion(conclusion: Conclusion, path: (path: string) => string): Conclusion {
   const { tool, expected, normalized, withRules, reasons, fix, inferred, candidates } = conclusion;
   const bare = (prediction: Prediction) => ({ ...prediction, paths: prediction.paths.map(path) });
+
   return {
     tool,
     expected: bare(expected),
@@ -291,25 +292,27 @@ function bareConclusion(conclusion: Conclusion, path: (path: string) => string):
 function bareFinding(finding: Finding, names: Names): Finding {
   const { id, kind, side, cause, action, forcesReplace, consequence, embedded, group } = finding;
   const path = names.path(finding.path);
-  const [old, now, remote] = [finding.old, finding.new, finding.remote].map(bareValue);
+  const old = bareValue(finding.old);
+  const now = bareValue(finding.new);
+
   return {
-    ...{
-      id,
-      path,
-      kind,
-      side,
-      class: finding.class,
-      cause,
-      action,
-      forcesReplace,
-      consequence,
-      embedded,
-      group,
-    },
+    id,
+    path,
+    kind,
+    side,
+    class: finding.class,
+    cause,
+    action,
+    forcesReplace,
+    consequence,
+    embedded,
+    group,
     reallyChanges: finding.reallyChanges,
     evidence: null,
     steps: finding.steps.map((step) => names.step(step)),
-    ...{ old: old ?? null, new: now ?? null, remote: remote ?? null },
+    old: old ?? null,
+    new: now ?? null,
+    remote: bareValue(finding.remote) ?? null,
     // The reason is free text from the user's rules.
     reason: null,
     settledBy: finding.settledBy && bareSettlement(finding.settledBy),
