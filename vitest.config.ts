@@ -3,6 +3,8 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
+// Fails before any test runs if WHYREPLACE_CORPUS names a missing folder.
+import "./tests/support/corpus.js";
 
 /** Long enough that tests do not time out on two slow, contended cores. */
 const TIMEOUT_MS = 60_000;

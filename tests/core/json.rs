@@ -66,9 +66,10 @@ proptest! {
 }
 
 #[test]
-#[ignore = "needs the third-party JSONTestSuite; npm run test:release runs it when the suite is present"]
+#[ignore = "needs the third-party JSONTestSuite; npm run test:release runs it if WHYREPLACE_CORPUS is set"]
 fn agrees_with_the_public_parsing_suite() {
-    let folder = Path::new("../shared/corpus/json-test-suite/test_parsing");
+    let corpus = std::env::var_os("WHYREPLACE_CORPUS").expect("WHYREPLACE_CORPUS is not set");
+    let folder = Path::new(&corpus).join("json-test-suite/test_parsing");
     let entries = fs::read_dir(folder).expect("JSONTestSuite is missing");
     let (mut accepted, mut refused, mut either) = (0, 0, 0);
     for entry in entries {

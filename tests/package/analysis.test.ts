@@ -164,11 +164,11 @@ describe("shuffling a plan's resources changes no group, count or cause", { tags
   }
 
   const RECORDED = "terraform-text/cascade-two-roots--tf1.15.5.json";
-  test.for([
-    { name: "random plans", count: 40, make: randomPlan },
-    { name: "a recorded cascade", count: 3, make: () => readPlan(RECORDED).toString() },
-  ])("$name", ({ count, make }, { skip }) => {
-    skip(make !== randomPlan && !isAvailable(RECORDED));
+  const inputs = [{ name: "random plans", count: 40, make: randomPlan }];
+  if (isAvailable(RECORDED))
+    inputs.push({ name: "a recorded cascade", count: 3, make: () => readPlan(RECORDED).toString() });
+
+  test.for(inputs)("$name", ({ count, make }) => {
     const random = seeded(49);
     for (let trial = 0; trial < count; trial++) {
       const plan = JSON.parse(make(random));

@@ -1,6 +1,6 @@
 // Predictions from two templates, and change sets.
 
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Plan, Resource, TemplateOptions } from "whyreplace";
 import {
@@ -15,6 +15,7 @@ import {
 import { schemas } from "#package/generated/cloudformation-schemas.js";
 import { areTemplates, isTemplate } from "../../js/tools/cloudformation/detect.js";
 import { TEMPLATE_PAIRS, templatePair } from "../support/cloudformation.js";
+import { EXTERNAL_CORPUS, externalPath } from "../support/corpus.js";
 
 type Extra = Partial<TemplateOptions>;
 type Json = Record<string, unknown>;
@@ -634,10 +635,9 @@ describe("change sets", () => {
     ]);
   });
 
-  const folder = "../shared/corpus/cloudformation-change-sets";
-  test.skipIf(!existsSync(folder))(
-    "third-party recordings agree with their own fields (needs ../shared)",
-    () => {
+  if (EXTERNAL_CORPUS !== undefined) {
+    test("third-party recordings agree with their own fields", () => {
+      const folder = externalPath("cloudformation-change-sets");
       for (const file of readdirSync(folder).filter((name) => name.endsWith(".json"))) {
         const text = readFileSync(`${folder}/${file}`, "utf8");
         const stated: { ResourceChange: Record<string, string> }[] = JSON.parse(text).Changes;
@@ -655,6 +655,6 @@ describe("change sets", () => {
         ).toEqual(expected);
         expect(codes(plan), file).toEqual(file === "failed-transform.json" ? [INCOMPLETE] : []);
       }
-    },
-  );
+    });
+  }
 });

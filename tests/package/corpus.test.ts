@@ -1,5 +1,5 @@
 // Real plans, read whole: the format of each, and how many of each action it states, as scripts/generate/corpus-counts.mjs counted
-// them. Third-party plans are not committed, and are skipped when absent.
+// them. Third-party plans are not committed, and are tested only if WHYREPLACE_CORPUS is set.
 
 import { describe, expect, test } from "vitest";
 import * as whyreplace from "whyreplace";
@@ -7,8 +7,9 @@ import counts from "../corpus-counts.json";
 import { isAvailable, readPlan } from "../support/corpus.js";
 
 describe("real plans", () => {
-  test.for(Object.entries(counts))("%s", ([file, expected], { skip }) => {
-    skip(!isAvailable(file), "the external corpus is absent");
+  const available = Object.entries(counts).filter(([file]) => isAvailable(file));
+
+  test.for(available)("%s", ([file, expected]) => {
     const report = whyreplace.review(readPlan(file));
     const stated = Object.fromEntries(
       Object.entries(report.summary.happens)

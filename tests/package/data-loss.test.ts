@@ -1,6 +1,6 @@
 // Data loss through the packed package: the outcome under the last applied settings, and its wording.
 
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Ending, Stake } from "whyreplace";
@@ -8,6 +8,7 @@ import * as whyreplace from "whyreplace";
 import { impactText } from "#package/view/plan/impact.js";
 import { planView } from "#package/view/report.js";
 import { plainText } from "#package/view/rich-text.js";
+import { EXTERNAL_CORPUS, externalPath } from "../support/corpus.js";
 import { type Planned, planOf, REPLACE } from "../support/plans.js";
 
 type Settings = Readonly<Record<string, unknown>>;
@@ -358,29 +359,29 @@ describe("consumers of the impact", () => {
   });
 });
 
-const corpus = join(import.meta.dirname, "..", "..", "..", "shared", "corpus");
-const isThere = existsSync(corpus);
-if (!isThere) console.log("skipped: the folder with plans of others is not beside the project");
-
-test.skipIf(!isThere)("third-party plans", () => {
-  const texts = ["terraform", "terraform-aws"].flatMap((folder) =>
-    readdirSync(join(corpus, folder), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map((entry) => readFileSync(join(entry.parentPath, entry.name)).toString("latin1")),
-  );
-  const stakes = [...new Set(texts)].map((text) => {
-    const report = whyreplace.review(Buffer.from(text, "latin1"));
-    const found = report.resources.flatMap(({ atStake }) => atStake ?? []);
-    report.dispose();
-    return found.filter(({ holdsData }) => holdsData !== "no");
+if (EXTERNAL_CORPUS !== undefined) {
+  test("third-party plans", () => {
+    const texts = ["terraform", "terraform-aws"].flatMap((folder) =>
+      readdirSync(externalPath(folder), { recursive: true, withFileTypes: true })
+        .filter((entry) => entry.isFile())
+        .map((entry) => readFileSync(join(entry.parentPath, entry.name)).toString("latin1")),
+    );
+    const stakes = [...new Set(texts)].map((text) => {
+      const report = whyreplace.review(Buffer.from(text, "latin1"));
+      const found = report.resources.flatMap(({ atStake }) => atStake ?? []);
+      report.dispose();
+      return found.filter(({ holdsData }) => holdsData !== "no");
+    });
+    const all = stakes.flat();
+    const sure = all.filter(({ holdsData }) => holdsData === "surely");
+    const count = (ending: Ending) => sure.filter((stake) => stake.ending === ending).length;
+    expect([all.length, stakes.filter((found) => found.length > 0).length, sure.length]).toEqual([
+      44, 38, 21,
+    ]);
+    // Four of them omit the deciding setting: two databases, a bucket and a secret may be deleted with their contents.
+    expect([count("deleted"), count("refused-not-empty"), count("recoverable")]).toEqual([16, 5, 0]);
   });
-  const all = stakes.flat();
-  const sure = all.filter(({ holdsData }) => holdsData === "surely");
-  const count = (ending: Ending) => sure.filter((stake) => stake.ending === ending).length;
-  expect([all.length, stakes.filter((found) => found.length > 0).length, sure.length]).toEqual([44, 38, 21]);
-  // Four of them omit the deciding setting: two databases, a bucket and a secret may be deleted with their contents.
-  expect([count("deleted"), count("refused-not-empty"), count("recoverable")]).toEqual([16, 5, 0]);
-});
+}
 
 test("plan text does not assume another provider's deletion policy", () => {
   const text = `  # aws_secretsmanager_secret_version.a must be replaced

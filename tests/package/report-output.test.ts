@@ -156,8 +156,7 @@ describe("all outputs agree on totals, data loss and order", () => {
   ];
 
   // The largest plan has 1,500 replacements, and is rendered several times.
-  test.for(plans)("%s", { timeout: 600_000 }, (file, { skip }) => {
-    skip(!isAvailable(file), "the external corpus is absent");
+  test.for(plans.filter(isAvailable))("%s", { timeout: 600_000 }, (file) => {
     const report = review(readPlan(file));
     expectAgreement(report);
     expectEveryChangeCounted(report);

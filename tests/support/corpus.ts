@@ -1,26 +1,46 @@
 // Access to real plans: those committed in tests/corpus, and an optional external corpus of third-party plans.
 
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
 
 const COMMITTED = join(import.meta.dirname, "..", "corpus");
-const EXTERNAL = join(import.meta.dirname, "..", "..", "..", "shared", "corpus");
+
+/** The folder of third-party data. Tests that read it are registered only if it is set. */
+export const EXTERNAL_CORPUS = externalCorpus();
+
+function externalCorpus(): string | undefined {
+  const { WHYREPLACE_CORPUS } = process.env;
+  if (!WHYREPLACE_CORPUS) return undefined;
+
+  const folder = resolve(import.meta.dirname, "..", "..", WHYREPLACE_CORPUS);
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    throw new Error(`WHYREPLACE_CORPUS: no such folder: ${folder}`);
+  return folder;
+}
+
+export function externalPath(name: string): string {
+  if (EXTERNAL_CORPUS === undefined)
+    throw new Error(`${name} is not in tests/corpus, and WHYREPLACE_CORPUS is not set`);
+  return join(EXTERNAL_CORPUS, name);
+}
 
 const committedPath = (name: string): string => join(COMMITTED, `${name}.gz`);
 
 export function isAvailable(name: string): boolean {
-  return existsSync(committedPath(name)) || existsSync(EXTERNAL);
+  return existsSync(committedPath(name)) || EXTERNAL_CORPUS !== undefined;
 }
 
 export function readPlan(name: string): Buffer {
-  const path = existsSync(committedPath(name)) ? committedPath(name) : join(EXTERNAL, name);
+  const path = existsSync(committedPath(name)) ? committedPath(name) : externalPath(name);
   return path.endsWith(".gz") ? gunzipSync(readFileSync(path)) : readFileSync(path);
 }
 
-/** The recorded Pulumi previews of the external corpus, if it is present. */
+/** The recorded Pulumi previews of the external corpus, if there is one. */
 export function externalPreviews(): string[] {
-  const directories = ["pulumi", "pulumi-text", "pulumi-text-only"].map((name) => join(EXTERNAL, name));
+  if (EXTERNAL_CORPUS === undefined) return [];
+
+  const directories = ["pulumi", "pulumi-text", "pulumi-text-only"].map(externalPath);
   return directories.filter(existsSync).flatMap((directory) =>
     readdirSync(directory)
       .filter((name) => /\.(diff\.txt|preview\.json|ndjson)$/.test(name))
