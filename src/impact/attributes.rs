@@ -99,13 +99,15 @@ impl<'p> ResourceSettings<'p> {
         if self.is_hidden(name) || document.kind(document.root()) != NodeKind::Map {
             return vec![Setting::Unknown];
         }
+
         let lookup = || {
             let tool = TOOLS.get(self.change.tool.info.id);
             Lookup { values, has_expressions: tool.is_some_and(|tool| tool.has_expressions) }
         };
-        let Some(index) = self.prior_index.as_ref().filter(|_| side == Side::Old) else {
+        let (Side::Old, Some(index)) = (side, &self.prior_index) else {
             return lookup().collect(document, document.root(), &Path::default(), name);
         };
+
         let (first, rest) = name.split_once('.').unwrap_or((name, ""));
         let wanted = name_hash(first);
         let found = index
@@ -130,11 +132,12 @@ impl<'p> ResourceSettings<'p> {
     pub fn general_guards(&self) -> impl Iterator<Item = &'static Guard> {
         let ResourceChange { hidden_changes, redacted_paths, settings, .. } = self.change;
         let is_complete = !self.are_partial() && hidden_changes.is_empty() && redacted_paths.is_empty();
-        let index = self.prior_index.as_ref().filter(|_| is_complete);
+        let index = if is_complete { self.prior_index.as_ref() } else { None };
         let is_ruled_out = move |(name, wanted): &(&str, u32)| {
             index.is_some_and(|index| index.iter().all(|(hash, _)| hash != wanted))
                 && !settings.contains_key(*name)
         };
+
         let guards = GUARDS.iter().zip(&self.resource_type.guarded_attributes);
         guards
             .filter(move |(_, attribute)| !attribute.as_ref().is_some_and(is_ruled_out))
@@ -155,6 +158,7 @@ impl Lookup<'_> {
         let is_sensitive = || self.values.is_sensitive(document, node, path);
         let scalar =
             |text| vec![if is_sensitive() { Setting::Sensitive(text) } else { Setting::Visible(text) }];
+
         match pulumi_value::type_of(document, node) {
             ValueType::Map | ValueType::String if self.has_expressions && is_expression(document, node) => {
                 vec![if is_sensitive() {

@@ -65,15 +65,19 @@ impl ResourceType {
             guarded_attributes: Vec::new(),
             is_known: OnceCell::new(),
         };
+
         found.category = CATEGORIES.iter().find(|category| found.is_in(&category.types));
+
         let updates = CATEGORIES
             .iter()
             .flat_map(|category| category.updates.iter().map(move |update| (category, update)));
         found.updates = updates.filter(|(_, update)| found.is_one_of(&update.of)).collect();
+
         let deletions = CATEGORIES
             .iter()
             .flat_map(|category| category.deletions.iter().map(move |deletion| (category, deletion)));
         found.deletions = deletions.filter(|(_, deletion)| found.is_one_of(&deletion.of)).collect();
+
         found.guarded_attributes = GUARDS.iter().map(|guard| found.guarded_attribute(guard)).collect();
         found
     }
@@ -93,16 +97,20 @@ impl ResourceType {
 
     /// The steps that preserve this type's data of a category.
     pub fn safe_order(&self, category: &'static Category) -> &'static [MigrationStep] {
-        let own = self.variant(category).map(|variant| &variant.safe_order);
-        own.filter(|steps| !steps.is_empty()).unwrap_or(&category.safe_order)
+        let variant_steps = self.variant(category).map(|variant| &variant.safe_order);
+        variant_steps.filter(|steps| !steps.is_empty()).unwrap_or(&category.safe_order)
     }
 
     /// Adds this type's unconditional steps. Its own `lost` replaces that of the category, but not that of a setting.
     pub fn word(&self, stake: Stake) -> Stake {
         let Some(category) = Category::of(&stake) else { return stake };
-        let own = self.variant(category).and_then(|variant| variant.lost.as_deref());
+        let lost = match self.variant(category).and_then(|variant| variant.lost.as_deref()) {
+            Some(variant_lost) if stake.lost == category.lost => variant_lost,
+            _ => stake.lost,
+        };
+
         Stake {
-            lost: own.filter(|_| stake.lost == category.lost).unwrap_or(stake.lost),
+            lost,
             safe_order: self.safe_order(category).iter().filter_map(MigrationStep::general_text).collect(),
             ..stake
         }

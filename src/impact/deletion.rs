@@ -44,26 +44,9 @@ pub fn deletion_stake(
         .iter()
         .find(|behavior| !resource_type.is_native && resource_type.is_one_of(&behavior.of));
     let default = behavior.map_or(&*DELETED, |behavior| &behavior.default);
-    // Most types lack the setting of a general guard. A type's own setting is unknown if it is missing.
-    let if_absent = if settings.are_partial() { Truth::Maybe } else { Truth::No };
-    let general = settings.general_guards().map(|guard| (guard, if_absent));
-    let own = behavior.iter().flat_map(|behavior| &behavior.guards).map(|guard| (guard, Truth::Maybe));
-    let (mut matched, mut possible) = (default, Vec::new());
-    for (guard, if_absent) in general.chain(own) {
-        match evaluate(&guard.r#if, &guard.except, resource_type, settings, if_absent) {
-            Truth::No => {}
-            // A hidden safeguard may belong to another provider, and cannot cause a loss.
-            Truth::Maybe
-                if settings.are_partial()
-                    && guard.then.ending != Ending::Deleted
-                    && default.ending == Ending::Kept => {}
-            Truth::Maybe => possible.push(&guard.then),
-            Truth::Yes => {
-                matched = &guard.then;
-                break;
-            }
-        }
-    }
+    let type_guards = behavior.map_or(&[][..], |behavior| &behavior.guards);
+    let (matched, possible) = match_guards(resource_type, type_guards, default, settings);
+
     let severity =
         |disposal: &Disposal| (disposal.ending, disposal.holds_data.unwrap_or(category.holds_data));
     let may_have_backup = possible
@@ -73,43 +56,79 @@ pub fn deletion_stake(
     let worst = possible
         .into_iter()
         .fold(matched, |worst, next| if severity(next) > severity(worst) { next } else { worst });
+    let holds_data = worst.holds_data.unwrap_or(category.holds_data);
 
-    let (mut ending, mut note) = (worst.ending, worst.note.as_deref());
+    let mut ending = worst.ending;
+    let mut note = worst.note.as_deref();
+    let is_deleted_by_default = ending == Ending::Deleted && std::ptr::eq(worst, default);
     if let Some(reuse) = behavior.and_then(|behavior| behavior.same_name.as_ref())
-        && (ending == Ending::Recoverable || ending == Ending::Deleted && std::ptr::eq(worst, default))
-        && reuses_name(&reuse.property) >= if reuse.ending > Some(ending) { Truth::Maybe } else { Truth::Yes }
+        && (ending == Ending::Recoverable || is_deleted_by_default)
     {
-        (ending, note) = (reuse.ending.unwrap_or(ending), Some(reuse.note.as_str()));
+        let needed = if reuse.ending > Some(ending) { Truth::Maybe } else { Truth::Yes };
+        if reuses_name(&reuse.property) >= needed {
+            ending = reuse.ending.unwrap_or(ending);
+            note = Some(reuse.note.as_str());
+        }
     }
     if ending == Ending::Refused
         && let Some(outcome) = failed_cleanup(settings.change)
     {
-        (ending, note) = (Ending::Copy, Some(outcome));
+        ending = Ending::Copy;
+        note = Some(outcome);
     }
-    let is_assumed = settings.are_partial() || may_have_backup && note.is_none();
-    if is_assumed && ending == Ending::Deleted && severity(worst).1 == HoldsData::Surely {
+
+    let is_assumed = settings.are_partial() || (may_have_backup && note.is_none());
+    if is_assumed && ending == Ending::Deleted && holds_data == HoldsData::Surely {
         note = Some(WORST_CASE);
     }
-    let is_of_provider = |guard: &Guard| {
+    let depends_on_provider = |guard: &Guard| {
         std::ptr::eq(&raw const guard.then, worst)
             && guard.r#if.iter().any(|test| test.setting.starts_with("provider."))
     };
-    if !settings.has_provider_configuration()
-        && behavior.is_some_and(|behavior| behavior.guards.iter().any(is_of_provider))
-    {
+    if !settings.has_provider_configuration() && type_guards.iter().any(depends_on_provider) {
         note = Some(UNSEEN_PROVIDER);
     }
+
     let snapshot = worst.snapshot_from.as_ref().and_then(|name| settings.prior(name).pop());
     let is_data_assumed = worst.lost.is_some() && !std::ptr::eq(worst, matched);
     Stake {
         caveat: is_data_assumed.then_some(StakeCaveat::Assumed),
-        holds_data: severity(worst).1,
+        holds_data,
         lost: worst.lost.as_ref().unwrap_or(&category.lost),
-        days: recovery_days(worst, settings).filter(|_| ending == Ending::Recoverable),
+        days: if ending == Ending::Recoverable { recovery_days(worst, settings) } else { None },
         note,
         snapshot: snapshot.as_ref().and_then(Setting::visible).map(str::to_owned),
         ..category.stake(ending)
     }
+}
+
+/// Returns the disposal of the first guard that holds, or else `default`, and the disposals of the
+/// earlier guards that may hold.
+fn match_guards(
+    resource_type: &ResourceType,
+    type_guards: &'static [Guard],
+    default: &'static Disposal,
+    settings: &ResourceSettings,
+) -> (&'static Disposal, Vec<&'static Disposal>) {
+    // Most types lack the setting of a general guard. A type's own setting is unknown if it is missing.
+    let if_absent = if settings.are_partial() { Truth::Maybe } else { Truth::No };
+    let general = settings.general_guards().map(|guard| (guard, if_absent));
+    let specific = type_guards.iter().map(|guard| (guard, Truth::Maybe));
+
+    let mut possible = Vec::new();
+    for (guard, if_absent) in general.chain(specific) {
+        match evaluate(&guard.r#if, &guard.except, resource_type, settings, if_absent) {
+            Truth::No => {}
+            // A hidden safeguard may belong to another provider, and cannot cause a loss.
+            Truth::Maybe
+                if settings.are_partial()
+                    && guard.then.ending != Ending::Deleted
+                    && default.ending == Ending::Kept => {}
+            Truth::Maybe => possible.push(&guard.then),
+            Truth::Yes => return (&guard.then, possible),
+        }
+    }
+    (default, possible)
 }
 
 /// Returns the data that a deletion takes with it although another object stores it, such as the disks of an instance group.
@@ -122,6 +141,7 @@ pub fn indirect_stake(resource_type: &ResourceType, settings: &ResourceSettings)
     if settings.general_guards().any(is_spared) {
         return None;
     }
+
     let stakes = resource_type.deletions.iter().filter_map(|(category, deletion)| {
         let holds = evaluate(&deletion.r#if, &deletion.except, resource_type, settings, if_absent);
         // A warning that cannot fail a gate needs evidence.
@@ -153,6 +173,7 @@ fn failed_cleanup(change: &ResourceChange) -> Option<&'static str> {
     })
 }
 
+/// Whether all `required` tests pass and no `excepted` test does. A test of a missing setting yields `if_absent`.
 pub fn evaluate(
     required: &[SettingTest],
     excepted: &[SettingTest],
@@ -160,35 +181,48 @@ pub fn evaluate(
     settings: &ResourceSettings,
     if_absent: Truth,
 ) -> Truth {
-    let test = |test: &SettingTest| {
-        if test.of.as_ref().is_some_and(|types| !resource_type.is_one_of(types)) {
-            return Truth::No;
-        }
-        if test.in_block && settings.lacks_block_of(&test.setting) {
-            return Truth::No;
-        }
-        let is_set = |text: &str| !["", "null", "0"].contains(&text);
-        let results = settings.prior(&test.setting).into_iter().map(|value| match (value, &test.is) {
-            (value, _) if test.above.is_some() => {
-                value.visible().map_or(Truth::Maybe, |text| (text.parse().ok() > test.above).into())
-            }
-            (Setting::Visible(text), Some(expected)) => (text == *expected).into(),
-            (Setting::Visible(text) | Setting::Sensitive(text), None) => is_set(&text).into(),
-            // `"arn:${Primary}"` cannot be empty.
-            (Setting::Expression(json), None) if !json.trim_start_matches('"').starts_with(['$', '{']) => {
-                Truth::Yes
-            }
-            _ => Truth::Maybe,
-        });
-        let in_hidden_block = (settings.are_partial() && test.setting.contains('.')).then_some(Truth::Maybe);
-        results.chain(in_hidden_block).max().unwrap_or(if_absent)
-    };
-    let holds = required.iter().map(test).min().unwrap_or(Truth::Yes);
-    match excepted.iter().filter(|_| holds != Truth::No).map(test).max() {
+    let run = |test: &SettingTest| evaluate_test(test, resource_type, settings, if_absent);
+    let holds = required.iter().map(run).min().unwrap_or(Truth::Yes);
+    if holds == Truth::No {
+        return Truth::No;
+    }
+
+    match excepted.iter().map(run).max() {
         Some(Truth::Yes) => Truth::No,
         Some(Truth::Maybe) => Truth::Maybe,
         _ => holds,
     }
+}
+
+fn evaluate_test(
+    test: &SettingTest,
+    resource_type: &ResourceType,
+    settings: &ResourceSettings,
+    if_absent: Truth,
+) -> Truth {
+    if test.of.as_ref().is_some_and(|types| !resource_type.is_one_of(types)) {
+        return Truth::No;
+    }
+    if test.in_block && settings.lacks_block_of(&test.setting) {
+        return Truth::No;
+    }
+
+    let is_set = |text: &str| !["", "null", "0"].contains(&text);
+    let results = settings.prior(&test.setting).into_iter().map(|value| match (value, &test.is) {
+        (value, _) if test.above.is_some() => {
+            value.visible().map_or(Truth::Maybe, |text| (text.parse().ok() > test.above).into())
+        }
+        (Setting::Visible(text), Some(expected)) => (text == *expected).into(),
+        (Setting::Visible(text) | Setting::Sensitive(text), None) => is_set(&text).into(),
+        // `"arn:${Primary}"` cannot be empty.
+        (Setting::Expression(json), None) if !json.trim_start_matches('"').starts_with(['$', '{']) => {
+            Truth::Yes
+        }
+        _ => Truth::Maybe,
+    });
+
+    let in_hidden_block = (settings.are_partial() && test.setting.contains('.')).then_some(Truth::Maybe);
+    results.chain(in_hidden_block).max().unwrap_or(if_absent)
 }
 
 fn recovery_days(disposal: &Disposal, settings: &ResourceSettings) -> Option<u32> {

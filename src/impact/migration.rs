@@ -12,12 +12,16 @@ use crate::schema::{Ending, HoldsData};
 /// Returns the steps in order, or `None` if the replacement leaves no data to migrate. A step that depends on a hidden setting is omitted.
 pub fn migration_steps(plan: &ReviewedPlan, index: usize, is_encryption: bool) -> Option<Vec<&'static str>> {
     let stake = assess(plan, index as u32)?.1?;
-    (stake.holds_data == HoldsData::Surely && stake.ending != Ending::Kept).then_some(())?;
+    if stake.holds_data != HoldsData::Surely || stake.ending == Ending::Kept {
+        return None;
+    }
+
     let change = &plan.changes()[index];
     let resource_type = ResourceType::get(change.tool, &change.r#type);
     let resource_type = stated_type(plan, index, &resource_type).unwrap_or(resource_type);
     let safe_order = resource_type.safe_order(Category::of(&stake)?);
     let settings = ResourceSettings::new(change, &resource_type, plan.resource_values(index));
+
     let holds = |required: &[SettingTest], excepted: &[SettingTest]| {
         evaluate(required, excepted, &resource_type, &settings, Truth::No) == Truth::Yes
     };
@@ -27,6 +31,7 @@ pub fn migration_steps(plan: &ReviewedPlan, index: usize, is_encryption: bool) -
             .general_guards()
             .any(|guard| guard.then.ending == Ending::Refused && holds(&guard.r#if, &guard.except)),
     };
+
     let steps = safe_order.iter().filter_map(|step| match step {
         MigrationStep::Always(text) => Some(text.as_str()),
         MigrationStep::Conditional(step) => {

@@ -35,14 +35,17 @@ pub fn assess(plan: &ReviewedPlan, id: u32) -> Option<(Impact, Option<Stake>)> {
     if change.certainty != Some(Certainty::Possible) {
         return found;
     }
+
     let (mut impact, mut stake) = found?;
     // A conditional replacement is otherwise an update, which can delete data too.
     if action == Action::Replace
         && let Some((update, lost)) = assess_action(plan, id, Action::Update)
         && update.data_loss == DataLoss::Yes
     {
-        (impact.data_loss, stake) =
-            (DataLoss::Yes, stake.filter(|_| impact.data_loss == DataLoss::Yes).or(lost));
+        if impact.data_loss != DataLoss::Yes || stake.is_none() {
+            stake = lost;
+        }
+        impact.data_loss = DataLoss::Yes;
     }
     if impact.data_loss == DataLoss::Yes {
         impact.data_loss = DataLoss::Possible;
@@ -62,7 +65,8 @@ fn with_uncertain_type((impact, stake): (Impact, Option<Stake>)) -> (Impact, Opt
     let unknown_type = impact.destruction != Destruction::Never;
     let is_loss = impact.data_loss != DataLoss::No;
     let data_loss = if unknown_type || is_loss { DataLoss::Possible } else { DataLoss::No };
-    (Impact { data_loss, unknown_type, ..impact }, stake.filter(|_| is_loss))
+    let stake = if is_loss { stake } else { None };
+    (Impact { data_loss, unknown_type, ..impact }, stake)
 }
 
 fn assess_action(plan: &ReviewedPlan, id: u32, action: Action) -> Option<(Impact, Option<Stake>)> {
@@ -72,11 +76,13 @@ fn assess_action(plan: &ReviewedPlan, id: u32, action: Action) -> Option<(Impact
     if !is_retained && !matches!(action, Action::Update | Action::Replace | Action::Delete) {
         return None;
     }
+
     let mut resource_type = ResourceType::get(change.tool, &change.r#type);
     if action != Action::Update {
         resource_type = stated_type(plan, id as usize, &resource_type).unwrap_or(resource_type);
     }
     let (impact, stake) = assess_type(plan, id, action, &resource_type)?;
+
     let qualified = |stake| Stake {
         caveat: caveat::caveat(plan, id as usize, &resource_type, &stake),
         ..resource_type.word(stake)
@@ -106,7 +112,8 @@ fn assess_type(
     let destruction = if change.deferred.is_some() { Destruction::Deferred } else { Destruction::Now };
     let holds_data = resource_type.category.is_some_and(|category| category.holds_data != HoldsData::No);
     // The identity of a stateless resource matters only if another one takes its place.
-    let category = resource_type.category.filter(|_| is_planned && (holds_data || action == Action::Replace));
+    let has_stake = is_planned && (holds_data || action == Action::Replace);
+    let category = if has_stake { resource_type.category } else { None };
     match change.old_object {
         OldObject::Survives => return Some((Impact::default(), Some(category?.stake(Ending::Kept)))),
         OldObject::Absent => return Some((Impact { destruction, ..Impact::default() }, None)),
@@ -117,6 +124,7 @@ fn assess_type(
         }
         OldObject::Managed => {}
     }
+
     let reuses_name = |property: &str| {
         if action == Action::Delete {
             return plan.because(id).iter().any(|because| because.event == Some(Event::Renamed)).into();
@@ -128,13 +136,16 @@ fn assess_type(
             (old == new).into()
         }
     };
-    let indirect = resource_type.deletions.first().and_then(|_| indirect_stake(resource_type, &settings));
+
+    let indirect =
+        if resource_type.deletions.is_empty() { None } else { indirect_stake(resource_type, &settings) };
     let unknown_type = !resource_type.is_known();
     let fallback =
         if unknown_type || holds_data || indirect.is_some() { DataLoss::Possible } else { DataLoss::No };
-    let stake = indirect
-        .filter(|_| is_planned)
-        .or_else(|| category.map(|category| deletion_stake(resource_type, category, &settings, reuses_name)));
+    let stake = match indirect {
+        Some(stake) if is_planned => Some(stake),
+        _ => category.map(|category| deletion_stake(resource_type, category, &settings, reuses_name)),
+    };
     Some((Impact { destruction, data_loss: stake.as_ref().map_or(fallback, data_loss), unknown_type }, stake))
 }
 

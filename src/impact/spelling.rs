@@ -4,7 +4,7 @@
 /// `retention_ms` as `retention.ms`.
 pub fn is_same_name(key: &str, name: &str) -> bool {
     let initial = |text: &str| text.bytes().next().map(|byte| byte.to_ascii_lowercase());
-    key == name || initial(key) == initial(name) && letters(key).eq(letters(name))
+    key == name || (initial(key) == initial(name) && letters(key).eq(letters(name)))
 }
 
 /// A hash that all spellings of a name share.

@@ -7,7 +7,10 @@ use std::rc::Rc;
 
 /// Returns the type of the old object, if the resource is generic and the catalog knows that type.
 pub fn stated_type(plan: &ReviewedPlan, index: usize, generic: &ResourceType) -> Option<Rc<ResourceType>> {
-    generic.is_one_of("kubernetes_manifest azapi_resource").then_some(())?;
+    if !generic.is_one_of("kubernetes_manifest azapi_resource") {
+        return None;
+    }
+
     let settings = ResourceSettings::new(&plan.changes()[index], generic, plan.resource_values(index));
     Some(Rc::new(ResourceType::of_api_object(&api_token(&settings)?))).filter(|stated| stated.is_known())
 }

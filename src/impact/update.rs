@@ -16,26 +16,29 @@ pub fn update_stake(
     let (mut old, mut new) = (settings.prior(&update.property), settings.planned(&update.property));
     old.order();
     new.order();
+
     let is_unchanged =
         old == new && (!old.contains(&Setting::Unknown) || settings.is_stated_unchanged(&update.property));
     let is_prevented = |name: &String| settings.planned(name).iter().any(|value| is_on(value) == Some(true));
     if is_unchanged || update.unless.as_ref().is_some_and(is_prevented) {
         return None;
     }
+
     for values in [&mut old, &mut new] {
         values.retain(|value| value.visible() != Some("null"));
     }
+
     let is_hidden = old.iter().chain(&new).any(|value| value.visible().is_none());
     let mut added = new.iter().filter(|value| old.binary_search(value).is_err());
     // Whether a backup setting is on, if that is known.
-    let state = |values: &[Setting]| match values {
+    let is_enabled = |values: &[Setting]| match values {
         [] => Some(update.default > Some(0)),
         values => values.iter().try_fold(false, |any, value| Some(is_on(value)? || any)),
     };
     let is_loss = match &update.when {
         // A warning that cannot fail a gate needs evidence.
         _ if is_hidden && update.holds_data == Some(HoldsData::Perhaps) => false,
-        LossTrigger::Disabled => state(&old) != Some(false) && state(&new) != Some(true),
+        LossTrigger::Disabled => is_enabled(&old) != Some(false) && is_enabled(&new) != Some(true),
         LossTrigger::Removed | LossTrigger::RemovedUnlessRenamed if old.is_empty() => false,
         LossTrigger::Added | LossTrigger::DropStatement if new.is_empty() => false,
         _ if is_hidden => true,
@@ -48,6 +51,7 @@ pub fn update_stake(
         LossTrigger::Added => added.any(|value| is_on(value) == Some(true)),
         LossTrigger::DropStatement => added.filter_map(Setting::visible).any(ddl::deletes_data),
     };
+
     is_loss.then(|| Stake {
         holds_data: update.holds_data.unwrap_or(category.holds_data),
         lost: update.lost.as_ref().unwrap_or(&category.lost),
