@@ -45,18 +45,25 @@ impl ReviewedPlan {
         let call = &change.calls[index];
         let is_completed =
             call.method == ProviderMethod::Update && call.end == CallEnd::Answered && !call.is_preview;
-        let Some(state) = call.values.state.filter(|_| is_completed) else { return Vec::new() };
+        if !is_completed {
+            return Vec::new();
+        }
+
+        let Some(state) = call.values.state else { return Vec::new() };
         let values = SideSpans { old: Some(state), new: call.values.new, ..SideSpans::default() };
         let Some(reviewed) = self.review_call(change, call, values) else { return Vec::new() };
+
         let diff = change.calls[..index].iter().rfind(|call| call.method == ProviderMethod::Diff);
         let mut stables: BTreeSet<String> = diff.iter().flat_map(|diff| diff.stables.clone()).collect();
         stables.extend(reviewed.decision().flagged(&reviewed.documents, Flag::Stable).concat());
+
         // An input removed from the configuration need not return.
         let mut expected: BTreeSet<String> = call.values.state_paths.iter().map(Path::first_name).collect();
         let read = |span| {
             pulumi_value::read_part(&self.inputs.plan.source, span, limits(self.inputs.options.limits)).ok()
         };
         expected.extend(call.values.old.and_then(read).map(|news| news.property_names()).unwrap_or_default());
+
         let mut problems = Vec::new();
         for (_, context) in
             reviewed.decision().contexts(|site| !matches!(site.classification, Classification::Same(_)))
@@ -90,7 +97,7 @@ impl ReviewedPlan {
             values: ChangeValues::Pair(values),
             ignore_changes: if is_diff { call.ignore_changes.clone() } else { Vec::new() },
             // Use the provider's replace paths, so the rules need not repeat them.
-            replace_paths: change.replace_paths.iter().filter(|_| is_diff).cloned().collect(),
+            replace_paths: if is_diff { change.replace_paths.clone() } else { Vec::new() },
             secrets: change.secrets.clone(),
             ..ResourceChange::new(
                 change.tool,
@@ -130,10 +137,12 @@ impl ReviewedPlan {
             let gone = is_gone.then(|| Stated::of(Action::Delete).happens(Certainty::Definite));
             return (gone, Vec::new());
         };
+
         let text = self.inputs.plan.source.slice(span).as_bytes().to_vec();
         let (answers, _) = ProviderAnswers::read(Some(text), None, limits(self.inputs.options.limits));
-        let ReviewedResource { documents, .. } = reviewed;
+        let documents = &reviewed.documents;
         let stated = answers.stated(documents, reviewed.decision());
+
         // A provider is right to ignore equivalent values.
         let is_spelling =
             reviewed.independent(reviewed.differences()).iter().all(|difference| match difference.class {
@@ -142,10 +151,9 @@ impl ReviewedPlan {
             });
         let mut disagreements = answers.disagreements(documents, reviewed.decision());
         disagreements.retain(|diagnostic| !(is_spelling && diagnostic.code == Code::UpdateSkipped.as_str()));
-        (
-            stated.map(|stated| stated.happens(Certainty::Definite)),
-            disagreements.into_iter().map(|diagnostic| diagnostic.message).collect(),
-        )
+
+        let happens = stated.map(|stated| stated.happens(Certainty::Definite));
+        (happens, disagreements.into_iter().map(|diagnostic| diagnostic.message).collect())
     }
 }
 

@@ -24,14 +24,18 @@ impl ReviewedPlan {
 
     /// Checks the rules, which all `plans` share, against their resources.
     pub(super) fn rule_diagnostics(plans: &[&ReviewedPlan]) -> Vec<Diagnostic> {
-        let (mut names, mut needing_rules, mut mistakes) =
-            (BTreeSet::new(), Vec::new(), Vec::<Problem>::new());
+        let Some(first) = plans.first() else { return Vec::new() };
+
+        let mut names = BTreeSet::new();
+        let mut needing_rules = Vec::new();
+        let mut mistakes: Vec<Problem> = Vec::new();
         for plan in plans.iter().filter(|plan| plan.rule_text.is_some()) {
             for (id, (change, decided)) in (0..).zip(plan.changes().iter().zip(&plan.resources)) {
                 names.extend([change.address.as_str(), &change.r#type]);
                 if change.tool.info.cli.is_some() || plan.inputs.plan.sides != ComparedSides::Planned {
                     continue;
                 }
+
                 match decided.resource.verdict.action {
                     Action::Update => needing_rules.push((change.address.as_str(), change.r#type.as_str())),
                     Action::Replace => {}
@@ -44,10 +48,8 @@ impl ReviewedPlan {
                 }
             }
         }
-        plans
-            .first()
-            .map(|plan| plan.inputs.rules.diagnostics(&names, &needing_rules, mistakes))
-            .unwrap_or_default()
+
+        first.inputs.rules.diagnostics(&names, &needing_rules, mistakes)
     }
 
     fn rule_mistakes(&self, id: u32) -> Vec<Problem> {
@@ -92,36 +94,30 @@ fn shared_object(destroyed: &ResourceChange, other: &ResourceChange) -> Problem 
 /// Reports an action that the values contradict.
 fn contradiction(change: &ResourceChange, resource: &Resource) -> Option<Problem> {
     let stated = change.stated.as_ref()?.action;
+    let address = &change.address;
+    let shows_all_values = change.tool.plans_state
+        && !change.has_elided_values()
+        && !matches!(change.values, ChangeValues::None);
+
     let (code, message) = match (stated, resource.verdict.action) {
         (Action::NoOp, action) if action > stated => (
             Code::StatedIsLess,
             format!(
-                "the plan lists `{}` as unchanged, but its values differ, which implies {}",
-                change.address,
+                "the plan lists `{address}` as unchanged, but its values differ, which implies {}",
                 with_article(action)
             ),
         ),
         (Action::Update, Action::Replace) => (
             Code::StatedIsLess,
-            format!("the plan updates `{}` in place, but the rules require a replacement", change.address),
+            format!("the plan updates `{address}` in place, but the rules require a replacement"),
         ),
-        (Action::Update, Action::Update)
-            if resource.counts.is_empty()
-                && change.tool.plans_state
-                && !change.has_elided_values()
-                && !matches!(change.values, ChangeValues::None) =>
-        {
-            (
-                Code::PlanNoDifference,
-                if resource.verdict.reasons.is_empty() {
-                    format!("the plan updates `{}`, but none of its values differ", change.address)
-                } else {
-                    format!(
-                        "`{}` is updated only because the sensitivity of its values changed",
-                        change.address
-                    )
-                },
-            )
+        (Action::Update, Action::Update) if resource.counts.is_empty() && shows_all_values => {
+            let message = if resource.verdict.reasons.is_empty() {
+                format!("the plan updates `{address}`, but none of its values differ")
+            } else {
+                format!("`{address}` is updated only because the sensitivity of its values changed")
+            };
+            (Code::PlanNoDifference, message)
         }
         _ => return None,
     };

@@ -36,11 +36,8 @@ impl PlanSet {
         }
         if !secrets.is_empty() {
             let read = plans.iter().flat_map(|(name, plan)| {
-                plan.inputs
-                    .plan
-                    .stacks
-                    .iter()
-                    .map(move |stack| qualified(name.as_ref(), plan, stack.name.clone()))
+                let stacks = plan.inputs.plan.stacks.iter();
+                stacks.map(move |stack| qualified(name.as_ref(), plan, stack.name.clone()))
             });
             let inputs = plans.iter().filter_map(|(name, _)| name.clone());
             let stacks: Vec<_> =
@@ -48,9 +45,13 @@ impl PlanSet {
             secrets.add_names(&stacks, &mut plans.iter().flat_map(|(_, plan)| plan.changes()));
         }
         let secrets = Rc::new(secrets);
-        let (mut members, mut next_resource, mut next_finding) = (Vec::new(), 0, 0);
+
+        let mut members = Vec::new();
+        let mut next_resource = 0;
+        let mut next_finding = 0;
         for (name, mut plan) in plans {
-            let (first_resource, first_finding) = (next_resource, next_finding);
+            let first_resource = next_resource;
+            let first_finding = next_finding;
             plan.inputs.secret_texts = Rc::clone(&secrets);
             for resource in &mut plan.resources {
                 resource.first_finding = next_finding;
@@ -59,6 +60,7 @@ impl PlanSet {
             }
             members.push(SetMember { name, plan, first_resource, first_finding });
         }
+
         PlanSet { members, unread, secrets, foreign_secrets }
     }
 
@@ -109,6 +111,7 @@ impl PlanSet {
         for other in formats {
             format = format.combined_with(other);
         }
+
         let read = self.members.iter().flat_map(|member| {
             let stacks = member.plan.stacks().into_iter();
             stacks.map(|stack| Stack { name: member.qualified(stack.name), ..stack })
@@ -121,6 +124,7 @@ impl PlanSet {
             omits_unchanged: false,
             in_truncated_log: false,
         });
+
         let sections = self.members.iter().flat_map(|member| member.plan.sections());
         let planned: Vec<&Resource> = sections
             .filter_map(|(section, resource)| (section == Section::Planned).then_some(resource))

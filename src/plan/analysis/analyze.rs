@@ -55,8 +55,11 @@ impl ReviewedPlan {
 
     /// The keys of an updated or replaced resource.
     pub fn grouping(&self, id: u32) -> Option<GroupingKeys> {
-        let index =
-            Some(id as usize).filter(|index| *index < self.resources.len() && self.is_modified(*index))?;
+        let index = id as usize;
+        if index >= self.resources.len() || !self.is_modified(index) {
+            return None;
+        }
+
         self.analysis(index).grouping.clone()
     }
 
@@ -73,23 +76,30 @@ impl ReviewedPlan {
         if change.section == Section::Planned && !self.has_happened(change) && self.is_modified(index) {
             self.diagnose(index, reviewed, &mut attributes);
         }
+
         let doubt = shared_doubt(change, &reviewed.documents, &attributes);
         let mut revisions = BTreeMap::new();
         for attribute in &mut attributes {
             let is_real = attribute.difference.really_changes() == ReallyChanges::Yes;
-            let doubt = doubt.filter(|_| is_real).map(|doubt| Assessment::new(ReallyChanges::Unknown, doubt));
+            let doubt = if is_real {
+                doubt.map(|doubt| Assessment::new(ReallyChanges::Unknown, doubt))
+            } else {
+                None
+            };
             let revised = attribute.revised(change, &reviewed.documents.old).or(doubt);
             if let Some(revised) = &revised {
                 attribute.difference.assessment = revised.clone();
             }
             revisions.insert((&attribute.difference.path, attribute.difference.kind as u8), revised);
         }
+
         for difference in &mut differences {
             let revised = revisions.get(&(&difference.path, difference.kind as u8)).cloned().flatten();
             if let Some(revised) = revised {
                 difference.assessment = revised;
             }
         }
+
         let is_cause = |each: &AssessedDifference| revisions.contains_key(&(&each.path, each.kind as u8));
         let grouping = grouping_keys(reviewed, &differences, |each| {
             is_cause(each) || !is_computed(change, reviewed, each)
@@ -104,11 +114,14 @@ impl ReviewedPlan {
         reviewed: &ReviewedResource,
         differences: Vec<AssessedDifference>,
     ) -> Vec<CausalAttribute> {
-        let (change, documents) = (&self.changes()[index], &reviewed.documents);
+        let change = &self.changes()[index];
+        let documents = &reviewed.documents;
         let drift = Drift::of(self, change);
         let [recorded, asked] = [&documents.old, &documents.new].map(|side| Values::lazy(side));
         let prior_inputs = self.prior_inputs(index);
-        let attribute = |(number, difference): (usize, AssessedDifference)| {
+
+        let mut attributes = Vec::with_capacity(differences.len());
+        for (number, difference) in differences.into_iter().enumerate() {
             let value = |document| raw_at(document, &difference.path);
             let is_same_input = prior_inputs
                 .as_ref()
@@ -117,23 +130,23 @@ impl ReviewedPlan {
             let is_unreturned = is_same_input && difference.kind == ChangeKind::Add;
             let differs_from_state =
                 is_same_input && !is_unreturned && difference.really_changes() == ReallyChanges::Yes;
-            let property = difference.property();
+            let reverts_drift = differs_from_state
+                || drift.as_ref().is_some_and(|drift| drift.is_reverted(&difference, &documents.new, &asked));
+
             let marker = change.tool.public_parameter;
             let has_public_parameter = marker.is_some_and(|marker| {
                 value(&documents.old).is_some_and(|old| old.contains(marker) && !old.contains("${"))
             });
+
+            let property = difference.property();
             let is_ruled_out = number < MAX_LOOKUPS
                 && (has_value(&documents.old, &property) || !has_value(&documents.new, &property));
-            CausalAttribute {
-                reverts_drift: differs_from_state
-                    || drift
-                        .as_ref()
-                        .is_some_and(|drift| drift.is_reverted(&difference, &documents.new, &asked)),
-                other_name: if is_ruled_out {
-                    None
-                } else {
-                    other_name(change, &property, &recorded, &asked)
-                },
+            let other_name =
+                if is_ruled_out { None } else { other_name(change, &property, &recorded, &asked) };
+
+            attributes.push(CausalAttribute {
+                reverts_drift,
+                other_name,
                 changes_each_run: changes_each_run(change, &difference),
                 reads_latest: difference.class == Classification::Unknown && has_public_parameter,
                 may_be_unedited: false,
@@ -147,23 +160,26 @@ impl ReviewedPlan {
                 fact: None,
                 is_security_setting: false,
                 other_owner: None,
-            }
-        };
-        differences.into_iter().enumerate().map(attribute).collect()
+            });
+        }
+        attributes
     }
 
     /// Links each cause to the resources that supply its new value.
     fn find_sources(&self, index: usize, reviewed: &ReviewedResource, attributes: &mut [CausalAttribute]) {
-        let (graph, outcomes) = (&self.inputs.graph, self.inputs.outcomes(&self.resources));
+        let graph = &self.inputs.graph;
+        let outcomes = self.inputs.outcomes(&self.resources);
         // Old IDs link what local values and plan text hide.
         let moved_sources = self.moves().effect(index).map_or(&[][..], |effect| &effect.sources);
         if graph.used(index).next().is_none() && moved_sources.is_empty() {
             return;
         }
+
         let mut by_property: BTreeMap<String, Vec<&mut CausalAttribute>> = BTreeMap::new();
         for attribute in attributes {
             by_property.entry(attribute.difference.property()).or_default().push(attribute);
         }
+
         for (property, attributes) in by_property {
             let moved = moved_sources.iter().find(|(name, _)| *name == property).map(|(_, source)| *source);
             let nearest = moved.or_else(|| graph.source_of(index, &property, &outcomes));
@@ -171,9 +187,10 @@ impl ReviewedPlan {
             let mut sources = graph.all_sources(index, &|name| name == property, &outcomes);
             sources.retain(|source| *source != nearest && self.roots[*source] != index);
             sources.insert(0, nearest);
+
             let has_unknown = attributes.iter().any(|attribute| attribute.is_unknown());
             let supplied =
-                self.documents(nearest).filter(|_| has_unknown).map(|sides| Values::of(&sides.new));
+                if has_unknown { self.documents(nearest).map(|sides| Values::of(&sides.new)) } else { None };
             for attribute in attributes {
                 // An edit may only share its property with an unknown value.
                 let value = raw_at(&reviewed.documents.new, attribute.path());
@@ -192,21 +209,22 @@ impl ReviewedPlan {
         let change = &self.changes()[index];
         let has_other_pending = self.has_other_pending(index);
         let diagnoser = Diagnoser { change, reviewed, knowledge: reviewed.knowledge(), has_other_pending };
+
         let mut owners: Vec<(String, Option<OtherOwner>)> = Vec::new();
         for attribute in attributes.iter_mut().take(MAX_DIAGNOSED) {
-            (attribute.diagnosis, attribute.fact) = match attribute {
-                _ if attribute.is_unreturned => (Diagnosis::NotReadBack, None),
-                _ if attribute.changes_each_run
-                    || !has_other_pending && is_generated_trigger(change, reviewed, attribute) =>
-                {
-                    (Diagnosis::EachRun, None)
-                }
-                _ => diagnoser.diagnose(&attribute.difference, attribute.reverts_drift),
+            let is_regenerated = || !has_other_pending && is_generated_trigger(change, reviewed, attribute);
+            (attribute.diagnosis, attribute.fact) = if attribute.is_unreturned {
+                (Diagnosis::NotReadBack, None)
+            } else if attribute.changes_each_run || is_regenerated() {
+                (Diagnosis::EachRun, None)
+            } else {
+                diagnoser.diagnose(&attribute.difference, attribute.reverts_drift)
             };
             attribute.is_security_setting =
                 diagnoser.is_security_setting(attribute.path(), attribute.diagnosis);
             attribute.may_be_unedited = diagnoser.may_be_unedited(&attribute.difference, attribute.diagnosis)
                 && !self.drops_deleted_object(&reviewed.documents.old, attribute);
+
             let property = attribute.difference.property();
             if let Some((_, other_owner)) = owners.iter().find(|(name, _)| *name == property) {
                 attribute.other_owner = *other_owner;
@@ -215,16 +233,18 @@ impl ReviewedPlan {
                 owners.push((property, attribute.other_owner));
             }
         }
+
         let diagnosed = attributes.len().min(MAX_DIAGNOSED);
         mark_moved_values(&reviewed.documents, &mut attributes[..diagnosed]);
     }
 
     /// Whether a removed value refers to an object that the plan deletes. The user set it then, not the service.
     fn drops_deleted_object(&self, old: &Document, attribute: &CausalAttribute) -> bool {
-        let Some(removed) = attribute.path().find(old).filter(|_| attribute.diagnosis == Diagnosis::Removed)
-        else {
+        if attribute.diagnosis != Diagnosis::Removed {
             return false;
-        };
+        }
+        let Some(removed) = attribute.path().find(old) else { return false };
+
         let identities = self.deleted_identities.get_or_init(|| {
             let deleted = (0..self.changes().len()).filter(|index| {
                 self.changes()[*index].section == Section::Planned && self.happens(*index) == Action::Delete
@@ -253,8 +273,11 @@ impl ReviewedPlan {
         else {
             return None;
         };
-        let old = old.filter(|_| *is_state || !state_paths.is_empty())?;
-        pulumi_value::read_part(&plan.source, old, limits(options.limits)).ok()
+        if !is_state && state_paths.is_empty() {
+            return None;
+        }
+
+        pulumi_value::read_part(&plan.source, (*old)?, limits(options.limits)).ok()
     }
 }
 
@@ -264,12 +287,12 @@ fn raw_at<'d>(document: &'d Document, path: &Path) -> Option<&'d str> {
 
 fn changes_each_run(change: &ResourceChange, difference: &AssessedDifference) -> bool {
     let name = difference.property();
-    let is_of = |used: &Dependency| used.property.as_ref() == Some(&name);
+    let feeds_property = |used: &Dependency| used.property.as_ref() == Some(&name);
     difference.class == Classification::Unknown
         && difference.cause != Cause::Contract
         && change.configured.as_ref().is_some_and(|set| set.contains(&name))
         && !change.open_references.contains(&name)
-        && !change.dependencies.iter().any(is_of)
+        && !change.dependencies.iter().any(feeds_property)
 }
 
 /// Without the configuration, a trigger's old value is the only evidence that a function computes it on each run.
@@ -303,6 +326,7 @@ fn other_name(
     if !is_distinctive || recorded.get(name).is_some_and(|value| !value.texts.is_empty()) {
         return None;
     }
+
     let is_configured = |other: &str| match &change.written {
         Some(written) => written.properties.contains(other),
         None => asked.get(other).is_some_and(|value| !value.is_open),
@@ -316,8 +340,10 @@ fn other_name(
             && !is_configured(other)
             && !is_derived(other)
     });
-    let found = others.next().filter(|_| others.next().is_none());
-    found.map(|(other, _)| other.to_owned())
+
+    let (other, _) = others.next()?;
+    let is_unique = others.next().is_none();
+    is_unique.then(|| other.to_owned())
 }
 
 pub fn is_derived(property: &str) -> bool {

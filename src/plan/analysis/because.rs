@@ -30,74 +30,89 @@ impl ReviewedPlan {
         let index = id as usize;
         let Some(change) = self.inputs.plan.changes.get(index) else { return Vec::new() };
         let action = self.happens(index);
-        let events = || events(change, action, self).into_iter().map(|event| self.event(index, event));
-        let mut all: Vec<Because> = self
-            .by_counterpart(index, action)
-            .map_or_else(|| events().collect(), |counterpart| vec![counterpart]);
+
+        let mut causes: Vec<Because> = match self.by_counterpart(index, action) {
+            Some(counterpart) => vec![counterpart],
+            None => events(change, action, self).into_iter().map(|event| self.event(index, event)).collect(),
+        };
+
         if matches!(action, Action::Update | Action::Replace) {
-            let attributes = self.causal_attributes(id);
-            // An unknown or likely spurious value is a cause only if nothing else is, or if it also forces replacement.
-            let is_plain = |attribute: &CausalAttribute| {
-                let is_spurious = attribute.is_spurious() && !attribute.is_unreturned;
-                !attribute.is_unknown() && (!is_spurious || attribute.difference.forces_replace)
-            };
-            let is_linked = |attribute: &CausalAttribute| {
-                attribute.other_owner.is_some()
-                    || attribute.other_name.is_some()
-                    || !attribute.sources.is_empty()
-            };
-            let has_plain = attributes.iter().any(|attribute| is_plain(attribute) || is_linked(attribute));
-            // Old plans omit replace paths, and a difference need not be the cause.
-            let is_explained = action == Action::Update
-                || change.has_unmarked_cause()
-                || !change.replace_paths.is_empty()
-                || attributes.iter().any(|attribute| attribute.difference.forces_replace);
-            // A fragment may omit the forcing line, so a possible default in it is not a probable cause.
-            let may_be_default = |attribute: &CausalAttribute| {
-                change.has_unmarked_cause()
-                    && change.tool.plans_state
-                    && self.is_partial(change)
-                    && !attribute.is_unknown()
-                    && attribute.difference.really_changes() == ReallyChanges::Unknown
-            };
-            let listed = attributes
-                .iter()
-                .filter(|attribute| is_linked(attribute) || !may_be_default(attribute))
-                .filter(|attribute| {
-                    is_linked(attribute) || is_explained && (!has_plain || is_plain(attribute))
-                });
-            all.extend(listed.flat_map(|attribute| self.of_property(index, attribute)).take(MAX_CAUSES));
+            self.add_attribute_causes(index, action, &mut causes);
             for (path, event) in self.hidden_causes(index).take(MAX_CAUSES) {
                 let hidden = self.hidden_cause(index, path, *event);
-                all.retain(|because| because.path != hidden.path);
-                all.push(hidden);
+                causes.retain(|because| because.path != hidden.path);
+                causes.push(hidden);
             }
-            for because in &mut all {
+            for because in &mut causes {
                 because.probable = because.path.is_some() && change.has_unmarked_cause();
             }
         }
-        all.dedup();
-        if all.is_empty() && change.changes_secrecy {
-            all.push(self.event(index, Event::Sensitivity));
+
+        causes.dedup();
+        if causes.is_empty() {
+            causes.extend(self.fallback_cause(index));
         }
-        if all.is_empty() && change.provider_change.is_some() && self.is_modified(index) {
-            all.push(self.event(index, Event::Provider));
+        causes
+    }
+
+    /// Adds the visible differences that explain an update or a replacement.
+    fn add_attribute_causes(&self, index: usize, action: Action, causes: &mut Vec<Because>) {
+        let change = &self.changes()[index];
+        let attributes = self.causal_attributes(index as u32);
+
+        // An unknown or likely spurious value is a cause only if nothing else is, or if it also forces replacement.
+        let is_plain = |attribute: &CausalAttribute| {
+            let is_spurious = attribute.is_spurious() && !attribute.is_unreturned;
+            !attribute.is_unknown() && (!is_spurious || attribute.difference.forces_replace)
+        };
+        let is_linked = |attribute: &CausalAttribute| {
+            attribute.other_owner.is_some() || attribute.other_name.is_some() || !attribute.sources.is_empty()
+        };
+        let has_plain = attributes.iter().any(|attribute| is_plain(attribute) || is_linked(attribute));
+
+        // Old plans omit replace paths, and a difference need not be the cause.
+        let is_explained = action == Action::Update
+            || change.has_unmarked_cause()
+            || !change.replace_paths.is_empty()
+            || attributes.iter().any(|attribute| attribute.difference.forces_replace);
+        // A fragment may omit the forcing line, so a possible default in it is not a probable cause.
+        let may_be_default = |attribute: &CausalAttribute| {
+            change.has_unmarked_cause()
+                && change.tool.plans_state
+                && self.is_partial(change)
+                && !attribute.is_unknown()
+                && attribute.difference.really_changes() == ReallyChanges::Unknown
+        };
+        let is_direct_cause = |attribute: &CausalAttribute| {
+            is_explained && !may_be_default(attribute) && (!has_plain || is_plain(attribute))
+        };
+
+        let listed = attributes.iter().filter(|attribute| is_linked(attribute) || is_direct_cause(attribute));
+        causes.extend(listed.flat_map(|attribute| self.attribute_causes(index, attribute)).take(MAX_CAUSES));
+    }
+
+    /// Explains an action for which no event or difference accounts.
+    fn fallback_cause(&self, index: usize) -> Option<Because> {
+        let change = &self.changes()[index];
+        if change.changes_secrecy {
+            return Some(self.event(index, Event::Sensitivity));
         }
-        if all.is_empty() && self.has_no_input_change(index) {
+        if change.provider_change.is_some() && self.is_modified(index) {
+            return Some(self.event(index, Event::Provider));
+        }
+        if self.has_no_input_change(index) {
             let path = change.changed_paths.iter().flatten().next().map(Path::to_string);
-            all.push(Because { path, ..self.event(index, Event::NoInputChange) });
+            return Some(Because { path, ..self.event(index, Event::NoInputChange) });
         }
-        let is_followed = all.is_empty() && self.roots.get(index).is_some_and(|root| *root != index);
-        if is_followed {
-            all.push(self.event(index, Event::Dependency));
-        }
-        all
+
+        let follows_root = self.roots.get(index).is_some_and(|root| *root != index);
+        follows_root.then(|| self.event(index, Event::Dependency))
     }
 
     /// The changes without visible values that can cause a resource's action.
     pub fn hidden_causes(&self, index: usize) -> impl Iterator<Item = &(Path, Event)> {
         let change = &self.changes()[index];
-        let facts = change.has_unmarked_cause().then(|| self.inputs.facts_for(&change.r#type)).flatten();
+        let facts = if change.has_unmarked_cause() { self.inputs.facts_for(&change.r#type) } else { None };
         change.hidden_causes().filter(move |(path, _)| {
             let is_identity = path.0.len() == 1 && ATTRIBUTES.identities.contains(&path.first_name());
             let can_force = facts.as_ref().and_then(|facts| facts.can_force(path));
@@ -124,13 +139,16 @@ impl ReviewedPlan {
         let Matching { later, former } = self.matching();
         let is_known = |counterpart: &Counterpart| counterpart.grade != Grade::Ask;
         let [later, former] = [later[index], former[index]].map(|counterpart| counterpart.filter(is_known));
-        let is = |counterpart: &Counterpart, wanted| self.happens(counterpart.change) == wanted;
+        let action_of = |counterpart: Counterpart| self.happens(counterpart.change);
+
         match (action, former, later) {
-            (Action::Delete | Action::Forget, _, Some(counterpart)) if is(&counterpart, Action::Create) => {
+            (Action::Delete | Action::Forget, _, Some(counterpart))
+                if action_of(counterpart) == Action::Create =>
+            {
                 Some(self.with_counterpart(Event::Renamed, counterpart.change))
             }
             (Action::Create, Some(counterpart), _)
-                if is(&counterpart, Action::Delete) || is(&counterpart, Action::Forget) =>
+                if matches!(action_of(counterpart), Action::Delete | Action::Forget) =>
             {
                 Some(self.with_counterpart(Event::Renamed, counterpart.change))
             }
@@ -157,7 +175,7 @@ impl ReviewedPlan {
     pub fn roots_of(&self, index: usize) -> BTreeSet<usize> {
         let attributes = self.causal_attributes(index as u32);
         let has_new_provider = self.inputs.plan.changes[index].other_reasons.contains(&"provider");
-        let provider = has_new_provider.then(|| self.changing(index, LinkKind::Provider)).flatten();
+        let provider = if has_new_provider { self.changing(index, LinkKind::Provider) } else { None };
         // A provider that only awaits an update has its own fix, which keeps that update.
         let is_followed =
             provider.map_or(attributes.is_empty(), |provider| self.awaited_update(provider).is_none());
@@ -217,26 +235,23 @@ impl ReviewedPlan {
     }
 
     /// One entry for each root behind a cause, or one for the cause itself.
-    fn of_property(&self, index: usize, attribute: &CausalAttribute) -> Vec<Because> {
+    fn attribute_causes(&self, index: usize, attribute: &CausalAttribute) -> Vec<Because> {
         let roots = self.roots_behind(index, attribute);
         if roots.is_empty() {
-            return vec![self.of_root(attribute, None)];
+            return vec![self.attribute_cause(attribute, None)];
         }
-        roots.into_iter().map(|root| self.of_root(attribute, Some(&self.changes()[root]))).collect()
+        roots.into_iter().map(|root| self.attribute_cause(attribute, Some(&self.changes()[root]))).collect()
     }
 
-    fn of_root(&self, attribute: &CausalAttribute, root: Option<&ResourceChange>) -> Because {
+    fn attribute_cause(&self, attribute: &CausalAttribute, root: Option<&ResourceChange>) -> Because {
         let source = root.map(|root| root.address.clone());
+        let is_lost_on_refresh = attribute.diagnosis == Diagnosis::NotReadBack && attribute.reverts_drift;
         let (event, of) = match (attribute.other_owner, &attribute.other_name) {
             (Some(other_owner), _) => {
                 (Some(Event::Rival), Some(self.changes()[other_owner.change].address.clone()))
             }
             (_, Some(other)) => (Some(Event::OtherName), Some(other.clone())),
-            _ if attribute.is_unreturned
-                || attribute.diagnosis == Diagnosis::NotReadBack && attribute.reverts_drift =>
-            {
-                (Some(Event::Unreturned), None)
-            }
+            _ if attribute.is_unreturned || is_lost_on_refresh => (Some(Event::Unreturned), None),
             _ if attribute.reads_latest && root.is_none() => (Some(Event::LatestValue), None),
             _ if attribute.changes_each_run => (Some(Event::EachRun), None),
             _ if root.is_some_and(is_read_late) => (Some(Event::ReadLate), source),
@@ -245,6 +260,7 @@ impl ReviewedPlan {
             }
             _ => (None, source),
         };
+
         let is_whole_property = matches!(event, Some(Event::Rival | Event::OtherName));
         let path =
             if is_whole_property { attribute.difference.property() } else { attribute.path().to_string() };

@@ -25,6 +25,7 @@ pub fn causal_differences(
     if reviewed.has_three_sides() {
         retain_if_any(&mut differences, |each| !matches!(each.class, Classification::Ignored(_)));
     }
+
     differences.order_by_key(|difference| match difference.class {
         Classification::Different if difference.suggested.is_none() => 0,
         Classification::Different | Classification::Masked => 1,
@@ -37,27 +38,16 @@ pub fn causal_differences(
             retain_if_any(&mut differences, |each| change.is_provider_target(&each.path));
         }
     }
+
     if change.has_unmarked_cause() && change.tool.syntax == ConfigSyntax::Program {
         differences.retain(|each| !is_regenerated_name(change, reviewed, &each.path));
     }
     drop_derived_copies(&mut differences);
     drop_text_artifacts(change, &mut differences);
     if change.has_unmarked_cause() {
-        // Terraform marks the cause, so choosing among the lines that remain of a damaged resource takes facts.
-        let is_guess = change.is_redacted
-            && change.tool.syntax == ConfigSyntax::Blocks
-            && differences.iter().filter(|each| each.class != Classification::Unknown).count() > 1;
-        let facts = reviewed.type_facts.as_deref();
-        let can_force = |each: &AssessedDifference| {
-            facts.and_then(|facts| facts.can_force(&each.path)).unwrap_or(!is_guess)
-        };
-        // An upgrade alone replaces nothing, and the facts may describe another version.
-        if matches!(change.provider_change.as_deref(), Some(ProviderChange::Upgrade(_))) {
-            retain_if_any(&mut differences, can_force);
-        } else {
-            differences.retain(can_force);
-        }
+        drop_non_forcing(change, reviewed, &mut differences);
     }
+
     // A computed attribute can be listed as forcing the very replacement that made it unknown.
     if let Some(written) = &change.written {
         retain_if_any(&mut differences, |each| {
@@ -67,6 +57,28 @@ pub fn causal_differences(
         });
     }
     differences
+}
+
+/// Drops the differences that cannot force a replacement whose cause the plan does not mark.
+fn drop_non_forcing(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    differences: &mut Vec<AssessedDifference>,
+) {
+    // Terraform always marks the cause, so this input is damaged. Only provider facts can choose among the remaining lines.
+    let is_guess = change.is_redacted
+        && change.tool.syntax == ConfigSyntax::Blocks
+        && differences.iter().filter(|each| each.class != Classification::Unknown).count() > 1;
+    let facts = reviewed.type_facts.as_deref();
+    let can_force =
+        |each: &AssessedDifference| facts.and_then(|facts| facts.can_force(&each.path)).unwrap_or(!is_guess);
+
+    // An upgrade alone replaces nothing, and the facts may describe another version.
+    if matches!(change.provider_change.as_deref(), Some(ProviderChange::Upgrade(_))) {
+        retain_if_any(differences, can_force);
+    } else {
+        differences.retain(can_force);
+    }
 }
 
 /// Whether both values are the resource's name with a random suffix. Every replacement generates a new one, so it is no cause.
@@ -93,7 +105,7 @@ fn retain_if_any(differences: &mut Vec<AssessedDifference>, holds: impl Fn(&Asse
 /// Drops differences that a hidden change describes better, and computed attributes that only look like the cause of a replacement.
 fn drop_text_artifacts(change: &ResourceChange, differences: &mut Vec<AssessedDifference>) {
     let hidden: PatternSet = change.hidden_causes().map(|(path, _)| path.clone()).collect();
-    let configured = change.configured.as_ref().filter(|_| change.has_unmarked_cause());
+    let configured = if change.has_unmarked_cause() { change.configured.as_ref() } else { None };
     differences.retain(|difference| match (difference.class, difference.cause) {
         (Classification::Unknown, Cause::Contract | Cause::WriteOnly) if hidden.meet(&difference.path) => {
             false

@@ -46,40 +46,41 @@ impl ReviewedPlan {
         if conflicts.is_empty() && !has_drift {
             return None;
         }
+
         let mut removed = setting_values(&reviewed.documents.old, property)?;
         let planned = setting_values(&reviewed.documents.new, property)?;
         let prior_count = removed.len();
         removed.retain(|old| !planned.iter().any(|new| new.whole.fits(Some(&old.whole))));
         let only_removes = prior_count == planned.len() + removed.len();
-        let own = Values::of(&reviewed.documents.old);
+
+        let prior = Values::of(&reviewed.documents.old);
         let scope = reviewed.knowledge().scoped_by(&path).and_then(|fact| fact.scoped_by.as_deref());
         let mut other_owner = None;
-        for other in self.owner_candidates(index, &own, &removed, &conflicts) {
+        for other in self.owner_candidates(index, &prior, &removed, &conflicts) {
             let Some(values) = self.managed_values(other) else { continue };
-            if scope.is_some_and(|name| scalars(&own, name) != scalars(&values, name)) {
+            let has_other_scope = scope.is_some_and(|name| scalars(&prior, name) != scalars(&values, name));
+            if has_other_scope || self.has_opposite_direction(other, property) {
                 continue;
             }
-            if direction(property)
-                .is_some_and(|own| self.rule_direction(other).is_some_and(|other| other != own))
-            {
-                continue;
-            }
+
+            let other_type = &self.changes()[other].r#type;
             let conflict = conflicts.iter().copied().find(|conflict| {
-                conflict.matches_type(&self.changes()[other].r#type)
-                    && conflict.on.iter().all(|[name, other_name]| {
-                        attribute(&own, name)
-                            .is_some_and(|value| attribute(&values, other_name) == Some(value))
-                    })
+                conflict.matches_type(other_type) && has_equal_keys(conflict, &prior, &values)
             });
-            let is_same_type = self.changes()[other].r#type == self.changes()[index].r#type;
-            if conflict.is_some()
-                || (has_drift || is_same_type) && self.has_same_target([index, other], &own, &values)
-            {
-                let count = removed.len();
-                removed.retain(|value| !value.is_held_by(&values, conflict.is_some()));
-                other_owner = other_owner.or((removed.len() < count).then_some((other, conflict)));
+            let is_same_type = *other_type == self.changes()[index].r#type;
+            let shares_target =
+                || (has_drift || is_same_type) && self.has_same_target([index, other], &prior, &values);
+            if conflict.is_none() && !shares_target() {
+                continue;
+            }
+
+            let count = removed.len();
+            removed.retain(|value| !value.is_held_by(&values, conflict.is_some()));
+            if other_owner.is_none() && removed.len() < count {
+                other_owner = Some((other, conflict));
             }
         }
+
         other_owner.map(|(change, conflict)| OtherOwner {
             change,
             conflict,
@@ -91,21 +92,23 @@ impl ReviewedPlan {
     fn owner_candidates(
         &self,
         index: usize,
-        own: &Values,
+        prior: &Values,
         removed: &[SettingValue],
         conflicts: &[&Conflict],
     ) -> Vec<usize> {
         if removed.is_empty() {
             return Vec::new();
         }
+
         let change = &self.changes()[index];
-        let targets = conflicts.iter().filter_map(|conflict| attribute(own, &conflict.on.first()?[0]));
+        let targets = conflicts.iter().filter_map(|conflict| attribute(prior, &conflict.on.first()?[0]));
         let values = removed.iter().filter_map(|value| value.whole.texts.first()).map(String::as_str);
-        let keys: Vec<&str> = targets.chain(own.first("id")).chain(values).collect();
+        let keys: Vec<&str> = targets.chain(prior.first("id")).chain(values).collect();
         let related = self.type_indexes().iter().filter(|other| {
             is_same_family(&change.r#type, &other.name)
                 || conflicts.iter().any(|conflict| conflict.matches_type(&other.name))
         });
+
         let mut candidates: Vec<usize> = self.inputs.graph.users(index).take(MAX_CANDIDATES).collect();
         for other in related {
             let by_value = other.by_value.get_or_init(|| self.index_by_value(&other.changes));
@@ -153,6 +156,12 @@ impl ReviewedPlan {
         Some(values)
     }
 
+    /// Whether a firewall rule resource is inbound and the property outbound, or the reverse.
+    fn has_opposite_direction(&self, rule: usize, property: &str) -> bool {
+        let Some(expected) = direction(property) else { return false };
+        self.rule_direction(rule).is_some_and(|actual| actual != expected)
+    }
+
     /// The direction of a firewall rule resource, from its type or from an attribute such as `type = "egress"` or `egress = true`.
     fn rule_direction(&self, index: usize) -> Option<Direction> {
         direction(&self.changes()[index].r#type).or_else(|| {
@@ -191,9 +200,17 @@ impl SettingValue {
     /// A partial match is no evidence by itself: many firewall rules share `0.0.0.0/0`.
     fn is_held_by(&self, other: &Values, is_known_conflict: bool) -> bool {
         let texts = &self.whole.texts;
-        texts.iter().any(|text| text.len() >= MIN_NAME_LENGTH) && texts.iter().all(|text| other.has(text))
-            || is_known_conflict && agrees(self.fields.iter(), other)
+        let is_distinctive = texts.iter().any(|text| text.len() >= MIN_NAME_LENGTH);
+        let is_held_whole = is_distinctive && texts.iter().all(|text| other.has(text));
+        is_held_whole || (is_known_conflict && agrees(self.fields.iter(), other))
     }
+}
+
+/// Whether two resources agree on all attributes by which a known conflict links them.
+fn has_equal_keys(conflict: &Conflict, values: &Values, other: &Values) -> bool {
+    conflict.on.iter().all(|[name, other_name]| {
+        attribute(values, name).is_some_and(|value| attribute(other, other_name) == Some(value))
+    })
 }
 
 fn direction(name: &str) -> Option<Direction> {

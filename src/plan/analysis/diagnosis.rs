@@ -26,27 +26,33 @@ impl Diagnoser<'_> {
         difference: &AssessedDifference,
         is_drift: bool,
     ) -> (Diagnosis, Option<&'static AttributeFact>) {
-        let (documents, path) = (&self.reviewed.documents, &difference.path);
-        let is_cleared = difference.really_changes().is_spurious();
+        let documents = &self.reviewed.documents;
+        let path = &difference.path;
+        let is_spurious = difference.really_changes().is_spurious();
         let is_known = difference.class != Classification::Unknown;
         let is_removed = difference.kind == ChangeKind::Delete
             || self.loses_elements(path)
-            || is_unset(&documents.new, path) && !is_zero(&documents.old, path);
+            || (is_unset(&documents.new, path) && !is_zero(&documents.old, path));
         let gains_default = is_unset(&documents.old, path) && self.may_be_new_default(difference);
-        let was_empty =
-            is_known && (self.was_empty(path) || gains_default && lacks_attribute(&documents.old, path));
-        if let Some(fact) = self.knowledge.added_by_service(path).filter(|_| is_removed && is_cleared) {
+        let is_new_attribute = gains_default && lacks_attribute(&documents.old, path);
+        let was_empty = is_known && (self.was_empty(path) || is_new_attribute);
+
+        if is_removed
+            && is_spurious
+            && let Some(fact) = self.knowledge.added_by_service(path)
+        {
             return (Diagnosis::ServiceAdded, Some(fact));
         }
-        if is_cleared && !(was_empty && self.may_be_new_default(difference)) {
+        if is_spurious && !(was_empty && self.may_be_new_default(difference)) {
             return (Diagnosis::Equivalent, None);
         }
-        if let Some(fact) = self.knowledge.not_read_back(path).filter(|_| was_empty) {
+        if was_empty && let Some(fact) = self.knowledge.not_read_back(path) {
             return (Diagnosis::NotReadBack, Some(fact));
         }
         if was_empty && difference.forces_replace && self.lacks_required(path) {
             return (Diagnosis::NotReadBack, None);
         }
+
         // Ignoring a count that was set to zero would keep the service down.
         let is_stopped = path.find(&documents.old).is_some_and(|node| documents.old.raw(node) == "0");
         if is_known
@@ -55,6 +61,7 @@ impl Diagnoser<'_> {
         {
             return (if is_drift { Diagnosis::Managed } else { Diagnosis::MaybeManaged }, Some(fact));
         }
+
         let diagnosis = match difference.class {
             _ if difference.cause == Cause::Contract => Diagnosis::NoVisibleChange,
             Classification::Unknown if difference.cause == Cause::WriteOnly => Diagnosis::NotRecorded,
@@ -86,7 +93,7 @@ impl Diagnoser<'_> {
     pub fn may_be_unedited(&self, difference: &AssessedDifference, diagnosis: Diagnosis) -> bool {
         let (documents, path) = (&self.reviewed.documents, &difference.path);
         let is_replaced = self.change.stated_action() == Some(Action::Replace);
-        let is_reading = match diagnosis {
+        let looks_unedited = match diagnosis {
             Diagnosis::Removed => self.change.tool.plans_state && lacks_attribute(&documents.new, path),
             Diagnosis::Added => {
                 self.change.tool.plans_state && is_replaced && lacks_attribute(&documents.old, path)
@@ -100,9 +107,10 @@ impl Diagnoser<'_> {
                 .trap(path)
                 .is_some_and(|fact| fact.trap.as_ref().is_some_and(|trap| trap.use_instead.is_some()))
         };
+
         difference.really_changes() == ReallyChanges::Yes
             && difference.assessment.evidence.is_none()
-            && (is_reading || is_replaced && has_substitute())
+            && (looks_unedited || (is_replaced && has_substitute()))
     }
 
     /// Whether a first value forces replacement, and nothing shows that the configuration sets it. The user cannot remove it then.
@@ -117,19 +125,26 @@ impl Diagnoser<'_> {
 
     /// Whether the state lacks an attribute that every configuration sets, so that no apply created the object.
     fn lacks_required(&self, path: &Path) -> bool {
-        let facts =
-            self.reviewed.type_facts.as_ref().filter(|_| self.change.tool.plans_state && path.0.len() == 1);
+        if !self.change.tool.plans_state || path.0.len() != 1 {
+            return false;
+        }
+
+        let facts = self.reviewed.type_facts.as_ref();
         facts.is_some_and(|facts| facts.is_required(path)) && !is_scalar(&self.reviewed.documents.old, path)
     }
 
     /// Other attributes than the resource's own name often hold IDs, which end in random digits too.
     fn generated_name(&self, path: &Path) -> Option<Diagnosis> {
-        (self.change.stated_action() == Some(Action::Replace)).then_some(())?;
+        if self.change.stated_action() != Some(Action::Replace) {
+            return None;
+        }
+
         let documents = &self.reviewed.documents;
         let [old, new] = [&documents.old, &documents.new].map(|side| {
             path.find(side).filter(|node| side.kind(*node) == NodeKind::String).map(|node| side.text(node))
         });
         let (old, new) = (old?, new?);
+
         let is_name = path.0.len() == 1 && ATTRIBUTES.names.contains(&path.first_name());
         let is_in_id = || {
             self.reviewed
@@ -156,16 +171,23 @@ impl Diagnoser<'_> {
 
     /// Whether hiding or reverting a change of this attribute could weaken security.
     pub fn is_security_setting(&self, path: &Path, diagnosis: Diagnosis) -> bool {
+        if ATTRIBUTES.is_label(&path.first_name()) {
+            return false;
+        }
+        if self.knowledge.security_sensitive(path).is_some() {
+            return true;
+        }
+
         // For any provider, an address range that was added or edited by hand is likely to be a firewall rule.
         let old = &self.reviewed.documents.old;
         let has_range = |node| KnownValue::at(old, node).texts.iter().any(|text| is_address_range(text));
-        let is_protection =
-            || attribute_names(path).last().is_some_and(|name| ATTRIBUTES.is_protection(name));
-        !ATTRIBUTES.is_label(&path.first_name())
-            && (self.knowledge.security_sensitive(path).is_some()
-                || matches!(diagnosis, Diagnosis::AddedOutside | Diagnosis::Drift)
-                    && path.find(old).is_some_and(has_range)
-                || diagnosis == Diagnosis::Drift && self.is_false(path) && is_protection())
+        let changed_outside = matches!(diagnosis, Diagnosis::AddedOutside | Diagnosis::Drift);
+        if changed_outside && path.find(old).is_some_and(has_range) {
+            return true;
+        }
+
+        let is_turned_off = diagnosis == Diagnosis::Drift && self.is_false(path);
+        is_turned_off && attribute_names(path).last().is_some_and(|name| ATTRIBUTES.is_protection(name))
     }
 
     /// Whether a security or protection flag is now off. That is more likely an edit than a failed read.

@@ -41,18 +41,23 @@ impl Drift {
             || path.find(old).map(|node| old.raw(node)) == path.find(new).map(|node| new.raw(node));
         let recorded = || self.recorded.get_or_init(|| Values::of(old)).get(&name);
         let is_as_recorded = || asked.get(&name).is_some_and(|value| value.fits(recorded()));
-        self.differences.iter().any(|other| other.path.0.first() == path.0.first())
-            && (self.differences.iter().any(|other| is_reverse(other, difference)) && is_as_before()
-                || is_as_recorded())
+        let is_undone =
+            || self.differences.iter().any(|other| is_reverse(other, difference)) && is_as_before();
+        let has_drifted = self.differences.iter().any(|other| other.path.0.first() == path.0.first());
+        has_drifted && (is_undone() || is_as_recorded())
     }
 }
 
 impl ReviewedPlan {
     /// The index of a planned resource's drift entry.
     pub fn drift_of(&self, change: &ResourceChange) -> Option<u32> {
-        let at_address = self.inputs.graph.drift_of(change).iter();
-        let mut same = at_address.filter(|index| self.changes()[**index].deposed == change.deposed);
-        same.next().filter(|_| change.section == Section::Planned).map(|index| *index as u32)
+        if change.section != Section::Planned {
+            return None;
+        }
+
+        let mut at_address = self.inputs.graph.drift_of(change).iter();
+        let index = at_address.find(|index| self.changes()[**index].deposed == change.deposed)?;
+        Some(*index as u32)
     }
 }
 

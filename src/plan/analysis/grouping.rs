@@ -18,34 +18,24 @@ pub fn grouping_keys(
     is_shown: impl Fn(&AssessedDifference) -> bool,
 ) -> Option<GroupingKeys> {
     let decision = reviewed.decision();
-    let (mut shape, mut values) = (String::new(), Sha256::new());
+    let mut shape = String::new();
+    let mut values = Sha256::new();
     let mut sketches = Vec::new();
     let mut visited = BTreeSet::new();
+
     for difference in differences {
         let is_computed = difference.class == Classification::Unknown && !difference.forces_replace;
         if is_computed && !is_shown(difference) {
             continue;
         }
+
         let context = decision.context(difference.site?);
         if difference.class != Classification::Unknown {
             sketches.push(sketch(reviewed, difference, &context));
         }
-        let flags = [
-            difference.forces_replace,
-            difference.consequence.is_some(),
-            difference.suggested.is_some(),
-            difference.assessment.evidence.is_some(),
-            decision.plan_metadata.secrets.meet(&difference.path) || context.resolved().is_secret,
-        ];
-        shape.push_str(&difference.path.to_string());
-        shape.extend([
-            "\n",
-            difference.class.as_str(),
-            difference.cause.as_str(),
-            difference.really_changes().as_str(),
-        ]);
-        shape.extend(flags.map(|flag| if flag { '1' } else { '0' }));
+        add_assessment(reviewed, difference, &context, &mut shape);
         add_enclosing_elements(&context, &mut visited, &mut values);
+
         let is_container = decision.differences.are_containers(context.site.path);
         for (document, node) in [(context.documents.old, context.old), (context.documents.new, context.new)] {
             let value = node.map_or(&[][..], |node| document.bytes(node));
@@ -58,9 +48,35 @@ pub fn grouping_keys(
             }
         }
     }
+
     // A digest needs no redaction, which could make two paths equal.
     let edit = digest(values.chain_update(&shape));
     Some(GroupingKeys { edit, shape: digest(Sha256::new_with_prefix(shape)), values: sketches })
+}
+
+/// Appends a difference's path and assessment to the shape.
+fn add_assessment(
+    reviewed: &ReviewedResource,
+    difference: &AssessedDifference,
+    context: &SiteContext,
+    shape: &mut String,
+) {
+    let flags = [
+        difference.forces_replace,
+        difference.consequence.is_some(),
+        difference.suggested.is_some(),
+        difference.assessment.evidence.is_some(),
+        reviewed.decision().plan_metadata.secrets.meet(&difference.path) || context.resolved().is_secret,
+    ];
+
+    shape.push_str(&difference.path.to_string());
+    shape.extend([
+        "\n",
+        difference.class.as_str(),
+        difference.cause.as_str(),
+        difference.really_changes().as_str(),
+    ]);
+    shape.extend(flags.map(|flag| if flag { '1' } else { '0' }));
 }
 
 /// Adds the values from which a row may take its selectors and context.

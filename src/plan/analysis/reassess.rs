@@ -19,7 +19,8 @@ impl CausalAttribute {
         use ReallyChanges::{No, ProbablyNot, Unknown, Yes};
         let AssessedDifference { class, cause, .. } = self.difference;
         let is_replaced = change.stated_action() == Some(Action::Replace);
-        let other_owner = self.other_owner.filter(|_| !self.is_spurious());
+        let other_owner = if self.is_spurious() { None } else { self.other_owner };
+
         let revised = match class {
             _ if self.is_unreturned => Assessment::new(No, "The input is unchanged."),
             _ if self.other_name.is_some() => {
@@ -53,6 +54,7 @@ impl CausalAttribute {
             }
             _ => return None,
         };
+
         (revised.really_changes != self.difference.really_changes()).then_some(revised)
     }
 
@@ -84,31 +86,44 @@ pub fn shared_doubt(
 
 /// Diagnoses each pair of attributes of one block in which one loses the very string that the other gains.
 pub fn mark_moved_values(Documents { old, new, .. }: &Documents, attributes: &mut [CausalAttribute]) {
-    let string = |document: &Document, attribute: &CausalAttribute, wanted: Diagnosis| {
-        let is_attribute =
-            !matches!(attribute.path().0.as_slice(), [.., Step::Key(_), Step::Key(_)] | [.., Step::Index(_)]);
-        let node =
-            attribute.path().find(document).filter(|_| is_attribute && attribute.diagnosis == wanted)?;
-        let text = (document.kind(node) == NodeKind::String).then(|| document.text(node))?;
-        (text.len() >= MIN_NAME_LENGTH)
-            .then(|| (attribute.path().0.split_last().map(|(_, block)| block.to_vec()), text))
+    let lost = |attribute: &CausalAttribute| match attribute.diagnosis {
+        Diagnosis::Removed => block_and_string(old, attribute.path()),
+        _ => None,
     };
-    let removed: Vec<_> =
-        attributes.iter().map(|attribute| string(old, attribute, Diagnosis::Removed)).collect();
-    // Providers store an omitted string as "".
-    let gained = |attribute: &CausalAttribute| {
-        string(new, attribute, Diagnosis::Added).or_else(|| {
-            string(new, attribute, Diagnosis::Changed).filter(|_| is_unset(old, attribute.path()))
-        })
+    let gained = |attribute: &CausalAttribute| match attribute.diagnosis {
+        Diagnosis::Added => block_and_string(new, attribute.path()),
+        // Providers store an omitted string as "".
+        Diagnosis::Changed if is_unset(old, attribute.path()) => block_and_string(new, attribute.path()),
+        _ => None,
     };
+    let removed: Vec<_> = attributes.iter().map(lost).collect();
     let added: Vec<_> = attributes.iter().map(gained).collect();
+
     for (index, attribute) in attributes.iter_mut().enumerate() {
-        if removed[index].is_some() && added.contains(&removed[index])
-            || added[index].is_some() && removed.contains(&added[index])
-        {
-            (attribute.diagnosis, attribute.may_be_unedited) = (Diagnosis::MovedValue, true);
+        let moves_out = removed[index].is_some() && added.contains(&removed[index]);
+        let moves_in = added[index].is_some() && removed.contains(&added[index]);
+        if moves_out || moves_in {
+            attribute.diagnosis = Diagnosis::MovedValue;
+            attribute.may_be_unedited = true;
         }
     }
+}
+
+/// The enclosing block and the value of an attribute, if the value is a string long enough to be distinctive.
+fn block_and_string(document: &Document, path: &Path) -> Option<(Option<Vec<Step>>, String)> {
+    let is_member = matches!(path.0.as_slice(), [.., Step::Key(_), Step::Key(_)] | [.., Step::Index(_)]);
+    if is_member {
+        return None;
+    }
+
+    let node = path.find(document).filter(|node| document.kind(*node) == NodeKind::String)?;
+    let text = document.text(node);
+    if text.len() < MIN_NAME_LENGTH {
+        return None;
+    }
+
+    let block = path.0.split_last().map(|(_, block)| block.to_vec());
+    Some((block, text))
 }
 
 /// Whether a value is nothing but timestamps and UUIDs.

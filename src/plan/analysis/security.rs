@@ -50,7 +50,7 @@ const MAX_RULE_MEMBERS: usize = 64;
 const MAX_EMBEDDED: u32 = 2;
 
 impl ReviewedPlan {
-    /// Those that may weaken security come first.
+    /// Lists a resource's security changes. Those that may weaken security come first.
     pub(in crate::plan) fn security_changes(
         &self,
         index: usize,
@@ -228,7 +228,9 @@ impl SecurityFinder<'_> {
         if ATTRIBUTES.is_label(&path.first_name()) {
             return;
         }
-        let (name, is_created) = (attribute_names(path).join("."), self.action == Action::Create);
+
+        let name = attribute_names(path).join(".");
+        let is_created = self.action == Action::Create;
         let is_switch = matches!(&*name, "enable" | "enabled");
         let is_safeguard = ATTRIBUTES.is_safeguard(if is_switch { &self.resource_type } else { &name });
         let is_exposure = !is_safeguard && ATTRIBUTES.is_exposure(&name);
@@ -241,36 +243,26 @@ impl SecurityFinder<'_> {
         if !(is_setting || is_safeguard || is_exposure || may_grant) {
             return;
         }
+
         let [old, new] = sides();
-        let (denied, denies, shown) = (old.is_in_deny_rule, new.is_in_deny_rule, new.shown);
-        let (old, new) = (old.json, new.json);
-        let [before, after] = [&old, &new].map(|json| Permissions::of(json.as_deref().unwrap_or_default()));
+        let [before, after] =
+            [&old, &new].map(|side| Permissions::of(side.json.as_deref().unwrap_or_default()));
+        let was_denying = old.is_in_deny_rule;
+        let is_denying = new.is_in_deny_rule;
         let mut grants = after.added(&before);
-        let last_name = name.rsplit('.').next().unwrap_or_default();
-        // Many harmless actions require every resource, so only a statement that loses its scope counts.
-        let is_new_scope = matches!(last_name, "resource" | "resources") && is_created;
-        grants.retain(|grant| match grant.as_str() {
-            _ if denies || is_new_scope => false,
-            range if is_open_range(range) => !self.is_outbound(&name),
-            "*" => {
-                is_setting
-                    && !narrows_traffic(last_name)
-                    && !(last_name.starts_with("source") && self.is_outbound(&name))
-            }
-            other => is_setting || other == PRIVILEGED,
-        });
+        grants.retain(|grant| !is_denying && self.widens_access(grant, &name, is_setting));
+
         // A replacement resets what the configuration does not set.
         let is_reset = self.action == Action::Replace
-            && matches!(new.as_deref(), Some("" | "null" | "[]"))
+            && matches!(new.json.as_deref(), Some("" | "null" | "[]"))
             && !self.keeps_other_elements(path);
         let is_negated = is_negated(&name);
-        let is_weaker = old.zip(new).is_some_and(|(old, new)| match (is_on(&old), is_on(&new)) {
+        let loses_all_grants = after.grants.is_empty() && !before.grants.is_empty();
+        let is_weaker = old.json.zip(new.json).is_some_and(|(old, new)| match (is_on(&old), is_on(&new)) {
             _ if is_reset => false,
             _ if is_setting && after.lifts_restriction(&before) => true,
-            (true, is_set) if is_setting && denied => {
-                !is_set || after.grants.is_empty() && !before.grants.is_empty()
-            }
-            _ if PORT_BOUNDS.contains(&&*name) && denies => false,
+            (true, is_set) if is_setting && was_denying => !is_set || loses_all_grants,
+            _ if PORT_BOUNDS.contains(&&*name) && is_denying => false,
             _ if PORT_BOUNDS.contains(&&*name) => self.opens_more_ports() && !self.is_outbound(&name),
             (true, false) if is_negated => is_exposure,
             (true, false) => is_safeguard,
@@ -286,11 +278,30 @@ impl SecurityFinder<'_> {
 
         let is_notable = is_setting || (self.is_drift && (is_safeguard || is_exposure));
         if is_weaker || !grants.is_empty() {
-            grants.retain(|grant| shown.contains(grant.as_str()));
+            grants.retain(|grant| new.shown.contains(grant.as_str()));
             self.add(path.to_string(), true, grants);
         } else if is_notable && !is_reset && !self.is_filled_in(path, new_json) {
             let property = Path(path.0.iter().take(1).cloned().collect());
             self.add(property.to_string(), false, grants);
+        }
+    }
+
+    /// Whether a new grant matters in the attribute with this dotted name.
+    fn widens_access(&self, grant: &str, name: &str, is_setting: bool) -> bool {
+        let last_name = name.rsplit('.').next().unwrap_or_default();
+        // Many harmless actions require every resource, so only a statement that loses its scope counts.
+        if matches!(last_name, "resource" | "resources") && self.action == Action::Create {
+            return false;
+        }
+
+        match grant {
+            range if is_open_range(range) => !self.is_outbound(name),
+            "*" => {
+                is_setting
+                    && !narrows_traffic(last_name)
+                    && !(last_name.starts_with("source") && self.is_outbound(name))
+            }
+            other => is_setting || other == PRIVILEGED,
         }
     }
 
@@ -420,6 +431,7 @@ impl Permissions {
     fn read(&mut self, json: &str, embedded: u32) {
         let Ok(document) = json::read(json.into(), Limits::default()) else { return };
         let is_word = |node, word: &str| document.raw(node).trim_matches('"').eq_ignore_ascii_case(word);
+
         let mut pending = vec![(document.root(), false)];
         while let Some((node, is_resource)) = pending.pop() {
             match document.kind(node) {
@@ -427,11 +439,16 @@ impl Permissions {
                 NodeKind::Map => {
                     if document.members(node).any(|each| is_word(each.value, "allow")) {
                         let has_condition = document.members(node).any(|each| is_word(each.key, "condition"));
-                        *(if has_condition { &mut self.conditional } else { &mut self.unconditional }) += 1;
+                        if has_condition {
+                            self.conditional += 1;
+                        } else {
+                            self.unconditional += 1;
+                        }
                     }
                     if document.member(node, PRIVILEGED).is_some_and(|flag| is_word(flag, "true")) {
                         self.grants.push(PRIVILEGED.to_owned());
                     }
+
                     let members = document.members(node).filter(|each| {
                         !is_word(each.value, "*") || !narrows_traffic(&fold_name(&document.str(each.key)))
                     });
@@ -458,9 +475,9 @@ impl Permissions {
     /// Whether a denial is gone, or a statement has lost its condition or its scope.
     fn lifts_restriction(&self, old: &Permissions) -> bool {
         let has_new_statement = self.conditional + self.unconditional > old.conditional + old.unconditional;
-        self.denials < old.denials
-            || self.conditional < old.conditional && self.unconditional > old.unconditional
-            || self.unscoped > old.unscoped && !has_new_statement
+        let loses_condition = self.conditional < old.conditional && self.unconditional > old.unconditional;
+        let loses_scope = self.unscoped > old.unscoped && !has_new_statement;
+        self.denials < old.denials || loses_condition || loses_scope
     }
 
     /// The grants that it has more often than `old`.

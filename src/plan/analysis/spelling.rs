@@ -14,14 +14,21 @@ pub fn respelled_keys(
     documents: &Documents,
     attributes: &[CausalAttribute],
 ) -> Option<Vec<[Path; 2]>> {
-    (change.tool.syntax == ConfigSyntax::Program).then_some(())?;
+    if change.tool.syntax != ConfigSyntax::Program {
+        return None;
+    }
+
     let mut pairs: BTreeMap<(&[Step], String), [Option<&Path>; 2]> = BTreeMap::new();
     for (path, kind) in causing_paths(change, attributes) {
         let (Step::Key(key), parent) = path.0.split_last()? else { return None };
         let side = [ChangeKind::Add, ChangeKind::Delete].iter().position(|each| Some(*each) == kind)?;
         let pair = pairs.entry((parent, fold_name(&key.replace('-', "")))).or_default();
-        pair[side].replace(path).is_none().then_some(())?;
+        if pair[side].is_some() {
+            return None;
+        }
+        pair[side] = Some(path);
     }
+
     let pairs = pairs.into_values().map(|[added, removed]| Some([added?.clone(), removed?.clone()]));
     let pairs = pairs.collect::<Option<Vec<_>>>().filter(|pairs| !pairs.is_empty())?;
     let keeps_value = |[added, removed]: &[Path; 2]| {

@@ -19,7 +19,9 @@ impl ReviewedPlan {
         if index >= self.resources.len() {
             return ReallyChanges::Unknown;
         }
-        if let Some(verdict) = self.verdict_by_moves(index).filter(|_| self.happens(index) != Action::Read) {
+        if let Some(verdict) = self.verdict_by_moves(index)
+            && self.happens(index) != Action::Read
+        {
             return verdict;
         }
         match self.own_verdict(index) {
@@ -33,7 +35,11 @@ impl ReviewedPlan {
     pub(in crate::plan) fn roots_behind(&self, index: usize, attribute: &CausalAttribute) -> Vec<usize> {
         let mut roots: Vec<usize> =
             attribute.sources.first().map(|source| self.roots[*source]).into_iter().collect();
-        for source in attribute.sources.iter().filter(|_| attribute.is_unknown()) {
+        if !attribute.is_unknown() {
+            return roots;
+        }
+
+        for source in &attribute.sources {
             for root in &self.cascade_verdicts()[*source].roots {
                 if *root != index && !roots.contains(root) && roots.len() < MAX_ROOTS {
                     roots.push(*root);
@@ -55,26 +61,31 @@ impl ReviewedPlan {
     /// Visits the resources in topological order (Kahn's algorithm), in linear time.
     fn cascade_verdicts(&self) -> &[CascadeVerdict] {
         self.cascade_verdicts.get_or_init(|| {
-            let own: Vec<_> = (0..self.resources.len()).map(|index| self.own_verdict(index)).collect();
-            let mut children = vec![Vec::new(); own.len()];
-            for (index, (_, parents)) in own.iter().enumerate() {
+            let own_verdicts: Vec<_> =
+                (0..self.resources.len()).map(|index| self.own_verdict(index)).collect();
+            let mut children = vec![Vec::new(); own_verdicts.len()];
+            for (index, (_, parents)) in own_verdicts.iter().enumerate() {
                 for parent in parents {
                     children[*parent].push(index);
                 }
             }
-            let mut waiting: Vec<usize> = own.iter().map(|(_, parents)| parents.len()).collect();
-            let mut ready: Vec<usize> = (0..own.len()).filter(|index| waiting[*index] == 0).collect();
+
             // Resources in or behind a cycle are never ready, and keep this verdict.
             let undecided = |(index, (verdict, _)): (usize, &(ReallyChanges, _))| CascadeVerdict {
                 really_changes: ReallyChanges::Unknown.max(*verdict),
                 roots: vec![self.roots[index]],
             };
-            let mut verdicts: Vec<CascadeVerdict> = own.iter().enumerate().map(undecided).collect();
+            let mut verdicts: Vec<CascadeVerdict> = own_verdicts.iter().enumerate().map(undecided).collect();
+
+            let mut waiting: Vec<usize> = own_verdicts.iter().map(|(_, parents)| parents.len()).collect();
+            let mut ready: Vec<usize> = (0..waiting.len()).filter(|index| waiting[*index] == 0).collect();
             while let Some(index) = ready.pop() {
-                verdicts[index] = self.inherit(index, &own[index], &verdicts);
+                verdicts[index] = self.inherit(index, &own_verdicts[index], &verdicts);
                 for child in &children[index] {
                     waiting[*child] -= 1;
-                    ready.extend((waiting[*child] == 0).then_some(*child));
+                    if waiting[*child] == 0 {
+                        ready.push(*child);
+                    }
                 }
             }
             verdicts
@@ -84,21 +95,23 @@ impl ReviewedPlan {
     fn inherit(
         &self,
         index: usize,
-        (own, parents): &(ReallyChanges, Vec<usize>),
+        (own_verdict, parents): &(ReallyChanges, Vec<usize>),
         verdicts: &[CascadeVerdict],
     ) -> CascadeVerdict {
-        // Whether a move also helps a dependent is for the simulation to say.
+        // Only the simulation can tell whether a move also helps a dependent.
         let inherited = parents.iter().map(|parent| match self.verdict_by_moves(*parent) {
             Some(_) => verdicts[*parent].really_changes.max(ReallyChanges::Unknown),
             None => verdicts[*parent].really_changes,
         });
-        let mut really_changes = inherited.fold(*own, Ord::max);
+        let mut really_changes = inherited.fold(*own_verdict, Ord::max);
+
         // `dependsOn` and links inferred from text do not prove where an unknown value comes from, so they cannot clear a change.
         let change = &self.changes()[index];
         let is_inferred = change.tool.diffs_on_apply && change.has_elided_values();
         if !parents.is_empty() && (is_inferred || change.tool.references == ReferenceDetail::Resource) {
             really_changes = really_changes.max(ReallyChanges::Unknown);
         }
+
         let has_own_cause = !parents.is_empty()
             && self
                 .causal_attributes(index as u32)
@@ -106,7 +119,11 @@ impl ReviewedPlan {
                 .any(|attribute| attribute.sources.is_empty() && !attribute.is_unknown());
         let mut roots: Vec<usize> =
             parents.iter().flat_map(|parent| &verdicts[*parent].roots).copied().collect();
-        roots.extend(has_own_cause.then_some(index).into_iter().chain([self.roots[index]]));
+        if has_own_cause {
+            roots.push(index);
+        }
+        roots.push(self.roots[index]);
+
         roots.order_by_key(|root| (&self.changes()[*root].address, *root));
         roots.dedup();
         roots.truncate(MAX_ROOTS);
@@ -115,13 +132,17 @@ impl ReviewedPlan {
 
     /// The verdict on a resource's own causes, and the parents whose verdicts it inherits.
     fn own_verdict(&self, index: usize) -> (ReallyChanges, Vec<usize>) {
-        if let Some(provider) = self.parents[index].filter(|_| self.changes()[index].follows_provider()) {
+        let change = &self.changes()[index];
+        if let Some(provider) = self.parents[index]
+            && change.follows_provider()
+        {
             return (ReallyChanges::Unknown, vec![provider]);
         }
         if let Some(verdict) = self.verdict_by_event(index) {
             return (verdict, Vec::new());
         }
-        let (change, attributes) = (&self.changes()[index], self.causal_attributes(index as u32));
+
+        let attributes = self.causal_attributes(index as u32);
         let is_inherited =
             |attribute: &&CausalAttribute| attribute.is_unknown() && !attribute.sources.is_empty();
         let mut parents: Vec<usize> = attributes
@@ -130,18 +151,22 @@ impl ReviewedPlan {
             .flat_map(|attribute| &attribute.sources)
             .copied()
             .collect();
+
         let is_read = self.happens(index) == Action::Read;
-        if let Some(parent) = self.parents[index].filter(|_| self.roots[index] != index) {
+        if let Some(parent) = self.parents[index]
+            && self.roots[index] != index
+        {
             parents.extend(self.unknown_sources(index));
             if attributes.is_empty() || is_read {
                 parents.push(parent);
                 return (ReallyChanges::No, parents);
             }
         }
-        let own = attributes.iter().map(|attribute| {
+
+        let attribute_verdicts = attributes.iter().map(|attribute| {
             if is_inherited(&attribute) { ReallyChanges::No } else { attribute.difference.really_changes() }
         });
-        let verdict = match own.max() {
+        let verdict = match attribute_verdicts.max() {
             _ if is_read => ReallyChanges::Unknown,
             Some(ReallyChanges::Yes) => ReallyChanges::Yes,
             _ if change.has_unseen_changes() => ReallyChanges::Unknown,
@@ -156,7 +181,8 @@ impl ReviewedPlan {
     /// The verdict on a change that the recommended moves remove or reduce. In a template, the reader compares the two halves of a
     /// rename, and their dependents inherit that verdict.
     fn verdict_by_moves(&self, index: usize) -> Option<ReallyChanges> {
-        self.moves().verdict(index).filter(|_| !self.changes()[index].tool.pins_addresses)
+        let verdict = self.moves().verdict(index)?;
+        if self.changes()[index].tool.pins_addresses { None } else { Some(verdict) }
     }
 
     /// The verdict if it does not depend on the differences.
@@ -171,12 +197,14 @@ impl ReviewedPlan {
             let unsure = if change.is_redacted { ReallyChanges::Unknown } else { ReallyChanges::Yes };
             return Some(self.moves().verdict(index).unwrap_or(unsure));
         }
+
         match action {
             Action::Create | Action::Delete => return Some(ReallyChanges::Yes),
             Action::Replace | Action::Update => {}
             Action::Read => return None,
             _ => return Some(ReallyChanges::No),
         }
+
         let follows_upgrade = change.follows_provider()
             && matches!(change.provider_change.as_deref(), Some(ProviderChange::Upgrade(_)));
         if follows_upgrade || self.awaited_update(index).is_some() || self.has_no_input_change(index) {
@@ -211,9 +239,10 @@ impl ReviewedPlan {
         {
             return None;
         }
+
         let attributes = self.causal_attributes(index as u32).iter();
-        let mut sources =
-            attributes.map(|attribute| attribute.sources.first().copied().filter(|_| attribute.is_unknown()));
+        let mut sources = attributes
+            .map(|attribute| if attribute.is_unknown() { attribute.sources.first().copied() } else { None });
         let source = sources.next()??;
         (self.happens(source) == Action::Update && sources.all(|other| other == Some(source)))
             .then_some(source)
@@ -222,16 +251,27 @@ impl ReviewedPlan {
     /// Whether the provider reports a change although all inputs are visible and equal.
     pub(in crate::plan) fn has_no_input_change(&self, index: usize) -> bool {
         let change = &self.changes()[index];
+        let shows_all_inputs = change.shows_equal_inputs
+            || matches!(
+                change.values,
+                ChangeValues::Pair(SideSpans { old: Some(_), new: Some(_), elided: None, .. })
+            );
+        // Without a named path, a replacement may have been requested on the command line.
+        let may_be_requested = || {
+            self.happens(index) != Action::Update
+                && change.changed_paths.is_none()
+                && !change.is_provider()
+                && !change.shows_equal_inputs
+        };
+
         change.tool.diffs_on_apply
             && change.section == Section::Planned
             && matches!(change.stated_action(), Some(Action::Update | Action::Replace))
-            && (change.shows_equal_inputs
- || matches!(change.values, ChangeValues::Pair(SideSpans { old: Some(_), new: Some(_), elided: None, .. })))
+            && shows_all_inputs
             && change.other_reasons.is_empty()
             && self.resources[index].is_readable
             && self.roots[index] == index
             && self.causal_attributes(index as u32).is_empty()
-            // Without a named path, a replacement may have been requested on the command line.
-            && (self.happens(index) == Action::Update || change.changed_paths.is_some() || change.is_provider() || change.shows_equal_inputs)
+            && !may_be_requested()
     }
 }

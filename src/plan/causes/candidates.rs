@@ -36,19 +36,21 @@ impl<'c> Candidates<'c> {
                 origins.push(origin);
             }
         }
+
         let [old, new] = edit.values.each_ref().map(|json| json.trim_matches('"'));
         let gained = edit.words.as_ref().map_or(new, |[_, words]| words);
         let has_new = |origin: &&TracedOrigin| {
             origin.constant.as_ref().is_some_and(|constant| has_words(constant, gained))
         };
         let is_confirmed = origins.iter().any(has_new);
+
         let is_flag = |text: &str| ["true", "false", "null"].contains(&text);
         // A switch does not supply a string, and a constant that both values contain is not what changed.
         let is_unrelated = |constant: &str| {
-            is_flag(constant) && !is_flag(old) && !is_flag(new)
-                || has_words(old, constant) && has_words(new, constant)
+            let is_stray_flag = is_flag(constant) && !is_flag(old) && !is_flag(new);
+            is_stray_flag || (has_words(old, constant) && has_words(new, constant))
         };
-        // One that is seen to change may select or extend the string, as `fifo_queue` appends `.fifo`.
+        // A switch that changes too may select or extend the string, as `fifo_queue` appends `.fifo`.
         let is_switched = |origin: &TracedOrigin| {
             let mut traces = edit.switches.iter().filter_map(|path| written.trace(&path.0));
             traces.any(|trace| matches!(&trace.origins[..], [only] if only.source() == origin.source()))
@@ -59,6 +61,7 @@ impl<'c> Candidates<'c> {
             Some(constant) => !is_unrelated(constant.trim_matches('"')),
             None => true,
         });
+
         let is_open = is_dynamic || trace.is_some_and(|trace| trace.is_open);
         let hidden = if is_confirmed { Vec::new() } else { hidden_origins(written, edit, &origins, is_open) };
         let is_inferred = !hidden.is_empty();
@@ -98,19 +101,21 @@ fn hidden_origins<'c>(
     {
         return vec![only];
     }
+
     if !origins.is_empty() || !is_open {
         return Vec::new();
     }
     if edit.words.is_some() && written.trace(&edit.path.0).is_some_and(|trace| !trace.suppliers.is_empty()) {
         return suppliers.iter().flat_map(|supplier| &supplier.call).collect();
     }
-    let Some(own) = written.inputs.last().filter(|inputs| !inputs.module.is_empty()) else {
+
+    let Some(innermost) = written.inputs.last().filter(|inputs| !inputs.module.is_empty()) else {
         return Vec::new();
     };
     let [old, new] = edit.values.each_ref().map(|json| json.trim_matches('"'));
     let is_kept = |text: &str| text != new && has_words(old, text) && has_words(new, text);
     let property = edit.path.first_name();
-    let named = own.origins.iter().filter(|(name, _)| *name == property).map(|(_, origin)| origin);
+    let named = innermost.origins.iter().filter(|(name, _)| *name == property).map(|(_, origin)| origin);
     named
         .filter(|origin| !origin.constant.as_ref().is_some_and(|json| is_kept(json.trim_matches('"'))))
         .collect()
@@ -193,12 +198,13 @@ pub fn traced_argument(
     if let ([], [unset], false) = (&trace.origins[..], &trace.unset[..], trace.is_open) {
         return Some((unset.clone(), None));
     }
-    let origins =
-        Candidates::new(change, &OwnEdit::new(StackPosition::default(), &reviewed.documents, attribute)?)?
-            .origins;
+
+    let edit = OwnEdit::new(StackPosition::default(), &reviewed.documents, attribute)?;
+    let origins = Candidates::new(change, &edit)?.origins;
     let first =
         origins.first().filter(|first| origins.iter().all(|other| other.argument == first.argument))?;
-    Some((first.argument.clone()?, first.constant.clone().filter(|_| first.value.is_none())))
+    let literal = if first.value.is_none() { first.constant.clone() } else { None };
+    Some((first.argument.clone()?, literal))
 }
 
 /// Whether the plan shows the value of a variable or argument, and it has these words, which are given as JSON.

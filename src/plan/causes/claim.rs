@@ -13,7 +13,7 @@ pub struct DeferralNumber(pub usize);
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct CauseNumber(pub usize);
 
-/// What makes two claims one cause. A `block` is an address without instance keys.
+/// Two claims with an equal key are one cause. A `block` is an address without instance keys.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ClaimKey {
     /// Instances of one resource with the same edits or event.
@@ -93,6 +93,7 @@ pub fn merge(claims: &[Claim]) -> Vec<PlanCause> {
             leaders[one.max(other)] = one.min(other);
         }
     }
+
     let mut groups: Vec<Vec<&Claim>> = vec![Vec::new(); claims.len()];
     for (number, claim) in claims.iter().enumerate() {
         groups[leader(&mut leaders, number)].push(claim);
@@ -128,35 +129,40 @@ fn rank(claim: &Claim) -> u8 {
     }
 }
 
+/// Merges a group of claims into one cause, keeping only the path and the values that they share.
 fn combined(claims: &[&Claim]) -> PlanCause {
     let lead =
         claims.iter().fold(claims[0], |lead, claim| if rank(claim) > rank(lead) { claim } else { lead });
     let mut cause =
         PlanCause { forces: Vec::new(), creates: Vec::new(), sources: Vec::new(), ..lead.cause.clone() };
-    for Claim { cause: own, .. } in claims {
-        if cause.forces.last() != own.forces.first() {
-            cause.forces.extend(&own.forces);
-            cause.creates.extend(&own.creates);
+
+    for Claim { cause: claimed, .. } in claims {
+        if cause.forces.last() != claimed.forces.first() {
+            cause.forces.extend(&claimed.forces);
+            cause.creates.extend(&claimed.creates);
         }
         // A key only follows the value that it derives from.
-        if own.kind == PlanCauseKind::Key && cause.kind != PlanCauseKind::Key {
+        if claimed.kind == PlanCauseKind::Key && cause.kind != PlanCauseKind::Key {
             continue;
         }
-        for source in &own.sources {
+        for source in &claimed.sources {
             if cause.sources.len() < MAX_SOURCES && !cause.sources.contains(source) {
                 cause.sources.push(source.clone());
             }
         }
-        cause.probable &= own.probable || own.sources.is_empty();
+        cause.probable &= claimed.probable || claimed.sources.is_empty();
     }
+
     let is_value = matches!(cause.kind, PlanCauseKind::Value | PlanCauseKind::Substitution);
     let peers = || claims.iter().filter(|claim| is_value || claim.cause.kind == cause.kind);
     if peers().any(|claim| claim.cause.path != cause.path) {
         cause.path = None;
     }
     if peers().any(|claim| (&claim.cause.old, &claim.cause.new) != (&cause.old, &cause.new)) {
-        let words = lead.words.clone().filter(|_| peers().all(|claim| claim.words == lead.words));
-        [cause.old, cause.new] = words.map_or([None, None], |words| words.map(Some));
+        [cause.old, cause.new] = match &lead.words {
+            Some(words) if peers().all(|claim| claim.words == lead.words) => words.clone().map(Some),
+            _ => [None, None],
+        };
         cause.path = None;
     }
     cause

@@ -37,12 +37,14 @@ impl Deferrals {
         if reads.is_empty() {
             return deferrals;
         }
+
         let mut changing = PositionIndex::new();
-        for at in
-            stack.positions().filter(|at| is_change(stack.action(*at)) || stack.action(*at) == Action::Create)
-        {
-            changing.entry(stack.change(at).name.clone()).or_default().push(at);
+        for at in stack.positions() {
+            if is_change(stack.action(at)) || stack.action(at) == Action::Create {
+                changing.entry(stack.change(at).name.clone()).or_default().push(at);
+            }
         }
+
         let mut by_key = BTreeMap::new();
         for at in reads {
             // Another resource supplies an unknown argument, and is the cause.
@@ -53,35 +55,43 @@ impl Deferrals {
             let Some(Deferral { key, cause }) = Deferral::of(&stack.plan.changes()[root], &changing) else {
                 continue;
             };
+
             let number = *by_key.entry(key).or_insert(deferrals.all.len());
             if number == deferrals.all.len() {
                 deferrals.all.push(PlanCause { sources: Vec::new(), ..cause.clone() });
             }
-            let all = &mut deferrals.all[number];
-            all.reads.push(at.0);
+            let merged = &mut deferrals.all[number];
+            merged.reads.push(at.0);
             for source in cause.sources {
-                if all.sources.len() < MAX_SOURCES && !all.sources.contains(&source) {
-                    all.sources.push(source);
+                if merged.sources.len() < MAX_SOURCES && !merged.sources.contains(&source) {
+                    merged.sources.push(source);
                 }
             }
         }
-        for (number, cause) in (0..).map(DeferralNumber).zip(&deferrals.all) {
+
+        deferrals.index_reads(stack);
+        deferrals
+    }
+
+    /// Fills `by_read` and `by_module`.
+    fn index_reads(&mut self, stack: &StackChanges) {
+        for (number, cause) in (0..).map(DeferralNumber).zip(&self.all) {
             let reads = || cause.reads.iter().map(|at| stack.change(StackPosition(*at)));
             // Data sources with unknown arguments wait in any case.
             if !reads().any(is_read_late) {
                 continue;
             }
+
             for read in reads() {
-                deferrals.by_read.insert(read.address.clone(), number);
+                self.by_read.insert(read.address.clone(), number);
                 if !cause.sources.is_empty() {
-                    let numbers = deferrals.by_module.entry(module_of(&read.address)).or_default();
+                    let numbers = self.by_module.entry(module_of(&read.address)).or_default();
                     if numbers.last() != Some(&number) {
                         numbers.push(number);
                     }
                 }
             }
         }
-        deferrals
     }
 
     /// The deferral behind one reason for a change. Local values and plan text hide the reference,
@@ -101,10 +111,14 @@ impl Deferrals {
                 is_inferred: !is_read_late(stack.change(stack.find(address)?)),
             });
         }
-        let attribute = attribute.filter(|attribute| {
-            attribute.is_unknown() && reason.event.is_none() && !self.by_module.is_empty()
-        })?;
-        let (change, property) = (stack.change(at), attribute.difference.property());
+
+        let attribute = attribute?;
+        if !attribute.is_unknown() || reason.event.is_some() || self.by_module.is_empty() {
+            return None;
+        }
+
+        let change = stack.change(at);
+        let property = attribute.difference.property();
         let is_hidden = match &change.written {
             Some(written) if written.properties.contains(&property) => {
                 change.open_references.contains(&property)
@@ -113,6 +127,7 @@ impl Deferrals {
             Some(_) => attribute.difference.forces_replace && attribute.path().0.len() > 1,
             None => attribute.difference.forces_replace || stack.action(at) == Action::Update,
         };
+
         let mut around = modules(&change.address);
         // Without the configuration, nothing suggests that a module is given the root module's data sources.
         if change.written.is_none() && around.len() > 1 {
@@ -131,9 +146,11 @@ impl Deferrals {
         let mut claims = Vec::new();
         for at in stack.positions() {
             for DeferralLink { number, is_inferred } in links_of(at) {
-                let (mut claim, cause) = (Claim::new(at, PlanCauseKind::DeferredRead), &self.all[number.0]);
+                let mut claim = Claim::new(at, PlanCauseKind::DeferredRead);
+                let cause = &self.all[number.0];
                 // The first claim leads its cause, so it alone needs the lists.
-                if !std::mem::replace(&mut is_described[number.0], true) {
+                if !is_described[number.0] {
+                    is_described[number.0] = true;
                     claim.cause = PlanCause { forces: claim.cause.forces, ..cause.clone() };
                 }
                 claim.cause.sources.clone_from(&cause.sources);

@@ -36,13 +36,15 @@ impl OwnEdit {
             return Vec::new();
         }
         let Some(documents) = stack.plan.documents(id as usize) else { return Vec::new() };
-        let own = stack
+
+        let attributes = stack
             .plan
             .causal_attributes(id)
             .iter()
             .filter(|attribute| own_paths.contains(&attribute.path().to_string()));
         let mut edits: Vec<OwnEdit> =
-            own.filter_map(|attribute| OwnEdit::new(at, &documents, attribute)).collect();
+            attributes.filter_map(|attribute| OwnEdit::new(at, &documents, attribute)).collect();
+
         let switched =
             edits.iter().filter(|edit| edit.is_edited && edit.values.iter().any(|json| json == "true"));
         let switches: Vec<Path> = switched.map(|edit| edit.path.clone()).collect();
@@ -59,16 +61,16 @@ impl OwnEdit {
     ) -> Option<OwnEdit> {
         // A three-way change has no documents.
         attribute.difference.site?;
-        let sides = [(&documents.old, ChangeKind::Add), (&documents.new, ChangeKind::Delete)].map(
-            |(side, absence)| {
-                (side, attribute.path().find(side).filter(|_| attribute.difference.kind != absence))
-            },
-        );
+
+        let kind = attribute.difference.kind;
+        let old_node = if kind == ChangeKind::Add { None } else { attribute.path().find(&documents.old) };
+        let new_node = if kind == ChangeKind::Delete { None } else { attribute.path().find(&documents.new) };
         // A path that selects a list element by its key has no position.
-        sides[0].1.or(sides[1].1)?;
-        let [old, new] = sides.map(|(document, node)| {
-            node.filter(|node| document.kind(*node) == NodeKind::String).map(|node| document.text(node))
-        });
+        if old_node.is_none() && new_node.is_none() {
+            return None;
+        }
+        let sides = [(&documents.old, old_node), (&documents.new, new_node)];
+
         let is_edited = !attribute.is_unknown()
             && !attribute.is_spurious()
             && !attribute.reverts_drift
@@ -77,11 +79,19 @@ impl OwnEdit {
                 attribute.diagnosis,
                 Diagnosis::Changed | Diagnosis::Added | Diagnosis::Removed | Diagnosis::MaybeManaged
             );
+        let strings = sides.map(|(document, node)| {
+            node.filter(|node| document.kind(*node) == NodeKind::String).map(|node| document.text(node))
+        });
+        let words = match strings {
+            [Some(old), Some(new)] if is_edited => substitution(&old, &new),
+            _ => None,
+        };
+
         Some(OwnEdit {
             resource,
             path: attribute.path().clone(),
             values: sides.map(|(document, node)| node.map_or("null", |node| document.raw(node)).to_owned()),
-            words: old.zip(new).filter(|_| is_edited).and_then(|(old, new)| substitution(&old, &new)),
+            words,
             switches: Vec::new(),
             is_masked: attribute.is_masked,
             is_security_setting: attribute.is_security_setting,
@@ -105,7 +115,11 @@ impl OwnEdit {
 
     /// The substitution as JSON, unless it is sensitive.
     pub fn shown_words(&self) -> Option<[String; 2]> {
+        if self.is_masked {
+            return None;
+        }
+
         let quoted = |words: &String| serde_json::to_string(words).unwrap_or_default();
-        self.words.as_ref().filter(|_| !self.is_masked).map(|words| words.each_ref().map(quoted))
+        self.words.as_ref().map(|words| words.each_ref().map(quoted))
     }
 }

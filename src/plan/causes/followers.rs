@@ -26,10 +26,12 @@ pub fn find(
             by_words.entry(words).or_default().push(CauseNumber(number));
         }
     }
+
     let mut followed = stack.table::<Vec<CauseNumber>>();
     if by_words.is_empty() {
         return followed;
     }
+
     for at in stack.with_action(Action::Update) {
         let change = stack.change(at);
         let is_plain = !change.has_unseen_changes() && change.previous_address.is_none();

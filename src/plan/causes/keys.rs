@@ -58,28 +58,33 @@ impl KeyChange<'_> {
             })
     }
 
-    /// Less is more alike.
+    /// The smaller the distance, the more alike the keys are.
     fn distance(&self) -> usize {
         self.words[0].len() + self.words[1].len()
     }
 }
 
+/// One claim for each deleted resource that continues under a changed key.
 /// Also links each deleted resource that has no successor to one that has.
 pub fn claims(stack: &StackChanges, links: &mut [Links]) -> Vec<Claim> {
     let gone = instances_with_only(stack, Action::Delete);
     if gone.is_empty() {
         return Vec::new();
     }
-    let (added, objects) = (instances_with_only(stack, Action::Create), Objects::new(stack.plan));
+
+    let added = instances_with_only(stack, Action::Create);
+    let objects = Objects::new(stack.plan);
     let mut changes = Vec::new();
     for (block, old_keys) in &gone {
         if let Some(new_keys) = added.get(block) {
             changes.extend(unique(fitting(stack, &objects, block, old_keys, new_keys)));
         }
     }
+
     // A change that one block shows also holds for the other blocks with both keys.
     let mut by_old_key = BTreeMap::new();
     by_old_key.extend(changes.iter().map(|change| (change.old, change)));
+
     let mut claims = Vec::new();
     for (block, old_keys) in &gone {
         for (old, resources) in old_keys {
@@ -87,6 +92,7 @@ pub fn claims(stack: &StackChanges, links: &mut [Links]) -> Vec<Claim> {
             if !added.get(block).is_some_and(|new_keys| new_keys.contains_key(shown.new)) {
                 continue;
             }
+
             let change = KeyChange { block, words: shown.words.clone(), ..**shown };
             let Some(first) = resources.iter().find(|at| change.successor(stack, **at).is_some()) else {
                 continue;
@@ -108,26 +114,25 @@ fn instances_with_only(stack: &StackChanges, action: Action) -> Instances {
     if stack.with_action(action).next().is_none() {
         return instances;
     }
+
     let mut others = BTreeSet::new();
     for at in stack.positions().filter(|at| ![action, Action::Read].contains(&stack.action(*at))) {
         let address = &stack.change(at).address;
         others.extend(instance_keys(address).into_iter().map(|key| &address[..key.end]));
     }
-    for at in
-        stack.with_action(action).filter(|at| stack.change(*at).deposed.is_none() && !is_renamed(stack, *at))
-    {
+
+    for at in stack.with_action(action) {
+        if stack.change(at).deposed.is_some() || is_renamed(stack, at) {
+            continue;
+        }
+
         let address = &stack.change(at).address;
-        if let Some(key) =
-            instance_keys(address).into_iter().find(|key| !others.contains(&address[..key.end]))
-            && let Some(text) =
-                address[key.clone()].strip_prefix("[\"").and_then(|rest| rest.strip_suffix("\"]"))
-        {
-            instances
-                .entry(address[..key.start].to_owned())
-                .or_default()
-                .entry(text.to_owned())
-                .or_default()
-                .push(at);
+        let outermost = instance_keys(address).into_iter().find(|key| !others.contains(&address[..key.end]));
+        let Some(key) = outermost else { continue };
+        let block = &address[..key.start];
+        if let Some(text) = address[key].strip_prefix("[\"").and_then(|rest| rest.strip_suffix("\"]")) {
+            let by_key = instances.entry(block.to_owned()).or_default();
+            by_key.entry(text.to_owned()).or_default().push(at);
         }
     }
     instances

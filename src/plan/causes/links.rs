@@ -28,7 +28,9 @@ impl Links {
         if !is_change(stack.action(at)) {
             return links;
         }
-        let (plan, index) = (stack.plan, stack.order[at]);
+
+        let plan = stack.plan;
+        let index = stack.order[at];
         let mut reasons = plan.because(index as u32);
         // A replaced provider replaces its resources, whatever else changes.
         if reasons.first().is_some_and(|first| first.event == Some(Event::Provider))
@@ -36,12 +38,12 @@ impl Links {
         {
             reasons.truncate(1);
         }
+
         for reason in &reasons {
-            let is_at_path = |attribute: &&CausalAttribute| Some(attribute.path().to_string()) == reason.path;
-            let attribute = reason
-                .path
-                .as_ref()
-                .and_then(|_| plan.causal_attributes(index as u32).iter().find(is_at_path));
+            let attribute = reason.path.as_ref().and_then(|path| {
+                let attributes = plan.causal_attributes(index as u32);
+                attributes.iter().find(|attribute| attribute.path().to_string() == *path)
+            });
             let parents = parents(stack, at, reason, attribute);
             if !parents.is_empty() {
                 links.parents.extend(parents);
@@ -51,9 +53,12 @@ impl Links {
                 links.is_shifted = true;
             } else {
                 links.has_own = true;
-                links.own_paths.extend(reason.path.clone().filter(|_| reason.event.is_none()));
+                if reason.event.is_none() {
+                    links.own_paths.extend(reason.path.clone());
+                }
             }
         }
+
         // An instance that only follows a shifted one is its dependent.
         links.is_shifted &= links.has_own || links.parents.is_empty();
         links.has_own |= links.is_shifted || reasons.is_empty();
@@ -62,7 +67,10 @@ impl Links {
 
     /// The first parent, unless the resource has a reason of its own.
     pub fn follows(&self) -> Option<StackPosition> {
-        self.parents.first().copied().filter(|_| !self.has_own && self.deferrals.is_empty())
+        if self.has_own || !self.deferrals.is_empty() {
+            return None;
+        }
+        self.parents.first().copied()
     }
 }
 
@@ -73,10 +81,12 @@ fn parents(
     reason: &Because,
     attribute: Option<&CausalAttribute>,
 ) -> Vec<StackPosition> {
-    let (plan, index) = (stack.plan, stack.order[at]);
     if !matches!(reason.event, None | Some(Event::Dependency | Event::Trigger | Event::Provider)) {
         return Vec::new();
     }
+
+    let plan = stack.plan;
+    let index = stack.order[at];
     let Some(address) = &reason.of else {
         let Some(attribute) = attribute else { return Vec::new() };
         let mut held = plan.held_owners(index, attribute);
@@ -85,6 +95,7 @@ fn parents(
         }
         return held.into_iter().filter_map(|owner| stack.position(owner)).collect();
     };
+
     let Some(root) = stack.find(address) else { return Vec::new() };
     let root = predecessor(stack, at, root, attribute).unwrap_or(root);
     // Updating that resource first may cancel the replacement, which is advice for this one.
@@ -113,20 +124,19 @@ fn predecessor(
 
 /// The replaced resource that an attribute refers to as a whole, as in `join("", role[*].name)`, and whose changed value it repeats.
 fn copied_from(stack: &StackChanges, at: StackPosition, attribute: &CausalAttribute) -> Option<usize> {
-    let (plan, property) = (stack.plan, attribute.difference.property());
+    let plan = stack.plan;
+    let property = attribute.difference.property();
     let values = |index: usize, attribute: &CausalAttribute| {
         let edit = OwnEdit::new(at, &plan.documents(index)?, attribute)?;
         (edit.is_edited && edit.values[0].starts_with('"')).then_some(edit.values)
     };
+
     let references = plan.inputs.graph.used(stack.order[at]).take(MAX_REFERENCES);
     for (used, number) in references.filter(|(used, _)| plan.happens(*used) == Action::Replace) {
         if stack.change(at).dependencies[number].property.as_ref() == Some(&property) {
-            let own = values(stack.order[at], attribute)?;
-            if plan
-                .causal_attributes(used as u32)
-                .iter()
-                .any(|other| values(used, other).as_ref() == Some(&own))
-            {
+            let copy = values(stack.order[at], attribute)?;
+            let originals = plan.causal_attributes(used as u32);
+            if originals.iter().any(|original| values(used, original).as_ref() == Some(&copy)) {
                 return Some(used);
             }
         }

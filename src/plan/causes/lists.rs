@@ -22,10 +22,44 @@ pub struct List<'e> {
     pub key: Option<ClaimKey>,
 }
 
-/// Also links each deleted instance that only followed the end of such a list.
+/// Finds the changed lists. Also links each deleted instance that only followed the end of such a list.
 pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links]) -> Vec<List<'e>> {
-    let mut instances = PositionIndex::new();
+    let instances = changed_instances(stack, links);
     let mut edited: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for (number, edit) in edits.iter().enumerate().filter(|(_, edit)| edit.is_edited) {
+        edited.entry(stack.change(edit.resource).name.clone()).or_default().push(number);
+    }
+
+    let mut lists = Vec::new();
+    let mut is_member = stack.table::<bool>();
+    for (name, instances) in &instances {
+        let instance_edits: Vec<&OwnEdit> =
+            edited.get(name).into_iter().flatten().map(|number| &edits[*number]).collect();
+        if let Some(list) = list(stack, instances, &instance_edits, links) {
+            for at in &list.members {
+                is_member[*at] = true;
+            }
+            lists.push(list);
+        }
+    }
+    if lists.is_empty() {
+        return lists;
+    }
+
+    for at in instances.values().flatten().copied() {
+        if stack.action(at) != Action::Delete || is_member[at] {
+            continue;
+        }
+        let parents = deleted_members_used_by(stack, at, &is_member);
+        if !parents.is_empty() && !super::renames::is_renamed(stack, at) {
+            links[at] = Links { parents, ..Links::default() };
+        }
+    }
+    lists
+}
+
+/// The changing instances of each resource that may be created from a list.
+fn changed_instances(stack: &StackChanges, links: &[Links]) -> PositionIndex {
     // Keys that contain an index shift too, which only their moves show.
     let mut shifted = BTreeSet::new();
     shifted.extend(
@@ -34,47 +68,35 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
     let is_listed = |at: StackPosition| {
         has_index(&stack.change(at).address) || shifted.contains(stack.change(at).name.as_str())
     };
+
+    let mut instances = PositionIndex::new();
     for at in stack.positions().filter(|at| stack.action(*at) != Action::NoOp && is_listed(*at)) {
         instances.entry(stack.change(at).name.clone()).or_default().push(at);
     }
-    for (number, edit) in edits.iter().enumerate().filter(|(_, edit)| edit.is_edited) {
-        edited.entry(stack.change(edit.resource).name.clone()).or_default().push(number);
-    }
-    let mut lists = Vec::new();
-    let mut is_member = stack.table::<bool>();
-    for (name, instances) in &instances {
-        let own: Vec<&OwnEdit> =
-            edited.get(name).into_iter().flatten().map(|number| &edits[*number]).collect();
-        if let Some(list) = list(stack, instances, &own, links) {
-            for at in &list.members {
-                is_member[*at] = true;
-            }
-            lists.push(list);
-        }
-    }
-    for at in instances
-        .values()
-        .flatten()
-        .filter(|at| stack.action(**at) == Action::Delete && !is_member[**at] && !lists.is_empty())
-    {
-        let owners =
-            stack.plan.held_ids(stack.order[*at]).iter().filter_map(|held| stack.position(held.owner));
-        // An instance can also refer to the one with its own index by name.
-        let change = stack.change(*at);
-        let index = change.address.strip_prefix(&change.name).unwrap_or_default();
-        let referenced =
-            change.dependencies.iter().filter_map(|used| stack.find(&format!("{}{index}", used.address)));
-        let parents: Vec<StackPosition> = owners
-            .chain(referenced)
-            .filter(|owner| is_member[*owner] && stack.action(*owner) == Action::Delete)
-            .collect();
-        if !parents.is_empty() && !super::renames::is_renamed(stack, *at) {
-            links[*at] = Links { parents, ..Links::default() };
-        }
-    }
-    lists
+    instances
 }
 
+/// The deleted list members to which a resource referred.
+fn deleted_members_used_by(
+    stack: &StackChanges,
+    at: StackPosition,
+    is_member: &[bool],
+) -> Vec<StackPosition> {
+    let owners = stack.plan.held_ids(stack.order[at]).iter().filter_map(|held| stack.position(held.owner));
+
+    // An instance can also refer to the one with its own index by name.
+    let change = stack.change(at);
+    let index = change.address.strip_prefix(&change.name).unwrap_or_default();
+    let referenced =
+        change.dependencies.iter().filter_map(|used| stack.find(&format!("{}{index}", used.address)));
+
+    owners
+        .chain(referenced)
+        .filter(|owner| is_member[*owner] && stack.action(*owner) == Action::Delete)
+        .collect()
+}
+
+/// Describes the changes to one resource's instances as an edit of a list, if they fit one.
 fn list<'e>(
     stack: &StackChanges,
     instances: &[StackPosition],
@@ -84,28 +106,17 @@ fn list<'e>(
     let with_action = |action| instances.iter().copied().filter(move |at| stack.action(*at) == action);
     let is_dropped =
         |at: &StackPosition| stack.change(*at).deposed.is_none() && !super::renames::is_renamed(stack, *at);
-    let ends = [
-        with_action(Action::Delete).filter(is_dropped).collect::<Vec<_>>(),
-        with_action(Action::Create).collect(),
-    ];
-    let mut best: Option<Shift> = None;
-    let mut tried = Vec::new();
-    for edit in edits {
-        if tried.len() < MAX_PATHS && !tried.contains(&&edit.path) {
-            tried.push(&edit.path);
-            let same: Vec<&OwnEdit> = edits.iter().copied().filter(|other| other.path == edit.path).collect();
-            if let Some(shift) = Shift::new(stack, same, &ends)
-                && best.as_ref().is_none_or(|best| shift.moved.len() > best.moved.len())
-            {
-                best = Some(shift);
-            }
-        }
-    }
+    let deleted: Vec<_> = with_action(Action::Delete).filter(is_dropped).collect();
+    let created: Vec<_> = with_action(Action::Create).collect();
+
+    let best = Shift::largest(stack, edits, [&deleted, &created]);
     let is_shifted = |at: &StackPosition| links[*at].is_shifted && stack.action(*at) != Action::Delete;
     if best.is_none() && !instances.iter().any(is_shifted) {
         return None;
     }
-    let (kind, side) = match ends[1].len().cmp(&ends[0].len()) {
+
+    // `side` has the inserted or removed element: 0 is the old side, and 1 the new.
+    let (kind, side) = match created.len().cmp(&deleted.len()) {
         std::cmp::Ordering::Greater => (PlanCauseKind::Insertion, Some(1)),
         std::cmp::Ordering::Less => (PlanCauseKind::Removal, Some(0)),
         std::cmp::Ordering::Equal if best.as_ref().is_none_or(|shift| !shift.only[0].is_empty()) => {
@@ -113,20 +124,22 @@ fn list<'e>(
         }
         std::cmp::Ordering::Equal => (PlanCauseKind::Reorder, None),
     };
+
     let moved = best.as_ref().map_or(&[][..], |shift| &shift.edits);
     let is_member = |at: &StackPosition| {
         is_shifted(at)
-            || ends[0].binary_search(at).is_ok()
+            || deleted.binary_search(at).is_ok()
             || moved.binary_search_by_key(at, |edit| edit.resource).is_ok()
     };
     let element = best.as_ref().zip(side).and_then(|(shift, side)| {
         let [element] = &shift.only[side][..] else { return None };
         shift.edits.iter().copied().find(|edit| edit.values[side] == *element)
     });
-    let of_strings = best.as_ref().filter(|shift| shift.moved[0].starts_with('"'));
-    let key = of_strings.map(|Shift { moved, only: [left, arrived], .. }| {
+    let string_shift = best.as_ref().filter(|shift| shift.moved[0].starts_with('"'));
+    let key = string_shift.map(|Shift { moved, only: [left, arrived], .. }| {
         ClaimKey::Elements(vec![moved.clone(), left.clone(), arrived.clone()])
     });
+
     Some(List {
         kind,
         members: instances.iter().copied().filter(is_member).collect(),
@@ -146,30 +159,51 @@ struct Shift<'e> {
 }
 
 impl<'e> Shift<'e> {
-    /// `ends` are the deleted and the created instances. They must account for every value that leaves or arrives.
-    fn new(
+    /// The shift of the edited attribute in which the most values move.
+    fn largest(
         stack: &StackChanges,
-        edits: Vec<&'e OwnEdit>,
-        ends: &[Vec<StackPosition>; 2],
+        edits: &[&'e OwnEdit],
+        ends: [&[StackPosition]; 2],
     ) -> Option<Shift<'e>> {
+        let mut best: Option<Shift> = None;
+        let mut tried = Vec::new();
+        for edit in edits {
+            if tried.len() >= MAX_PATHS || tried.contains(&&edit.path) {
+                continue;
+            }
+            tried.push(&edit.path);
+
+            let at_path: Vec<&OwnEdit> =
+                edits.iter().copied().filter(|other| other.path == edit.path).collect();
+            if let Some(shift) = Shift::new(stack, at_path, ends)
+                && best.as_ref().is_none_or(|best| shift.moved.len() > best.moved.len())
+            {
+                best = Some(shift);
+            }
+        }
+        best
+    }
+
+    /// `ends` are the deleted and the created instances. They must account for every value that leaves or arrives.
+    fn new(stack: &StackChanges, edits: Vec<&'e OwnEdit>, ends: [&[StackPosition]; 2]) -> Option<Shift<'e>> {
         let path = &edits[0].path;
         let [old, new] = [0, 1].map(|side| {
             let mut values: BTreeSet<String> = BTreeSet::new();
-            for at in &ends[side] {
-                let documents = stack.plan.documents(stack.order[*at]);
-                let document = documents.map(|sides| if side == 0 { sides.old } else { sides.new });
-                values.extend(
-                    document.and_then(|document| Some(document.raw(path.find(&document)?).to_owned())),
-                );
+            for at in ends[side] {
+                let Some(documents) = stack.plan.documents(stack.order[*at]) else { continue };
+                let document = if side == 0 { documents.old } else { documents.new };
+                values.extend(path.find(&document).map(|node| document.raw(node).to_owned()));
             }
             values.extend(edits.iter().map(|edit| edit.values[side].clone()));
             values
         });
+
         let select = |all: &BTreeSet<String>, other: &BTreeSet<String>, is_shared| -> Vec<String> {
             all.iter().filter(|value| other.contains(*value) == is_shared).cloned().collect()
         };
-        let (moved, only) =
-            (select(&old, &new, true), [select(&old, &new, false), select(&new, &old, false)]);
+        let moved = select(&old, &new, true);
+        let only = [select(&old, &new, false), select(&new, &old, false)];
+
         let is_distinctive = |value: &String| !["true", "false", "null"].contains(&value.as_str());
         let fits = moved.iter().any(is_distinctive)
             && only.iter().zip(ends).all(|(only, ends)| only.len() <= ends.len());

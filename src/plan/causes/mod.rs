@@ -62,6 +62,7 @@ impl StackChanges<'_> {
     fn causes(&self) -> Vec<PlanCause> {
         let deferrals = Deferrals::new(self);
         let mut links: Box<[Links]> = self.positions().map(|at| Links::new(self, &deferrals, at)).collect();
+
         // An update is part of a larger edit only if it replaces something.
         let mut is_forcing = self.table::<bool>();
         for at in self.with_action(Action::Replace) {
@@ -76,18 +77,21 @@ impl StackChanges<'_> {
             .filter(is_wanted)
             .flat_map(|at| OwnEdit::all(self, at, &links[at].own_paths))
             .collect();
+
         let mut claims = renames::claims(self);
         claims.extend(deferrals.claims(self, |at| &links[at].deferrals));
         let lists = lists::find(self, &edits, &mut links);
-        let mut of_values = values::claims(self, &edits, &lists);
-        let of_keys = keys::claims(self, &mut links);
-        keys::join(&of_keys, &mut of_values);
-        claims.extend(of_values.into_iter().chain(of_keys));
+        let mut value_claims = values::claims(self, &edits, &lists);
+        let key_claims = keys::claims(self, &mut links);
+        keys::join(&key_claims, &mut value_claims);
+        claims.extend(value_claims.into_iter().chain(key_claims));
         claims.extend(removals::claims(self, &links, &claims));
+
         let mut causes = merge(&claims);
         for cause in causes.iter_mut().filter(|cause| cause.kind == PlanCauseKind::Insertion) {
             insertions::describe(self, cause);
         }
+
         let mut causes_of = followers::find(self, &causes, &links, &is_forcing);
         causes.extend(self.other_causes(&causes, &causes_of, &edits, &mut links));
         self.add_dependents(&mut causes, &mut causes_of, &links);
@@ -108,6 +112,7 @@ impl StackChanges<'_> {
                 is_covered[StackPosition(*at)] = true;
             }
         }
+
         let mut reasons = self.table::<Vec<String>>();
         for edit in edits {
             reasons[edit.resource].push(edit.digest());
@@ -120,6 +125,7 @@ impl StackChanges<'_> {
                 reasons[at].push(event.as_str().to_owned());
             }
         }
+
         self.break_cycles(links);
         let mut claims = Vec::new();
         for at in self.positions().filter(|at| links[*at].has_own && !is_covered[*at]) {
@@ -146,6 +152,7 @@ impl StackChanges<'_> {
                 cause.forces.retain(is_replaced);
             }
         }
+
         let tops = tops(links);
         for at in self.positions().filter(|at| is_change(self.action(*at))) {
             for top in links[at].parents.iter().map(|parent| tops[*parent]).chain([at]) {
@@ -161,7 +168,8 @@ impl StackChanges<'_> {
 
     /// Makes the first resource of each cycle its root.
     fn break_cycles(&self, links: &mut [Links]) {
-        let (tops, mut is_visited) = (tops(links), self.table::<bool>());
+        let tops = tops(links);
+        let mut is_visited = self.table::<bool>();
         for start in self.positions() {
             if tops[start] != start || is_visited[start] || links[start].follows().is_none() {
                 continue;

@@ -22,6 +22,7 @@ pub fn claims(stack: &StackChanges, links: &[Links], others: &[Claim]) -> Vec<Cl
     if !is_removed.contains(&true) {
         return Vec::new();
     }
+
     let mut remaining = BTreeSet::from([String::new()]);
     for at in stack.positions().filter(|at| !is_removed[*at]) {
         remaining.extend(modules(&stack.change(at).address));
@@ -32,6 +33,7 @@ pub fn claims(stack: &StackChanges, links: &[Links], others: &[Claim]) -> Vec<Cl
             removed.entry(module).or_default().push(at);
         }
     }
+
     let mut claims = Vec::new();
     for (module, resources) in removed.into_iter().filter(|(_, resources)| resources.len() > 1) {
         let mut claim = Claim::new(resources[0], PlanCauseKind::ModuleRemoval);
@@ -50,11 +52,17 @@ fn removed_module(
     let is_stated = change.stated.as_ref()?.reasons.iter().any(|reason| reason == "delete_because_no_module");
     let mut gone =
         modules(&change.address).into_iter().enumerate().filter(|(_, module)| !remaining.contains(module));
+
     // Text and partial plans omit unchanged resources, so an outer module may only seem empty.
     let found = if change.has_elided_values() || stack.plan.is_partial(change) {
-        gone.next_back().filter(|_| is_stated)
+        if is_stated { gone.next_back() } else { None }
     } else {
-        gone.find(|(depth, module)| is_stated && module.ends_with(']') || change.declared_parts < 2 * depth)
+        gone.find(|(depth, module)| {
+            let is_removed_instance = is_stated && module.ends_with(']');
+            // `module.name` is two parts.
+            let is_undeclared = change.declared_parts < 2 * depth;
+            is_removed_instance || is_undeclared
+        })
     };
     found.map(|(_, module)| module)
 }

@@ -64,12 +64,14 @@ fn claim(
     let [mut old, mut new] = differing_parts(&before.address, &after.address);
     let mut claim = Claim::new(at, PlanCauseKind::Rename);
     let key = first_moved(stack, at);
+
     // Addresses inside a downloaded module follow from its version and inputs.
     let external = after.written.as_ref().and_then(|written| written.external_module.as_ref());
     if let Some(module) = external.filter(|module| without_instances(&old).starts_with(&format!("{module}.")))
     {
         claim.cause.sources.push(EditSource::new(EditSourceKind::Module, module, ""));
     }
+
     // If an instance key only follows that of the resource that it refers to, the other claims describe the cause.
     let mut owners =
         stack.plan.held_ids(stack.order[at]).iter().filter_map(|held| stack.position(held.owner));
@@ -81,6 +83,7 @@ fn claim(
         claim.cause.kind = PlanCauseKind::Resource;
         claim.cause.sources.clear();
     }
+
     // A module that only loses some resources is not renamed.
     if old != before.address && remaining.has(&old, &new, before) {
         if claim.cause.sources.is_empty() {
@@ -88,15 +91,18 @@ fn claim(
         }
         (old, new) = (before.address.clone(), after.address.clone());
     }
+
     if let (Some(from), Some(to)) = (&before.construct_path, &after.construct_path)
         && from != to
     {
         [old, new] = moved_construct(from, to);
         claim.keys.push(ClaimKey::Construct([old.clone(), new.clone()]));
     }
+
     claim.keys.extend(key.map(ClaimKey::Renames));
     claim.words = Some([&old, &new].map(|address| without_instances(address)));
-    (claim.cause.old, claim.cause.new) = (Some(old), Some(new));
+    claim.cause.old = Some(old);
+    claim.cause.new = Some(new);
     claim.cause.creates.push(created.0);
     claim
 }

@@ -79,23 +79,24 @@ impl ChangedValues {
             let Some(Candidates { origins, is_confirmed, .. }) = Candidates::new(change, edit) else {
                 continue;
             };
+
             // Arguments that only pass on other resources' attributes do not hold the list.
-            let is_only_list = position + lists >= edits.len()
-                && origins
-                    .iter()
-                    .filter(|origin| origin.value.is_some() || origin.constant.is_some())
-                    .count()
-                    == 1;
+            let holders = origins.iter().filter(|origin| origin.value.is_some() || origin.constant.is_some());
+            let is_list = position + lists >= edits.len();
+            let is_only_list = is_list && holders.count() == 1;
+
             for origin in &origins {
                 let Some(value) = &origin.value else { continue };
                 let evidence = all.entry(value.clone()).or_default();
                 let site = site(origin, change, &edit.path.first_name());
                 let is_alone = origins.len() == 1;
-                evidence.is_needed |= is_confirmed || is_only_list || is_alone && origin.is_sole;
+                evidence.is_needed |= is_confirmed || is_only_list || (is_alone && origin.is_sole);
+
                 let is_compared = (is_alone || value.kind == EditSourceKind::Module)
                     && !is_confirmed
                     && evidence.substitutions.len() < MAX_SUBSTITUTIONS;
-                if evidence.sites.insert(site.clone())
+                let is_new_site = evidence.sites.insert(site.clone());
+                if is_new_site
                     && is_compared
                     && let Some(words) = &edit.words
                 {
@@ -103,6 +104,7 @@ impl ChangedValues {
                 }
             }
         }
+
         if !all.is_empty() {
             for at in stack.positions() {
                 observe(stack, at, &mut all);
@@ -112,6 +114,7 @@ impl ChangedValues {
         ChangedValues(all)
     }
 
+    /// Chooses an edit's sources among its candidates: the changed values, or else the arguments.
     pub fn trace(&self, candidates: &Candidates) -> Traced {
         let evidence = |origin: &TracedOrigin| self.0.get(origin.value.as_ref()?);
         let mut changed: Vec<&TracedOrigin> =
@@ -120,12 +123,10 @@ impl ChangedValues {
         if changed.iter().any(is_needed) {
             changed.retain(is_needed);
         }
+
         let values = changed.iter().filter_map(|origin| origin.value.as_ref());
-        let arguments = candidates
-            .origins
-            .iter()
-            .filter(|_| changed.is_empty())
-            .filter_map(|origin| origin.argument.as_ref());
+        let fallback = if changed.is_empty() { &candidates.origins[..] } else { &[] };
+        let arguments = fallback.iter().filter_map(|origin| origin.argument.as_ref());
         let mut sources: Vec<EditSource> = Vec::new();
         for source in values.chain(arguments) {
             if !sources.contains(source) {
@@ -135,12 +136,12 @@ impl ChangedValues {
         if sources.len() > MAX_CANDIDATES {
             return Traced::default();
         }
+
         let is_lone = |origin: &&TracedOrigin| evidence(origin).is_some_and(|value| value.sites.len() <= 1);
         let lone = changed.first().filter(|origin| is_lone(origin));
+        let has_weak_evidence = !candidates.is_confirmed && (candidates.is_open || lone.is_some());
         Traced {
-            is_probable: sources.len() > 1
-                || candidates.is_inferred
-                || !candidates.is_confirmed && (candidates.is_open || lone.is_some()),
+            is_probable: sources.len() > 1 || candidates.is_inferred || has_weak_evidence,
             is_per_instance: candidates.origins.iter().any(|origin| {
                 origin.is_per_instance
                     && origin.constant.as_ref().is_none_or(|json| json.starts_with(['{', '[']))
@@ -153,12 +154,13 @@ impl ChangedValues {
 
 /// Records which of the sites that use only one value change an attribute of this resource, and which leave one as it is.
 fn observe(stack: &StackChanges, at: StackPosition, all: &mut BTreeMap<EditSource, ValueEvidence>) {
-    let (change, action) = (stack.change(at), stack.action(at));
-    let Some(written) =
-        change.written.as_ref().filter(|_| matches!(action, Action::NoOp | Action::Update | Action::Replace))
-    else {
+    let change = stack.change(at);
+    let action = stack.action(at);
+    let Some(written) = &change.written else { return };
+    if !matches!(action, Action::NoOp | Action::Update | Action::Replace) {
         return;
-    };
+    }
+
     let documents = std::cell::LazyCell::new(|| stack.plan.documents(stack.order[at]));
     for trace in &written.traces {
         for origin in trace.origins.iter().filter(|origin| origin.is_sole) {
@@ -168,21 +170,23 @@ fn observe(stack: &StackChanges, at: StackPosition, all: &mut BTreeMap<EditSourc
             let property = trace.attribute.split('.').next().unwrap_or_default();
             let site = site(origin, change, property);
             if evidence.changed.contains(&site)
-                || action == Action::NoOp && evidence.unchanged.contains(&site)
+                || (action == Action::NoOp && evidence.unchanged.contains(&site))
             {
                 continue;
             }
+
             let Some(sides) = &*documents else { continue };
             let [old, new] = [&sides.old, &sides.new].map(|side| {
                 let node = side.member(side.root(), property)?;
                 let is_set = side.kind(node) != NodeKind::Null && !pulumi_value::is_unknown(side, node);
                 Some(side.raw(node)).filter(|json| is_set && !["\"\"", "[]", "{}"].contains(json))
             });
-            match old.zip(new) {
-                Some((old, new)) if old == new || action == Action::NoOp => evidence.unchanged.insert(site),
-                Some(_) => evidence.changed.insert(site),
-                None => false,
-            };
+            let (Some(old), Some(new)) = (old, new) else { continue };
+            if old == new || action == Action::NoOp {
+                evidence.unchanged.insert(site);
+            } else {
+                evidence.changed.insert(site);
+            }
         }
     }
 }

@@ -22,19 +22,11 @@ pub fn substitution(old: &str, new: &str) -> Option<[String; 2]> {
     if old == new || old.len().max(new.len()) > MAX_LENGTH {
         return None;
     }
+
     let [old, new] = [old, new].map(tokens);
-    let mut differing = old.iter().zip(&new).enumerate().filter(|(_, (old, new))| old != new);
-    let (mut start, first) = differing.next().map_or((0, None), |(at, pair)| (at, Some(pair)));
-    let mut end = old.len() - start.min(old.len());
-    if old.len() == new.len() && differing.all(|(_, pair)| Some(pair) == first) {
-        // One word may be replaced several times.
-        end -= 1;
-    } else {
-        let shorter = old.len().min(new.len());
-        end = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
-        start = old.iter().zip(&new).take(shorter - end).take_while(|(old, new)| old == new).count();
-    }
+    let (mut start, mut end) = tokens_around_change(&old, &new);
     let middle = |start: usize, end: usize| [&old, &new].map(|all| all[start..all.len() - end].concat());
+
     let is_whole =
         |text: &String| text.starts_with(char::is_alphanumeric) && text.ends_with(char::is_alphanumeric);
     // Added text takes a neighboring word: `shop` becomes `shop-v2`.
@@ -42,20 +34,43 @@ pub fn substitution(old: &str, new: &str) -> Option<[String; 2]> {
         let starts_badly = middle(start, end).iter().any(|text| !text.starts_with(char::is_alphanumeric));
         if start > 0 && (starts_badly || end == 0) { start -= 1 } else { end -= 1 }
     }
+
     // A part of an IP address takes the parts before it.
     let is_address =
         old.len() >= 7 && old[..7].concat().split('.').filter(|part| is_number(part)).count() == 4;
-    let words = middle(
-        if is_address { 0 } else { start },
-        if is_address && start == 0 { end.min(old.len().min(new.len()).saturating_sub(3)) } else { end },
-    );
+    if is_address {
+        if start == 0 {
+            // Keep at least two parts and the dot between them.
+            end = end.min(old.len().min(new.len()).saturating_sub(3));
+        }
+        start = 0;
+    }
+
     let is_word = |text: &String| {
         !text.is_empty()
             && text.len() <= MAX_WORDS_LENGTH
             && (is_address || text.contains(char::is_alphabetic))
             && !["true", "false"].contains(&text.as_str())
     };
+    let words = middle(start, end);
     words.iter().all(is_word).then_some(words)
+}
+
+/// The numbers of tokens before and after the replaced ones. `old` and `new` must differ.
+fn tokens_around_change(old: &[&str], new: &[&str]) -> (usize, usize) {
+    // One word may be replaced several times.
+    let mut differing = old.iter().zip(new).enumerate().filter(|(_, (old, new))| old != new);
+    if old.len() == new.len()
+        && let Some((position, first)) = differing.next()
+        && differing.all(|(_, pair)| pair == first)
+    {
+        return (position, old.len() - position - 1);
+    }
+
+    let shorter = old.len().min(new.len());
+    let after = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
+    let before = old.iter().zip(new).take(shorter - after).take_while(|(old, new)| old == new).count();
+    (before, after)
 }
 
 fn is_number(text: &str) -> bool {

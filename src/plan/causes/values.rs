@@ -63,6 +63,7 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
         edits.iter().filter(|edit| edit.is_edited && !is_listed[edit.resource]).collect();
     let all: Vec<&OwnEdit> = edits.iter().copied().chain(lists.iter().filter_map(|list| list.edit)).collect();
     let changed = ChangedValues::new(stack, &all, all.len() - edits.len());
+
     let mut by_resource = stack.table::<Vec<Claim>>();
     for list in lists {
         let traced = list.edit.map(|edit| TracedEdit::new(stack, &changed, edit));
@@ -70,6 +71,7 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
             by_resource[*at].push(list_claim(stack, list, *at, traced.as_ref()));
         }
     }
+
     let traced: Vec<TracedEdit> = edits.iter().map(|edit| TracedEdit::new(stack, &changed, edit)).collect();
     let keys = only_shared(stack, &edits, substitution_keys(stack, &traced));
     for (TracedEdit { edit, traced, reach }, key) in traced.iter().zip(keys) {
@@ -79,6 +81,7 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
             by_resource[edit.resource].push(value_claim(stack, edit, traced, key));
         }
     }
+
     for TracedEdit { edit, reach, .. } in &traced {
         if *reach == Reach::Stack && by_resource[edit.resource].is_empty() {
             by_resource[edit.resource].extend(module_claim(stack, edit));
@@ -134,7 +137,8 @@ fn only_shared(
     edits: &[&OwnEdit],
     mut keys: Vec<Option<ClaimKey>>,
 ) -> Vec<Option<ClaimKey>> {
-    let (mut first_edits, mut shared) = (BTreeMap::new(), BTreeSet::new());
+    let mut first_edits = BTreeMap::new();
+    let mut shared = BTreeSet::new();
     for (number, (edit, key)) in edits.iter().zip(&keys).enumerate() {
         let Some(key) = key else { continue };
         let first = edits[*first_edits.entry(key.clone()).or_insert(number)].resource;
@@ -142,6 +146,7 @@ fn only_shared(
             shared.insert(key.clone());
         }
     }
+
     for key in &mut keys {
         key.take_if(|key| !shared.contains(key));
     }
@@ -182,13 +187,16 @@ fn add_sources(claim: &mut Claim, traced: &Traced, entry: &str) {
 /// key, and keeps it only if an edit without one wants it.
 fn substitution_keys(stack: &StackChanges, edits: &[TracedEdit]) -> Vec<Option<ClaimKey>> {
     let with_reach = |reach: Reach| edits.iter().filter(move |each| each.reach == reach);
-    let (mut offered, mut wanted) = (BTreeSet::new(), BTreeSet::new());
+    let mut offered = BTreeSet::new();
     offered.extend(with_reach(Reach::Module).filter_map(|each| each.words_in_module(stack)));
+
     let wanted_by = |each: &TracedEdit| match each.words_in_module(stack) {
         Some(key) if each.traced.sources.is_empty() && offered.contains(&key) => Some(key),
         _ => each.words_in(WordScope::Stack),
     };
+    let mut wanted = BTreeSet::new();
     wanted.extend(with_reach(Reach::Stack).filter_map(wanted_by));
+
     let key_of = |each: &TracedEdit| match each.reach {
         Reach::Resource => each.words_in(WordScope::Attribute {
             block: stack.change(each.edit.resource).name.clone(),

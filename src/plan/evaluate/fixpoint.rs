@@ -96,6 +96,7 @@ impl PlanInputs {
         let mut waiting: Vec<usize> = (0..resources.len()).rev().collect();
         let mut is_waiting = vec![true; resources.len()];
         let mut rounds = vec![0; resources.len()];
+
         while let Some(index) = waiting.pop() {
             is_waiting[index] = false;
             let effects = DependencyEffects {
@@ -105,13 +106,16 @@ impl PlanInputs {
             if resources[index].effects == effects || rounds[index] == ROUNDS {
                 continue;
             }
+
             rounds[index] += 1;
             let reviewed = self.review(index, &effects).ok();
             let decided = ResourceOutcome::new(&self.plan, index, reviewed.as_ref(), effects);
             let before = std::mem::replace(&mut resources[index], decided);
+
             if resources[index].resource.verdict != before.resource.verdict {
                 for user in self.graph.users(index) {
-                    if !std::mem::replace(&mut is_waiting[user], true) {
+                    if !is_waiting[user] {
+                        is_waiting[user] = true;
                         waiting.push(user);
                     }
                 }
@@ -127,6 +131,7 @@ impl PlanInputs {
         for index in (0..resources.len()).filter(|index| outcomes.may_still_change(*index)) {
             changing[outcomes.change(index).stack] += 1;
         }
+
         let has_open_unknowns = |change: &ResourceChange| {
             change.section == Section::Planned
                 && change.configured.is_none()
@@ -136,6 +141,7 @@ impl PlanInputs {
         let others_change = |index: usize| {
             changing[outcomes.change(index).stack] > usize::from(outcomes.may_still_change(index))
         };
+
         let changes = self.plan.changes.iter().enumerate();
         let open = changes.filter(|(index, change)| {
             has_open_unknowns(change) && !resources[*index].has_known_change && others_change(*index)

@@ -93,14 +93,52 @@ pub fn decide(
         ..Options::default()
     };
     let documents = documents(plan, change, limits(options.limits))?;
+    let plan_metadata = Rc::new(plan_metadata(plan, change, &documents, type_facts.as_deref(), effects));
+
+    let changes = match &change.values {
+        ChangeValues::Changes(changes) => {
+            let metadata = Rc::new(for_changes(&plan_metadata));
+            Some(StatedChanges::new(plan, changes, &rules, &options, &metadata, limits(options.limits))?)
+        }
+        _ => None,
+    };
+    let decision =
+        Rc::new(ResourceDecision::with_lists(&documents, rules, options, plan_metadata, ListMode::Shifts));
+
+    let display = DisplayContext {
+        labels: side_labels(plan, change),
+        secret_texts: Rc::clone(secret_texts),
+        lacks_state_secrets: false,
+        has_credentials: true,
+    };
+    Ok(ReviewedResource {
+        documents,
+        explained: ExplainedDecision::new(decision, display),
+        three_way: None,
+        changes,
+        type_facts,
+        first_finding: 0,
+        cache: ReviewCache::default(),
+    })
+}
+
+/// Collects everything that the comparison needs to know about a resource besides its values and rules.
+fn plan_metadata(
+    plan: &Plan,
+    change: &ResourceChange,
+    documents: &Documents,
+    type_facts: Option<&TypeFacts>,
+    effects: &DependencyEffects,
+) -> PlanMetadata {
     // In a three-way plan, a resource's action is derived from those of its changes.
     let is_sum = matches!(&change.values, ChangeValues::Changes(changes) if !changes.is_empty())
         && !change.has_unknown_reason;
     let sensitive =
         type_facts.iter().flat_map(|facts| facts.sensitive_paths(&[&documents.old, &documents.new]));
     let secrets: Vec<Path> = change.secrets.iter().cloned().chain(sensitive).collect();
-    let plan_metadata = PlanMetadata {
-        stated: change.stated.as_ref().map(|stated| stated.action).filter(|_| !is_sum),
+
+    PlanMetadata {
+        stated: if is_sum { None } else { change.stated.as_ref().map(|stated| stated.action) },
         other_reasons: change.other_reasons.clone(),
         replace_paths: change.replace_paths.iter().cloned().collect(),
         changed_paths: change.changed_paths.as_ref().map(|names| names.iter().cloned().collect()),
@@ -122,7 +160,7 @@ pub fn decide(
             Section::Planned => NewIs::Planned,
             Section::Drift => NewIs::Service,
         },
-        consequences: consequences(plan, &documents, change),
+        consequences: consequences(plan, documents, change),
         unchanged_dependencies: effects
             .unchanged_dependencies
             .iter()
@@ -134,39 +172,7 @@ pub fn decide(
         has_unknown_reason: change.has_unknown_reason || change.has_unseen_changes(),
         has_elided_values: change.has_elided_values(),
         counts_removed_keys: plan.sides == ComparedSides::Printed,
-    };
-    let plan_metadata = Rc::new(plan_metadata);
-    let changes = match &change.values {
-        ChangeValues::Changes(changes) => {
-            let limits = limits(options.limits);
-            Some(StatedChanges::new(
-                plan,
-                changes,
-                &rules,
-                &options,
-                &Rc::new(for_changes(&plan_metadata)),
-                limits,
-            )?)
-        }
-        _ => None,
-    };
-    let decision =
-        Rc::new(ResourceDecision::with_lists(&documents, rules, options, plan_metadata, ListMode::Shifts));
-    let display = DisplayContext {
-        labels: side_labels(plan, change),
-        secret_texts: Rc::clone(secret_texts),
-        lacks_state_secrets: false,
-        has_credentials: true,
-    };
-    Ok(ReviewedResource {
-        documents,
-        explained: ExplainedDecision::new(decision, display),
-        three_way: None,
-        changes,
-        type_facts,
-        first_finding: 0,
-        cache: ReviewCache::default(),
-    })
+    }
 }
 
 /// The facts that apply to each change, without the resource-level ones.
@@ -190,39 +196,48 @@ fn side_labels(plan: &Plan, change: &ResourceChange) -> SideLabels {
     SideLabels { old, new, whole }
 }
 
+/// Parses the old and the new values of a change, with unknown and elided values marked.
 pub fn documents(plan: &Plan, change: &ResourceChange, limits: Limits) -> Result<Documents, Problem> {
     let none = || Rc::new(nothing());
-    let part = |span: Option<Span>| span.map(|span| pulumi_value::read_part(&plan.source, span, limits));
-    let read = |part: Option<Result<Document, ParseFailure>>| {
-        part.transpose().map_err(|ParseFailure { problem, .. }| problem)
-    };
     let ChangeValues::Pair(sides) = &change.values else {
         return Ok(Documents::new(none(), none()));
     };
-    let SideSpans { old, new, unknown, state, is_state, state_paths, .. } = sides;
-    let [old, new] = match [if *is_state { *state } else { *old }, *new] {
-        [Some(old), Some(new)] => {
-            pulumi_value::read_both_parts(&plan.source, [old, new], limits).map(Some).map(read)
-        }
-        alone => alone.map(part).map(read),
+    let to_problem = |failure: ParseFailure| failure.problem;
+    let read = |span: Option<Span>| {
+        span.map(|span| pulumi_value::read_part(&plan.source, span, limits)).transpose().map_err(to_problem)
     };
-    let (old, new, unknown) = (old?, new?, read(part(*unknown))?);
-    let state = read(part(state.filter(|_| !is_state && !state_paths.is_empty())))?;
-    let resolved = || with_state_values([old.as_ref()?, new.as_ref()?, state.as_ref()?], sides, limits);
+
+    let old_span = if sides.is_state { sides.state } else { sides.old };
+    let (old, new) = match (old_span, sides.new) {
+        (Some(old), Some(new)) => {
+            let [old, new] = pulumi_value::read_both_parts(&plan.source, [old, new], limits);
+            (Some(old.map_err(to_problem)?), Some(new.map_err(to_problem)?))
+        }
+        (old, new) => (read(old)?, read(new)?),
+    };
+    let unknown = read(sides.unknown)?;
+
+    let needs_state = !sides.is_state && !sides.state_paths.is_empty();
+    let state = if needs_state { read(sides.state)? } else { None };
     // Without old inputs, nothing counts as edited.
-    let inputs = if sides.old == sides.state { sides.new } else { sides.old };
-    let inputs = read(part(inputs.filter(|_| sides.state_diff.is_some())))?;
+    let inputs_span = if sides.old == sides.state { sides.new } else { sides.old };
+    let inputs = if sides.state_diff.is_some() { read(inputs_span)? } else { None };
+
+    // The provider may have compared some paths with the state, and others with the old inputs.
+    let resolved = || with_state_values([old.as_ref()?, new.as_ref()?, state.as_ref()?], sides, limits);
     let listed =
         || listed_state([old.as_ref()?, inputs.as_ref()?, new.as_ref()?], sides.state_diff.as_ref()?, limits);
     let old = resolved().or_else(listed).or(old);
+
     let overlay = |side: Option<Document>, mask: Option<&Document>| match mask {
         Some(mask) if json::holds_true(mask, mask.root()) => {
             Some(json::with_unknowns(side.as_ref(), mask, plan.mark))
         }
         _ => side,
     };
-    let elided = read(part(sides.elided))?;
-    let [old, new] = [old, overlay(new, unknown.as_ref())]
+    let elided = read(sides.elided)?;
+    let new = overlay(new, unknown.as_ref());
+    let [old, new] = [old, new]
         .map(|side| side.and_then(|side| overlay(Some(side), elided.as_ref())).map_or_else(none, Rc::new));
     Ok(Documents::new(old, new))
 }
@@ -239,13 +254,17 @@ fn nothing() -> Document {
 /// are set to a value that cannot be unknown.
 fn consequences(plan: &Plan, documents: &Documents, change: &ResourceChange) -> PatternSet {
     let new = &documents.new;
-    let has_elided_mask = matches!(change.values, ChangeValues::Pair(SideSpans { elided: Some(mask), .. }) if plan.source.slice(mask) != "{}");
+    let has_elided_mask = match change.values {
+        ChangeValues::Pair(SideSpans { elided: Some(mask), .. }) => plan.source.slice(mask) != "{}",
+        _ => false,
+    };
     if has_elided_mask
         || new.kind(new.root()) != json::NodeKind::Map
         || new.marks_within(new.root()).is_empty()
     {
         return PatternSet::default();
     }
+
     let is_unknown = |node: NodeId| {
         !new.marks_within(node).is_empty()
             && new.descendants(node).any(|inner| pulumi_value::is_unknown(new, inner))

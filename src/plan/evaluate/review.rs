@@ -50,34 +50,18 @@ impl ReviewedPlan {
             secret_texts: Rc::default(),
             facts: RefCell::default(),
         };
-        let (mut alone, mut problems) = (Vec::with_capacity(inputs.plan.changes.len()), Vec::new());
-        for (index, change) in inputs.plan.changes.iter().enumerate() {
-            if let Some(unchanged) = inputs.unchanged(index) {
-                alone.push(unchanged);
-                continue;
-            }
-            let effects = DependencyEffects::default();
-            let reviewed = inputs.review(index, &effects);
-            match &reviewed {
-                Ok(reviewed) => {
-                    add_secrets(&mut secret_texts, &change.r#type, reviewed);
-                    problems.extend(repeated_key(change, reviewed));
-                    if change.stated.is_none() && change.r#type.is_empty() {
-                        problems.extend(many_resources_warning(&reviewed.documents.old));
-                    }
-                }
-                Err(problem) => problems.push(unreadable(change, problem)),
-            }
-            alone.push(ResourceOutcome::new(&inputs.plan, index, reviewed.as_ref().ok(), effects));
-        }
+
+        let (alone, problems) = evaluate_in_isolation(&inputs, &mut secret_texts);
         inputs.secret_texts = Rc::new(secret_texts);
         let mut resources = inputs.decide_all(alone);
         inherit_provider_certainty(&inputs, &mut resources);
+
         let parents = inputs.graph.parents(&inputs.outcomes(&resources));
         let roots = cascade::roots(&parents);
         for (index, root) in roots.iter().enumerate().filter(|(index, root)| index != *root) {
             resources[index].resource.caused_by = Some(caused_by(*root, &inputs.outcomes(&resources)));
         }
+
         let caches = resources.iter().map(|_| ResourceCache::default()).collect();
         ReviewedPlan {
             inputs,
@@ -103,6 +87,36 @@ impl ReviewedPlan {
             caches,
         }
     }
+}
+
+/// Evaluates each resource without the effects of its dependencies, and adds its secrets to `secret_texts`.
+fn evaluate_in_isolation(
+    inputs: &PlanInputs,
+    secret_texts: &mut SecretTexts,
+) -> (Vec<ResourceOutcome>, Vec<Problem>) {
+    let mut outcomes = Vec::with_capacity(inputs.plan.changes.len());
+    let mut problems = Vec::new();
+    for (index, change) in inputs.plan.changes.iter().enumerate() {
+        if let Some(unchanged) = inputs.unchanged(index) {
+            outcomes.push(unchanged);
+            continue;
+        }
+
+        let effects = DependencyEffects::default();
+        let reviewed = inputs.review(index, &effects);
+        match &reviewed {
+            Ok(reviewed) => {
+                add_secrets(secret_texts, &change.r#type, reviewed);
+                problems.extend(repeated_key(change, reviewed));
+                if change.stated.is_none() && change.r#type.is_empty() {
+                    problems.extend(many_resources_warning(&reviewed.documents.old));
+                }
+            }
+            Err(problem) => problems.push(unreadable(change, problem)),
+        }
+        outcomes.push(ResourceOutcome::new(&inputs.plan, index, reviewed.as_ref().ok(), effects));
+    }
+    (outcomes, problems)
 }
 
 /// A resource that is replaced only because of its provider is no more certain to be replaced than the provider.

@@ -14,17 +14,23 @@ use std::collections::{BTreeMap, BTreeSet};
 /// `old` with the state's values at `state_paths`, or `None` if that changes nothing. The result has no source positions.
 pub fn with_state_values(documents: [&Document; 3], sides: &SideSpans, limits: Limits) -> Option<Document> {
     let [old, new, state] = documents;
-    let mut finders = documents.map(|document| PathFinder { document, children: BTreeMap::new() });
+    let finder = |document| PathFinder { document, children: BTreeMap::new() };
+    let mut in_old = finder(old);
+    let mut in_new = finder(new);
+    let mut in_state = finder(state);
+
     let mut edits: Vec<(Span, String)> = Vec::new();
     let mut extended = BTreeSet::new();
     for Path(steps) in &sides.state_paths {
-        let [input, planned, recorded] = finders.each_mut().map(|finder| finder.find(steps));
-        let Some(recorded) = recorded else { continue };
-        let (value, scalar) = (state.raw(recorded), Scalar::at(state, recorded));
+        let Some(recorded) = in_state.find(steps) else { continue };
+        let planned = in_new.find(steps);
+        let value = state.raw(recorded);
+        let scalar = Scalar::at(state, recorded);
         let differs = |document: &Document, node| {
             document.raw(node) != value && (scalar.is_none() || Scalar::at(document, node) != scalar)
         };
-        if let Some(input) = input {
+
+        if let Some(input) = in_old.find(steps) {
             // If the state already has the new value, the provider must have compared inputs after all.
             let explains_change = planned.is_none_or(|planned| differs(new, planned));
             // The state may hold a secret input in plain text.
@@ -33,18 +39,20 @@ pub fn with_state_values(documents: [&Document; 3], sides: &SideSpans, limits: L
             }
         } else if let Some((Step::Key(key), parent)) = steps.split_last()
             && (planned.is_some() || sides.new_has_outputs)
-            && let Some(parent) = finders[0].find(parent)
+            && let Some(parent) = in_old.find(parent)
             && old.kind(parent) == NodeKind::Map
             && !pulumi_value::is_special(old, parent)
         {
             let end = old.span(parent).end - 1;
-            let comma = if extended.insert(parent) && old.len(parent) == 0 { "" } else { "," };
+            let is_first_addition = extended.insert(parent);
+            let comma = if is_first_addition && old.len(parent) == 0 { "" } else { "," };
             edits.push((Span { start: end, end }, format!("{comma}{}:{value}", json::quoted(key))));
         }
     }
     if edits.is_empty() {
         return None;
     }
+
     let (source, span) = Source::with_tail(String::new(), &[&json::edited(old, old.root(), edits)]);
     pulumi_value::read_part(&source, span, limits).ok()
 }

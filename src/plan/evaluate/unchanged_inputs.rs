@@ -26,16 +26,19 @@ pub fn keeps_value<'e>(
     for (other, dependency) in used {
         add_exported_texts(&mut exported, plan, limits, other, dependency);
     }
+
     if let ChangeValues::Changes(changes) = &change.values {
         let mut of_property = changes.iter().filter(|change| change.path.first_name() == property);
         return of_property.all(|change| fills_references(plan, change, &exported));
     }
+
     let Ok(documents) = resource::documents(plan, change, limits) else { return false };
     let member = |document: &Document| document.member(document.root(), property);
     let Some(new) = member(&documents.new) else { return false };
     let Some(texts) = old_texts(&documents.old, member(&documents.old), &documents.new, new) else {
         return false;
     };
+
     let was_exported = |text: &Vec<u8>| {
         let is_part = |part: &Vec<u8>| {
             part.len() >= PART && text.windows(part.len()).any(|window| window == part.as_slice())
@@ -57,12 +60,14 @@ pub fn gives_value(
     let [Ok(given), Ok(taken)] = [source, change].map(|each| resource::documents(plan, each, limits)) else {
         return false;
     };
+
     let member = |document: &Document, name: &str| document.member(document.root(), name);
-    let has = |document: &Document, text: &Vec<u8>| {
+    let property_has = |document: &Document, text: &Vec<u8>| {
         let node = member(document, property);
         let mut texts = node.into_iter().flat_map(|node| document.descendants(node));
         texts.any(|inner| scalar(document, inner).as_ref() == Some(text))
     };
+
     let Some(attribute) = attribute else {
         // Pulumi does not name the attribute, so look for any value that changes in both, such as a config map's name.
         let texts = |document: &Document| -> BTreeSet<Vec<u8>> {
@@ -71,15 +76,16 @@ pub fn gives_value(
         };
         let [before, after] = [&given.old, &given.new].map(|document| texts(document));
         let follows = |texts: &BTreeSet<Vec<u8>>, others: &BTreeSet<Vec<u8>>, document: &Document| {
-            texts.iter().any(|text| !others.contains(text) && has(document, text))
+            texts.iter().any(|text| !others.contains(text) && property_has(document, text))
         };
         return source.tool.references == ReferenceDetail::Property
             && follows(&before, &after, &taken.old)
             && follows(&after, &before, &taken.new);
     };
+
     let value = |document: &Document| member(document, attribute).and_then(|node| scalar(document, node));
     let (Some(before), Some(after)) = (value(&given.old), value(&given.new)) else { return false };
-    before != after && has(&taken.old, &before) && has(&taken.new, &after)
+    before != after && property_has(&taken.old, &before) && property_has(&taken.new, &after)
 }
 
 /// The old scalars at every unknown position, or `None` if one of them had no value.
@@ -90,6 +96,7 @@ fn old_texts(old: &Document, old_node: Option<NodeId>, new: &Document, node: Nod
         if new.marks_within(node).is_empty() {
             continue;
         }
+
         let old_node = old_node?;
         if pulumi_value::is_unknown(new, node) {
             let count = texts.len();
@@ -99,6 +106,7 @@ fn old_texts(old: &Document, old_node: Option<NodeId>, new: &Document, node: Nod
             }
             continue;
         }
+
         match (old.kind(old_node), new.kind(node)) {
             (NodeKind::Map, NodeKind::Map) => {
                 let pair = |value, key| (old.member(old_node, &new.text(key)), value);
@@ -126,11 +134,13 @@ fn add_exported_texts(
     let mut add = |document: &Document, node: NodeId| {
         exported.extend(document.descendants(node).filter_map(|inner| scalar(document, inner)));
     };
+
     for span in &other.exported_values {
         if let Ok(document) = pulumi_value::read_part(&plan.source, *span, limits) {
             add(&document, document.root());
         }
     }
+
     let Ok(documents) = resource::documents(plan, other, limits) else { return };
     let old = &documents.old;
     let node = match &dependency.attribute {

@@ -39,13 +39,7 @@ impl ReviewedPlan {
     pub fn parent_links(&self, id: u32) -> Vec<Link> {
         let index = id as usize;
         let Some(change) = self.changes().get(index) else { return Vec::new() };
-        let link = |parent: usize, property: Option<String>| {
-            let edges = self.inputs.graph.used(index).filter(|(used, _)| *used == parent);
-            let dependencies = edges.map(|(_, dependency)| &change.dependencies[dependency]);
-            let dependency = dependencies.min_by_key(|dependency| dependency.property != property);
-            let kind = dependency.map_or(LinkKind::Reference, |dependency| dependency.kind);
-            Link { from: self.changes()[parent].address.clone(), property, kind }
-        };
+
         let may_have_parents = self.inputs.graph.used(index).next().is_some() || self.is_modified(index);
         let attributes = if may_have_parents { self.causal_attributes(id) } else { &[] };
         let sources = attributes.iter().flat_map(|attribute| {
@@ -56,16 +50,27 @@ impl ReviewedPlan {
             sources.map(|source| (source, attribute.difference.property()))
         });
         let sources: IndexSet<(usize, String)> = sources.collect();
+
         let is_triggered = change.other_reasons.contains(&"trigger");
-        let trigger = is_triggered.then(|| self.changing(index, LinkKind::Trigger)).flatten();
+        let trigger = if is_triggered { self.changing(index, LinkKind::Trigger) } else { None };
         let nearest = self.parents[index].or(trigger);
         // The attributes know better which instance of a resource they use.
         let name_of = |index: &usize| &self.changes()[*index].name;
         let nearest =
             nearest.filter(|parent| sources.iter().all(|(source, _)| name_of(source) != name_of(parent)));
+
         let sources = sources.into_iter().map(|(source, property)| (source, Some(property)));
         let all = nearest.map(|parent| (parent, None)).into_iter().chain(sources);
-        all.take(MAX_PARENTS).map(|(parent, property)| link(parent, property)).collect()
+        all.take(MAX_PARENTS).map(|(parent, property)| self.parent_link(index, parent, property)).collect()
+    }
+
+    /// The link from a parent. Its kind is that of the dependency through `property`, or else of the first one.
+    fn parent_link(&self, index: usize, parent: usize, property: Option<String>) -> Link {
+        let edges = self.inputs.graph.used(index).filter(|(used, _)| *used == parent);
+        let dependencies = edges.map(|(_, dependency)| &self.changes()[index].dependencies[dependency]);
+        let dependency = dependencies.min_by_key(|dependency| dependency.property != property);
+        let kind = dependency.map_or(LinkKind::Reference, |dependency| dependency.kind);
+        Link { from: self.changes()[parent].address.clone(), property, kind }
     }
 
     /// The destroyed objects whose IDs a resource held.
@@ -90,31 +95,14 @@ impl DependencyGraph {
         if !is_change(outcomes.verdict(index).action) {
             return Affects::default();
         }
+
         // A custom resource list still has the old ID where a replacement will produce a new one, so every dependent is affected.
         let is_destroyed = matches!(outcomes.verdict(index).action, Action::Replace | Action::Delete);
         let affects_all = is_destroyed && outcomes.change(index).tool.references == ReferenceDetail::Resource;
         let is_affected = |action| is_change(action) || action == Action::Create || affects_all;
         let (found, has_more) = self.followers(index, outcomes, &is_affected, FOLLOWED);
-        let action = |last: usize| outcomes.verdict(found[last].user).action;
-        let affected = |last: usize| Affected {
-            address: outcomes.change(found[last].user).address.clone(),
-            action: action(last),
-            via: links_to(last, &found, outcomes),
-        };
-        let strongest = [Action::Delete, Action::Replace, Action::Update, Action::Create, Action::NoOp];
-        let strongest =
-            strongest.iter().flat_map(|wanted| (0..found.len()).filter(|last| action(*last) == *wanted));
-        let near = strongest.filter(|last| found[*last].distance <= NEAR);
-        let mut links = 0;
-        let is_listed = |affected: &Affected| {
-            links += affected.via.len();
-            links <= LINKS
-        };
-        Affects {
-            total: found.len() as u32,
-            has_more,
-            listed: near.map(affected).take_while(is_listed).collect(),
-        }
+
+        Affects { total: found.len() as u32, has_more, listed: list_strongest(&found, outcomes) }
     }
 
     /// All transitive dependents of a resource, nearest first, whether or not they change.
@@ -140,21 +128,22 @@ impl DependencyGraph {
         let mut found: Vec<FoundUser> = Vec::new();
         let mut is_seen = vec![false; outcomes.resources.len()];
         is_seen[index] = true;
+
         // `found` is also the queue.
         let mut next = None;
-        let (mut followed, mut has_more) = (0, false);
+        let mut followed = 0;
         while next < Some(found.len()) {
             let (from, distance) =
                 next.map_or((index, 0), |next: usize| (found[next].user, found[next].distance));
             // A leaf has no more to follow.
-            has_more = followed > max_links && self.used_by(from).next().is_some();
-            if has_more {
-                break;
+            if followed > max_links && self.used_by(from).next().is_some() {
+                return (found, true);
             }
+
             for NamedUse { user, dependency, .. } in self.used_by(from) {
                 followed += 1;
-                if is_wanted(outcomes.verdict(*user).action) && !std::mem::replace(&mut is_seen[*user], true)
-                {
+                if is_wanted(outcomes.verdict(*user).action) && !is_seen[*user] {
+                    is_seen[*user] = true;
                     found.push(FoundUser {
                         user: *user,
                         dependency: *dependency,
@@ -166,8 +155,29 @@ impl DependencyGraph {
             }
             next = Some(next.map_or(0, |next| next + 1));
         }
-        (found, has_more)
+        (found, false)
     }
+}
+
+/// Lists the near dependents, strongest action first, until their links exceed the limit.
+fn list_strongest(found: &[FoundUser], outcomes: &PlanOutcomes) -> Vec<Affected> {
+    let mut listed = Vec::new();
+    let mut links = 0;
+    for action in [Action::Delete, Action::Replace, Action::Update, Action::Create, Action::NoOp] {
+        for (position, FoundUser { user, distance, .. }) in found.iter().enumerate() {
+            if outcomes.verdict(*user).action != action || *distance > NEAR {
+                continue;
+            }
+
+            let via = links_to(position, found, outcomes);
+            links += via.len();
+            if links > LINKS {
+                return listed;
+            }
+            listed.push(Affected { address: outcomes.change(*user).address.clone(), action, via });
+        }
+    }
+    listed
 }
 
 /// The last links of the chain that leads to `found[last]`.

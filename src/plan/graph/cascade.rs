@@ -117,8 +117,8 @@ impl PlanOutcomes<'_> {
 
 impl DependencyGraph {
     pub fn new(entries: &[ResourceChange]) -> DependencyGraph {
-        let planned = || entries.iter().enumerate().filter(|(_, change)| change.section == Section::Planned);
-        let (mut by_name, mut resources) = (IndexMap::with_capacity(entries.len()), Vec::new());
+        let mut by_name = IndexMap::with_capacity(entries.len());
+        let mut resources = Vec::new();
         let mut resource_of = vec![0; entries.len()];
         for (index, change) in entries.iter().enumerate() {
             resource_of[index] =
@@ -130,12 +130,14 @@ impl DependencyGraph {
                 resources[resource_of[index]].instances.push(index);
             }
         }
+
         let mut drift: IndexMap<(usize, String), Vec<usize>> = IndexMap::new();
-        for (index, change) in
-            entries.iter().enumerate().filter(|(_, change)| change.section == Section::Drift)
-        {
-            drift.entry((change.stack, change.address.clone())).or_default().push(index);
+        for (index, change) in entries.iter().enumerate() {
+            if change.section == Section::Drift {
+                drift.entry((change.stack, change.address.clone())).or_default().push(index);
+            }
         }
+
         let linkable =
             if entries.iter().all(|change| change.dependencies.is_empty()) { &[] } else { entries };
         let mut graph = DependencyGraph {
@@ -147,30 +149,33 @@ impl DependencyGraph {
             kept_values: RefCell::new(vec![Vec::new(); entries.len()]),
             old_ids: OldIds::new(entries.len()),
         };
-        let mut ranked: Vec<Option<Vec<usize>>> = vec![None; graph.resources.len()];
-        for (index, change) in planned() {
+        graph.add_edges(entries, &by_name);
+        graph
+    }
+
+    /// Links each planned change to the instances that it depends on. `by_name` finds a resource by stack and name.
+    fn add_edges(&mut self, entries: &[ResourceChange], by_name: &IndexMap<(usize, &str), usize>) {
+        let planned = entries.iter().enumerate().filter(|(_, change)| change.section == Section::Planned);
+        let mut ranked: Vec<Option<Vec<usize>>> = vec![None; self.resources.len()];
+        for (index, change) in planned {
             for (dependency, Dependency { address, instances, .. }) in change.dependencies.iter().enumerate()
             {
                 let Some(used) = by_name.get(&(change.stack, address.as_str())).copied() else { continue };
                 let is_selected = |to: &usize| {
-                    *to != index
-                        && selects_instance(instances, &graph.instances[index], &graph.instances[*to])
+                    *to != index && selects_instance(instances, &self.instances[index], &self.instances[*to])
                 };
                 let ranked =
-                    ranked[used].get_or_insert_with(|| strongest_first(&graph.resources[used], entries));
+                    ranked[used].get_or_insert_with(|| strongest_first(&self.resources[used], entries));
                 let mut selected = ranked.iter().copied().filter(is_selected);
                 let linked: Vec<usize> = selected.by_ref().take(LINKED).collect();
                 let has_more = selected.next().is_some_and(|next| may_change(&entries[next]));
-                graph.uses[index].extend(linked.into_iter().map(|to| DependencyEdge {
-                    to,
-                    dependency,
-                    has_more,
-                }));
+
+                let edges = linked.into_iter().map(|to| DependencyEdge { to, dependency, has_more });
+                self.uses[index].extend(edges);
                 let named = NamedUse { user: index, dependency, instances: instances.clone() };
-                graph.resources[used].used_by.push(named);
+                self.resources[used].used_by.push(named);
             }
         }
-        graph
     }
 
     /// A resource's dependencies, as change and dependency indexes.
@@ -212,6 +217,7 @@ impl DependencyGraph {
                     outcomes.stays_unchanged(edge.to) && !edge.has_more;
             }
         }
+
         let unchanged = properties.into_iter().filter(|(_, stays)| *stays).map(|(name, _)| name.to_owned());
         let unchanged: Vec<String> =
             unchanged.filter(|name| self.keeps_value(index, name, outcomes)).collect();
@@ -230,6 +236,7 @@ impl DependencyGraph {
         if let Some((_, known)) = self.kept_values.borrow()[index].iter().find(|(name, _)| name == property) {
             return *known;
         }
+
         let used = self.uses[index]
             .iter()
             .map(|edge| (outcomes.change(edge.to), &change.dependencies[edge.dependency]));
@@ -248,6 +255,7 @@ impl DependencyGraph {
         if outcomes.stated(index) != Some(Action::Replace) || has_reason {
             return None;
         }
+
         let followed =
             self.uses[index].iter().filter(|edge| outcomes.stated(edge.to) == Some(Action::Replace));
         // The property may change even if its dependency does not.
@@ -255,7 +263,7 @@ impl DependencyGraph {
             let property = &change.dependencies[edge.dependency].property;
             property.as_ref().is_none_or(|property| unchanged.contains(property))
         };
-        let becomes = followed.map(|edge| {
+        let upstreams = followed.map(|edge| {
             let verdict = &outcomes.verdict(edge.to);
             match (verdict.action, verdict.certainty) {
                 (Action::Replace, Certainty::Definite) => Upstream::Replaced,
@@ -264,10 +272,11 @@ impl DependencyGraph {
                 _ => Upstream::MaybeReplaced,
             }
         });
-        let becomes = becomes.min_by_key(|upstream| *upstream as u8)?;
-        // Otherwise the plan omits the real reason, as old plans do for tainted resources.
-        let may_have_reason = !change.tool.cascades_silently && becomes == Upstream::Kept;
-        Some(if may_have_reason { Upstream::MaybeReplaced } else { becomes })
+        let strongest = upstreams.min_by_key(|upstream| *upstream as u8)?;
+
+        // Unless the tool cascades silently, the plan omits the real reason, as old plans do for tainted resources.
+        let may_have_reason = !change.tool.cascades_silently && strongest == Upstream::Kept;
+        Some(if may_have_reason { Upstream::MaybeReplaced } else { strongest })
     }
 
     /// The nearest parent of each resource: a changing resource that supplies a new value, or whose replacement is the
@@ -314,8 +323,9 @@ impl DependencyGraph {
             let property = change.unknown.iter().find(|property| is_wanted(property))?;
             return self.declared_source(index, property, outcomes);
         }
+
         let dependency = |edge: &DependencyEdge| &change.dependencies[edge.dependency];
-        let gives = |edge: &&DependencyEdge| {
+        let supplies_value = |edge: &&DependencyEdge| {
             let property = dependency(edge).property.as_ref().filter(|property| is_wanted(property));
             outcomes.may_change(edge.to)
                 && property.is_some_and(|property| {
@@ -325,7 +335,7 @@ impl DependencyGraph {
         };
         self.uses[index]
             .iter()
-            .filter(gives)
+            .filter(supplies_value)
             .min_by_key(|edge| self.nearness(index, edge, outcomes))
             .map(|edge| self.used_instance(index, edge, outcomes).unwrap_or(edge.to))
     }
@@ -394,18 +404,23 @@ impl DependencyGraph {
             };
             return self.source(index, &is_cause, outcomes);
         }
+
         let action = outcomes.stated(index)?;
         if change.follows_provider() {
             let mut edges = self.uses[index].iter();
             let provider = edges.find(|edge| change.dependencies[edge.dependency].kind == LinkKind::Provider);
             return provider.map(|edge| edge.to).filter(|to| outcomes.stated(*to) == Some(Action::Replace));
         }
+
         let follows = change.other_reasons.iter().any(|reason| UPSTREAM_REASONS.contains(reason));
         let is_change = matches!(action, Action::Replace | Action::Update | Action::Read);
-        if !is_change || !change.other_reasons.is_empty() && !follows {
+        let has_own_reason = !change.other_reasons.is_empty() && !follows;
+        if !is_change || has_own_reason {
             return None;
         }
-        if follows || action == Action::Replace && change.replace_paths.is_empty() {
+
+        let is_unexplained_replacement = action == Action::Replace && change.replace_paths.is_empty();
+        if follows || is_unexplained_replacement {
             let is_replaced = |edge: &&DependencyEdge| outcomes.stated(edge.to) == Some(Action::Replace);
             let order = |edge: &&DependencyEdge| {
                 let is_whole = change.dependencies[edge.dependency].property.is_none();
@@ -413,6 +428,7 @@ impl DependencyGraph {
             };
             return self.uses[index].iter().filter(is_replaced).min_by_key(order).map(|edge| edge.to);
         }
+
         let forced: BTreeSet<String> = change.replace_paths.iter().map(Path::first_name).collect();
         self.source(index, &|property| action != Action::Replace || forced.contains(property), outcomes)
     }
@@ -452,7 +468,8 @@ pub fn caused_by(root: usize, outcomes: &PlanOutcomes) -> CausedBy {
 pub fn roots(next: &[Option<usize>]) -> Vec<usize> {
     let mut roots: Vec<Option<usize>> = vec![None; next.len()];
     // The walk that visited each node, to detect cycles.
-    let mut met = vec![usize::MAX; next.len()];
+    let mut visited_by = vec![usize::MAX; next.len()];
+
     for start in 0..next.len() {
         let mut walk = Vec::new();
         let mut index = start;
@@ -460,24 +477,26 @@ pub fn roots(next: &[Option<usize>]) -> Vec<usize> {
             if let Some(root) = roots[index] {
                 break root;
             }
-            if met[index] == start {
+            if visited_by[index] == start {
                 let cycle_start = walk.iter().position(|other| *other == index).unwrap_or(0);
                 for index in walk.drain(cycle_start..) {
                     roots[index] = Some(index);
                 }
                 break index;
             }
-            met[index] = start;
+            visited_by[index] = start;
             walk.push(index);
             match next[index] {
                 Some(next) => index = next,
                 None => break index,
             }
         };
+
         for index in walk {
             roots[index] = Some(root);
         }
     }
+
     roots.into_iter().enumerate().map(|(index, root)| root.unwrap_or(index)).collect()
 }
 

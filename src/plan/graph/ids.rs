@@ -60,6 +60,7 @@ fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<usize>> {
         {
             continue;
         }
+
         // A bucket's versioning has the ID of the bucket that it refers to.
         let is_reference = |name: &String| {
             change.unknown.contains(name)
@@ -67,10 +68,13 @@ fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<usize>> {
         };
         let is_identity = |name: &String| ATTRIBUTES.identities.contains(name);
         let strings = old_strings(change, plan, limits, &|name| is_identity(name) || is_reference(name));
+
         for (_, key) in strings.iter().filter(|(name, _)| is_identity(name)) {
             if strings.iter().all(|(name, other)| other != key || is_identity(name)) {
                 let all = owners.entry(key.clone()).or_default();
-                all.extend((all.last() != Some(&index)).then_some(index));
+                if all.last() != Some(&index) {
+                    all.push(index);
+                }
             }
         }
     }
@@ -84,13 +88,16 @@ fn old_strings(
     limits: Limits,
     is_wanted: &dyn Fn(&String) -> bool,
 ) -> Vec<(String, String)> {
-    let mut found = Vec::new();
     // Other tools compare inputs, which have no ID.
-    let sides = change.tool.plans_state.then(|| documents(plan, change, limits).ok());
-    let Some(old) = sides.flatten().map(|sides| sides.old) else { return found };
-    if old.kind(old.root()) != NodeKind::Map {
-        return found;
+    if !change.tool.plans_state {
+        return Vec::new();
     }
+    let Ok(old) = documents(plan, change, limits).map(|sides| sides.old) else { return Vec::new() };
+    if old.kind(old.root()) != NodeKind::Map {
+        return Vec::new();
+    }
+
+    let mut found = Vec::new();
     for member in old.members(old.root()) {
         let name = old.text(member.key);
         if !is_wanted(&name) {

@@ -70,6 +70,7 @@ impl<'o> Blocks<'o> {
         if from.tool.syntax != ConfigSyntax::Blocks {
             return None;
         }
+
         let is_rename = self.objects.action(object) == Some(Action::Delete)
             && self.objects.action(slot) == Some(Action::Create);
         if from.previous_address.is_some() && !(is_rename && implied_move(from).is_some()) {
@@ -78,6 +79,7 @@ impl<'o> Blocks<'o> {
         if !is_rename {
             return to.previous_address.is_some().then_some(MoveDoubt::AlreadyMoved);
         }
+
         // Without a key on either side, a block moves the whole resource.
         let is_whole = !from.address.ends_with(']') && !to.address.ends_with(']');
         let at_target =
@@ -102,17 +104,19 @@ impl<'o> Blocks<'o> {
         {
             return None;
         }
+
         let (from, to) = (address_parts(&old.address), address_parts(&new.address));
-        let most = shared_end(&from, &to).min(from.len().min(to.len()).saturating_sub(2));
-        for cut in (0..=most / 2).rev().map(|pairs| pairs * 2) {
+        let max_cut = shared_end(&from, &to).min(from.len().min(to.len()).saturating_sub(2));
+        // Cut off the shared end, longest first. A module or a resource is two parts.
+        for cut in (0..=max_cut / 2).rev().map(|pairs| pairs * 2) {
             let [from, to] = [&from, &to].map(|parts| &parts[..parts.len() - cut]);
             let has_same_key =
                 from.last()?.instance == to.last()?.instance && !from.last()?.instance.is_empty();
             let [from, to] = [from, to].map(address_of);
             let all_instances = has_same_key.then(|| (without_last_key(&from), without_last_key(&to)));
-            for (from, to) in
-                all_instances.into_iter().chain((cut > 0).then_some((from.as_str(), to.as_str())))
-            {
+            let one_module = (cut > 0).then_some((from.as_str(), to.as_str()));
+
+            for (from, to) in all_instances.into_iter().chain(one_module) {
                 let key = in_stack(old, &format!("{from}\n{to}"));
                 let whole = AddressMove { from: from.to_owned(), to: to.to_owned() };
                 if !self.wholes.contains_key(&key) {
@@ -137,12 +141,13 @@ impl<'o> Blocks<'o> {
         let changes = self.objects.changes();
         let length = address_parts(from).len();
         let is_instance = from.ends_with(']') || to.ends_with(']');
-        let goes = |object: &usize| {
+
+        let moves_along = |object: &usize| {
             let change = &changes[*object];
             // A resource that is configured and removed is in a module instance that is gone.
             let is_innermost = address_parts(&change.address).len() == length + 2;
-            let is_gone =
-                change.declared_parts < length || is_instance && is_innermost && change.written.is_some();
+            let is_instance_gone = is_instance && is_innermost && change.written.is_some();
+            let is_gone = change.declared_parts < length || is_instance_gone;
             let slot = matching.later[*object].filter(|slot| slot.doubt.is_none() || slot.has_siblings);
             let rest = slot.and_then(|slot| changes[slot.change].address.strip_prefix(to));
             is_gone
@@ -151,6 +156,7 @@ impl<'o> Blocks<'o> {
                 && rest.is_some()
                 && rest == change.address.strip_prefix(from)
         };
+
         let is_free = |slot: &usize| {
             let object = matching.former[*slot].filter(|object| object.doubt.is_none());
             !self.is_in_state(*slot)
@@ -159,10 +165,11 @@ impl<'o> Blocks<'o> {
                         == changes[*slot].address.strip_prefix(to)
                 })
         };
+
         let objects = self.inside(beside, from).iter().copied();
         let objects: Vec<usize> =
             objects.filter(|object| changes[*object].section == Section::Planned).collect();
-        if objects.iter().all(goes) && self.inside(beside, to).iter().all(is_free) {
+        if objects.iter().all(moves_along) && self.inside(beside, to).iter().all(is_free) {
             objects
         } else {
             Vec::new()

@@ -44,19 +44,20 @@ pub struct SlotComparison {
 
 impl SlotComparison {
     pub fn new(object: &Object, slot: &Object) -> SlotComparison {
-        let mut walk = SlotWalk { object, slot, found: SlotComparison::default() };
         let (old, new) = (&object.documents.old, &slot.documents.new);
         let successor = ATTRIBUTES.successor(&object.change.r#type, &slot.change.r#type);
         let renamed = || successor.into_iter().flat_map(|each| &each.renamed);
+        let has_same_schema = !successor.is_some_and(|each| each.has_other_schema);
         let is_compared = |name: &str| {
             let is_renamed = renamed().any(|(new, old)| name == new || name == old);
             // Two schemas can be compared only in the strings that both have.
             let is_string = |side: &Document| {
                 side.member(side.root(), name).is_some_and(|node| side.kind(node) == NodeKind::String)
             };
-            !is_renamed
-                && (!successor.is_some_and(|each| each.has_other_schema) || is_string(old) && is_string(new))
+            !is_renamed && (has_same_schema || (is_string(old) && is_string(new)))
         };
+
+        let mut walk = SlotWalk { object, slot, found: SlotComparison::default() };
         walk.compare(Rc::clone(old), Rc::clone(new), &Path::default(), &is_compared);
         for (name, former) in renamed() {
             if let (Some(old), Some(new)) = (part_of(old, former), part_of(new, name)) {
@@ -67,6 +68,7 @@ impl SlotComparison {
             walk.compare_parent(parent);
         }
         walk.add_hidden();
+
         walk.found.has_same_name = ATTRIBUTES.names.iter().any(|name| {
             slot.new.first(name).is_some()
                 && slot.new.get(name) == object.old.get(name)
@@ -99,7 +101,7 @@ impl SlotWalk<'_> {
 
     /// Excludes the top-level properties that the provider computes, and those that the input does not show.
     fn is_compared(&self, name: &str) -> bool {
-        let (object, slot) = (self.object, self.slot);
+        let SlotWalk { object, slot, .. } = *self;
         let path = property_path(name);
         let (before, after) = (path.find(&object.documents.old), path.find(&slot.documents.new));
         // The known values leave out what a Pulumi provider has filled in.
@@ -109,6 +111,7 @@ impl SlotWalk<'_> {
         if !self.is_moved() && slot.change.replace_paths.iter().any(|forced| forced.first_name() == name) {
             return true;
         }
+
         let is_hidden = |side: &Object, node: Option<NodeId>| {
             node.is_none()
                 && side.change.has_elided_values()
@@ -118,6 +121,10 @@ impl SlotWalk<'_> {
             || ATTRIBUTES.derived.contains_key(name)
             || ATTRIBUTES.copied.contains_key(name)
             || slot.facts.as_ref().is_some_and(|facts| facts.is_read_only(&path));
+        if is_output || is_hidden(object, before) || is_hidden(slot, after) {
+            return false;
+        }
+
         let value = slot.new.get(name);
         let is_unset = value.is_none_or(|value| value.texts.is_empty());
         // The old values may be outputs, and an update plans the outputs of the slot's own object.
@@ -126,15 +133,16 @@ impl SlotWalk<'_> {
         } else {
             is_unset || slot.action == Action::Update
         };
+        if !is_provider_value {
+            return true;
+        }
+
         let is_removed = is_unset && !value.is_some_and(|value| value.is_open);
         // Providers often suppress the removal of other values, which the service has reported.
         let is_tracked = self.forcing(&path) == Forcing::Always
             || ATTRIBUTES.is_descriptive(name)
             || ATTRIBUTES.is_updatable(&slot.change.r#type, name);
-        !is_output
-            && !is_hidden(object, before)
-            && !is_hidden(slot, after)
-            && (!is_provider_value || is_removed && is_tracked)
+        is_removed && is_tracked
     }
 
     /// Records the differences of two documents, which are the values at `base`.
@@ -153,14 +161,15 @@ impl SlotWalk<'_> {
             Rc::default(),
             ListMode::Positions,
         );
+
         let mut recorded = BTreeSet::new();
         for (_, context) in decision.contexts(SiteDecision::has_effect) {
             let name = base.name().map_or_else(|| context.path().first_name(), str::to_owned);
-            if is_wanted(&name)
-                && self.is_compared(&name)
-                && let Some((whole, path)) = self.whole_value(&context, base)
-                && recorded.insert(path.clone())
-            {
+            if !is_wanted(&name) || !self.is_compared(&name) {
+                continue;
+            }
+            let Some((whole, path)) = self.whole_value(&context, base) else { continue };
+            if recorded.insert(path.clone()) {
                 self.record(&whole, &path);
             }
         }
@@ -169,21 +178,24 @@ impl SlotWalk<'_> {
     /// The outermost value around a difference whose elements have no stable position: a set, or a list of another length. `None` if
     /// the difference is inside a placeholder.
     fn whole_value<'d>(&self, context: &SiteContext<'d>, base: &Path) -> Option<(SiteContext<'d>, Path)> {
-        let (differences, old, new) = (context.differences, context.documents.old, context.documents.new);
+        let differences = context.differences;
+        let (old, new) = (context.documents.old, context.documents.new);
         let parent = |path: &PathId| (*path != PathId::ROOT).then(|| differences.paths.parent(*path));
-        let inward: Vec<PathId> = std::iter::successors(Some(context.site.path), parent).collect();
-        for id in inward.into_iter().rev() {
+        let ancestors: Vec<PathId> = std::iter::successors(Some(context.site.path), parent).collect();
+
+        for id in ancestors.into_iter().rev() {
             let value =
                 SiteContext::new(differences, OldIs::Inputs, DiffSite { path: id, kind: ChangeKind::Update });
             let path = Path([&base.0[..], &value.path().0].concat());
             if self.is_placeholder(&value, &path) {
                 return None;
             }
+
             let is_whole = match (value.old, value.new) {
                 (Some(before), Some(after))
                     if old.kind(before) == NodeKind::List && new.kind(after) == NodeKind::List =>
                 {
-                    old.len(before) != new.len(after) || old.len(before) > 1 && self.is_set(&path)
+                    old.len(before) != new.len(after) || (old.len(before) > 1 && self.is_set(&path))
                 }
                 _ => false,
             };
@@ -194,14 +206,14 @@ impl SlotWalk<'_> {
         None
     }
 
-    /// Whether the provider takes two values for equal that have the same scalars, apart from their types and the empty ones.
+    /// Whether the provider treats two values as equal. They have the same scalars, apart from types and empty values.
     fn is_equivalent(&self, value: &SiteContext, path: &Path) -> bool {
         let (old, new) = (value.documents.old, value.documents.new);
-        let (name, r#type) = (path.first_name(), &self.slot.change.r#type);
+        let name = path.first_name();
+        let adds_or_removes_trigger =
+            ATTRIBUTES.triggers.contains(&name) && value.old.is_some() != value.new.is_some();
         // Nothing converts an untyped value, and an empty trigger differs from none.
-        if ATTRIBUTES.is_untyped(r#type, &name)
-            || ATTRIBUTES.triggers.contains(&name) && value.old.xor(value.new).is_some()
-        {
+        if ATTRIBUTES.is_untyped(&self.slot.change.r#type, &name) || adds_or_removes_trigger {
             return path.0.len() == 1
                 && [(old, value.old), (new, value.new)]
                     .iter()
@@ -262,6 +274,7 @@ impl SlotWalk<'_> {
         }
     }
 
+    /// Records a difference as known or unknown, unless the values are equivalent or the provider supplies one.
     fn record(&mut self, value: &SiteContext, path: &Path) {
         let [old, new] = known_values(value);
         let is_equal = new.fits(Some(&old));
@@ -272,6 +285,7 @@ impl SlotWalk<'_> {
             }
             return;
         }
+
         let facts = self.slot.facts.as_ref();
         let is_computed = facts.is_some_and(|facts| facts.is_computed(path));
         let is_default = |value: &KnownValue| match (&value.texts[..], facts) {
@@ -280,6 +294,7 @@ impl SlotWalk<'_> {
             }
             _ => false,
         };
+
         let is_unset = new.texts.is_empty() && !new.is_open;
         // Unlike `null`, a written `false` or `0` overrides a default.
         let is_omitted = is_unset
@@ -287,17 +302,23 @@ impl SlotWalk<'_> {
                 !matches!(value.documents.new.kind(node), NodeKind::False | NodeKind::Number)
             });
         let was_omitted = value.old.is_none_or(|node| value.documents.old.kind(node) == NodeKind::Null);
-        let is_supplied = is_omitted && (is_computed || is_default(&old)) || was_omitted && is_default(&new);
+        let keeps_old_value = is_omitted && (is_computed || is_default(&old));
+        let is_supplied = keeps_old_value || (was_omitted && is_default(&new));
         let forcing = self.forcing(path);
         // For an object that stays, the plan has already said what forces its replacement.
         if is_supplied && (self.is_moved() || forcing == Forcing::Never) {
             return;
         }
-        let KnownValue { texts: mut old, .. } = old;
+
+        let mut old = old.texts;
         let is_distinguishing = !old.is_empty() && (!is_unset || path.0.len() > 1);
-        let all = if is_equal { &mut self.found.unknown } else { &mut self.found.known };
-        old.retain(|text| !is_equal || !new.has(text));
-        all.push(SlotDifference {
+        let differences = if is_equal {
+            old.retain(|text| !new.has(text));
+            &mut self.found.unknown
+        } else {
+            &mut self.found.known
+        };
+        differences.push(SlotDifference {
             property: path.first_name(),
             forcing,
             old,

@@ -65,6 +65,7 @@ impl MoveEvidence {
         let has_same_name = comparison.has_same_name;
         let mut evidence =
             MoveEvidence { comparison, is_same_identity: None, has_same_name, weight: 0, distinct: 0 };
+
         let is_argument =
             |name: &str| slot.is_written(name) && !ATTRIBUTES.identities.iter().any(|known| known == name);
         for (name, value) in
@@ -136,36 +137,43 @@ impl MoveEvidence {
         let is_linked =
             is_identified || around.siblings == Siblings::Agree || self.is_linked_by_address(object, slot);
         let is_distinct = self.distinct >= MIN_NAME_LENGTH;
-        let is_near = old.name == new.name || old.module == new.module && self.weight >= MIN_NAME_LENGTH;
+        let is_similar_neighbor = old.module == new.module && self.weight >= MIN_NAME_LENGTH;
+        let is_near = old.name == new.name || is_similar_neighbor;
         let is_generated = ATTRIBUTES.is_generated(&object.change.r#type);
+
         let ask = |doubt| Some((Grade::Ask, Some(doubt)));
-        // The first matching row wins.
-        let table = [
-            (self.is_conflict(), None),
-            (
-                may_be_rotation(object, slot) && (is_linked || is_near || self.weight > 0),
-                ask(MoveDoubt::Rotation),
-            ),
-            (self.is_same_identity == Some(true), Some((Grade::Certain, None))),
-            (around.siblings == Siblings::Disagree && !is_identified, ask(MoveDoubt::ValuesDiffer)),
-            (is_linked, Some((Grade::Likely, None))),
-            (
-                self.is_distinguished() && self.weight > 0 && (is_near || is_distinct),
-                ask(MoveDoubt::ValuesDiffer),
-            ),
-            (self.is_distinguished(), None),
-            (
-                is_generated && object.action == Action::Delete && !self.has_keepers(slot),
-                ask(MoveDoubt::Generated),
-            ),
-            (
-                has_other_key(object, slot) && (self.weight == 0 || fits_unchanged_sibling(pair)),
-                ask(MoveDoubt::Ambiguous),
-            ),
-            (is_near || is_distinct || around.parent.is_some(), Some((Grade::Likely, None))),
-            (self.weight > 0, ask(MoveDoubt::Ambiguous)),
-        ];
-        table.into_iter().find(|(holds, _)| *holds).and_then(|(_, grade)| grade)
+        let likely = Some((Grade::Likely, None));
+        if self.is_conflict() {
+            return None;
+        }
+        if may_be_rotation(object, slot) && (is_linked || is_near || self.weight > 0) {
+            return ask(MoveDoubt::Rotation);
+        }
+        if self.is_same_identity == Some(true) {
+            return Some((Grade::Certain, None));
+        }
+        if around.siblings == Siblings::Disagree && !is_identified {
+            return ask(MoveDoubt::ValuesDiffer);
+        }
+        if is_linked {
+            return likely;
+        }
+
+        // Nothing links the two, so only their resemblance is left.
+        if self.is_distinguished() {
+            let is_similar = self.weight > 0 && (is_near || is_distinct);
+            return if is_similar { ask(MoveDoubt::ValuesDiffer) } else { None };
+        }
+        if is_generated && object.action == Action::Delete && !self.has_keepers(slot) {
+            return ask(MoveDoubt::Generated);
+        }
+        if has_other_key(object, slot) && (self.weight == 0 || fits_unchanged_sibling(pair)) {
+            return ask(MoveDoubt::Ambiguous);
+        }
+        if is_near || is_distinct || around.parent.is_some() {
+            return likely;
+        }
+        if self.weight > 0 { ask(MoveDoubt::Ambiguous) } else { None }
     }
 
     /// Whether the user's own values, and not only settings, select a generated value.
@@ -261,8 +269,12 @@ fn differs_in_digits(SlotDifference { old, new, .. }: &SlotDifference) -> bool {
 
 /// `home-alice` and `home-bob` at the key `bob`: the label named an item before, too.
 fn names_other_item(SlotDifference { old, new, .. }: &SlotDifference, key: &str) -> bool {
+    if !is_text(key) {
+        return false;
+    }
+
     let (old, new) = (old.concat(), new.concat());
-    let around_key = new.split_once(bare(key)).filter(|_| is_text(key));
+    let around_key = new.split_once(bare(key));
     let item = around_key.and_then(|(start, end)| old.strip_prefix(start)?.strip_suffix(end));
     item.is_some_and(|item| !item.is_empty() && !item.contains(|mark: char| mark.is_ascii_digit()))
 }

@@ -47,14 +47,17 @@ impl Placement<'_, '_> {
                 slots.push(selected.filter_map(|parent| self.matching.slot_of(parent)).collect::<Vec<_>>());
             }
         }
-        let (changes, mut is_traced) = (self.objects.changes(), !slots.is_empty());
+
+        let mut is_traced = !slots.is_empty();
         let is_moved = self.object.index != self.slot.index;
         let is_forced = !is_moved
             && self.slot.change.replace_paths.iter().any(|path| path.first_name() == unknown.property);
         if !is_traced && !is_forced && unknown.is_computed {
             return Needs { slots, is_untraced: false };
         }
+
         // A source can also supply another attribute than its identifier.
+        let changes = self.objects.changes();
         for (dependency, sources) in self.changing_sources(&unknown.property) {
             if slots.iter().flatten().any(|slot| changes[*slot].name == dependency.address) {
                 continue;
@@ -64,6 +67,7 @@ impl Placement<'_, '_> {
             is_traced |= !suppliers.is_empty();
             slots.push(if suppliers.is_empty() { sources } else { suppliers });
         }
+
         let is_input =
             !self.slot.change.unknown_is_computed || ATTRIBUTES.triggers.contains(&unknown.property);
         Needs { is_untraced: !is_traced && (is_input || is_forced || !slots.is_empty()), slots }
@@ -101,7 +105,7 @@ impl Placement<'_, '_> {
         parent.is_some_and(|parent| {
             let is_read = |output: &String| {
                 unknown.old.iter().any(|text| {
-                    text == output || output.len() >= MIN_EMBEDDED_LENGTH && text.contains(output)
+                    text == output || (output.len() >= MIN_EMBEDDED_LENGTH && text.contains(output))
                 })
             };
             parent.outputs(dependency.attribute.as_deref()).any(is_read)
@@ -116,13 +120,16 @@ impl Placement<'_, '_> {
         let (Some(parent), Some(target)) = (self.objects.get(parent), target) else {
             return ParentChoice::Other;
         };
+
         let change = self.slot.change;
-        let [own, other] = [change, target.change].map(|each| instances(&each.address));
+        let slot_keys = instances(&change.address);
+        let target_keys = instances(&target.change.address);
         let references =
             || change.dependencies.iter().filter(|used| used.property.as_deref() == Some(property));
         let reference = references().find(|used| {
-            used.address == target.change.name && selects_instance(&used.instances, &own, &other)
+            used.address == target.change.name && selects_instance(&used.instances, &slot_keys, &target_keys)
         });
+
         // A local value or a data source hides the references behind it.
         let is_open = change.open_references.contains(property)
             || references().next().is_none()
@@ -133,11 +140,12 @@ impl Placement<'_, '_> {
         if reference.is_none() && !is_open {
             return ParentChoice::Other;
         }
+
         let is_exact = !change.open_references.contains(property)
             && reference.is_some_and(|used| {
                 used.instances
                     .iter()
-                    .zip(&other)
+                    .zip(&target_keys)
                     .all(|(wanted, key)| key.is_empty() || *wanted != WantedInstance::Any)
             });
         let mut choices = self
@@ -150,34 +158,37 @@ impl Placement<'_, '_> {
 
     /// Plans do not show the expression that selects an instance, so this goes by the instance keys.
     fn by_keys(&self, parent: &Object, target: &Object) -> ParentChoice {
-        let (object, slot) = (self.object, self.slot);
-        let has = |each: &Object, key: &str| each.keys.iter().any(|own| own == key);
+        let dependent_keys = changed_key(self.object, self.slot);
         let Some((old, new)) = changed_key(parent, target) else {
-            let leaves_parent = changed_key(object, slot)
-                .is_some_and(|(old, new)| has(parent, old) && is_index(old) && is_index(new));
-            return if leaves_parent && !self.names(parent, target) {
+            let leaves_parent = dependent_keys.is_some_and(|(from, to)| {
+                parent.keys.iter().any(|key| key == from) && is_index(from) && is_index(to)
+            });
+            return if leaves_parent && !self.selects_by_value(parent, target) {
                 ParentChoice::Other
             } else {
                 ParentChoice::Plausible
             };
         };
+
         if is_index(old) && is_index(new) {
-            return match changed_key(object, slot) {
-                Some(own) if own == (old, new) => ParentChoice::Confirmed,
-                _ if self.names(parent, target) => ParentChoice::Plausible,
+            return match dependent_keys {
+                Some(keys) if keys == (old, new) => ParentChoice::Confirmed,
+                _ if self.selects_by_value(parent, target) => ParentChoice::Plausible,
                 // It selects by position, where another object now is.
                 _ => ParentChoice::Other,
             };
         }
-        let follows = changed_key(object, slot).is_some_and(|(own_old, own_new)| {
-            own_new == new
-                || !new.is_empty() && bare(own_new).contains(bare(new)) && bare(own_old).contains(bare(old))
+
+        let follows = dependent_keys.is_some_and(|(from, to)| {
+            let embeds_parent_keys =
+                || !new.is_empty() && bare(to).contains(bare(new)) && bare(from).contains(bare(old));
+            to == new || embeds_parent_keys()
         });
         if follows { ParentChoice::Confirmed } else { ParentChoice::Plausible }
     }
 
     /// Whether the dependent names a value that only this instance of the parent has, such as its zone, and so selects it by that.
-    fn names(&self, parent: &Object, target: &Object) -> bool {
+    fn selects_by_value(&self, parent: &Object, target: &Object) -> bool {
         let siblings = self.objects.instances(parent.index).filter(|each| *each != parent.index);
         let siblings: Vec<&Object> = siblings.take(FEW).filter_map(|each| self.objects.get(each)).collect();
         let is_named = |text: &str| {

@@ -98,10 +98,14 @@ impl<'p> Objects<'p> {
     }
 
     fn parse(&self, index: usize) -> Option<Object<'p>> {
-        let (plan, limits) = (&self.inputs.plan, limits(self.inputs.options.limits));
-        let (change, action) = (&self.changes()[index], self.action(index)?);
+        let plan = &self.inputs.plan;
+        let limits = limits(self.inputs.options.limits);
+        let change = &self.changes()[index];
+        let action = self.action(index)?;
         let documents = resource::documents(plan, change, limits).ok()?;
-        let (mut identities, mut exported) = (identities_in(&documents.old), Vec::new());
+
+        let mut identities = identities_in(&documents.old);
+        let mut exported = Vec::new();
         for span in &change.exported_values {
             if let Ok(document) = pulumi_value::read_part(&plan.source, *span, limits) {
                 identities.extend(identities_in(&document));
@@ -109,16 +113,21 @@ impl<'p> Objects<'p> {
             }
         }
         // A template refers to a resource by its address.
-        identities.extend(change.tool.pins_addresses.then(|| change.address.clone()));
+        if change.tool.pins_addresses {
+            identities.push(change.address.clone());
+        }
+
         let place = (change.tool.parse_address)(&change.address);
         let mut keys = instances(&place.module);
         keys.push(place.key.clone());
         keys.retain(|key| !key.is_empty());
+
         let [mut old, mut new] = [&documents.old, &documents.new].map(|side| Values::of(side));
         if !change.tool.plans_state {
             old.drop_auto_name(&place.name);
             new.drop_auto_name(&place.name);
         }
+
         Some(Object {
             index,
             change,
@@ -146,6 +155,7 @@ impl<'p> Objects<'p> {
             }
             index
         });
+
         let words = text.split(|mark: char| !mark.is_alphanumeric() && !"-_".contains(mark));
         let ids = std::iter::once(text).chain(words.filter(|word| word.len() >= MIN_EMBEDDED_LENGTH));
         let mut found = ids.map(|id| {

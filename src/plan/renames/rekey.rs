@@ -33,6 +33,7 @@ fn keyed_moves(plan: &ReviewedPlan, set: &MoveSet) -> Option<(String, Vec<Addres
     if lists.iter().any(|list| list.len() > MAX_INSTANCES) {
         return None;
     }
+
     let (attribute, keys) = lists.iter().find_map(|list| keys_of(plan, list))?;
     let mut moves = Vec::new();
     for index in lists.iter().flat_map(|list| survivors(plan, list)) {
@@ -49,9 +50,9 @@ fn keyed_moves(plan: &ReviewedPlan, set: &MoveSet) -> Option<(String, Vec<Addres
 fn survivors<'p>(plan: &'p ReviewedPlan, list: &'p [usize]) -> impl Iterator<Item = usize> + 'p {
     let matching = plan.matching();
     list.iter().copied().filter(move |index| {
-        matching.later[*index].is_some()
-            || matching.former[*index].is_none()
-                && !matches!(plan.happens(*index), Action::Create | Action::Delete)
+        let stays = matching.former[*index].is_none()
+            && !matches!(plan.happens(*index), Action::Create | Action::Delete);
+        matching.later[*index].is_some() || stays
     })
 }
 
@@ -65,10 +66,12 @@ fn keys_of(plan: &ReviewedPlan, list: &[usize]) -> Option<(String, Vec<(String, 
         list.iter().find(|index| matches!(plan.happens(**index), Action::Replace | Action::Update))?;
     let has_last = !plan.changes()[*shifted].has_elided_values()
         || list.iter().any(|index| matches!(plan.happens(*index), Action::Create | Action::Delete));
-    let attributes = plan
-        .causal_attributes(*shifted as u32)
-        .iter()
-        .filter(|attribute| has_all && has_last && !attribute.is_unknown());
+    if !has_all || !has_last {
+        return None;
+    }
+
+    let attributes =
+        plan.causal_attributes(*shifted as u32).iter().filter(|attribute| !attribute.is_unknown());
     attributes.take(MAX_CANDIDATES).find_map(|attribute| {
         let mut keys: Vec<(String, String)> = Vec::new();
         for index in survivors(plan, list) {

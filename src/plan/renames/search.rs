@@ -1,10 +1,10 @@
 //! Pairs objects with slots.
 //!
 //! Each round accepts the pairs that are strictly the best for both sides, and these are evidence for their parents and dependents
-//! in the next. What is left at the end is only a candidate, so the last pair of a tie is never accepted for lack of a rival.
+//! in the next. Any pair left at the end is only a candidate, so the last pair of a tie is never accepted for lack of a rival.
 
 use super::blocks::differing_modules;
-use super::evidence::{MoveEvidence, Siblings, Surroundings};
+use super::evidence::{MoveEvidence, Siblings, Surroundings, Vote};
 use super::lineage::{ParentChoice, Placement};
 use super::matching::{Counterpart, Matching};
 use super::objects::{
@@ -59,6 +59,31 @@ struct Pair<'o> {
     evidence: MoveEvidence,
 }
 
+impl Pair<'_> {
+    fn rank(&self, around: &Surroundings) -> Rank {
+        let Pair { object, slot, evidence } = self;
+        Rank {
+            by_values: ValueRank {
+                is_possible: true,
+                has_same_identity: evidence.is_same_identity == Some(true),
+                forces_nothing: evidence.comparison.forcing() == Forcing::Never,
+                moves_with_parent: around.parent == Some(ParentChoice::Confirmed),
+                is_followed: around.is_followed,
+                has_siblings: around.siblings == Siblings::Agree,
+                differences: Reverse(evidence.comparison.known.len()),
+                weight: evidence.weight,
+            },
+            by_address: AddressRank {
+                has_same_module: object.place.module == slot.place.module,
+                has_same_name: object.place.name == slot.place.name,
+                has_same_keys: object.keys == slot.keys,
+                is_keyed_by_value: changed_key(object, slot)
+                    .is_some_and(|(_, new)| is_text(new) && object.old.has(bare(new))),
+            },
+        }
+    }
+}
+
 /// A pair that is possible in this round.
 struct Graded {
     object: usize,
@@ -94,12 +119,20 @@ pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
             );
         }
     }
+
     let mut search = MoveSearch::new(objects, matching);
     search.add_pairs();
     search.add_votes();
     for round in 0..MAX_ROUNDS {
         let graded = search.graded();
-        if !(round < PATIENT_ROUNDS && search.accept(&graded, true) || search.accept(&graded, false)) {
+        let mut has_accepted = false;
+        if round < PATIENT_ROUNDS {
+            has_accepted = search.accept(&graded, true);
+        }
+        if !has_accepted {
+            has_accepted = search.accept(&graded, false);
+        }
+        if !has_accepted {
             break;
         }
         search.add_followers();
@@ -124,6 +157,7 @@ impl<'o> MoveSearch<'o> {
                 }
             }
         }
+
         let compared = vec![Vec::new(); matching.later.len()];
         MoveSearch {
             objects,
@@ -142,6 +176,7 @@ impl<'o> MoveSearch<'o> {
         for slot in self.involved.iter().filter(|slot| slot.action == Action::Create) {
             add(&mut created, key_of(slot, ""), slot.index);
         }
+
         for slot in self.involved.clone() {
             let owners = |key: &String| self.owners[0].get(key).map_or(&[][..], Vec::as_slice);
             let gained =
@@ -183,17 +218,18 @@ impl<'o> MoveSearch<'o> {
             {
                 continue;
             }
+
             let texts = object.old.iter().flat_map(|(_, value)| &value.texts);
             for parent in texts.flat_map(|text| objects.held(object, text)) {
                 let target = self.matching.later[parent].and_then(|slot| objects.get(slot.change));
                 let keys =
                     objects.get(parent).zip(target).and_then(|(parent, target)| changed_key(parent, target));
                 let Some((old, new)) = keys.filter(|(old, _)| !old.is_empty()) else { continue };
+
                 let address = &object.change.address;
                 for (at, _) in address.match_indices(old) {
-                    for slot in
-                        objects.at(object.change, &[&address[..at], new, &address[at + old.len()..]].concat())
-                    {
+                    let rekeyed = [&address[..at], new, &address[at + old.len()..]].concat();
+                    for slot in objects.at(object.change, &rekeyed) {
                         self.add_pair(object.index, *slot);
                     }
                 }
@@ -212,18 +248,20 @@ impl<'o> MoveSearch<'o> {
                 .iter()
                 .all(|index| index.get(&key_of(object, text)).is_some_and(|owners| owners.len() == 1))
         };
-        self.pairs.extend(MoveEvidence::new(object, slot, &is_distinct).map(|evidence| Pair {
-            object,
-            slot,
-            evidence,
-        }));
+        if let Some(evidence) = MoveEvidence::new(object, slot, &is_distinct) {
+            self.pairs.push(Pair { object, slot, evidence });
+        }
     }
 
     fn siblings(&self, number: usize) -> Siblings {
         let Pair { object, slot, .. } = self.pairs[number];
         let Some(key) = module_key(object, slot) else { return Siblings::Silent };
-        let [proving, agreeing, differing, conflicting] =
-            self.votes.each_ref().map(|index| index.get(&key).map_or(&[][..], Vec::as_slice));
+        let votes = |vote: Vote| self.votes[vote as usize].get(&key).map_or(&[][..], Vec::as_slice);
+        let proving = votes(Vote::Proves);
+        let agreeing = votes(Vote::Agrees);
+        let differing = votes(Vote::Differs);
+        let conflicting = votes(Vote::Conflicts);
+
         let against = conflicting.len() + if proving.is_empty() { differing.len() } else { 0 };
         // Instances of one module resemble each other, so any difference tells two of them apart.
         if against > 0 && (has_other_key(object, slot) || against >= proving.len() + agreeing.len()) {
@@ -244,22 +282,23 @@ impl<'o> MoveSearch<'o> {
         if !self.matching.is_free(object.index, slot.index) {
             return None;
         }
+
         let siblings = self.siblings(number);
         let has_siblings = siblings == Siblings::Agree;
-        let counterpart = |(grade, doubt)| Counterpart { change: slot.index, grade, doubt, has_siblings };
+        let counterpart = |grade, doubt| Counterpart { change: slot.index, grade, doubt, has_siblings };
         let placement = Placement { objects: self.objects, matching: &self.matching, object, slot };
         let around =
-            (!evidence.is_conflict()).then(|| Surroundings::new(&placement, evidence, siblings)).flatten();
+            if evidence.is_conflict() { None } else { Surroundings::new(&placement, evidence, siblings) };
         let Some(around) = around else {
-            let slot = counterpart((Grade::Likely, None));
             return has_siblings.then_some(Graded {
                 object: object.index,
-                slot,
+                slot: counterpart(Grade::Likely, None),
                 rank: Rank::default(),
                 is_waiting: false,
                 is_conflict: true,
             });
         };
+
         let (grade, mut doubt) = evidence.grade(&placement, &around)?;
         if object.action == Action::Update || slot.action == Action::Update {
             // Two sizes or weights that trade places are ordinary updates.
@@ -271,30 +310,11 @@ impl<'o> MoveSearch<'o> {
             }
             doubt = Some(MoveDoubt::DestroysOther);
         }
-        let (old, new) = (&object.place, &slot.place);
-        let rank = Rank {
-            by_values: ValueRank {
-                is_possible: true,
-                has_same_identity: evidence.is_same_identity == Some(true),
-                forces_nothing: evidence.comparison.forcing() == Forcing::Never,
-                moves_with_parent: around.parent == Some(ParentChoice::Confirmed),
-                is_followed: around.is_followed,
-                has_siblings,
-                differences: Reverse(evidence.comparison.known.len()),
-                weight: evidence.weight,
-            },
-            by_address: AddressRank {
-                has_same_module: old.module == new.module,
-                has_same_name: old.name == new.name,
-                has_same_keys: object.keys == slot.keys,
-                is_keyed_by_value: changed_key(object, slot)
-                    .is_some_and(|(_, new)| is_text(new) && object.old.has(bare(new))),
-            },
-        };
+
         Some(Graded {
             object: object.index,
-            slot: counterpart((grade, doubt)),
-            rank,
+            slot: counterpart(grade, doubt),
+            rank: self.pairs[number].rank(&around),
             is_waiting: around.is_waiting,
             is_conflict: false,
         })
@@ -307,10 +327,12 @@ impl<'o> MoveSearch<'o> {
         let mut best = [vec![[None::<&Rank>; 2]; count], vec![[None; 2]; count]];
         for pair in graded.iter().filter(|pair| !pair.is_conflict) {
             for (side, change) in best.iter_mut().zip([pair.object, pair.slot.change]) {
-                let ([first, second], rank) = (side[change], Some(&pair.rank));
+                let [first, second] = side[change];
+                let rank = Some(&pair.rank);
                 side[change] = [first.max(rank), second.max(first.min(rank))];
             }
         }
+
         let mut has_accepted = false;
         for pair in graded.iter().filter(|pair| !pair.is_conflict && pair.slot.grade != Grade::Ask) {
             let is_best = |[_, second]: [Option<&Rank>; 2]| match second {
@@ -351,16 +373,15 @@ impl<'o> MoveSearch<'o> {
 
 /// The changes of each type that has both a deletion and a creation, and of each list with several changed instances.
 fn involved<'o>(objects: &'o Objects<'o>) -> Vec<&'o Object<'o>> {
-    let (mut by_type, mut by_list) = (Index::default(), Index::default());
-    for (index, change) in
-        objects.changes().iter().enumerate().filter(|(_, change)| !change.tool.pins_addresses)
-    {
-        let Some(action) = objects
-            .action(index)
-            .filter(|action| crate::plan::is_change(*action) || *action == Action::Create)
-        else {
+    let mut by_type = Index::default();
+    let mut by_list = Index::default();
+    for (index, change) in objects.changes().iter().enumerate() {
+        let Some(action) = objects.action(index) else { continue };
+        let is_changing = crate::plan::is_change(action) || action == Action::Create;
+        if change.tool.pins_addresses || !is_changing {
             continue;
-        };
+        }
+
         if matches!(action, Action::Create | Action::Delete) {
             add(&mut by_type, in_stack(change, ATTRIBUTES.type_family(&change.r#type)), index);
         }
@@ -368,13 +389,16 @@ fn involved<'o>(objects: &'o Objects<'o>) -> Vec<&'o Object<'o>> {
             add(&mut by_list, in_stack(change, &change.name), index);
         }
     }
+
     let has = |changes: &[usize], action| changes.iter().any(|index| objects.action(*index) == Some(action));
     let types =
         by_type.values().filter(|changes| has(changes, Action::Delete) && has(changes, Action::Create));
     let lists = by_list.values().filter(|changes| {
         let is_resized = has(changes, Action::Create) || has(changes, Action::Delete);
-        changes.len() > 1 && (has(changes, Action::Replace) || is_resized && has(changes, Action::Update))
+        let may_shift = has(changes, Action::Replace) || (is_resized && has(changes, Action::Update));
+        changes.len() > 1 && may_shift
     });
+
     let mut is_involved = vec![false; objects.changes().len()];
     for index in types.chain(lists).flatten() {
         is_involved[*index] = true;

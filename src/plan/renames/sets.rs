@@ -30,10 +30,12 @@ pub fn decide<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
     if matching.pairs().is_empty() {
         return Moves { matching, sets: Vec::new(), effects: Vec::new() };
     }
+
     let wholes = vec![None; matching.later.len()];
     let mut decider = Decider { objects, blocks: Blocks::new(objects), matching, wholes };
     let hoped = simulate(objects, &decider.matching, Assume::Best);
     decider.add_doubts(&hoped);
+
     let mut recommended = decider.matching.clone();
     for (object, _) in decider.matching.pairs().into_iter().filter(|(_, slot)| slot.doubt.is_some()) {
         recommended.remove(object);
@@ -59,12 +61,14 @@ impl Decider<'_> {
         let mut list_doubts = vec![None; self.wholes.len()];
         let list = |object: usize| self.objects.instances(object).next().unwrap_or(object);
         let saving_lists = self.saving_lists(&list);
+
         for (object, slot) in self.matching.pairs() {
             let is_shift = self.kind(object, slot.change) == MoveKind::Shift;
             if is_shift && hoped.kept[slot.change].is_none() {
                 self.matching.remove(object);
                 continue;
             }
+
             let is_cleared =
                 slot.doubt == Some(MoveDoubt::DestroysOther) && saving_lists.contains(&list(object));
             let own_doubt = if is_cleared { None } else { slot.doubt };
@@ -74,6 +78,7 @@ impl Decider<'_> {
                 list_doubts[list(object)] = doubt;
             }
         }
+
         for (object, slot) in self.matching.pairs() {
             if self.kind(object, slot.change) == MoveKind::Shift {
                 self.matching.pair(object, Counterpart { doubt: list_doubts[list(object)], ..slot });
@@ -83,7 +88,8 @@ impl Decider<'_> {
 
     /// The lists whose shifts keep a deleted object and displace none, as after an insertion among keys that contain an index.
     fn saving_lists(&self, list_of: &dyn Fn(usize) -> usize) -> BTreeSet<usize> {
-        let (mut saving, mut displacing) = (BTreeSet::new(), BTreeSet::new());
+        let mut saving = BTreeSet::new();
+        let mut displacing = BTreeSet::new();
         for (object, slot) in self.matching.pairs() {
             if self.objects.action(object) == Some(Action::Delete)
                 && self.kind(object, slot.change) == MoveKind::Shift
@@ -111,17 +117,11 @@ impl Decider<'_> {
             let is_open = is_kept(object)
                 && self.wholes[object].is_none()
                 && self.kind(object, slot.change) == MoveKind::Rename;
-            if is_open
-                && let Some((whole, covered)) = self.blocks.widest(&self.matching, object, slot.change)
-                && !covered.iter().any(|each| {
-                    self.matching.later[*each].is_some_and(|slot| slot.doubt == Some(MoveDoubt::Rotation))
-                })
-            {
-                for object in covered {
-                    self.wholes[*object] = Some(whole.clone());
-                }
+            if is_open {
+                self.widen(object, slot.change);
             }
         }
+
         for (object, slot) in self.matching.pairs().into_iter().filter(|(object, _)| !is_kept(*object)) {
             let is_shift = self.kind(object, slot.change) == MoveKind::Shift;
             let mut parents = hoped.kept[slot.change].iter().flat_map(|kept| &kept.parents);
@@ -130,11 +130,26 @@ impl Decider<'_> {
             if self.wholes[object].is_some() {
                 self.matching
                     .pair(object, Counterpart { doubt: None, grade: slot.grade.min(Grade::Likely), ..slot });
-            } else if hoped.kept[slot.change].is_none() || is_shift && slot.doubt.is_none() {
+            } else if hoped.kept[slot.change].is_none() || (is_shift && slot.doubt.is_none()) {
                 self.matching.remove(object);
             } else {
                 self.matching.pair(object, Counterpart { doubt: slot.doubt.or(Some(doubt)), ..slot });
             }
+        }
+    }
+
+    /// Extends a move to its whole module or resource, unless that would include a possible rotation.
+    fn widen(&mut self, object: usize, slot: usize) {
+        let Some((whole, covered)) = self.blocks.widest(&self.matching, object, slot) else { return };
+        let may_be_rotation = |object: &usize| {
+            self.matching.later[*object].is_some_and(|slot| slot.doubt == Some(MoveDoubt::Rotation))
+        };
+        if covered.iter().any(may_be_rotation) {
+            return;
+        }
+
+        for object in covered {
+            self.wholes[*object] = Some(whole.clone());
         }
     }
 
@@ -196,10 +211,13 @@ impl Decider<'_> {
     fn groups(&self, predicted: &NextPlan) -> Vec<Vec<usize>> {
         let mut pairs = self.matching.pairs();
         pairs.order_by_key(|(object, _)| (&self.objects.changes()[*object].address, *object));
-        let (mut edits, mut edit_of) = (IndexSet::new(), vec![0; self.wholes.len()]);
+
+        let mut edits = IndexSet::new();
+        let mut edit_of = vec![0; self.wholes.len()];
         for (object, slot) in &pairs {
             edit_of[*object] = edits.insert_full(self.edit_of(*object, *slot)).0;
         }
+
         let mut leaders = vec![None; edits.len()];
         for (object, slot) in pairs.iter().filter(|(_, slot)| slot.doubt.is_none()) {
             let parents = predicted.kept[slot.change].iter().flat_map(|kept| &kept.parents);
@@ -211,7 +229,9 @@ impl Decider<'_> {
                 }
             }
         }
-        let (roots, mut groups) = (roots(&leaders), vec![Vec::new(); edits.len()]);
+
+        let roots = roots(&leaders);
+        let mut groups = vec![Vec::new(); edits.len()];
         for (object, _) in pairs {
             groups[roots[edit_of[object]]].push(object);
         }
@@ -224,6 +244,7 @@ impl Decider<'_> {
         let groups = self.groups(predicted).into_iter().enumerate();
         let mut sets: Vec<MoveSet> =
             groups.filter_map(|(number, members)| self.set(number, members, &mut effects)).collect();
+
         for set in sets.iter_mut().filter(|set| set.doubt.is_some()) {
             for object in set.members.clone() {
                 if let Some(kept) = self.matching.slot_of(object).and_then(|slot| hoped.kept[slot].as_ref()) {
@@ -231,27 +252,48 @@ impl Decider<'_> {
                 }
             }
         }
+
+        self.credit_kept_slots(recommended, predicted, &mut sets, &mut effects);
+        Moves { matching: self.matching, sets, effects }
+    }
+
+    /// Counts each kept slot for the set that moves its object or a parent, and records the effect on it.
+    fn credit_kept_slots(
+        &self,
+        recommended: &Matching,
+        predicted: &NextPlan,
+        sets: &mut [MoveSet],
+        effects: &mut [Option<MoveEffect>],
+    ) {
         // The set and the member that each kept slot counts for.
         let mut origins = vec![None; effects.len()];
         for slot in predicted.order.iter().copied() {
             let (Some(kept), Some(object)) = (&predicted.kept[slot], recommended.occupant(slot)) else {
                 continue;
             };
-            let own = effects[object].as_ref().filter(|_| object != slot).map(|effect| (effect.set, object));
+            let is_moved = object != slot;
+
+            let direct =
+                if is_moved { effects[object].as_ref().map(|effect| (effect.set, object)) } else { None };
             let inherited = || kept.parents.iter().filter_map(|(_, parent)| origins[*parent]);
-            let Some((number, member)) = own.or_else(|| inherited().next()) else { continue };
+            let Some((number, member)) = direct.or_else(|| inherited().next()) else { continue };
             let is_joint = inherited().any(|(other, _)| other != number || sets[other].is_joint);
             origins[slot] = Some((number, member));
-            let (set, is_avoided) = (&mut sets[number], self.objects.is_destroyed(object));
+
+            let set = &mut sets[number];
+            let is_avoided = self.objects.is_destroyed(object);
             set.avoids += u32::from(is_avoided);
             set.is_joint |= is_joint && is_avoided;
             add_remaining(set, kept);
+
             let verdict =
                 Some(if kept.remaining.is_empty() { ReallyChanges::ProbablyNot } else { ReallyChanges::Yes });
-            let moves =
-                effects[object].take().filter(|_| object != slot).map(|own| own.moves).unwrap_or_default();
-            let sources = if object == slot { kept.parents.clone() } else { Vec::new() };
-            let needs = needed_moves(kept, recommended, &effects);
+            let moves = match effects[object].take() {
+                Some(effect) if is_moved => effect.moves,
+                _ => Vec::new(),
+            };
+            let sources = if is_moved { Vec::new() } else { kept.parents.clone() };
+            let needs = needed_moves(kept, recommended, effects);
             effects[object] =
                 Some(MoveEffect { set: number, member, moves, is_avoided, verdict, sources, needs });
             if set.kind != MoveKind::Shift
@@ -260,7 +302,6 @@ impl Decider<'_> {
                 created.verdict = verdict;
             }
         }
-        Moves { matching: self.matching, sets, effects }
     }
 
     /// Builds a set without its counts, and records it for both ends of each move.
@@ -268,29 +309,33 @@ impl Decider<'_> {
         let changes = self.objects.changes();
         let first = self.matching.later[members[0]]?;
         let kind = self.kind(members[0], first.change);
-        let (mut moves, mut written) = (Vec::new(), Index::default());
+
+        let mut moves = Vec::new();
+        let mut written = Index::default();
         for object in members.iter().copied() {
             let slot = self.matching.later[object]?.change;
-            let own = match &self.wholes[object] {
+            let object_moves = match &self.wholes[object] {
                 _ if kind == MoveKind::Shift => Vec::new(),
                 Some(whole) => vec![whole.clone()],
                 None => {
-                    let own = AddressMove {
+                    let direct = AddressMove {
                         from: changes[object].address.clone(),
                         to: changes[slot].address.clone(),
                     };
-                    [vec![own], self.blocks.implied(object, slot)].concat()
+                    [vec![direct], self.blocks.implied(object, slot)].concat()
                 }
             };
-            for each in &own {
+
+            for each in &object_moves {
                 if !written.contains_key(&each.from) {
                     add(&mut written, each.from.clone(), object);
                     moves.push(each.clone());
                 }
             }
             effects[slot].get_or_insert_with(|| effect(number, object, Vec::new()));
-            effects[object] = Some(effect(number, object, own));
+            effects[object] = Some(effect(number, object, object_moves));
         }
+
         let (moves, displaced) = if kind == MoveKind::Shift {
             ordered_moves(self.objects, &self.matching, &members)
         } else {

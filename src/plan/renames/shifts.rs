@@ -14,8 +14,11 @@ pub fn ordered_moves(
 ) -> (Vec<AddressMove>, Vec<String>) {
     let address = |change: usize| objects.changes()[change].address.clone();
     let aside = |change: usize, suffix: &str| format!("{}_{suffix}", without_last_key(&address(change)));
-    let (mut moves, mut is_moved) = (Vec::new(), BTreeSet::new());
-    let (mut removed, mut displaced) = (Index::default(), Vec::new());
+    let mut moves = Vec::new();
+    let mut is_moved = BTreeSet::new();
+    let mut removed = Index::default();
+    let mut displaced = Vec::new();
+
     // A chain starts at an index that is new or whose object is removed.
     let slots = members.iter().filter_map(|object| matching.slot_of(*object));
     for end in slots.filter(|slot| matching.later[*slot].is_none()) {
@@ -29,6 +32,7 @@ pub fn ordered_moves(
             }
             moves.push(AddressMove { from: address(end), to });
         }
+
         let mut to = end;
         while let Some(from) = matching.former[to] {
             moves.push(AddressMove { from: address(from.change), to: address(to) });
@@ -36,6 +40,7 @@ pub fn ordered_moves(
             to = from.change;
         }
     }
+
     // The rest form cycles, which need a temporary address.
     for first in members.iter().copied() {
         let mut to = first;
@@ -49,5 +54,6 @@ pub fn ordered_moves(
             to = from.change;
         }
     }
+
     (moves, displaced)
 }

@@ -51,6 +51,7 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
             users[*parent].push(slot);
         }
     }
+
     let mut prediction = NextPlan { kept: (0..count).map(|_| None).collect(), order: Vec::new() };
     let mut open: Vec<usize> = (0..count).collect();
     while let Some(slot) = open.pop() {
@@ -67,6 +68,7 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
             open.extend(&users[slot]);
         }
     }
+
     for slot in &prediction.order {
         let optional = conditions[*slot].iter().flat_map(|each| &each.optional);
         let unmet = optional.filter(|(_, slots)| slots.iter().all(|slot| prediction.kept[*slot].is_none()));
@@ -80,17 +82,19 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
 
 /// `None` if the slot gets a new object whatever happens to its parents.
 fn conditions(objects: &Objects, matching: &Matching, slot: usize, assume: Assume) -> Option<Conditions> {
-    let (object, change) = (matching.occupant(slot)?, &objects.changes()[slot]);
+    let object = matching.occupant(slot)?;
+    let change = &objects.changes()[slot];
     let is_moved = object != slot;
     let action = objects.action(slot)?;
     if objects.changes()[object].is_tainted {
         return None;
     }
-    if let Some(rename) = objects.changes()[object].rename.as_ref().filter(|_| is_moved) {
+    if is_moved && let Some(rename) = &objects.changes()[object].rename {
         // The reader has compared them. The fix also pins the values that derive from the address.
         let is_replaced = rename.forcing.iter().any(|(_, is_derived)| !is_derived);
         return (assume == Assume::Best || !is_replaced).then(Conditions::default);
     }
+
     let may_follow = match action {
         Action::Read => return deferred_read(objects, slot),
         Action::Replace => change.other_reasons.is_empty() && !change.replace_paths.is_empty(),
@@ -100,13 +104,30 @@ fn conditions(objects: &Objects, matching: &Matching, slot: usize, assume: Assum
     if !is_moved && (!may_follow || change.unknown.is_empty() || change.has_unseen_changes()) {
         return None;
     }
+
     let placement = Placement { objects, matching, object: objects.get(object)?, slot: objects.get(slot)? };
+    let conditions = value_conditions(&placement, assume)?;
+    if is_moved {
+        return Some(conditions);
+    }
+
+    let is_explained =
+        |path: &Path| conditions.required.iter().any(|(property, _)| *property == path.first_name());
+    let only_follows_parents =
+        !conditions.required.is_empty() && change.replace_paths.iter().all(is_explained);
+    only_follows_parents.then_some(conditions)
+}
+
+/// The conditions that the differences between an object and its slot impose. `None` if a known value rules it out.
+fn value_conditions(placement: &Placement, assume: Assume) -> Option<Conditions> {
+    let is_moved = placement.object.index != placement.slot.index;
     let SlotComparison { known, unknown, .. } = SlotComparison::new(placement.object, placement.slot);
     let is_required = |forcing| match forcing {
-        Forcing::Never => action == Action::Update && !is_moved,
+        Forcing::Never => placement.slot.action == Action::Update && !is_moved,
         Forcing::Maybe => assume == Assume::Worst,
         Forcing::Always => true,
     };
+
     let mut conditions = Conditions::default();
     // A candidate names only the differences that put it in doubt, if there are any.
     let is_doubtful = known.iter().any(|difference| difference.forcing > Forcing::Never);
@@ -118,6 +139,7 @@ fn conditions(objects: &Objects, matching: &Matching, slot: usize, assume: Assum
         }
         conditions.optional.push((difference.property, Vec::new()));
     }
+
     for difference in unknown {
         let Needs { mut slots, is_untraced } = placement.needs(&difference);
         if is_untraced && (assume == Assume::Worst || !is_moved) {
@@ -128,10 +150,7 @@ fn conditions(objects: &Objects, matching: &Matching, slot: usize, assume: Assum
         let all = if is_required { &mut conditions.required } else { &mut conditions.optional };
         all.extend(slots.into_iter().map(|slots| (difference.property.clone(), slots)));
     }
-    let is_explained =
-        |path: &Path| conditions.required.iter().any(|(property, _)| *property == path.first_name());
-    (is_moved || !conditions.required.is_empty() && change.replace_paths.iter().all(is_explained))
-        .then_some(conditions)
+    Some(conditions)
 }
 
 /// A data source is read during planning once nothing that it depends on changes.

@@ -55,7 +55,7 @@ impl Values {
         let is_generated = |text: &str| {
             let suffix = text.strip_prefix(logical_name).unwrap_or_default().trim_start_matches(['-', '_']);
             // Eight decimal digits may be a date.
-            let has_length = suffix.len() == 7 || suffix.len() == 8 && suffix.contains(char::is_alphabetic);
+            let has_length = suffix.len() == 7 || (suffix.len() == 8 && suffix.contains(char::is_alphabetic));
             has_length && suffix.bytes().all(|byte| byte.is_ascii_hexdigit())
         };
         self.0.retain(|_, value| !matches!(&value.texts[..], [only] if is_generated(only)));

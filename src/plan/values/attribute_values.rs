@@ -72,6 +72,7 @@ impl ValueLister<'_> {
         if children.is_empty() {
             return self.push(node, path, kind);
         }
+
         let start = self.values.len();
         for (step, child) in children {
             let kind = match &step {
@@ -82,6 +83,7 @@ impl ValueLister<'_> {
             self.visit(child, path, kind);
             path.0.pop();
         }
+
         // A block without arguments, such as a firewall's `allow {}`, is a setting too.
         let inside = &mut self.values[start..];
         if self.is_created
@@ -124,8 +126,9 @@ impl ValueLister<'_> {
         if !self.change.tool.plans_state && path.0.iter().any(is_engine_key) {
             return;
         }
-        let (masking, rules) =
-            (&self.reviewed.explained.masking, self.reviewed.decision().differences.rules());
+
+        let masking = &self.reviewed.explained.masking;
+        let rules = self.reviewed.decision().differences.rules();
         let value = if self.copies_secret(path) {
             shown_value(self.document, node, false, Some(MaskReason::Declared))
         } else {
@@ -160,8 +163,10 @@ impl ValueLister<'_> {
         if !self.change.tool.plans_state {
             return AttributeOrigin::Set;
         }
-        let (document, facts, name) = (self.document, self.reviewed.type_facts.as_ref(), path.first_name());
-        if is_empty(document, node) {
+
+        let facts = self.reviewed.type_facts.as_ref();
+        let name = path.first_name();
+        if is_empty(self.document, node) {
             return if is_element(path) && self.is_created {
                 AttributeOrigin::Set
             } else {
@@ -172,16 +177,17 @@ impl ValueLister<'_> {
         if name != "id" && (is_derived(&name) || facts.is_some_and(|facts| facts.is_read_only(path))) {
             return AttributeOrigin::Computed;
         }
+
         // The configuration in a plan omits dynamic blocks, so it decides only for top-level attributes.
-        let written = self.change.written.as_ref().filter(|_| self.is_created && path.0.len() == 1);
-        let is_default = match written {
-            Some(written) => !written.properties.contains(&name),
+        let is_default = match &self.change.written {
+            Some(written) if self.is_created && path.0.len() == 1 => !written.properties.contains(&name),
             // The default of a security setting may have been written out to turn a safeguard off.
-            None if self.is_created && self.is_security_setting(path) => false,
-            None => facts.is_some_and(|facts| {
-                let json = document.raw(node);
+            _ if self.is_created && self.is_security_setting(path) => false,
+            _ => facts.is_some_and(|facts| {
+                let json = self.document.raw(node);
                 // State records an unset attribute as a zero value.
-                facts.is_default(path, json) || !self.is_created && facts.has_zero_values && json == "false"
+                let is_unset = !self.is_created && facts.has_zero_values && json == "false";
+                facts.is_default(path, json) || is_unset
             }),
         };
         if is_default { AttributeOrigin::Default } else { AttributeOrigin::Set }
