@@ -23,7 +23,7 @@ impl ReviewedResource {
     pub fn changed_properties(&self) -> Vec<ChangedProperty> {
         match &self.three_way {
             Some(three_way) if three_way.is_gone() => Vec::new(),
-            Some(three_way) => self.against_service(three_way),
+            Some(three_way) => self.against_remote(three_way),
             None => {
                 let costly = self.decision().contexts(SiteDecision::has_effect);
                 let mut costly = costly.map(|(decision, context)| CostlyDifference {
@@ -39,22 +39,23 @@ impl ReviewedResource {
     }
 
     /// A three-way update starts from the remote value. A secret on one side is secret on all.
-    fn against_service(&self, three_way: &ThreeWay) -> Vec<ChangedProperty> {
+    fn against_remote(&self, three_way: &ThreeWay) -> Vec<ChangedProperty> {
         let costly = three_way.fields.iter().filter(|field| field.decision.action != FieldAction::Skip);
         let mut costly = costly.filter_map(|field| {
-            let [of_program, of_service] = three_way.contexts(self.decision(), &field.difference);
+            let [local, drift] = three_way.contexts(self.decision(), &field.difference);
             let forces_replace = field.decision.action == FieldAction::Recreate
                 && self.decision().can_replace(&field.difference.path.first_name());
-            Some(CostlyDifference { context: of_service.or(of_program)?, forces_replace })
+            Some(CostlyDifference { context: drift.or(local)?, forces_replace })
         });
-        let of_program = &self.explained.masking;
-        let of_service: Option<Masking> =
+
+        let local_masking = &self.explained.masking;
+        let drift_masking: Option<Masking> =
             three_way.drift.as_ref().map(|drift| masking(drift, &self.explained.display));
         let documents: [&Document; 3] = [&self.documents.old, &self.documents.new, &three_way.remote];
         changed_properties(&mut costly, &|context| {
             let path = Path(vec![Step::Key(context.property())]);
-            of_program.unrevealed_reason(context).is_some()
-                || of_service.as_ref().is_some_and(|masking| masking.unrevealed_reason(context).is_some())
+            local_masking.unrevealed_reason(context).is_some()
+                || drift_masking.as_ref().is_some_and(|masking| masking.unrevealed_reason(context).is_some())
                 || documents.iter().any(|document| is_declared(document, &path))
         })
     }
@@ -65,35 +66,42 @@ fn changed_properties<'d>(
     is_masked: &dyn Fn(&SiteContext) -> bool,
 ) -> Vec<ChangedProperty> {
     let mut changed: Vec<ChangedProperty> = Vec::new();
-    let mut places: IndexMap<String, usize> = IndexMap::new();
+    let mut indexes: IndexMap<String, usize> = IndexMap::new();
+
     for CostlyDifference { context, forces_replace } in costly {
         let context = context.of_property();
         let property = context.property();
-        let place = *places.entry(property.clone()).or_insert(changed.len());
-        if place == changed.len() {
-            let action = match (context.old, context.new) {
-                (None, _) => PropertyAction::Add,
-                (_, None) => PropertyAction::Delete,
-                _ => PropertyAction::Update,
-            };
-            let is_shown = !is_masked(&context);
-            let value = |document, node: Option<NodeId>| {
-                let node = node.filter(|_| is_shown)?;
-                Some(for_javascript(document, node, references(&context, document, node)))
-            };
-            changed.push(ChangedProperty {
-                property,
-                old_value: value(context.documents.old, context.old),
-                new_value: value(context.documents.new, context.new),
-                action,
-                masked: !is_shown,
-            });
+        let index = *indexes.entry(property.clone()).or_insert(changed.len());
+        if index == changed.len() {
+            changed.push(changed_property(property, &context, is_masked(&context)));
         }
         if forces_replace {
-            changed[place].action = PropertyAction::Replace;
+            changed[index].action = PropertyAction::Replace;
         }
     }
     changed
+}
+
+fn changed_property(property: String, context: &SiteContext, masked: bool) -> ChangedProperty {
+    let action = match (context.old, context.new) {
+        (None, _) => PropertyAction::Add,
+        (_, None) => PropertyAction::Delete,
+        _ => PropertyAction::Update,
+    };
+    let value = |document, node: Option<NodeId>| {
+        if masked {
+            return None;
+        }
+        node.map(|node| for_javascript(document, node, references(context, document, node)))
+    };
+
+    ChangedProperty {
+        property,
+        old_value: value(context.documents.old, context.old),
+        new_value: value(context.documents.new, context.new),
+        action,
+        masked,
+    }
 }
 
 /// The objects in a property's value to which the `ref` rule applies, each with its ID.
@@ -103,6 +111,7 @@ fn references(property: &SiteContext, document: &Document, value: NodeId) -> Vec
     if !rules.rules().iter().any(|rule| has_equality(&rule.equalities, EqualityWord::Ref)) {
         return found;
     }
+
     let mut pending = vec![(value, property.path())];
     while let Some((node, path)) = pending.pop() {
         let state = rules.at(&path);

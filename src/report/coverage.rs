@@ -46,17 +46,23 @@ fn add_finding(
     if !forces && applied.is_none() {
         return;
     }
+
     let path = context.path();
     if forces && class.is_same() {
         coverage.resolved_forcing.push(path.to_string());
     } else if forces && is_risky_to_revert(reviewed, context, &path) {
         coverage.security.push(path.to_string());
     }
+
     let is_template = applied.is_some_and(|applied| applied.facts.is_partial);
     if context.site.kind == ChangeKind::Delete && (context.has_scope_from_facts() || is_template) {
         coverage.removed.push(path.to_string());
     }
-    let Some(applied) = applied.filter(|_| !context.has_users_cost()) else { return };
+
+    let Some(applied) = applied else { return };
+    if context.has_users_cost() {
+        return;
+    }
     if forces {
         coverage.forcing.push(path.to_string());
     } else if applied.is_undecided(&path) {
@@ -71,6 +77,9 @@ fn is_risky_to_revert(reviewed: &ReviewedResource, context: &SiteContext, path: 
     if attribute_names(path).iter().any(is_safeguard) {
         return context.old.is_none_or(|old| context.documents.old.kind(old) != NodeKind::True);
     }
-    reviewed.explained.masking.reason(context).is_some()
-        || !ATTRIBUTES.is_label(&path.first_name()) && reviewed.knowledge().security_sensitive(path).is_some()
+    if reviewed.explained.masking.reason(context).is_some() {
+        return true;
+    }
+
+    !ATTRIBUTES.is_label(&path.first_name()) && reviewed.knowledge().security_sensitive(path).is_some()
 }

@@ -83,9 +83,10 @@ impl ReviewedPair {
         let (provider_answers, update_outputs) =
             ProviderAnswers::read(extra.provider_diff, extra.update_outputs, limits(options.limits));
         let inputs = Documents { update_outputs, ..documents };
+
         let mut aligned =
             AlignedPair::unchanged([Rc::clone(&inputs.old), Rc::clone(&inputs.new)], limits(options.limits));
-        // Extra inputs refer to the documents as they are.
+        // Extra inputs refer to the original paths, which alignment would move.
         let may_align = lists == ListMode::Shifts && !inputs.identical;
         let mut facts = options
             .facts
@@ -93,9 +94,14 @@ impl ReviewedPair {
             .and_then(|lookup| aligned.align(lookup, options.r#type.as_deref(), may_align));
         let [old, new] = aligned.documents.clone();
         let documents = Documents { old, new, ..inputs.clone() };
+
         let searches_state = !inputs.identical || remote.is_some();
-        let sides = [&inputs.old, &inputs.new].into_iter().filter(|_| searches_state);
-        let marked: Vec<StateSecret> = sides.flat_map(|document| state_secrets(document)).collect();
+        let mut marked = Vec::new();
+        if searches_state {
+            marked.extend(state_secrets(&inputs.old));
+            marked.extend(state_secrets(&inputs.new));
+        }
+
         let rules = match untyped {
             Some(untyped) => Rc::clone(&untyped.rules),
             None => PairRules::new(extra.rules, options.r#type.as_deref()),
@@ -115,49 +121,29 @@ impl ReviewedPair {
         {
             in_force = with_fitting_secrets(in_force, lookup, &all);
         }
-        let hidden = marked.iter().filter(|secret| secret.hides_keys && remote.is_none());
-        let hidden = hidden
-            .flat_map(|secret| aligned.moved(&secret.pattern).into_iter().chain([secret.pattern.clone()]));
-        let plan_metadata = Rc::new(PlanMetadata { hidden: hidden.collect(), ..PlanMetadata::default() });
+
+        let plan_metadata = Rc::new(if remote.is_some() {
+            PlanMetadata::default()
+        } else {
+            metadata_with_hidden_keys(&marked, &aligned)
+        });
         let decision =
             Rc::new(ResourceDecision::with_lists(&documents, in_force, options, plan_metadata, lists));
         let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));
-        let mut resource = decision.resource(&documents);
-        resource.happens =
-            provider_answers.stated(&documents, &decision).map(|stated| stated.happens(Certainty::Definite));
-        if let Some(three_way) = &three_way {
-            resource.plain = decision.at_least_minimum(three_way.plain_outcome(&documents));
-            resource.counts = three_way.counts(&documents, resource.counts);
-            resource.verdict =
-                three_way.verdict(decision.at_least_minimum(three_way.outcome(&documents)), resource.verdict);
-        }
-        if resource.verdict.action == Action::Update {
-            let mask = UpdateMask::new(&decision.options);
-            let of_pair = || decision.changed_paths(|property| mask.looks_into(property));
-            let changed = three_way.as_ref().map_or_else(of_pair, ThreeWay::changed_paths);
-            resource.update_body = Some(update_body(&changed, &documents.new, &mask));
-        }
-        let beside = [
-            three_way.as_ref().map(|three_way| &three_way.remote),
-            documents.update_outputs.as_ref(),
-            aligned.is_changed().then_some(&inputs.old),
-            aligned.is_changed().then_some(&inputs.new),
-        ];
-        let lacks_marks = searches_state && marked.is_empty() && !aligned.is_changed();
-        let display =
-            display_context(&documents, &beside, searches_state, lacks_marks, decision.differences.rules());
-        let reviewed = ReviewedResource {
-            documents,
-            explained: ExplainedDecision::new(decision, display),
-            three_way,
-            changes: None,
-            type_facts: None,
-            first_finding: 0,
-            cache: ReviewCache::default(),
+        let outcome = resource_outcome(&documents, &decision, three_way.as_ref(), &provider_answers);
+
+        let state_search = if !searches_state {
+            StateSearch::Skip
+        } else if marked.is_empty() && !aligned.is_changed() {
+            StateSearch::OtherDocuments
+        } else {
+            StateSearch::All
         };
-        let (outcome, resource) = (resource, Rc::new(reviewed));
+        let originals = aligned.is_changed().then_some(&inputs);
+        let reviewed = reviewed_resource(documents, decision, three_way, originals, state_search);
+
         ReviewedPair {
-            resource,
+            resource: Rc::new(reviewed),
             outcome,
             inputs,
             aligned,
@@ -183,7 +169,8 @@ impl ReviewedPair {
         &self.aligned
     }
 
-    /// Whether the user says which keys force replacement. Without a stated type, rules that match no key may be for another resource.
+    /// Whether the user's rules or options declare which keys force replacement. If no type is stated, at least one
+    /// such rule must match a key, because the rules may have been written for another resource.
     pub fn has_cost_rules(&self) -> bool {
         let decision = self.resource.decision();
         if !decision.has_cost_rules() {
@@ -204,7 +191,7 @@ impl ReviewedPair {
             > unused.iter().filter(is_cost).count()
     }
 
-    /// Whether the user has supplied no type, and no input that decides without one.
+    /// Whether no type is given, and neither a `Diff` response nor a remote state determines the action.
     pub fn is_untyped(&self) -> bool {
         self.resource.decision().options.r#type.is_none()
             && self.aligned.stated.is_none()
@@ -212,7 +199,7 @@ impl ReviewedPair {
             && !self.resource.has_three_sides()
     }
 
-    /// The path in the new input for the path of a finding.
+    /// Maps a finding's path back to the new document as it was before alignment.
     pub fn path_in_new(&self, path: &Path) -> Path {
         self.aligned.path_in_new(path)
     }
@@ -230,7 +217,7 @@ impl ReviewedPair {
     /// The rules that provider facts add to the user's.
     pub fn fact_rules(&self) -> Vec<WrittenRule> {
         let rules = self.resource.decision().differences.rules().rules().iter();
-        // A condition holds for these values only, so it is no rule for others.
+        // Omit conditional replacements: they apply to these values only, so they cannot be reused as rules.
         let forced: Vec<&Path> = self.facts.iter().flat_map(AppliedFacts::forced_by_condition).collect();
         let is_conditional = |rule: &Rule| {
             rule.words.len() == 1 && rule.words[0].word.cost().is_some() && forced.contains(&&rule.pattern)
@@ -262,30 +249,15 @@ impl ReviewedPair {
         let ReviewedResource { documents, three_way, .. } = &*self.resource;
         let three_way = three_way.as_ref();
         let decision = self.resource.decision();
-        let mut usage = RuleUsage::new(&decision.differences, &documents.new);
-        if let Some(drift) = three_way.and_then(|three_way| three_way.drift.as_ref()) {
-            let of_service = RuleUsage::new(&drift.differences, &documents.new);
-            let is_unused = |rule: &Rc<_>| of_service.unused.iter().any(|other| Rc::ptr_eq(other, rule));
-            usage.unused.retain(is_unused);
-        }
-        // A rule for a path that has moved applies through its copy.
-        usage.unused.retain(|rule| {
-            rule.span != Span::default() && self.aligned.moved(&rule.pattern).is_empty()
-                || !self.aligned.is_changed()
-        });
+
+        let usage = self.rule_usage();
         let mistakes = decision.rule_mistakes(&usage.unused);
         let mut all = self.rules.diagnostics(decision.differences.rules(), &usage.unused, mistakes);
         all.extend(decision.diagnostics(documents, three_way, &usage.computed_and_set));
-        let sides = [(&documents.old, Input::Old), (&documents.new, Input::New)];
-        all.extend(sides.into_iter().zip(documents.are_objects).find_map(
-            |((document, input), is_object)| {
-                let warning =
-                    if is_object { literal_mask_warning(document) } else { many_resources_warning(document) };
-                diagnostics(vec![warning?], input, document.source()).pop()
-            },
-        ));
-        let of_manifest = self.manifest_note.clone().map(|note| (Input::Old, note));
-        for (input, note) in self.aligned.notes.iter().cloned().chain(of_manifest) {
+        all.extend(first_document_warning(documents));
+
+        let manifest_note = self.manifest_note.clone().map(|note| (Input::Old, note));
+        for (input, note) in self.aligned.notes.iter().cloned().chain(manifest_note) {
             all.extend(diagnostics(vec![note], input, documents.old.source()));
         }
         all.extend(diagnostics(
@@ -293,18 +265,89 @@ impl ReviewedPair {
             Input::New,
             documents.new.source(),
         ));
+
         all.extend(self.provider_answers.diagnostics(documents, decision));
-        let of_overrides = three_way
-            .map_or_else(|| decision.unused_overrides(), |three_way| three_way.option_problems.clone());
-        all.extend(diagnostics(of_overrides, Input::Remote, documents.new.source()));
+        let override_problems = match three_way {
+            Some(three_way) => three_way.option_problems.clone(),
+            None => decision.unused_overrides(),
+        };
+        all.extend(diagnostics(override_problems, Input::Remote, documents.new.source()));
         all.extend(three_way.into_iter().flat_map(remote_diagnostics));
+
         let unsent = update_body::problem(self.outcome.update_body.as_ref());
         all.extend(diagnostics(Vec::from_iter(unsent), Input::New, documents.new.source()));
         all
     }
+
+    /// A rule is unused only if it matches in neither the local changes nor the drift.
+    fn rule_usage(&self) -> RuleUsage {
+        let ReviewedResource { documents, three_way, .. } = &*self.resource;
+        let mut usage = RuleUsage::new(&self.resource.decision().differences, &documents.new);
+
+        if let Some(drift) = three_way.as_ref().and_then(|three_way| three_way.drift.as_ref()) {
+            let drift_usage = RuleUsage::new(&drift.differences, &documents.new);
+            usage.unused.retain(|rule| drift_usage.unused.iter().any(|other| Rc::ptr_eq(other, rule)));
+        }
+
+        // A rule for a moved path applies through a copy, which has no span. Report neither of them.
+        if self.aligned.is_changed() {
+            usage
+                .unused
+                .retain(|rule| rule.span != Span::default() && self.aligned.moved(&rule.pattern).is_empty());
+        }
+        usage
+    }
 }
 
-/// Documents that cannot be aligned get only the rules that mask.
+/// Builds the report's resource. A three-way comparison overrides the two-way verdict and counts.
+fn resource_outcome(
+    documents: &Documents,
+    decision: &ResourceDecision,
+    three_way: Option<&ThreeWay>,
+    provider_answers: &ProviderAnswers,
+) -> Resource {
+    let mut resource = decision.resource(documents);
+    resource.happens =
+        provider_answers.stated(documents, decision).map(|stated| stated.happens(Certainty::Definite));
+
+    if let Some(three_way) = three_way {
+        resource.plain = decision.at_least_minimum(three_way.plain_outcome(documents));
+        resource.counts = three_way.counts(documents, resource.counts);
+        resource.verdict =
+            three_way.verdict(decision.at_least_minimum(three_way.outcome(documents)), resource.verdict);
+    }
+
+    if resource.verdict.action == Action::Update {
+        let mask = UpdateMask::new(&decision.options);
+        let changed = match three_way {
+            Some(three_way) => three_way.changed_paths(),
+            None => decision.changed_paths(|property| mask.names_nested_path(property)),
+        };
+        resource.update_body = Some(update_body(&changed, &documents.new, &mask));
+    }
+    resource
+}
+
+/// Hides the secrets whose keys are sensitive too, at both their original and their aligned paths.
+fn metadata_with_hidden_keys(marked: &[StateSecret], aligned: &AlignedPair) -> PlanMetadata {
+    let hidden = marked
+        .iter()
+        .filter(|secret| secret.hides_keys)
+        .flat_map(|secret| aligned.moved(&secret.pattern).into_iter().chain([secret.pattern.clone()]));
+    PlanMetadata { hidden: hidden.collect(), ..PlanMetadata::default() }
+}
+
+/// Warns about the first document that contains a literal `[secret]` or several resources.
+fn first_document_warning(documents: &Documents) -> Option<Diagnostic> {
+    let sides = [(&documents.old, Input::Old), (&documents.new, Input::New)];
+    sides.into_iter().zip(documents.are_objects).find_map(|((document, input), is_object)| {
+        let warning =
+            if is_object { literal_mask_warning(document) } else { many_resources_warning(document) };
+        diagnostics(vec![warning?], input, document.source()).pop()
+    })
+}
+
+/// Adds the rules derived from provider facts. If the documents could not be aligned, only `secret` rules apply.
 fn with_fact_rules(
     rules: &Rules,
     applied: &mut AppliedFacts,
@@ -320,7 +363,7 @@ fn with_fact_rules(
     Rc::new(rules.with_facts(&applied.facts.source, of_facts))
 }
 
-/// A caller who names a type expects it to be known.
+/// Warns if a type is given without rules or provider facts, since the caller probably expects it to be recognized.
 fn type_without_facts(extra: &ExtraInputs, options: &Options) -> Option<Problem> {
     if extra.rules.is_some() || options.facts.is_some() {
         return None;
@@ -346,38 +389,77 @@ fn list_mode(extra: &ExtraInputs, has_remote: bool, options: &Options) -> ListMo
     if has_remote || has_answers || has_paths { ListMode::Positions } else { ListMode::Shifts }
 }
 
-/// Adds a copy of each rule for a path that alignment has moved. The inputs' sensitivity marks become rules too, because they may be gone.
+/// Copies each rule to the paths to which alignment moved its values. Alignment may drop the inputs' sensitivity
+/// marks, so those become `secret` rules at the new paths.
 fn with_moved_rules(rules: &Rc<Rules>, aligned: &AlignedPair, marked: &[StateSecret]) -> Rc<Rules> {
     if !aligned.is_changed() {
         return Rc::clone(rules);
     }
     let secret = vec![Term::new(Word::Scope(Scope::Secret), "")];
-    let own = rules.rules().iter().map(|rule| (rule.pattern.clone(), &rule.words));
-    let copies = own
+    let existing = rules.rules().iter().map(|rule| (rule.pattern.clone(), &rule.words));
+    let copies = existing
         .chain(marked.iter().map(|marked| (marked.pattern.clone(), &secret)))
         .flat_map(|(pattern, words)| aligned.moved(&pattern).into_iter().map(|moved| (moved, words.clone())));
     Rc::new(Rules::clone(rules).before(copies))
 }
 
-/// Collects the secrets of all documents. `lacks_marks` says that the old and the new one need no second search for sensitivity marks.
+/// The documents to search for sensitivity marks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum StateSearch {
+    Skip,
+    /// The old and new documents are already known to have none.
+    OtherDocuments,
+    All,
+}
+
+/// `originals` are the documents before alignment, if it changed them.
+fn reviewed_resource(
+    documents: Documents,
+    decision: Rc<ResourceDecision>,
+    three_way: Option<ThreeWay>,
+    originals: Option<&Documents>,
+    state_search: StateSearch,
+) -> ReviewedResource {
+    let other_documents = [
+        three_way.as_ref().map(|three_way| &three_way.remote),
+        documents.update_outputs.as_ref(),
+        originals.map(|originals| &originals.old),
+        originals.map(|originals| &originals.new),
+    ];
+    let display = display_context(&documents, &other_documents, state_search, decision.differences.rules());
+
+    ReviewedResource {
+        documents,
+        explained: ExplainedDecision::new(decision, display),
+        three_way,
+        changes: None,
+        type_facts: None,
+        first_finding: 0,
+        cache: ReviewCache::default(),
+    }
+}
+
+/// Collects the secrets of all documents.
 fn display_context(
     documents: &Documents,
-    beside: &[Option<&Rc<Document>>],
-    searches_state: bool,
-    lacks_marks: bool,
+    other_documents: &[Option<&Rc<Document>>],
+    state_search: StateSearch,
     rules: &Rules,
 ) -> DisplayContext {
+    let searches_state = state_search != StateSearch::Skip;
     let mut lacks_state_secrets = searches_state;
     let mut texts = SecretTexts::default();
-    let own = [&documents.old, &documents.new].map(|document| (document, !lacks_marks));
-    for (document, is_open) in
-        own.into_iter().chain(beside.iter().flatten().map(|document| (*document, true)))
-    {
+
+    let compared =
+        [&documents.old, &documents.new].map(|document| (document, state_search == StateSearch::All));
+    let others = other_documents.iter().flatten().map(|document| (*document, searches_state));
+    for (document, needs_search) in compared.into_iter().chain(others) {
         texts.add_of(document, rules);
-        if searches_state && is_open && may_have_state_secrets(document) {
+        if needs_search && may_have_state_secrets(document) {
             lacks_state_secrets = false;
             texts.add_state(document);
         }
     }
+
     DisplayContext { secret_texts: Rc::new(texts), lacks_state_secrets, ..DisplayContext::default() }
 }

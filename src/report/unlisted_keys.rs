@@ -8,13 +8,14 @@ use json_diff::pulumi_value;
 use std::rc::Rc;
 
 /// The number of keys per page.
-const STEP: usize = 500;
+const PAGE_SIZE: usize = 500;
 
 impl ResourceDecision {
     pub fn keys(&self, documents: &Documents, kind: UnlistedKind, from: u32) -> UnlistedKeys {
         if documents.lifecycle().is_some() {
             return UnlistedKeys::default();
         }
+
         let classification = match kind {
             UnlistedKind::Unchanged => Classification::Unchanged,
             UnlistedKind::Unmanaged => Classification::Unmanaged,
@@ -27,6 +28,7 @@ impl ResourceDecision {
         if kind != UnlistedKind::Unchanged {
             return listed(&sites_of_kind, &differences.paths, &differences.pairs, from);
         }
+
         let (mut same, paths) = diff::find_same(documents.pair(), self.options.dialect, self.list_mode());
         let pairs =
             DocumentPairs::new(Rc::clone(&documents.old), Rc::clone(&documents.new), self.options.dialect);
@@ -36,6 +38,7 @@ impl ResourceDecision {
                 visible_part(&path, &self.plan_metadata) == path
             });
         }
+
         let first = listed(&same, &paths, &pairs, from);
         // Then the masked keys that the plan does not list.
         let rest = listed(
@@ -45,7 +48,7 @@ impl ResourceDecision {
             from.saturating_sub(same.len() as u32),
         );
         let total = first.total + rest.total;
-        UnlistedKeys { total, keys: first.keys.into_iter().chain(rest.keys).take(STEP).collect() }
+        UnlistedKeys { total, keys: first.keys.into_iter().chain(rest.keys).take(PAGE_SIZE).collect() }
     }
 }
 
@@ -64,6 +67,6 @@ fn listed(all: &[PathId], paths: &PathTree, pairs: &DocumentPairs, from: u32) ->
     };
     UnlistedKeys {
         total: all.len() as u32,
-        keys: all.iter().skip(from as usize).take(STEP).map(key).collect(),
+        keys: all.iter().skip(from as usize).take(PAGE_SIZE).map(key).collect(),
     }
 }

@@ -12,26 +12,30 @@ use std::cell::LazyCell;
 
 const ALL: &str = "*";
 
-/// Up to this many changes, looking for each property is faster than sorting all names.
+/// With at most this many changes, looking up each property is faster than building a sorted set of all names.
 const MAX_DIRECT_LOOKUPS: usize = 8;
 
-/// The minimal update for these paths, so that a retry sends nothing: top-level properties, or their changed paths if
-/// an option names a nested path.
+/// Builds the smallest update request for the changed paths, so that a retry after it succeeded sends nothing.
+///
+/// A change to `tags.env` sends all of `tags`, unless the update mask or the exclusions name a path inside `tags`.
 pub fn update_body(changed: &[Path], new: &Document, mask: &UpdateMask) -> UpdateBody {
-    let mut body = UpdateBody { set: Vec::new(), unset: Vec::new(), withheld: Vec::new() };
-    let (is_map, keys) = (new.kind(new.root()) == NodeKind::Map, LazyCell::new(|| new.property_names()));
+    let is_map = new.kind(new.root()) == NodeKind::Map;
+    let keys = LazyCell::new(|| new.property_names());
     // A non-object value is set as a whole.
     let is_set = |path: &Path| match &path.0[..] {
         _ if !is_map => true,
         [Step::Key(key)] => {
-            changed.len() <= MAX_DIRECT_LOOKUPS && new.member(new.root(), key).is_some() || keys.contains(key)
+            let is_found_directly =
+                changed.len() <= MAX_DIRECT_LOOKUPS && new.member(new.root(), key).is_some();
+            is_found_directly || keys.contains(key)
         }
         _ => decide::node_at(new, path).is_some(),
     };
+
+    let mut body = UpdateBody { set: Vec::new(), unset: Vec::new(), withheld: Vec::new() };
     for path in changed {
-        let path =
-            if mask.looks_into(path) { path.clone() } else { Path(path.0.iter().take(1).cloned().collect()) };
-        let list = if !mask.lets_through(&path) {
+        let path = if mask.names_nested_path(path) { path.clone() } else { top_level(path) };
+        let list = if !mask.allows(&path) {
             &mut body.withheld
         } else if is_set(&path) {
             &mut body.set
@@ -40,6 +44,7 @@ pub fn update_body(changed: &[Path], new: &Document, mask: &UpdateMask) -> Updat
         };
         list.push(path.to_string());
     }
+
     for list in [&mut body.set, &mut body.unset, &mut body.withheld] {
         list.order();
         list.dedup();
@@ -47,10 +52,15 @@ pub fn update_body(changed: &[Path], new: &Document, mask: &UpdateMask) -> Updat
     body
 }
 
+fn top_level(path: &Path) -> Path {
+    Path(path.0.iter().take(1).cloned().collect())
+}
+
 /// Which paths an update may send.
 pub struct UpdateMask {
-    mask: Option<PatternSet>,
-    never: PatternSet,
+    /// `None` allows every path.
+    allowed: Option<PatternSet>,
+    excluded: PatternSet,
 }
 
 impl UpdateMask {
@@ -59,17 +69,20 @@ impl UpdateMask {
             texts.iter().filter_map(|text| Path::parse(text, PathSyntax::Own).ok()).collect()
         };
         let mask = options.update_mask.as_ref().filter(|mask| !mask.iter().any(|path| path == ALL));
-        UpdateMask { mask: mask.map(|mask| paths(mask)), never: paths(&options.excluded_from_update) }
+        UpdateMask { allowed: mask.map(|mask| paths(mask)), excluded: paths(&options.excluded_from_update) }
     }
 
-    /// Whether an option names a path inside this property.
-    pub fn looks_into(&self, path: &Path) -> bool {
-        let property = LazyCell::new(|| Path(path.0.iter().take(1).cloned().collect()));
-        self.mask.iter().chain([&self.never]).any(|named| !named.is_empty() && named.lead_inside(&property))
+    /// Whether an allowed or excluded path lies inside the top-level property of `path`.
+    pub fn names_nested_path(&self, path: &Path) -> bool {
+        let property = LazyCell::new(|| top_level(path));
+        self.allowed
+            .iter()
+            .chain([&self.excluded])
+            .any(|named| !named.is_empty() && named.lead_inside(&property))
     }
 
-    fn lets_through(&self, path: &Path) -> bool {
-        self.mask.as_ref().is_none_or(|mask| mask.cover(path)) && !self.never.cover(path)
+    fn allows(&self, path: &Path) -> bool {
+        self.allowed.as_ref().is_none_or(|allowed| allowed.cover(path)) && !self.excluded.cover(path)
     }
 }
 

@@ -15,15 +15,17 @@ const CODE: &str = "__provider";
 /// Reports values altered on the way to user code.
 pub fn value_problems(language: Language, decision: &ResourceDecision) -> Vec<Problem> {
     let mut problems = Vec::new();
-    let mut say = |code, message: String| problems.push(Problem::new(code, message, None));
+    let mut report = |code, message: String| problems.push(Problem::new(code, message, None));
+
     if decision.options.old_is == OldIs::Inputs {
-        say(
+        report(
             Code::OldsAreOutputs,
             "a dynamic provider's diff receives the outputs of create, update or read as olds, not the old \
              inputs; compare those outputs with oldIs: \"state\""
                 .to_owned(),
         );
     }
+
     if language == Language::Python {
         for (_, context) in decision.contexts(SiteDecision::is_finding) {
             let path = context.path();
@@ -32,13 +34,13 @@ pub fn value_problems(language: Language, decision: &ResourceDecision) -> Vec<Pr
                     "`{path}`: Python providers receive every number as a float, so str() turns 8080 into \
                      \"8080.0\"; convert it with int() first"
                 );
-                say(Code::PythonFloat, message);
+                report(Code::PythonFloat, message);
             } else if is_null_alone(&context) {
                 let message = format!(
                     "`{path}`: Python providers do not receive null properties, so they cannot distinguish \
                      null from a missing key"
                 );
-                say(Code::PythonNullDropped, message);
+                report(Code::PythonNullDropped, message);
             }
         }
     }
@@ -52,30 +54,32 @@ pub fn response_problems(
     decision: &ResourceDecision,
 ) -> Vec<Problem> {
     let mut problems = Vec::new();
-    let mut say = |code, message: &str| problems.push(Problem::new(code, message, None));
+    let mut report = |code, message: &str| problems.push(Problem::new(code, message, None));
+
     if !response.stables.is_empty() {
-        say(
+        report(
             Code::AnswerDropped,
             "the engine does not receive a dynamic provider's stables, so every output is unknown while an \
              update is pending",
         );
     }
     if !response.result.changed_keys.is_empty() || response.result.detailed.is_some() {
-        say(
+        report(
             Code::AnswerDropped,
             "the engine receives only changes, replaces and deleteBeforeReplace from a dynamic provider; \
              diffs and detailedDiff are dropped",
         );
     }
+
     let is_code_changed =
         decision.properties(SiteDecision::has_effect).iter().any(|property| property == CODE);
     match response.result.changes {
-        DiffChanges::None if is_code_changed => say(
+        DiffChanges::None if is_code_changed => report(
             Code::ProviderCodeStale,
             "the provider's code changed, but Diff reports no changes; refresh and delete will keep running \
              the old code stored in state",
         ),
-        DiffChanges::Unknown if is_code_changed && documents.lifecycle().is_none() => say(
+        DiffChanges::Unknown if is_code_changed && documents.lifecycle().is_none() => report(
             Code::ProviderCodeCompared,
             "the Diff response omits `changes`, so the engine compares the inputs, including the provider's \
              serialized code",

@@ -11,7 +11,7 @@ pub mod rule_usage;
 pub mod update_outputs;
 
 use crate::diagnostics::{diagnostics, first_of};
-use crate::diff::decide::{Documents, ResourceDecision, SiteDecision, ThreeWay};
+use crate::diff::decide::{Documents, ResourceDecision, SiteContext, SiteDecision, ThreeWay};
 use crate::rules::{Flag, Rule};
 use crate::schema::{Action, Diagnostic, Input};
 use crate::tools::pulumi::engine::{self, Language, Property, WireForm, ignore_changes};
@@ -31,48 +31,61 @@ impl ResourceDecision {
         computed_and_set: &[Rc<Rule>],
     ) -> Vec<Diagnostic> {
         let DocumentRefs { old, new } = documents.pair();
-        let sides = documents.pair();
-        let mut of_old = self.document_problems(old, Side::Old);
-        let mut of_new = self.document_problems(new, Side::New);
-        of_old.extend(state_problems(self, three_way));
-        of_new.extend(self.option_problems.iter().cloned());
-        for (_, context) in
-            self.contexts(SiteDecision::is_real).filter(|(_, context)| context.misses_a_number())
-        {
-            let message = format!(
-                "`{}` is increase-only or decrease-only, but one value is not a number, so any change forces \
-                 replacement",
-                context.path()
-            );
-            let (problems, side) =
-                if context.new.is_some() { (&mut of_new, Side::New) } else { (&mut of_old, Side::Old) };
-            let span = sides.side(side).span(self.differences.main_node(context.site, side));
-            problems.push(Problem::new(Code::NotANumber, message, span));
+        let mut old_problems = self.document_problems(old, Side::Old);
+        old_problems.extend(state_problems(self, three_way));
+        let mut new_problems = self.document_problems(new, Side::New);
+        new_problems.extend(self.option_problems.iter().cloned());
+
+        for (_, context) in self.contexts(SiteDecision::is_real) {
+            if !context.misses_a_number() {
+                continue;
+            }
+            if context.new.is_some() {
+                new_problems.push(self.not_a_number(&context, new, Side::New));
+            } else {
+                old_problems.push(self.not_a_number(&context, old, Side::Old));
+            }
         }
+
         for (code, path) in &self.differences.problems {
             let path = self.differences.paths.path(&self.differences.pairs, *path);
-            of_new.push(Problem::new(*code, format!("`{path}` {}", incomparable_reason(*code)), None));
+            new_problems.push(Problem::new(*code, format!("`{path}` {}", incomparable_reason(*code)), None));
         }
-        for name in self.flagged(documents, Flag::Stable)[1].drain(..) {
+
+        let [_, changed_stables] = self.flagged(documents, Flag::Stable);
+        for name in changed_stables {
             let message = format!(
                 "`{name}` is declared stable but changes; dependents were planned with a stale value"
             );
-            of_new.push(Problem::new(Code::StableChanged, message, None));
+            new_problems.push(Problem::new(Code::StableChanged, message, None));
         }
-        of_new.extend(self.name_conflict(documents));
+
+        new_problems.extend(self.name_conflict(documents));
         if let Some(language) = self.language() {
-            of_new.extend(dynamic_provider::value_problems(language, self));
+            new_problems.extend(dynamic_provider::value_problems(language, self));
         }
-        of_new.extend(self.partial_resets(documents));
+        new_problems.extend(self.partial_resets(documents));
+
         for rule in computed_and_set {
             let path = &rule.pattern;
             let message =
                 format!("`{path}` is declared computed but is set in the configuration, so it is compared");
-            of_new.push(Problem::new(Code::ComputedIsSet, message, None));
+            new_problems.push(Problem::new(Code::ComputedIsSet, message, None));
         }
-        let mut all = diagnostics(of_old, Input::Old, old.source());
-        all.extend(diagnostics(of_new, Input::New, new.source()));
+
+        let mut all = diagnostics(old_problems, Input::Old, old.source());
+        all.extend(diagnostics(new_problems, Input::New, new.source()));
         all
+    }
+
+    fn not_a_number(&self, context: &SiteContext, document: &Document, side: Side) -> Problem {
+        let message = format!(
+            "`{}` is increase-only or decrease-only, but one value is not a number, so any change forces \
+             replacement",
+            context.path()
+        );
+        let span = document.span(self.differences.main_node(context.site, side));
+        Problem::new(Code::NotANumber, message, span)
     }
 
     /// Reports a create-before-delete replacement whose unique property would conflict with the old resource.
@@ -97,6 +110,7 @@ impl ResourceDecision {
         if paths.is_empty() {
             return Vec::new();
         }
+
         let members = |document: &Document| match Property::read(document, document.root(), WireForm::State) {
             Ok(Property::Map(members)) => Some(members),
             _ => None,
@@ -104,6 +118,7 @@ impl ResourceDecision {
         let Some((old, new)) = members(&documents.old).zip(members(&documents.new)) else {
             return Vec::new();
         };
+
         let problem = |path: String| {
             let message = format!(
                 "ignoreChanges cannot fully ignore `{path}`: list elements were added or removed, or its \

@@ -14,7 +14,7 @@ use json_diff::kinds::{ChangeKind, Dialect};
 use json_diff::pulumi_value::{Equality, Scalar};
 
 /// The maximum number of properties compared to find a rename.
-const MANY: usize = 200;
+const MAX_RENAME_CANDIDATES: usize = 200;
 
 /// The minimum length in bytes of a value that identifies a property. Many are `true` or `0`.
 const MIN_DISTINCTIVE: usize = 5;
@@ -24,37 +24,40 @@ pub fn state_problems(decision: &ResourceDecision, three_way: Option<&ThreeWay>)
     let is_about_state = decision.options.old_is == OldIs::State || three_way.is_some();
     let renamed = if is_about_state { renamed(decision) } else { Vec::new() };
     let mut problems: Vec<Problem> = renamed.iter().map(renamed_problem).collect();
+
     let is_renamed =
         |context: &SiteContext| renamed.iter().any(|(_, added)| added.site.path == context.site.path);
     let mut recorded: Vec<SiteContext> =
         three_way.map(|three_way| three_way.outdated_in_state(decision)).unwrap_or_default();
     recorded.retain(|context| !is_renamed(context));
-    let (unknown, retyped): (Vec<&SiteContext>, Vec<&SiteContext>) =
+    let (missing, mut retyped): (Vec<&SiteContext>, Vec<&SiteContext>) =
         recorded.iter().partition(|context| context.old.is_none());
-    let retyped: Vec<&SiteContext> = retyped
-        .into_iter()
-        .filter(|context| explain::cause(context, Classification::Different, None) == Cause::Type)
-        .collect();
-    let groups = [
-        (
-            Code::StateMissing,
-            unknown,
-            "is not in state, but the remote value matches the configuration; the state may predate this \
-             property",
-        ),
-        (
-            Code::StateRetyped,
-            retyped,
-            "has a different type in state, but the remote value matches the configuration; an older version \
-             may have written the state",
-        ),
-    ];
-    for (code, contexts, what) in groups.iter().filter(|(_, contexts, _)| !contexts.is_empty()) {
-        let paths: Vec<String> = contexts.iter().map(|context| context.path().to_string()).collect();
-        let names = listed(paths.iter().map(String::as_str), ", ");
-        problems.push(Problem::new(*code, format!("{names} {what}"), None));
-    }
+    retyped.retain(|context| explain::cause(context, Classification::Different, None) == Cause::Type);
+
+    problems.extend(problem_for_paths(
+        Code::StateMissing,
+        &missing,
+        "is not in state, but the remote value matches the configuration; the state may predate this \
+         property",
+    ));
+    problems.extend(problem_for_paths(
+        Code::StateRetyped,
+        &retyped,
+        "has a different type in state, but the remote value matches the configuration; an older version \
+         may have written the state",
+    ));
     problems
+}
+
+/// One problem that lists the paths, followed by `description`. `None` if there are no paths.
+fn problem_for_paths(code: Code, contexts: &[&SiteContext], description: &str) -> Option<Problem> {
+    if contexts.is_empty() {
+        return None;
+    }
+
+    let paths: Vec<String> = contexts.iter().map(|context| context.path().to_string()).collect();
+    let names = listed(paths.iter().map(String::as_str), ", ");
+    Some(Problem::new(code, format!("{names} {description}"), None))
 }
 
 /// Pairs each state-only property with the one configuration-only property that has its value. A newer version of the
@@ -62,16 +65,18 @@ pub fn state_problems(decision: &ResourceDecision, three_way: Option<&ThreeWay>)
 fn renamed(decision: &ResourceDecision) -> Vec<(SiteContext<'_>, SiteContext<'_>)> {
     let of_kind = |kind| -> Vec<SiteContext> {
         let sites = decision.site_decisions().map(|(_, site)| site).filter(|site| site.kind == kind);
-        sites.take(MANY).map(|site| decision.context(site)).collect()
+        sites.take(MAX_RENAME_CANDIDATES).map(|site| decision.context(site)).collect()
     };
     let (gone, added) = (of_kind(ChangeKind::Delete), of_kind(ChangeKind::Add));
+
     let parent = |context: &SiteContext| decision.differences.paths.parent(context.site.path);
-    let only = |gone: &SiteContext<'_>| {
+    let unique_match = |gone: &SiteContext<'_>| {
         let mut same =
             added.iter().filter(|added| parent(added) == parent(gone) && is_one_value(gone, added)).copied();
-        same.next().filter(|_| same.next().is_none())
+        let first = same.next()?;
+        if same.next().is_some() { None } else { Some(first) }
     };
-    gone.iter().filter_map(|gone| Some((*gone, only(gone)?))).collect()
+    gone.iter().filter_map(|gone| Some((*gone, unique_match(gone)?))).collect()
 }
 
 fn renamed_problem((gone, added): &(SiteContext, SiteContext)) -> Problem {

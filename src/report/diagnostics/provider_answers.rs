@@ -40,6 +40,7 @@ impl ProviderAnswers {
             answers.read_problems.extend(diagnostics(problems, Input::ProviderDiff, document.source()));
             answers.response = Some((response, document));
         }
+
         let update_outputs = answers.document(update_outputs, Input::UpdateOutputs, limits);
         let is_map = |document: &Document| document.kind(document.root()) == NodeKind::Map;
         if let Some(document) = update_outputs.as_ref().filter(|document| !is_map(document)) {
@@ -62,12 +63,18 @@ impl ProviderAnswers {
 
     /// The action that the engine derives from the response, or `None` if that needs unavailable inputs.
     pub fn stated(&self, documents: &Documents, decision: &ResourceDecision) -> Option<Stated> {
-        let (response, _) = self.response.as_ref().filter(|_| self.is_complete)?;
-        let options = &decision.options;
-        let compares_inputs = response.result.changes == DiffChanges::Unknown;
-        if documents.lifecycle().is_some() || compares_inputs && options.old_is == OldIs::State {
+        if !self.is_complete {
             return None;
         }
+        let (response, _) = self.response.as_ref()?;
+
+        let options = &decision.options;
+        let compares_inputs = response.result.changes == DiffChanges::Unknown;
+        let lacks_old_inputs = compares_inputs && options.old_is == OldIs::State;
+        if documents.lifecycle().is_some() || lacks_old_inputs {
+            return None;
+        }
+
         let inputs = |document: &Document| match Property::read(document, document.root(), WireForm::State) {
             Ok(Property::Map(members)) if compares_inputs => members,
             _ => PropertyMap::default(),
@@ -87,6 +94,7 @@ impl ProviderAnswers {
     /// Conflicts between the responses and the values.
     pub fn disagreements(&self, documents: &Documents, decision: &ResourceDecision) -> Vec<Diagnostic> {
         let mut all = Vec::new();
+
         if let Some((response, document)) = &self.response {
             let stated = self.stated(documents, decision);
             let checked = ProviderDiffCheck { response, stated: stated.as_ref(), documents, decision };
@@ -100,6 +108,7 @@ impl ProviderAnswers {
                 document.source(),
             ));
         }
+
         if let Some(update_outputs) = &documents.update_outputs {
             let declared = decision.flagged(documents, Flag::Stable).concat();
             let answered = self.response.iter().flat_map(|(response, _)| &response.stables);

@@ -35,11 +35,13 @@ impl ProviderDiffCheck<'_> {
             );
             return vec![Problem::new(Code::AnswerUnused, message, None)];
         }
+
         let mut problems = self.action_problems();
-        let mut say = |code, message: String, name: &PropertyName| {
+        let mut report = |code, message: String, name: &PropertyName| {
             problems.push(Problem::new(code, message, name.span));
         };
         let surviving = decision.properties(SiteDecision::has_effect);
+
         for name in &response.replaces {
             let property = top_level_name(&name.text);
             if !self.is_input(property) {
@@ -47,21 +49,22 @@ impl ProviderDiffCheck<'_> {
                     "Diff requests replacement for `{property}`, which is not an input, so users cannot find \
                      the cause in their configuration"
                 );
-                say(Code::ReplacesNoInput, message, name);
+                report(Code::ReplacesNoInput, message, name);
             } else if !surviving.iter().any(|surviving| surviving == property) {
                 let message = format!(
                     "Diff requests replacement for `{property}`, but its values are equivalent under the \
                      rules; the provider compares them differently"
                 );
-                say(Code::ReplacesUnchanged, message, name);
+                report(Code::ReplacesUnchanged, message, name);
             }
         }
+
         for name in response.stables.iter().filter(|name| surviving.contains(&name.text)) {
             let message = format!(
                 "Diff declares `{}` stable, but it changes; dependents were planned with the old value",
                 name.text
             );
-            say(Code::StableChanged, message, name);
+            report(Code::StableChanged, message, name);
         }
         problems
     }
@@ -70,32 +73,33 @@ impl ProviderDiffCheck<'_> {
     fn action_problems(&self) -> Vec<Problem> {
         let ProviderDiffCheck { response, stated, decision, documents } = *self;
         let result = &response.result;
-        let verdict = decision.verdict_outcome(documents);
-        let real = decision.properties(SiteDecision::is_real);
-        let names = listed(real.iter().map(String::as_str), ", ");
-        let differ = if real.len() == 1 { "differs" } else { "differ" };
         let mut problems = Vec::new();
-        let mut say = |code, message: String| {
+        let mut report = |code, message: String| {
             problems.push(Problem::new(code, message, response.replaces.first().map(|name| name.span)));
         };
+
+        let real = decision.properties(SiteDecision::is_real);
         if result.changes == DiffChanges::None && !real.is_empty() {
-            say(
+            let names = listed(real.iter().map(String::as_str), ", ");
+            let differ = if real.len() == 1 { "differs" } else { "differ" };
+            report(
                 Code::UpdateSkipped,
                 format!("Diff reports no changes, but {names} {differ}; the update is silently skipped"),
             );
         }
+
         match (result.changes, stated.map(|stated| stated.action)) {
-            (DiffChanges::None, _) if result.replaces() => say(
+            (DiffChanges::None, _) if result.replaces() => report(
                 Code::ReplacesInVain,
                 "Diff sets `replaces` but reports no changes, so the resource is not replaced".to_owned(),
             ),
-            (DiffChanges::Unknown, None) if result.replaces() => say(
+            (DiffChanges::Unknown, None) if result.replaces() => report(
                 Code::ReplacesInVain,
                 "Diff sets `replaces` but omits `changes`, so the resource is replaced only if its inputs \
                  differ"
                     .to_owned(),
             ),
-            (DiffChanges::Unknown, Some(Action::NoOp)) if result.replaces() => say(
+            (DiffChanges::Unknown, Some(Action::NoOp)) if result.replaces() => report(
                 Code::ReplacesInVain,
                 "Diff sets `replaces` but omits `changes`, and the inputs are unchanged, so the resource is \
                  not replaced"
@@ -103,25 +107,28 @@ impl ProviderDiffCheck<'_> {
             ),
             _ => {}
         }
+
         if result.delete_before_replace && !result.replaces() {
-            say(
+            report(
                 Code::DeleteBeforeReplaceInVain,
                 "deleteBeforeReplace has no effect because Diff does not request a replacement".to_owned(),
             );
         }
+
+        let verdict = decision.verdict_outcome(documents);
         match stated.map(|stated| stated.action) {
-            Some(Action::Replace) if verdict.action != Action::Replace => say(
+            Some(Action::Replace) if verdict.action != Action::Replace => report(
                 Code::StatedIsMore,
                 format!(
                     "Diff requests a replacement, but the values and rules call for {}",
                     action_name(verdict.action)
                 ),
             ),
-            Some(Action::Update) if verdict.action == Action::Replace => say(
+            Some(Action::Update) if verdict.action == Action::Replace => report(
                 Code::StatedIsLess,
                 "Diff requests an in-place update, but the rules require a replacement".to_owned(),
             ),
-            Some(Action::Update) if verdict.action == Action::NoOp => say(
+            Some(Action::Update) if verdict.action == Action::NoOp => report(
                 Code::StatedIsMore,
                 "Diff requests an update, but there are no effective changes under the rules".to_owned(),
             ),
@@ -133,8 +140,8 @@ impl ProviderDiffCheck<'_> {
     /// Whether a property is or was configured. State does not distinguish inputs from outputs.
     fn is_input(&self, property: &str) -> bool {
         let has = |document: &Document| document.member(document.root(), property).is_some();
-        let did = self.decision.options.old_is == OldIs::Inputs && has(&self.documents.old);
-        has(&self.documents.new) || did
+        let was_input = self.decision.options.old_is == OldIs::Inputs && has(&self.documents.old);
+        has(&self.documents.new) || was_input
     }
 }
 

@@ -37,25 +37,25 @@ impl ResourceDecision {
                 by_variant.entry(variant).or_default().push(index);
             }
         }
-        let mut problems = Vec::new();
         if by_variant.is_empty() {
-            return problems;
+            return Vec::new();
         }
+
+        let mut problems = Vec::new();
         let mut is_reported = vec![false; unused.len()];
         let sites = self.contexts(SiteDecision::has_effect);
         for path in sites.flat_map(|(_, context)| changed_paths(&context, max_depth)) {
             for (depth, step) in path.0.iter().enumerate() {
                 for &index in variants(step).iter().filter_map(|variant| by_variant.get(variant)).flatten() {
-                    let Rule { pattern, span, .. } = &*unused[index];
-                    let meant = if is_reported[index] { None } else { corrected(pattern, &path, depth) };
-                    let Some(meant) = meant.filter(|_| !self.names_cost(&path, depth)) else { continue };
-                    is_reported[index] = true;
-                    let message = format!(
-                        "`{pattern}` forces replacement but matches nothing; did you mean `{meant}`?"
-                    );
-                    let note =
-                        format!("If `{meant}` is a different property, give it a cost such as `mutable`.");
-                    problems.push(Problem::new(Code::RuleMisspelled, message, *span).with_note(note));
+                    if is_reported[index] {
+                        continue;
+                    }
+                    if let Some(meant) = corrected(&unused[index].pattern, &path, depth)
+                        && !self.names_cost(&path, depth)
+                    {
+                        is_reported[index] = true;
+                        problems.push(misspelling(&unused[index], &meant));
+                    }
                 }
             }
         }
@@ -78,10 +78,21 @@ impl ResourceDecision {
             let (pair, values) = (differences.pair_at(path), differences.paths.values(path));
             let mut sides = [(&pair.old, values.old), (&pair.new, values.new)].into_iter();
             let problem = sides.find_map(|(document, node)| reference_mistake(rule, key, document, node?));
-            problems.extend(problem.filter(|_| problems.iter().all(|other| other.span != Some(rule.span))));
+            if let Some(problem) = problem
+                && problems.iter().all(|other| other.span != Some(rule.span))
+            {
+                problems.push(problem);
+            }
         }
         problems
     }
+}
+
+fn misspelling(rule: &Rule, meant: &Path) -> Problem {
+    let Rule { pattern, span, .. } = rule;
+    let message = format!("`{pattern}` forces replacement but matches nothing; did you mean `{meant}`?");
+    let note = format!("If `{meant}` is a different property, give it a cost such as `mutable`.");
+    Problem::new(Code::RuleMisspelled, message, *span).with_note(note)
 }
 
 fn reference_mistake(rule: &Rule, key: &str, document: &Document, node: NodeId) -> Option<Problem> {

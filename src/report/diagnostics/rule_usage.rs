@@ -23,10 +23,11 @@ impl RuleUsage {
         if rules.is_empty() {
             return RuleUsage::default();
         }
+
         let mut is_used = vec![false; rules.rules().len()];
         let mut is_set = is_used.clone();
         let patterns = rules.patterns();
-        let mut meet = |document: &Document, node, level: &[u32]| {
+        let mut visit = |document: &Document, node, level: &[u32]| {
             let mut has_scope = false;
             for index in patterns.ending_at(level) {
                 is_used[index] = true;
@@ -39,10 +40,12 @@ impl RuleUsage {
                 is_set[index] |= is_in_force && is_value;
             }
         };
-        meet(new, new.root(), &patterns.root());
-        reach(rules, new, new.root(), patterns.root(), &mut meet);
+
+        visit(new, new.root(), &patterns.root());
+        reach(rules, new, new.root(), patterns.root(), &mut visit);
         differences.reach_old(&mut |level| patterns.ending_at(level).for_each(|index| is_used[index] = true));
-        let those = |is_wanted: Vec<bool>| {
+
+        let user_rules_where = |is_wanted: Vec<bool>| {
             let wanted = rules
                 .rules()
                 .iter()
@@ -51,6 +54,6 @@ impl RuleUsage {
             wanted.map(|(rule, _)| Rc::clone(rule)).collect()
         };
         let is_unused = is_used.iter().map(|is_used| !is_used).collect();
-        RuleUsage { unused: those(is_unused), computed_and_set: those(is_set) }
+        RuleUsage { unused: user_rules_where(is_unused), computed_and_set: user_rules_where(is_set) }
     }
 }

@@ -53,9 +53,11 @@ fn returned_differences(
     if next.lifecycle().is_some() {
         return Vec::new();
     }
+
     let returned = update_outputs.property_names();
     let options = Options { old_is: OldIs::State, ..decision.options.clone() };
     let next = ResourceDecision::new(&next, Rc::clone(decision.differences.rules()), options, Rc::default());
+
     let problem = |name| {
         if returned.contains(&name) {
             let message = format!(

@@ -43,10 +43,13 @@ impl FindingReader<'_> {
 
     /// A member of a group shares its cause and assessment.
     pub(super) fn assess_site(&self, index: usize, group: Option<&AssessedDifference>) -> AssessedDifference {
-        let (context, decision) = (&self.site_context(index), self.decisions[index]);
-        let (path, class) = (context.path(), decision.classification);
+        let context = &self.site_context(index);
+        let decision = self.decisions[index];
+        let path = context.path();
+        let class = decision.classification;
         let SiteExplanation { suggestion, nested, .. } = &self.explanation.sites[index];
         let suggestion = suggestion.map(|index| &self.explanation.suggestions[index]);
+
         let cause = match group {
             Some(group) => group.cause,
             None if class != Classification::Different => explain::cause(context, class, suggestion),
@@ -56,22 +59,26 @@ impl FindingReader<'_> {
             }
             None => explain::cause(context, class, suggestion),
         };
+
         let is_masked =
             &|| !self.explained.masking.is_revealed(context) && self.explained.masking.is_of_secret(context);
         let assessment = match group {
             Some(group) => group.assessment.clone(),
             None => self.assess(&Observation { context, class, cause, suggestion, is_masked }, &path),
         };
+
         let is_incidental = decision.forces_replace() && self.is_incidental(&path, class, cause);
-        let left = nested.as_ref().map_or(0, |nested| nested.remaining);
+        let consequence = self.explained.consequence(context, decision).or_else(|| {
+            (is_incidental && class == Classification::Unknown).then_some(Consequence::OfReplacement)
+        });
+        let remaining = nested.as_ref().map_or(0, |nested| nested.remaining);
+
         AssessedDifference {
             kind: context.site.kind,
             is_hashed: is_hashed(context, suggestion),
             forces_replace: decision.forces_replace() && !is_incidental,
-            consequence: self.explained.consequence(context, decision).or_else(|| {
-                (is_incidental && class == Classification::Unknown).then_some(Consequence::OfReplacement)
-            }),
-            suggested: resolving_grade(suggestion.filter(|_| !decision.is_consequence), left),
+            consequence,
+            suggested: if decision.is_consequence { None } else { resolving_grade(suggestion, remaining) },
             site: Some(context.site),
             ..AssessedDifference::new(path, class, cause, assessment)
         }
@@ -79,9 +86,11 @@ impl FindingReader<'_> {
 
     fn assess(&self, observation: &Observation, path: &Path) -> Assessment {
         let decision = &self.explained.decision;
-        let inherited = self.inherited.clone().filter(|_| observation.class == Classification::Different);
-        let assessment = inherited
-            .unwrap_or_else(|| self.assessor.get_or_init(|| Assessor::new(decision)).assess(observation));
+        let assessment = match &self.inherited {
+            Some(inherited) if observation.class == Classification::Different => inherited.clone(),
+            _ => self.assessor.get_or_init(|| Assessor::new(decision)).assess(observation),
+        };
+
         if assessment.really_changes.is_spurious() && decision.plan_metadata.redacted.meet(path) {
             return Assessment::new(
                 ReallyChanges::Unknown,
@@ -136,9 +145,10 @@ impl ExplainedDecision {
             });
         }
         let is_computed = context.resolved().scope(Scope::Computed).is_some();
-        let is_open = decision.classification == Classification::Unknown;
-        let is_one = is_computed && is_open && !decision.forces_replace() && self.decision.is_replaced();
-        is_one.then_some(Consequence::OfReplacement)
+        let is_unknown = decision.classification == Classification::Unknown;
+        let follows_replacement =
+            is_computed && is_unknown && !decision.forces_replace() && self.decision.is_replaced();
+        follows_replacement.then_some(Consequence::OfReplacement)
     }
 }
 

@@ -24,29 +24,38 @@ impl ExplainedDecision {
         let is_masked = self.masking.unrevealed_reason(&context).is_some();
         let suggested = suggestion.map(|index| &self.explanation().suggestions[index]);
         let group = group.map(|index| &self.explanation().groups[index]);
-        let own = suggested.filter(|_| group.is_none()).and_then(|suggested| suggested.rules.first());
-        let words = own.map_or_else(|| context.resolved().equalities(), |line| &line.words);
+
+        let words = match suggested.and_then(|suggested| suggested.rules.first()) {
+            Some(rule) if group.is_none() => &rule.words,
+            _ => context.resolved().equalities(),
+        };
         let canonical = (!is_masked && !words.is_empty())
             .then(|| self.decision.differences.canonical(site, &equalities(words)));
-        let list = group.map_or(site, |group| DiffSite { path: group.path, kind: ChangeKind::Update });
-        let led = group.map(|group| &group.nested.words).or(nested.as_ref().map(|nested| &nested.words));
+
         let alignment = match group.map(|group| &group.alignment) {
             Some(Alignment::Elements(alignment)) => Some(aligned(alignment)),
             Some(Alignment::Keys) => None,
             None => self.decision.differences.list_alignment(site.path).map(|alignment| aligned(&alignment)),
         };
-        let inner = |words: &Vec<Term>| {
-            let reader = self.reader(documents);
-            let parent =
-                group.map_or_else(|| reader.assess_site(index, None), |group| reader.assess_group(group));
-            self.inner(documents, &self.decision.context(list), words, parent.assessment)
+
+        let inner = match (group, nested) {
+            (Some(group), _) => {
+                let parent = self.reader(documents).assess_group(group);
+                let container =
+                    self.decision.context(DiffSite { path: group.path, kind: ChangeKind::Update });
+                self.inner(documents, &container, &group.nested.words, parent.assessment)
+            }
+            (None, Some(nested)) if !self.masking.hides_whole(&context) => {
+                let parent = self.reader(documents).assess_site(index, None);
+                self.inner(documents, &context, &nested.words, parent.assessment)
+            }
+            _ => Vec::new(),
         };
+
         Some(FindingDetail {
             canonical: canonical.map(|[old, new]| CanonicalValues { old, new }),
             text: if is_masked { None } else { explain::text(&context) },
-            inner: led
-                .filter(|_| group.is_some() || !self.masking.hides_whole(&context))
-                .map_or_else(Vec::new, inner),
+            inner,
             alignment,
         })
     }
@@ -62,6 +71,7 @@ impl ExplainedDecision {
         let Some(opened) = context.differences.retry(context.site, &equalities(words)).nested else {
             return Vec::new();
         };
+
         let explanation = self.explainer().explain_inside(&opened, words);
         let outer = self.reader(documents);
         let reader = FindingReader {
@@ -74,9 +84,10 @@ impl ExplainedDecision {
             ..outer
         };
         let mut findings = reader.findings(&reader.assess_differences(), 0, &|_| true);
+
         // Drop the finding that only says the value itself is equal.
-        let own = context.path().to_string();
-        findings.retain(|finding| finding.path != own || !finding.class.is_same());
+        let outer_path = context.path().to_string();
+        findings.retain(|finding| finding.path != outer_path || !finding.class.is_same());
         findings
     }
 }

@@ -153,18 +153,23 @@ impl<'d> FindingReader<'d> {
         let reasons: Vec<String> = reasons
             .map(|(group, assessed)| explain::group_reason(group, &assessed.path.to_string()))
             .collect();
+
         let mut ungrouped = ungrouped.iter();
-        let listed = (first..).zip(self.finding_indexes()).filter(|(_, index)| self.is_listed(*index));
-        let findings = listed.filter_map(|(id, index)| {
-            Some(match self.explanation.sites[index].group {
-                Some(group) => {
-                    let member = self.assess_site(index, Some(&groups[group]));
-                    self.finding(id, index, &member, Some(&reasons[group]))
-                }
-                None => self.finding(id, index, ungrouped.next().filter(|each| is_wanted(each))?, None),
-            })
-        });
-        findings.collect()
+        let mut findings = Vec::new();
+        for (id, index) in (first..).zip(self.finding_indexes()) {
+            if !self.is_listed(index) {
+                continue;
+            }
+            if let Some(group) = self.explanation.sites[index].group {
+                let member = self.assess_site(index, Some(&groups[group]));
+                findings.push(self.finding(id, index, &member, Some(&reasons[group])));
+            } else if let Some(difference) = ungrouped.next()
+                && is_wanted(difference)
+            {
+                findings.push(self.finding(id, index, difference, None));
+            }
+        }
+        findings
     }
 
     fn finding_indexes(&self) -> impl Iterator<Item = usize> {
@@ -185,16 +190,20 @@ impl<'d> FindingReader<'d> {
     ) -> Finding {
         let FindingReader { explained, differences, explanation, .. } = *self;
         let AssessedDifference { path, class, cause, assessment, consequence, .. } = assessed;
-        let (decision, plan_metadata) = (self.decisions[index], &explained.decision.plan_metadata);
+        let decision = self.decisions[index];
+        let plan_metadata = &explained.decision.plan_metadata;
         let context = &self.site_context(index);
         let SiteExplanation { suggestion, group, nested } = &explanation.sites[index];
         let [old, new] = self.shown(context);
+
         let is_incidental = decision.forces_replace() && !assessed.forces_replace;
         let action = self.reported_action(path, decision);
         // An update is only the default if neither a plan nor a rule gives the action.
         let is_undetermined = action == Action::Update
             && plan_metadata.stated.is_none()
             && !self.has_cost_rules.get_or_init(|| explained.decision.has_cost_rules());
+
+        let shows_nested = nested.is_some() && !explained.masking.hides_whole(context);
         let message = explain::message(&explain::MessageFacts {
             context: *context,
             path: &path.to_string(),
@@ -209,17 +218,18 @@ impl<'d> FindingReader<'d> {
             is_named: plan_metadata.has_changed(path),
             is_stated: plan_metadata.replace_paths.meet(path),
             suggestion: suggestion.map(|index| &explanation.suggestions[index]),
-            nested: nested.as_ref().filter(|_| !explained.masking.hides_whole(context)),
+            nested: if shows_nested { nested.as_ref() } else { None },
             group_reason,
         });
+
+        let suggestion = if decision.is_consequence { None } else { *suggestion };
+        let remaining = nested.as_ref().map_or(0, |nested| nested.remaining);
         Finding {
             id,
             settled_by: class.settled_by().map(|kind| settlement(kind, context.resolved())),
             embedded: differences.pairs.pair(differences.paths.pair_of(context.site.path)).embedded,
             group: group.map(|index| index as u32),
-            suggestion: suggestion
-                .filter(|_| !decision.is_consequence)
-                .map(|index| self.suggestion(index, nested.as_ref().map_or(0, |nested| nested.remaining))),
+            suggestion: suggestion.map(|index| self.suggestion(index, remaining)),
             old,
             new,
             ..assessed.finding(message)
@@ -255,18 +265,21 @@ impl<'d> FindingReader<'d> {
         assessed: &AssessedDifference,
         ids: &[u32],
     ) -> Group {
-        let (path, assessment) = (assessed.path.to_string(), &assessed.assessment);
+        let path = assessed.path.to_string();
+        let assessment = &assessed.assessment;
         let replace_reason = self.replace_reason(group);
         let (keys, moved) = match &group.alignment {
             Alignment::Elements(alignment) => (alignment.keys.clone(), moved_element(alignment, &path)),
             Alignment::Keys => (Vec::new(), None),
         };
+
         let context = self.group_context(group);
         let is_small = [(context.documents.old, context.old), (context.documents.new, context.new)]
             .iter()
             .all(|(document, node)| node.is_some_and(|node| document.bytes(node).len() <= MAX_GROUP_BYTES));
         let sample = if is_small { context } else { self.site_context(group.members[0]) };
         let [old, new] = self.shown(&sample);
+
         let message = explain::group_message(&explain::GroupFacts {
             group,
             path: &path,
@@ -275,13 +288,14 @@ impl<'d> FindingReader<'d> {
             suggestion: group.suggestion.map(|index| &self.explanation.suggestions[index]),
             replace_reason: replace_reason.as_deref().unwrap_or_default(),
         });
+
         Group {
             id,
             cause: group.cause,
             really_changes: assessment.really_changes,
             evidence: assessment.evidence.clone(),
-            old: old.filter(|_| is_small),
-            new: new.filter(|_| is_small),
+            old: if is_small { old } else { None },
+            new: if is_small { new } else { None },
             forces_replace: assessed.forces_replace,
             message,
             findings: group.members.iter().take(LISTED).map(|index| ids[*index]).collect(),
@@ -357,23 +371,22 @@ pub fn described_suggestion(
     left: usize,
     outcome: Option<Outcome>,
 ) -> Suggestion {
-    let RuleSuggestion { grade, rules: lines, settles_all: is_whole, .. } = suggestion;
-    let words = |line: &SuggestedRule| line.words.iter().map(ToString::to_string).collect();
-    let (own, nested) = lines.split_first().map_or((None, &[][..]), |(own, nested)| (Some(own), nested));
+    let RuleSuggestion { grade, rules, settles_all, .. } = suggestion;
+    let words = |rule: &SuggestedRule| rule.words.iter().map(ToString::to_string).collect();
+    let outer = rules.first();
+    let inside = rules.iter().skip(1).map(|rule| InnerRule {
+        path: rule.pattern.to_string(),
+        rule: words(rule),
+        same_if: rule.same_if.clone(),
+    });
+
     Suggestion {
         grade: *grade,
-        path: own.map_or_else(String::new, |line| line.pattern.to_string()),
-        rule: own.map_or_else(Vec::new, words),
-        same_if: own.and_then(|line| line.same_if.clone()),
-        inside: nested
-            .iter()
-            .map(|line| InnerRule {
-                path: line.pattern.to_string(),
-                rule: words(line),
-                same_if: line.same_if.clone(),
-            })
-            .collect(),
-        left: if *is_whole { 0 } else { left as u32 },
+        path: outer.map_or_else(String::new, |rule| rule.pattern.to_string()),
+        rule: outer.map_or_else(Vec::new, words),
+        same_if: outer.and_then(|rule| rule.same_if.clone()),
+        inside: inside.collect(),
+        left: if *settles_all { 0 } else { left as u32 },
         outcome,
     }
 }

@@ -50,24 +50,31 @@ pub fn finding(
     assessed: &AssessedDifference,
 ) -> Finding {
     let AssessedDifference { path, cause, forces_replace, .. } = assessed;
-    let (decision, sides) = (&explained.decision, sides(documents, path));
+    let decision = &explained.decision;
+
+    let sides = sides(documents, path);
     let reasons =
         sides.map(|(document, _)| explained.masking.reason_at(decision.differences.rules(), document, path));
     let masked = [MaskReason::Declared, MaskReason::Guessed]
         .into_iter()
         .find(|reason| reasons.contains(&Some(*reason)));
     let [old, new] = sides.map(|(document, node)| node.map(|node| shown(document, node, masked)));
+
     let name = path.to_string();
-    let price = if *forces_replace { " Forces replacement." } else { "" };
+    let replacement_note = if *forces_replace { " Forces replacement." } else { "" };
     let message = match cause {
-        Cause::WriteOnly => format!("`{name}` is marked as changed, but the plan omits its value.{price}"),
-        Cause::Masked => format!("`{name}` changes (sensitive value).{price}"),
+        Cause::WriteOnly => {
+            format!("`{name}` is marked as changed, but the plan omits its value.{replacement_note}")
+        }
+        Cause::Masked => format!("`{name}` changes (sensitive value).{replacement_note}"),
         _ if decision.plan_metadata.is_printed => {
-            format!("`{name}` is marked as changed, but the text does not show the difference.{price}")
+            format!(
+                "`{name}` is marked as changed, but the text does not show the difference.{replacement_note}"
+            )
         }
         _ => format!(
             "`{name}` is marked as changed, but both values look identical. The difference may be one that \
-             the plan does not record, such as list versus set.{price}"
+             the plan does not record, such as list versus set.{replacement_note}"
         ),
     };
     Finding { old, new, ..assessed.finding(message) }
@@ -82,5 +89,5 @@ fn shown(document: &Document, node: NodeId, masked: Option<MaskReason>) -> Shown
     let is_null = shown.r#type == ValueType::Null;
     let span = document.span(node);
     let range = document.source().has(span).then(|| range(&LineIndex::new(document.source()), span));
-    ShownValue { range, masked: shown.masked.filter(|_| !is_null), ..shown }
+    ShownValue { range, masked: if is_null { None } else { shown.masked }, ..shown }
 }

@@ -14,7 +14,7 @@ use crate::schema::{
     ShownValue,
 };
 use json_diff::json::{Document, LineIndex, NodeId};
-use json_diff::kinds::{ChangeKind, Range};
+use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
 use json_diff::pulumi_value;
 
@@ -43,7 +43,9 @@ impl<'d> ThreeWayReader<'d> {
     pub fn assess(&self, field: &FieldDecision) -> AssessedDifference {
         let FieldDecision { difference, decision, class, .. } = field;
         let contexts = self.three_way.contexts(self.local, difference);
-        let context = contexts[usize::from(contexts[0].is_none())];
+        let [local_context, drift_context] = contexts;
+        let context = local_context.or(drift_context);
+
         let is_unevaluated = *class == Classification::Different
             && context.is_some()
             && contexts
@@ -53,8 +55,9 @@ impl<'d> ThreeWayReader<'d> {
         let cause = if is_unevaluated {
             Cause::Unknown
         } else {
-            cause(decision, context.as_ref(), contexts[1].as_ref(), *class)
+            cause(decision, context.as_ref(), drift_context.as_ref(), *class)
         };
+
         let assess = |(context, assessor): (&Option<SiteContext>, &Assessor)| {
             Some(assessor.assess(&Observation {
                 context: context.as_ref()?,
@@ -71,6 +74,7 @@ impl<'d> ThreeWayReader<'d> {
                 Classification::Same(_) => ReallyChanges::No.into(),
                 _ => ReallyChanges::Unknown.into(),
             });
+
         AssessedDifference {
             kind: kind(difference),
             side: side(difference),
@@ -129,7 +133,7 @@ pub fn is_declared(document: &Document, path: &Path) -> bool {
         let is_end = length == path.0.len();
         node.is_some_and(|node| {
             pulumi_value::is_declared_secret(document, node)
-                || is_end && explain::holds_secret(document, node)
+                || (is_end && explain::holds_secret(document, node))
         })
     })
 }
@@ -164,14 +168,14 @@ const STATED: [(&str, Cause); 3] = [
 fn cause(
     decision: &PolicyDecision,
     context: Option<&SiteContext>,
-    of_service: Option<&SiteContext>,
+    drift_context: Option<&SiteContext>,
     class: Classification,
 ) -> Cause {
     match decision.step {
         PolicyStep::BackendDefault => Cause::BackendFilled,
         PolicyStep::MissingInRemote => Cause::WriteOnly,
         PolicyStep::Empty => Cause::Empty,
-        PolicyStep::SameByWords => of_service.map_or(Cause::Real, |context| {
+        PolicyStep::SameByWords => drift_context.map_or(Cause::Real, |context| {
             explain::cause(context, Classification::Same(SettledBy::Rule), None)
         }),
         PolicyStep::Stated if decision.action == FieldAction::Skip => {
@@ -210,6 +214,7 @@ fn sentence(
     let [old, new, remote] = explain::value_names(shown);
     let value = |text: Option<String>| text.unwrap_or_else(|| "missing".to_owned());
     let reason = decision.reason.as_deref().unwrap_or_default();
+
     let meaning = match (decision.step, decision.action) {
         (PolicyStep::AlreadySet, _) if new.is_none() => "; it is already absent remotely".to_owned(),
         (PolicyStep::AlreadySet, _) => "; the remote value already matches".to_owned(),
@@ -234,6 +239,7 @@ fn sentence(
             ChangedBy::Both => ". The configuration changed and the remote value drifted".to_owned(),
         },
     };
+
     let path = difference.path.to_string();
     let whole = if path.is_empty() { "The document".to_owned() } else { format!("`{path}`") };
     format!(
@@ -252,7 +258,7 @@ fn because(what: &str, reason: &str) -> String {
 /// Lazy line indexes for the three documents.
 #[derive(Default)]
 struct ThreeLineIndexes<'d> {
-    of: [std::cell::OnceCell<LineIndex<'d>>; 3],
+    indexes: [std::cell::OnceCell<LineIndex<'d>>; 3],
 }
 
 impl<'d> ThreeLineIndexes<'d> {
@@ -262,34 +268,30 @@ impl<'d> ThreeLineIndexes<'d> {
         difference: &'d JoinedDifference,
         remote: &'d Document,
         masked: Option<MaskReason>,
-        [of_program, of_service]: &[Option<SiteContext>; 2],
+        [local_context, drift_context]: &[Option<SiteContext>; 2],
     ) -> [Option<ShownValue>; 3] {
         let ThreeNodes { old, new, remote: at_remote } = difference.values;
-        let inside = |context: &Option<SiteContext>, is_old: bool| {
-            let context = context.as_ref()?;
-            let [old, new] = explain::shown_values(context, masked);
-            if is_old { old } else { new }
-        };
-        let sides: [(&'d Document, Option<NodeId>); 3] =
-            [(&difference.old, old), (&difference.new, new), (remote, at_remote)];
-        let contexts = [of_program, of_service].into_iter().flatten();
-        let is_hashed = contexts.into_iter().any(|context| context.resolved().scope(Scope::Hashed).is_some());
-        let mut shown = [0, 1, 2].map(|side| {
-            let (document, node) = sides[side];
-            let lines = || self.of[side].get_or_init(|| document.line_index());
-            let range = |node| -> Range { range(lines(), document.span(node)) };
-            node.map(|node| ShownValue {
-                range: Some(range(node)),
+        if old.is_none() && new.is_none() && at_remote.is_none() {
+            // Only the comparisons have the values of an embedded document.
+            let values = |context: &Option<SiteContext>| match context {
+                Some(context) => explain::shown_values(context, masked),
+                None => [None, None],
+            };
+            let [old, new] = values(local_context);
+            let [remote, new_in_drift] = values(drift_context);
+            return [old, new.or(new_in_drift), remote];
+        }
+
+        let mut contexts = [local_context, drift_context].into_iter().flatten();
+        let is_hashed = contexts.any(|context| context.resolved().scope(Scope::Hashed).is_some());
+        let shown = |side: usize, document: &'d Document, node: Option<NodeId>| {
+            let node = node?;
+            let lines = self.indexes[side].get_or_init(|| document.line_index());
+            Some(ShownValue {
+                range: Some(range(lines, document.span(node))),
                 ..explain::shown_value(document, node, is_hashed, masked)
             })
-        });
-        if shown.iter().all(Option::is_none) {
-            shown = [
-                inside(of_program, true),
-                inside(of_program, false).or_else(|| inside(of_service, false)),
-                inside(of_service, true),
-            ];
-        }
-        shown
+        };
+        [shown(0, &difference.old, old), shown(1, &difference.new, new), shown(2, remote, at_remote)]
     }
 }

@@ -19,8 +19,8 @@ use std::rc::Rc;
 
 /// Limits on the suggestions that get an outcome and on the bytes compared for them. Each interdependent suggestion
 /// reevaluates the whole resource.
-const OUTCOMES: usize = 200;
-const COMPARED: usize = 100_000_000;
+const MAX_OUTCOMES: usize = 200;
+const MAX_COMPARED_BYTES: usize = 100_000_000;
 
 /// The rules of accepted suggestions, merged by pattern.
 pub(super) fn rules_of<'s>(accepted: impl Iterator<Item = &'s RuleSuggestion>) -> Vec<(Path, Vec<Term>)> {
@@ -76,14 +76,18 @@ impl ExplainedDecision {
     fn outcomes_of(&self, documents: &Documents) -> Vec<Option<Outcome>> {
         let Explanation { suggestions, sites, .. } = self.explanation();
         let length = |document: &Document| document.raw(document.root()).len();
-        let most = OUTCOMES.min(COMPARED / (length(&documents.old) + length(&documents.new)).max(1));
+        let bytes = length(&documents.old) + length(&documents.new);
+        let limit = MAX_OUTCOMES.min(MAX_COMPARED_BYTES / bytes.max(1));
+
         let mut is_accepted = vec![false; suggestions.len()];
         let mut order = Vec::new();
-        for index in sites.iter().filter_map(|sites| sites.suggestion) {
-            if order.len() < most && !std::mem::replace(&mut is_accepted[index], true) {
+        for index in sites.iter().filter_map(|site| site.suggestion) {
+            if order.len() < limit && !is_accepted[index] {
+                is_accepted[index] = true;
                 order.push(index);
             }
         }
+
         let ties = self.ties();
         let mut settled = vec![Vec::new(); suggestions.len()];
         // Differences that no accepted suggestion resolves.
@@ -95,6 +99,7 @@ impl ExplainedDecision {
                 None => {}
             }
         }
+
         let mut outcomes = vec![None; suggestions.len()];
         let mut remaining: Option<Remaining> = None;
         // Iterate backward, so that independent differences are added once and only tied suggestions need reevaluation.
@@ -107,6 +112,7 @@ impl ExplainedDecision {
                 remaining
             });
             outcomes[index] = Some(now.outcome(&self.decision, documents));
+
             order.pop();
             for (decision, site) in &settled[index] {
                 self.decision.add_to(&mut now.outcome, *decision, *site);
@@ -126,25 +132,30 @@ impl ExplainedDecision {
             rules.flat_map(|(index, each)| each.rules.iter().map(move |line| (index, line.pattern.clone())));
         let (owners, patterns): (Vec<usize>, Vec<Path>) = rules.unzip();
         let patterns = PatternSet::from_iter(patterns);
+
         let mut is_tied = vec![false; suggestions.len()];
         let is_by_position = self.decision.is_decided_by_position();
-        for ((decision, site), sites) in self.decision.site_decisions().zip(sites) {
-            let nested = sites.group.map(|group| &groups[group].nested).or(sites.nested.as_ref());
-            if let Some(index) = sites.suggestion {
+        for ((decision, site), explained) in self.decision.site_decisions().zip(sites) {
+            let nested = explained.group.map(|group| &groups[group].nested).or(explained.nested.as_ref());
+            if let Some(index) = explained.suggestion {
                 is_tied[index] |= nested.is_some_and(|nested| nested.remaining > 0) || self.is_in_set(site);
                 is_tied[index] |=
                     is_by_position && self.decision.differences.shifted_list(site.path).is_some();
             }
+
+            // A difference that another suggestion's rule also matches ties all suggestions involved.
             if decision.has_effect() {
-                let near = patterns.meeting(&self.decision.context(site).path());
-                let near: Vec<usize> = near.into_iter().map(|line| owners[line]).collect();
-                if near.iter().any(|index| Some(*index) != sites.suggestion) {
-                    near.into_iter().chain(sites.suggestion).for_each(|index| is_tied[index] = true);
+                let matching_rules = patterns.meeting(&self.decision.context(site).path());
+                let matching: Vec<usize> = matching_rules.into_iter().map(|rule| owners[rule]).collect();
+                if matching.iter().any(|index| Some(*index) != explained.suggestion) {
+                    for index in matching.into_iter().chain(explained.suggestion) {
+                        is_tied[index] = true;
+                    }
                 }
             }
         }
-        let settled_by =
-            sites.iter().map(|sites| sites.suggestion.filter(|index| !is_tied[*index])).collect();
+
+        let settled_by = sites.iter().map(|site| site.suggestion.filter(|index| !is_tied[*index])).collect();
         Ties { settled_by, is_tied }
     }
 
@@ -166,41 +177,44 @@ impl ExplainedDecision {
         let rules = rules_of(tied.map(|index| &suggestions[*index]));
         let mut outcome = OutcomeBuilder::default();
         let sites = || self.decision.site_decisions().zip(&ties.settled_by);
+
         if rules.is_empty() && !self.decision.is_decided_by_position() {
             for ((decision, site), _) in sites().filter(|(_, by)| by.is_none()) {
                 self.decision.add_to(&mut outcome, *decision, site);
             }
-            return Remaining { again: None, outcome };
+            return Remaining { reevaluated: None, outcome };
         }
+
         let settled = sites().filter(|(_, by)| by.is_some());
         let settled: BTreeSet<Path> =
             settled.map(|((_, site), _)| self.decision.context(site).path()).collect();
         let rules = Rc::new(self.decision.differences.rules().behind(rules));
-        let again = ResourceDecision::new(
+        let reevaluated = ResourceDecision::new(
             documents,
             rules,
             self.decision.options.clone(),
             Rc::clone(&self.decision.plan_metadata),
         );
-        for (decision, site) in again.site_decisions().filter(|(decision, _)| decision.has_effect()) {
-            if !settled.contains(&again.context(site).path()) {
-                again.add_to(&mut outcome, *decision, site);
+
+        for (decision, site) in reevaluated.site_decisions().filter(|(decision, _)| decision.has_effect()) {
+            if !settled.contains(&reevaluated.context(site).path()) {
+                reevaluated.add_to(&mut outcome, *decision, site);
             }
         }
-        Remaining { again: Some(again), outcome }
+        Remaining { reevaluated: Some(reevaluated), outcome }
     }
 }
 
 /// The remainder after accepting suggestions.
 struct Remaining {
     /// The reevaluated resource, if needed.
-    again: Option<ResourceDecision>,
+    reevaluated: Option<ResourceDecision>,
     outcome: OutcomeBuilder,
 }
 
 impl Remaining {
     fn outcome(&self, decision: &ResourceDecision, documents: &Documents) -> Outcome {
-        self.again.as_ref().unwrap_or(decision).outcome(documents, &self.outcome)
+        self.reevaluated.as_ref().unwrap_or(decision).outcome(documents, &self.outcome)
     }
 }
 
@@ -237,19 +251,19 @@ mod tests {
         for (old, new, tied) in table {
             let (documents, explained) = explained(old, new);
             let suggestions = &explained.explanation().suggestions;
-            let again = |count: usize| {
+            let reevaluated = |count: usize| {
                 let rules =
                     explained.decision.differences.rules().behind(rules_of(suggestions[..count].iter()));
                 let plan_metadata = Rc::clone(&explained.decision.plan_metadata);
-                let again = ResourceDecision::new(
+                let reevaluated = ResourceDecision::new(
                     &documents,
                     Rc::new(rules),
                     explained.decision.options.clone(),
                     plan_metadata,
                 );
-                Some(again.verdict_outcome(&documents))
+                Some(reevaluated.verdict_outcome(&documents))
             };
-            let expected: Vec<_> = (1..=suggestions.len()).map(again).collect();
+            let expected: Vec<_> = (1..=suggestions.len()).map(reevaluated).collect();
             assert_eq!(expected.len(), 3, "{old}");
             assert_eq!(explained.suggested_outcomes(&documents), expected, "{old}");
             assert_eq!(

@@ -40,9 +40,9 @@ impl<'s> SidesTrial<'s> {
             return;
         }
         self.accepted.push(suggestion);
-        self.outcome = match alone.filter(|_| self.accepted.len() == 1) {
-            Some(alone) => alone.clone(),
-            None => outcome_with(self.sides, &self.accepted),
+        self.outcome = match alone {
+            Some(alone) if self.accepted.len() == 1 => alone.clone(),
+            _ => outcome_with(self.sides, &self.accepted),
         };
     }
 }
@@ -77,9 +77,11 @@ fn candidates(three_way: &ThreeWay, display: &DisplayContext) -> Vec<(usize, Rul
         let fields = three_way.fields.iter().enumerate();
         fields.filter(|(_, field)| field.decision.action != FieldAction::Skip)
     };
-    let Some(drift) = three_way.drift.as_ref().filter(|_| wanted().next().is_some()) else {
+    let Some(drift) = &three_way.drift else { return Vec::new() };
+    if wanted().next().is_none() {
         return Vec::new();
-    };
+    }
+
     let drift = ExplainedDecision::new(Rc::clone(drift), display.clone());
     let Explanation { sites, suggestions, .. } = drift.explanation();
     let differences = &drift.decision.differences;
@@ -91,11 +93,13 @@ fn candidates(three_way: &ThreeWay, display: &DisplayContext) -> Vec<(usize, Rul
         });
         is_below
     };
+
     let suggestion = |(index, field): (usize, &FieldDecision)| {
         let (container, _) = field.difference.found[1]?;
         let mut explained = differences.all.iter().zip(sites);
         let suggestion = explained.find_map(|(difference, site)| {
-            site.suggestion.filter(|_| is_below(difference.site.path, container))
+            let suggestion = site.suggestion?;
+            is_below(difference.site.path, container).then_some(suggestion)
         })?;
         Some((index, suggestions[suggestion].clone()))
     };
