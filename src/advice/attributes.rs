@@ -54,14 +54,14 @@ impl<'p> ChangedAttributes<'p> {
     }
 
     pub fn is_read_only(&self, attribute: &CausalAttribute) -> bool {
+        let path = attribute.path();
+        if self.reviewed.knowledge().read_only(path).is_some() {
+            return true;
+        }
+
+        let Some(facts) = &self.reviewed.type_facts else { return false };
         // A fix for a derived attribute names the one that it is derived from.
-        let facts = self
-            .reviewed
-            .type_facts
-            .as_ref()
-            .filter(|_| !ATTRIBUTES.derived.contains_key(&attribute.path().first_name()));
-        self.reviewed.knowledge().read_only(attribute.path()).is_some()
-            || facts.is_some_and(|facts| facts.is_read_only(attribute.path()))
+        !ATTRIBUTES.derived.contains_key(&path.first_name()) && facts.is_read_only(path)
     }
 
     fn was_null(&self, attribute: &CausalAttribute) -> bool {
@@ -98,11 +98,12 @@ impl<'p> ChangedAttributes<'p> {
                 attribute.diagnosis,
                 Diagnosis::Similar | Diagnosis::EachRun | Diagnosis::NoVisibleChange
             );
-        !is_notation
-            && !is_dropped_encryption(attribute)
-            && (attribute.is_security_setting
-                || attribute.diagnosis == Diagnosis::Changed
-                    && self.is_secret(attribute, Masking::is_of_secret))
+        if is_notation || is_dropped_encryption(attribute) {
+            return false;
+        }
+
+        attribute.is_security_setting
+            || (attribute.diagnosis == Diagnosis::Changed && self.is_secret(attribute, Masking::is_of_secret))
     }
 
     /// The knowledge base's advice on a second owner of a removed value. That owner can be in another stack, or among the unchanged
@@ -112,8 +113,12 @@ impl<'p> ChangedAttributes<'p> {
         let (_, conflict) = *knowledge.conflicts(attribute.path()).first()?;
         let is_removal = matches!(attribute.diagnosis, Diagnosis::Removed | Diagnosis::AddedOutside)
             || self.shortens_document(attribute);
+        if !is_removal {
+            return None;
+        }
+
         // A related resource in the plan, such as a member beside a binding, has already been ruled out by its scope.
-        if !is_removal || knowledge.scoped_by(attribute.path()).is_some() && self.has_sibling() {
+        if knowledge.scoped_by(attribute.path()).is_some() && self.has_sibling() {
             return None;
         }
         Some(&conflict.advice)
@@ -295,6 +300,7 @@ fn own_attributes<'p>(
 ) -> Vec<&'p CausalAttribute> {
     let sides = [&reviewed.documents.old, &reviewed.documents.new];
     let mut attributes: Vec<&CausalAttribute> = plan.causal_attributes(index as u32).iter().collect();
+
     // Providers report null for empty, and the reverse, beside the change that triggered an update.
     let is_incidental = |attribute: &&CausalAttribute| {
         !attribute.difference.forces_replace
@@ -302,21 +308,13 @@ fn own_attributes<'p>(
             && !reviewed.has_three_sides()
             && sides.iter().all(|side| is_zero(side, attribute.path()))
     };
-    // Beside a known change, unknown values that are not visibly configured are usually computed.
     let change = &plan.changes()[index];
-    let is_computed = |attribute: &&CausalAttribute| {
-        let is_configured = |written: &WrittenResource| {
-            (1..=attribute.path().0.len()).any(|length| written.has_attribute(&attribute.path().0[..length]))
-        };
-        attribute.is_unknown()
-            && !attribute.difference.forces_replace
-            && change.tool.plans_state
-            && !change.written.as_deref().is_some_and(is_configured)
-    };
+    let is_computed = |attribute: &&CausalAttribute| is_probably_computed(change, attribute);
     // An unknown value with no source in the plan does not make an update of empty values incidental.
     let is_result = |attribute: &&CausalAttribute| {
         is_computed(attribute) && attribute.sources.is_empty() && plan.deferred_reads(index).is_empty()
     };
+
     if attributes.len() <= MAX_PROPERTIES
         && !attributes.iter().all(|attribute| is_incidental(attribute) || is_result(attribute))
     {
@@ -328,6 +326,7 @@ fn own_attributes<'p>(
     attributes.retain(|attribute| {
         !attribute.is_unknown() || !attribute.difference.is_property_in(&ATTRIBUTES.identities)
     });
+
     let is_input = |attribute: &CausalAttribute| {
         let property = Path(vec![Step::Key(attribute.difference.property())]);
         reviewed.has_three_sides() || sides.iter().any(|side| property.find(side).is_some())
@@ -337,6 +336,17 @@ fn own_attributes<'p>(
         .filter(|attribute| plan.is_own(index, attribute) && is_input(attribute))
         .take(MAX_PROPERTIES + 1)
         .collect()
+}
+
+/// Beside a known change, unknown values that are not visibly configured are usually computed.
+fn is_probably_computed(change: &ResourceChange, attribute: &CausalAttribute) -> bool {
+    let is_configured = |written: &WrittenResource| {
+        (1..=attribute.path().0.len()).any(|length| written.has_attribute(&attribute.path().0[..length]))
+    };
+    attribute.is_unknown()
+        && !attribute.difference.forces_replace
+        && change.tool.plans_state
+        && !change.written.as_deref().is_some_and(is_configured)
 }
 
 pub fn push_new<T: PartialEq>(list: &mut Vec<T>, item: T) {

@@ -2,6 +2,7 @@
 
 use super::attributes::{ChangedAttributes, Selection};
 use super::situation::{Edit, EditedInput, ValueSource};
+use super::subject::Subject;
 use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange, instances, is_zero};
 use crate::plan::{CausalAttribute, KnownValue, ReviewedPlan, Values, is_derived, traced_argument};
 use crate::report::{AssessedDifference, ReviewedResource};
@@ -137,11 +138,11 @@ fn related_changes(
             text.zip(values.get(property)).is_some_and(|(text, value)| value.has(&text))
         })
     };
+
     // An alias can stand for several attributes, as `kv-v2` does for a type and a version.
     let is_alias = attributes
         .iter()
         .all(|attribute| attribute.difference.really_changes() == ReallyChanges::ProbablyNot);
-    let mut related = Vec::new();
     let differences = reviewed.independent(differences);
     let others = differences.iter().filter(|difference| {
         difference.class == Classification::Different
@@ -150,19 +151,24 @@ fn related_changes(
             && !difference.is_property_in(&ATTRIBUTES.identities)
             && attributes.iter().all(|attribute| attribute.difference.path != difference.path)
     });
+
+    let [old, new] = sides;
+    let mut related = Vec::new();
     for difference in others.take(MAX_OTHER_CHANGES) {
-        let (path, property) = (difference.path.clone(), difference.property());
+        let path = difference.path.clone();
+        let property = difference.property();
         let is_in_block = matches!(path.0.get(1), Some(Step::Index(_)));
         // A replacement drops computed blocks and scalar defaults from the plan.
-        let was_map = path.find(sides[0]).is_some_and(|node| sides[0].kind(node) == NodeKind::Map);
-        let is_dropped = is_zero(sides[1], &Path(vec![Step::Key(property.clone())]));
-        let is_noise =
-            is_dropped && (is_in_block || !was_map) || sides.iter().all(|side| is_zero(side, &path));
-        if is_in_block
+        let was_map = path.find(old).is_some_and(|node| old.kind(node) == NodeKind::Map);
+        let is_dropped = is_zero(new, &Path(vec![Step::Key(property.clone())]));
+        let is_dropped_by_replacement = is_dropped && (is_in_block || !was_map);
+        let is_noise = is_dropped_by_replacement || sides.iter().all(|side| is_zero(side, &path));
+
+        let is_defining_block = is_in_block
             && attributes
                 .iter()
-                .any(|attribute| attribute.path().first_name() != property && mentions(&property, attribute))
-        {
+                .any(|attribute| attribute.path().first_name() != property && mentions(&property, attribute));
+        if is_defining_block {
             related.push(Path(path.0[..1].to_vec()));
         } else if is_alias && !is_noise && difference.really_changes() != ReallyChanges::Yes {
             related.push(path);
@@ -177,7 +183,9 @@ fn assignment(
     path: &Path,
     value_at: &dyn Fn(&Path) -> Option<String>,
 ) -> (Path, PropertyForm) {
-    let (plan, index, change, reviewed) = (changed.plan, changed.index, changed.change, &*changed.reviewed);
+    let Subject { plan, index, change, .. } = **changed;
+    let reviewed = &*changed.reviewed;
+
     let key_count = path.0.iter().take_while(|step| matches!(step, Step::Key(_))).count();
     let (length, form) = match change.tool.syntax {
         ConfigSyntax::Blocks => block_assignment(change, reviewed, path),
@@ -188,6 +196,7 @@ fn assignment(
         ConfigSyntax::Unknown => (1, PropertyForm::Attribute),
     };
     let whole = Path(path.0.iter().take(length.max(1)).cloned().collect());
+
     let is_new_key =
         matches!(path.0.last(), Some(Step::Key(_))) && path.find(&reviewed.documents.old).is_none();
     let is_map_entry = change.tool.syntax == ConfigSyntax::Blocks
@@ -200,6 +209,7 @@ fn assignment(
     {
         return (path.clone(), PropertyForm::Member);
     }
+
     // Copying the whole value would hard-code the parts that come from another resource.
     let has_reference = plan.causal_attributes(index as u32).iter().any(|attribute| {
         whole.contains(attribute.path()) && attribute.is_unknown() && !plan.is_own(index, attribute)
@@ -283,8 +293,10 @@ fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path: &Pa
 
 /// Points the edit at the module input or the expression that supplies the value.
 fn locate(Selection { changed, attributes, .. }: &Selection, paths: &[Path], edit: &mut Edit) {
-    let (change, new) = (changed.change, &changed.reviewed.documents.new);
+    let change = changed.change;
+    let new = &changed.reviewed.documents.new;
     let mut is_shared = !has_same_values(changed.plan, changed.index, paths);
+
     if let Some(written) = &change.written {
         let mut arguments =
             attributes.iter().map(|attribute| traced_argument(change, &changed.reviewed, attribute));
@@ -292,13 +304,15 @@ fn locate(Selection { changed, attributes, .. }: &Selection, paths: &[Path], edi
             && arguments.all(|other| other.as_ref() == Some(&first))
         {
             let (EditSource { block, name, .. }, constant) = first;
-            let values =
-                paths.first().filter(|_| paths.len() == 1).and_then(|path| path.find(new)).zip(constant);
-            edit.is_literal &= !is_shared
-                && values.is_some_and(|(node, constant)| is_same_literal(new.raw(node), &constant));
+            let is_passed_unchanged = || {
+                let ([path], Some(constant)) = (paths, &constant) else { return false };
+                path.find(new).is_some_and(|node| is_same_literal(new.raw(node), constant))
+            };
+            edit.is_literal &= !is_shared && is_passed_unchanged();
             edit.input = Some(EditedInput { module: block, name });
             return;
         }
+
         if let [path] = paths {
             edit.source = written.source(&path.0).map(|address| ValueSource::of_reference(address));
         }
@@ -307,6 +321,7 @@ fn locate(Selection { changed, attributes, .. }: &Selection, paths: &[Path], edi
         is_shared |= written.is_shared && paths.iter().any(is_expression);
         is_shared &= written.external_module.is_none();
     }
+
     let has_index = instances(&change.address).iter().any(|key| !key.is_empty() && !key.contains('"'));
     edit.may_be_shifted = has_index && changed.plan.is_partial(change);
     edit.is_per_instance = is_shared;
@@ -334,18 +349,22 @@ fn is_same_literal(one: &str, other: &str) -> bool {
 
 /// Whether one literal fits every instance of the resource. Text omits the unchanged instances.
 fn has_same_values(plan: &ReviewedPlan, index: usize, paths: &[Path]) -> bool {
-    let (change, instances) = (&plan.changes()[index], plan.instances_of(index));
-    if instances.len() > MAX_INSTANCES || change.has_elided_values() && change.name != change.address {
+    let change = &plan.changes()[index];
+    let instances = plan.instances_of(index);
+    let may_omit_instances = change.has_elided_values() && change.name != change.address;
+    if instances.len() > MAX_INSTANCES || may_omit_instances {
         return false;
     }
+    if instances.len() < 2 {
+        return true;
+    }
+
     let values = |index: usize| {
         let old = plan.documents(index)?.old;
         Some(
             paths.iter().map(|path| path.find(&old).map(|node| old.raw(node).to_owned())).collect::<Vec<_>>(),
         )
     };
-    instances.len() < 2 || {
-        let own = values(index);
-        instances.iter().all(|other| plan.happens(*other) == Action::Create || values(*other) == own)
-    }
+    let expected = values(index);
+    instances.iter().all(|other| plan.happens(*other) == Action::Create || values(*other) == expected)
 }

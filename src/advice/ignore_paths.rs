@@ -15,6 +15,7 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
     {
         name.clone_from(configured);
     }
+
     let is_addressable = |length: &usize| match &path.0[*length] {
         Step::Key(_) => !has_blocks || !ATTRIBUTES.is_untyped(&change.r#type, &path.first_name()),
         Step::Index(_) if reviewed.omits_indexes(&Path(path.0[..*length].to_vec())) => {
@@ -33,11 +34,13 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
     while matches!(steps.as_slice(), [_, .., Step::Index(_)]) {
         steps.pop();
     }
+
     let is_set = |length: &usize| reviewed.is_set(&Path(steps[..*length].to_vec()));
     let mut lists = (1..steps.len()).filter(|length| matches!(steps[*length], Step::Index(_)));
     if has_blocks && let Some(length) = lists.find(is_set) {
         return FixedProperty::new(&steps[..length], PropertyForm::Block, None);
     }
+
     let is_key = matches!(steps.as_slice(), [.., Step::Key(_), Step::Key(_)])
         && is_map(&reviewed.documents.old, &steps[..steps.len() - 1]);
     FixedProperty::new(&steps, if is_key { PropertyForm::Member } else { PropertyForm::Attribute }, None)

@@ -54,23 +54,27 @@ impl PlanAdvice {
     fn explanations(&mut self, subject: &Subject) -> Vec<Advice> {
         let Subject { plan, index, .. } = *subject;
         let explain = |subject: &Subject| rank(subject, rules::explain(subject));
-        let is_settled = |index, own: &[Advice]| {
-            own.first().map_or_else(|| !changes_security(plan, index), Advice::is_recommended)
+        let is_settled = |index, advice: &[Advice]| match advice.first() {
+            Some(lead) => lead.is_recommended(),
+            None => !changes_security(plan, index),
         };
         let is_moved = |index| {
             plan.moves().set_of(index).is_some_and(|set| set.doubt.is_none()) && !subject.is_template()
         };
+
         let mut advice = explain(subject);
         // The simulation has followed the cascades of a move, so their roots add nothing.
         if is_moved(index) {
             return advice;
         }
+
         let mut is_avoidable = is_settled(index, &advice) && !plan.has_real_root(index);
         for root in plan.roots_of(index).into_iter().filter(|root| is_change(plan.happens(*root))) {
             let inherited = self.roots.entry(root).or_insert_with(|| explain(&Subject::new(plan, root)));
             is_avoidable &= is_settled(root, inherited) && !is_moved(root);
             advice.extend(inherited.iter().cloned());
         }
+
         if !is_avoidable && !plan.really_changes(index as u32).is_spurious() {
             demote_partial_fixes(&mut advice);
         }

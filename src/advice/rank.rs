@@ -52,8 +52,8 @@ fn mark_primary(ranked: &mut [Advice]) {
     let recommended = first(FixWhen::Recommended);
     let lead = recommended.or_else(|| first(FixWhen::IfUnintended));
     for (position, advice) in ranked.iter_mut().enumerate() {
-        advice.primary =
-            lead == Some(position) || recommended.is_none() && advice.when == FixWhen::IfIntended;
+        let is_way_to_proceed = recommended.is_none() && advice.when == FixWhen::IfIntended;
+        advice.primary = lead == Some(position) || is_way_to_proceed;
         // The user cannot know about a possible rename, or that a change will return.
         advice.notable = advice.recurring || advice.kind == FixKind::Move;
     }
@@ -120,7 +120,7 @@ impl Supersession {
             let extent = self.as_root[advice.change].or(self.overall[advice.change]);
             let is_undoing = matches!(advice.kind, Keep | Review | Ignore | ReadEarly)
                 || matches!(advice.situation, Situation::Removed { .. } | Situation::InstanceRemoved { .. });
-            if is_avoided || is_undoing && extent >= Some(Superseded::Undoing) {
+            if is_avoided || (is_undoing && extent >= Some(Superseded::Undoing)) {
                 advice.primary = false;
             }
         }
@@ -132,6 +132,7 @@ pub fn edit_rank(when: FixWhen, forces_replace: bool) -> u8 {
     match (when, forces_replace) {
         (FixWhen::Recommended, true) => 0,
         (FixWhen::Recommended, false) => 3,
-        (_, forces) => 1 + u8::from(!forces),
+        (_, true) => 1,
+        (_, false) => 2,
     }
 }

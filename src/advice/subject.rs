@@ -78,7 +78,7 @@ impl<'p> Subject<'p> {
         self.change.written.as_ref().is_some_and(|written| written.external_module.is_some())
     }
 
-    /// Whether the tool compares templates, so that no provider or state stands behind a difference.
+    /// Whether the tool compares templates, so that no difference comes from a provider or from state.
     pub fn is_template(&self) -> bool {
         self.change.tool.pins_addresses
     }
@@ -87,7 +87,11 @@ impl<'p> Subject<'p> {
     pub fn advice(&self, situation: Situation) -> Advice {
         let ResourceChange { address, r#type, tool, written, .. } = self.change;
         let Place { module, name, .. } = (tool.parse_address)(address);
-        let is_edit = situation.kind().edits_definition();
+        let external_module = match written {
+            Some(written) if situation.kind().edits_definition() => written.external_module.clone(),
+            _ => None,
+        };
+
         Advice {
             kind: situation.kind(),
             situation,
@@ -104,12 +108,9 @@ impl<'p> Subject<'p> {
                 name,
                 module,
                 action: self.action,
-                is_external: written.as_ref().is_some_and(|written| written.external_module.is_some()),
+                is_external: self.is_external(),
             },
-            external_module: written
-                .as_ref()
-                .filter(|_| is_edit)
-                .and_then(|written| written.external_module.clone()),
+            external_module,
             remaining: Vec::new(),
             change: self.index,
             priority: Priority::Normal,

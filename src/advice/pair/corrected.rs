@@ -47,16 +47,17 @@ impl JsonEditor<'_> {
         if let Some(Some(json)) = self.edits.get(&path) {
             return json.clone();
         }
+
         let after = self.edits.range((Bound::Excluded(&path), Bound::Unbounded));
         let mut inside = after.take_while(|(other, _)| other.0.starts_with(steps)).peekable();
         if inside.peek().is_none() {
             return value.json().to_owned();
         }
+
         let below = |step| [steps, &[step]].concat();
         let elements = (0..).zip(value.elements());
         let mut parts: Vec<String> =
             elements.map(|(index, each)| self.value(each, &below(Step::Index(index)))).collect();
-        let keys: BTreeSet<String> = value.members().map(|(key, _)| key).collect();
         for (key, member) in value.entries() {
             let steps = below(Step::Key(key.text().unwrap_or_default()));
             if self.edits.get(&Path(steps.clone())) != Some(&None) {
@@ -67,17 +68,26 @@ impl JsonEditor<'_> {
                 ));
             }
         }
+
+        let keys: BTreeSet<String> = value.members().map(|(key, _)| key).collect();
         parts.extend(inside.filter_map(|(path, json)| match &path.0[steps.len()..] {
             [Step::Key(key)] if !keys.contains(key) => Some(format!("{}: {}", quoted(key), json.as_ref()?)),
             _ => None,
         }));
-        let content = &value.json()[1..value.json().len() - 1];
-        let (before, after) =
-            (&content[..content.len() - content.trim_start().len()], &content[content.trim_end().len()..]);
-        let separator = format!(",{}", if before.is_empty() { " " } else { before });
-        let [open, close] = if value.kind() == NodeKind::List { ['[', ']'] } else { ['{', '}'] };
-        format!("{open}{before}{}{after}{close}", parts.join(&separator))
+        join_like(value, &parts)
     }
+}
+
+/// Joins elements or members with the brackets and whitespace of an existing container.
+fn join_like(container: Cursor, parts: &[String]) -> String {
+    let json = container.json();
+    let content = &json[1..json.len() - 1];
+    let leading = &content[..content.len() - content.trim_start().len()];
+    let trailing = &content[content.trim_end().len()..];
+
+    let separator = format!(",{}", if leading.is_empty() { " " } else { leading });
+    let [open, close] = if container.kind() == NodeKind::List { ['[', ']'] } else { ['{', '}'] };
+    format!("{open}{leading}{}{trailing}{close}", parts.join(&separator))
 }
 
 /// Edits YAML or a printed value, in both of which JSON is a valid value. The caller checks the result.
@@ -90,22 +100,28 @@ fn in_place(input: &Source, converted: &Source, root: Cursor, edits: &PathEdits)
     };
     let mut found = BTreeMap::new();
     locate(root, root, &mut Vec::new(), edits, &mut found);
+
     let mut replacements = Vec::new();
     for (Path(steps), json) in edits {
         let (last, above) = steps.split_last()?;
         let (_, parent) = *found.get(above)?;
         let key = if let Step::Key(key) = last { Some(key) } else { None };
         let written = found.get(steps).copied();
+
         replacements.push(match (written, json) {
+            // Replace a list element.
             (Some((_, value)), Some(json)) if key.is_none() => (in_input(value.range())?, json.clone()),
+            // Remove a member's lines.
             (Some((key, value)), None) => {
                 let start = text[..in_input(key.range())?.start].rfind('\n')?;
                 let end = in_input(value.range())?.end;
                 (start..end + text[end..].find('\n').unwrap_or(text.len() - end), String::new())
             }
+            // Replace a member's value.
             (Some((key, value)), Some(json)) => {
                 (in_input(key.range())?.end..in_input(value.range())?.end, format!(": {json}"))
             }
+            // Insert a member before the first one, at its indentation.
             (None, Some(json)) if parent.is_map() => {
                 let start = in_input(parent.entries().next()?.0.range())?.start;
                 let column = text[..start].chars().rev().take_while(|letter| *letter != '\n').count();
@@ -117,6 +133,7 @@ fn in_place(input: &Source, converted: &Source, root: Cursor, edits: &PathEdits)
             (None, _) => return None,
         });
     }
+
     replacements.order_by_key(|(range, _)| (range.start, range.end));
     let are_disjoint = replacements.windows(2).all(|pair| pair[0].0.end <= pair[1].0.start);
     (are_disjoint && replacements.iter().all(|(range, _)| range.start <= range.end))

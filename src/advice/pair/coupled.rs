@@ -53,6 +53,10 @@ impl Coupling {
 
 /// The keys of a path below a root; none if it is elsewhere.
 fn keys_below<'p>(root: &Path, path: &'p Path) -> Vec<&'p str> {
-    let steps = path.0.iter().skip(root.0.len()).filter(|_| root.contains(path));
+    if !root.contains(path) {
+        return Vec::new();
+    }
+
+    let steps = path.0.iter().skip(root.0.len());
     steps.filter_map(|step| if let Step::Key(key) = step { Some(key.as_str()) } else { None }).collect()
 }

@@ -17,7 +17,7 @@ use crate::schema::{
 };
 use coupled::Coupling;
 use indexmap::IndexMap;
-use json_diff::json::{Document, NodeId, quoted};
+use json_diff::json::quoted;
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
 use json_diff::sort::{Gather, Order};
@@ -117,17 +117,19 @@ pub fn corrected_new(pair: &ReviewedPair) -> Option<String> {
 fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
     // No edit to the new document alone reconciles it with both the state and the live resource.
     let is_local = differences.all.iter().all(|each| each.assessed.side == ChangedBy::Local);
-    (is_local
-        && !differences.is_unaligned
-        && matches!(differences.resource.plain.action, Action::Update | Action::Replace))
-    .then_some(())?;
+    let is_modified = matches!(differences.resource.plain.action, Action::Update | Action::Replace);
+    if !is_local || differences.is_unaligned || !is_modified {
+        return None;
+    }
     // A value in another format, such as a URL for a zone, may not be valid in the new document.
     if differences.facts.is_some_and(|facts| facts.is_old_foreign) {
         return None;
     }
+
     let values = edited_values(differences)?;
     let mut uses: Vec<Option<FixWhen>> = values.values().map(|value| value.usage(differences)).collect();
     revert_coupled(differences, &values, &mut uses);
+
     let mut fix = ChosenFix { edits: Vec::new(), left: Vec::new() };
     for ((path, value), usage) in values.iter().zip(uses) {
         match usage {
@@ -135,11 +137,13 @@ fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
             None => fix.left.push((path.to_string(), value.forces())),
         }
     }
+
     let restored: BTreeSet<&[Step]> = fix.edits.iter().map(|edit| &edit.path.0[..]).gather();
     let is_restored = |path: &Path| (0..=path.0.len()).any(|length| restored.contains(&path.0[..length]));
     let mistyped = differences.mistyped.iter().filter(|wrong| !is_restored(&wrong.path));
     let conversions: Vec<DocumentEdit> = mistyped.filter_map(conversion).collect();
     fix.edits.extend(conversions);
+
     fix.edits.order_by_key(|edit| edit_rank(edit.shown.when, edit.shown.forces_replace));
     Some(fix)
 }
@@ -189,8 +193,8 @@ impl EditedValue<'_, '_> {
         }
         self.parts.iter().all(|part| {
             let is_valid = !differences.mistyped_in_old.contains(&part.assessed.path);
-            is_noise(differences, part)
-                || part.assessed.class == Classification::Different && !part.is_risky && is_valid
+            let is_safe_edit = part.assessed.class == Classification::Different && !part.is_risky && is_valid;
+            is_noise(differences, part) || is_safe_edit
         })
     }
 
@@ -205,9 +209,10 @@ impl EditedValue<'_, '_> {
 
     fn edit(&self, differences: &PairDifferences, path: &Path, when: FixWhen) -> DocumentEdit {
         let SiteContext { documents, old, new, .. } = self.context;
-        let old = old.filter(|_| !self.is_blank_computed());
+        let old = if self.is_blank_computed() { None } else { old };
         let json = old.map(|old| documents.old.raw(old));
         let is_masked = is_masked(differences, &self.context);
+
         let is_conversion = json
             .zip(new.map(|new| documents.new.raw(new)))
             .is_some_and(|(old, new)| old == quoted(new) || new == quoted(old));
@@ -218,6 +223,7 @@ impl EditedValue<'_, '_> {
             Some(_) if is_masked => PairEditKind::RestoreSecret,
             Some(_) => PairEditKind::Restore,
         };
+
         let shown = PairEdit {
             path: path.to_string(),
             kind,
@@ -243,12 +249,20 @@ fn is_noise(differences: &PairDifferences, difference: &PairDifference) -> bool 
     if differences.mistyped_in_old.contains(&difference.assessed.path) {
         return false;
     }
-    let Some(context) = difference.context.filter(|_| !really_changes.is_spurious()) else { return true };
+    if really_changes.is_spurious() {
+        return true;
+    }
+
+    let Some(context) = difference.context else { return true };
     let SiteContext { documents, old: Some(old), new: Some(new), .. } = context else { return false };
     let mistyped = differences.mistyped.iter().find(|wrong| wrong.path == difference.assessed.path);
     if mistyped.is_some_and(|wrong| wrong.converted.as_deref() == Some(documents.old.raw(old))) {
         return true;
     }
+    if difference.assessed.class != Classification::Different || difference.assessed.cause == Cause::Unknown {
+        return false;
+    }
+
     let types = [pulumi_value::type_of(documents.old, old), pulumi_value::type_of(documents.new, new)];
     let is_data = |each: &ValueType| {
         matches!(
@@ -256,37 +270,45 @@ fn is_noise(differences: &PairDifferences, difference: &PairDifference) -> bool 
             ValueType::String | ValueType::Number | ValueType::Boolean | ValueType::List | ValueType::Map
         )
     };
-    let number = |document: &Document, node: NodeId| document.raw(node).trim_matches('"').parse::<f64>().ok();
-    let is_same_number =
-        number(documents.old, old).is_some_and(|old| Some(old) == number(documents.new, new));
-    match types {
-        _ if difference.assessed.class != Classification::Different
-            || difference.assessed.cause == Cause::Unknown =>
-        {
-            false
-        }
-        [ValueType::List, ValueType::List] => {
-            difference.assessed.cause == Cause::Type && really_changes == ReallyChanges::Unknown
-        }
-        _ if types[0] == types[1] || !types.iter().all(is_data) => false,
-        // Quoting a number that lost digits is the user's own fix.
-        [ValueType::Number, ValueType::String] if is_same_number => false,
-        // So may be `15.10` for `"15.1"`: no conversion adds a digit.
-        [ValueType::String, ValueType::Number]
-            if documents.new.raw(new).len() > documents.old.str(old).len() && is_same_number =>
-        {
-            false
-        }
-        // A conversion through a double prints its shortest form, so any other digits are the user's edit.
-        [ValueType::String, ValueType::Number]
-            if number(documents.new, new).is_some_and(|value| {
-                value.abs() >= MAX_EXACT_INTEGER && value.to_string() != documents.new.raw(new)
-            }) && is_same_number =>
-        {
-            false
-        }
-        _ => really_changes == ReallyChanges::Unknown || is_same_number && !is_masked(differences, &context),
+    if types == [ValueType::List, ValueType::List] {
+        return difference.assessed.cause == Cause::Type && really_changes == ReallyChanges::Unknown;
     }
+    if types[0] == types[1] || !types.iter().all(is_data) {
+        return false;
+    }
+
+    let is_same_number =
+        as_number(documents.old.raw(old)).is_some_and(|old| Some(old) == as_number(documents.new.raw(new)));
+    let is_deliberate = is_same_number
+        && match types {
+            // Quoting a number that lost digits is the user's own fix.
+            [ValueType::Number, ValueType::String] => true,
+            [ValueType::String, ValueType::Number] => {
+                has_edited_digits(&documents.old.str(old), documents.new.raw(new))
+            }
+            _ => false,
+        };
+    if is_deliberate {
+        return false;
+    }
+
+    really_changes == ReallyChanges::Unknown || (is_same_number && !is_masked(differences, &context))
+}
+
+fn as_number(json: &str) -> Option<f64> {
+    json.trim_matches('"').parse().ok()
+}
+
+/// Whether a number has digits that converting the old string cannot have produced.
+fn has_edited_digits(old_string: &str, new_number: &str) -> bool {
+    // No conversion adds a digit, as from `"15.1"` to `15.10`.
+    if new_number.len() > old_string.len() {
+        return true;
+    }
+
+    // A conversion through a double prints its shortest form, so any other digits are the user's edit.
+    as_number(new_number)
+        .is_some_and(|value| value.abs() >= MAX_EXACT_INTEGER && value.to_string() != new_number)
 }
 
 fn revert_coupled(

@@ -83,30 +83,37 @@ fn changed_list(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
 
 /// A module's input changed, or a value or word that several resources share.
 fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
-    let has_kind = |kind| cause.sources.iter().any(|source| source.kind == kind);
     let is_in_root = subject.change.written.as_ref().is_none_or(|written| written.inputs.len() == 1);
     let mut attributes = cause.forces.iter().flat_map(|id| subject.plan.causal_attributes(*id));
-    if cause.forces.len() == 1 && is_in_root
+    let is_single_root_resource = cause.forces.len() == 1 && is_in_root;
+    if is_single_root_resource
         || is_looked_up(cause)
         || attributes.any(|each| each.may_be_unedited)
         || needs_review(subject, cause)
     {
         return None;
     }
+
     let mut sources = cause.sources.clone();
-    sources.retain(|source| source.kind == EditSourceKind::Value || !has_kind(EditSourceKind::Value));
+    if sources.iter().any(|source| source.kind == EditSourceKind::Value) {
+        sources.retain(|source| source.kind == EditSourceKind::Value);
+    }
     let value = match &sources[..] {
         [source] => {
             examined(subject, cause).find_map(|each| passed_through(&ChangedAttributes::new(&each)?, source))
         }
         _ => None,
     };
+
     let words = replaced_words(cause).map(Vec::from).unwrap_or_default();
-    let restored = cause.path.as_ref().zip(cause.old.as_ref()).filter(|(_, old)| words.first() != Some(old));
-    let restored = restored.map(|(path, old)| vec![path.clone(), old.clone()]).unwrap_or_default();
+    let restored = match (&cause.path, &cause.old) {
+        (Some(path), Some(old)) if words.first() != Some(old) => vec![path.clone(), old.clone()],
+        _ => Vec::new(),
+    };
     if sources.is_empty() && words.is_empty() {
         return None;
     }
+
     let has_words = words.last().is_some_and(|new| {
         sources
             .iter()
@@ -163,6 +170,7 @@ fn needs_review(subject: &Subject, cause: &PlanCause) -> bool {
             before.replace(old.trim_matches('"'), new.trim_matches('"')) == after
         })
     };
+
     let attributes =
         || cause.forces.iter().flat_map(|id| plan.causal_attributes(*id).iter().map(|each| (*id, each)));
     let is_rename = attributes().take(MAX_EXAMINED).any(|(id, each)| {
@@ -170,6 +178,7 @@ fn needs_review(subject: &Subject, cause: &PlanCause) -> bool {
             && ATTRIBUTES.names.contains(&each.path().to_string())
             && repeats_words(id, each)
     });
+
     let changes_secret = |each: Subject| {
         ChangedAttributes::new(&each).is_some_and(|changed| {
             changed.attributes.iter().any(|each| !each.is_security_setting && changed.needs_review(each))

@@ -11,7 +11,7 @@ use crate::schema::{ReallyChanges, ReplaceOrder};
 
 /// The input marks no attribute as forcing. A fragment may have left out the marked line, so its other lines prove nothing.
 pub fn unmarked_cause(subject: &Subject, lead: Option<&Advice>) -> Option<Advice> {
-    (stands(subject, lead) && is_unmarked(subject)).then(|| {
+    (is_still_replaced(subject, lead) && is_unmarked(subject)).then(|| {
         let is_unexplained = subject.plan.is_partial(subject.change) || subject.because().is_empty();
         subject.advice(Situation::UnmarkedCause {}).first_if(is_unexplained)
     })
@@ -35,7 +35,11 @@ pub fn no_longer_forced(subject: &Subject, lead: Option<&Advice>) -> Option<Advi
 
 /// The knowledge base says how to change the only forcing attribute in the service.
 pub fn updatable_outside(subject: &Subject, lead: Option<&Advice>) -> Option<Advice> {
-    let [fact] = in_place_facts(subject, lead).filter(|_| is_edit(subject))?[..] else { return None };
+    let [fact] = in_place_facts(subject, lead)?[..] else { return None };
+    if !is_edit(subject) {
+        return None;
+    }
+
     let situation =
         Situation::UpdatableOutside { reason: fact.reason.clone(), steps: fact.change_outside.clone()? };
     Some(subject.advice(situation).if_intended().first_if(true))
@@ -43,7 +47,10 @@ pub fn updatable_outside(subject: &Subject, lead: Option<&Advice>) -> Option<Adv
 
 /// The new object is created first and gets the old one's ID. That leads for a rotated secret, and must not destroy other data.
 pub fn same_name(subject: &Subject, lead: Option<&Advice>) -> Option<Advice> {
-    (stands(subject, lead) && reuses_name(subject)).then_some(())?;
+    if !is_still_replaced(subject, lead) || !reuses_name(subject) {
+        return None;
+    }
+
     let is_rotation = lead.is_some_and(|lead| matches!(lead.situation, Situation::SecretChanged { .. }));
     (is_rotation || migration_steps(subject.plan, subject.index, false).is_none())
         .then(|| subject.advice(Situation::SameName {}).if_intended().first_if(is_rotation))
@@ -51,7 +58,7 @@ pub fn same_name(subject: &Subject, lead: Option<&Advice>) -> Option<Advice> {
 
 /// The type is known to hold data.
 pub fn holds_data(subject: &Subject, lead: Option<&Advice>) -> Option<Advice> {
-    if !stands(subject, lead) {
+    if !is_still_replaced(subject, lead) {
         return None;
     }
     let mut settings: Vec<_> = subject.causal_attributes().iter().collect();
@@ -78,7 +85,7 @@ pub fn unprotected(subject: &Subject, _: Option<&Advice>) -> Option<Advice> {
 }
 
 /// Whether the resource is replaced, and no recommended fix prevents it.
-fn stands(subject: &Subject, lead: Option<&Advice>) -> bool {
+fn is_still_replaced(subject: &Subject, lead: Option<&Advice>) -> bool {
     subject.is_replaced() && !lead.is_some_and(Advice::is_recommended)
 }
 
@@ -88,10 +95,16 @@ fn is_unmarked(Subject { change, .. }: &Subject) -> bool {
 
 /// For each forcing attribute, the entry that says how to change it in place. `None` if anything else forces the replacement.
 fn in_place_facts(subject: &Subject, lead: Option<&Advice>) -> Option<Vec<&'static AttributeFact>> {
-    (stands(subject, lead) && subject.change.other_reasons.is_empty()).then_some(())?;
+    if !is_still_replaced(subject, lead) || !subject.change.other_reasons.is_empty() {
+        return None;
+    }
+
     let reviewed = subject.reviewed()?;
     let fact = |attribute: &CausalAttribute| {
-        reviewed.knowledge().in_place(attribute.path()).filter(|_| attribute.difference.forces_replace)
+        if !attribute.difference.forces_replace {
+            return None;
+        }
+        reviewed.knowledge().in_place(attribute.path())
     };
     subject.causal_attributes().iter().map(fact).collect()
 }
@@ -115,9 +128,10 @@ fn reuses_name(subject: &Subject) -> bool {
     let (Some(id), Some(reviewed)) = (subject.plan.exported_id(subject.index), subject.reviewed()) else {
         return false;
     };
+
     let [old, new] = [&reviewed.documents.old, &reviewed.documents.new].map(|side| Values::of(side));
     let is_input =
         |part: &str| new.iter().any(|(name, value)| value.texts == [part] && old.get(name) == Some(value));
     let mut parts = id.split(['/', '|', ':', ',']).filter(|part| !part.is_empty()).peekable();
-    is_input(id) || parts.peek().is_some() && parts.all(is_input)
+    is_input(id) || (parts.peek().is_some() && parts.all(is_input))
 }

@@ -34,7 +34,10 @@ pub fn other_name(changed: &ChangedAttributes) -> Option<Advice> {
 /// Unchanged inputs are missing from the state, and the user is the provider's author.
 pub fn unreturned(changed: &ChangedAttributes) -> Option<Advice> {
     let is_author = language(&changed.change.r#type).is_some() || !changed.change.calls.is_empty();
-    (is_author && changed.attributes.iter().all(|attribute| attribute.is_unreturned)).then_some(())?;
+    if !is_author || !changed.attributes.iter().all(|attribute| attribute.is_unreturned) {
+        return None;
+    }
+
     let selected = changed.select(&|_| true)?;
     Some(selected.fix(Situation::Unreturned { properties: selected.properties() }, true))
 }
@@ -48,13 +51,19 @@ pub fn lost_reference(changed: &ChangedAttributes) -> Option<Advice> {
             .find(old)
             .is_some_and(|node| changed.plan.has_lost_id(changed.index, old.raw(node), actions))
     };
-    let selected = changed.select(&|attribute| {
+    let is_reference = |attribute: &CausalAttribute| {
+        if attribute.is_unknown() && change.written.is_none() {
+            return true;
+        }
         let name = attribute.difference.property();
-        let is_reference = attribute.is_unknown() && change.written.is_none()
-            // A name from a local value may only contain the ID of an object that is named after it.
-            || change.open_references.contains(&name) && (attribute.is_unknown() || has_id(attribute, &[Action::Delete]))
-            || change.dependencies.iter().any(|used| used.property.as_ref() == Some(&name));
-        is_reference && has_id(attribute, &[Action::Replace, Action::Delete])
+        // A name from a local value may only contain the ID of an object that is named after it.
+        let is_open_reference = change.open_references.contains(&name)
+            && (attribute.is_unknown() || has_id(attribute, &[Action::Delete]));
+        is_open_reference || change.dependencies.iter().any(|used| used.property.as_ref() == Some(&name))
+    };
+
+    let selected = changed.select(&|attribute| {
+        is_reference(attribute) && has_id(attribute, &[Action::Replace, Action::Delete])
     })?;
     Some(selected.note(Situation::LostReference { properties: selected.properties() }))
 }
@@ -64,15 +73,14 @@ pub fn known_issue(changed: &ChangedAttributes) -> Option<Advice> {
     // Beside an edit, a read-only attribute is its result.
     let has_edit = changed.attributes.iter().any(|attribute| !changed.is_read_only(attribute));
     let trap_of = |attribute: &CausalAttribute| {
-        changed
-            .reviewed
-            .knowledge()
-            .trap(attribute.path())
-            .filter(|_| !(has_edit && changed.is_read_only(attribute)))
+        let fact = changed.reviewed.knowledge().trap(attribute.path())?;
+        if has_edit && changed.is_read_only(attribute) { None } else { Some(fact) }
     };
+
     let fact = changed.attributes.iter().find_map(|attribute| trap_of(attribute))?;
     let selected =
         changed.select(&|attribute| trap_of(attribute).is_some_and(|other| std::ptr::eq(other, fact)))?;
+
     let trap = fact.trap.as_ref()?;
     let (reason, remedy) = (fact.reason.clone(), trap.advice.clone());
     let situation = if trap.ignore {
@@ -98,17 +106,20 @@ pub fn uncontrolled(changed: &ChangedAttributes) -> Option<Advice> {
         Diagnosis::Added => changed.is_replaced() && is_imported,
         _ => false,
     })?;
+
     // These share one wording, with each attribute's own reason.
     let is_owned = |diagnosis| matches!(diagnosis, Diagnosis::Managed | Diagnosis::ServiceAdded);
     let lead = selected.lead.diagnosis;
     let selected =
-        selected.narrowed(&|each| each.diagnosis == lead || is_owned(each.diagnosis) && is_owned(lead))?;
+        selected.narrowed(&|each| each.diagnosis == lead || (is_owned(each.diagnosis) && is_owned(lead)))?;
     let is_certain = selected.attributes.iter().all(|attribute| {
-        attribute.is_spurious()
-            || attribute.diagnosis == Diagnosis::Managed
-            || attribute.diagnosis == Diagnosis::NotReadBack && (is_imported || attribute.reverts_drift)
+        let is_confirmed_unreadable =
+            attribute.diagnosis == Diagnosis::NotReadBack && (is_imported || attribute.reverts_drift);
+        attribute.is_spurious() || attribute.diagnosis == Diagnosis::Managed || is_confirmed_unreadable
     });
-    let (properties, reason) = (selected.properties(), selected.reason());
+
+    let properties = selected.properties();
+    let reason = selected.reason();
     let situation = match selected.lead.diagnosis {
         Diagnosis::NotReadBack if reason.is_some() || selected.lead.is_unreturned => {
             Situation::NotReadBack { properties, reason }
@@ -126,7 +137,11 @@ pub fn uncontrolled(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// Nothing makes it unsafe or useless to ignore the attributes. This is the last resort.
 pub fn ignorable(changed: &ChangedAttributes) -> Option<Advice> {
-    let selected = changed.select(&|_| true).filter(|_| changed.can_ignore())?;
+    let selected = changed.select(&|_| true)?;
+    if !changed.can_ignore() {
+        return None;
+    }
+
     let advice = selected.advice(Situation::Ignorable { properties: selected.properties(), reason: None });
     Some(Advice { recurring: false, ..advice })
 }

@@ -8,28 +8,39 @@ use json_diff::path::{Path, Step};
 /// The resource or one of its roots was renamed. The advice covers every rename in the stack, because pinning only some resources of a
 /// construct can still replace or empty them.
 pub fn new_logical_ids(subject: &Subject, _: Option<&Advice>) -> Option<Advice> {
-    let (plan, changes) = (subject.plan, subject.plan.changes());
-    subject.is_template().then_some(())?;
+    if !subject.is_template() {
+        return None;
+    }
+
+    let plan = subject.plan;
+    let changes = plan.changes();
     let mut involved = std::iter::once(subject.index).chain(plan.roots_of(subject.index));
     let (index, grade) = involved.find_map(|each| Some((each, changes[each].rename.as_ref()?.grade)))?;
-    let (mut moves, mut overrides, mut remaining) = (Vec::new(), Vec::new(), Vec::new());
+
+    let mut moves = Vec::new();
+    let mut overrides = Vec::new();
+    let mut remaining = Vec::new();
     for (id, old) in (0..).zip(changes).filter(|(_, change)| change.stack == changes[index].stack) {
         let Some(rename) = &old.rename else { continue };
         let new = &changes[rename.to];
         moves.push(AddressMove { from: old.address.clone(), to: new.address.clone() });
+
         for (name, is_derived) in &rename.forcing {
             let recorded = || plan.resource(id)?.recorded(&Path(vec![Step::Key(name.clone())]));
-            match is_derived.then(recorded).flatten().zip(new.construct_path.clone()) {
-                Some((value, path)) => {
-                    overrides.push(FixedProperty {
-                        blocks: vec![path],
-                        ..FixedProperty::named(name, Some(value))
-                    });
-                }
-                None => remaining.push(format!("{}.{name}", new.address)),
+            if *is_derived
+                && let Some(value) = recorded()
+                && let Some(path) = &new.construct_path
+            {
+                overrides.push(FixedProperty {
+                    blocks: vec![path.clone()],
+                    ..FixedProperty::named(name, Some(value))
+                });
+            } else {
+                remaining.push(format!("{}.{name}", new.address));
             }
         }
     }
+
     let is_generated =
         changes[index].construct_path.is_some() || moves.iter().any(|each| ends_with_hash(&each.to));
     let advice =

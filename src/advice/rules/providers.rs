@@ -127,11 +127,8 @@ fn is_provider(subject: &Subject) -> bool {
 fn provider_change<'p>(subject: &Subject<'p>) -> Option<&'p ProviderChange> {
     let change = subject.change;
     let unspecified = change.follows_provider().then_some(&ProviderChange::Unspecified);
-    change
-        .provider_change
-        .as_deref()
-        .or(unspecified)
-        .filter(|_| !change.is_provider() && !has_other_reason(subject))
+    let provider = change.provider_change.as_deref().or(unspecified)?;
+    if change.is_provider() || has_other_reason(subject) { None } else { Some(provider) }
 }
 
 fn names(provider: &ProviderChange) -> Option<AddressMove> {

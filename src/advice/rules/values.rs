@@ -17,9 +17,13 @@ pub fn not_shown(changed: &ChangedAttributes) -> Option<Advice> {
     if changed.has_too_many {
         return Some(restore_unnamed(changed, Vec::new()));
     }
+
     let hidden = || changed.plan.hidden_causes(changed.index);
     let properties = properties_at(hidden().map(|(path, _)| path));
-    (changed.attributes.is_empty() && !properties.is_empty()).then_some(())?;
+    if !changed.attributes.is_empty() || properties.is_empty() {
+        return None;
+    }
+
     Some(if hidden().all(|(_, event)| *event == Event::Reformatted) {
         changed.advice(Situation::Reformatted { properties }).recurring()
     } else {
@@ -166,7 +170,10 @@ pub fn added(changed: &ChangedAttributes) -> Option<Advice> {
 /// A value becomes null, or a list loses elements. A hash in state cannot be declared.
 pub fn unset(changed: &ChangedAttributes) -> Option<Advice> {
     let selected = select(changed, &[Diagnosis::Removed, Diagnosis::MaybeServiceAdded])?;
-    (!selected.lead.difference.is_property_in(&ATTRIBUTES.hashed)).then_some(())?;
+    if selected.lead.difference.is_property_in(&ATTRIBUTES.hashed) {
+        return None;
+    }
+
     keep(&selected, &|edit| Some(Situation::Unset { edit, conflict: selected.possible_conflict() }))
 }
 
@@ -183,14 +190,18 @@ pub fn generated_name(changed: &ChangedAttributes) -> Option<Advice> {
     let selected = changed.select(&is_generated)?;
     let is_timestamp = selected.is(&[Diagnosis::Timestamp]);
     let selected = selected.narrowed(&|attribute| attribute.diagnosis == selected.lead.diagnosis)?;
+
     let facts = changed.reviewed.type_facts.as_ref();
     let forces = |attribute: &CausalAttribute| {
         attribute.difference.forces_replace
             || facts.is_some_and(|facts| facts.can_force(attribute.path()) == Some(true))
     };
-    (is_timestamp
-        || changed.attributes.iter().all(|attribute| is_generated(attribute) || !forces(attribute)))
-    .then_some(())?;
+    if !is_timestamp
+        && changed.attributes.iter().any(|attribute| !is_generated(attribute) && forces(attribute))
+    {
+        return None;
+    }
+
     keep(&selected, &|edit| Some(Situation::GeneratedName { edit, is_timestamp }))
 }
 
@@ -200,6 +211,7 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
     let source_of = |attribute: &CausalAttribute| attribute.sources.first().copied();
     let linked = selected.attributes.iter().find_map(|attribute| source_of(attribute));
     let selected = selected.narrowed(&|attribute| source_of(attribute) == linked)?;
+
     let linked = linked.map(|index| Subject::new(changed.plan, index));
     // Applying a new resource first would only confirm the change.
     if let Some(source) = linked.as_ref().filter(|source| source.has_event(&[Event::New])) {
@@ -207,6 +219,7 @@ pub fn unknown(changed: &ChangedAttributes) -> Option<Advice> {
             Some(Situation::NewSource { edit, source: source.change.address.clone() })
         });
     }
+
     let source =
         linked.map(|source| source.change).or_else(|| match changed.plan.deferred_reads(changed.index)[..] {
             [read] if changed.change.has_elided_values() => Some(read),
@@ -228,8 +241,12 @@ pub fn collection_type(changed: &ChangedAttributes) -> Option<Advice> {
 
 /// The attribute's expression reads a data source.
 pub fn lookup(changed: &ChangedAttributes) -> Option<Advice> {
-    let (selected, written) = (editable(changed)?, changed.change.written.as_ref()?);
-    ValueSource::of_reference(written.source(&selected.lead.path().0)?).is_data_source.then_some(())?;
+    let selected = editable(changed)?;
+    let reference = changed.change.written.as_ref()?.source(&selected.lead.path().0)?;
+    if !ValueSource::of_reference(reference).is_data_source {
+        return None;
+    }
+
     keep(&selected, &|edit| edit.source.is_some().then_some(Situation::Lookup { edit }))
 }
 
