@@ -81,9 +81,11 @@ impl Assessor {
 
     pub fn assess(&self, observation: &Observation) -> Assessment {
         let Observation { context, class, cause, suggestion, is_masked } = *observation;
+
         // Ignoring a difference does not make the values equal.
         let is_ignored = matches!(class, Classification::Ignored(_));
-        match if is_ignored { context.differences.equality(context.site).into() } else { class } {
+        let compared = if is_ignored { context.differences.equality(context.site).into() } else { class };
+        match compared {
             Classification::Different if cause == Cause::Unknown => {
                 let reason =
                     "The ARM template expression was not evaluated, so the values cannot be compared.";
@@ -93,6 +95,7 @@ impl Assessor {
             Classification::Unknown | Classification::Masked => return ReallyChanges::Unknown.into(),
             _ => return by_rule(context, class),
         }
+
         if is_ignored && context.resolved().is_server_field() {
             return Assessment::new(ReallyChanges::ProbablyNot, "The API server sets this field.");
         }
@@ -102,12 +105,14 @@ impl Assessor {
                 "The number is converted to a string, and that string differs.",
             );
         }
+
         let suggestion =
             suggestion.filter(|suggestion| suggestion.settles_all && suggestion.grade != Grade::Ask);
         let evidence = self.evidence_of_change(context, cause, suggestion);
         if evidence.is_some() {
             return Assessment { really_changes: ReallyChanges::Yes, evidence };
         }
+
         match self.equivalence(context, is_masked).or_else(|| self.enclosing_equivalence(context, is_masked))
         {
             Some(Equivalence::Likely(evidence)) => {
@@ -119,9 +124,11 @@ impl Assessor {
                 let answer =
                     suggestion.map_or(ReallyChanges::Yes, |rule| self.without_evidence(context, rule));
                 // A hint describes the values, which must not happen for a secret.
-                let hint = self.by_hint(context, answer).filter(|_| !is_masked());
-                let similar = || suggestion.is_none().then(|| by_resemblance(context)).flatten();
-                hint.or_else(similar).unwrap_or(answer.into())
+                match self.by_hint(context, answer) {
+                    Some(hint) if !is_masked() => hint,
+                    _ if suggestion.is_none() => by_resemblance(context).unwrap_or(answer.into()),
+                    _ => answer.into(),
+                }
             }
         }
     }
@@ -164,7 +171,9 @@ impl Assessor {
         let facts = self.knowledge.at(&attribute_names(&context.path()));
         // A CPU limit of `100m` is not 100 minutes.
         let has_known_unit = facts.iter().flat_map(|fact| &fact.normalizers).any(is_quantity);
-        if has_known_unit && suggestion.cause != Cause::Empty || changes_embedded_content(suggestion) {
+        let contradicts_unit = has_known_unit && suggestion.cause != Cause::Empty;
+
+        if contradicts_unit || changes_embedded_content(suggestion) {
             ReallyChanges::Yes
         } else if suggestion.grade == Grade::Certain
             && suggestion.cause == Cause::Type
@@ -233,7 +242,7 @@ impl Assessor {
                 let site = DiffSite { path, kind: ChangeKind::Update };
                 let ancestor = SiteContext::new(context.differences, context.old_is, site);
                 let is_known = !self.knowledge.at(&attribute_names(&ancestor.path())).is_empty();
-                is_known.then(|| self.equivalence(&ancestor, is_masked)).flatten()
+                if is_known { self.equivalence(&ancestor, is_masked) } else { None }
             };
             self.ancestors.borrow_mut().entry(path).or_insert_with(check).clone()
         })
@@ -242,8 +251,11 @@ impl Assessor {
 
 /// Assesses equal values. The user's own rule is proof, whereas a provider fact is only evidence.
 fn by_rule(context: &SiteContext, class: Classification) -> Assessment {
-    let rule =
-        context.resolved().equality.as_ref().filter(|_| class == Classification::Same(SettledBy::Rule));
+    if class != Classification::Same(SettledBy::Rule) {
+        return ReallyChanges::No.into();
+    }
+
+    let rule = context.resolved().equality.as_ref();
     match rule.and_then(|rule| rule.source.as_deref()) {
         Some(_) if converted(context).is_some_and(|[old, new]| old == new) => ReallyChanges::No.into(),
         Some(source) => {
@@ -297,9 +309,8 @@ fn values(context: &SiteContext) -> Option<[NormalValue<'static>; 2]> {
     let value = |side, node: Option<NodeId>| {
         let known_output = || {
             pulumi_value::opened(context.documents.side(side), node?, |document, node| {
-                Scalar::at(document, node)
-                    .filter(|_| !pulumi_value::is_unknown(document, node))
-                    .map(Scalar::into_owned)
+                let scalar = Scalar::at(document, node)?;
+                if pulumi_value::is_unknown(document, node) { None } else { Some(scalar.into_owned()) }
             })?
         };
         let value = context.differences.normal_value(context.site, side).map(|(value, _)| value);

@@ -27,19 +27,31 @@ impl DifferencesBelow {
             lacks: vec![[false; 2]; paths],
         };
         let site = |index: usize| differences.all[index].site;
+
+        // Each walk stops at the first ancestor that is already set, so both passes take linear time.
         for (number, index) in below.counting.iter().enumerate() {
             differences.paths.up(site(*index).path, |path| {
                 let first = &mut below.first[path.index()];
-                first.is_none() && first.replace(number).is_none()
+                if first.is_some() {
+                    return false;
+                }
+                *first = Some(number);
+                true
             });
+
             let lacks = &mut below.lacks[differences.paths.parent(site(*index).path).index()];
             lacks[0] |= site(*index).kind == ChangeKind::Delete;
             lacks[1] |= site(*index).kind == ChangeKind::Add;
         }
+
         for (number, index) in below.counting.iter().enumerate().rev() {
             differences.paths.up(site(*index).path, |path| {
                 let end = &mut below.end[path.index()];
-                *end == 0 && std::mem::replace(end, number + 1) == 0
+                if *end != 0 {
+                    return false;
+                }
+                *end = number + 1;
+                true
             });
         }
         below

@@ -8,8 +8,9 @@ use super::explanation::{
     Alignment, Explanation, GroupExplanation, NestedDiff, RuleSuggestion, SiteExplanation,
 };
 use crate::diff::compare::{Differences, ListAlignment, compare};
+use crate::diff::decide::SiteContext;
 use crate::explain::suggest::retyped_set::{SET_CONDITION, retyped_set};
-use crate::explain::suggest::trial::TriedWords;
+use crate::explain::suggest::trial::{FoundSuggestion, TriedWords};
 use crate::normalize;
 use crate::rules::{EqualityWord, Term, Word};
 use crate::schema::{Cause, Grade};
@@ -25,46 +26,22 @@ impl Explainer<'_> {
     pub fn group_sites(&mut self, differences: &Differences, used: &[Term], explanation: &mut Explanation) {
         let below = DifferencesBelow::new(differences, |index| self.is_real(differences, index));
         let mut is_grouped = vec![false; differences.paths.count()];
+
         for path in differences.paths.since(0) {
             let members = below.members(path);
             if members.is_empty() {
                 continue;
             }
             is_grouped[path.index()] = is_grouped[differences.paths.parent(path).index()];
-            let used = if differences.paths.is_whole(path) { used } else { &[] };
-            let is_ruled = || {
-                // A normalized value uses its parent's rules.
-                let is_made = matches!(differences.paths.part(path), PathPart::Inside { .. });
-                let with_words = if is_made { differences.paths.parent(path) } else { path };
-                let in_force = differences.rule_state(with_words).resolved.equalities();
-                in_force.iter().chain(used).any(Term::is_of_containers)
-            };
+
             let is_shifted = differences.shifts.binary_search(&path).is_ok();
             // Shifted elements are already matched. A group only adds the suggestion to ignore the removed ones.
-            let is_one = if is_shifted { below.has_addition(path) } else { members.len() < 2 };
-            if is_one || is_grouped[path.index()] || !differences.are_containers(path) {
+            let is_ungroupable = if is_shifted { below.has_addition(path) } else { members.len() < 2 };
+            if is_ungroupable || is_grouped[path.index()] || !differences.are_containers(path) {
                 continue;
             }
-            let suggestions = &mut explanation.suggestions;
-            let group =
-                if let Some((alignment, suggestion)) = retyped_set(&self.context_at(differences, path)) {
-                    Some(GroupExplanation {
-                        path,
-                        alignment: Alignment::Elements(alignment),
-                        cause: suggestion.cause,
-                        suggestion: Some(self.suggest(suggestions, suggestion)),
-                        nested: NestedDiff::default(),
-                        members: members.to_vec(),
-                    })
-                } else if is_ruled() {
-                    None
-                } else if let Some(alignment) = differences.list_alignment(path) {
-                    self.list_group(differences, path, alignment, members, suggestions)
-                } else if below.is_exchanged(path) {
-                    self.key_group(differences, path, members, suggestions)
-                } else {
-                    None
-                };
+
+            let group = self.group_at(differences, path, &below, used, &mut explanation.suggestions);
             if let Some(group) = group {
                 is_grouped[path.index()] = matches!(group.alignment, Alignment::Elements(_));
                 let number = Some(explanation.groups.len());
@@ -77,6 +54,63 @@ impl Explainer<'_> {
         }
     }
 
+    /// Finds one cause for the differences in the container at `path`.
+    fn group_at(
+        &mut self,
+        differences: &Differences,
+        path: PathId,
+        below: &DifferencesBelow,
+        used: &[Term],
+        suggestions: &mut Vec<RuleSuggestion>,
+    ) -> Option<GroupExplanation> {
+        let members = below.members(path);
+        if let Some((alignment, suggestion)) = retyped_set(&self.context_at(differences, path)) {
+            return Some(GroupExplanation {
+                path,
+                alignment: Alignment::Elements(alignment),
+                cause: suggestion.cause,
+                suggestion: Some(self.suggest(suggestions, suggestion)),
+                nested: NestedDiff::default(),
+                members: members.to_vec(),
+            });
+        }
+
+        if has_container_rule(differences, path, used) {
+            None
+        } else if let Some(alignment) = differences.list_alignment(path) {
+            self.list_group(differences, path, alignment, members, suggestions)
+        } else if below.is_exchanged(path) {
+            self.key_group(differences, path, members, suggestions)
+        } else {
+            None
+        }
+    }
+
+    /// Tries `keyed` or `set` on a list. Returns `None` unless that reduces its `count` differences.
+    fn try_list_word(
+        &mut self,
+        context: &SiteContext,
+        alignment: &ListAlignment,
+        count: usize,
+    ) -> Option<FoundSuggestion> {
+        let site = self.trial_site(context);
+        let is_reordered = !alignment.moved().is_empty();
+        let term = match (self.suggested_container_word(&site), alignment.keys.first()) {
+            (Some(term), _) => term,
+            (None, Some(names)) => Term::new(Word::Equality(EqualityWord::Keyed), &names_as_written(names)),
+            (None, None) if is_reordered => Term::new(Word::Equality(EqualityWord::Set), ""),
+            (None, None) => return None,
+        };
+
+        let same_if = if term.word == Word::Equality(EqualityWord::Set) { SET_CONDITION } else { KEYED_IF };
+        let words = TriedWords { terms: &[term], grade: Grade::Likely, same_if: Some(same_if) };
+        let found = self.try_words(&site, words)?;
+
+        let remaining = found.nested.as_ref().map_or(0, |nested| nested.remaining);
+        let helps = found.suggestion.as_ref()?.settles_all || remaining < count;
+        helps.then_some(found)
+    }
+
     /// Groups a list whose elements do not match by position.
     fn list_group(
         &mut self,
@@ -87,35 +121,19 @@ impl Explainer<'_> {
         suggestions: &mut Vec<RuleSuggestion>,
     ) -> Option<GroupExplanation> {
         let context = self.context_at(differences, path);
-        let site = self.trial_site(&context);
-        let is_reordered = !alignment.moved().is_empty();
-        let term = match (self.suggested_container_word(&site), alignment.keys.first()) {
-            (Some(term), _) => Some(term),
-            (None, Some(names)) => {
-                Some(Term::new(Word::Equality(EqualityWord::Keyed), &names_as_written(names)))
-            }
-            (None, None) if is_reordered => Some(Term::new(Word::Equality(EqualityWord::Set), "")),
-            (None, None) => None,
-        };
-        let found = term.and_then(|term| {
-            let same_if =
-                if term.word == Word::Equality(EqualityWord::Set) { SET_CONDITION } else { KEYED_IF };
-            let words = TriedWords { terms: &[term], grade: Grade::Likely, same_if: Some(same_if) };
-            let found = self.try_words(&site, words)?;
-            let left = found.nested.as_ref().map_or(0, |nested| nested.remaining);
-            let helps = |suggestion: &RuleSuggestion| suggestion.settles_all || left < members.len();
-            found.suggestion.as_ref().is_some_and(helps).then_some(found)
-        });
+        let found = self.try_list_word(&context, &alignment, members.len());
         let settles_all = found.iter().flat_map(|found| &found.suggestion).any(|rule| rule.settles_all);
         if !settles_all && differences.shifts.binary_search(&path).is_ok() {
             return None;
         }
+
         let (suggestion, nested) = match found {
             Some(found) => (found.suggestion, found.nested),
             // Matching by key is useless if it resolves no more than by position.
             None if !alignment.keys.is_empty() => return None,
             None => (None, None),
         };
+
         let mut nested = nested.unwrap_or_default();
         let cause = match &suggestion {
             Some(_) if alignment.added() + alignment.removed() > 0 => Cause::RealInNoise,
@@ -127,9 +145,10 @@ impl Explainer<'_> {
         } else {
             nested.remaining = alignment.added() + alignment.removed();
         }
+
         let suggestion = suggestion.map(|suggestion| self.suggest(suggestions, suggestion));
-        let (parts, members) = (Alignment::Elements(alignment), members.to_vec());
-        Some(GroupExplanation { path, alignment: parts, cause, suggestion, nested, members })
+        let alignment = Alignment::Elements(alignment);
+        Some(GroupExplanation { path, alignment, cause, suggestion, nested, members: members.to_vec() })
     }
 
     /// Groups keys that differ only in case.
@@ -140,36 +159,11 @@ impl Explainer<'_> {
         below: &[usize],
         suggestions: &mut Vec<RuleSuggestion>,
     ) -> Option<GroupExplanation> {
-        let mut olds = (Vec::new(), Vec::new());
-        let mut news = (Vec::new(), Vec::new());
-        for index in below {
-            let DiffSite { path: own, kind } = differences.all[*index].site;
-            let side = match kind {
-                ChangeKind::Delete => &mut olds,
-                ChangeKind::Add => &mut news,
-                ChangeKind::Update | ChangeKind::Move => continue,
-            };
-            let key = differences.paths.last_key(&differences.pairs, own);
-            if let Some(key) = key.filter(|_| differences.paths.parent(own) == path) {
-                side.0.push(*index);
-                side.1.push(Cow::Owned(normalize::folded_key(key.as_bytes())));
-            }
-        }
-        let mut members = Vec::new();
-        json::equal_groups(&olds.1, &news.1, &mut |old_group, new_group| {
-            for old in old_group.iter().map(|old| olds.0[*old as usize]) {
-                for new in new_group.iter().map(|new| news.0[*new as usize]) {
-                    if have_one_value(differences, [old, new]) {
-                        members.extend([old, new]);
-                    }
-                }
-            }
-        });
+        let members = recased_members(differences, path, below);
         if members.is_empty() {
             return None;
         }
-        members.order();
-        members.dedup();
+
         let context = self.context_at(differences, path);
         let site = self.trial_site(&context);
         let terms = [Term::new(Word::Equality(EqualityWord::KeysCaseInsensitive), "")];
@@ -177,7 +171,10 @@ impl Explainer<'_> {
         let mut suggestion = self.try_words(&site, words)?.suggestion?;
         // Other differences here are explained separately.
         suggestion.rules.truncate(1);
-        (suggestion.settles_all, suggestion.cause, suggestion.grade) = (true, Cause::Case, Grade::Likely);
+        suggestion.settles_all = true;
+        suggestion.cause = Cause::Case;
+        suggestion.grade = Grade::Likely;
+
         let suggestion = Some(self.suggest(suggestions, suggestion));
         let nested = NestedDiff { spurious: members.len(), ..NestedDiff::default() };
         Some(GroupExplanation {
@@ -191,8 +188,60 @@ impl Explainer<'_> {
     }
 }
 
+/// Whether a keyword already says how to match the children of a container.
+fn has_container_rule(differences: &Differences, path: PathId, used: &[Term]) -> bool {
+    let used = if differences.paths.is_whole(path) { used } else { &[] };
+    // A normalized value uses its parent's rules.
+    let is_normalized = matches!(differences.paths.part(path), PathPart::Inside { .. });
+    let rule_path = if is_normalized { differences.paths.parent(path) } else { path };
+    let in_force = differences.rule_state(rule_path).resolved.equalities();
+    in_force.iter().chain(used).any(Term::is_of_containers)
+}
+
+/// The removed or the added members of a map, as parallel lists.
+#[derive(Default)]
+struct OneSidedMembers {
+    indexes: Vec<usize>,
+    folded_keys: Vec<Cow<'static, [u8]>>,
+}
+
+/// The sorted indexes of the removed and added members of a map that differ only in the case of their keys.
+fn recased_members(differences: &Differences, map: PathId, below: &[usize]) -> Vec<usize> {
+    let mut removed = OneSidedMembers::default();
+    let mut added = OneSidedMembers::default();
+    for index in below {
+        let DiffSite { path, kind } = differences.all[*index].site;
+        let side = match kind {
+            ChangeKind::Delete => &mut removed,
+            ChangeKind::Add => &mut added,
+            ChangeKind::Update | ChangeKind::Move => continue,
+        };
+        if let Some(key) = differences.paths.last_key(&differences.pairs, path)
+            && differences.paths.parent(path) == map
+        {
+            side.indexes.push(*index);
+            side.folded_keys.push(Cow::Owned(normalize::folded_key(key.as_bytes())));
+        }
+    }
+
+    let mut members = Vec::new();
+    json::equal_groups(&removed.folded_keys, &added.folded_keys, &mut |old_group, new_group| {
+        for old in old_group.iter().map(|old| removed.indexes[*old as usize]) {
+            for new in new_group.iter().map(|new| added.indexes[*new as usize]) {
+                if have_same_value(differences, [old, new]) {
+                    members.extend([old, new]);
+                }
+            }
+        }
+    });
+
+    members.order();
+    members.dedup();
+    members
+}
+
 /// Whether the removed value equals the added one.
-fn have_one_value(differences: &Differences, [old, new]: [usize; 2]) -> bool {
+fn have_same_value(differences: &Differences, [old, new]: [usize; 2]) -> bool {
     let [old, new] = [old, new].map(|index| differences.all[index].site.path);
     let DocumentPair { old: old_document, new: new_document, dialect, .. } = differences.pair_at(old);
     let documents = DocumentRefs { old: old_document, new: new_document };

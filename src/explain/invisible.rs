@@ -2,28 +2,16 @@
 
 /// Describes how two strings differ in whitespace, line endings, or a trailing slash or dot.
 pub fn difference(old: &str, new: &str) -> String {
-    let count = |text: &str, part: &str| text.matches(part).count();
-    let (crlf_old, crlf_new) = (count(old, "\r\n"), count(new, "\r\n"));
-    let lines_of = [old, new].map(|text| text.replace("\r\n", "\n"));
-    let [bare_old, bare_new] = [lines_of[0].trim_end(), lines_of[1].trim_end()];
-    if crlf_old != crlf_new && bare_old == bare_new {
-        let lines = crlf_old.abs_diff(crlf_new);
-        let (with, without) =
-            if crlf_old > crlf_new { ("the old", "the new") } else { ("the new", "the old") };
-        let what = if lines == 1 { "one line ending" } else { &format!("{lines} line endings") };
-        let ends = [&lines_of[0][bare_old.len()..], &lines_of[1][bare_new.len()..]];
-        let rest = if ends[0] == ends[1] {
-            String::new()
-        } else {
-            format!("; trailing whitespace: {} → {}", shown_end(ends[0]), shown_end(ends[1]))
-        };
-        return format!("{what}: CRLF in {with} value, LF in {without} value{rest}");
+    if let Some(description) = line_ending_difference(old, new) {
+        return description;
     }
+
     let (a, b) = (old.trim_end(), new.trim_end());
     if a == b {
         let [old_end, new_end] = [&old[a.len()..], &new[b.len()..]].map(shown_end);
         return format!("trailing whitespace: {old_end} → {new_end}");
     }
+
     for (mark, name) in [('/', "slash"), ('.', "dot")] {
         let with_mark = |text: &str, other: &str| text.strip_suffix(mark) == Some(other);
         if with_mark(old, new) || with_mark(new, old) {
@@ -31,14 +19,37 @@ pub fn difference(old: &str, new: &str) -> String {
             return format!("a trailing {name} in the {which} value");
         }
     }
+
     let (old, new) = around(old, new);
     format!("whitespace: {old} → {new}")
+}
+
+/// Describes two strings that differ in line endings, and otherwise only in trailing whitespace.
+fn line_ending_difference(old: &str, new: &str) -> Option<String> {
+    let [crlf_old, crlf_new] = [old, new].map(|text| text.matches("\r\n").count());
+    let [old, new] = [old, new].map(|text| text.replace("\r\n", "\n"));
+    let content = old.trim_end();
+    if crlf_old == crlf_new || content != new.trim_end() {
+        return None;
+    }
+
+    let (old_end, new_end) = (&old[content.len()..], &new[content.len()..]);
+    let trailing = if old_end == new_end {
+        String::new()
+    } else {
+        format!("; trailing whitespace: {} → {}", shown_end(old_end), shown_end(new_end))
+    };
+
+    let lines = crlf_old.abs_diff(crlf_new);
+    let endings = if lines == 1 { "one line ending" } else { &format!("{lines} line endings") };
+    let (with, without) = if crlf_old > crlf_new { ("the old", "the new") } else { ("the new", "the old") };
+    Some(format!("{endings}: CRLF in {with} value, LF in {without} value{trailing}"))
 }
 
 /// Describes how two strings that look identical differ in invisible characters or kinds of whitespace.
 pub fn invisible(old: &str, new: &str) -> Option<String> {
     fn visible(text: &str) -> impl Iterator<Item = char> {
-        let marks = text.chars().filter(|mark| !is_shapeless(*mark));
+        let marks = text.chars().filter(|mark| !is_invisible(*mark));
         marks.map(|mark| if is_blank(mark) { ' ' } else { mark })
     }
     if old == new || !visible(old).eq(visible(new)) {
@@ -63,9 +74,9 @@ fn number(mark: char) -> String {
 }
 
 /// Whether a character is invisible.
-fn is_shapeless(mark: char) -> bool {
+fn is_invisible(mark: char) -> bool {
     matches!(mark, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2064}' | '\u{feff}')
-        || mark.is_control() && !is_blank(mark)
+        || (mark.is_control() && !is_blank(mark))
 }
 
 fn is_blank(mark: char) -> bool {
@@ -99,7 +110,7 @@ fn marked(text: &str) -> String {
             '\t' => out.push('→'),
             '\n' => out.push('␊'),
             '\r' => out.push('␍'),
-            mark if is_shapeless(mark) || is_blank(mark) => out.push_str(&number(mark)),
+            mark if is_invisible(mark) || is_blank(mark) => out.push_str(&number(mark)),
             mark => out.push(mark),
         }
     }

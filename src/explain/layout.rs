@@ -49,15 +49,15 @@ fn of_values(pair: DocumentRefs, old: NodeId, new: NodeId) -> Layout {
         spacing: a.iter().zip(b).any(|(a, b)| matches!((a, b), (Some(a), Some(b)) if *a != b)),
         ..Layout::default()
     };
-    layout.compare(pair, old, new, DEPTH);
+    layout.compare(pair, old, new, MAX_DEPTH);
     layout
 }
 
 /// The maximum depth compared.
-const DEPTH: u32 = 64;
+const MAX_DEPTH: u32 = 64;
 
 /// The member limit for compared objects.
-const WIDE: u32 = 1000;
+const MAX_MEMBERS: u32 = 1000;
 
 impl Layout {
     /// Compares the values at one path of both documents.
@@ -73,20 +73,24 @@ impl Layout {
                     self.compare(pair, a, b, depth);
                 }
             }
-            (NodeKind::Map, NodeKind::Map) if pair.old.len(a) <= WIDE => {
-                let mut last = 0;
-                for member in pair.old.members(a) {
-                    let mut news = pair.new.members(b).enumerate();
-                    let key = pair.old.content(member.key);
-                    let partner = news.find(|(_, other)| pair.new.content(other.key) == key);
-                    if let Some((index, other)) = partner {
-                        self.key_order |= index < last;
-                        last = index;
-                        self.compare(pair, member.value, other.value, depth);
-                    }
-                }
+            (NodeKind::Map, NodeKind::Map) if pair.old.len(a) <= MAX_MEMBERS => {
+                self.compare_members(pair, a, b, depth)
             }
             _ => {}
+        }
+    }
+
+    fn compare_members(&mut self, pair: DocumentRefs, old: NodeId, new: NodeId, depth: u32) {
+        let mut previous_index = 0;
+        for member in pair.old.members(old) {
+            let key = pair.old.content(member.key);
+            let partner =
+                pair.new.members(new).enumerate().find(|(_, other)| pair.new.content(other.key) == key);
+            if let Some((index, other)) = partner {
+                self.key_order |= index < previous_index;
+                previous_index = index;
+                self.compare(pair, member.value, other.value, depth);
+            }
         }
     }
 }
@@ -96,7 +100,10 @@ const MARKS: [u8; 4] = *b"{[:,";
 
 /// The whitespace after each mark's first unquoted use.
 fn gaps(text: &str) -> [Option<&[u8]>; 4] {
-    let (mut gaps, mut is_text, mut is_escaped) = ([None; 4], false, false);
+    let mut gaps = [None; 4];
+    let mut is_text = false;
+    let mut is_escaped = false;
+
     let bytes = text.as_bytes();
     for (index, byte) in bytes.iter().enumerate() {
         match byte {

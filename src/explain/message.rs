@@ -358,7 +358,7 @@ impl<'a> MessageFacts<'a> {
         }
     }
 
-    /// What happens if an unknown or masked value has changed.
+    /// The sentence about the effect if an unknown or masked value has changed.
     fn if_it_changes(&self) -> &'static str {
         match self.worst_action {
             // The provider has compared the redacted values.
@@ -491,7 +491,7 @@ pub fn group_message(facts: &GroupFacts) -> String {
             let some = if keys == 1 { "One key".to_owned() } else { format!("{keys} keys") };
             format!("{some} of {whole} differ{} only in letter case.", if keys == 1 { "s" } else { "" })
         }
-        Alignment::Elements(alignment) => of_elements(group, alignment, &whole),
+        Alignment::Elements(alignment) => list_sentence(group, alignment, &whole),
     };
     let values = if group.nested.examples.len() + group.nested.assumed > 0 {
         format!("Differences: {}", listed(&group.nested))
@@ -503,41 +503,38 @@ pub fn group_message(facts: &GroupFacts) -> String {
     format!("{fact} {values}.{}{replace_reason}", conclusion(assessment, suggestion))
 }
 
-fn of_elements(group: &GroupExplanation, alignment: &ListAlignment, whole: &str) -> String {
-    let (matched, moved) = (alignment.matched(), alignment.moved());
+fn list_sentence(group: &GroupExplanation, alignment: &ListAlignment, whole: &str) -> String {
+    let moved = alignment.moved();
+    if let Some(names) = alignment.keys.first() {
+        let names = names.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(" and ");
+        let order = if moved.is_empty() { "" } else { "; their order differs" };
+        return format!("The items of {whole} are matched by {names}{order}.");
+    }
+
+    let list = capital(whole);
+    if group.cause == Cause::Type {
+        return format!("{list} has the same items with different types and in a different order.");
+    }
+
+    let matched = alignment.matched();
     let (added, removed) = (alignment.added(), alignment.removed());
-    let is_complete = added == 0 && removed == 0;
-    let Some(names) = alignment.keys.first() else {
-        let rest = match (matched, moved.is_empty()) {
-            (1, _) => "one only changes position".to_owned(),
-            (_, true) => format!("{matched} only change position"),
-            _ => format!("{matched} are reordered"),
-        };
-        return match (is_complete, &moved[..]) {
-            _ if group.cause == Cause::Type => {
-                format!(
-                    "{} has the same items with different types and in a different order.",
-                    capital(whole)
-                )
+    if added == 0 && removed == 0 {
+        return match &moved[..] {
+            [(old, new)] => {
+                format!("{list} has the same {matched} items; one moved from [{old}] to [{new}].")
             }
-            (true, [(old, new)]) => {
-                format!("{} has the same {matched} items; one moved from [{old}] to [{new}].", capital(whole))
-            }
-            (true, _) => format!("{} has the same {matched} items in a different order.", capital(whole)),
-            (false, _) => format!(
-                "{} {}; the other {rest}.",
-                capital(whole),
-                [changed("gains", added), changed("loses", removed)]
-                    .into_iter()
-                    .filter(|part| !part.is_empty())
-                    .collect::<Vec<_>>()
-                    .join(" and ")
-            ),
+            _ => format!("{list} has the same {matched} items in a different order."),
         };
+    }
+
+    let mut changes = vec![changed("gains", added), changed("loses", removed)];
+    changes.retain(|part| !part.is_empty());
+    let rest = match (matched, moved.is_empty()) {
+        (1, _) => "one only changes position".to_owned(),
+        (_, true) => format!("{matched} only change position"),
+        _ => format!("{matched} are reordered"),
     };
-    let names = names.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(" and ");
-    let order = if moved.is_empty() { "" } else { "; their order differs" };
-    format!("The items of {whole} are matched by {names}{order}.")
+    format!("{list} {}; the other {rest}.", changes.join(" and "))
 }
 
 fn changed(verb: &str, count: usize) -> String {

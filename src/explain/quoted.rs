@@ -20,9 +20,11 @@ pub fn value_names<const SIDES: usize>(shown: [Option<&ShownValue>; SIDES]) -> [
     let types = shown.iter().flatten().map(|shown| shown.r#type);
     let mut types = types.filter(|r#type| *r#type != ValueType::Null);
     let first = types.next();
-    let have_types = are_known && types.any(|other| Some(other) != first);
+    let shows_types = are_known && types.any(|other| Some(other) != first);
+
     let lines = shown.map(|shown| shown?.text.as_deref().or(shown?.redacted_text.as_deref()).map(one_line));
     let start = first_difference(&lines).saturating_sub(BEFORE);
+
     let mut lines = lines.into_iter();
     shown.map(|shown| {
         let line = lines.next().flatten();
@@ -36,8 +38,8 @@ pub fn value_names<const SIDES: usize>(shown: [Option<&ShownValue>; SIDES]) -> [
             None if shown.r#type == ValueType::Secret => "(sensitive value)".to_owned(),
             None => format!("(sensitive {name})"),
             Some(line) if line == name => line,
-            Some(line) if have_types => format!("{name} {}", part(&line, start)),
-            Some(line) => part(&line, start),
+            Some(line) if shows_types => format!("{name} {}", excerpt(&line, start)),
+            Some(line) => excerpt(&line, start),
         })
     })
 }
@@ -65,23 +67,28 @@ fn first_difference(lines: &[Option<String>]) -> usize {
 }
 
 /// A short value in full, or an excerpt of a long one from character `start`. A truncated string keeps both quotes.
-fn part(line: &str, start: usize) -> String {
+fn excerpt(line: &str, start: usize) -> String {
     let length = if line.len() <= QUOTED { 0 } else { line.chars().count() };
     if length <= QUOTED + CUT {
         return line.to_owned();
     }
+
     let end = if length <= start + QUOTED + CUT { length } else { start + QUOTED };
-    let (mut quoted, mut is_text, mut is_escaped) = (String::new(), false, false);
+    let mut quoted = String::new();
+    let mut is_text = false;
+    let mut is_escaped = false;
     for (index, mark) in line.chars().enumerate().take(end) {
         if index == start && start > 0 {
             quoted.push_str(if is_text { "\"…" } else { "…" });
         }
         // Do not split an escape sequence.
-        if index > start || index == start && !is_escaped {
+        if index > start || (index == start && !is_escaped) {
             quoted.push(mark);
         }
-        (is_text, is_escaped) = (is_text != (mark == '"' && !is_escaped), mark == '\\' && !is_escaped);
+        is_text ^= mark == '"' && !is_escaped;
+        is_escaped = mark == '\\' && !is_escaped;
     }
+
     if end < length {
         if is_escaped {
             quoted.pop();

@@ -14,11 +14,13 @@ pub fn difference(old: &str, new: &str) -> Vec<TextPart> {
     if tokens.iter().any(|words| words.len() > MAX_TOKENS) {
         tokens = [old, new].map(|text| text.split_inclusive('\n').collect());
     }
+
     let [old, new] = &tokens;
     let prefix = old.iter().zip(new).take_while(|(a, b)| a == b).count();
     let suffix =
         old[prefix..].iter().rev().zip(new[prefix..].iter().rev()).take_while(|(a, b)| a == b).count();
     let (a, b) = (&old[prefix..old.len() - suffix], &new[prefix..new.len() - suffix]);
+
     let mut runs = vec![(TextOp::Same, &old[..prefix])];
     if a.len().max(b.len()) > MAX_TOKENS {
         runs.extend([(TextOp::Delete, a), (TextOp::Insert, b)]);
@@ -35,6 +37,7 @@ pub fn difference(old: &str, new: &str) -> Vec<TextPart> {
         }
     }
     runs.push((TextOp::Same, &old[old.len() - suffix..]));
+
     runs.into_iter()
         .filter(|(_, run)| !run.is_empty())
         .map(|(op, run)| TextPart { op, text: run.concat() })

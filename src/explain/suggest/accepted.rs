@@ -83,6 +83,7 @@ pub fn rule_pattern(context: &SiteContext) -> Path {
     if let Some(pattern) = in_force.filter(|pattern| names_element(pattern)) {
         return pattern.clone();
     }
+
     let is_text = [(context.documents.old, context.old), (context.documents.new, context.new)]
         .iter()
         .any(|(document, node)| node.is_some_and(|node| document.kind(node) == NodeKind::String));
@@ -92,9 +93,11 @@ pub fn rule_pattern(context: &SiteContext) -> Path {
         // Only this string was tried, and nested patterns would also apply to others that a wildcard rule opens.
         return context.path();
     }
+
     let Path(mut steps) = context.path();
-    let open = steps.len() - usize::from(context.site.kind != ChangeKind::Update && !steps.is_empty());
-    for step in &mut steps[..open] {
+    let keeps_last_step = context.site.kind != ChangeKind::Update && !steps.is_empty();
+    let end = steps.len() - usize::from(keeps_last_step);
+    for step in &mut steps[..end] {
         if matches!(step, Step::Index(_) | Step::Match(_)) {
             *step = Step::AnyElement;
         }

@@ -387,41 +387,55 @@ impl<'c> CandidateSite<'c> {
 
     /// Whether anything shows that the value is of the kind that a keyword is for.
     pub fn is_about(&self, candidate: &CandidateWord, resource_type: &str) -> bool {
-        candidate.topics.is_empty() || {
-            let path = self.context.path().to_string();
-            let values = self.sides.iter().flatten().map(|(_, value)| &**value);
-            let mut texts = [path.as_bytes(), resource_type.as_bytes()]
-                .into_iter()
-                .chain(values)
-                .map(<[u8]>::to_ascii_lowercase);
-            texts.any(|text| candidate.topics.iter().any(|topic| holds(&text, topic.as_bytes())))
+        if candidate.topics.is_empty() {
+            return true;
+        }
+
+        let path = self.context.path().to_string();
+        let values = self.sides.iter().flatten().map(|(_, value)| &**value);
+        let mut texts = [path.as_bytes(), resource_type.as_bytes()]
+            .into_iter()
+            .chain(values)
+            .map(<[u8]>::to_ascii_lowercase);
+        texts.any(|text| candidate.topics.iter().any(|topic| holds(&text, topic.as_bytes())))
+    }
+
+    fn is_member(&self) -> bool {
+        self.context.differences.paths.ends_with_key(self.context.site.path)
+    }
+
+    /// Tests a precondition on a value that only one side has.
+    fn holds_one_sided(&self, fits: Fits, is_default: Option<bool>) -> bool {
+        let context = self.context;
+        let is_unscoped_member = || context.resolved().scope.is_none() && self.is_member();
+        let is_left_out = || {
+            context.site.kind == ChangeKind::Delete
+                && is_unscoped_member()
+                && self.plan_metadata.new_is == NewIs::Inputs
+        };
+
+        match fits {
+            Fits::Nothing => self.is_member(),
+            Fits::Gone => is_left_out() && is_default != Some(false),
+            // Adding or removing a key in an embedded document is a real change.
+            _ if context.differences.is_in_text(context.site.path) => false,
+            Fits::OneSide | Fits::Unset => self.is_member(),
+            Fits::LeftOut => {
+                let is_from_service = is_default.is_none() && context.old_is == OldIs::State;
+                is_left_out() && (is_from_service || is_default == Some(true))
+            }
+            Fits::Set => context.old_is == OldIs::State && context.is_set_only() && is_unscoped_member(),
+            _ => false,
         }
     }
 
     fn holds(&self, fits: Fits) -> bool {
         let context = self.context;
-        let is_member = || context.differences.paths.ends_with_key(context.site.path);
-        let is_free = || context.resolved().scope.is_none() && is_member();
-        let is_in_text = context.differences.is_in_text(context.site.path);
-        let is_left_out = || {
-            context.site.kind == ChangeKind::Delete && is_free() && self.plan_metadata.new_is == NewIs::Inputs
-        };
         let is_default = context.differences.is_recorded_default(context.site.path);
         let Some([(old_type, old), (new_type, new)]) = &self.sides else {
-            return match fits {
-                Fits::Nothing => is_member(),
-                Fits::Gone => is_left_out() && is_default != Some(false),
-                // Adding or removing a key in an embedded document is a real change.
-                _ if is_in_text => false,
-                Fits::OneSide | Fits::Unset => is_member(),
-                Fits::LeftOut => {
-                    let is_of_service = is_default.is_none() && context.old_is == OldIs::State;
-                    is_left_out() && (is_of_service || is_default == Some(true))
-                }
-                Fits::Set => context.old_is == OldIs::State && context.is_set_only() && is_free(),
-                _ => false,
-            };
+            return self.holds_one_sided(fits, is_default);
         };
+
         let types = [*old_type, *new_type];
         let are = |a, b| types == [a, b] || types == [b, a];
         match fits {
@@ -435,7 +449,7 @@ impl<'c> CandidateSite<'c> {
                 are(ValueType::String, ValueType::List) || are(ValueType::String, ValueType::Map)
             }
             Fits::ListAndOne => (types[0] == ValueType::List) != (types[1] == ValueType::List),
-            Fits::Unset => types.contains(&ValueType::Null) && is_member(),
+            Fits::Unset => types.contains(&ValueType::Null) && self.is_member(),
             Fits::Numbers => types == [ValueType::Number; 2],
             Fits::Fractions => {
                 types == [ValueType::Number; 2] && (old.contains(&b'.') || new.contains(&b'.'))
@@ -540,7 +554,7 @@ fn has_digit(text: &[u8]) -> bool {
 fn are_milli_and_mega(old: &[u8], new: &[u8]) -> bool {
     let unit = |text: &[u8]| {
         let digits = text.iter().take_while(|byte| byte.is_ascii_digit() || **byte == b'.').count();
-        text.get(digits).copied().filter(|_| digits > 0)
+        if digits == 0 { None } else { text.get(digits).copied() }
     };
     matches!((unit(old), unit(new)), (Some(b'm'), Some(b'M')) | (Some(b'M'), Some(b'm')))
 }
@@ -563,8 +577,9 @@ fn is_coded_length(coded: &[u8], plain: &[u8]) -> bool {
 
 /// Whether a string may be a SHA-1 or SHA-256 hash, in hexadecimal or in Base64 with or without padding.
 fn is_hash(text: &[u8]) -> bool {
-    matches!(text.trim_ascii().len(), 27 | 28 | 43 | 44)
-        || text.len() >= 40 && text.iter().filter(|byte| byte.is_ascii_hexdigit()).count() >= 40
+    let has_base64_length = matches!(text.trim_ascii().len(), 27 | 28 | 43 | 44);
+    has_base64_length
+        || (text.len() >= 40 && text.iter().filter(|byte| byte.is_ascii_hexdigit()).count() >= 40)
 }
 
 /// A string's letters and digits, lowercased.

@@ -31,10 +31,17 @@ impl Question {
             let same_if = "you did not change the underlying code";
             return Some(Question { record, ..Question::ignore(same_if) });
         }
+
         let is_gone = context.site.kind == ChangeKind::Delete && plan_metadata.new_is == NewIs::Inputs;
         if is_gone && matches!(context.path().0.last(), Some(Step::Match(_))) {
             return Some(Question::ignore("the cloud API manages this item"));
         }
+
+        Question::alias(context)
+    }
+
+    /// For two strings that may name the same object.
+    fn alias(context: &SiteContext) -> Option<Question> {
         let (old, new) = (context.documents.old, context.documents.new);
         let (a, b) = (context.old?, context.new?);
         let are_texts = pulumi_value::type_of(old, a) == ValueType::String
@@ -43,6 +50,7 @@ impl Question {
         if !are_texts || !are_names_of_two_kinds(key.as_deref(), &old.content(a), &new.content(b)) {
             return None;
         }
+
         let names = format!("{}, {}", old.raw(a), new.raw(b));
         let same_if = "both identifiers refer to the same object, which requires a lookup to confirm";
         let question = Question::new(Word::Equality(EqualityWord::Alias), &names, same_if);
@@ -72,27 +80,31 @@ impl Question {
 /// Whether two strings may identify one object in different notations: ARNs of which one is an alias, or constants of
 /// which only one contains the property name `key`.
 fn are_names_of_two_kinds(key: Option<&str>, a: &[u8], b: &[u8]) -> bool {
-    let kind = |text: &[u8]| -> Option<(Vec<u8>, Vec<u8>)> {
-        let resource = text.rsplit(|byte| *byte == b':').next().filter(|_| text.starts_with(b"arn:"))?;
-        let end = resource.iter().position(|byte| *byte == b'/')?;
-        Some((text[..text.len() - resource.len()].to_vec(), resource[..end].to_vec()))
-    };
+    if let (Some((prefix_a, type_a)), Some((prefix_b, type_b))) = (split_arn(a), split_arn(b)) {
+        return prefix_a == prefix_b && type_a != type_b && (type_a == b"alias" || type_b == b"alias");
+    }
+
     let letters = |text: &[u8]| -> String {
         let letters = text.iter().filter(|byte| byte.is_ascii_alphanumeric());
         letters.map(|byte| char::from(byte.to_ascii_uppercase())).collect()
     };
-    // Whether a constant contains `key`.
+    // Whether a constant contains `key`; `None` if the text is not a constant.
     let is_named = |text: &[u8]| {
         let is_constant = text.first().is_some_and(u8::is_ascii_uppercase)
             && text.iter().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || *byte == b'_');
         let name = key.map(|key| letters(key.as_bytes())).filter(|name| !name.is_empty());
         is_constant.then(|| name.is_some_and(|name| text.contains(&b'_') && letters(text).contains(&name)))
     };
-    match (kind(a), kind(b), is_named(a), is_named(b)) {
-        (Some((before, a)), Some((other, b)), ..) => {
-            before == other && a != b && [a, b].iter().any(|kind| kind == b"alias")
-        }
-        (_, _, Some(a), Some(b)) => a != b,
-        _ => false,
+    matches!((is_named(a), is_named(b)), (Some(a), Some(b)) if a != b)
+}
+
+/// Returns the prefix and the resource type of an ARN: `arn:aws:kms:REGION:ACCOUNT:` and `alias`.
+fn split_arn(text: &[u8]) -> Option<(&[u8], &[u8])> {
+    if !text.starts_with(b"arn:") {
+        return None;
     }
+
+    let resource = text.rsplit(|byte| *byte == b':').next()?;
+    let end = resource.iter().position(|byte| *byte == b'/')?;
+    Some((&text[..text.len() - resource.len()], &resource[..end]))
 }

@@ -14,8 +14,10 @@ impl Explainer<'_> {
         let accepted = |index: Option<usize>| {
             index.map(|index| &explanation.suggestions[index]).filter(|suggestion| suggestion.grade <= most)
         };
+
         for (index, site) in explanation.sites.iter().enumerate().filter(|(_, site)| site.group.is_none()) {
-            let (context, classification) = (self.context(opened, index), opened.all[index].classification);
+            let context = self.context(opened, index);
+            let classification = opened.all[index].classification;
             if !context.classify(classification).has_effect() {
                 continue;
             }
@@ -28,6 +30,7 @@ impl Explainer<'_> {
                 _ => all.push(context.effect_of(classification), || self.described(&context)),
             }
         }
+
         for group in &explanation.groups {
             match accepted(group.suggestion) {
                 Some(suggestion) if suggestion.settles_all => {

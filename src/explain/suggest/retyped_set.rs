@@ -19,14 +19,15 @@ pub fn retyped_set(context: &SiteContext) -> Option<(ListAlignment, RuleSuggesti
     let old = sorted_numbers(context.documents.old, context.old?)?;
     let new = sorted_numbers(context.documents.new, context.new?)?;
     let pairs = || old.iter().zip(&new);
-    if old.len() != new.len()
-        || pairs().any(|(old, new)| old.digits != new.digits)
-        || pairs().all(|(old, new)| old.is_string == new.is_string)
-        || pairs().all(|(old, new)| old.index == new.index)
-    {
+    let has_same_numbers = old.len() == new.len() && pairs().all(|(old, new)| old.digits == new.digits);
+    let is_retyped = || pairs().any(|(old, new)| old.is_string != new.is_string);
+    let is_reordered = || pairs().any(|(old, new)| old.index != new.index);
+    if !has_same_numbers || !is_retyped() || !is_reordered() {
         return None;
     }
-    let (differences, path) = (context.differences, context.site.path);
+
+    let differences = context.differences;
+    let path = context.site.path;
     let pattern = rule_pattern(context);
     let has_element_rules = differences.rules().patterns().lead_inside(differences.rule_state(path).level());
     if has_element_rules
@@ -36,6 +37,7 @@ pub fn retyped_set(context: &SiteContext) -> Option<(ListAlignment, RuleSuggesti
     {
         return None;
     }
+
     let rule = |pattern, word, same_if| SuggestedRule {
         pattern,
         words: vec![Term::new(Word::Equality(word), "")],
@@ -52,6 +54,7 @@ pub fn retyped_set(context: &SiteContext) -> Option<(ListAlignment, RuleSuggesti
         [only] if only.word == Word::Equality(EqualityWord::Set) => (Grade::Certain, vec![element_rule]),
         _ => return None,
     };
+
     let mut alignment = ListAlignment {
         new_of_old: vec![None; old.len()],
         old_of_new: vec![None; new.len()],

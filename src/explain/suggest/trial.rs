@@ -59,9 +59,10 @@ impl Explainer<'_> {
             // The pattern is too long for a rule.
             return FoundSuggestion::default();
         }
-        let mut seen = CandidateSite::new(context, self.plan_metadata);
+
+        let mut values = CandidateSite::new(context, self.plan_metadata);
         let mut partial = None;
-        // If so, only accepted keywords apply.
+        // If earlier suggestions resolve it, try only their keywords.
         let is_settled = self.is_settled(&site);
         for (candidate, terms) in WITH_TERMS.iter() {
             if is_settled && !self.accepted.has(site.number, terms) {
@@ -70,9 +71,10 @@ impl Explainer<'_> {
             if candidate.grade == Grade::Ask && partial.is_some() {
                 break;
             }
-            if !seen.fits(candidate.fits) || !seen.is_about(candidate, self.resource_type) {
+            if !values.fits(candidate.fits) || !values.is_about(candidate, self.resource_type) {
                 continue;
             }
+
             let words = TriedWords { terms, grade: candidate.grade, same_if: candidate.same_if };
             let Some(trial) = self.compare_with(&site, words) else { continue };
             if partial.is_some() && trial.opened.is_some() {
@@ -83,6 +85,7 @@ impl Explainer<'_> {
             if candidate.grade > Grade::Certain && !candidate.is_safe_for_secrets() && *is_secret {
                 continue;
             }
+
             match self.explain_trial(&site, words, trial) {
                 Some(found) if found.suggestion.as_ref().is_some_and(|found| found.settles_all) => {
                     return found;
@@ -94,24 +97,28 @@ impl Explainer<'_> {
         if let Some(found) = partial {
             return found;
         }
+
         // A keyword's arguments come from the values.
         let is_safe = |question: &Question| {
             !*is_secret
                 && (!question.term.to_string().contains('(') || self.masking.reason(context).is_none())
         };
-        let suggestion =
-            Question::of_different(context, self.plan_metadata).filter(is_safe).map(|question| {
-                let number =
-                    question.record.as_ref().map_or(site.number, |record| self.accepted.number(record));
-                let cause = match cause::of_place(context) {
-                    Cause::Real => cause::of_word(question.term.word).unwrap_or(Cause::Real),
-                    cause => cause,
-                };
-                let suggestion = self.question_suggestion(&site, &question, cause);
-                self.accepted.add(number, &[question.term], Grade::Ask);
-                suggestion
-            });
+        let question = Question::of_different(context, self.plan_metadata).filter(is_safe);
+        let suggestion = question.map(|question| self.accept_question(&site, question));
         FoundSuggestion { suggestion, nested: None }
+    }
+
+    /// Records a question's keyword as accepted, and returns its suggestion.
+    fn accept_question(&mut self, site: &TrialSite, question: Question) -> RuleSuggestion {
+        let number = question.record.as_ref().map_or(site.number, |record| self.accepted.number(record));
+        let cause = match cause::of_place(site.context) {
+            Cause::Real => cause::of_word(question.term.word).unwrap_or(Cause::Real),
+            cause => cause,
+        };
+
+        let suggestion = self.question_suggestion(site, &question, cause);
+        self.accepted.add(number, &[question.term], Grade::Ask);
+        suggestion
     }
 
     /// The suggestion for a value known after apply.
@@ -125,7 +132,7 @@ impl Explainer<'_> {
 
     fn question_suggestion(&self, site: &TrialSite, question: &Question, cause: Cause) -> RuleSuggestion {
         let term = std::slice::from_ref(&question.term);
-        let line = SuggestedRule {
+        let rule = SuggestedRule {
             pattern: question.record.as_ref().unwrap_or(&site.pattern).clone(),
             words: match question.record {
                 Some(_) => term.to_vec(),
@@ -133,7 +140,7 @@ impl Explainer<'_> {
             },
             same_if: Some(question.same_if.to_owned()),
         };
-        RuleSuggestion { grade: Grade::Ask, rules: vec![line], cause, settles_all: true }
+        RuleSuggestion { grade: Grade::Ask, rules: vec![rule], cause, settles_all: true }
     }
 
     pub fn trial_site<'c>(&mut self, context: &'c SiteContext<'c>) -> TrialSite<'c> {
@@ -197,6 +204,7 @@ impl Explainer<'_> {
             // Scope keywords cover values that the cloud API adds or never returns.
             return (self.plan_metadata.new_is != NewIs::Service).then_some(Trial { words, opened: None });
         }
+
         let trial = site.context.differences.retry(site.context.site, &equalities(&words));
         if let Classification::Same(_) = trial.classification {
             return Some(Trial { words, opened: None });
@@ -205,14 +213,15 @@ impl Explainer<'_> {
             // These keywords expose no new nested values, or ones whose keys are hidden.
             return None;
         }
+
         // The root path is the value itself, not a child.
         let is_part = |path: PathId| path.index() > 0;
-        let opened = trial.nested.filter(|nested| {
-            let mut differences = nested.all.iter();
-            differences
-                .all(|difference| !difference.classification.has_effect() || is_part(difference.site.path))
-        });
-        opened.map(|opened| Trial { words, opened: Some(opened) })
+        let opened = trial.nested?;
+        let differs_only_inside = opened
+            .all
+            .iter()
+            .all(|difference| !difference.classification.has_effect() || is_part(difference.site.path));
+        differs_only_inside.then_some(Trial { words, opened: Some(opened) })
     }
 
     /// Explains a trial's remainder. Keywords that help stay accepted.
@@ -223,7 +232,7 @@ impl Explainer<'_> {
         trial: Trial,
     ) -> Option<FoundSuggestion> {
         let TriedWords { terms, grade, same_if } = words;
-        let line = SuggestedRule {
+        let rule = SuggestedRule {
             pattern: site.pattern.clone(),
             words: trial.words.into_owned(),
             same_if: same_if.map(str::to_owned),
@@ -231,19 +240,22 @@ impl Explainer<'_> {
         if self.depth == 0 && trial.opened.is_some() {
             return None;
         }
-        let kept = self.accepted.count();
+
+        let checkpoint = self.accepted.count();
         self.accepted.add(site.number, terms, grade);
         let Some(opened) = trial.opened else {
             let suggestion =
-                RuleSuggestion { grade, rules: vec![line], cause: cause_of(terms), settles_all: true };
+                RuleSuggestion { grade, rules: vec![rule], cause: cause_of(terms), settles_all: true };
             return Some(FoundSuggestion { suggestion: Some(suggestion), nested: None });
         };
+
         self.depth -= 1;
-        let explanation = self.explain_inside(&opened, &equalities(&line.words));
+        let explanation = self.explain_inside(&opened, &equalities(&rule.words));
         self.depth += 1;
-        let found = self.suggestion_with_inner(site.context, line, grade, &opened, &explanation);
+
+        let found = self.suggestion_with_inner(site.context, rule, grade, &opened, &explanation);
         if found.suggestion.is_none() {
-            self.accepted.rewind(kept);
+            self.accepted.rewind(checkpoint);
         }
         Some(found)
     }
@@ -252,43 +264,48 @@ impl Explainer<'_> {
     fn suggestion_with_inner(
         &self,
         context: &SiteContext,
-        line: SuggestedRule,
+        rule: SuggestedRule,
         grade: Grade,
         opened: &Differences,
         explanation: &Explanation,
     ) -> FoundSuggestion {
-        let of_all = |most: Grade| explanation.suggestions.iter().filter(move |inner| inner.grade <= most);
+        let inner_up_to =
+            |most: Grade| explanation.suggestions.iter().filter(move |inner| inner.grade <= most);
         let mut nested = self.remaining(opened, explanation, Grade::Likely);
-        let has_asked = || explanation.suggestions.iter().any(|inner| inner.grade == Grade::Ask);
-        let takes_asking = nested.remaining > 0
-            && has_asked()
+        let has_questions = || explanation.suggestions.iter().any(|inner| inner.grade == Grade::Ask);
+        let is_settled_by_questions = nested.remaining > 0
+            && has_questions()
             && self.remaining(opened, explanation, Grade::Ask).remaining == 0;
-        let is_whole = nested.remaining == 0 || takes_asking;
-        let most = if takes_asking { Grade::Ask } else { Grade::Likely };
+        let settles_all = nested.remaining == 0 || is_settled_by_questions;
+        let most = if is_settled_by_questions { Grade::Ask } else { Grade::Likely };
+
         if let (Some(old), Some(new)) = (context.old, context.new)
             && [context.documents.old.kind(old), context.documents.new.kind(new)] == [NodeKind::String; 2]
         {
             nested.layout = layout(opened);
         }
-        if is_other_than_first(context, &line, &nested) {
+        if is_other_than_first(context, &rule, &nested) {
             return FoundSuggestion::default();
         }
         nested.spurious += nested.layout.count();
-        nested.words.clone_from(&line.words);
-        let grade = of_all(most).map(|inner| inner.grade).fold(grade, Ord::max);
+        nested.words.clone_from(&rule.words);
+
+        let grade = inner_up_to(most).map(|inner| inner.grade).fold(grade, Ord::max);
         // The caller judges element matching against a positional comparison.
-        let matches = line.words.iter().any(Term::is_of_containers);
+        let matches_elements = rule.words.iter().any(Term::is_of_containers);
         let cause = match (nested.remaining, nested.spurious) {
-            (0, _) => cause_of(&line.words),
-            (_, 0) if !matches => Cause::Real,
+            (0, _) => cause_of(&rule.words),
+            (_, 0) if !matches_elements => Cause::Real,
             _ => Cause::RealInNoise,
         };
-        let lines = [line].into_iter().chain(of_all(most).flat_map(|inner| inner.rules.clone())).collect();
-        let suggestion = RuleSuggestion { grade, rules: lines, cause, settles_all: is_whole };
+        let rules =
+            [rule].into_iter().chain(inner_up_to(most).flat_map(|inner| inner.rules.clone())).collect();
+        let suggestion = RuleSuggestion { grade, rules, cause, settles_all };
+
         // Rules that match inside the opened value may strengthen the action.
-        let own = context.effect();
-        let is_stronger = nested.effect.most > own.most || nested.effect.least > own.least;
-        let is_useful = nested.spurious > 0 || is_whole || matches;
+        let current = context.effect();
+        let is_stronger = nested.effect.most > current.most || nested.effect.least > current.least;
+        let is_useful = nested.spurious > 0 || settles_all || matches_elements;
         FoundSuggestion {
             suggestion: (is_useful && !is_stronger).then_some(suggestion),
             nested: Some(nested),
@@ -297,7 +314,7 @@ impl Explainer<'_> {
 }
 
 /// Whether a single value differs from the list's first element, so that wrapping it in a list explains nothing.
-fn is_other_than_first(context: &SiteContext, line: &SuggestedRule, nested: &NestedDiff) -> bool {
+fn is_other_than_first(context: &SiteContext, rule: &SuggestedRule, nested: &NestedDiff) -> bool {
     let first = || {
         let Path(mut steps) = context.path();
         steps.push(Step::Index(0));
@@ -306,7 +323,7 @@ fn is_other_than_first(context: &SiteContext, line: &SuggestedRule, nested: &Nes
     let is_list = |document: &Document, node: Option<NodeId>| {
         node.is_some_and(|node| document.kind(node) == NodeKind::List)
     };
-    has_equality(&line.words, EqualityWord::OneOrMany)
+    has_equality(&rule.words, EqualityWord::OneOrMany)
         && is_list(context.documents.old, context.old) != is_list(context.documents.new, context.new)
         && nested.examples.first().is_some_and(|left| left.path == first())
 }
