@@ -76,39 +76,8 @@ impl<'r> PairDifferences<'r> {
         pair: Option<&'r ReviewedPair>,
     ) -> PairDifferences<'r> {
         let facts = pair.and_then(ReviewedPair::facts);
-        let Coverage { forcing, conditional, unlisted, resolved_forcing, security, .. } = coverage;
-        let lists = [forcing, conditional, unlisted, resolved_forcing, security];
-        let lists = lists.map(|paths| paths.iter().map(String::as_str).collect::<BTreeSet<_>>());
-        let mut all = Vec::new();
-        for (assessed, context, members) in located(reviewed) {
-            let paths: Vec<String> = members.iter().map(ToString::to_string).collect();
-            let [is_by_facts, is_undecided, is_unlisted, is_resolved, is_risky] =
-                lists.each_ref().map(|listed| paths.iter().any(|path| listed.contains(path.as_str())));
-            let is_settled_by_facts = assessed.class == Classification::Same(SettledBy::Rule)
-                && context.is_some_and(|context| is_equal_by_facts(&context));
-            // Where the user's rules match values differently, a strict comparison has other differences.
-            let may_force = is_resolved
-                || assessed.path.0.len() == 1
-                || context.is_some_and(|context| is_rematched(&context));
-            let forces_strictly =
-                may_force && resource.plain.replaces.binary_search(&assessed.property()).is_ok();
-            all.push(PairDifference {
-                assessed,
-                context,
-                is_settled_by_facts,
-                forces_as_written: !is_settled_by_facts && (assessed.forces_replace || forces_strictly),
-                is_undecided,
-                is_unlisted,
-                is_unmatched: facts.is_some_and(|facts| facts.is_unmatched(&assessed.path))
-                    && !context.is_some_and(|context| context.has_users_cost()),
-                doubt: facts
-                    .zip(context)
-                    .filter(|_| is_by_facts)
-                    .and_then(|(facts, context)| doubt(facts, &context, &members)),
-                is_risky,
-                is_assumed_to_force: false,
-            });
-        }
+        let all = pair_differences(reviewed, resource, coverage, facts);
+
         let [in_old, mut mistyped] = [&reviewed.documents.old, &reviewed.documents.new]
             .map(|document| facts.map(|facts| facts.mistyped(document)).unwrap_or_default());
         let mistyped_in_old: BTreeSet<Path> = in_old.into_iter().map(|value| value.path).collect();
@@ -117,6 +86,7 @@ impl<'r> PairDifferences<'r> {
         mistyped.retain(|value| {
             !mistyped_in_old.contains(&value.path) && (value.converted.is_some() || !is_ambiguous)
         });
+
         let knows_costs = coverage.has_cost_rules || resource.happens.is_some();
         let has_note = |code| pair.is_some_and(|pair| pair.aligned().has_note(code));
         PairDifferences {
@@ -155,16 +125,75 @@ impl<'r> PairDifferences<'r> {
     }
 }
 
-/// Each difference that is not ignored, with its location and the paths of its findings.
-fn located(reviewed: &ReviewedResource) -> Vec<(&AssessedDifference, Option<SiteContext<'_>>, Vec<Path>)> {
+fn pair_differences<'r>(
+    reviewed: &'r ReviewedResource,
+    resource: &Resource,
+    coverage: &Coverage,
+    facts: Option<&AppliedFacts>,
+) -> Vec<PairDifference<'r>> {
+    let forcing = path_set(&coverage.forcing);
+    let conditional = path_set(&coverage.conditional);
+    let unlisted = path_set(&coverage.unlisted);
+    let resolved_forcing = path_set(&coverage.resolved_forcing);
+    let security = path_set(&coverage.security);
+
+    let mut all = Vec::new();
+    for LocatedDifference { assessed, context, members } in located(reviewed) {
+        let paths: Vec<String> = members.iter().map(ToString::to_string).collect();
+        let is_in = |listed: &BTreeSet<&str>| paths.iter().any(|path| listed.contains(path.as_str()));
+
+        let is_settled_by_facts = assessed.class == Classification::Same(SettledBy::Rule)
+            && context.is_some_and(|context| is_equal_by_facts(&context));
+        // Where the user's rules match values differently, a strict comparison has other differences.
+        let may_force = is_in(&resolved_forcing)
+            || assessed.path.0.len() == 1
+            || context.is_some_and(|context| is_rematched(&context));
+        let forces_strictly =
+            may_force && resource.plain.replaces.binary_search(&assessed.property()).is_ok();
+
+        all.push(PairDifference {
+            assessed,
+            context,
+            is_settled_by_facts,
+            forces_as_written: !is_settled_by_facts && (assessed.forces_replace || forces_strictly),
+            is_undecided: is_in(&conditional),
+            is_unlisted: is_in(&unlisted),
+            is_unmatched: facts.is_some_and(|facts| facts.is_unmatched(&assessed.path))
+                && !context.is_some_and(|context| context.has_users_cost()),
+            doubt: match (facts, context) {
+                (Some(facts), Some(context)) if is_in(&forcing) => doubt(facts, &context, &members),
+                _ => None,
+            },
+            is_risky: is_in(&security),
+            is_assumed_to_force: false,
+        });
+    }
+    all
+}
+
+fn path_set(paths: &[String]) -> BTreeSet<&str> {
+    paths.iter().map(String::as_str).collect()
+}
+
+struct LocatedDifference<'r> {
+    assessed: &'r AssessedDifference,
+    context: Option<SiteContext<'r>>,
+    /// The paths of its findings.
+    members: Vec<Path>,
+}
+
+/// Each difference that is not ignored, with its location.
+fn located(reviewed: &ReviewedResource) -> Vec<LocatedDifference<'_>> {
     let decision = reviewed.decision();
     let sites: Vec<DiffSite> = decision.site_decisions().map(|(_, site)| site).collect();
-    let (mut by_path, mut groups) = (BTreeMap::new(), &[][..]);
+    let mut by_path = BTreeMap::new();
+    let mut groups: &[_] = &[];
     if reviewed.has_three_sides() {
         by_path.extend(sites.iter().map(|site| (decision.context(*site).path(), *site)));
     } else if decision.has_findings() {
         groups = &reviewed.explained.explanation().groups;
     }
+
     let differences = reviewed.differences().iter().enumerate();
     let compared = differences.filter(|(_, assessed)| !matches!(assessed.class, Classification::Ignored(_)));
     let mut all: Vec<_> = compared
@@ -176,11 +205,12 @@ fn located(reviewed: &ReviewedResource) -> Vec<(&AssessedDifference, Option<Site
                 }
                 None => vec![assessed.path.clone()],
             };
-            (assessed, site.map(|site| decision.context(site)), members)
+            LocatedDifference { assessed, context: site.map(|site| decision.context(site)), members }
         })
         .collect();
+
     if !groups.is_empty() {
-        all.order_by_key(|(_, context, _)| context.map(|context| context.of_property().site.path.index()));
+        all.order_by_key(|each| each.context.map(|context| context.of_property().site.path.index()));
     }
     all
 }

@@ -26,7 +26,8 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     // Pulumi's bridge has converted differently over its versions, and a provider can override it.
     let is_bridged = differences.facts.is_some_and(|applied| applied.facts.is_bridged);
     let is_partly_compared = differences.is_wrapper_skipped && normalized.action == Action::NoOp;
-    if is_partly_compared || is_bridged && differences.all.iter().any(|each| conversion(each).is_some()) {
+    let relies_on_bridge = is_bridged && differences.all.iter().any(|each| conversion(each).is_some());
+    if is_partly_compared || relies_on_bridge {
         assume(&mut expected);
         assume(&mut normalized);
     }
@@ -37,7 +38,7 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     let documents = &differences.reviewed.documents;
     let of_manifest = || manifest_type([&documents.old, &documents.new]).map(|_| PairTool::Kubernetes);
     let is_raised = unresolved.iter().any(|each| each.is_assumed_to_force);
-    let is_third = !is_raised && ![expected.action, normalized.action].contains(&with_rules.action);
+    let differs_with_rules = !is_raised && ![expected.action, normalized.action].contains(&with_rules.action);
     let mut reasons = reasons(differences);
     reasons.extend(effective.iter().flat_map(|each| embedded_mismatches(differences, each)));
     if expected.action == Action::Create && documents.old.kind(documents.old.root()) != NodeKind::Null {
@@ -46,7 +47,7 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
 
     let mut conclusion = Conclusion {
         tool: differences.facts.map(|applied| applied.facts.tool).or_else(of_manifest),
-        with_rules: is_third.then(|| prediction(differences, &with_rules, &unresolved, false)),
+        with_rules: differs_with_rules.then(|| prediction(differences, &with_rules, &unresolved, false)),
         expected,
         normalized,
         reasons,
@@ -90,6 +91,7 @@ fn normalized(
     let is_resolvable =
         |each: &PairDifference| has_rule(each) && each.assessed.really_changes().is_spurious();
     let remaining: DifferenceList = unresolved.iter().copied().filter(|each| !is_resolvable(each)).collect();
+
     let mut outcome = Outcome::from(&differences.resource.verdict);
     if remaining.len() < unresolved.len() {
         // `suggested` also accepts the rules without evidence, so their differences are added back.
@@ -100,6 +102,7 @@ fn normalized(
         let floor = kept.map(|each| action_of(each.assessed.forces_replace)).max().unwrap_or(Action::NoOp);
         outcome = raised(&differences.reviewed.suggested().likely, floor, &outcome);
     }
+
     let mut prediction = prediction(differences, &outcome, &remaining, false);
     let mut resolved = effective.iter().filter(|each| each.assessed.class.is_same() || is_resolvable(each));
     if resolved.any(|each| each.assessed.really_changes() != ReallyChanges::No) {
@@ -147,6 +150,7 @@ fn prediction(
         action => action == Action::Update,
     };
     let causes: DifferenceList = causes.iter().copied().filter(is_cause).collect();
+
     let verdict = match outcome.action {
         Action::Replace if !causes.is_empty() && causes.iter().all(|each| each.is_doubted()) => {
             PredictedVerdict::LikelyReplace
@@ -157,6 +161,7 @@ fn prediction(
         Action::Delete => PredictedVerdict::Delete,
         _ => PredictedVerdict::NoChange,
     };
+
     let Outcome { action, at_least, certainty, .. } = *outcome;
     let paths = causes.iter().map(|each| each.assessed.path.to_string()).collect();
     Prediction { verdict, action, at_least, certainty, paths, is_assumed: false }
@@ -192,36 +197,45 @@ pub(super) fn update_verdict(differences: &PairDifferences, causes: &[&PairDiffe
 fn conversion(difference: &PairDifference) -> Option<&'static str> {
     let rule = difference.context?.resolved().equality.as_ref()?;
     let is_converted = difference.is_settled_by_facts && difference.assessed.cause == Cause::Type;
-    Some(converted_type(rule).filter(|_| is_converted)?.as_str())
+    if !is_converted {
+        return None;
+    }
+    Some(converted_type(rule)?.as_str())
 }
 
 fn reasons(differences: &PairDifferences) -> Vec<KeyReason> {
     let Some(facts) = differences.facts else { return Vec::new() };
     let reason = |path: String, kind, detail: &str| KeyReason { path, kind, detail: detail.to_owned() };
+
     let mistyped = differences.mistyped.iter();
     let mut reasons: Vec<KeyReason> = mistyped
         .map(|value| reason(value.path.to_string(), KeyReasonKind::Mistyped, value.wanted.as_str()))
         .collect();
+
     for each in &differences.all {
         let path = &each.assessed.path;
         let is_by_facts =
             each.assessed.class.has_effect() && !each.context.is_some_and(|context| context.has_users_cost());
-        reasons.extend(each.doubt.filter(|_| is_by_facts).map(|kind| reason(path.to_string(), kind, "")));
-        let found = [
-            (KeyReasonKind::Converted, conversion(each)),
-            (
-                KeyReasonKind::Conditional,
-                facts.condition_at(path).filter(|_| is_by_facts && !each.is_unmatched),
-            ),
-            (KeyReasonKind::Unmatched, (each.is_unmatched && !each.is_unlisted).then_some("")),
-            (
-                KeyReasonKind::OmittedFromSet,
-                (each.is_undecided && facts.is_omitted_from_set(path)).then_some(""),
-            ),
-        ];
-        reasons.extend(
-            found.into_iter().filter_map(|(kind, detail)| Some(reason(path.to_string(), kind, detail?))),
-        );
+        let mut add = |kind, detail: &str| reasons.push(reason(path.to_string(), kind, detail));
+
+        if is_by_facts && let Some(kind) = each.doubt {
+            add(kind, "");
+        }
+        if let Some(converted_type) = conversion(each) {
+            add(KeyReasonKind::Converted, converted_type);
+        }
+        if is_by_facts
+            && !each.is_unmatched
+            && let Some(condition) = facts.condition_at(path)
+        {
+            add(KeyReasonKind::Conditional, condition);
+        }
+        if each.is_unmatched && !each.is_unlisted {
+            add(KeyReasonKind::Unmatched, "");
+        }
+        if each.is_undecided && facts.is_omitted_from_set(path) {
+            add(KeyReasonKind::OmittedFromSet, "");
+        }
     }
     reasons
 }
