@@ -115,16 +115,7 @@ impl NameKind {
     }
 
     fn of_words(name: &str) -> NameKind {
-        // The domain or service before a condition key or an annotation says nothing about its value.
-        let name = match name.split_once([':', '/']) {
-            Some((domain, rest))
-                if domain.rsplit_once('.').is_some_and(|(_, top)| is_in("com io net org dev sh", top))
-                    && !rest.is_empty() =>
-            {
-                rest
-            }
-            _ => name,
-        };
+        let name = without_domain(name);
         let words = words(name);
         let mut letters = words.concat();
         for homonym in HOMONYMS.split(' ') {
@@ -135,16 +126,21 @@ impl NameKind {
             [last] => ("", last.as_str()),
             [] => return NameKind::Plain,
         };
-        let has = |list| words.iter().any(|word| is_in(list, word));
+
         let singular = letters.trim_end_matches(|last: char| last.is_ascii_digit()).trim_end_matches('s');
+        let is_private_key = name.ends_with("_KEY") && !is_in(PUBLIC_KEYS, before);
         let is_credential = STEMS.split(' ').any(|stem| singular.ends_with(stem))
             || is_in(LAST_WORDS, last)
-            || name.ends_with("_KEY") && !is_in(PUBLIC_KEYS, before);
+            || is_private_key;
         if !is_credential && !STEMS.split(' ').any(|stem| letters.contains(stem)) {
             return if last == "authorization" { NameKind::Header } else { NameKind::Plain };
         }
+
+        let has = |list| words.iter().any(|word| is_in(list, word));
         let counts_tokens = has("tokens") && has("max maximum min minimum num total per budget");
-        if counts_tokens || has(REFERRING_WORDS) && has("secret secrets") {
+        let refers_to_secret = has(REFERRING_WORDS) && has("secret secrets");
+        let is_token_url = before == "token" && is_in("url uri endpoint", last);
+        if counts_tokens || refers_to_secret {
             NameKind::Setting
         } else if is_credential {
             NameKind::Credential
@@ -154,7 +150,7 @@ impl NameKind {
             NameKind::Identifier
         } else if is_in("ref refs reference", last) {
             NameKind::Reference
-        } else if is_in(SETTING_WORDS, last) || before == "token" && is_in("url uri endpoint", last) {
+        } else if is_in(SETTING_WORDS, last) || is_token_url {
             NameKind::Setting
         } else {
             NameKind::Related
@@ -218,8 +214,11 @@ impl NameKind {
         if self == NameKind::Related && (is_count || is_algorithm(value)) {
             return false;
         }
-        self == NameKind::Data
-            || self.is_secret() && !is_setting_value(value) && !is_reference(value) && !is_file_path(value)
+        if self == NameKind::Data {
+            return true;
+        }
+
+        self.is_secret() && !is_setting_value(value) && !is_reference(value) && !is_file_path(value)
     }
 }
 
@@ -238,6 +237,13 @@ fn may_mention_secret(name: &str) -> bool {
             b"pas" | b"ecr" | b"tok" | b"key" | b"kub" | b"ede" | b"nne" | b"riz" | b"sas" | [_, b'p', b'w']
         )
     })
+}
+
+/// Strips the domain or service before a condition key or an annotation, which says nothing about its value.
+fn without_domain(name: &str) -> &str {
+    let Some((prefix, rest)) = name.split_once([':', '/']) else { return name };
+    let is_domain = prefix.rsplit_once('.').is_some_and(|(_, top)| is_in("com io net org dev sh", top));
+    if is_domain && !rest.is_empty() { rest } else { name }
 }
 
 /// Splits a name at separators and in camel case, into lowercase words.
@@ -277,32 +283,51 @@ fn is_file_path(value: &str) -> bool {
 
 /// Recognizes `$TOKEN`, `${var.token}`, `{{ .token }}`, `$(command)`, `<token>`, an ARN and the like.
 pub fn is_reference(value: &str) -> bool {
+    if value.contains('\n') {
+        return false;
+    }
+    is_shell_variable(value)
+        || is_interpolation(value)
+        || has_reference_prefix(value)
+        || is_key_vault_url(value)
+}
+
+/// A password may start with `$` too, but then mixes cases or has digits.
+fn is_shell_variable(value: &str) -> bool {
+    let Some(name) = value.strip_prefix('$') else { return false };
+    name.starts_with(|first: char| !first.is_ascii_digit())
+        && (name.bytes().all(|byte| matches!(byte, b'A'..=b'Z' | b'0'..=b'9' | b'_'))
+            || name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'_')))
+}
+
+/// Recognizes a delimited variable, placeholder, command or template, unless it may contain a literal value.
+fn is_interpolation(value: &str) -> bool {
     let is_name = |name: &str| {
         !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_.-:/ ".contains(&byte))
     };
     let between =
         |opener, closer| value.strip_prefix(opener).and_then(|rest: &str| rest.strip_suffix(closer));
-    // A password may start with `$` too, but then mixes cases or has digits.
-    let is_variable = value.strip_prefix('$').is_some_and(|name| {
-        name.starts_with(|first: char| !first.is_ascii_digit())
-            && (name.bytes().all(|byte| matches!(byte, b'A'..=b'Z' | b'0'..=b'9' | b'_'))
-                || name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'_')))
-    });
+
+    let variable = between("${", "}");
+    let placeholder = between("<", ">").or_else(|| between("%", "%"));
     let command = between("$(", ")").or_else(|| between("`", "`"));
     let template = between("{{", "}}").or_else(|| between("${{", "}}"));
-    !value.contains('\n')
-        && (is_variable
-            || between("${", "}").is_some_and(|name| is_name(name) && !name.contains(":-"))
-            || between("<", ">")
-                .or_else(|| between("%", "%"))
-                .is_some_and(|name| is_name(name) && !name.contains(|c: char| c.is_ascii_digit()))
-            || command
-                .is_some_and(|command| !["echo", "printf", "<<"].iter().any(|word| command.contains(word)))
-            || template.is_some_and(|template| !template.contains(['"', '\'', '}']))
-            || REFERENCES.iter().any(|start| value.starts_with(start))
-                && !value.contains([',', '|'])
-                && !value.contains(" or ")
-            || value.starts_with("https://") && value.contains(".vault.azure.net/") && !value.contains('?'))
+
+    variable.is_some_and(|name| is_name(name) && !name.contains(":-"))
+        || placeholder.is_some_and(|name| is_name(name) && !name.contains(|c: char| c.is_ascii_digit()))
+        || command.is_some_and(|command| !["echo", "printf", "<<"].iter().any(|word| command.contains(word)))
+        || template.is_some_and(|template| !template.contains(['"', '\'', '}']))
+}
+
+/// Recognizes one of `REFERENCES` without a fallback value.
+fn has_reference_prefix(value: &str) -> bool {
+    REFERENCES.iter().any(|start| value.starts_with(start))
+        && !value.contains([',', '|'])
+        && !value.contains(" or ")
+}
+
+fn is_key_vault_url(value: &str) -> bool {
+    value.starts_with("https://") && value.contains(".vault.azure.net/") && !value.contains('?')
 }
 
 /// Whether a member holds the name in a name-value object.

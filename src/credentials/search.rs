@@ -42,7 +42,9 @@ impl CredentialSearch<'_> {
     }
 
     fn value(&mut self, document: &Document, root: NodeId, kind: NameKind, depth: u32) -> Option<String> {
-        let (mut edits, mut pending) = (Vec::new(), vec![(root, kind)]);
+        let mut edits = Vec::new();
+        let mut pending = vec![(root, kind)];
+
         while let Some((node, kind)) = pending.pop() {
             let replacement = match document.kind(node) {
                 NodeKind::String if pulumi_value::is_unknown(document, node) => None,
@@ -75,6 +77,7 @@ impl CredentialSearch<'_> {
             };
             edits.extend(replacement.map(|text| (document.span(node), json::quoted(&text))));
         }
+
         (!edits.is_empty()).then(|| json::edited(document, root, edits))
     }
 
@@ -101,30 +104,42 @@ impl CredentialSearch<'_> {
         let copies = self.copies.map(|copies| copies(text)).unwrap_or_default();
         let may_be_json = text.trim_ascii_start().starts_with(['{', '[', '"']);
         if may_be_json && let Ok(inner) = pulumi_value::read(text.into(), Limits::default()) {
-            // A copy that spans several members cannot be found in any of them.
-            let is_whole =
-                depth == MAX_DEPTH || copies.iter().any(|copy| text[copy.clone()].contains(['"', ',']));
-            let redacted =
-                if is_whole { None } else { self.value(&inner, inner.root(), NameKind::Plain, depth + 1) };
-            let is_whole = is_whole || redacted.is_none() && !copies.is_empty();
-            return if is_whole {
-                Some((self.replace)(text, NameKind::Related).to_owned())
-            } else {
-                redacted.map(|json| {
-                    let words = generated_words(&json).into_iter().map(|word| (word, NameKind::Related));
-                    self.replaced(&json, words.collect())
-                })
-            };
+            return self.embedded_json(text, &inner, &copies, depth);
         }
+
         let mut found = credentials(text);
         found.extend(copies.into_iter().map(|copy| (copy, NameKind::Related)));
         for run in encoded_runs(text) {
-            let holds = |decoded: String| depth == MAX_DEPTH || self.text(&decoded, depth + 1).is_some();
-            if decoded(&text[run.clone()]).is_some_and(holds) {
+            if let Some(decoded) = decoded(&text[run.clone()])
+                && (depth == MAX_DEPTH || self.text(&decoded, depth + 1).is_some())
+            {
                 found.push((run, NameKind::Related));
             }
         }
         (!found.is_empty()).then(|| self.replaced(text, found))
+    }
+
+    /// Redacts a JSON string member by member, or as a whole if that could leave a secret in it.
+    fn embedded_json(
+        &mut self,
+        text: &str,
+        parsed: &Document,
+        copies: &[Range<usize>],
+        depth: u32,
+    ) -> Option<String> {
+        // A copy that spans several members cannot be found in any of them.
+        if depth == MAX_DEPTH || copies.iter().any(|copy| text[copy.clone()].contains(['"', ','])) {
+            return Some((self.replace)(text, NameKind::Related).to_owned());
+        }
+
+        match self.value(parsed, parsed.root(), NameKind::Plain, depth + 1) {
+            Some(json) => {
+                let words = generated_words(&json).into_iter().map(|word| (word, NameKind::Related));
+                Some(self.replaced(&json, words.collect()))
+            }
+            None if copies.is_empty() => None,
+            None => Some((self.replace)(text, NameKind::Related).to_owned()),
+        }
     }
 
     /// Overlapping and adjacent credentials share a placeholder.
@@ -182,8 +197,11 @@ fn is_sensitivity_mark(after: &str) -> bool {
 
 /// Locates the words that may be Base64, which may be wrapped and indented.
 fn encoded_runs(text: &str) -> Vec<Range<usize>> {
-    let (bytes, mut runs, mut at) = (text.as_bytes(), Vec::new(), 0);
+    let bytes = text.as_bytes();
     let word = |start: usize| bytes[start..].iter().take_while(|byte| is_base64(**byte)).count();
+
+    let mut runs = Vec::new();
+    let mut at = 0;
     while at + MIN_ENCODED <= bytes.len() {
         let (start, mut length) = (at, word(at));
         at += length;

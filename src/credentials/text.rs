@@ -63,22 +63,26 @@ pub fn credentials(text: &str) -> Vec<FoundCredential> {
     if text.len() < "pw=".len() + MIN_VALUE {
         return found;
     }
+
     let mut scanner = TextScanner { text, ..TextScanner::default() };
     let mut start = 0;
     for line in text.split('\n') {
         scanner.read_line(start..start + line.len());
         start += line.len() + 1;
     }
+
     let candidates: Vec<_> =
         scanner.assignments.iter().filter_map(|each| Some((each, scanner.kind_of(each)?))).collect();
     if candidates.len().max(scanner.variables.len()) > MAX_CANDIDATES {
         return vec![(0..text.len(), NameKind::Related)];
     }
+
     found.extend(
         candidates.into_iter().filter_map(|(each, kind)| Some((scanner.value_of(each, kind)?, kind))),
     );
     let certain = scanner.tokens.into_iter().chain(private_keys(text)).chain(url_passwords(text));
     found.extend(certain.map(|range| (range, NameKind::Credential)));
+
     // No list has every syntax, and a text with one credential often has more.
     let suspects =
         if found.is_empty() { scanner.named_lines } else { std::iter::once(0..text.len()).collect() };
@@ -113,6 +117,15 @@ struct Assignment<'t> {
     document: usize,
 }
 
+/// The position of a word in the text.
+#[derive(Clone, Copy)]
+struct WordPosition<'l> {
+    line: &'l Range<usize>,
+    column: usize,
+    /// The start of the list item or object that it is in.
+    item: usize,
+}
+
 #[derive(Default)]
 struct TextScanner<'t> {
     text: &'t str,
@@ -131,28 +144,34 @@ struct TextScanner<'t> {
 }
 
 impl<'t> TextScanner<'t> {
-    fn read_line(&mut self, line: Range<usize>) {
-        let text = &self.text[line.clone()];
+    /// Tracks the YAML document and the indented items that a line is in. Returns the start of the innermost item.
+    fn enter_line(&mut self, text: &str, start: usize) -> usize {
+        if text.trim_end() == "---" {
+            self.document = start;
+        }
+
         let content = text.trim_start_matches([' ', '\t', '-']);
         let indentation = text.len() - content.len();
-        if text.trim_end() == "---" {
-            self.document = line.start;
-        }
         if !content.trim_ascii().is_empty() && !content.starts_with('#') {
             let starts_item = text[..indentation].contains('-');
-            while self
-                .open
-                .last()
-                .is_some_and(|(open, _)| *open > indentation || starts_item && *open == indentation)
-            {
+            let closes = |open: usize| open > indentation || (starts_item && open == indentation);
+            while self.open.last().is_some_and(|(open, _)| closes(*open)) {
                 self.open.pop();
             }
             if self.open.last().is_none_or(|(open, _)| *open < indentation) {
-                self.open.push((indentation, line.start));
+                self.open.push((indentation, start));
             }
         }
-        let mut item = self.open.last().map_or(0, |(_, start)| *start);
-        let (bytes, mut at, mut seen) = (text.as_bytes(), 0, [false; COMMANDS.len()]);
+        self.open.last().map_or(0, |(_, start)| *start)
+    }
+
+    fn read_line(&mut self, line: Range<usize>) {
+        let text = &self.text[line.clone()];
+        let bytes = text.as_bytes();
+        let mut item = self.enter_line(text, line.start);
+        let mut seen_commands = [false; COMMANDS.len()];
+
+        let mut at = 0;
         while at < bytes.len() {
             let length = bytes[at..]
                 .iter()
@@ -168,57 +187,76 @@ impl<'t> TextScanner<'t> {
                 at += if bytes[at..].starts_with(b"\\n") { 2 } else { 1 };
                 continue;
             }
+
             let word = &text[at..at + length];
             if length >= MIN_TOKEN && TOKEN_PREFIXES.iter().any(|prefix| word.starts_with(prefix)) {
                 self.tokens.push(line.start + at..line.start + at + length);
             }
-            for ((command, marker), seen) in COMMANDS.iter().zip(&mut seen) {
-                if word == *command
-                    && !std::mem::replace(seen, true)
-                    && let Some(start) = text.find(marker)
-                {
+
+            let position = WordPosition { line: &line, column: at, item };
+            for ((command, marker), seen) in COMMANDS.iter().zip(&mut seen_commands) {
+                if word != *command || *seen {
+                    continue;
+                }
+                *seen = true;
+                if let Some(start) = text.find(marker) {
                     let value = line.start + start + marker.len();
-                    self.add(word, NameKind::Related, Separator::Equals, value, (&line, at, item));
+                    self.add(word, NameKind::Related, Separator::Equals, value, position);
                 }
             }
+
             if length <= MAX_NAME {
-                self.read_name(word, (&line, at, item));
+                self.read_name(word, position);
             }
             at += length;
         }
     }
 
     /// Records the assignment that starts with a word, if any.
-    fn read_name(&mut self, name: &'t str, place @ (line, column, item): (&Range<usize>, usize, usize)) {
-        let (before, after) =
-            (&self.text[..line.start + column], &self.text[line.start + column + name.len()..]);
+    fn read_name(&mut self, name: &'t str, position: WordPosition) {
+        let WordPosition { line, column, item } = position;
+        let before = &self.text[..line.start + column];
+        let after = &self.text[line.start + column + name.len()..];
+
         let is_signature = before.ends_with(['?', '&'])
             && ["sig", "Signature", "X-Amz-Signature", "X-Goog-Signature"].contains(&name);
         let kind = if is_signature { NameKind::Credential } else { NameKind::of(name) };
         if kind >= NameKind::Header && self.named_lines.last() != Some(line) {
             self.named_lines.push(line.clone());
         }
+
         let is_label = matches!(name, "kind" | "type" | "Type") || is_variable_name(name);
         if !kind.is_secret() && !is_label && !is_variable_value(name) && !is_secret_data(name) {
             return;
         }
+
         let Some((separator, value)) = separator(name, kind, before, after) else { return };
         if is_label {
-            let value = value.trim_start_matches(['"', '\'', '\\']);
-            let length = value
-                .bytes()
-                .take(MAX_NAME)
-                .take_while(|byte| byte.is_ascii_alphanumeric() || b"_.-/:".contains(byte));
-            let value = &value[..length.count()];
-            if is_secure_type(name, value) {
-                self.variables.push((item, NameKind::Credential));
-            } else if is_variable_name(name) {
-                self.variables.extend(Some((item, NameKind::of(value))).filter(|(_, kind)| kind.is_secret()));
-            } else if name == "kind" && matches!(value, "Secret" | "SecretList") {
-                self.manifests.push(self.document);
-            }
+            self.read_label(name, value, item);
         } else {
-            self.add(name, kind, separator, self.text.len() - value.len(), place);
+            self.add(name, kind, separator, self.text.len() - value.len(), position);
+        }
+    }
+
+    /// Records a label that makes other values secret, such as `name: DB_PASSWORD` or `kind: Secret`.
+    fn read_label(&mut self, name: &str, rest: &str, item: usize) {
+        let rest = rest.trim_start_matches(['"', '\'', '\\']);
+        let length = rest
+            .bytes()
+            .take(MAX_NAME)
+            .take_while(|byte| byte.is_ascii_alphanumeric() || b"_.-/:".contains(byte))
+            .count();
+        let value = &rest[..length];
+
+        if is_secure_type(name, value) {
+            self.variables.push((item, NameKind::Credential));
+        } else if is_variable_name(name) {
+            let kind = NameKind::of(value);
+            if kind.is_secret() {
+                self.variables.push((item, kind));
+            }
+        } else if name == "kind" && matches!(value, "Secret" | "SecretList") {
+            self.manifests.push(self.document);
         }
     }
 
@@ -228,7 +266,7 @@ impl<'t> TextScanner<'t> {
         kind: NameKind,
         separator: Separator,
         value: usize,
-        (line, column, item): (&Range<usize>, usize, usize),
+        WordPosition { line, column, item }: WordPosition,
     ) {
         let column = column - usize::from(self.text[line.start..line.start + column].ends_with(QUOTES));
         // The value of an option can be on a later line.
@@ -258,99 +296,133 @@ impl<'t> TextScanner<'t> {
 
     /// Locates a value, unless it is a setting or a reference.
     fn value_of(&self, assignment: &Assignment, kind: NameKind) -> Option<Range<usize>> {
-        let (text, mut start) = (self.text, assignment.value);
-        let is_credential = |value: &str| {
-            is_secret_data(assignment.name) || value.len() >= MIN_VALUE && kind.holds(without_scheme(value))
-        };
+        let text = self.text;
+        let start = assignment.value;
         if assignment.separator == Separator::Tag {
             let closer = ["</", assignment.name].concat();
-            let length = text[start..].find(&closer)?;
-            return is_credential(text[start..start + length].trim_ascii()).then_some(start..start + length);
+            let end = start + text[start..].find(&closer)?;
+            return is_credential(assignment, kind, text[start..end].trim_ascii()).then_some(start..end);
         }
+
         let rest = text[start..assignment.line.end].trim_ascii_end();
         if let Some(quote) = ["\"\"\"", "'''", "\"", "'"].into_iter().find(|quote| rest.starts_with(quote)) {
-            let inside = start + quote.len();
-            let Some(end) = closing_quote(text, inside, quote) else { return Some(start..text.len()) };
-            let after = &text[end + quote.len()..];
-            let is_closed = after.chars().next().is_none_or(|next| " \t\r\n,;)]}/>".contains(next))
-                && !after.trim_start_matches([' ', '\t']).starts_with(['+', '.', '"', '\'']);
-            if is_closed && end < assignment.line.end {
-                // A comment often has the previous value.
-                let has_comment = after.trim_start_matches([' ', '\t']).starts_with('#');
-                let range = if has_comment { start..assignment.line.end } else { inside..end };
-                return is_credential(&text[inside..end]).then_some(range);
-            }
-            // A command can contain quotes of its own.
-            let is_command =
-                rest.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).is_some_and(is_reference);
-            return (!is_command).then(|| start..self.end_of(assignment, end));
+            return self.quoted_value(assignment, kind, rest, quote);
         }
         if assignment.separator == Separator::Equals && starts_with_command(rest) {
             return None;
         }
-        let end = self.end_of(assignment, start);
-        if rest.is_empty() || rest.starts_with("# ") && assignment.separator == Separator::Colon {
-            let block = &text[assignment.line.end..end];
-            if block.contains(": *") {
-                return Some(0..text.len());
-            }
-            start = end - block.trim_ascii_start().len();
-            let is_described =
-                !is_secret_data(assignment.name) && block.lines().all(|line| describes_secret(line, kind));
-            return (start < end && !is_described).then_some(start..end);
+
+        let is_yaml_comment = assignment.separator == Separator::Colon && rest.starts_with("# ");
+        if rest.is_empty() || is_yaml_comment {
+            self.block_value(assignment, kind)
+        } else {
+            self.unquoted_value(assignment, kind, rest)
         }
-        // Like one in a block, a YAML alias stands for a value anywhere else in the text.
+    }
+
+    /// `rest` is the line from the opening quote on.
+    fn quoted_value(
+        &self,
+        assignment: &Assignment,
+        kind: NameKind,
+        rest: &str,
+        quote: &str,
+    ) -> Option<Range<usize>> {
+        let text = self.text;
+        let start = assignment.value;
+        let inside = start + quote.len();
+        let Some(end) = closing_quote(text, inside, quote) else { return Some(start..text.len()) };
+
+        let after = &text[end + quote.len()..];
+        let is_closed = after.chars().next().is_none_or(|next| " \t\r\n,;)]}/>".contains(next))
+            && !after.trim_start_matches([' ', '\t']).starts_with(['+', '.', '"', '\'']);
+        if is_closed && end < assignment.line.end {
+            // A comment often has the previous value.
+            let has_comment = after.trim_start_matches([' ', '\t']).starts_with('#');
+            let range = if has_comment { start..assignment.line.end } else { inside..end };
+            return is_credential(assignment, kind, &text[inside..end]).then_some(range);
+        }
+
+        // A command can contain quotes of its own.
+        let is_command =
+            rest.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).is_some_and(is_reference);
+        (!is_command).then(|| start..self.end_of(assignment, end))
+    }
+
+    /// Locates a value on the lines below its name.
+    fn block_value(&self, assignment: &Assignment, kind: NameKind) -> Option<Range<usize>> {
+        let end = self.end_of(assignment, assignment.value);
+        let block = &self.text[assignment.line.end..end];
+        // A YAML alias refers to a value that may be anywhere in the text.
+        if block.contains(": *") {
+            return Some(0..self.text.len());
+        }
+
+        let start = end - block.trim_ascii_start().len();
+        let is_described =
+            !is_secret_data(assignment.name) && block.lines().all(|line| describes_secret(line, kind));
+        (start < end && !is_described).then_some(start..end)
+    }
+
+    /// `rest` is the line from the start of the value on.
+    fn unquoted_value(&self, assignment: &Assignment, kind: NameKind, rest: &str) -> Option<Range<usize>> {
+        // A YAML alias refers to a value that may be anywhere in the text.
         if assignment.separator == Separator::Colon && rest.starts_with('*') && !rest.starts_with("**") {
-            return Some(0..text.len());
+            return Some(0..self.text.len());
         }
+
         let delimiters: &[char] = match assignment.separator {
             Separator::Colon => &['"', '\'', ',', '#'],
             _ => &['"', '\'', ',', ';', '&', ' '],
         };
         let first = without_scheme(rest).split(delimiters).next().unwrap_or_default().trim_ascii_end();
+        // A call may have a default, as in `os.getenv("A", "b")`.
+        let starts_with_setting = || {
+            !first.is_empty()
+                && !first.ends_with('(')
+                && !is_secret_data(assignment.name)
+                && !kind.holds(first)
+        };
+        let is_line_harmless = !is_credential(assignment, kind, rest) || starts_with_setting();
+
+        let end = self.end_of(assignment, assignment.value);
         let is_continued = end > assignment.line.end;
-        let is_harmless = !is_credential(rest)
-            // A call may have a default, as in `os.getenv("A", "b")`.
-            || !first.is_empty() && !first.ends_with('(') && !is_secret_data(assignment.name) && !kind.holds(first);
-        let is_harmless = is_harmless && (!is_continued || is_reference(first) || is_reference(rest));
-        (!is_harmless).then_some(start + rest.len() - without_scheme(rest).len()..end)
+        if is_line_harmless && (!is_continued || is_reference(first) || is_reference(rest)) {
+            return None;
+        }
+        Some(assignment.value + rest.len() - without_scheme(rest).len()..end)
     }
 
     /// The end of the line that has `from`, and of the lines that may continue the value.
     fn end_of(&self, assignment: &Assignment, from: usize) -> usize {
         let text = self.text;
         let mut end = line_end(text, from);
-        let (line, value) = (&text[assignment.line.start..end], &text[assignment.value..end]);
-        let count = |text: &str, marks: &[u8]| text.bytes().filter(|byte| marks.contains(byte)).count();
-        let has_open_quote = count(line, b"\"") % 2 == 1 && count(value, b"\"") > 0
-            || assignment.separator != Separator::Colon
-                && count(line, b"'") % 2 == 1
-                && count(value, b"'") > 0;
-        if value.contains("<<")
-            || count(value, b"`") % 2 == 1
-            || has_open_quote
-            || count(value, b"([{") > count(value, b")]}")
-        {
+        let value = &text[assignment.value..end];
+        if is_unterminated(&text[assignment.line.start..end], value, assignment.separator) {
             return text.len();
         }
+
         let is_block = value.trim_ascii().is_empty() || value.starts_with(['#', '|', '>']);
         let mut next = end;
         while next < text.len() {
             let line = &text[next + 1..line_end(text, next + 1)];
             let content = line.trim_ascii_start();
-            let (indentation, previous) = (line.len() - content.len(), text[..end].trim_end_matches('\r'));
-            let is_joined = next == end
-                && (previous.ends_with('\\') && !previous.ends_with(" \\") || previous.ends_with(" +"))
+            let indentation = line.len() - content.len();
+
+            let is_joined = (next == end && ends_with_continuation(&text[..end]))
                 || text[assignment.value..end].trim_ascii() == "\\";
             let is_in_list = value.trim_ascii().is_empty()
                 && indentation == assignment.column
                 && content.starts_with("- ");
             // A template may have directives in a block, or insert lines without indenting them.
             let is_stray = is_block && assignment.separator == Separator::Colon && !ends_block(content);
+            let is_indented = indentation > assignment.column && !content.is_empty();
+            let is_skipped = content.is_empty() || (is_block && content.starts_with('#'));
+
             next += 1 + line.len();
-            if is_joined || is_in_list || is_stray || indentation > assignment.column && !content.is_empty() {
+            if is_joined || is_in_list || is_stray || is_indented {
                 end = next;
-            } else if !(content.is_empty() || is_block && content.starts_with('#')) {
+            } else if !is_skipped {
                 break;
             }
         }
@@ -358,25 +430,55 @@ impl<'t> TextScanner<'t> {
     }
 }
 
+fn is_credential(assignment: &Assignment, kind: NameKind, value: &str) -> bool {
+    is_secret_data(assignment.name) || (value.len() >= MIN_VALUE && kind.holds(without_scheme(value)))
+}
+
+/// Whether a value opens a heredoc, a quote or a bracket that its line does not close.
+fn is_unterminated(line: &str, value: &str, separator: Separator) -> bool {
+    let count = |text: &str, marks: &[u8]| text.bytes().filter(|byte| marks.contains(byte)).count();
+    let is_open = |quote: &[u8]| count(line, quote) % 2 == 1 && count(value, quote) > 0;
+    let has_open_quote = is_open(b"\"") || (separator != Separator::Colon && is_open(b"'"));
+
+    value.contains("<<")
+        || count(value, b"`") % 2 == 1
+        || has_open_quote
+        || count(value, b"([{") > count(value, b")]}")
+}
+
+/// Whether a value goes on in the next line, after a backslash within a word or a string concatenation.
+fn ends_with_continuation(text: &str) -> bool {
+    let text = text.trim_end_matches('\r');
+    let splits_word = text.ends_with('\\') && !text.ends_with(" \\");
+    splits_word || text.ends_with(" +")
+}
+
 /// Parses what follows a name. Returns the text from the start of the value.
 fn separator<'t>(name: &str, kind: NameKind, before: &str, after: &'t str) -> Option<(Separator, &'t str)> {
     let spaces = [' ', '\t'];
     let unquoted = after.trim_start_matches(['"', '\'', '\\', ']']);
     let rest = unquoted.trim_start_matches(spaces);
+
     if let Some(value) = [":=", "=>", "="].iter().find_map(|sign| rest.strip_prefix(sign)) {
         return (!value.starts_with("= ")).then(|| (Separator::Equals, value.trim_start_matches(spaces)));
     }
+
     if let Some(value) = rest.strip_prefix(':') {
+        let is_quoted_header = kind >= NameKind::Header && before.ends_with(QUOTES);
         // Otherwise a colon belongs to an ARN, a URL or an IAM action.
         let is_pair = value.chars().next().is_none_or(char::is_whitespace)
             || value.starts_with("\\n")
             || unquoted.len() < after.len()
-            || kind >= NameKind::Header && before.ends_with(QUOTES);
+            || is_quoted_header;
         return is_pair.then(|| (Separator::Colon, value.trim_start_matches(spaces)));
     }
-    if let Some(value) = after.strip_prefix('>').filter(|_| before.ends_with('<')) {
+
+    if before.ends_with('<')
+        && let Some(value) = after.strip_prefix('>')
+    {
         return Some((Separator::Tag, value));
     }
+
     if name.starts_with("--") && kind.is_secret() {
         // The arguments may be the elements of a list.
         let value = unquoted.trim_start_matches([' ', '\t', ',', '\\']);
@@ -386,6 +488,7 @@ fn separator<'t>(name: &str, kind: NameKind, before: &str, after: &'t str) -> Op
         let is_value = !value.trim_start_matches(QUOTES).starts_with(['-', '|', '<', '>', '&', '\r', '\n']);
         return (is_value && value.len() < after.len()).then_some((Separator::Equals, value));
     }
+
     // SQL's `PASSWORD 'x'`.
     (kind == NameKind::Credential && after.starts_with(' ') && rest.starts_with(QUOTES))
         .then_some((Separator::Equals, rest))
@@ -464,7 +567,9 @@ pub fn url_passwords(text: &str) -> Vec<Range<usize>> {
     }
     for part in text.split("://") {
         let url = part.split([' ', '\t', '\n', '"']).next().unwrap_or_default();
-        if let Some(password) = url_password(url).filter(|_| start > 0) {
+        if start > 0
+            && let Some(password) = url_password(url)
+        {
             passwords.push(start + password.start..start + password.end);
         }
         // An access token may take the place of the user name.
@@ -478,8 +583,8 @@ pub fn url_passwords(text: &str) -> Vec<Range<usize>> {
 }
 
 fn is_token(user: &str) -> bool {
-    user.len() >= MIN_TOKEN && user.bytes().all(|byte| byte.is_ascii_hexdigit())
-        || !generated_words(user).is_empty()
+    let is_long_hex = user.len() >= MIN_TOKEN && user.bytes().all(|byte| byte.is_ascii_hexdigit());
+    is_long_hex || !generated_words(user).is_empty()
 }
 
 fn url_password(url: &str) -> Option<Range<usize>> {
