@@ -74,13 +74,17 @@ impl Masking {
     /// Whether even the keys and length of a list or map are sensitive.
     pub fn hides_structure(&self, rules: &Rules, document: &Document, node: NodeId, path: &Path) -> bool {
         let resolved = rules.at(path).resolved;
+        let has_secret_key = || {
+            document.kind(node) == NodeKind::Map
+                && document.members(node).any(|member| self.texts.are_in(document, member.key))
+        };
+
         self.declared.cover(path)
             || self.hidden.cover(path)
             || self.kind_at(document, path) == NameKind::Data
             || resolved.is_secret
             || resolved.scope(Scope::Hashed).is_some()
-            || document.kind(node) == NodeKind::Map
-                && document.members(node).any(|member| self.texts.are_in(document, member.key))
+            || has_secret_key()
     }
 
     /// Why the value at a path without a difference must be redacted.
@@ -216,7 +220,8 @@ impl Masking {
     /// Whether the input or a rule marks a site's values, or a part of them.
     pub fn is_marked_site(&self, context: &SiteContext) -> bool {
         // A secret's ancestors contain it.
-        !self.declared.is_empty() && self.declared.meet(&stable_path(context))
+        let is_declared = !self.declared.is_empty() && self.declared.meet(&stable_path(context));
+        is_declared
             || context.resolved().is_secret
             || sides(context).into_iter().flatten().any(|(document, node)| holds_secret(document, node))
     }
@@ -230,20 +235,23 @@ impl Masking {
         if context.has_key(&|key| key == PROVIDER_CODE) {
             return false;
         }
+
         let kind = self.kind_of(context);
         // A readable value, as of `password_encryption`, still bears on a credential.
         if kind == NameKind::Related {
             return true;
         }
+
         let [old, new] = sides(context).map(|side| {
             side.map(|(document, node)| credentials_in(document, node, kind)).unwrap_or_default()
         });
-        !old.is_empty() && kind.is_secret() || old != new
+        let is_named_credential = !old.is_empty() && kind.is_secret();
+        is_named_credential || old != new
     }
 
     fn whole_reason(&self, context: &SiteContext) -> Option<MaskReason> {
-        if self.is_marked_site(context) || !self.hidden.is_empty() && self.hidden.meet(&stable_path(context))
-        {
+        let is_hidden = || !self.hidden.is_empty() && self.hidden.meet(&stable_path(context));
+        if self.is_marked_site(context) || is_hidden() {
             return Some(MaskReason::Declared);
         }
         rules_reason(context)
@@ -263,14 +271,16 @@ impl Masking {
     /// Both values with a placeholder for each secret. Returns `None` if that leaves nothing to read, or hides their difference.
     fn redacted(&self, values: [Option<ValueIn>; 2], kind: NameKind) -> Option<[Option<String>; 2]> {
         // Either side may repeat a credential under another name.
-        let mut own = SecretTexts::default();
+        let mut credentials = SecretTexts::default();
         for (document, node) in values.into_iter().flatten() {
             for (credential, _) in credentials_in(document, node, kind) {
-                own.add_credential(&credential);
+                credentials.add_credential(&credential);
             }
         }
-        let copies = &|text: &str| [self.texts.copies(text), own.copies(text)].concat();
-        let (mut old_secrets, mut texts) = (BTreeSet::new(), [None, None]);
+        let copies = &|text: &str| [self.texts.copies(text), credentials.copies(text)].concat();
+
+        let mut old_secrets = BTreeSet::new();
+        let mut texts = [None, None];
         for (side, value) in values.into_iter().enumerate() {
             let Some((document, node)) = value else { continue };
             let replace = &mut |secret: &str, _| {
@@ -281,15 +291,19 @@ impl Masking {
             };
             let text = CredentialSearch { copies: Some(copies), replace }.redacted(document, node, kind);
             let text = text.unwrap_or_else(|| document.raw(node).to_owned());
+
             let rest = text.replace(HIDDEN, "").replace(CHANGED, "");
-            if rest.len() < text.len() && !rest.contains(char::is_alphanumeric) || self.texts.is_in(&text) {
+            let has_only_placeholders = rest.len() < text.len() && !rest.contains(char::is_alphanumeric);
+            if has_only_placeholders || self.texts.is_in(&text) {
                 return None;
             }
             texts[side] = Some(text);
         }
+
         let [old, new] = values.map(|value| value.map(|(document, node)| document.bytes(node)));
-        (texts[0] != texts[1] || old.zip(new).is_some_and(|(old, new)| json::are_same(old, new)))
-            .then_some(texts)
+        let hides_difference =
+            texts[0] == texts[1] && !old.zip(new).is_some_and(|(old, new)| json::are_same(old, new));
+        if hides_difference { None } else { Some(texts) }
     }
 
     fn kind_of_property(&self, name: impl FnOnce() -> String) -> NameKind {
@@ -330,15 +344,18 @@ fn site_kind(context: &SiteContext) -> NameKind {
         Step::Key(key) => kind.member(key),
         _ => kind,
     });
+
     let mut ancestors = Vec::new();
     paths.up(context.site.path, |path| {
         ancestors.push(path);
         true
     });
+
     for path in ancestors.into_iter().rev().skip(1) {
         let key = paths.last_key(pairs, path);
         let holder = if key.is_some() { paths.parent(path) } else { path };
-        let (documents, nodes) = (pairs.documents(paths.pair_of(holder)), paths.values(holder));
+        let documents = pairs.documents(paths.pair_of(holder));
+        let nodes = paths.values(holder);
         let kinds = [(documents.old, nodes.old), (documents.new, nodes.new)].map(|(document, node)| {
             match (&key, node) {
                 (Some(key), Some(map)) => kind.member_in(document, map, key),
@@ -375,9 +392,11 @@ fn hides(word: Word) -> bool {
 /// The reason to redact that the rules for a site and its descendants give. A value is redacted if it contains a secret
 /// or hashed value, and so is a string whose decoded document would be.
 fn rules_reason(context: &SiteContext) -> Option<MaskReason> {
-    let (differences, rules) = (context.differences, context.differences.rules());
+    let differences = context.differences;
+    let rules = differences.rules();
     let state = differences.rule_state(context.site.path);
     let pair = differences.pairs.pair(differences.paths.pair_of(context.site.path));
+
     let mut reason = None;
     for (document, node) in [(&pair.old, context.old), (&pair.new, context.new)] {
         let Some(node) = node else { continue };
@@ -385,42 +404,50 @@ fn rules_reason(context: &SiteContext) -> Option<MaskReason> {
         if is_container && context.resolved().scope(Scope::Hashed).is_some() {
             reason = Some(MaskReason::Declared);
         }
-        let mut meet = |document: &Document, node, level: &[u32], terms: &[Term]| {
-            if reason == Some(MaskReason::Declared)
-                || document.kind(node) != NodeKind::String
-                || terms.is_empty()
-            {
-                return;
+
+        let mut visit = |document: &Document, node, level: &[u32], terms: &[Term]| {
+            if reason != Some(MaskReason::Declared) {
+                reason = embedded_reason(rules, (document, node), level, terms).or(reason);
             }
-            let read = Scalar::at(document, node)
-                .map(|text| normalize::as_written(terms, normalize::NormalValue::Scalar(text)));
-            let inside = match read {
-                Some(Ok(normalize::NormalValue::Container(inner, root))) if holds_secret(&inner, root) => {
-                    Some(MaskReason::Declared)
-                }
-                Some(Ok(normalize::NormalValue::Container(inner, root))) => {
-                    // Only a rule can tell that the string is a document.
-                    let has_credential =
-                        |document, node| !credentials_in(document, node, NameKind::Plain).is_empty();
-                    (has_credential(&inner, root) && !has_credential(document, node))
-                        .then_some(MaskReason::Guessed)
-                }
-                // An unparsable string may still contain a secret.
-                _ => rules.have_below(level, hides).then_some(MaskReason::Declared),
-            };
-            reason = inside.or(reason);
         };
-        meet(document, node, state.level(), state.resolved.equalities());
+        visit(document, node, state.level(), state.resolved.equalities());
+
         let mut is_hidden = false;
         reach(rules, document, node, state.level().into(), &mut |document, node, level| {
             is_hidden |= rules.hide_at(level);
-            meet(document, node, level, rules.equalities_at(level));
+            visit(document, node, level, rules.equalities_at(level));
         });
         if is_hidden {
             reason = Some(MaskReason::Declared);
         }
     }
     reason
+}
+
+/// The reason to redact a string, judging by the document that `terms` decode it to.
+fn embedded_reason(
+    rules: &Rules,
+    (document, node): ValueIn,
+    level: &[u32],
+    terms: &[Term],
+) -> Option<MaskReason> {
+    if document.kind(node) != NodeKind::String || terms.is_empty() {
+        return None;
+    }
+
+    let decoded = Scalar::at(document, node)
+        .map(|text| normalize::as_written(terms, normalize::NormalValue::Scalar(text)));
+    let Some(Ok(normalize::NormalValue::Container(inner, root))) = decoded else {
+        // An unparsable string may still contain a secret.
+        return rules.have_below(level, hides).then_some(MaskReason::Declared);
+    };
+    if holds_secret(&inner, root) {
+        return Some(MaskReason::Declared);
+    }
+
+    // Only a rule can tell that the string is a document.
+    let has_credential = |document, node| !credentials_in(document, node, NameKind::Plain).is_empty();
+    (has_credential(&inner, root) && !has_credential(document, node)).then_some(MaskReason::Guessed)
 }
 
 /// A site's old and new values for display, without source ranges.
@@ -439,14 +466,18 @@ pub fn shown_value(
 ) -> ShownValue {
     let r#type = pulumi_value::opened(document, node, pulumi_value::type_of).unwrap_or(ValueType::Secret);
     let text = || {
-        let hash =
-            Scalar::at(document, node).filter(|_| is_hashed).and_then(|value| normalize::hash_form(&value));
-        let written = |document: &Document, node| document.raw(node).to_owned();
-        hash.map(|hash| format!("\"{hash}\"")).or_else(|| pulumi_value::opened(document, node, written))
+        if is_hashed
+            && let Some(value) = Scalar::at(document, node)
+            && let Some(hash) = normalize::hash_form(&value)
+        {
+            return Some(format!("\"{hash}\""));
+        }
+        pulumi_value::opened(document, node, |document, node| document.raw(node).to_owned())
     };
+
     ShownValue {
         r#type,
-        text: masked.is_none().then(text).flatten(),
+        text: if masked.is_none() { text() } else { None },
         redacted_text: None,
         masked,
         range: None,

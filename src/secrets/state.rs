@@ -87,6 +87,7 @@ impl SecretSearch<'_> {
         if self.steps.len() > MAX_DEPTH {
             return;
         }
+
         if document.kind(node) == NodeKind::Map {
             for (name, marks) in MARK_TREES {
                 if let Some(marks) = document.member(node, marks)
@@ -95,16 +96,19 @@ impl SecretSearch<'_> {
                     self.within(Step::Key(name.to_owned()), |search| search.add_marked(value, marks));
                 }
             }
+
             self.add_sensitive_attributes(node);
             self.add_unmarked_attributes(node);
             self.add_kubernetes_secrets(node);
             self.add_no_echo_default(node);
             self.add_pulumi_config(node);
             self.add_pulumi_resource(node);
+
             for member in document.members(node) {
                 self.within(Step::Key(document.text(member.key)), |search| search.visit(member.value));
             }
         }
+
         for element in elements(document, node) {
             self.within(Step::AnyElement, |search| search.visit(element));
         }
@@ -270,8 +274,10 @@ impl SecretSearch<'_> {
 
 /// Unwraps a dynamic value, `{"value": "x", "type": "string"}`, so that the type name does not become a secret.
 fn without_type(document: &Document, node: NodeId) -> NodeId {
-    let value = document.member(node, "value");
-    value.filter(|_| document.len(node) == 2 && document.member(node, "type").is_some()).unwrap_or(node)
+    match document.member(node, "value") {
+        Some(value) if document.len(node) == 2 && document.member(node, "type").is_some() => value,
+        _ => node,
+    }
 }
 
 fn elements(document: &Document, node: NodeId) -> impl Iterator<Item = NodeId> {

@@ -143,22 +143,28 @@ impl SecretTexts {
 
     /// Records the unmarked credentials in a value, if they are distinctive enough to be recognized anywhere.
     pub fn add_credentials(&mut self, document: &Document, node: NodeId, kind: NameKind) {
-        let is_word = |byte: u8| byte.is_ascii_lowercase() || b"-_./ ".contains(&byte);
         for (credential, kind) in credentials_in(document, node, kind) {
-            // Anything else may be a whole block, or a setting beside a secret.
-            for word in generated_words(&credential).into_iter().filter(|_| kind < NameKind::Header) {
-                let word = &credential[word];
-                for text in
-                    decoded(word).filter(|text| text.len() >= PART).as_deref().into_iter().chain([word])
-                {
+            if kind >= NameKind::Header {
+                for text in readings(&credential).filter(|text| is_distinctive(text)) {
                     self.add_spellings(text.as_bytes(), false);
                 }
+            } else {
+                // With a weaker name, the match may be a whole block, or a setting beside a secret.
+                self.add_generated_words(&credential);
             }
-            for text in readings(&credential).filter(|_| kind >= NameKind::Header) {
-                if text.len() >= MIN_PHRASE || text.len() >= PART && !text.bytes().all(is_word) {
-                    self.add_spellings(text.as_bytes(), false);
-                }
+        }
+    }
+
+    /// Records the words that look generated, and the text that they encode in Base64.
+    fn add_generated_words(&mut self, credential: &str) {
+        for range in generated_words(credential) {
+            let word = &credential[range];
+            if let Some(text) = decoded(word)
+                && text.len() >= PART
+            {
+                self.add_spellings(text.as_bytes(), false);
             }
+            self.add_spellings(word.as_bytes(), false);
         }
     }
 
@@ -198,11 +204,13 @@ impl SecretTexts {
             return;
         }
         self.insert(trimmed, plain);
+
         for line in trimmed.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii) {
             if line.len() >= LINE && line.iter().all(|byte| is_base64(*byte) || *byte == b'=') {
                 self.insert(line, plain);
             }
         }
+
         // Base64 encodes three bytes at a time, so the encoding of a substring depends on its offset.
         let aligned = (0..3).map(|start| &trimmed[start..]).map(|rest| &rest[..rest.len() / 3 * 3]);
         for bytes in aligned.chain([content, trimmed]) {
@@ -358,14 +366,18 @@ impl SecretTexts {
         if matches!(hidden, Cow::Borrowed(_)) {
             return hidden;
         }
+
         // A secret that only starts with a public name stays hidden whole.
         let is_secret = LazyCell::new(|| self.secret_bytes(text));
         let splits_secret = |end: usize| end > 0 && is_secret[end - 1] && is_secret.get(end) == Some(&true);
-        let (mut shown, mut done) = (String::new(), 0);
+
+        let mut shown = String::new();
+        let mut done = 0;
         let quoted =
             text.split('`').scan(0, |at, part| Some((std::mem::replace(at, *at + part.len() + 1), part)));
         for (start, part) in [(0, text)].into_iter().chain(quoted) {
-            if let Some((length, name)) = self.names.leading(part).filter(|_| start >= done)
+            if start >= done
+                && let Some((length, name)) = self.names.leading(part)
                 && !splits_secret(start)
                 && !splits_secret(start + length)
             {
@@ -412,6 +424,12 @@ fn prefix_bit(text: &[u8]) -> Option<(usize, u64)> {
     let hash = u64::from_le_bytes(*text.first_chunk::<PART>()?).wrapping_mul(0x9e37_79b9_7f4a_7c15)
         >> (64 - PREFIX_BITS);
     Some(((hash >> 6) as usize, 1 << (hash & 63)))
+}
+
+/// Whether a credential is unlikely to occur elsewhere as an ordinary name.
+fn is_distinctive(text: &str) -> bool {
+    let is_word = |byte: u8| byte.is_ascii_lowercase() || b"-_./ ".contains(&byte);
+    text.len() >= MIN_PHRASE || (text.len() >= PART && !text.bytes().all(is_word))
 }
 
 /// A credential whose end is in doubt may be all of its text, or only its first word.

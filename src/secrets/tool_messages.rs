@@ -63,7 +63,8 @@ fn without_url_passwords(text: &str) -> String {
 fn without_short_secrets(mut text: &str, secrets: &SecretTexts) -> String {
     let mut shown = String::new();
     while let Some(first) = text.chars().next() {
-        let length = secrets.short_word(text).filter(|_| !shown.ends_with(char::is_alphanumeric));
+        let is_inside_word = shown.ends_with(char::is_alphanumeric);
+        let length = if is_inside_word { None } else { secrets.short_word(text) };
         let (start, rest) = text.split_at(length.unwrap_or(first.len_utf8()));
         shown.push_str(if length.is_some() { HIDDEN } else { start });
         text = rest;
