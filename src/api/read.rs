@@ -40,29 +40,31 @@ impl Comparison {
     ) -> Comparison {
         let limits = limits(options.limits);
         let identical = json::are_same(&texts[0], &texts[1]);
+
         // Both documents are read alike, because the diff assumes that equal text has the same meaning.
         let is_live = (0..2).all(|side| are_objects[side] || texts[side] == b"null");
         let read_both = if is_live { pulumi_value::read_both_live } else { pulumi_value::read_both };
         let [old, new] = read_both(texts, limits)
             .map(|read| read.or_else(|failure| syntax::recover(failure, limits)).map(Rc::new));
-        match (old, new) {
-            (Ok(old), Ok(new)) => {
-                if are_objects == [false; 2]
-                    && let Some(problem) = many_resources([&old, &new])
-                {
-                    return Comparison::refused_for(problem);
-                }
-                let identical = identical && !syntax::has_omissions(&old);
-                let [annotated_old, annotated_new] = syntax::annotate_conflicts([&old, &new], limits);
-                let (old, new) = (annotated_old.map_or(old, Rc::new), annotated_new.map_or(new, Rc::new));
-                let documents = Documents { identical, are_objects, ..Documents::new(old, new) };
-                Comparison::of_pair(documents, extra, options)
-            }
+        let (old, new) = match (old, new) {
+            (Ok(old), Ok(new)) => (old, new),
             (old, new) => {
                 let refusals = [(old.err(), Input::Old), (new.err(), Input::New)];
-                Comparison::refused(&refusals, extra.rules, None)
+                return Comparison::refused(&refusals, extra.rules, None);
             }
+        };
+
+        if are_objects == [false; 2]
+            && let Some(problem) = many_resources([&old, &new])
+        {
+            return Comparison::refused_for(problem);
         }
+
+        let identical = identical && !syntax::has_omissions(&old);
+        let [annotated_old, annotated_new] = syntax::annotate_conflicts([&old, &new], limits);
+        let (old, new) = (annotated_old.map_or(old, Rc::new), annotated_new.map_or(new, Rc::new));
+        let documents = Documents { identical, are_objects, ..Documents::new(old, new) };
+        Comparison::of_pair(documents, extra, options)
     }
 
     /// Analyzes a plan in any supported format, encoded as UTF-8 or UTF-16 and possibly embedded in a log.
