@@ -48,27 +48,30 @@ fn header(name: &str, length: usize) -> Option<[u8; BLOCK]> {
     if name.len() > LONGEST_NAME || !name.is_ascii() {
         return None;
     }
+
     let size = octal(length, 11);
     let fields: [(usize, &[u8]); 11] = [
         (0, name.as_bytes()),
-        (100, b"0000600"),
-        (108, b"0000000"),
-        (116, b"0000000"),
+        (100, b"0000600"), // mode
+        (108, b"0000000"), // user ID
+        (116, b"0000000"), // group ID
         (124, &size),
-        (136, b"00000000000"),
+        (136, b"00000000000"), // modification time
         // The checksum field is summed as spaces.
         (148, b"        "),
-        (156, b"0"),
-        (257, b"ustar\x0000"),
-        (329, b"0000000"),
-        (337, b"0000000"),
+        (156, b"0"),           // type: regular file
+        (257, b"ustar\x0000"), // magic and version
+        (329, b"0000000"),     // major device number
+        (337, b"0000000"),     // minor device number
     ];
+
     let mut header = [0; BLOCK];
     for (at, field) in fields {
         header[at..at + field.len()].copy_from_slice(field);
     }
-    let sum: usize = header.iter().map(|byte: &u8| usize::from(*byte)).sum();
-    header[148..154].copy_from_slice(&octal(sum, 6));
+
+    let checksum: usize = header.iter().map(|byte: &u8| usize::from(*byte)).sum();
+    header[148..154].copy_from_slice(&octal(checksum, 6));
     header[154] = 0;
     Some(header)
 }

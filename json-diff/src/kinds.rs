@@ -8,7 +8,10 @@ use ts_rs::TS;
 /// derived. A lookup table compiles to less code than Serde's derive.
 #[macro_export]
 macro_rules! words {
-    ($typescript:tt $( $(#[$meta:meta])* pub enum $name:ident { $( $(#[$doc:meta])* $variant:ident = $word:literal, )+ } )+) => { $(
+    ($typescript:tt $(
+        $(#[$meta:meta])*
+        pub enum $name:ident { $( $(#[$doc:meta])* $variant:ident = $word:literal, )+ }
+    )+) => { $(
         $(#[$meta])*
         #[cfg_attr(all $typescript, derive(ts_rs::TS))]
         pub enum $name { $( $(#[$doc])* #[cfg_attr(all $typescript, ts(rename = $word))] $variant, )+ }

@@ -171,24 +171,27 @@ fn push_step(text: &mut String, step: &Step, syntax: PathSyntax) {
         }
         Step::Any | Step::AnyElement => push_bracket(text, wildcard),
         Step::Index(index) => push_bracket(text, &index.to_string()),
-        Step::Match(members) => {
-            let mut inner = String::new();
-            for (key, value) in members {
-                inner.push_str(if inner.is_empty() { "" } else { ", " });
-                inner.push_str(&if is_bare(key, PathSyntax::Own) {
-                    key.clone()
-                } else {
-                    quoted_key(key, PathSyntax::Own)
-                });
-                inner.push('=');
-                inner.push_str(&match value {
-                    Literal::Text(text) => quoted_key(text, PathSyntax::Own),
-                    Literal::Bare(word) => word.clone(),
-                });
-            }
-            push_bracket(text, &inner);
-        }
+        Step::Match(members) => push_bracket(text, &key_fields_text(members)),
     }
+}
+
+/// Formats the key fields of a list element: `name="PORT", size=2`.
+fn key_fields_text(members: &[(String, Literal)]) -> String {
+    let mut inner = String::new();
+    for (key, value) in members {
+        inner.push_str(if inner.is_empty() { "" } else { ", " });
+        inner.push_str(&if is_bare(key, PathSyntax::Own) {
+            key.clone()
+        } else {
+            quoted_key(key, PathSyntax::Own)
+        });
+        inner.push('=');
+        inner.push_str(&match value {
+            Literal::Text(text) => quoted_key(text, PathSyntax::Own),
+            Literal::Bare(word) => word.clone(),
+        });
+    }
+    inner
 }
 
 fn push_name(text: &mut String, name: &str) {
@@ -216,12 +219,16 @@ fn quoted_key(key: &str, syntax: PathSyntax) -> String {
 fn escaped(key: &str, syntax: PathSyntax) -> String {
     let mut text = String::new();
     for character in key.chars() {
-        if character == '"' || syntax == PathSyntax::Own && matches!(character, '\\' | '*') {
+        if needs_escape(character, syntax) {
             text.push('\\');
         }
         text.push(character);
     }
     text
+}
+
+fn needs_escape(character: char, syntax: PathSyntax) -> bool {
+    character == '"' || (syntax == PathSyntax::Own && matches!(character, '\\' | '*'))
 }
 
 struct PathParser<'t> {
@@ -236,12 +243,13 @@ impl<'t> PathParser<'t> {
         if self.peek() == Some(b'.') {
             return Err(self.error("expected property name before '.'"));
         }
+
         while let Some(byte) = self.peek() {
             match byte {
                 b'.' => {
                     self.at += 1;
                     let is_strict = self.syntax == PathSyntax::EngineStrict;
-                    if self.peek().is_none() || is_strict && self.peek() == Some(b'[') {
+                    if self.peek().is_none() || (is_strict && self.peek() == Some(b'[')) {
                         return Err(self.error("expected property name after '.'"));
                     }
                 }
@@ -259,21 +267,11 @@ impl<'t> PathParser<'t> {
 
     fn bracket(&mut self) -> Result<Step, PathError> {
         self.at += 1;
-        let start = self.at;
         if self.peek() == Some(b'"') {
-            let parts = self.quoted()?;
-            if self.syntax == PathSyntax::Own && self.peek() == Some(b'=') {
-                self.at = start;
-                return self.members();
-            }
-            self.closing()?;
-            return Ok(match &parts[..] {
-                [key] => Step::Key(key.clone()),
-                [before, after] if before.is_empty() && after.is_empty() => Step::Any,
-                _ if self.syntax == PathSyntax::Own => Step::KeyLike(parts),
-                _ => Step::Key(parts.join("*")),
-            });
+            return self.quoted_bracket();
         }
+
+        let start = self.at;
         let inner = self.until(b"]");
         if self.peek().is_none() {
             self.at = start;
@@ -283,6 +281,7 @@ impl<'t> PathParser<'t> {
             self.at = start;
             return self.members();
         }
+
         let step = match (inner.as_str(), self.syntax) {
             ("*", PathSyntax::Own) => Step::AnyElement,
             ("*", _) => Step::Any,
@@ -292,6 +291,24 @@ impl<'t> PathParser<'t> {
         };
         self.closing()?;
         Ok(step)
+    }
+
+    /// Parses the rest of a bracket that starts with a quote.
+    fn quoted_bracket(&mut self) -> Result<Step, PathError> {
+        let start = self.at;
+        let parts = self.quoted()?;
+        if self.syntax == PathSyntax::Own && self.peek() == Some(b'=') {
+            self.at = start;
+            return self.members();
+        }
+
+        self.closing()?;
+        Ok(match &parts[..] {
+            [key] => Step::Key(key.clone()),
+            [before, after] if before.is_empty() && after.is_empty() => Step::Any,
+            _ if self.syntax == PathSyntax::Own => Step::KeyLike(parts),
+            _ => Step::Key(parts.join("*")),
+        })
     }
 
     fn closing(&mut self) -> Result<(), PathError> {
@@ -306,6 +323,7 @@ impl<'t> PathParser<'t> {
     fn quoted(&mut self) -> Result<Vec<String>, PathError> {
         let start = self.at;
         self.at += 1;
+
         let mut parts = vec![String::new()];
         let mut chars = self.rest().chars().peekable();
         while let Some(mut character) = chars.next() {
@@ -316,9 +334,7 @@ impl<'t> PathParser<'t> {
                     parts.push(String::new());
                     continue;
                 }
-                ('\\', Some(next))
-                    if next == '"' || (self.syntax == PathSyntax::Own && matches!(next, '\\' | '*')) =>
-                {
+                ('\\', Some(next)) if needs_escape(next, self.syntax) => {
                     self.at += next.len_utf8();
                     character = next;
                     chars.next();
@@ -329,6 +345,7 @@ impl<'t> PathParser<'t> {
                 part.push(character);
             }
         }
+
         self.at = start;
         Err(self.error("missing closing quote"))
     }
@@ -338,7 +355,7 @@ impl<'t> PathParser<'t> {
         Ok(self.quoted()?.join("*"))
     }
 
-    /// `name="PORT", size=2]`
+    /// Parses key fields and the closing bracket: `name="PORT", size=2]`.
     fn members(&mut self) -> Result<Step, PathError> {
         let mut members = Vec::new();
         loop {
@@ -352,15 +369,18 @@ impl<'t> PathParser<'t> {
             if key.is_empty() || self.peek() != Some(b'=') {
                 return Err(self.error("expected a key and '='"));
             }
+
             self.at += 1;
             self.skip_blanks();
             members.push((key, self.scalar()?));
+
             self.skip_blanks();
             match self.peek() {
                 Some(b',') => self.at += 1,
                 _ => break,
             }
         }
+
         self.closing()?;
         Ok(Step::Match(members))
     }

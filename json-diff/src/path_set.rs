@@ -80,19 +80,22 @@ impl Patterns {
             match step {
                 ReachedStep::Key(key) => {
                     next.extend(node.keys.get(*key).copied());
-                    next.extend(
-                        node.likes.iter().filter(|(parts, _)| is_like(parts, key)).map(|entry| entry.1),
-                    );
+                    let globs = node.likes.iter().filter(|(parts, _)| is_like(parts, key));
+                    next.extend(globs.map(|(_, child)| *child));
                 }
-                ReachedStep::Element(position, has) => {
-                    let found = position
-                        .map(|position| node.positions.binary_search_by_key(&position, |entry| entry.0));
-                    next.extend(found.and_then(Result::ok).map(|index| node.positions[index].1));
+                ReachedStep::Element(position, has_member) => {
+                    if let Some(position) = position
+                        && let Ok(index) = node.positions.binary_search_by_key(position, |entry| entry.0)
+                    {
+                        next.push(node.positions[index].1);
+                    }
+
                     for (members, child) in &node.matches {
-                        if members.iter().all(|(key, value)| has(key, value)) {
+                        if members.iter().all(|(key, value)| has_member(key, value)) {
                             next.push(*child);
                         }
                     }
+
                     next.extend(node.any_element);
                 }
             }
@@ -335,19 +338,20 @@ pub fn reach(
     look_into: OpenValue,
     visit: &mut dyn FnMut(&Document, NodeId, &[u32]),
 ) {
-    let mut open = vec![(Rc::clone(document), value, level)];
-    while let Some((document, value, level)) = open.pop() {
+    let mut pending = vec![(Rc::clone(document), value, level)];
+    while let Some((document, value, level)) = pending.pop() {
         if !patterns.lead_inside(&level) {
             continue;
         }
         let Some(InnerValue { document, node, is_one }) = look_into(&document, value, &level) else {
             continue;
         };
+
         for_each_child(&document, node, is_one, |step, child| {
             let below = patterns.next(&level, &step);
             if !below.is_empty() {
                 visit(&document, child, &below);
-                open.push((Rc::clone(&document), child, below));
+                pending.push((Rc::clone(&document), child, below));
             }
         });
     }

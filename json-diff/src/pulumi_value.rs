@@ -50,7 +50,7 @@ pub const SIGNATURES: [(&str, ValueType); 7] = [
     (signature::SPECIAL_NUMBER, ValueType::Number),
 ];
 
-/// What tools print in place of a secret.
+/// The text that tools print in place of a secret.
 pub const MASK: &str = "[secret]";
 
 /// Replaces a placeholder such as `[Object]`. It compares like an unknown value, and has the same length.
@@ -264,15 +264,19 @@ pub fn is_special(document: &Document, node: NodeId) -> bool {
 #[inline]
 pub fn has_opaque(document: &Document, node: NodeId) -> bool {
     let mut has_reference = false;
-    let has_opaque_mark = document.marks_within(node).iter().any(|mark| {
-        let is_known = [ValueType::Secret, ValueType::Reference];
-        // The key may also occur without a signature.
-        let signature = document.next_within(node, *mark).and_then(|signature| signed(document, signature));
-        has_reference |= signature == Some(ValueType::Reference);
-        !document.is(*mark, signature::KEY) || signature.is_some_and(|what| !is_known.contains(&what))
-    });
-    has_opaque_mark
-        || has_reference && document.descendants(node).any(|inner| has_unknown_id(document, inner))
+    for mark in document.marks_within(node) {
+        if !document.is(*mark, signature::KEY) {
+            return true;
+        }
+        match document.next_within(node, *mark).and_then(|signature| signed(document, signature)) {
+            // The key may also occur without a signature.
+            None | Some(ValueType::Secret) => {}
+            Some(ValueType::Reference) => has_reference = true,
+            Some(_) => return true,
+        }
+    }
+
+    has_reference && document.descendants(node).any(|inner| has_unknown_id(document, inner))
 }
 
 /// Whether a value is a resource reference whose ID is not known yet, which Pulumi encodes as an empty string.
@@ -413,9 +417,18 @@ fn pack(document: &Document, node: NodeId, parent: &str, archive: &mut Archive, 
 
 /// Whether two literals are the same decimal.
 pub fn same_number(a: &str, b: &str) -> bool {
+    if a == b {
+        return true;
+    }
+
     // Two integers in canonical form need no parsing.
-    let is_shortest = |number: &str| matches!(number.as_bytes(), [b'1'..=b'9', rest @ ..] if rest.iter().all(u8::is_ascii_digit));
-    a == b
-        || !(is_shortest(a) && is_shortest(b))
-            && matches!((Decimal::parse(a), Decimal::parse(b)), (Some(a), Some(b)) if a == b)
+    let is_canonical = |number: &str| match number.as_bytes() {
+        [b'1'..=b'9', rest @ ..] => rest.iter().all(u8::is_ascii_digit),
+        _ => false,
+    };
+    if is_canonical(a) && is_canonical(b) {
+        return false;
+    }
+
+    matches!((Decimal::parse(a), Decimal::parse(b)), (Some(a), Some(b)) if a == b)
 }

@@ -1,5 +1,5 @@
-//! Sorting with little code. Each instantiation of a standard sort adds about 5 KB to the WebAssembly module, so all element types share
-//! one, which sorts indexes.
+//! Sorting with little code. Each instantiation of a standard sort adds about 5 KB to the WebAssembly module,
+//! so all element types share one, which sorts indexes.
 
 use std::cmp::Ordering;
 

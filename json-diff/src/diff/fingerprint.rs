@@ -1,4 +1,5 @@
-//! Summarizes a list element for matching. Hashes only choose which elements to compare, so a collision cannot hide a difference.
+//! Summarizes a list element for matching. Hashes only choose which elements to compare, so a collision
+//! cannot hide a difference.
 
 use crate::json::{Document, NodeId, NodeKind, hash_bytes};
 

@@ -1,7 +1,8 @@
 //! Matches the elements of two lists, so that an insertion or removal does not make every later element differ.
 //!
-//! This follows Heckel's algorithm (1978): elements that are unique on both sides are paired, and pairs spread to equal neighbors. It is
-//! applied to whole texts, then to identities such as `name`, then to single values. The time is O(n log n) in the size of the lists.
+//! This follows Heckel's algorithm (1978): elements that are unique on both sides are paired, and pairs
+//! spread to equal neighbors. It is applied to whole texts, then to identities such as `name`, then to single
+//! values. The time is O(n log n) in the size of the lists.
 
 use super::DocumentRefs;
 use super::fingerprint::{Fingerprint, identity};
@@ -42,7 +43,8 @@ pub fn match_elements(documents: DocumentRefs, old: NodeId, new: NodeId) -> Opti
     (lists.shifted() > 0 && lists.pairs().is_sorted_by_key(|[_, new]| new)).then(|| lists.steps())
 }
 
-/// Whether each position seems to differ only in whitespace and key order. A collision merely keeps the comparison by position.
+/// Whether each position seems to differ only in whitespace and key order. A collision merely keeps the
+/// comparison by position.
 fn is_reformatted(documents: DocumentRefs, old: NodeId, new: NodeId) -> bool {
     let checksum = |text: &[u8]| {
         text.iter().fold(0_u32, |sum, byte| sum.wrapping_add(u32::from(byte.saturating_sub(b' '))))
@@ -86,7 +88,8 @@ impl<'d> ListMatcher<'d> {
         self.pairs().filter(|[old, new]| old != new).count()
     }
 
-    /// Whether lists of one length are better explained by a shift. A few scalars may instead be reordered and respelled.
+    /// Whether lists of one length are better explained by a shift. A few scalars may instead be reordered
+    /// and respelled.
     fn is_sliding(&self) -> bool {
         let old = &self.0[0];
         let scalars = old.free().filter(|(_, node)| old.document.kind(*node) != NodeKind::Map);
@@ -136,23 +139,30 @@ impl<'d> ListMatcher<'d> {
         if self.0.iter().any(|list| list.free().next().is_none()) {
             return;
         }
+
         let prints: [Vec<(usize, Fingerprint)>; 2] = self.0.each_ref().map(|list| {
             list.free().map(|(index, node)| (index, Fingerprint::new(list.document, node))).collect()
         });
-        let mut votes = vec![Vec::new(); prints[0].len()];
+        let [old_prints, new_prints] = &prints;
+
+        // A feature that is unique on both sides is one vote for pairing its two elements.
+        let mut votes = vec![Vec::new(); old_prints.len()];
         visit_unique(&prints.each_ref().map(|side| feature_keys(side)), &mut |[old, new]| {
             votes[old].push(new);
         });
+
         // For each new element, the old one with the most votes.
-        let mut winners = vec![None; prints[1].len()];
-        for ((old, print), mut candidates) in prints[0].iter().zip(votes) {
+        let mut winners = vec![None; new_prints.len()];
+        for ((old, print), mut candidates) in old_prints.iter().zip(votes) {
             candidates.sort_unstable();
             let Some(best) = candidates.chunk_by(|a, b| a == b).max_by_key(|run| run.len()) else { continue };
-            if print.is_similar_to(&prints[1][best[0]].1) {
-                winners[best[0]] = winners[best[0]].max(Some((best.len(), *old)));
+            let favorite = best[0];
+            if print.is_similar_to(&new_prints[favorite].1) {
+                winners[favorite] = winners[favorite].max(Some((best.len(), *old)));
             }
         }
-        for ((new, _), winner) in prints[1].iter().zip(winners) {
+
+        for ((new, _), winner) in new_prints.iter().zip(winners) {
             if let Some((_, old)) = winner {
                 self.pair([old, *new]);
             }

@@ -140,9 +140,15 @@ impl PathTree {
     pub fn is_plain_leaf(&self, pairs: &DocumentPairs, id: PathId) -> bool {
         let PathNode { pair, values, .. } = self.nodes[id.index()];
         let documents = pairs.documents(pair);
-        let (old, new) =
-            (values.old.map(|old| documents.old.node(old)), values.new.map(|new| documents.new.node(new)));
-        let are_containers = matches!((old, new), (Some(old), Some(new)) if old.kind == new.kind && matches!(old.kind, NodeKind::List | NodeKind::Map));
+        let old = values.old.map(|old| documents.old.node(old));
+        let new = values.new.map(|new| documents.new.node(new));
+
+        let are_containers = match (old, new) {
+            (Some(old), Some(new)) => {
+                old.kind == new.kind && matches!(old.kind, NodeKind::List | NodeKind::Map)
+            }
+            _ => false,
+        };
         !are_containers && old.is_none_or(|old| !old.has_mark) && new.is_none_or(|new| !new.has_mark)
     }
 

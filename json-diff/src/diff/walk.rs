@@ -226,6 +226,7 @@ impl<'d, 'p> Walk<'d, 'p> {
     fn map(&mut self, open: OpenPair) {
         let first = self.open.len();
         self.members.pair(self.documents, open.old, open.new);
+
         for index in 0..self.members.olds.len() {
             let old = self.members.olds[index].member;
             match self.members.olds[index].state {
@@ -239,6 +240,7 @@ impl<'d, 'p> Walk<'d, 'p> {
                 }
             }
         }
+
         for index in 0..self.members.news.len() {
             let new = self.members.news[index].member;
             match self.members.news[index].state {
@@ -249,11 +251,12 @@ impl<'d, 'p> Walk<'d, 'p> {
                 }
             }
         }
-        self.turn_from(first);
+
+        self.reverse_from(first);
     }
 
     /// Reverses a container's steps, so that the stack pops them in order.
-    fn turn_from(&mut self, first: usize) {
+    fn reverse_from(&mut self, first: usize) {
         self.open[first..].reverse();
     }
 
@@ -264,6 +267,7 @@ impl<'d, 'p> Walk<'d, 'p> {
                 self.dialect == Dialect::Json || document.kind(member.value) != NodeKind::Null
             })
         };
+
         match (is_value(self.documents.old, old), is_value(self.documents.new, new), old, new) {
             (true, true, Some(old), Some(new)) => self.both(parent, old.value, new.value, new_key(new.key)),
             (false, false, old, new) => {
@@ -299,7 +303,7 @@ impl<'d, 'p> Walk<'d, 'p> {
                 self.element(open, index, values);
             }
         }
-        self.turn_from(first);
+        self.reverse_from(first);
     }
 
     /// Returns whether elements may have shifted: two neighbors differ, or the lengths and a shared position do.
@@ -339,18 +343,21 @@ impl<'d, 'p> Walk<'d, 'p> {
     /// Counts a shared child as unchanged, or queues it for comparison.
     fn both(&mut self, parent: OpenPair, old: NodeId, new: NodeId, part: PathPart) {
         let documents = self.documents;
-        let (a, b) = (documents.old.node(old), documents.new.node(new));
-        let prefix = match known_prefix(parent, a, b) {
-            0 => documents.common_prefix(a.span, b.span),
+        let (old_node, new_node) = (documents.old.node(old), documents.new.node(new));
+        let prefix = match known_prefix(parent, old_node, new_node) {
+            0 => documents.common_prefix(old_node.span, new_node.span),
             known => known,
         };
-        let is_same = prefix == a.text_length();
-        if is_same && !(a.has_mark && pulumi_value::has_opaque(documents.old, old)) {
+
+        let is_same = prefix == old_node.text_length();
+        if is_same && !(old_node.has_mark && pulumi_value::has_opaque(documents.old, old)) {
             self.found.unchanged += 1;
             return self.record(parent, Some(part), NodePair::both(old, new));
         }
+
         let path = self.paths.below(parent.path, part, NodePair::both(old, new));
-        let has_one_spelling = a.kind == NodeKind::String && !a.escaped && !b.escaped;
+        // Strings without escapes differ if their bytes do.
+        let has_one_spelling = old_node.kind == NodeKind::String && !old_node.escaped && !new_node.escaped;
         self.open.push(if has_one_spelling {
             WalkStep::Site(DiffSite { path, kind: ChangeKind::Update })
         } else {
@@ -358,7 +365,7 @@ impl<'d, 'p> Walk<'d, 'p> {
                 path,
                 old,
                 new,
-                same_until: [a.span.start + prefix, b.span.start + prefix],
+                same_until: [old_node.span.start + prefix, new_node.span.start + prefix],
             })
         });
     }

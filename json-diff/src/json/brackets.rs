@@ -15,27 +15,36 @@ pub fn child_end(text: &[u8], start: usize) -> usize {
 /// Finds the first closing bracket (or comma) from `offset` that is outside strings and nested containers.
 #[inline(never)]
 fn first_outside(text: &[u8], mut offset: usize, ends_at_comma: bool) -> Option<usize> {
-    let (quote, backslash, comma) = (Lanes::of(b'"'), Lanes::of(b'\\'), Lanes::of(b','));
+    let quote = Lanes::of(b'"');
+    let backslash = Lanes::of(b'\\');
+    let comma = Lanes::of(b',');
     // Square and curly brackets differ in one bit.
-    let (curly, open, close) = (Lanes::of(b'{' ^ b'['), Lanes::of(b'{'), Lanes::of(b'}'));
+    let curly = Lanes::of(b'{' ^ b'[');
+    let open = Lanes::of(b'{');
+    let close = Lanes::of(b'}');
+
     let mut strings = StringMask::default();
     let mut depth = 0;
     while offset < text.len() {
         let block = Block::new(&text[offset..]);
         let outside = !strings.next(block.are(quote), block.are(backslash));
-        let (opens, closes) = (block.or(curly).are(open) & outside, block.or(curly).are(close) & outside);
+        let opens = block.or(curly).are(open) & outside;
+        let closes = block.or(curly).are(close) & outside;
+
         if closes.count_ones() < depth {
+            // The depth cannot reach zero in this block.
             depth = depth + opens.count_ones() - closes.count_ones();
         } else {
-            let mut signs = opens | closes | if ends_at_comma { block.are(comma) & outside } else { 0 };
-            while signs != 0 {
-                let bit = signs.trailing_zeros();
+            let commas = if ends_at_comma { block.are(comma) & outside } else { 0 };
+            let mut delimiters = opens | closes | commas;
+            while delimiters != 0 {
+                let bit = delimiters.trailing_zeros();
                 depth += (opens >> bit & 1) as u32;
                 if depth == 0 {
                     return Some(offset + bit as usize);
                 }
                 depth -= (closes >> bit & 1) as u32;
-                signs &= signs - 1;
+                delimiters &= delimiters - 1;
             }
         }
         offset += 64;

@@ -30,12 +30,16 @@ pub const WORTHWHILE: usize = if cfg!(any(test, debug_assertions)) { 64 } else {
 /// Only differences before this one trigger a check for whether the rest of the input merely shifted.
 const SHIFT_TRIES: u32 = 8;
 
-/// Finds the outermost ones without marks, in order.
+/// Finds the outermost equal containers without marks, in order.
 pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec<EqualContainer> {
     let mut parser = Parser::new(EqualFinder::default(), depth, marks);
     let mut next = NextChild { starts: [0, 0], resume: Resume::AtChild };
-    let (mut allowance, mut tries) = (WORTHWHILE, SHIFT_TRIES);
+    // How many more differing bytes may be skipped. Equal bytes add to it.
+    let mut allowance = WORTHWHILE;
+    let mut shift_tries = SHIFT_TRIES;
+
     loop {
+        // Parse up to the next difference.
         let [old_at, new_at] = next.starts;
         let same = common_prefix(&old[old_at..], &new[new_at..]);
         let differs_at = old_at + same;
@@ -46,30 +50,34 @@ pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec
         if end.is_some() || child > differs_at {
             break;
         }
+
+        // Skip the child that differs.
         let starts = [child, child.wrapping_add(shift)];
         allowance += same;
-        let near = [(old, starts[0]), (new, starts[1])]
+        let windows = [(old, starts[0]), (new, starts[1])]
             .map(|(text, start)| &text[..text.len().min(start + allowance)]);
         // Stop if either side is invalid JSON.
-        let Some(found) = next_child(near, starts, differs_at - child).filter(|found| *found != next) else {
+        let Some(found) = next_child(windows, starts, differs_at - child).filter(|found| *found != next)
+        else {
             break;
         };
         next = found;
         parser.sink.unequal = next.starts[0];
-        tries = tries.saturating_sub(1);
+
+        shift_tries = shift_tries.saturating_sub(1);
         let rest = &old[next.starts[0]..];
-        if tries > 0 && rest.len() > WORTHWHILE && ends_with(&new[next.starts[1]..], rest) {
+        if shift_tries > 0 && rest.len() > WORTHWHILE && ends_with(&new[next.starts[1]..], rest) {
             // After an insertion, the rest is only shifted.
             parser.sink.shift = new.len().wrapping_sub(old.len());
             parser.read(old, next.starts[0], next.resume);
             break;
         }
-        let Some(left) = allowance.checked_sub(next.starts[0] - starts[0] + next.starts[1] - starts[1])
-        else {
-            break;
-        };
-        allowance = left;
+
+        let skipped = next.starts[0] - starts[0] + next.starts[1] - starts[1];
+        let Some(remaining) = allowance.checked_sub(skipped) else { break };
+        allowance = remaining;
     }
+
     parser.sink.equal
 }
 
@@ -130,10 +138,12 @@ struct NextChild {
 fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<NextChild> {
     let byte = |side: usize, at: usize| texts[side].get(at).copied();
     let mut ends = [0, 1].map(|side| child_end(texts[side], starts[side]));
+
     // Only members, which match by key, need lookahead. An insertion shifts a list, and lists are compared by index.
     let common = &texts[0][starts[0]..starts[0] + same];
     let ahead = if common.starts_with(b"\"") && !common.contains(&b':') { AHEAD } else { 0 };
-    let (mut longest, mut best) = (same, None);
+    let mut longest = same;
+    let mut best = None;
     for side in [0, 1] {
         let mut end = ends[side];
         for _ in 0..ahead {
@@ -144,7 +154,8 @@ fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<Next
             if common > longest {
                 let mut starts = starts;
                 starts[side] = end + 1;
-                (longest, best) = (common, Some(NextChild { starts, resume: Resume::AtChild }));
+                longest = common;
+                best = Some(NextChild { starts, resume: Resume::AtChild });
             }
             end = child_end(texts[side], end + 1);
         }
@@ -152,6 +163,7 @@ fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<Next
     if best.is_some() {
         return best;
     }
+
     // Skip the rest of the longer container.
     if byte(0, ends[0]) != byte(1, ends[1]) {
         for side in [0, 1] {
@@ -160,8 +172,9 @@ fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<Next
             }
         }
     }
-    (byte(0, ends[0])? == byte(1, ends[1])?)
-        .then_some(NextChild { starts: ends, resume: Resume::BehindChild })
+
+    let end_alike = byte(0, ends[0])? == byte(1, ends[1])?;
+    end_alike.then_some(NextChild { starts: ends, resume: Resume::BehindChild })
 }
 
 #[cfg(test)]
@@ -219,13 +232,15 @@ mod tests {
     const MARKS: Marks = Marks { lengths: 1 << 1, is_mark: |content| content == b"m" };
 
     /// Dumps a node recursively, unfolding folded containers.
-    fn told(document: &Document, node: NodeId) -> String {
+    fn flattened(document: &Document, node: NodeId) -> String {
         let is_marked = document.marks_within(node).contains(&node);
         let inside: Vec<String> = match document.kind(node) {
-            NodeKind::List => document.elements(node).map(|inner| told(document, inner)).collect(),
+            NodeKind::List => document.elements(node).map(|inner| flattened(document, inner)).collect(),
             NodeKind::Map => {
                 let members = document.members(node);
-                members.map(|member| told(document, member.key) + &told(document, member.value)).collect()
+                members
+                    .map(|member| flattened(document, member.key) + &flattened(document, member.value))
+                    .collect()
             }
             _ => Vec::new(),
         };
@@ -238,7 +253,11 @@ mod tests {
         for (text, beside) in texts.into_iter().zip(both) {
             match (read_marked(text.as_bytes().to_vec(), Limits::default(), MARKS), beside) {
                 (Ok(alone), Ok(beside)) => {
-                    assert_eq!(told(&beside, beside.root()), told(&alone, alone.root()), "{texts:?}");
+                    assert_eq!(
+                        flattened(&beside, beside.root()),
+                        flattened(&alone, alone.root()),
+                        "{texts:?}"
+                    );
                     assert_eq!(beside.problems(), alone.problems());
                 }
                 (Err(alone), Err(beside)) => assert_eq!(beside.problem, alone.problem),

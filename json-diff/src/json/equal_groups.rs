@@ -19,24 +19,28 @@ pub fn equal_groups(old: &Texts, new: &Texts, visit: &mut dyn FnMut(&[u32], &[u3
             (0..).zip(texts).map(|(index, text)| HashedText { hash: hash_bytes(text), index: index | side }),
         );
     }
+
     let is_long = entries.len() >= SHORT;
     if is_long {
         sort_by_hash(&mut entries);
     } else {
         insert_by_hash(&mut entries);
     }
+
     let (mut olds, mut news) = (Vec::new(), Vec::new());
     // One-to-one hash matches. They are verified later in list order, because reading strings in hash order
     // would miss the cache each time.
     let mut partners = vec![NONE; if is_long { old.len() } else { 0 }];
     for run in entries.chunk_by_mut(|a, b| a.hash == b.hash) {
-        if let ([a, b], true) = (&*run, is_long)
+        if is_long
+            && let [a, b] = &*run
             && a.index & HashedText::NEW != b.index & HashedText::NEW
         {
-            let (a, b) = if a.index & HashedText::NEW == 0 { (a, b) } else { (b, a) };
-            partners[a.index as usize] = b.index & !HashedText::NEW;
+            let (in_old, in_new) = if a.index & HashedText::NEW == 0 { (a, b) } else { (b, a) };
+            partners[in_old.index as usize] = in_new.index & !HashedText::NEW;
             continue;
         }
+
         if run.iter().skip(1).any(|entry| text(entry) != text(&run[0])) {
             // A hash collision.
             run.sort_by(|a, b| text(a).cmp(text(b)));
@@ -45,12 +49,18 @@ pub fn equal_groups(old: &Texts, new: &Texts, visit: &mut dyn FnMut(&[u32], &[u3
             olds.clear();
             news.clear();
             for entry in group {
-                if entry.index & HashedText::NEW == 0 { &mut olds } else { &mut news }
-                    .push(entry.index & !HashedText::NEW);
+                let indices = if entry.index & HashedText::NEW == 0 { &mut olds } else { &mut news };
+                indices.push(entry.index & !HashedText::NEW);
             }
             visit(&olds, &news);
         }
     }
+
+    visit_partners(old, new, partners, visit);
+}
+
+/// Visits each one-to-one hash match: as one group if the strings are equal, and otherwise as two.
+fn visit_partners(old: &Texts, new: &Texts, partners: Vec<u32>, visit: &mut dyn FnMut(&[u32], &[u32])) {
     for (index, partner) in (0..).zip(partners).filter(|(_, partner)| *partner != NONE) {
         if old[index as usize] == new[partner as usize] {
             visit(&[index], &[partner]);

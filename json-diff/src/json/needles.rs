@@ -43,8 +43,10 @@ impl Needles {
     /// Calls `accept` with the needle and the end offset of each occurrence, and returns true as soon as it does.
     #[inline(never)]
     pub fn any(&self, text: &[u8], accept: &mut dyn FnMut(&str, usize) -> bool) -> bool {
-        let (sums, nibble) = (Lanes::new(&self.sums), Lanes::of(0x0f));
+        let sums = Lanes::new(&self.sums);
+        let nibble = Lanes::of(0x0f);
         let mut padded = [0; WINDOW];
+
         let mut offset = 0;
         while offset < text.len() {
             let rest = &text[offset..];
@@ -54,6 +56,7 @@ impl Needles {
                 padded[..rest.len()].copy_from_slice(rest);
                 &padded
             };
+
             let mut candidates = Block::new(window).sums_are(Block::new(&window[GAP..]), sums, nibble);
             while candidates != 0 {
                 if let Some((needle, end)) = self.at(text, offset + candidates.trailing_zeros() as usize)

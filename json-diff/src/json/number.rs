@@ -190,36 +190,40 @@ pub fn is_number(text: &str) -> bool {
 /// Scans the JSON number at `start`, returning its end offset and its parts.
 #[inline]
 pub fn scan(bytes: &[u8], start: usize) -> Result<(usize, NumberParts), (usize, NumberError)> {
-    let digits = |mut at: usize| {
+    let skip_digits = |mut at: usize| {
         while bytes.get(at).is_some_and(u8::is_ascii_digit) {
             at += 1;
         }
         at
     };
-    let first = start + usize::from(bytes.get(start) == Some(&b'-'));
-    let integer_end = digits(first);
-    if integer_end == first {
-        return Err((first, NumberError::NoDigitAfterMinus));
+
+    let first_digit = start + usize::from(bytes.get(start) == Some(&b'-'));
+    let integer_end = skip_digits(first_digit);
+    if integer_end == first_digit {
+        return Err((first_digit, NumberError::NoDigitAfterMinus));
     }
-    if bytes[first] == b'0' && integer_end > first + 1 {
-        return Err((first, NumberError::LeadingZero));
+    if bytes[first_digit] == b'0' && integer_end > first_digit + 1 {
+        return Err((first_digit, NumberError::LeadingZero));
     }
+
     let mut fraction_end = integer_end;
     if bytes.get(integer_end) == Some(&b'.') {
-        fraction_end = digits(integer_end + 1);
+        fraction_end = skip_digits(integer_end + 1);
         if fraction_end == integer_end + 1 {
             return Err((fraction_end, NumberError::NoDigitAfterPoint));
         }
     }
+
     let mut end = fraction_end;
     if matches!(bytes.get(end), Some(b'e' | b'E')) {
         let sign = end + 1;
-        let from = sign + usize::from(matches!(bytes.get(sign), Some(b'+' | b'-')));
-        end = digits(from);
-        if end == from {
+        let exponent_start = sign + usize::from(matches!(bytes.get(sign), Some(b'+' | b'-')));
+        end = skip_digits(exponent_start);
+        if end == exponent_start {
             return Err((end, NumberError::NoDigitInExponent));
         }
     }
+
     Ok((end, NumberParts { start, integer_end, fraction_end, end }))
 }
 

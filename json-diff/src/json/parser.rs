@@ -138,6 +138,7 @@ impl<S: Sink> Parser<S> {
     pub fn read(&mut self, text: &[u8], mut offset: usize, resume: Resume) -> Option<usize> {
         let mut is_at_child = resume == Resume::AtChild;
         self.sink.child(offset);
+
         loop {
             if is_at_child {
                 let mut byte = self.next_byte(text, &mut offset);
@@ -146,6 +147,7 @@ impl<S: Sink> Parser<S> {
                     offset = self.key(text, offset, byte)?;
                     byte = self.next_byte(text, &mut offset);
                 }
+
                 if byte == b'"' {
                     offset = self.string(text, offset)?;
                 } else if matches!(byte, b'[' | b'{') {
@@ -157,9 +159,12 @@ impl<S: Sink> Parser<S> {
                     offset = self.literal(text, offset)?;
                 }
             }
+
+            // A value has ended. Unless it is the root, a comma or a closing bracket follows.
             if self.innermost.closer == 0 {
                 return Some(offset);
             }
+
             self.innermost.len += 1;
             let byte = self.next_byte(text, &mut offset);
             is_at_child = byte == b',';
@@ -259,6 +264,7 @@ impl<S: Sink> Parser<S> {
             escapes += length - 1;
             offset = self.plain_text_end(text, offset + length);
         }
+
         let inner = &text[start + 1..offset];
         let is_mark = match escapes {
             0 => self.marks.has(inner),

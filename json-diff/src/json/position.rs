@@ -6,7 +6,8 @@ use crate::kinds::Position;
 /// Bytes between checkpoints, give or take three. This bounds the cost of a lookup.
 const STRIDE: usize = 128;
 
-/// Looks up positions. The source keeps checkpoints up to the furthest offset so far, so a lookup does not read from the start.
+/// Looks up positions. The source keeps checkpoints up to the furthest offset so far, so a lookup does not
+/// read from the start.
 pub struct LineIndex<'s> {
     source: &'s Source,
     input: &'s Source,

@@ -54,26 +54,28 @@ pub fn read_both_parts(
     let is_long = part(old).len().min(part(new).len()) > WORTHWHILE;
     let equal =
         if is_long { equal_containers([old, new].map(part), limits.depth, marks) } else { Vec::new() };
+
     let folds = |start: u32, side: usize| {
-        let of_container = |EqualContainer { starts, length }: &EqualContainer| {
+        let span_of = |EqualContainer { starts, length }: &EqualContainer| {
             let start = start + starts[side];
             Span { start, end: start + length }
         };
-        equal.iter().rev().map(of_container).collect()
+        equal.iter().rev().map(span_of).collect()
     };
     let read = |(source, span): (&Source, Span), side| {
         // In invalid input, a fold may be deeper than where it was validated, and hide the first error.
         read_with(source, span, limits, marks, folds(span.start, side))
             .or_else(|_| read_part(source, span, limits, marks))
     };
-    let first = read(old, 0);
+
+    let old_document = read(old, 0);
     // Most resources are unchanged.
-    let is_one = old.1 == new.1 && are_same(old.0.bytes(), new.0.bytes());
-    let second = match &first {
-        Ok(document) if is_one => Ok(document.clone()),
+    let is_same_input = old.1 == new.1 && are_same(old.0.bytes(), new.0.bytes());
+    let new_document = match &old_document {
+        Ok(document) if is_same_input => Ok(document.clone()),
         _ => read(new, 1),
     };
-    [first, second]
+    [old_document, new_document]
 }
 
 fn part((source, Span { start, end }): (&Source, Span)) -> &[u8] {

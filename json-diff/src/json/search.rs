@@ -12,6 +12,8 @@ pub fn common_prefix(a: &[u8], b: &[u8]) -> usize {
     if std::ptr::eq(a, b) {
         return a.len();
     }
+
+    // Skip equal blocks of 64 bytes, then locate the mismatch 16 bytes at a time.
     let mut offset = 0;
     for (a, b) in a.as_chunks::<64>().0.iter().zip(b.as_chunks::<64>().0) {
         let same = |part: usize| Lanes::new(&a.as_chunks().0[part]).are(Lanes::new(&b.as_chunks().0[part]));
@@ -20,6 +22,7 @@ pub fn common_prefix(a: &[u8], b: &[u8]) -> usize {
         }
         offset += 64;
     }
+
     let length = a.len().min(b.len());
     while offset < length {
         // The last chunk overlaps the previous one.
@@ -62,27 +65,33 @@ pub fn are_same(a: &[u8], b: &[u8]) -> bool {
 
 /// Finds the first occurrence of a short needle. It is compared wherever its first and last bytes match.
 #[inline(never)]
-pub fn find(text: &[u8], part: &[u8]) -> Option<usize> {
-    let (Some(first), Some(last)) = (part.first(), part.last()) else { return Some(0) };
+pub fn find(text: &[u8], needle: &[u8]) -> Option<usize> {
+    let (Some(first), Some(last)) = (needle.first(), needle.last()) else { return Some(0) };
     let (first, last) = (Lanes::of(*first), Lanes::of(*last));
     // The number of offsets at which the needle fits.
-    let count = text.len().checked_sub(part.len())? + 1;
-    let is_there = |offset: usize| {
-        let (found, middle) = (&text[offset..offset + part.len()], part.len() / 2);
-        found[middle] == part[middle] && found == part
+    let count = text.len().checked_sub(needle.len())? + 1;
+
+    let matches_at = |offset: usize| {
+        let found = &text[offset..offset + needle.len()];
+        let middle = needle.len() / 2;
+        found[middle] == needle[middle] && found == needle
     };
-    let (last_block, in_text) = (count.saturating_sub(64), u64::MAX >> 64_usize.saturating_sub(count));
+
+    let last_block = count.saturating_sub(64);
+    let in_text = u64::MAX >> 64_usize.saturating_sub(count);
     let mut offset = 0;
     loop {
-        let (starts, ends) = (Block::new(&text[offset..]), Block::new(&text[offset + part.len() - 1..]));
+        let starts = Block::new(&text[offset..]);
+        let ends = Block::new(&text[offset + needle.len() - 1..]);
         let mut candidates = starts.both_are(first, ends, last) & in_text;
         while candidates != 0 {
             let candidate = offset + candidates.trailing_zeros() as usize;
-            if is_there(candidate) {
+            if matches_at(candidate) {
                 return Some(candidate);
             }
             candidates &= candidates - 1;
         }
+
         if offset == last_block {
             return None;
         }

@@ -11,6 +11,7 @@ pub fn unescape(bytes: &[u8]) -> Cow<'_, [u8]> {
     let Some(first) = bytes.iter().position(|byte| *byte == b'\\') else {
         return Cow::Borrowed(bytes);
     };
+
     let mut out = Vec::with_capacity(bytes.len());
     out.extend_from_slice(&bytes[..first]);
     let mut at = first;
@@ -22,6 +23,7 @@ pub fn unescape(bytes: &[u8]) -> Cow<'_, [u8]> {
             at += plain;
             continue;
         }
+
         match bytes[at + 1] {
             b'u' => {
                 let (code, after) = code_point(bytes, at);
@@ -47,12 +49,16 @@ pub fn unescape(bytes: &[u8]) -> Cow<'_, [u8]> {
 /// Whether two strings are equal after unescaping.
 pub fn have_same_content(a: &[u8], b: &[u8]) -> bool {
     let same = common_prefix(a, b);
+    if same == a.len().max(b.len()) {
+        return true;
+    }
+
     // Only escapes like `\u0041` and `\/` have alternative forms, so one must be at the first mismatch.
-    let has_spelling = |text: &[u8]| {
+    let has_optional_escape = |text: &[u8]| {
         let near = &text[same.saturating_sub(5)..text.len().min(same + 2)];
         near.windows(2).any(|pair| matches!(pair, [b'\\', b'u' | b'/']))
     };
-    same == a.len().max(b.len()) || (has_spelling(a) || has_spelling(b)) && unescape(a) == unescape(b)
+    (has_optional_escape(a) || has_optional_escape(b)) && unescape(a) == unescape(b)
 }
 
 /// The length of the leading escape sequence, if any. Accepts unvalidated input.

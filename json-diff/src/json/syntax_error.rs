@@ -17,7 +17,7 @@ pub enum SyntaxError {
     OutOfMemory(usize),
 }
 
-/// What the grammar allows at an offset.
+/// The tokens that the grammar allows at an offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expected {
     Document,
@@ -68,24 +68,11 @@ pub struct StopPoint<'s> {
 pub fn problem(error: SyntaxError, stop: &StopPoint) -> Problem {
     let StopPoint { source, bytes, .. } = *stop;
     let here = |at: usize| here(at, stop);
+
     match error {
         SyntaxError::Unexpected(at, expected) => unexpected(at, expected, stop),
         SyntaxError::Number(at, error) => {
-            let (message, note) = match error {
-                NumberError::LeadingZero => (
-                    "invalid number: leading zero",
-                    "Remove the leading zero, or quote the value if it is an identifier.",
-                ),
-                NumberError::NoDigitAfterMinus => {
-                    ("expected a digit after '-'", "JSON does not support -Infinity or -NaN.")
-                }
-                NumberError::NoDigitAfterPoint => {
-                    ("expected a digit after the decimal point", "Write 1.0 or 1 instead of 1.")
-                }
-                NumberError::NoDigitInExponent => {
-                    ("expected a digit in the exponent", "Write 1e5, 1e+5 or 1e-5.")
-                }
-            };
+            let (message, note) = number_message_and_note(error);
             Problem::new(Code::NumberSyntax, message, here(at)).with_note(note)
         }
         SyntaxError::Escape(at) => Problem::new(Code::Escape, "invalid escape sequence", here(at)).with_note(
@@ -101,9 +88,10 @@ pub fn problem(error: SyntaxError, stop: &StopPoint) -> Problem {
         }
         SyntaxError::Unterminated { start } => {
             let problem = Problem::new(Code::UnexpectedEnd, "unterminated string", here(bytes.len()));
-            line_and_column(start as u32, source).into_iter().fold(problem, |problem, position| {
-                problem.with_note(format!("The string starts at {position}."))
-            })
+            match line_and_column(start as u32, source) {
+                Some(position) => problem.with_note(format!("The string starts at {position}.")),
+                None => problem,
+            }
         }
         SyntaxError::TooDeep(at, limit) => {
             let message = format!("nesting exceeds the limit of {limit} levels");
@@ -113,6 +101,22 @@ pub fn problem(error: SyntaxError, stop: &StopPoint) -> Problem {
         SyntaxError::OutOfMemory(at) => {
             Problem::new(Code::OutOfMemory, "not enough memory for this document", here(at))
         }
+    }
+}
+
+fn number_message_and_note(error: NumberError) -> (&'static str, &'static str) {
+    match error {
+        NumberError::LeadingZero => (
+            "invalid number: leading zero",
+            "Remove the leading zero, or quote the value if it is an identifier.",
+        ),
+        NumberError::NoDigitAfterMinus => {
+            ("expected a digit after '-'", "JSON does not support -Infinity or -NaN.")
+        }
+        NumberError::NoDigitAfterPoint => {
+            ("expected a digit after the decimal point", "Write 1.0 or 1 instead of 1.")
+        }
+        NumberError::NoDigitInExponent => ("expected a digit in the exponent", "Write 1e5, 1e+5 or 1e-5."),
     }
 }
 
@@ -126,6 +130,7 @@ fn unexpected(at: usize, expected: Expected, stop: &StopPoint) -> Problem {
             _ => unclosed(at, expected, stop),
         };
     };
+
     let closes = matches!(found, b']' | b'}');
     let (code, note) = match expected {
         Expected::ValueAfterComma | Expected::KeyAfterComma if closes => {
@@ -143,9 +148,13 @@ fn unexpected(at: usize, expected: Expected, stop: &StopPoint) -> Problem {
         }
         _ => (Code::Unexpected, word_note(&bytes[at..])),
     };
+
     let message = format!("{}, found {}", expected.sentence(), found_name(&bytes[at..]));
     let problem = Problem::new(code, message, here(at, stop));
-    note.into_iter().fold(problem, Problem::with_note)
+    match note {
+        Some(note) => problem.with_note(note),
+        None => problem,
+    }
 }
 
 fn unclosed(at: usize, expected: Expected, stop: &StopPoint) -> Problem {

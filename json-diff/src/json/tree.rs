@@ -44,7 +44,8 @@ impl TreeBuilder {
         TreeBuilder { validator: Some(Parser::new(Discard, depth, NO_MARKS)), ..self }
     }
 
-    /// The end of a skipped container. A malformed one ends at its matching bracket, so that later resources are still read.
+    /// The end of a skipped container. A malformed one ends at its matching bracket, so that later resources
+    /// are still read.
     #[inline(never)]
     fn skipped_end(&mut self, text: &[u8], start: usize) -> Option<usize> {
         let Some(validator) = &mut self.validator else { return container_end(text, start) };

@@ -48,21 +48,22 @@ struct UnknownsOverlay<'d> {
 impl<'d> UnknownsOverlay<'d> {
     /// Writes a value's known and unknown parts, or nothing if it has neither.
     fn value(&mut self, known: Option<NodeId>, unknown: Option<NodeId>, depth: u32) {
-        let about = unknown.filter(|unknown| holds_true(self.unknown, *unknown));
-        let of_known = known.zip(self.known).map(|(node, document)| (document, node));
-        let Some(about) = about else {
-            if let Some((document, node)) = of_known {
+        let mask = unknown.filter(|unknown| holds_true(self.unknown, *unknown));
+        let known = known.zip(self.known).map(|(node, document)| (document, node));
+        let Some(mask) = mask else {
+            if let Some((document, node)) = known {
                 self.copy(document, node);
             }
             return;
         };
-        let kind = self.unknown.kind(about);
-        let is_like = of_known.is_none_or(|(document, node)| {
+
+        let kind = self.unknown.kind(mask);
+        let has_same_shape = known.is_none_or(|(document, node)| {
             document.kind(node) == kind || document.kind(node) == NodeKind::Null
         });
-        match depth.checked_sub(1).filter(|_| is_like) {
-            Some(depth) if kind == NodeKind::Map => self.members(of_known, about, depth),
-            Some(depth) if kind == NodeKind::List => self.elements(of_known, about, depth),
+        match depth.checked_sub(1) {
+            Some(depth) if has_same_shape && kind == NodeKind::Map => self.members(known, mask, depth),
+            Some(depth) if has_same_shape && kind == NodeKind::List => self.elements(known, mask, depth),
             _ => {
                 self.marks.push(NodeId(self.nodes.len() as u32));
                 let node = leaf(self.mark, NodeKind::String, self.nodes.len());
@@ -71,54 +72,59 @@ impl<'d> UnknownsOverlay<'d> {
         }
     }
 
-    fn members(&mut self, known: Option<(&'d Document, NodeId)>, about: NodeId, depth: u32) {
+    fn members(&mut self, known: Option<(&'d Document, NodeId)>, mask: NodeId, depth: u32) {
         let known = known.filter(|(document, node)| document.kind(*node) == NodeKind::Map);
         let unknown = self.unknown;
-        let mut left: BTreeMap<Cow<[u8]>, Option<Member>> =
-            unknown.members(about).map(|member| (unknown.content(member.key), Some(member))).gather();
-        let base = self.begin(known, about, NodeKind::Map);
+        let mut unvisited: BTreeMap<Cow<[u8]>, Option<Member>> =
+            unknown.members(mask).map(|member| (unknown.content(member.key), Some(member))).gather();
+
+        let base = self.begin(known, mask, NodeKind::Map);
         let mut len = 0;
         if let Some((document, map)) = known {
             let map = document.unfolded(map);
             // Members that the mask does not mention are copied in runs.
             let mut copied = map.0 + 1;
             for member in document.members(map) {
-                if let Some(about) = left.get_mut(&document.content(member.key)).and_then(Option::take) {
+                if let Some(mask) = unvisited.get_mut(&document.content(member.key)).and_then(Option::take) {
                     self.copy_range(document, copied..member.value.0);
-                    self.value(Some(member.value), Some(about.value), depth);
+                    self.value(Some(member.value), Some(mask.value), depth);
                     copied = document.node(member.value).next;
                 }
                 len += 1;
             }
             self.copy_range(document, copied..document.node(map).next);
         }
-        for Member { key, value } in left.into_values().flatten() {
+
+        // Add the members that only the mask has.
+        for Member { key, value } in unvisited.into_values().flatten() {
             if holds_true(unknown, value) {
                 self.copy(unknown, key);
                 self.value(None, Some(value), depth);
                 len += 1;
             }
         }
+
         self.end(base, len);
     }
 
-    fn elements(&mut self, known: Option<(&'d Document, NodeId)>, about: NodeId, depth: u32) {
+    fn elements(&mut self, known: Option<(&'d Document, NodeId)>, mask: NodeId, depth: u32) {
         let known = known.filter(|(document, node)| document.kind(*node) == NodeKind::List);
-        let base = self.begin(known, about, NodeKind::List);
-        let of_known: Vec<NodeId> =
+        let base = self.begin(known, mask, NodeKind::List);
+        let known_elements: Vec<NodeId> =
             known.map(|(document, list)| document.elements(list).collect()).unwrap_or_default();
-        let of_unknown: Vec<NodeId> = self.unknown.elements(about).collect();
+        let mask_elements: Vec<NodeId> = self.unknown.elements(mask).collect();
+
         let mut len = 0;
-        for index in 0..of_known.len().max(of_unknown.len()) {
+        for index in 0..known_elements.len().max(mask_elements.len()) {
             let before = self.nodes.len();
-            self.value(of_known.get(index).copied(), of_unknown.get(index).copied(), depth);
+            self.value(known_elements.get(index).copied(), mask_elements.get(index).copied(), depth);
             len += u32::from(self.nodes.len() > before);
         }
         self.end(base, len);
     }
 
-    fn begin(&mut self, known: Option<(&Document, NodeId)>, about: NodeId, kind: NodeKind) -> usize {
-        let span = known.map_or_else(|| self.unknown.span(about), |(document, node)| document.span(node));
+    fn begin(&mut self, known: Option<(&Document, NodeId)>, mask: NodeId, kind: NodeKind) -> usize {
+        let span = known.map_or_else(|| self.unknown.span(mask), |(document, node)| document.span(node));
         let base = self.nodes.len();
         self.nodes.push(leaf(span, kind, base));
         base
@@ -136,13 +142,13 @@ impl<'d> UnknownsOverlay<'d> {
     }
 
     fn copy_range(&mut self, document: &Document, ids: Range<u32>) {
-        let further = (self.nodes.len() as u32).wrapping_sub(ids.start);
+        let shift = (self.nodes.len() as u32).wrapping_sub(ids.start);
         let marks = document.marks_between(ids.clone());
-        self.marks.extend(marks.iter().map(|mark| NodeId(mark.0.wrapping_add(further))));
+        self.marks.extend(marks.iter().map(|mark| NodeId(mark.0.wrapping_add(shift))));
         for id in ids {
             let node = document.node(NodeId(id));
             let len = if node.is_folded { 0 } else { node.len };
-            self.nodes.push(Cell::new(Node { next: node.next.wrapping_add(further), len, ..node }));
+            self.nodes.push(Cell::new(Node { next: node.next.wrapping_add(shift), len, ..node }));
         }
     }
 }
