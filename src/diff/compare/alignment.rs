@@ -130,11 +130,12 @@ impl ListPair<'_> {
     fn alignment(&self) -> Option<ListAlignment> {
         let [mut olds, mut news] =
             [Side::Old, Side::New].map(|side| self.differing(side).map(|(index, _)| index));
-        let (first, other) = (olds.next()?, news.next()?);
-        if first == other && olds.next().is_none() && news.next().is_none() {
+        let (first_old, first_new) = (olds.next()?, news.next()?);
+        if first_old == first_new && olds.next().is_none() && news.next().is_none() {
             // Nothing can have moved.
             return None;
         }
+
         // If few differ, they usually show that nothing moved, so the rest can be skipped.
         let few_differ = FEW * self.differing(Side::Old).count() < self.old.nodes.len();
         if few_differ && are_in_place(&self.keyed(Among::Differing)) {
@@ -144,17 +145,19 @@ impl ListPair<'_> {
         if are_in_place(&keyed) {
             return None;
         }
+
         let differing = self.is_same.iter().filter(|is_same| !**is_same).count()
             + self.old.nodes.len().abs_diff(self.new.nodes.len());
         let alignment = match self.best(keyed) {
             Some(keyed) => keyed,
             None => self.aligned(self.by_text(), Vec::new()),
         };
-        let is_elsewhere =
-            (0..).zip(&alignment.new_of_old).any(|(old, new)| new.is_some_and(|new| new != old));
+
+        let has_moved = (0..).zip(&alignment.new_of_old).any(|(old, new)| new.is_some_and(|new| new != old));
         // Elements matched by key may still differ.
-        let left = alignment.added().max(alignment.removed());
-        (is_elsewhere && (left < differing || !alignment.keys.is_empty())).then_some(alignment)
+        let unmatched = alignment.added().max(alignment.removed());
+        let is_better = unmatched < differing || !alignment.keys.is_empty();
+        (has_moved && is_better).then_some(alignment)
     }
 
     /// The alignment of all elements, given the pairs of those that differ by position.
@@ -245,31 +248,37 @@ impl ListPair<'_> {
         if document.kind(first) != NodeKind::Map || pulumi_value::is_special(document, first) {
             return Vec::new();
         }
+
         let is_key =
             |value| !matches!(Scalar::at(document, value), None | Some(Scalar::Null | Scalar::Boolean(_)));
         let members = document.members(first).filter(|member| is_key(member.value));
         let names = members.map(|member| document.text(member.key)).filter(|name| !is_secret_name(name));
         let mut names: Vec<String> = names.take(TRIED).collect();
-        let keyed = |names: Vec<String>| {
-            let pairing = Pairing::by_key(
-                &self.keys(Side::Old, &names, among)?,
-                &self.keys(Side::New, &names, among)?,
-            )?;
-            let pairs = (0..).zip(&pairing.new_of_old).filter_map(|(old, new)| Some((old, (*new)? as usize)));
-            Some(KeyPairing { names, pairs: pairs.collect(), pairing })
-        };
-        let mut found: Vec<_> = names.iter().filter_map(|name| keyed(vec![name.clone()])).collect();
+
+        let mut found: Vec<_> =
+            names.iter().filter_map(|name| self.key_pairing(vec![name.clone()], among)).collect();
         // A key that is unique only among differing elements may fail overall, so try pairs too.
         if among == Among::All && !found.is_empty() {
             return found;
         }
+
         names.retain(|name| found.iter().all(|single| single.names[0] != *name));
-        let pairs = names
-            .iter()
-            .enumerate()
-            .flat_map(|(index, a)| names[index + 1..].iter().map(move |b| vec![a.clone(), b.clone()]));
-        found.extend(pairs.filter_map(keyed));
+        for (index, a) in names.iter().enumerate() {
+            for b in &names[index + 1..] {
+                if let Some(pairing) = self.key_pairing(vec![a.clone(), b.clone()], among) {
+                    found.push(pairing);
+                }
+            }
+        }
         found
+    }
+
+    /// Pairs the elements by the members `names`, if those form a unique key.
+    fn key_pairing(&self, names: Vec<String>, among: Among) -> Option<KeyPairing> {
+        let pairing =
+            Pairing::by_key(&self.keys(Side::Old, &names, among)?, &self.keys(Side::New, &names, among)?)?;
+        let pairs = (0..).zip(&pairing.new_of_old).filter_map(|(old, new)| Some((old, (*new)? as usize)));
+        Some(KeyPairing { names, pairs: pairs.collect(), pairing })
     }
 
     /// The keys of elements that differ by position; `None` if any key is missing or duplicated.

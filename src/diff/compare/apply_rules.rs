@@ -132,6 +132,7 @@ impl Differences {
         if let Some(classification) = self.exclusion(site) {
             return self.push(site, classification);
         }
+
         let rule = self.rule_state(site.path).resolved.equality.clone();
         let terms = rule.as_ref().map_or(&[][..], |rule| &rule.equalities);
         let is_element = !matches!(self.paths.part(site.path), PathPart::Key(_) | PathPart::Inside { .. });
@@ -139,11 +140,13 @@ impl Differences {
             // An absent element is not a missing value.
             return self.push_compared(site);
         }
+
         let (Some((old, is_old_secret)), Some((new, is_new_secret))) =
             (self.normal_value(site, Side::Old), self.normal_value(site, Side::New))
         else {
             return self.push_compared(site);
         };
+
         match normalize::apply(terms, old, new) {
             Ok(NormalPair::Same) => self.push(site, Classification::Same(SettledBy::Rule)),
             Ok(NormalPair::Values(old, new)) if is_old_secret || is_new_secret => {
@@ -168,11 +171,12 @@ impl Differences {
         if let Some(classification) = self.compare_whole(site, &old, &new) {
             return self.push(site, classification);
         }
+
         match (old, new) {
-            (NormalValue::Container(old, a), NormalValue::Container(new, b))
-                if old.kind(a) == new.kind(b) =>
+            (NormalValue::Container(old, old_node), NormalValue::Container(new, new_node))
+                if old.kind(old_node) == new.kind(new_node) =>
             {
-                self.compare_containers(site, terms, (old, a), (new, b));
+                self.compare_containers(site, terms, (old, old_node), (new, new_node));
             }
             (old, new) => {
                 let elements =
@@ -180,6 +184,7 @@ impl Differences {
                 let (Some((old, olds)), Some((new, news))) = elements else {
                     return self.push_compared(site);
                 };
+
                 let pair = self.inner_pair(site, old, new, None);
                 // The path has no values: at least one side is not written as a list.
                 let base = self.add_inner_path(site, true, pair, NodePair::default());
@@ -308,7 +313,8 @@ fn combined(differences: &[Difference]) -> Classification {
 
 /// Whether a value is a nonempty list. A single value is not wrapped to match an empty one.
 fn is_filled_list(value: &NormalValue) -> bool {
-    matches!(value, NormalValue::Container(document, node) if document.kind(*node) == NodeKind::List && document.len(*node) > 0)
+    let NormalValue::Container(document, node) = value else { return false };
+    document.kind(*node) == NodeKind::List && document.len(*node) > 0
 }
 
 /// The outermost embedded format that the keywords decode.

@@ -45,32 +45,26 @@ impl CanonicalWriter<'_> {
         match pulumi_value::type_of(document, node) {
             ValueType::Unknown => return None,
             ValueType::Reference if pulumi_value::has_unknown_id(document, node) => return None,
-            ValueType::Secret => {
-                let inside = self.deeper()?;
-                return match pulumi_value::open(document, node)? {
-                    Opened::Here(inner) => inside.value(document, inner, state, out),
-                    Opened::Text(inner) => {
-                        let root = inner.root();
-                        inside.value(&Rc::new(inner), root, state, out)
-                    }
-                };
-            }
+            ValueType::Secret => return self.secret(document, node, state, out),
             ValueType::Asset | ValueType::Archive => {
                 push(out, b'a', &pulumi_value::content_hash(document, node)?);
                 return Some(());
             }
             _ => {}
         }
+
         let terms = state.resolved.equalities();
         let value = match Scalar::at(document, node) {
             Some(scalar) => NormalValue::Scalar(scalar),
             None => NormalValue::Container(Rc::clone(document), node),
         };
         let value = normalize::canonical(terms, value).ok()?;
-        let is_one = has_equality(terms, EqualityWord::OneOrMany) && !normalize::is_empty_value(&value);
+
+        let wraps_in_list =
+            has_equality(terms, EqualityWord::OneOrMany) && !normalize::is_empty_value(&value);
         match value {
             NormalValue::Missing => {}
-            NormalValue::Scalar(value) if is_one => {
+            NormalValue::Scalar(value) if wraps_in_list => {
                 out.push(b'[');
                 scalar(&value, out);
                 out.push(b']');
@@ -78,24 +72,44 @@ impl CanonicalWriter<'_> {
             NormalValue::Scalar(value) => scalar(&value, out),
             NormalValue::Container(inner, node) if !Rc::ptr_eq(&inner, document) => {
                 // Null is a value in embedded documents.
-                CanonicalWriter { dialect: Dialect::Json, ..*self }
-                    .one_or_container(&inner, node, state, is_one, out)?;
+                let embedded = CanonicalWriter { dialect: Dialect::Json, ..*self };
+                embedded.one_or_container(&inner, node, state, wraps_in_list, out)?;
             }
-            NormalValue::Container(inner, node) => self.one_or_container(&inner, node, state, is_one, out)?,
+            NormalValue::Container(inner, node) => {
+                self.one_or_container(&inner, node, state, wraps_in_list, out)?;
+            }
         }
         Some(())
     }
 
-    /// A container. `is_one` wraps an object in a list.
+    /// Writes the value inside a secret.
+    fn secret(
+        &self,
+        document: &Rc<Document>,
+        node: NodeId,
+        state: &RuleState,
+        out: &mut Vec<u8>,
+    ) -> Option<()> {
+        let inside = self.deeper()?;
+        match pulumi_value::open(document, node)? {
+            Opened::Here(inner) => inside.value(document, inner, state, out),
+            Opened::Text(inner) => {
+                let root = inner.root();
+                inside.value(&Rc::new(inner), root, state, out)
+            }
+        }
+    }
+
+    /// A container. `wraps_in_list` wraps an object in a list.
     fn one_or_container(
         &self,
         document: &Rc<Document>,
         node: NodeId,
         state: &RuleState,
-        is_one: bool,
+        wraps_in_list: bool,
         out: &mut Vec<u8>,
     ) -> Option<()> {
-        if is_one && document.kind(node) == NodeKind::Map {
+        if wraps_in_list && document.kind(node) == NodeKind::Map {
             self.list(document, &[node], &state.without_equality(), out)
         } else {
             self.container(document, node, state, out)
@@ -148,27 +162,33 @@ impl CanonicalWriter<'_> {
     }
 
     fn map(&self, document: &Rc<Document>, map: NodeId, state: &RuleState, out: &mut Vec<u8>) -> Option<()> {
-        let folds = has_equality(state.resolved.equalities(), EqualityWord::KeysCaseInsensitive);
+        let ignores_case = has_equality(state.resolved.equalities(), EqualityWord::KeysCaseInsensitive);
         let mut keys = document.keys(map);
+
         // The last duplicate key wins. Keys that differ only in case both count.
-        let mut counts = vec![false; keys.len()];
+        let mut is_last = vec![false; keys.len()];
         json::equal_groups(&keys, &[], &mut |group, _| {
             if let Some(last) = group.last() {
-                counts[*last as usize] = true;
+                is_last[*last as usize] = true;
             }
         });
-        if folds {
+        if ignores_case {
             for key in &mut keys {
                 *key = Cow::Owned(normalize::folded_key(key));
             }
         }
+
         let mut members = Vec::new();
-        for ((member, key), _) in document.members(map).zip(&keys).zip(counts).filter(|(_, counts)| *counts) {
-            let is_none =
-                || document.kind(member.value) == NodeKind::Null || is_record(&document.str(member.key));
-            if self.dialect == Dialect::Pulumi && is_none() {
+        for ((member, key), is_last) in document.members(map).zip(&keys).zip(is_last) {
+            if !is_last {
                 continue;
             }
+            let is_omitted =
+                || document.kind(member.value) == NodeKind::Null || is_record(&document.str(member.key));
+            if self.dialect == Dialect::Pulumi && is_omitted() {
+                continue;
+            }
+
             let below = if state.leads_on() {
                 self.rules.below(state, &ReachedStep::Key(&document.str(member.key)))
             } else {
@@ -179,6 +199,7 @@ impl CanonicalWriter<'_> {
             self.value(document, member.value, &below, &mut text)?;
             members.push(text);
         }
+
         out.push(b'{');
         join_sorted(members, out);
         out.push(b'}');
@@ -236,16 +257,18 @@ pub fn key_of(
     if !names.iter().any(|name| document.member(element, name).is_some()) {
         return None;
     }
+
     let mut key = Vec::new();
     for name in names {
         let Some(member) = document.member(element, name) else {
             scalar(&Scalar::Null, &mut key);
             continue;
         };
+
         let below = rules.below(state, &ReachedStep::Key(name));
         let value = NormalValue::Scalar(Scalar::at(document, member)?);
-        let is_known = pulumi_value::type_of(document, member);
-        if matches!(is_known, ValueType::Unknown | ValueType::Secret) {
+        let value_type = pulumi_value::type_of(document, member);
+        if matches!(value_type, ValueType::Unknown | ValueType::Secret) {
             return None;
         }
         match normalize::canonical(below.resolved.equalities(), value) {

@@ -223,7 +223,9 @@ impl Differences {
             if !self.rules().patterns().lead_inside(level) {
                 continue;
             }
-            if let Some(old) = self.paths.values(path).old.filter(|_| !self.are_containers(path)) {
+            if let Some(old) = self.paths.values(path).old
+                && !self.are_containers(path)
+            {
                 let document = &self.pair_at(path).old;
                 reach(self.rules(), document, old, level.into(), &mut |_, _, level| visit(level));
             }
@@ -269,7 +271,9 @@ impl Differences {
         let pair @ &DocumentPair { dialect, .. } = self.pair_at(site.path);
         let documents = DocumentRefs { old: &pair.old, new: &pair.new };
         let is_hashed = self.rule_state(site.path).resolved.scope(Scope::Hashed).is_some();
-        let same = |old: &Scalar, new: &Scalar| old == new || is_hashed && normalize::is_same_hash(old, new);
+        let same =
+            |old: &Scalar, new: &Scalar| old == new || (is_hashed && normalize::is_same_hash(old, new));
+
         let NodePair { old, new } = self.paths.values(site.path);
         let is_number = |document: &Document, node: Option<NodeId>| {
             node.is_some_and(|node| document.kind(node) == NodeKind::Number)
@@ -280,6 +284,7 @@ impl Differences {
             // The walk found a difference, and only special values could turn out to be the same.
             return Equality::Different;
         }
+
         match (site.kind, old, new) {
             (ChangeKind::Update | ChangeKind::Move, Some(old), Some(new)) => {
                 compare(documents, old, new, dialect, &same)
@@ -317,13 +322,14 @@ impl Differences {
     /// Rematching the elements would change what it refers to.
     pub fn is_named_inside(&self, container: PathId) -> bool {
         let OptionPaths { ignore_changes, replace_on_changes } = &*self.option_paths;
-        if ignore_changes.is_empty() && replace_on_changes.is_empty()
-            || self.paths.pair_of(container) != PairId::MAIN
-        {
+        let has_no_options = ignore_changes.is_empty() && replace_on_changes.is_empty();
+        if has_no_options || self.paths.pair_of(container) != PairId::MAIN {
             return false;
         }
+
         let path = self.paths.positional(&self.pairs, container);
-        self.is_main && ignore_changes.lead_inside(&path) || replace_on_changes.lead_to_position(&path)
+        let resets_inside = self.is_main && ignore_changes.lead_inside(&path);
+        resets_inside || replace_on_changes.lead_to_position(&path)
     }
 
     /// Whether the position or kind of a difference in a list may matter. If not, all have the same cost.
@@ -357,9 +363,11 @@ impl Differences {
             Side::Old => site.kind == ChangeKind::Add,
             Side::New => site.kind == ChangeKind::Delete,
         };
-        let Some(mut node) = self.paths.values(site.path).side(side).filter(|_| !is_absent) else {
-            return Some((NormalValue::Missing, false));
+        let mut node = match self.paths.values(site.path).side(side) {
+            Some(node) if !is_absent => node,
+            _ => return Some((NormalValue::Missing, false)),
         };
+
         let mut document = Rc::clone(self.pair_at(site.path).side(side));
         let mut is_secret = false;
         loop {
@@ -375,8 +383,10 @@ impl Differences {
                     return Some((NormalValue::Container(document, node), is_secret));
                 }
                 _ => {
-                    let scalar =
-                        Scalar::at(&document, node).filter(|_| !pulumi_value::is_unknown(&document, node))?;
+                    let scalar = Scalar::at(&document, node)?;
+                    if pulumi_value::is_unknown(&document, node) {
+                        return None;
+                    }
                     return Some((NormalValue::Scalar(scalar.into_owned()), is_secret));
                 }
             }

@@ -43,14 +43,16 @@ impl Differences {
             self.problems.push((Code::KeyNotUnique, base));
             return None;
         };
+
         for (old, new) in pairing.new_of_old.iter().enumerate() {
             let Some(new) = *new else { continue };
-            let (old, new_node) = (olds[old], news[new as usize]);
-            if lists.may_differ(old, new_node) {
-                let path = lists.add_path(self, new, NodePair::both(old, new_node));
+            let (old_node, new_node) = (olds[old], news[new as usize]);
+            if lists.may_differ(old_node, new_node) {
+                let path = lists.add_path(self, new, NodePair::both(old_node, new_node));
                 self.compare_below(path);
             }
         }
+
         for unpaired in pairing.unpaired() {
             let (index, values) = unpaired.element(olds, news);
             match unpaired {
@@ -74,7 +76,9 @@ impl Differences {
                 }
             }
         }
-        Some((0..).zip(&pairing.new_of_old).any(|(old, new)| new.is_some_and(|new| new != old)))
+
+        let has_moved = (0..).zip(&pairing.new_of_old).any(|(old, new)| new.is_some_and(|new| new != old));
+        Some(has_moved)
     }
 
     /// Compares a removed element with the one added in its place. They are shown as two differences, with the
@@ -88,13 +92,15 @@ impl Differences {
         let before = self.all.len();
         let path = lists.add_path(self, new, NodePair::both(old_node, new_node));
         self.compare_below(path);
-        if !self.has_effect_since(before) && !self.differ_to_words_for_one(lists, path, new) {
+        if !self.has_effect_since(before) && !self.differ_by_one_sided_rule(lists, path, new) {
             // The rules ignore everything that distinguishes them.
             return;
         }
+
         let first = self.exchanged.len();
         self.exchanged.extend(self.all.drain(before..));
         let replaced_by = Some(first..self.exchanged.len());
+
         let changes = [
             (ChangeKind::Delete, old, NodePair { old: Some(old_node), new: None }),
             (ChangeKind::Add, new, NodePair { old: None, new: Some(new_node) }),
@@ -108,7 +114,7 @@ impl Differences {
 
     /// Recompares two elements under each one's own rules, stopping at a difference: a selector such as `a[n=1]`
     /// applies to only one of them. `path` has the rules for both.
-    fn differ_to_words_for_one(&mut self, lists: &KeyedLists, path: PathId, index: u32) -> bool {
+    fn differ_by_one_sided_rule(&mut self, lists: &KeyedLists, path: PathId, index: u32) -> bool {
         let values = self.paths.values(path);
         for (document, element) in [(&lists.pair.old, values.old), (&lists.pair.new, values.new)] {
             let Some(element) = element else { continue };

@@ -20,11 +20,13 @@ impl Differences {
         if has_equality(terms, EqualityWord::Set) && !goes_by_position {
             return self.compare_sets(base, olds, news);
         }
-        if let Some(names) = key_names(terms).filter(|_| !goes_by_position)
+        if !goes_by_position
+            && let Some(names) = key_names(terms)
             && let Some(is_moved) = self.compare_keyed_lists(base, &names, olds, news)
         {
             return is_moved;
         }
+
         for index in 0..olds.len().max(news.len()) {
             let values = NodePair { old: olds.get(index).copied(), new: news.get(index).copied() };
             self.compare_element(base, PathPart::Index(index as u32), values);
@@ -36,6 +38,7 @@ impl Differences {
         let pair = self.pair_at(base).clone();
         let state = self.rule_state(base).clone();
         let rules = Rc::clone(self.rules());
+
         let text = |document: &Rc<Document>, element: &NodeId| {
             let state = element_state(&rules, &state, None, document, *element);
             canonical_text(&rules, pair.dialect, document, *element, &state)
@@ -43,6 +46,8 @@ impl Differences {
         let old_texts: Vec<_> = olds.iter().map(|element| text(&pair.old, element)).collect();
         let new_texts: Vec<_> = news.iter().map(|element| text(&pair.new, element)).collect();
         let mut pairing = Pairing::by_text(&old_texts, &new_texts);
+
+        // Some rules need both sides, so canonical text alone cannot match their elements.
         let inherited = state.resolved.scope.as_ref();
         let has_scope =
             inherited.is_some_and(|(rule, _)| rule.words.iter().any(|term| is_exclusion(term.word)));
@@ -57,46 +62,49 @@ impl Differences {
                 self.problems.push((Code::TooManyToMatch, base));
             }
         }
+
         for unpaired in pairing.unpaired() {
             let (index, values) = unpaired.element(olds, news);
             self.compare_element(base, PathPart::Index(index), values);
         }
-        let is_elsewhere = |(old, new): (usize, &Option<u32>)| {
+
+        let is_moved_or_respelled = |(old, new): (usize, &Option<u32>)| {
             new.is_some_and(|new| {
                 old != new as usize || pair.old.raw(olds[old]) != pair.new.raw(news[new as usize])
             })
         };
-        pairing.new_of_old.iter().enumerate().any(is_elsewhere)
+        pairing.new_of_old.iter().enumerate().any(is_moved_or_respelled)
     }
 
     /// Compares two objects with case-insensitive keys, and returns whether any key changed case.
-    pub fn compare_folded_maps(&mut self, base: PathId, a: NodeId, b: NodeId) -> bool {
+    pub fn compare_folded_maps(&mut self, base: PathId, old_map: NodeId, new_map: NodeId) -> bool {
         let DocumentPair { old, new, dialect, .. } = self.pair_at(base).clone();
-        let (olds, news) = (counting_members(&old, a, dialect), counting_members(&new, b, dialect));
+        let (olds, news) =
+            (counting_members(&old, old_map, dialect), counting_members(&new, new_map, dialect));
         let partners = folded_partners((&old, &olds), (&new, &news));
+
         let mut is_paired = vec![false; news.len()];
         let mut is_respelled = false;
         let state = self.rule_state(base).clone();
         for (member, partner) in olds.iter().zip(partners) {
             let Some(partner) = partner else {
-                self.compare_element(
-                    base,
-                    old_key(member.key),
-                    NodePair { old: Some(member.value), new: None },
-                );
+                let values = NodePair { old: Some(member.value), new: None };
+                self.compare_element(base, old_key(member.key), values);
                 continue;
             };
             is_paired[partner] = true;
             let partner = news[partner];
             is_respelled |= old.content(member.key) != new.content(partner.key);
+
             // Rules may be written for either spelling.
-            let rules_for = |document: &Document, key| {
+            let rule_count = |document: &Document, key| {
                 self.rules().below(&state, &ReachedStep::Key(&document.str(key))).level().len()
             };
-            let is_old_named = rules_for(&old, member.key) > rules_for(&new, partner.key);
-            let key = if is_old_named { old_key(member.key) } else { new_key(partner.key) };
+            let prefers_old_key = rule_count(&old, member.key) > rule_count(&new, partner.key);
+            let key = if prefers_old_key { old_key(member.key) } else { new_key(partner.key) };
             self.compare_element(base, key, NodePair::both(member.value, partner.value));
         }
+
         for (member, _) in news.iter().zip(is_paired).filter(|(_, is_paired)| !is_paired) {
             self.compare_element(base, new_key(member.key), NodePair { old: None, new: Some(member.value) });
         }

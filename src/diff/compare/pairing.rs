@@ -87,14 +87,18 @@ impl Pairing {
             // They are paired either way. Testing them first would double the time at each level of nested sets.
             return true;
         }
+
         let related: Vec<Vec<u32>> = olds
             .iter()
             .map(|old| news.iter().copied().filter(|new| is_related(*old, *new)).collect())
             .collect();
+
+        // Prefer to leave an element at its index.
         for (old, news) in olds.iter().zip(&related).filter(|(old, news)| news.binary_search(old).is_ok()) {
             debug_assert!(news.is_sorted());
             self.pair(*old, *old);
         }
+
         for (start, old) in olds.iter().enumerate() {
             if self.new_of_old[*old as usize].is_none() {
                 self.augment(start, &olds, &related);

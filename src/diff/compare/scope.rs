@@ -37,14 +37,16 @@ pub fn exclusion(
     rules: &Rules,
     state: &RuleState,
 ) -> Option<Exclusion> {
-    let (rule, is_own) = state.resolved.scope.as_ref()?;
+    let (rule, is_direct) = state.resolved.scope.as_ref()?;
     // A list that both sides set is compared whole.
-    let applies = || *is_own || !is_in_list(pairs, paths, site, rule);
+    let applies = || *is_direct || !is_in_list(pairs, paths, site, rule);
+
     let mut exclusion = None;
     for term in &rule.words {
         let Word::Scope(scope) = term.word else { continue };
         let is_only_old = site.kind == ChangeKind::Delete;
-        let extra_key = || if is_only_old && !is_own { paths.last_key(pairs, site.path) } else { None };
+        let extra_key = || if is_only_old && !is_direct { paths.last_key(pairs, site.path) } else { None };
+
         match scope {
             Scope::Computed if is_only_old && applies() => return Some(Exclusion::Counted),
             Scope::Optional if stays_unset(pairs, paths, site, rules, state) => {
@@ -61,7 +63,7 @@ pub fn exclusion(
             Scope::IgnoreKeys if extra_key().is_some_and(|key| matches_any(term, &key)) => {
                 exclusion = Some(Exclusion::Shown);
             }
-            Scope::Asset if !is_own && has_hash_beside(pairs, paths, site) => {
+            Scope::Asset if !is_direct && has_hash_beside(pairs, paths, site) => {
                 exclusion = Some(Exclusion::Shown);
             }
             _ => {}

@@ -102,7 +102,8 @@ impl<'a> SiteContext<'a> {
         &self.differences.rule_state(self.site.path).resolved
     }
 
-    /// Adjusts a classification for this resource: a property that is only in state is unmanaged, unless it is `optional`.
+    /// Adjusts a classification for this resource: a property that is only in state is unmanaged, unless it
+    /// is `optional`.
     #[inline]
     pub fn classify(&self, classification: Classification) -> Classification {
         let is_left_out = self.site.kind == ChangeKind::Delete
@@ -219,6 +220,7 @@ impl<'a> SiteContext<'a> {
         if !state.leads_on() {
             return effect;
         }
+
         let pair = self.differences.pairs.pair(self.differences.paths.pair_of(self.site.path));
         let sides = [(&pair.old, self.old), (&pair.new, self.new)];
         // A hidden value may set a child that the other side leaves at its default.

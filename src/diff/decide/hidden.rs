@@ -8,7 +8,8 @@ use json_diff::diff::{DiffSite, PathId};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
 
-/// Each merged difference has the strongest classification and the combined effect of its parts, so the outcome stays the same.
+/// Each merged difference has the strongest classification and the combined effect of its parts, so the
+/// outcome stays the same.
 pub fn merge_hidden(
     differences: &mut Differences,
     decisions: &mut Vec<SiteDecision>,
@@ -17,14 +18,15 @@ pub fn merge_hidden(
     if plan_metadata.hidden.is_empty() {
         return;
     }
-    for (difference, decision) in
-        std::mem::take(&mut differences.all).into_iter().zip(std::mem::take(decisions))
-    {
+
+    let unmerged = std::mem::take(&mut differences.all).into_iter().zip(std::mem::take(decisions));
+    for (difference, decision) in unmerged {
         let Some(path) = hidden_ancestor(differences, difference.site.path, plan_metadata) else {
             differences.all.push(difference);
             decisions.push(decision);
             continue;
         };
+
         let site = DiffSite { path, kind: ChangeKind::Update };
         let whole = Difference { site, classification: difference.classification, replaced_by: None };
         // The differences inside one value are adjacent.
@@ -34,9 +36,11 @@ pub fn merge_hidden(
             decisions.push(decision);
             continue;
         };
+
         let effect = merged.effect.and(decision.effect);
         if strength(decision) > strength(*merged) {
-            (*last, *merged) = (whole, decision);
+            *last = whole;
+            *merged = decision;
         }
         merged.effect = effect;
     }

@@ -24,7 +24,7 @@ pub struct PlanMetadata {
     pub changed_paths: Option<PatternSet>,
     /// Paths of secret values.
     pub secrets: PatternSet,
-    /// Paths that the tool does not display, not even their keys: its secrets, and what the user told it to hide.
+    /// Paths that the tool does not display, not even their keys: secrets, and values that the user hides.
     pub hidden: PatternSet,
     /// Paths of values that contain placeholders.
     pub redacted: PatternSet,
@@ -117,7 +117,7 @@ impl PlanMetadata {
     /// Whether a value is unknown only because something else changes.
     pub fn is_consequence(&self, path: &Path) -> bool {
         self.unchanged_dependencies.cover(path)
-            || self.consequences.cover(path) && !self.replace_paths.cover(path)
+            || (self.consequences.cover(path) && !self.replace_paths.cover(path))
     }
 
     /// The minimum action, regardless of values.

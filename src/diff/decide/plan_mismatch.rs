@@ -23,6 +23,7 @@ pub fn plan_mismatch(
     let found: Vec<(&SiteDecision, DiffSite)> =
         decisions.iter().zip(sites).filter(|(decision, _)| decision.is_difference()).collect();
     let sites = || found.iter().map(|(_, site)| *site);
+
     let unseen_changed_paths = changed_paths.as_ref().map_or_else(Vec::new, |changed_paths| {
         // A property on neither side is computed, and changes as a consequence.
         let inputs = LazyCell::new(|| top_level_names(documents));
@@ -31,6 +32,7 @@ pub fn plan_mismatch(
             .map(|path| visible_part(path, plan_metadata))
             .collect()
     });
+
     PlanMismatch {
         differs: found.iter().any(|(decision, _)| !decision.is_consequence),
         unseen_replace_paths: unseen(replace_paths, differences, sites())
@@ -49,27 +51,37 @@ fn unseen<'p>(
     let (paths, pairs) = (&differences.paths, &differences.pairs);
     let meeting = |path| named.meeting(&paths.positional(pairs, path));
     let mut is_seen = vec![false; named.list().len()];
-    // A property's differences are adjacent. Track it, and how many overlapping paths are still unseen.
-    let (mut property, mut left) = (None, 0);
     let mut unseen_count = is_seen.len();
+    // A property's differences are adjacent. Track it, and how many overlapping paths are still unseen.
+    let mut property = None;
+    let mut unseen_in_property = 0;
+
     for site in sites {
         if unseen_count == 0 {
             break;
         }
+
         let outermost = paths.outermost(site.path);
-        let mut of_site = None;
-        if property.replace(outermost) != Some(outermost) {
-            let of_property = meeting(outermost);
-            left = of_property.iter().filter(|index| !is_seen[**index]).count();
-            of_site = (site.path == outermost).then_some(of_property);
+        let mut site_overlaps = None;
+        if property != Some(outermost) {
+            property = Some(outermost);
+            let property_overlaps = meeting(outermost);
+            unseen_in_property = property_overlaps.iter().filter(|index| !is_seen[**index]).count();
+            site_overlaps = (site.path == outermost).then_some(property_overlaps);
         }
-        if left > 0 {
-            for index in of_site.unwrap_or_else(|| meeting(site.path)) {
-                let is_new = usize::from(!std::mem::replace(&mut is_seen[index], true));
-                (left, unseen_count) = (left - is_new, unseen_count - is_new);
+        if unseen_in_property == 0 {
+            continue;
+        }
+
+        for index in site_overlaps.unwrap_or_else(|| meeting(site.path)) {
+            if !is_seen[index] {
+                is_seen[index] = true;
+                unseen_in_property -= 1;
+                unseen_count -= 1;
             }
         }
     }
+
     named.list().iter().zip(is_seen).filter(|(_, is_seen)| !is_seen).map(|(path, _)| path)
 }
 

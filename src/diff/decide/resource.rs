@@ -50,6 +50,21 @@ pub struct ResourceDecision {
     is_replaced: OnceCell<bool>,
 }
 
+/// Parses the paths in `ignoreChanges` and `replaceOnChanges`, and reports the invalid ones.
+fn parse_option_paths(options: &Options) -> (OptionPaths, Vec<Problem>) {
+    let mut option_problems = Vec::new();
+    let mut parsed = |texts: &[String], option| {
+        let path = |text: &String| option_path(text, option, PathSyntax::Engine, &mut option_problems);
+        texts.iter().filter_map(path).collect()
+    };
+
+    let option_paths = OptionPaths {
+        ignore_changes: parsed(&options.ignore_changes, "ignoreChanges"),
+        replace_on_changes: parsed(&options.replace_on_changes, "replaceOnChanges"),
+    };
+    (option_paths, option_problems)
+}
+
 impl ResourceDecision {
     pub fn new(
         documents: &Documents,
@@ -60,7 +75,8 @@ impl ResourceDecision {
         ResourceDecision::with_lists(documents, rules, options, plan_metadata, ListMode::Positions)
     }
 
-    /// Decides with list elements matched by identity or similarity, where `lists` and the rules allow it. The outcome is unaffected.
+    /// Decides with list elements matched by identity or similarity, where `lists` and the rules allow it.
+    /// The outcome is unaffected.
     pub fn with_lists(
         documents: &Documents,
         rules: Rc<Rules>,
@@ -70,16 +86,8 @@ impl ResourceDecision {
     ) -> ResourceDecision {
         let pairs = DocumentPairs::new(Rc::clone(&documents.old), Rc::clone(&documents.new), options.dialect);
         let (found, paths) = diff::find(documents.pair(), options.dialect, lists);
-        let has_equality = rules.have_equality();
-        let mut option_problems = Vec::new();
-        let mut parsed = |texts: &[String], option| {
-            let path = |text: &String| option_path(text, option, PathSyntax::Engine, &mut option_problems);
-            texts.iter().filter_map(path).collect()
-        };
-        let option_paths = OptionPaths {
-            ignore_changes: parsed(&options.ignore_changes, "ignoreChanges"),
-            replace_on_changes: parsed(&options.replace_on_changes, "replaceOnChanges"),
-        };
+        let (option_paths, option_problems) = parse_option_paths(&options);
+
         let mut differences = Differences::new(pairs, paths, rules, Rc::new(option_paths));
         if found.shifts.iter().any(|list| needs_positions(&differences, &plan_metadata, *list)) {
             return ResourceDecision::new(documents, Rc::clone(differences.rules()), options, plan_metadata);
@@ -88,6 +96,7 @@ impl ResourceDecision {
         differences.shifts = found.shifts;
         differences.shifts.order();
         differences.repeated_keys = found.repeated_keys;
+
         let mut decision = ResourceDecision {
             options,
             option_problems,
@@ -102,23 +111,16 @@ impl ResourceDecision {
             decisions: Vec::new(),
             is_replaced: OnceCell::new(),
         };
+
         if documents.lifecycle().is_none() {
-            let classifications = decision.differences.classify_found(&found.sites);
-            decision.decisions = decision.decide_sites(&decision.differences);
-            decision.exempt_consequences();
-            merge_hidden(&mut decision.differences, &mut decision.decisions, &decision.plan_metadata);
-            decision.combined = decision.combined_outcome();
-            decision.plain = if has_equality {
-                decision.plain_outcome(&found.sites, &classifications)
-            } else {
-                decision.combined.clone()
-            };
+            decision.decide_outcomes(&found.sites);
         }
         if decision.plan_metadata.stated.is_some() {
             decision.mismatch =
                 plan_mismatch(&decision.plan_metadata, &decision.differences, &decision.decisions, documents);
             decision.minimum = decision.plan_metadata.minimum_action(&decision.mismatch);
         }
+
         if decision.is_decided_by_position() {
             let ResourceDecision { plain, combined, mismatch, minimum, .. } = decision.by_position(documents);
             return ResourceDecision { mismatch, minimum, plain, combined, ..decision };
@@ -126,7 +128,23 @@ impl ResourceDecision {
         decision
     }
 
-    /// Whether the outcome comes from a second comparison, by position, so that it cannot be derived from the differences.
+    /// Classifies and decides each site, then derives the outcomes with and without normalizers.
+    fn decide_outcomes(&mut self, sites: &[DiffSite]) {
+        let classifications = self.differences.classify_found(sites);
+        self.decisions = self.decide_sites(&self.differences);
+        self.exempt_consequences();
+        merge_hidden(&mut self.differences, &mut self.decisions, &self.plan_metadata);
+
+        self.combined = self.combined_outcome();
+        self.plain = if self.differences.rules().have_equality() {
+            self.plain_outcome(sites, &classifications)
+        } else {
+            self.combined.clone()
+        };
+    }
+
+    /// Whether the outcome comes from a second comparison, by position, so that it cannot be derived from the
+    /// differences.
     pub fn is_decided_by_position(&self) -> bool {
         !self.differences.shifts.iter().all(|list| self.has_positional_outcome(*list))
     }
@@ -165,24 +183,28 @@ impl ResourceDecision {
         if plan_metadata.consequences.is_empty() && plan_metadata.unchanged_dependencies.is_empty() {
             return;
         }
+
         let is_consequence = |decision: &SiteDecision, site: DiffSite| {
             decision.classification == Classification::Unknown
                 && plan_metadata.is_consequence(&self.context(site).path())
         };
         let consequences: Vec<bool> =
             self.site_decisions().map(|(decision, site)| is_consequence(decision, site)).collect();
+
         let mut others = self.decisions.iter().zip(&consequences);
         let counts = |decision: &SiteDecision| {
             if plan_metadata.unknowns_may_change { decision.has_effect() } else { decision.is_finding() }
         };
         let has_other = others.any(|(decision, is_consequence)| counts(decision) && !is_consequence);
         let has_reason = !plan_metadata.other_reasons.is_empty() || plan_metadata.upstream.is_some();
-        if has_other || has_reason {
-            for (decision, is_consequence) in self.decisions.iter_mut().zip(consequences) {
-                if is_consequence {
-                    decision.effect = ChangeEffect::NONE;
-                    decision.is_consequence = true;
-                }
+        if !has_other && !has_reason {
+            return;
+        }
+
+        for (decision, is_consequence) in self.decisions.iter_mut().zip(consequences) {
+            if is_consequence {
+                decision.effect = ChangeEffect::NONE;
+                decision.is_consequence = true;
             }
         }
     }
@@ -334,6 +356,7 @@ impl ResourceDecision {
         if self.list_mode() == ListMode::Shifts {
             return self.by_position(documents).detailed_diff(documents);
         }
+
         let mut paths: Vec<Cow<[u8]>> = Vec::new();
         let mut entries = Vec::new();
         for (decision, site) in self.site_decisions().filter(|(decision, _)| decision.has_effect()) {
@@ -343,18 +366,21 @@ impl ResourceDecision {
                 || path.0.len() < self.differences.paths.depth(site.path);
             let kind = if is_inside { ChangeKind::Update } else { self.engine_kind(site) };
             paths.push(Cow::Owned(path.spelled(PathSyntax::Engine).into_bytes()));
-            entries
-                .push((kind, decision.forces_replace() && self.can_replace(&self.context(site).property())));
+            let replaces = decision.forces_replace() && self.can_replace(&self.context(site).property());
+            entries.push((kind, replaces));
         }
+
         let input_diff = self.options.old_is == OldIs::Inputs;
         let mut merged: Vec<Option<PropertyDiff>> = vec![None; entries.len()];
         json::equal_groups(&paths, &[], &mut |group, _| {
-            let entry = |index: &u32| entries[*index as usize];
+            let kind_at = |index: &u32| entries[*index as usize].0;
+            let replaces = |index: &u32| entries[*index as usize].1;
             let Some((first, others)) = group.split_first() else { return };
-            let is_one_kind = others.iter().all(|index| entry(index).0 == entry(first).0);
-            let kind = if is_one_kind { entry(first).0 } else { ChangeKind::Update };
+
+            let is_one_kind = others.iter().all(|index| kind_at(index) == kind_at(first));
+            let kind = if is_one_kind { kind_at(first) } else { ChangeKind::Update };
+            let kind = diff_kind(kind, group.iter().any(replaces));
             let path = String::from_utf8_lossy(&paths[*first as usize]).into_owned();
-            let kind = diff_kind(kind, group.iter().any(|index| entry(index).1));
             merged[*first as usize] = Some(PropertyDiff { path, kind, input_diff });
         });
         merged.into_iter().flatten().collect()
@@ -468,7 +494,8 @@ impl ResourceDecision {
         Outcome { action, at_least: Action::NoOp, replaces, ..values }
     }
 
-    /// Whether a property may be named as forcing a replacement. Providers act on that, so a typo in its rules must not cause it.
+    /// Whether a property may be named as forcing a replacement. Providers act on that, so a typo in its
+    /// rules must not cause it.
     pub fn can_replace(&self, property: &str) -> bool {
         self.plan_metadata.stated.is_some() || !self.differences.rules().are_faulty_for(property)
     }

@@ -42,10 +42,11 @@ impl PairRules {
     }
 
     fn compile(ReadRules { set, source, problems }: &ReadRules, type_name: Option<&str>) -> PairRules {
-        let (type_name, about_type) = chosen_type(set, type_name);
-        let mut problems: Vec<Problem> = problems.iter().cloned().chain(about_type).collect();
-        let of_any_type = set.named(ANY_TYPE).filter(|_| type_name != ANY_TYPE);
-        let (mut rules, conflicts) = Rules::new(set.named(type_name).chain(of_any_type));
+        let (type_name, type_problem) = chosen_type(set, type_name);
+        let mut problems: Vec<Problem> = problems.iter().cloned().chain(type_problem).collect();
+
+        let fallback = if type_name == ANY_TYPE { None } else { Some(set.named(ANY_TYPE)) };
+        let (mut rules, conflicts) = Rules::new(set.named(type_name).chain(fallback.into_iter().flatten()));
         problems.extend(conflicts);
         rules.record_errors(problems.iter().chain(&check(&rules)));
         PairRules { rules: Rc::new(rules), problems, source: source.clone() }
@@ -82,17 +83,19 @@ impl PlanRules {
     /// The rules for a resource, in order of precedence: by address, by type, then for all types. The plan's
     /// replace paths are `immutable`, at a lower precedence than any user rule.
     pub fn rules(&self, address: &str, r#type: &str, replace_paths: &[Path]) -> Rc<Rules> {
-        let has_own = self.read.set.named(address).next().is_some();
-        let key = (has_own.then(|| address.to_owned()), r#type.to_owned(), replace_paths.to_vec());
+        let has_address_rules = self.read.set.named(address).next().is_some();
+        let key = (has_address_rules.then(|| address.to_owned()), r#type.to_owned(), replace_paths.to_vec());
         if let Some(rules) = self.looked_up.borrow().get(&key) {
             return Rc::clone(rules);
         }
-        let of_address = self.read.set.named(address).filter(|_| has_own);
-        let of_type =
+
+        let address_rules = self.read.set.named(address);
+        let type_rules =
             self.read.set.named(r#type).filter(|rules| rules.name != address && rules.name != ANY_TYPE);
         let (mut rules, conflicts) =
-            Rules::new(of_address.chain(of_type).chain(self.read.set.named(ANY_TYPE)));
+            Rules::new(address_rules.chain(type_rules).chain(self.read.set.named(ANY_TYPE)));
         rules.record_errors(self.read.problems.iter().chain(&conflicts).chain(&check(&rules)));
+
         let immutable = vec![Term::new(Word::Cost(Cost::Immutable), "")];
         let rules = Rc::new(rules.before(replace_paths.iter().map(|path| (path.clone(), immutable.clone()))));
         self.looked_up.borrow_mut().insert(key, Rc::clone(&rules));
@@ -116,11 +119,12 @@ impl PlanRules {
         let set = &self.read.set;
         let mut problems = self.read.problems.clone();
         problems.extend(first_of(mistakes.into_iter(), "rules look mistaken."));
-        for of_type in &set.types {
-            let (rules, conflicts) = Rules::new([of_type]);
+        for type_rules in &set.types {
+            let (rules, conflicts) = Rules::new([type_rules]);
             problems.extend(conflicts);
             problems.extend(check(&rules));
         }
+
         let mut unused = names(set).filter(|name| !used.contains(name)).peekable();
         if unused.peek().is_some() {
             let message = format!(
@@ -129,9 +133,11 @@ impl PlanRules {
             );
             problems.push(Problem::new(Code::TypeUnused, message, None));
         }
+
         let types = by_rules.iter().filter(|(address, _)| set.named(address).next().is_none());
         let types: BTreeSet<&str> = types.map(|(_, r#type)| *r#type).collect();
         problems.extend(types.iter().flat_map(|r#type| type_warnings(set, r#type)));
+
         diagnostics(problems, Input::Rules, &self.read.source)
     }
 }

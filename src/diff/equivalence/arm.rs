@@ -25,30 +25,42 @@ fn is_function(name: &str) -> bool {
         || name.contains('.')
 }
 
-/// Rejects prose such as `first (draft)`: quotes and brackets must balance, and every name must be a function or a property.
+/// Rejects prose such as `first (draft)`: quotes and brackets must balance, and every name must be a function
+/// or a property.
 fn is_well_formed(body: &str) -> bool {
     // Each string literal becomes a digit. An escaped quote, `''`, makes two adjacent literals.
     let outside: Vec<&str> = body.split('\'').step_by(2).collect();
     let code = outside.join("0");
+
     let mut marks = code.chars().filter(|mark| PUNCTUATION.contains(mark));
-    let (mut open, mut before) = (Vec::new(), None);
-    let are_words_valid = code.split(PUNCTUATION).map(str::trim).all(|word| {
+    let mut open = Vec::new();
+    let mut before = None;
+    for word in code.split(PUNCTUATION).map(str::trim) {
         let after = marks.next();
         let is_valid = match (before, after) {
             (Some(')' | ']'), _) => word.is_empty(),
             (Some('.'), _) | (_, Some('(' | '.')) => is_name(word),
             _ => word.trim_start_matches('-').bytes().all(|byte| byte.is_ascii_digit()),
         };
-        before = after;
+        if !is_valid {
+            return false;
+        }
+
         match after {
             Some('(') => open.push(')'),
             Some('[') => open.push(']'),
-            Some(')' | ']') if open.pop() != after => return false,
+            Some(')' | ']') => {
+                let expected = open.pop();
+                if expected != after {
+                    return false;
+                }
+            }
             _ => {}
         }
-        is_valid
-    });
-    are_words_valid && open.is_empty() && body.matches('\'').count().is_multiple_of(2)
+        before = after;
+    }
+
+    open.is_empty() && body.matches('\'').count().is_multiple_of(2)
 }
 
 fn is_name(word: &str) -> bool {

@@ -143,6 +143,9 @@ fn looks_normalized([old, new]: &[NormalValue; 2]) -> Option<bool> {
 fn is_blank(document: &Document, node: NodeId) -> bool {
     let is_empty =
         |node| ["null", "\"\"", "[]", "{}"].contains(&normalize::one_layout(document, node).as_str());
-    is_empty(node)
-        || document.kind(node) == NodeKind::Map && document.members(node).all(|member| is_empty(member.value))
+    if is_empty(node) {
+        return true;
+    }
+
+    document.kind(node) == NodeKind::Map && document.members(node).all(|member| is_empty(member.value))
 }

@@ -24,8 +24,8 @@ const fn format(
     StringFormat { recognizes, normalizer, reason }
 }
 
-/// URLs, email addresses, domain names and UUIDs are absent on purpose: services often match them exactly, as with an OIDC issuer or a
-/// document ID.
+/// URLs, email addresses, domain names and UUIDs are absent on purpose: services often match them exactly, as
+/// with an OIDC issuer or a document ID.
 const VALUE_FORMATS: [StringFormat; 9] = [
     format(|text| text.parse::<Ipv6Addr>().is_ok(), EqualityWord::Ip, "Both are the same IPv6 address."),
     format(is_cidr, EqualityWord::Cidr, "Both are the same CIDR block."),
@@ -97,7 +97,8 @@ const VERBATIM_CONTAINERS: &[&str] = &[
     "advancedfilter",
 ];
 
-/// Endings of attribute names whose values are matched byte for byte. An object key may look like a timestamp without being parsed as one.
+/// Endings of attribute names whose values are matched byte for byte. An object key may look like a timestamp
+/// without being parsed as one.
 const VERBATIM_ENDINGS: &[&str] = &[
     "externalids",
     "clientidlist",
@@ -136,8 +137,8 @@ const VERBATIM_ENDINGS: &[&str] = &[
     "regex",
 ];
 
-/// Endings of attribute names whose values are identifiers, passwords or search terms even if they happen to be JSON, or are payloads
-/// that are passed on as bytes.
+/// Endings of attribute names whose values are identifiers, passwords or search terms even if they happen to
+/// be JSON, or are payloads that are passed on as bytes.
 const OPAQUE_ENDINGS: &[&str] = &[
     "name",
     "key",
@@ -160,8 +161,11 @@ const OPAQUE_ENDINGS: &[&str] = &[
 /// Whether an attribute's name suggests that nothing parses its value. This only ever withholds evidence.
 pub fn is_verbatim(names: &[String]) -> bool {
     let Some(last) = names.last() else { return false };
-    names.iter().any(|name| VERBATIM_CONTAINERS.contains(&name.as_str()))
-        || VERBATIM_ENDINGS.iter().any(|ending| last.ends_with(ending)) && !last.ends_with("publickey")
+    if names.iter().any(|name| VERBATIM_CONTAINERS.contains(&name.as_str())) {
+        return true;
+    }
+
+    VERBATIM_ENDINGS.iter().any(|ending| last.ends_with(ending)) && !last.ends_with("publickey")
 }
 
 /// Whether a block holds a user-defined map with entries. A variable or label with an empty value is still set.
@@ -182,7 +186,8 @@ pub fn is_never_json(names: &[String]) -> bool {
     })
 }
 
-/// Whether a list of CIDR blocks may be positional: subnets are assigned by index, and the first range of a cluster sets its IP family.
+/// Whether a list of CIDR blocks may be positional: subnets are assigned by index, and the first range of a
+/// cluster sets its IP family.
 pub fn is_positional(names: &[String]) -> bool {
     is_verbatim(names)
         || names.last().is_some_and(|last| {
@@ -199,10 +204,12 @@ pub fn string_format(names: &[String], old: &Scalar, new: &Scalar) -> Option<&'s
     if azure_role(texts[0]).is_some_and(|role| Some(role) == azure_role(texts[1])) {
         return Some("Both name the same Azure role definition, which has one GUID in every scope.");
     }
+
     let [old, new] = [old, new].map(|value| NormalValue::Scalar(value.clone()));
     let is_id =
         names.last().is_some_and(|last| ["id", "ids", "identifier"].iter().any(|end| last.ends_with(end)));
-    let formats = VALUE_FORMATS.iter().filter(|_| !is_id).chain(&REFERENCE_FORMATS);
+    let value_formats = if is_id { &[] } else { &VALUE_FORMATS[..] };
+    let formats = value_formats.iter().chain(&REFERENCE_FORMATS);
     let mut formats = formats.filter(|format| texts.into_iter().all(format.recognizes));
     formats.find(|format| are_equal_as(format.normalizer, &old, &new)).map(|format| format.reason)
 }
@@ -237,7 +244,8 @@ pub fn is_iam_policy(value: &NormalValue) -> bool {
     })
 }
 
-/// Whether a list holds only networks. An entry with host bits is an interface address, and the first of those is the primary one.
+/// Whether a list holds only networks. An entry with host bits is an interface address, and the first of
+/// those is the primary one.
 pub fn is_cidr_list(document: &Document, list: NodeId) -> bool {
     document
         .elements(list)
@@ -310,40 +318,47 @@ fn azure_role(text: &str) -> Option<String> {
 
 fn is_google_link(text: &str) -> bool {
     text.starts_with("projects/")
-        || text.starts_with("https://www.googleapis.com/compute/") && text.contains("/projects/")
+        || (text.starts_with("https://www.googleapis.com/compute/") && text.contains("/projects/"))
 }
 
-/// Whether two YAML texts can differ in meaning although YAML 1.2 parses them alike: in a header such as `#cloud-config`, in a template,
-/// or in the quoting of a word that YAML 1.1 reads as a boolean, a date or a number.
+/// Whether two YAML texts can differ in meaning although YAML 1.2 parses them alike: in a header such as
+/// `#cloud-config`, in a template, or in the quoting of a word that YAML 1.1 reads as a boolean, a date or a
+/// number.
 pub fn is_ambiguous_yaml(old: &str, new: &str) -> bool {
-    fn header(text: &str) -> Vec<&str> {
-        let comments = text.lines().take_while(|line| line.starts_with('#'));
-        comments.filter(|line| !line.starts_with("# ")).collect()
-    }
-    fn ambiguous_words(text: &str) -> Vec<(&str, &str)> {
-        let is_ambiguous = |word: &str| {
-            ["y", "n", "yes", "no", "on", "off", "<<"].iter().any(|known| word.eq_ignore_ascii_case(known))
-                || word.starts_with(|first: char| first.is_ascii_digit())
-                    && word.contains([':', '_', '-', 'b', 'e'])
-                    && word
-                        .chars()
-                        .all(|character| character.is_ascii_digit() || ":_-.TZbe".contains(character))
-        };
-        let words = text.split(|character: char| character.is_whitespace() || ",[]{}".contains(character));
-        let words: Vec<&str> = [""].into_iter().chain(words.map(|word| word.trim_end_matches(':'))).collect();
-        // Each comes with the word before it, usually its key.
-        let mut found: Vec<_> =
-            words.windows(2).map(|pair| (pair[0], pair[1])).filter(|(_, word)| is_ambiguous(word)).collect();
-        found.order();
-        found
-    }
     let words = ambiguous_words(old);
     // With one word both quoted and bare, the quotes could have changed places.
     let distinct: BTreeSet<&str> = words.iter().map(|(_, word)| *word).collect();
     let is_mixed = old.split(['"', '\'']).any(|quoted| distinct.contains(quoted));
     is_mixed
-        || header(old) != header(new)
+        || yaml_header(old) != yaml_header(new)
         || old.contains("{{")
         || new.contains("{{")
         || words != ambiguous_words(new)
+}
+
+fn yaml_header(text: &str) -> Vec<&str> {
+    let comments = text.lines().take_while(|line| line.starts_with('#'));
+    comments.filter(|line| !line.starts_with("# ")).collect()
+}
+
+/// The ambiguous words, sorted. Each comes with the word before it, usually its key.
+fn ambiguous_words(text: &str) -> Vec<(&str, &str)> {
+    let words = text.split(|character: char| character.is_whitespace() || ",[]{}".contains(character));
+    let words: Vec<&str> = [""].into_iter().chain(words.map(|word| word.trim_end_matches(':'))).collect();
+
+    let pairs = words.windows(2).map(|pair| (pair[0], pair[1]));
+    let mut found: Vec<_> = pairs.filter(|(_, word)| is_ambiguous_word(word)).collect();
+    found.order();
+    found
+}
+
+/// Whether YAML 1.1 may read a bare word as a boolean, a merge key, a date or a number.
+fn is_ambiguous_word(word: &str) -> bool {
+    if ["y", "n", "yes", "no", "on", "off", "<<"].iter().any(|known| word.eq_ignore_ascii_case(known)) {
+        return true;
+    }
+
+    word.starts_with(|first: char| first.is_ascii_digit())
+        && word.contains([':', '_', '-', 'b', 'e'])
+        && word.chars().all(|character| character.is_ascii_digit() || ":_-.TZbe".contains(character))
 }

@@ -48,9 +48,12 @@ fn is_ordered(document: &Document, name: &str, node: NodeId) -> bool {
         let text = document.raw(value).trim_matches('"');
         DIRECTIONS.iter().any(|direction| text.eq_ignore_ascii_case(direction))
     };
+    let is_index = || {
+        INDEX_WORDS.iter().any(|word| name.contains(word))
+            && document.members(node).all(|member| is_direction(member.value))
+    };
+
     document.kind(node) == NodeKind::Map
         && document.len(node) > 1
-        && (ORDERED_OPERATORS.contains(&name)
-            || INDEX_WORDS.iter().any(|word| name.contains(word))
-                && document.members(node).all(|member| is_direction(member.value)))
+        && (ORDERED_OPERATORS.contains(&name) || is_index())
 }

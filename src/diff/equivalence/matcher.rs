@@ -81,6 +81,7 @@ impl Matcher<'_> {
         if are_identical(old, new, origin) {
             return Some(Equivalence::Identical);
         }
+
         self.steps += 1;
         if self.depth == MAX_DEPTH || self.steps > MAX_STEPS {
             return None;
@@ -89,6 +90,7 @@ impl Matcher<'_> {
         if facts.iter().any(|fact| fact.matters(apparent_cause(old, new))) {
             return None;
         }
+
         self.depth += 1;
         let found = self.by_shape(old, new, origin).or_else(|| {
             let facts = self.host.map_or(facts, |host| self.knowledge.at_embedded(&self.names, host));
@@ -96,7 +98,10 @@ impl Matcher<'_> {
             Some(Equivalence::Likely(fact.evidence()))
         });
         self.depth -= 1;
-        found.filter(|_| !reorders_operands(self.names.last().map_or("", String::as_str), old, new))
+
+        let found = found?;
+        let name = self.names.last().map_or("", String::as_str);
+        if reorders_operands(name, old, new) { None } else { Some(found) }
     }
 
     fn is_explained_by(
@@ -118,6 +123,7 @@ impl Matcher<'_> {
         if self.is_exception(fact, old, new) {
             return false;
         }
+
         let is_set = has_equality(&fact.normalizers, EqualityWord::Set);
         let is_decoded = text_of(old).or(text_of(new)).is_some();
         let (Some(old), Some(new)) = (decoded(fact, old), decoded(fact, new)) else { return false };
@@ -139,10 +145,14 @@ impl Matcher<'_> {
             return uses(EqualityWord::DefaultBlock)
                 && [old, new].into_iter().any(inference::has_user_entries);
         };
+
         let ResourceKnowledge { aws, google, .. } = self.knowledge;
-        uses(EqualityWord::Yaml) && inference::is_ambiguous_yaml(old, new)
-            || uses(EqualityWord::ArnId) && (aws.may_be_foreign(old) || aws.may_be_foreign(new))
-            || uses(EqualityWord::GcpLink) && !google.completes([old, new], &fact.resolves_in)
+        let is_ambiguous_yaml = || uses(EqualityWord::Yaml) && inference::is_ambiguous_yaml(old, new);
+        let is_foreign_arn =
+            || uses(EqualityWord::ArnId) && (aws.may_be_foreign(old) || aws.may_be_foreign(new));
+        let is_unresolved_link =
+            || uses(EqualityWord::GcpLink) && !google.completes([old, new], &fact.resolves_in);
+        is_ambiguous_yaml() || is_foreign_arn() || is_unresolved_link()
     }
 
     fn by_shape(&mut self, old: &NormalValue, new: &NormalValue, origin: ValueOrigin) -> Option<Equivalence> {
@@ -165,10 +175,15 @@ impl Matcher<'_> {
         if origin == ValueOrigin::Embedded {
             return None;
         }
-        type_mismatch(old, new).or_else(|| type_mismatch(new, old)).or_else(|| {
-            let is_parsed = origin == ValueOrigin::Attribute && !inference::is_verbatim(&self.names);
-            inference::string_format(&self.names, old, new).filter(|_| is_parsed).map(Equivalence::by_format)
-        })
+        if let Some(found) = type_mismatch(old, new).or_else(|| type_mismatch(new, old)) {
+            return Some(found);
+        }
+
+        let is_parsed = origin == ValueOrigin::Attribute && !inference::is_verbatim(&self.names);
+        if !is_parsed {
+            return None;
+        }
+        inference::string_format(&self.names, old, new).map(Equivalence::by_format)
     }
 
     fn json_documents(&mut self, old: &NormalValue, new: &NormalValue) -> Option<Equivalence> {
@@ -262,36 +277,42 @@ impl Matcher<'_> {
 
     fn sets(
         &mut self,
-        (old, a): DocumentNode,
-        (new, b): DocumentNode,
+        (old, old_list): DocumentNode,
+        (new, new_list): DocumentNode,
         origin: ValueOrigin,
     ) -> Option<Equivalence> {
         let is_ordered = self.knowledge.at(&self.names).iter().any(|fact| fact.matters(Cause::Order));
-        if is_ordered || pulumi_value::has_opaque(old, a) || pulumi_value::has_opaque(new, b) {
+        if is_ordered || pulumi_value::has_opaque(old, old_list) || pulumi_value::has_opaque(new, new_list) {
             return None;
         }
+
+        // Pair elements with equal keys first, because the search for the rest is quadratic.
         let mut candidates: BTreeMap<_, Vec<NodeId>> = BTreeMap::new();
-        for element in new.elements(b) {
+        for element in new.elements(new_list) {
             candidates.entry(element_key(new, element, origin)).or_default().push(element);
         }
-        let unpaired: Vec<NodeId> = old
-            .elements(a)
-            .filter(|element| {
-                candidates.get_mut(&element_key(old, *element, origin)).and_then(Vec::pop).is_none()
-            })
-            .collect();
+        let mut unpaired = Vec::new();
+        for element in old.elements(old_list) {
+            let partner = candidates.get_mut(&element_key(old, element, origin)).and_then(Vec::pop);
+            if partner.is_none() {
+                unpaired.push(element);
+            }
+        }
         if unpaired.len() > MAX_UNPAIRED {
             return None;
         }
+
         let mut candidates: Vec<NodeId> = candidates.into_values().flatten().collect();
-        unpaired.into_iter().try_fold(Equivalence::Identical, |all, element| {
+        let mut combined = Equivalence::Identical;
+        for element in unpaired {
             let element = value_at(old, element)?;
             let (index, found) = candidates.iter().enumerate().find_map(|(index, candidate)| {
                 Some((index, self.values(&element, &value_at(new, *candidate)?, origin)?))
             })?;
             candidates.swap_remove(index);
-            Some(all.and(found))
-        })
+            combined = combined.and(found);
+        }
+        Some(combined)
     }
 }
 

@@ -1,8 +1,9 @@
 //! Looks for evidence that two different values mean the same.
 //!
-//! That some normalizer equates two values is not evidence: enough normalizers equate almost anything. This stage therefore ignores
-//! suggested rules and compares the values again, using only the normalizers that are known to apply: from the values' own format
-//! (`inference`) or from the provider knowledge base (`knowledge`).
+//! That some normalizer equates two values is not evidence: enough normalizers equate almost anything. This
+//! stage therefore ignores suggested rules and compares the values again, using only the normalizers that are
+//! known to apply: from the values' own format (`inference`) or from the provider knowledge base
+//! (`knowledge`).
 
 mod arm;
 mod hints;

@@ -48,8 +48,8 @@ impl JoinedDifference {
     /// The three documents with their values.
     pub fn sides(&self) -> [(&Document, Option<NodeId>); 3] {
         let remote = self.remote.as_deref().unwrap_or(&self.new);
-        let of_remote = self.values.remote.filter(|_| self.remote.is_some());
-        [(&self.old, self.values.old), (&self.new, self.values.new), (remote, of_remote)]
+        let remote_value = if self.remote.is_some() { self.values.remote } else { None };
+        [(&self.old, self.values.old), (&self.new, self.values.new), (remote, remote_value)]
     }
 
     /// The same difference without normalizers.
@@ -146,11 +146,12 @@ pub fn join(local: &Differences, drift: Option<&Differences>) -> Vec<JoinedDiffe
     };
     let by_program = differences(local);
     let by_service = drift.map(differences).unwrap_or_default();
-    let of_remote: BTreeMap<&Path, &PathDifference> =
+    let drift_by_path: BTreeMap<&Path, &PathDifference> =
         by_service.iter().map(|found| (&found.path, found)).gather();
-    let of_program: BTreeSet<&Path> = by_program.iter().map(|found| &found.path).gather();
-    let local = by_program.iter().map(|found| sides.joined(Some(found), of_remote.get(&found.path).copied()));
-    let is_new = |found: &&PathDifference| !of_program.contains(&found.path);
+    let local_paths: BTreeSet<&Path> = by_program.iter().map(|found| &found.path).gather();
+    let local =
+        by_program.iter().map(|found| sides.joined(Some(found), drift_by_path.get(&found.path).copied()));
+    let is_new = |found: &&PathDifference| !local_paths.contains(&found.path);
     local.chain(by_service.iter().filter(is_new).map(|found| sides.joined(None, Some(found)))).collect()
 }
 
@@ -170,17 +171,22 @@ fn stored_path(path: &Path) -> Path {
 pub fn at_path(local: &Differences, drift: Option<&Differences>, path: Path) -> JoinedDifference {
     let main = local.pairs.pair(PairId::MAIN);
     let remote = drift.map(|drift| &drift.pairs.pair(PairId::MAIN).old);
+
     let by_program = differences(local);
-    // If remote matches state, the comparisons are identical.
-    let is_one = drift.is_some_and(|drift| std::ptr::eq(drift, local));
-    let of_service = drift.filter(|_| !is_one).map(differences).unwrap_or_default();
-    let by_service = if is_one { &by_program } else { &of_service };
+    let by_service = match drift {
+        // If remote matches state, the comparisons are identical.
+        Some(drift) if std::ptr::eq(drift, local) => &by_program,
+        Some(drift) => &differences(drift),
+        None => &Vec::new(),
+    };
+
     let words: Option<Vec<String>> = by_service.iter().map(|found| found.words.clone()).collect();
     let strongest = |all: &[PathDifference]| {
         let found = all.iter().max_by_key(|found| rank(found.classification));
         found.map(|found| (found.id, found.classification))
     };
     let stored = stored_path(&path);
+
     JoinedDifference {
         values: ThreeNodes {
             old: node_at(&main.old, &stored),
@@ -239,20 +245,23 @@ impl ThreeDocuments<'_> {
 
     fn joined(&self, local: Option<&PathDifference>, drift: Option<&PathDifference>) -> JoinedDifference {
         let path = local.or(drift).map(|found| found.path.clone()).unwrap_or_default();
+
         // Look up values that did not differ.
-        let of_program = local.map(|found| found.values);
-        let of_service = drift.map(|found| found.values);
+        let local_values = local.map(|found| found.values);
+        let drift_values = drift.map(|found| found.values);
         let values = ThreeNodes {
-            old: of_program.map_or_else(|| node_at(self.old, &path), |values| values.old),
-            new: of_program.or(of_service).and_then(|values| values.new),
-            remote: match of_service {
+            old: local_values.map_or_else(|| node_at(self.old, &path), |values| values.old),
+            new: local_values.or(drift_values).and_then(|values| values.new),
+            remote: match drift_values {
                 Some(values) => values.old,
                 None => self.remote.and_then(|remote| node_at(remote, &path)),
             },
         };
+
         // The other difference may have been found above or below this path.
         let is_drift = drift.is_some() || !self.is_new(&path, self.remote, values.remote, values.new);
         let is_local = local.is_some() || !self.is_new(&path, Some(self.old), values.old, values.new);
+
         JoinedDifference {
             old: Rc::clone(self.old),
             new: Rc::clone(self.new),
@@ -274,7 +283,7 @@ impl ThreeDocuments<'_> {
 /// Whether two values are equal. One may be stored as a hash.
 fn is_same_value(rules: &ResolvedRules, pair: DocumentRefs, old: NodeId, new: NodeId) -> bool {
     let is_hashed = rules.scope(Scope::Hashed).is_some();
-    let same = |a: &Scalar, b: &Scalar| a == b || is_hashed && normalize::is_same_hash(a, b);
+    let same = |a: &Scalar, b: &Scalar| a == b || (is_hashed && normalize::is_same_hash(a, b));
     compare(pair, old, new, Dialect::Json, &same) == Equality::Same
 }
 
@@ -314,9 +323,15 @@ fn differences(differences: &Differences) -> Vec<PathDifference> {
 
 /// A normalizer's stated reason, if the report shows it instead of the name.
 fn stated_reason(term: &Term) -> Option<String> {
-    let may_say =
+    let shows_reason =
         matches!(term.word, Word::Equality(EqualityWord::TrailingSlash | EqualityWord::CaseInsensitive));
-    term.reason().filter(|_| may_say).map(str::to_owned)
+    if shows_reason { term.reason().map(str::to_owned) } else { None }
+}
+
+/// Describes normalizers by a stated reason, or else by their names.
+fn describe_normalizers(terms: &[Term]) -> String {
+    let names = || terms.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+    terms.iter().find_map(stated_reason).unwrap_or_else(names)
 }
 
 fn rank(classification: Classification) -> u8 {
@@ -333,13 +348,11 @@ fn path_difference(differences: &Differences, difference: &Difference) -> Option
     let pair = differences.paths.pair_of(site.path);
     let is_inside = pair != PairId::MAIN;
     let mut id = if is_inside { differences.pairs.pair(pair).container } else { site.path };
+
     let words = match difference.classification {
         Classification::Same(SettledBy::Rule) => {
-            differences.rule_state(id).resolved.equality.as_ref().map(|rule| {
-                let reason = rule.equalities.iter().find_map(stated_reason);
-                let words = rule.equalities.iter().map(ToString::to_string);
-                reason.unwrap_or_else(|| words.collect::<Vec<_>>().join(", "))
-            })
+            let rule = differences.rule_state(id).resolved.equality.as_ref();
+            rule.map(|rule| describe_normalizers(&rule.equalities))
         }
         Classification::Same(_) => return None,
         _ => None,
@@ -349,6 +362,7 @@ fn path_difference(differences: &Differences, difference: &Difference) -> Option
     if words.is_some() && !is_inside && is_update && differences.are_containers(site.path) {
         return None;
     }
+
     let main = differences.pairs.pair(PairId::MAIN);
     let path = up_to_list(differences.paths.path(&differences.pairs, id), &main.old, &main.new);
     while differences.paths.depth(id) > path.0.len() {

@@ -94,6 +94,7 @@ impl ThreeWay {
     pub fn new(documents: &Documents, local: &ResourceDecision, remote: Rc<Document>) -> ThreeWay {
         let options = &local.options;
         let (overridden, overrides, option_problems) = overrides(&options.overrides);
+
         let is_gone = remote.kind(remote.root()) == NodeKind::Null;
         let drift = (!is_gone && documents.lifecycle().is_none()).then(|| {
             let rules: &Rc<Rules> = local.differences.rules();
@@ -105,6 +106,7 @@ impl ThreeWay {
         } else {
             Vec::new()
         };
+
         let nested_costs = NestedCosts::new(local, drift.as_deref());
         let mut three_way =
             ThreeWay { remote, drift, fields: Vec::new(), unmanaged: 0, option_problems, change: None };
@@ -113,6 +115,7 @@ impl ThreeWay {
                 three_way.unmanaged += 1;
                 continue;
             }
+
             let by_user = overridden.first_covering(&difference.path).map(|index| overrides[index]);
             let policy = options.three_way_policy;
             if let Some(decision) = policy::decide(&difference, policy, by_user, None) {
@@ -134,14 +137,19 @@ impl ThreeWay {
         difference: &JoinedDifference,
         decision: PolicyDecision,
     ) -> PolicyDecision {
-        let [of_program, of_service] = self.contexts(local, difference);
+        if decision.step != PolicyStep::Change {
+            return decision;
+        }
+
+        let [local_context, drift_context] = self.contexts(local, difference);
         let reason = |context: &SiteContext| match context.resolved().cost() {
             _ if context.effect().most != Action::Replace => None,
             Cost::IncreaseOnly => Some("increase-only"),
             Cost::DecreaseOnly => Some("decrease-only"),
             _ => context.differences.is_in_replace_on_changes(context.site).then_some("replaceOnChanges"),
         };
-        let context = of_service.or(of_program).filter(|_| decision.step == PolicyStep::Change);
+
+        let context = drift_context.or(local_context);
         match context.as_ref().and_then(reason) {
             Some(reason) => PolicyDecision {
                 action: FieldAction::Recreate,
@@ -174,6 +182,7 @@ impl ThreeWay {
                 Rc::clone(&local.plan_metadata),
             ))
         };
+
         let difference = join::at_path(&local.differences, Some(&drift.differences), path.clone());
         let stated = by_plan.stated.as_ref();
         let field = match &by_plan.regardless_of_values {
@@ -184,6 +193,7 @@ impl ThreeWay {
             None => policy::decide(&difference, policy, None, stated)
                 .map(|decision| FieldDecision::new(difference, decision, policy, stated)),
         };
+
         let fields = field.into_iter().collect();
         let change = Some((path, by_plan));
         ThreeWay { remote, drift: Some(drift), fields, unmanaged: 0, option_problems: Vec::new(), change }
@@ -231,10 +241,10 @@ impl ThreeWay {
         let context = |pair: &'d ResourceDecision, (path, _): (PathId, Classification)| {
             pair.context(DiffSite { path, kind: kind_of(pair.differences.paths.values(path)) })
         };
-        let [of_program, of_service] = difference.found;
+        let [in_local, in_drift] = difference.found;
         [
-            of_program.map(|found| context(local, found)),
-            of_service.zip(self.drift.as_ref()).map(|(found, drift)| context(drift, found)),
+            in_local.map(|found| context(local, found)),
+            in_drift.zip(self.drift.as_ref()).map(|(found, drift)| context(drift, found)),
         ]
     }
 
@@ -348,8 +358,8 @@ fn class(difference: &JoinedDifference, decision: &PolicyDecision) -> Classifica
         _ if decision.action == FieldAction::Skip => return Classification::Ignored(SettledBy::Scope),
         _ => {}
     }
-    let [of_program, of_service] = difference.found;
-    match of_program.or(of_service).map(|(_, classification)| classification) {
+    let [in_local, in_drift] = difference.found;
+    match in_local.or(in_drift).map(|(_, classification)| classification) {
         Some(Classification::Masked) => Classification::Masked,
         Some(Classification::Unknown) => Classification::Unknown,
         _ if has_open_reference(&difference.new, difference.values.new) => Classification::Unknown,

@@ -33,13 +33,16 @@ impl<'d> NestedCosts<'d> {
             FieldAction::Recreate => &[Cost::Immutable, Cost::IncreaseOnly, Cost::DecreaseOnly],
             _ => &[Cost::ChangesId],
         };
+
         let reason = self.rules.rules().iter().find_map(|rule| {
             let term =
                 rule.words.iter().find(|term| term.word.cost().is_some_and(|cost| costs.contains(&cost)))?;
-            let applies = PatternSet::from_iter([rule.pattern.clone()]).meet(path)
-                && (is_local || !term.has("local") && !self.tolerates_drift(rule));
+            let covers_drift = || !term.has("local") && !self.tolerates_drift(rule);
+            let applies =
+                PatternSet::from_iter([rule.pattern.clone()]).meet(path) && (is_local || covers_drift());
             applies.then(|| term.reason().unwrap_or(term.word.entry().name).to_owned())
         });
+
         (is_local || reason.is_some()).then_some(PolicyDecision { action, reason, step: PolicyStep::Cost })
     }
 
@@ -54,7 +57,8 @@ impl<'d> NestedCosts<'d> {
 
 fn costs_by_path(decision: &ResourceDecision) -> BTreeMap<Path, FieldAction> {
     let mut costs = BTreeMap::new();
-    let is_costly = |site: SiteDecision| site.forces_replace() || site.has_effect() && site.effect.changes_id;
+    let is_costly =
+        |site: SiteDecision| site.forces_replace() || (site.has_effect() && site.effect.changes_id);
     for (site, context) in decision.contexts(is_costly) {
         let action = if site.forces_replace() { FieldAction::Recreate } else { FieldAction::UpdateId };
         let mut path = context.path();

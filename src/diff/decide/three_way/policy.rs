@@ -171,12 +171,12 @@ const SERVICE_SCOPES: [Scope; 4] = [Scope::Computed, Scope::Optional, Scope::All
 
 /// A remote-only value that a scope keyword excludes.
 fn out_of_scope(difference: &JoinedDifference) -> Option<PolicyDecision> {
-    let [of_program, of_service] = difference.found;
-    let is_out =
-        matches!(of_service?.1, Classification::Computed | Classification::Ignored(SettledBy::Scope));
-    let mut words =
-        SERVICE_SCOPES.into_iter().map(Word::Scope).filter(|word| difference.rule(*word).is_some());
-    let word = words.next().filter(|_| is_out && of_program.is_none())?;
+    let [None, Some((_, classification))] = difference.found else { return None };
+    if !matches!(classification, Classification::Computed | Classification::Ignored(SettledBy::Scope)) {
+        return None;
+    }
+
+    let word = SERVICE_SCOPES.into_iter().map(Word::Scope).find(|word| difference.rule(*word).is_some())?;
     Some(skip(PolicyStep::Ignored, word.entry().name))
 }
 
@@ -195,22 +195,29 @@ fn own_id(difference: &JoinedDifference) -> Option<PolicyDecision> {
 
 /// A backend default, or an object that contains only those.
 fn backend_default(difference: &JoinedDifference) -> Option<PolicyDecision> {
-    backend_default_value(difference).or_else(|| {
-        let remote = difference.remote.as_ref().filter(|_| difference.is_unset())?;
-        let (document, node) = (remote, difference.values.remote?);
-        let is_map = document.kind(node) == NodeKind::Map && document.len(node) > 0;
-        let mut members = document.members(node);
-        let is_default = |key: NodeId, value: NodeId| {
-            difference.rules_at_key(&document.text(key)).any(|term| is_one_of(term, document, value))
-        };
-        (is_map && members.all(|member| is_default(member.key, member.value)))
-            .then(|| skip(PolicyStep::BackendDefault, "backend_default"))
-    })
+    backend_default_value(difference).or_else(|| backend_default_object(difference))
+}
+
+fn backend_default_object(difference: &JoinedDifference) -> Option<PolicyDecision> {
+    let remote = difference.remote.as_ref()?;
+    let node = difference.values.remote?;
+    if !difference.is_unset() || remote.kind(node) != NodeKind::Map || remote.len(node) == 0 {
+        return None;
+    }
+
+    let has_only_defaults = remote.members(node).all(|member| {
+        difference.rules_at_key(&remote.text(member.key)).any(|term| is_one_of(term, remote, member.value))
+    });
+    has_only_defaults.then(|| skip(PolicyStep::BackendDefault, "backend_default"))
 }
 
 fn backend_default_value(difference: &JoinedDifference) -> Option<PolicyDecision> {
-    let remote = difference.remote.as_ref().filter(|_| difference.is_unset())?;
+    let remote = difference.remote.as_ref()?;
     let node = difference.values.remote?;
+    if !difference.is_unset() {
+        return None;
+    }
+
     let mut terms = difference.rules(Word::Scope(Scope::BackendDefault));
     terms
         .any(|term| is_one_of(term, remote, node))

@@ -43,14 +43,12 @@ impl StatedChanges {
         let mut decided = Vec::new();
         for change in changes {
             let empty = empty_whole(plan, change);
-            let document = |span: Option<Span>| {
-                let value = span.map(|span| plan.source.slice(span)).or(empty);
-                document(&change.path, value, limits)
-            };
-            let documents = Documents::new(document(change.old)?, document(change.new)?);
             let text = |span: Option<Span>| span.map(|span| plan.source.slice(span));
+            let document = |span: Option<Span>| document(&change.path, text(span).or(empty), limits);
+            let documents = Documents::new(document(change.old)?, document(change.new)?);
             let is_recorded = text(change.remote) == text(change.old);
             let remote = if is_recorded { Rc::clone(&documents.old) } else { document(change.remote)? };
+
             let local = ResourceDecision::new(
                 &documents,
                 Rc::clone(rules),
@@ -58,6 +56,7 @@ impl StatedChanges {
                 Rc::clone(plan_metadata),
             );
             let local = Rc::new(local);
+
             let by_plan = StatedDecision {
                 stated: stated(change),
                 regardless_of_values: regardless_of_values(change, plan_metadata),
@@ -163,48 +162,51 @@ fn document(path: &Path, value: Option<&str>, limits: Limits) -> Result<Rc<Docum
     read.map(Rc::new).map_err(|ParseFailure { problem, .. }| Problem { span: None, ..problem })
 }
 
-/// Writes that document's JSON iteratively, because a path may have a million steps.
+/// Writes JSON that has `value` at the path `steps`. It is iterative, because a path may have a million steps.
 fn nested_json(steps: &[Step], value: Option<&str>) -> String {
-    // `ends` are the brackets that are still open.
-    let (mut text, mut ends) = (String::new(), String::new());
+    let mut text = String::new();
+    // The closing brackets of the open containers, outermost first.
+    let mut closers = String::new();
     // Whether the output ends in an open element that has only its key fields so far.
-    let mut is_known = false;
+    let mut in_keyed_element = false;
     let mut value = value;
+
     for (index, step) in steps.iter().enumerate() {
         let is_last = index + 1 == steps.len();
+        let has_content = !is_last || value.is_some();
         match step {
             Step::Key(key) => {
-                if !is_known {
+                if !in_keyed_element {
                     text.push('{');
                 }
-                ends.push('}');
-                if !is_last || value.is_some() {
-                    text.push_str(if is_known { "," } else { "" });
+                closers.push('}');
+                if has_content {
+                    text.push_str(if in_keyed_element { "," } else { "" });
                     text.push_str(&quoted(key));
                     text.push(':');
                 }
-                is_known = false;
+                in_keyed_element = false;
             }
-            Step::Index(_) | Step::Match(_) if is_known => {
+            Step::Index(_) | Step::Match(_) if in_keyed_element => {
                 // A keyed element is not a list.
-                ends.push('}');
-                return closed(text, &ends);
+                closers.push('}');
+                return closed(text, &closers);
             }
             Step::Index(position) => {
                 text.push('[');
-                ends.push(']');
-                if !is_last || value.is_some() {
+                closers.push(']');
+                if has_content {
                     let before = usize::try_from(*position).unwrap_or(0).min(FILLED as usize);
                     text.push_str(&"null,".repeat(before));
                 }
             }
             Step::Match(members) => {
                 text.push('[');
-                ends.push(']');
+                closers.push(']');
                 // A whole element already includes its key fields.
                 if !is_last {
-                    push_known(&mut text, members);
-                    is_known = true;
+                    push_key_fields(&mut text, members);
+                    in_keyed_element = true;
                 }
             }
             Step::Any | Step::AnyElement | Step::KeyLike(_) => {
@@ -213,17 +215,18 @@ fn nested_json(steps: &[Step], value: Option<&str>) -> String {
             }
         }
     }
+
     text.push_str(value.unwrap_or(if steps.is_empty() { "null" } else { "" }));
-    closed(text, &ends)
+    closed(text, &closers)
 }
 
-fn closed(mut text: String, ends: &str) -> String {
-    text.extend(ends.chars().rev());
+fn closed(mut text: String, closers: &str) -> String {
+    text.extend(closers.chars().rev());
     text
 }
 
-/// `{"task_key":"main"`
-fn push_known(text: &mut String, members: &[(String, Literal)]) {
+/// Opens a keyed element and writes its key fields: `{"task_key":"main"`.
+fn push_key_fields(text: &mut String, members: &[(String, Literal)]) {
     for (index, (key, value)) in members.iter().enumerate() {
         text.push(if index == 0 { '{' } else { ',' });
         text.push_str(&quoted(key));
