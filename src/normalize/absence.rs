@@ -30,7 +30,12 @@ pub fn is_empty(document: &Document, node: NodeId) -> bool {
 
 /// Whether one side has no block, and the other has none or a single block of zero values.
 pub fn is_default_block(old: &NormalValue, new: &NormalValue) -> bool {
-    is_no_block(old) && (is_no_block(new) || is_unset_block(new)) || is_no_block(new) && is_unset_block(old)
+    match (is_no_block(old), is_no_block(new)) {
+        (true, true) => true,
+        (true, false) => is_unset_block(new),
+        (false, true) => is_unset_block(old),
+        (false, false) => false,
+    }
 }
 
 fn is_no_block(value: &NormalValue) -> bool {

@@ -85,22 +85,24 @@ pub fn image_ref(text: &str) -> Option<String> {
         Some((host, path)) if host == "localhost" || host.contains(['.', ':']) => (host, path),
         _ => (DOCKER_HUB, name),
     };
-    let is_whole = is_host(host)
+
+    let is_valid = is_host(host)
         && path.split('/').all(is_repository_part)
         && tag.is_none_or(is_tag)
         && digest.is_none_or(is_digest);
     // A bare hash is an image ID, not a name.
-    if !is_whole || is_hex(text, 64) {
+    if !is_valid || is_hex(text, 64) {
         return None;
     }
+
     let host = if host == "index.docker.io" { DOCKER_HUB } else { host };
     let namespace = if host == DOCKER_HUB && !path.contains('/') { "library/" } else { "" };
     // The digest takes precedence over the tag.
-    let (mark, version) = match digest {
+    let (separator, version) = match digest {
         Some(digest) => ("@", digest),
         None => (":", tag.unwrap_or("latest")),
     };
-    Some([host, "/", namespace, path, mark, version].concat())
+    Some([host, "/", namespace, path, separator, version].concat())
 }
 
 /// A hostname with an optional port.
@@ -146,9 +148,11 @@ pub fn uuid(text: &str) -> Option<String> {
     let parts: Vec<&str> = bare.split('-').collect();
     let is_hyphenated = parts.iter().map(|part| part.len()).eq([8, 4, 4, 4, 12]);
     let digits = parts.concat();
-    if !is_hex(&digits, 32) || !is_hyphenated && parts.len() > 1 {
+    let has_stray_hyphens = !is_hyphenated && parts.len() > 1;
+    if !is_hex(&digits, 32) || has_stray_hyphens {
         return None;
     }
+
     let mut uuid = digits.to_ascii_lowercase();
     for at in [20, 16, 12, 8] {
         uuid.insert(at, '-');
@@ -160,6 +164,7 @@ pub fn uuid(text: &str) -> Option<String> {
 pub fn semver(text: &str) -> Option<String> {
     let (version, build) = cut(text.strip_prefix('v').unwrap_or(text), '+');
     let (core, release) = cut(version, '-');
+
     let is_number = |text: &str| {
         is_made_of(text, |byte| byte.is_ascii_digit()) && (text == "0" || !text.starts_with('0'))
     };
@@ -167,14 +172,16 @@ pub fn semver(text: &str) -> Option<String> {
     let is_release = |text: &str| {
         is_identifier(text) && (is_number(text) || text.bytes().any(|byte| !byte.is_ascii_digit()))
     };
+
     let numbers: Vec<&str> = core.split('.').collect();
-    let is_whole = numbers.len() <= 3
+    let is_valid = numbers.len() <= 3
         && numbers.iter().all(|number| is_number(number))
         && release.is_none_or(|release| release.split('.').all(is_release))
         && build.is_none_or(|build| build.split('.').all(is_identifier));
-    if !is_whole {
+    if !is_valid {
         return None;
     }
+
     let mut semver = numbers.join(".");
     for _ in numbers.len()..3 {
         semver.push_str(".0");

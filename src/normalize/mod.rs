@@ -102,16 +102,9 @@ fn cannot_be_read(terms: &[Term], index: usize, value: &NormalValue) -> bool {
 fn apply_word<'d>(terms: &[Term], index: usize, value: NormalValue<'d>) -> Result<NormalValue<'d>, Code> {
     let term = &terms[index];
     let Word::Equality(word) = term.word else { return Ok(value) };
+
     Ok(match (word, value) {
-        (EqualityWord::Default, value) => {
-            let fills_empty =
-                terms[..index].iter().any(|term| term.word == Word::Equality(EqualityWord::EmptyIsMissing));
-            if absence::is_none(&value) || fills_empty && absence::is_empty_value(&value) {
-                term.arguments.first().map_or(value, |default| NormalValue::Scalar(Scalar::of(default)))
-            } else {
-                value
-            }
-        }
+        (EqualityWord::Default, value) => with_default(term, &terms[..index], value),
         (EqualityWord::OneOrMany, value) => one_or_many(value),
         (EqualityWord::Ref, value) => identity::reference(term, value),
         (EqualityWord::GcpIam, NormalValue::Scalar(scalar)) => match embedded::json(scalar)? {
@@ -131,6 +124,16 @@ fn apply_word<'d>(terms: &[Term], index: usize, value: NormalValue<'d>) -> Resul
         }),
         (_, value) => value,
     })
+}
+
+/// Replaces an unset value with the argument of `default`. After `empty-is-missing`, an empty value is unset too.
+fn with_default<'d>(term: &Term, earlier: &[Term], value: NormalValue<'d>) -> NormalValue<'d> {
+    let fills_empty = earlier.iter().any(|term| term.word == Word::Equality(EqualityWord::EmptyIsMissing));
+    let is_unset = absence::is_none(&value) || (fills_empty && absence::is_empty_value(&value));
+    match term.arguments.first() {
+        Some(default) if is_unset => NormalValue::Scalar(Scalar::of(default)),
+        _ => value,
+    }
 }
 
 /// Applies a scalar-to-scalar normalizer.
@@ -158,12 +161,12 @@ fn scalar_form<'d>(word: EqualityWord, term: &Term, value: Scalar<'d>) -> Scalar
             embedded::respelled(value, |text| embedded::ssh_key(text, !term.has("ignore-comment")))
         }
         EqualityWord::Alias => aliased(value, &term.arguments),
-        _ => renoted(word, term, identity::named(word, term, value)),
+        _ => canonical_notation(word, term, identity::named(word, term, value)),
     }
 }
 
 /// Canonicalizes a quantity or address. Values that do not parse in full are unchanged.
-fn renoted<'d>(word: EqualityWord, term: &Term, value: Scalar<'d>) -> Scalar<'d> {
+fn canonical_notation<'d>(word: EqualityWord, term: &Term, value: Scalar<'d>) -> Scalar<'d> {
     let written = match &value {
         Scalar::Number(written) => quantity(word, term, written),
         other => {
@@ -209,8 +212,8 @@ fn are_related(term: &Term, old: &NormalValue, new: &NormalValue) -> bool {
     match word {
         EqualityWord::NullIsMissing => absence::is_none(old) && absence::is_none(new),
         EqualityWord::EmptyIsMissing => {
-            absence::is_none(old) && absence::is_empty_value(new)
-                || absence::is_none(new) && absence::is_empty_value(old)
+            (absence::is_none(old) && absence::is_empty_value(new))
+                || (absence::is_none(new) && absence::is_empty_value(old))
         }
         EqualityWord::DefaultBlock => absence::is_default_block(old, new),
         EqualityWord::Float32 => numbers::is_same_float32(old, new),
@@ -247,7 +250,7 @@ fn is_filled_list(document: &Document, node: NodeId) -> bool {
 }
 
 fn only_element(document: &Document, list: NodeId) -> Option<NodeId> {
-    document.elements(list).next().filter(|_| document.len(list) == 1)
+    if document.len(list) == 1 { document.elements(list).next() } else { None }
 }
 
 /// Maps each synonym to the first one.

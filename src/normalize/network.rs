@@ -29,19 +29,20 @@ pub fn cidr(text: &str, is_masked: bool, takes_hosts: bool) -> Option<String> {
     let address: IpAddr = address.parse().ok()?;
     let width = if address.is_ipv4() { 32 } else { 128 };
     let length: u32 = length.unwrap_or(width);
-    // The number of host bits.
-    let host = width.checked_sub(length)?;
+
+    let host_bits = width.checked_sub(length)?;
     let address = match address {
         address if !is_masked => address,
         IpAddr::V4(address) => {
-            let mask = u32::MAX.checked_shl(host).unwrap_or(0);
+            let mask = u32::MAX.checked_shl(host_bits).unwrap_or(0);
             Ipv4Addr::from_bits(address.to_bits() & mask).into()
         }
         IpAddr::V6(address) => {
-            let mask = u128::MAX.checked_shl(host).unwrap_or(0);
+            let mask = u128::MAX.checked_shl(host_bits).unwrap_or(0);
             Ipv6Addr::from_bits(address.to_bits() & mask).into()
         }
     };
+
     let mut form = address.to_string();
     let _ = write!(form, "/{length}");
     Some(form)
@@ -92,6 +93,7 @@ pub fn url(text: &str, is_https: bool) -> Option<String> {
     if has_blank(text) || text.contains('\\') {
         return None;
     }
+
     let (scheme, rest) = match text.split_once("://") {
         Some((scheme, rest)) if is_scheme(scheme) => (scheme.to_ascii_lowercase(), rest),
         _ if is_https => ("https".to_owned(), text),
@@ -103,7 +105,10 @@ pub fn url(text: &str, is_https: bool) -> Option<String> {
         None => (None, authority),
     };
     let (host, port) = host_and_port(address)?;
+
     let web_port = WEB_PORTS.iter().find(|(name, _)| *name == scheme).map(|(_, port)| *port);
+    let is_default_port = |port: &str| web_port.is_some_and(|default| port.is_empty() || port == default);
+
     let mut form = scheme;
     form.push_str("://");
     if let Some(user) = user {
@@ -111,7 +116,8 @@ pub fn url(text: &str, is_https: bool) -> Option<String> {
         form.push('@');
     }
     form.push_str(&host.to_ascii_lowercase());
-    if let Some(port) = port.filter(|port| web_port.is_none() || !port.is_empty() && Some(*port) != web_port)
+    if let Some(port) = port
+        && !is_default_port(port)
     {
         form.push(':');
         form.push_str(port);

@@ -27,10 +27,11 @@ fn numeric(value: Scalar, is_wanted: fn(&Decimal) -> bool) -> Scalar {
 /// Converts `"true"` and `"false"` to booleans, and optionally 1 and 0 (quoted or not).
 pub fn boolean(value: Scalar, with_digits: bool) -> Scalar {
     let digit = match &value {
+        _ if !with_digits => None,
         Scalar::Number(written) => Some(written.as_ref()),
         other => other.as_text(),
     };
-    match (value.as_text(), digit.filter(|_| with_digits)) {
+    match (value.as_text(), digit) {
         (Some("true"), _) | (_, Some("1")) => Scalar::Boolean(true),
         (Some("false"), _) | (_, Some("0")) => Scalar::Boolean(false),
         _ => value,

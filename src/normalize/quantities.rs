@@ -81,13 +81,14 @@ const TIME: [Designator; 3] = [('H', CLOCK, 3600), ('M', CLOCK, 60), ('S', CLOCK
 
 /// Months, days and seconds: `P1Y1WT1H` is `P12M7DT3600S`.
 pub fn iso8601_duration(text: &str) -> Option<String> {
-    let span = text.strip_prefix('-').unwrap_or(text);
-    let parts = span.strip_prefix('P')?;
+    let unsigned = text.strip_prefix('-').unwrap_or(text);
+    let parts = unsigned.strip_prefix('P')?;
     let (date, time) = match parts.split_once('T') {
         Some((_, "")) => return None,
         Some(split) => split,
         None => (parts, ""),
     };
+
     let mut sums = [None, None, None];
     add_designated(date, &DATE, &mut sums)?;
     add_designated(time, &TIME, &mut sums)?;
@@ -97,32 +98,38 @@ pub fn iso8601_duration(text: &str) -> Option<String> {
     if sums.iter().all(Option::is_none) || !is_fraction_last {
         return None;
     }
+
     let mut form = String::new();
-    for (sum, (before, after)) in sums.iter().zip([("", 'M'), ("", 'D'), ("T", 'S')]) {
+    for (sum, (prefix, unit)) in sums.iter().zip([("", 'M'), ("", 'D'), ("T", 'S')]) {
         if let Some(sum) = sum.as_ref().filter(|sum| **sum != Decimal::default()) {
-            form.push_str(before);
+            form.push_str(prefix);
             form.push_str(&sum.plain()?);
-            form.push(after);
+            form.push(unit);
         }
     }
+
     // A zero duration has no sign or distinct unit.
-    let sign = if span.len() < text.len() && !form.is_empty() { "-P" } else { "P" };
+    let sign = if unsigned.len() < text.len() && !form.is_empty() { "-P" } else { "P" };
     Some(sign.to_owned() + if form.is_empty() { "T0S" } else { &form })
 }
 
 /// Adds each designated number to its sum.
 fn add_designated(text: &str, designators: &[Designator], sums: &mut [Option<Decimal>; 3]) -> Option<()> {
-    let (mut rest, mut left) = (text, designators);
-    while let Some(last) = rest.find(|character: char| character.is_ascii_alphabetic()) {
-        let (number, after) = rest.split_at(last);
-        let index = left.iter().position(|(name, ..)| after.starts_with(*name))?;
-        let (_, sum, factor) = left.get(index)?;
+    let mut rest = text;
+    let mut allowed = designators;
+    while let Some(number_end) = rest.find(|character: char| character.is_ascii_alphabetic()) {
+        let (number, after) = rest.split_at(number_end);
+        let index = allowed.iter().position(|(name, ..)| after.starts_with(*name))?;
+        let (_, sum_index, factor) = allowed.get(index)?;
+
         let amount = decimal(number)?.scaled(*factor, 0);
-        let before = sums.get_mut(*sum)?;
-        *before = Some(before.take().unwrap_or_default().plus(&amount)?);
-        (rest, left) = (after.get(1..)?, left.get(index + 1..)?);
+        let total = sums.get_mut(*sum_index)?;
+        *total = Some(total.take().unwrap_or_default().plus(&amount)?);
+
+        rest = after.get(1..)?;
+        allowed = allowed.get(index + 1..)?;
     }
-    rest.is_empty().then_some(())
+    if rest.is_empty() { Some(()) } else { None }
 }
 
 /// Digits with an optional `.` or `,` fraction.

@@ -28,15 +28,18 @@ fn moment(text: &str) -> Option<Moment<'_>> {
     let (date, time) = text.split_once(['T', 't'])?;
     let (clock, offset) = clock_and_offset(time)?;
     let (clock, fraction) = match clock.split_once('.') {
-        Some((clock, fraction)) => (clock, Some(fraction).filter(|fraction| are_digits(fraction))?),
+        Some((clock, fraction)) if are_digits(fraction) => (clock, fraction),
+        Some(_) => return None,
         None => (clock, ""),
     };
+
     let [year, month, day] = fields(date, '-', [4, 2, 2])?;
     let [hour, minute, second] = fields(clock, ':', [2, 2, 2])?;
     let local = Date { year, month, day };
     if !local.exists() || hour > 23 || minute > 59 {
         return None;
     }
+
     let minutes = (hour * 60 + minute) as i32 - offset;
     let date = match minutes.div_euclid(MINUTES_IN_DAY) {
         0 => local,
@@ -44,9 +47,10 @@ fn moment(text: &str) -> Option<Moment<'_>> {
         _ => local.previous()?,
     };
     let minute_of_day = minutes.rem_euclid(MINUTES_IN_DAY) as u32;
+
     // A leap second is valid only at the end of a UTC day.
-    let is_second = second < 60 || second == 60 && minute_of_day + 1 == MINUTES_IN_DAY as u32;
-    is_second.then_some(Moment { date, minute_of_day, second, fraction })
+    let is_leap_second = second == 60 && minute_of_day + 1 == MINUTES_IN_DAY as u32;
+    (second < 60 || is_leap_second).then_some(Moment { date, minute_of_day, second, fraction })
 }
 
 impl Moment<'_> {

@@ -14,11 +14,13 @@ pub fn canonical(document: &Document, node: NodeId) -> Option<String> {
     if form::is_list_of(document, node, NodeKind::String) {
         return Some(form::set(members(document, node)));
     }
+
     match document.kind(node) {
         NodeKind::List => bindings(document, document.elements(node)).map(|bindings| form::list(&bindings)),
         NodeKind::Map => match document.member(node, "bindings") {
+            Some(list) if document.kind(list) != NodeKind::List => None,
             Some(list) => {
-                let list = canonical(document, list).filter(|_| document.kind(list) == NodeKind::List)?;
+                let list = canonical(document, list)?;
                 Some(form::map(document, node, &|key, value| {
                     Some(if key == "bindings" { list.clone() } else { form::exact(document, value) })
                 }))
@@ -52,9 +54,16 @@ fn members(document: &Document, list: NodeId) -> Vec<String> {
     })
 }
 
+struct Binding {
+    node: NodeId,
+    members: Vec<String>,
+    /// The canonical text of all fields except `members`.
+    other_fields: String,
+}
+
 /// Sorts bindings and merges those that differ only in members. `None` if one is invalid.
 fn bindings(document: &Document, bindings: impl Iterator<Item = NodeId>) -> Option<Vec<String>> {
-    let mut all: Vec<(String, NodeId, Vec<String>)> = Vec::new();
+    let mut all = Vec::new();
     for binding in bindings {
         if document.kind(binding) != NodeKind::Map {
             return None;
@@ -64,19 +73,21 @@ fn bindings(document: &Document, bindings: impl Iterator<Item = NodeId>) -> Opti
         if !form::is_list_of(document, list, NodeKind::String) {
             return None;
         }
-        let others = form::map(document, binding, &|key, value| {
+
+        let other_fields = form::map(document, binding, &|key, value| {
             (key != "members").then(|| form::exact(document, value))
         });
-        all.push((others, binding, members(document, list)));
+        all.push(Binding { node: binding, members: members(document, list), other_fields });
     }
-    all.order_by(|(a, ..), (b, ..)| a.cmp(b));
-    let merged = |same: &[(String, NodeId, Vec<String>)]| {
-        let members = form::set(same.iter().flat_map(|(.., members)| members).cloned().collect());
-        form::map(document, same[0].1, &|key, value| {
+
+    all.order_by(|a, b| a.other_fields.cmp(&b.other_fields));
+    let merged = |group: &[Binding]| {
+        let members = form::set(group.iter().flat_map(|binding| &binding.members).cloned().collect());
+        form::map(document, group[0].node, &|key, value| {
             Some(if key == "members" { members.clone() } else { form::exact(document, value) })
         })
     };
-    Some(all.chunk_by(|(a, ..), (b, ..)| a == b).map(merged).collect())
+    Some(all.chunk_by(|a, b| a.other_fields == b.other_fields).map(merged).collect())
 }
 
 #[cfg(test)]

@@ -10,6 +10,7 @@ pub fn pem(text: &str) -> Option<String> {
         if line.is_empty() {
             continue;
         }
+
         let label = line.strip_prefix("-----BEGIN ")?.strip_suffix("-----")?;
         let end = ["-----END ", label, "-----"].concat();
         let mut block = Vec::new();
@@ -19,12 +20,14 @@ pub fn pem(text: &str) -> Option<String> {
                 line => block.push(line),
             }
         }
-        let headers = block.iter().take_while(|line| line.contains(": ")).count();
-        let (headers, body) = block.split_at(headers);
+
+        let header_count = block.iter().take_while(|line| line.contains(": ")).count();
+        let (headers, body) = block.split_at(header_count);
         let body = body.concat();
         if body.is_empty() || base64::base64_encoded(&base64::base64_decoded(&body)?) != body {
             return None;
         }
+
         push_line(&mut canonical, line);
         for header in headers {
             push_line(&mut canonical, header);
@@ -35,7 +38,8 @@ pub fn pem(text: &str) -> Option<String> {
         push_line(&mut canonical, &body);
         push_line(&mut canonical, &end);
     }
-    Some(canonical).filter(|canonical| !canonical.is_empty())
+
+    if canonical.is_empty() { None } else { Some(canonical) }
 }
 
 fn push_line(text: &mut String, line: &str) {
@@ -52,6 +56,7 @@ pub fn ssh_key(text: &str, with_comment: bool) -> Option<String> {
     if !KEY_TYPES.iter().any(|start| kind.starts_with(start)) {
         return None;
     }
+
     let mut body = String::new();
     let mut comment = "";
     for line in rest.lines().map(str::trim) {
@@ -63,11 +68,13 @@ pub fn ssh_key(text: &str, with_comment: bool) -> Option<String> {
         body.push_str(part);
         comment = after.trim_start();
     }
+
     let symbols = body.trim_end_matches('=');
-    let is_body = symbols.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/'));
-    if symbols.is_empty() || !is_body || body.len() > symbols.len() + 2 {
+    let is_base64 = symbols.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/'));
+    if symbols.is_empty() || !is_base64 || body.len() > symbols.len() + 2 {
         return None;
     }
+
     let mut key = [kind, " ", &body].concat();
     if with_comment && !comment.is_empty() {
         key.push(' ');

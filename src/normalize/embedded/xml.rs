@@ -54,6 +54,7 @@ impl<'t> XmlWriter<'t> {
     fn write(&mut self, token: Token<'t>, is_first: bool) -> Option<()> {
         // Names come from the source, because the tokenizer reports `:a` and `a` alike.
         let source = token.span().as_str();
+
         match token {
             Token::Text { .. } => {
                 self.is_explicit |= source.contains('&');
@@ -65,14 +66,7 @@ impl<'t> XmlWriter<'t> {
             }
             Token::Comment { .. } => self.markup(source),
             Token::Declaration { .. } | Token::ProcessingInstruction { .. } => {
-                let body = source.strip_prefix("<?")?.strip_suffix("?>")?;
-                let (target, data) = body.split_once(WHITESPACE).unwrap_or((body, ""));
-                let is_misplaced = target.eq_ignore_ascii_case("xml") && !is_first;
-                if is_misplaced || !target.chars().all(|character| character.is_xml_name()) {
-                    return None;
-                }
-                let data = data.trim_start_matches(WHITESPACE);
-                self.markup(&["<?", target, if data.is_empty() { "" } else { " " }, data, "?>"].concat());
+                self.instruction(source, is_first)?;
             }
             Token::ElementStart { .. } => {
                 self.markup(source);
@@ -82,13 +76,18 @@ impl<'t> XmlWriter<'t> {
             }
             Token::Attribute { value, .. } => {
                 let name = source.split_once('=')?.0.trim_matches(WHITESPACE);
-                if self.attributes.insert(name, unescape(&value.replace(WHITESPACE, " "))?).is_some() {
+                let value = unescape(&value.replace(WHITESPACE, " "))?;
+                let duplicate = self.attributes.insert(name, value);
+                if duplicate.is_some() {
                     return None;
                 }
             }
             Token::ElementEnd { end: ElementEnd::Close(..), .. } => {
                 let name = source.strip_prefix("</")?.strip_suffix('>')?.trim_matches(WHITESPACE);
-                self.close().filter(|opened| *opened == name)?;
+                let opened = self.close()?;
+                if opened != name {
+                    return None;
+                }
             }
             Token::ElementEnd { end, .. } => {
                 self.finish_start_tag()?;
@@ -98,6 +97,20 @@ impl<'t> XmlWriter<'t> {
             }
             _ => return None,
         }
+        Some(())
+    }
+
+    /// Writes a processing instruction or the XML declaration, which must come first.
+    fn instruction(&mut self, source: &str, is_first: bool) -> Option<()> {
+        let body = source.strip_prefix("<?")?.strip_suffix("?>")?;
+        let (target, data) = body.split_once(WHITESPACE).unwrap_or((body, ""));
+        let is_misplaced = target.eq_ignore_ascii_case("xml") && !is_first;
+        if is_misplaced || !target.chars().all(|character| character.is_xml_name()) {
+            return None;
+        }
+
+        let data = data.trim_start_matches(WHITESPACE);
+        self.markup(&["<?", target, if data.is_empty() { "" } else { " " }, data, "?>"].concat());
         Some(())
     }
 
