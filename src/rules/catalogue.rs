@@ -82,6 +82,7 @@ impl Arguments {
         let choice = |choices: &[&str]| {
             choices.iter().map(|choice| format!("`{choice}`")).collect::<Vec<_>>().join(" or ")
         };
+
         match self {
             Arguments::Nothing => String::new(),
             Arguments::Reason([]) => "an optional reason in double quotes".to_owned(),

@@ -58,7 +58,7 @@ pub fn with_words(text: Vec<u8>, rule: Vec<u8>, families: &[Family]) -> Option<S
 /// Appends the rules from other rule sets, optionally filtered by type. Returns `None` if the text is
 /// unchanged.
 pub fn merged(text: Vec<u8>, others: Vec<Vec<u8>>, types: Option<&BTreeSet<String>>) -> Option<String> {
-    edited(text, others, |name| types.is_none_or(|types| types.contains(name)), behind)
+    edited(text, others, |name| types.is_none_or(|types| types.contains(name)), appended)
 }
 
 /// Replaces the keywords of `families`, at the position of the first one.
@@ -72,9 +72,9 @@ fn exchanged<'t>(there: &[&'t str], given: &[&'t str], families: &[Family]) -> V
 }
 
 /// Appends keywords without duplicates. If costs conflict, the first wins.
-fn behind<'t>(there: &[&'t str], given: &[&'t str]) -> Vec<&'t str> {
-    let costs: Vec<Cost> = there.iter().filter_map(|word| cost(word)).collect();
-    let mut words = there.to_vec();
+fn appended<'t>(existing: &[&'t str], given: &[&'t str]) -> Vec<&'t str> {
+    let costs: Vec<Cost> = existing.iter().filter_map(|word| cost(word)).collect();
+    let mut words = existing.to_vec();
     for word in given {
         let is_other_cost = cost(word).is_some_and(|cost| !costs.is_empty() && !costs.contains(&cost));
         if !is_other_cost && !words.contains(word) {
@@ -135,14 +135,19 @@ fn edited(
 ) -> Option<String> {
     let text = RuleSetText::read(text)?.editable()?;
     let others: Vec<RuleSetText> = others.into_iter().filter_map(RuleSetText::read).collect();
+
     let mut edits = Edits::default();
     for (section, rule) in text.rules() {
         let edit = edits.of(&text, section, rule);
-        edit.before =
-            if edit.members.is_empty() { text.words(rule) } else { behind(&edit.before, &text.words(rule)) };
+        edit.before = if edit.members.is_empty() {
+            text.words(rule)
+        } else {
+            appended(&edit.before, &text.words(rule))
+        };
         edit.words.clone_from(&edit.before);
         edit.members.push(rule);
     }
+
     for other in &others {
         for (section, rule) in other.rules() {
             if is_wanted(&other.document.str(section.key)) {
@@ -151,6 +156,7 @@ fn edited(
             }
         }
     }
+
     edits.edits.retain(|edit| edit.words != edit.before);
     (!edits.edits.is_empty()).then(|| text.with(&edits.edits))
 }
@@ -229,14 +235,17 @@ impl RuleSetText {
 
     fn with(&self, edits: &[RuleTextEdit]) -> String {
         let mut changes: Vec<Change> = Vec::new();
-        let mut gone: Vec<NodeId> = Vec::new();
+        let mut removed_keys: Vec<NodeId> = Vec::new();
+        // New rules, grouped by section. Each group has the first edit of its section.
         let mut added: Vec<(&RuleTextEdit, Vec<String>)> = Vec::new();
         for edit in edits {
             match edit.members.split_first() {
-                Some(_) if edit.words.is_empty() => gone.extend(edit.members.iter().map(|member| member.key)),
+                Some(_) if edit.words.is_empty() => {
+                    removed_keys.extend(edit.members.iter().map(|member| member.key));
+                }
                 Some((first, others)) => {
                     changes.push((self.document.span(first.value), written(&edit.words)));
-                    gone.extend(others.iter().map(|member| member.key));
+                    removed_keys.extend(others.iter().map(|member| member.key));
                 }
                 None => {
                     let rule = format!("{}: {}", edit.path, written(&edit.words));
@@ -247,28 +256,32 @@ impl RuleSetText {
                 }
             }
         }
-        if !gone.is_empty() {
-            self.sections().for_each(|section| changes.extend(self.removals(section.value, &gone)));
+
+        if !removed_keys.is_empty() {
+            for section in self.sections() {
+                changes.extend(self.removals(section.value, &removed_keys));
+            }
         }
         changes.extend(self.additions(&added));
         self.changed(changes)
     }
 
     /// The edits that remove members and their commas from an object.
-    fn removals(&self, object: NodeId, gone: &[NodeId]) -> Vec<Change> {
+    fn removals(&self, object: NodeId, removed_keys: &[NodeId]) -> Vec<Change> {
         let members: Vec<Member> = self.document.members(object).collect();
-        let last_kept = members.iter().rposition(|member| !gone.contains(&member.key));
+        let last_kept = members.iter().rposition(|member| !removed_keys.contains(&member.key));
+
         let mut removals = Vec::new();
         let mut end_before = self.document.span(object).start + 1;
         for (index, member) in members.iter().enumerate() {
             let Span { start, end } = self.span(*member);
-            if gone.contains(&member.key) {
-                let next = members.get(index + 1).filter(|_| Some(index) < last_kept);
-                let stretch = match next {
-                    Some(next) => Span { start, end: self.span(*next).start },
-                    None => Span { start: end_before, end },
+            if removed_keys.contains(&member.key) {
+                let precedes_kept = last_kept.is_some_and(|last| index < last);
+                let span = match members.get(index + 1) {
+                    Some(next) if precedes_kept => Span { start, end: self.span(*next).start },
+                    _ => Span { start: end_before, end },
                 };
-                removals.push((stretch, String::new()));
+                removals.push((span, String::new()));
             }
             end_before = end;
         }

@@ -59,6 +59,7 @@ fn is_for_other_kind(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
     if never_matches(rules, rule).is_some() {
         return None;
     }
+
     let patterns = rules.patterns();
     let mut level = patterns.root();
     for step in &rule.pattern.0 {
@@ -76,6 +77,7 @@ fn is_for_other_kind(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
                 continue;
             }
         };
+
         let message = format!("`{}` cannot match because of the rule on its parent: {why}", rule.pattern);
         return Some((Code::RuleOtherKind, message));
     }

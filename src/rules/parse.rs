@@ -124,6 +124,7 @@ impl RuleSetReader<'_> {
     fn rules(&mut self, map: NodeId) -> Vec<Rc<Rule>> {
         let mut rules = Vec::new();
         let mut name_patterns = 0;
+
         for Member { key, value } in self.document.members(map) {
             match Path::parse(&self.document.text(key), PathSyntax::Own) {
                 Ok(pattern) if pattern.0.len() > STEPS => {
@@ -160,14 +161,12 @@ impl RuleSetReader<'_> {
                 for item in self.document.elements(value) {
                     words.extend(self.word(item));
                 }
+
                 let mut costs = words.iter().filter_map(|term: &Term| term.word.cost());
                 let first = costs.next();
                 if costs.any(|cost| Some(cost) != first) {
-                    self.report(
-                        Code::RuleConflict,
-                        "conflicting cost keywords; the first one is used".into(),
-                        value,
-                    );
+                    let message = "conflicting cost keywords; the first one is used";
+                    self.report(Code::RuleConflict, message.into(), value);
                 }
                 words
             }

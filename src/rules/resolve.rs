@@ -100,7 +100,9 @@ impl ResolvedRules {
         if let Some(cost) = &above.cost {
             fill(&mut self.cost, || cost.clone());
         }
-        if let Some((rule, _)) = above.scope.as_ref().filter(|_| above.scope(Scope::Optional).is_none()) {
+        if let Some((rule, _)) = &above.scope
+            && above.scope(Scope::Optional).is_none()
+        {
             fill(&mut self.scope, || (Rc::clone(rule), false));
         }
         if let Some(flags) = &above.flags {
@@ -233,10 +235,14 @@ impl Rules {
     pub fn with_facts(&self, source: &Rc<str>, facts: Vec<(Path, Vec<Term>)>) -> Rules {
         let mut rules = self.clone();
         for (pattern, mut words) in facts {
-            let own = self.at(&pattern).resolved;
+            let existing = self.at(&pattern).resolved;
             // A rule that makes a key immutable describes a provider that compares it as written.
-            let is_strict = own.cost() > Cost::ChangesId;
-            words.retain(|term| !(own.overrides(term.word) || is_strict && term.converts_type()));
+            let is_strict = existing.cost() > Cost::ChangesId;
+            words.retain(|term| {
+                let is_too_lenient = is_strict && term.converts_type();
+                !existing.overrides(term.word) && !is_too_lenient
+            });
+
             if !words.is_empty() {
                 rules.push(Rule {
                     source: Some(Rc::clone(source)),

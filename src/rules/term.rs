@@ -41,23 +41,26 @@ impl Term {
             let message = format!("unknown rule keyword `{name}`; did you mean {nearest}?");
             return Err(Problem::new(Code::UnknownWord, message, None));
         };
+
         let refused = |message| Err(Problem::new(Code::WordArgument, message, None));
-        let arguments = match inner.map(|inner| inner.strip_suffix(')')) {
-            None => Vec::new(),
-            Some(None) => return refused(format!("missing closing parenthesis after `{name}`")),
-            Some(Some(inner)) => match arguments(inner) {
-                Some(arguments) => arguments,
-                None => {
-                    return refused(format!(
-                        "invalid arguments for `{name}`: expected comma-separated values, with strings in \
-                         double quotes"
-                    ));
-                }
-            },
+        let arguments = if let Some(inner) = inner {
+            let Some(inner) = inner.strip_suffix(')') else {
+                return refused(format!("missing closing parenthesis after `{name}`"));
+            };
+            let Some(arguments) = arguments(inner) else {
+                return refused(format!(
+                    "invalid arguments for `{name}`: expected comma-separated values, with strings in \
+                     double quotes"
+                ));
+            };
+            arguments
+        } else {
+            Vec::new()
         };
         if entry.takes.accepts(&arguments) {
             return Ok(Term { word: entry.word, arguments, written: written.to_owned() });
         }
+
         let is_empty =
             |argument: &Literal| matches!(argument, Literal::Bare(bare) if bare == "[]" || bare == "{}");
         refused(match entry.takes {
@@ -149,10 +152,14 @@ impl Arguments {
         let is_text = |argument: &Literal| matches!(argument, Literal::Text(_));
         let is_one_of =
             |choices: &[&str]| matches!(arguments, [Literal::Bare(bare)] if choices.contains(&bare.as_str()));
+
         match self {
             Arguments::Nothing => arguments.is_empty(),
             Arguments::Reason(choices) => {
-                let is_choice = |argument: &&Literal| matches!(argument, Literal::Bare(bare) if choices.contains(&bare.as_str()));
+                let is_choice = |argument: &Literal| match argument {
+                    Literal::Bare(bare) => choices.contains(&bare.as_str()),
+                    Literal::Text(_) => false,
+                };
                 let reasons = arguments.iter().filter(|argument| !is_choice(argument));
                 reasons.clone().count() <= 1 && reasons.clone().all(is_text)
             }
