@@ -74,7 +74,7 @@ impl Layout {
                 }
             }
             (NodeKind::Map, NodeKind::Map) if pair.old.len(a) <= MAX_MEMBERS => {
-                self.compare_members(pair, a, b, depth)
+                self.compare_members(pair, a, b, depth);
             }
             _ => {}
         }
