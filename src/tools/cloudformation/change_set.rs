@@ -29,22 +29,28 @@ pub const ENTRY_KEYS: [&str; 2] = ["\"ResourceChange\":", "\"resourceChange\":"]
 /// Whether a value is an element of `Changes`, or the `ResourceChange` in one.
 pub fn is_entry(value: Cursor) -> bool {
     let record = Record(value);
-    record.has("ResourceChange") || record.has("LogicalResourceId") && record.has("Action")
+    record.has("ResourceChange") || (record.has("LogicalResourceId") && record.has("Action"))
 }
 
 pub fn read(builder: &mut PlanBuilder, documents: &[Cursor]) {
     let (entries, change_sets): (Vec<Cursor>, Vec<Cursor>) =
         documents.iter().partition(|each| is_entry(**each));
-    let ids: BTreeSet<String> = change_sets.iter().filter_map(|root| root.text_of("ChangeSetId")).collect();
+    let change_set_ids: BTreeSet<String> =
+        change_sets.iter().filter_map(|root| root.text_of("ChangeSetId")).collect();
     for root in change_sets {
         builder.expect_list(root, "Changes");
         builder.problems.extend(incompleteness(root));
-        read_stack(builder, root.text_of("StackName"), root.elements_of("Changes").as_slice(), &ids);
+        read_stack(
+            builder,
+            root.text_of("StackName"),
+            root.elements_of("Changes").as_slice(),
+            &change_set_ids,
+        );
     }
     if let Some(first) = entries.first() {
         let message = "the input is only part of a change set, so changes may be missing";
         builder.report(Code::PlanFragment, message, first.span());
-        let stack = read_stack(builder, None, &entries, &ids);
+        let stack = read_stack(builder, None, &entries, &change_set_ids);
         builder.stacks[stack].complete = false;
     }
 }
@@ -77,7 +83,7 @@ fn read_stack(
     builder: &mut PlanBuilder,
     name: Option<String>,
     entries: &[Cursor],
-    ids: &BTreeSet<String>,
+    change_set_ids: &BTreeSet<String>,
 ) -> usize {
     let mut name = name.unwrap_or_else(|| DEFAULT_STACK.to_owned());
     if builder.stacks.contains_key(&name) {
@@ -85,7 +91,9 @@ fn read_stack(
     }
     let stack = builder.stack(name, &PROFILE);
     builder.stacks[stack].omits_unchanged = true;
-    let (mut all, mut drifted) = (Vec::new(), Vec::new());
+
+    let mut resources = Vec::new();
+    let mut drifted = Vec::new();
     for entry in entries {
         if !builder.is_whole(*entry, format_args!("a change")) {
             continue;
@@ -97,58 +105,69 @@ fn read_stack(
             builder.report(Code::PlanEntry, message, entry.span());
             continue;
         };
+
         let nested = change.text_of("ChangeSetId");
-        resource.is_accounted_for = nested.as_ref().is_some_and(|id| ids.contains(id));
+        resource.is_accounted_for = nested.as_ref().is_some_and(|id| change_set_ids.contains(id));
         resource.is_accounted_for |= resource.keeps_physical_id();
         let is_nested = nested.is_some() || resource.latest().behavior().is_nested_stack();
         if is_nested && !resource.is_accounted_for && resource.action != Action::Forget {
-            let message = format!("the changes in nested stack `{}` were not read", resource.id);
-            let note = "Create the change set with `--include-nested-stacks`, and append the description of each nested change set to the input.";
-            builder.problems.push(Problem::new(Code::PlanIncomplete, message, entry.span()).with_note(note));
+            builder.problems.push(unread_nested_stack(&resource.id, *entry));
         }
+
         drifted.extend(drift(change, &resource, builder.limits));
-        all.push(resource);
+        resources.push(resource);
     }
+
     // A change set lists only the references that cause a change.
     let emitter =
         StackEmitter { stack, differ: Differ(&|_| Chance::Maybe), parameters: &StackParameters::default() };
-    emitter.resources(builder, &Transitions::new(all));
+    emitter.resources(builder, &Transitions::new(resources));
     for resource in &drifted {
         StackEmitter { differ: Differ::STATIC, ..emitter }.drift(builder, resource);
     }
     stack
 }
 
+fn unread_nested_stack(id: &str, entry: Cursor) -> Problem {
+    let message = format!("the changes in nested stack `{id}` were not read");
+    let note = "Create the change set with `--include-nested-stacks`, and append the description of each nested change set to the input.";
+    Problem::new(Code::PlanIncomplete, message, entry.span()).with_note(note)
+}
+
 /// In a drift-aware change set, the change from the previous deployment to the actual state.
 fn drift(change: Record, resource: &Transition, limits: Limits) -> Option<Transition<'static>> {
     let contexts = ["PreviousDeploymentContext", "BeforeContext"]
         .map(|field| change.get(field).and_then(|node| context(node, limits)).unwrap_or_default());
+    let has_contexts = !contexts.iter().any(Expr::is_absent);
     let side = || Definition::new(resource.latest().r#type.clone(), Expr::Absent, true.into());
     let mut sides = [side(), side()];
     let mut drift = Transition::new(resource.id.clone(), [None, None]);
+
     for target in change.records("Details").filter_map(|detail| detail.record("Target")) {
         let Some((values, name)) = target.record("Drift").zip(target.text_of("Name")) else { continue };
-        let is_whole =
-            target.text_of("Path").is_none_or(|path| path.strip_prefix("/Properties/") == Some(&name));
-        if drift.changed.insert(name.clone(), Chance::Yes).is_some() {
+        let is_repeated = drift.changed.insert(name.clone(), Chance::Yes).is_some();
+        if is_repeated {
             continue;
         }
+
+        let is_whole_property =
+            target.text_of("Path").is_none_or(|path| path.strip_prefix("/Properties/") == Some(&name));
         for (index, field) in ["PreviousValue", "ActualValue"].into_iter().enumerate() {
-            let value = if contexts.iter().any(Expr::is_absent) {
-                values
-                    .get(field)
-                    .filter(|_| is_whole)
-                    .map(|value| Expr::from_json(value, 0))
-                    .unwrap_or_default()
-            } else {
+            let value = if has_contexts {
                 contexts[index].get("Properties").get(&name).clone()
+            } else if is_whole_property && let Some(value) = values.get(field) {
+                Expr::from_json(value, 0)
+            } else {
+                Expr::Absent
             };
             set_property(&mut sides[index], &name, value);
         }
     }
+
     let is_deleted = change.text_of("ResourceDriftStatus").as_deref() == Some("DELETED");
     [drift.old, drift.new] = sides.map(|side| Some(Rc::new(side)));
-    (drift.action, drift.has_values) = (if is_deleted { Action::Delete } else { Action::Update }, false);
+    drift.action = if is_deleted { Action::Delete } else { Action::Update };
+    drift.has_values = false;
     (is_deleted || !drift.changed.is_empty()).then_some(drift)
 }
 
@@ -159,20 +178,27 @@ fn transition(change: Record, limits: Limits) -> Option<Transition<'static>> {
     let contexts = ["BeforeContext", "AfterContext"].map(|field| context(change.get(field)?, limits));
     let has_values = contexts.iter().zip(exists).all(|(context, exists)| context.is_some() || !exists);
     let mut sides = contexts.map(|context| {
-        Definition::new(r#type.clone(), context.filter(|_| has_values).unwrap_or_default(), true.into())
+        let body = if has_values { context.unwrap_or_default() } else { Expr::Absent };
+        Definition::new(r#type.clone(), body, true.into())
     });
+
     let mut resource = Transition::new(change.text_of("LogicalResourceId")?, [None, None]);
-    (resource.action, resource.chance, resource.has_values) = (action, chance, has_values);
+    resource.action = action;
+    resource.chance = chance;
+    resource.has_values = has_values;
     if exists == [true, true] {
         for detail in change.records("Details") {
             read_detail(detail, &mut resource, &mut sides);
         }
     }
     let [old, new] = sides.map(Rc::new);
-    (resource.old, resource.new) = (exists[0].then_some(old), exists[1].then_some(new));
+    resource.old = exists[0].then_some(old);
+    resource.new = exists[1].then_some(new);
+
     resource.retention = retention(change, &resource);
     if action == Action::Delete {
-        (resource.action, resource.reason) = (resource.retention.removal(), Some(REMOVED));
+        resource.action = resource.retention.removal();
+        resource.reason = Some(REMOVED);
     }
     Some(resource)
 }
@@ -209,23 +235,19 @@ fn read_detail(detail: Record, resource: &mut Transition, sides: &mut [Definitio
     let Some(target) = detail.record("Target") else { return };
     let attribute = target.text_of("Attribute");
     let is_property = matches!(attribute.as_deref(), Some("Properties" | "Tags") | None);
-    let Some(name) = target.text_of("Name").filter(|_| is_property).or(attribute) else { return };
+    let name = if is_property { target.text_of("Name").or(attribute) } else { attribute };
+    let Some(name) = name else { return };
+
     let is_first = resource.changed.insert(name.clone(), Chance::Yes).is_none();
     let path = target.text_of("Path").and_then(|path| Some(path.strip_prefix("/Properties/")?.to_owned()));
     let path = path.unwrap_or_else(|| name.clone());
-    let chance = match target.text_of("RequiresRecreation").as_deref() {
-        Some("Always") => Chance::Yes,
-        Some("Conditionally") => Chance::Maybe,
-        _ => Chance::No,
-    };
-    match resource.forced_by.last_mut() {
-        _ if resource.action != Action::Replace || chance == Chance::No => {}
-        Some((last, strongest)) if *last == path => *strongest = chance.max(*strongest),
-        _ => resource.forced_by.push((path.clone(), chance)),
+    if resource.action == Action::Replace {
+        add_forcing_path(resource, target, &path);
     }
     if matches!(detail.text_of("ChangeSource").as_deref(), Some("ResourceReference" | "ResourceAttribute")) {
         sides[1].references.extend(detail.text_of("CausingEntity").map(|entity| (name.clone(), entity)));
     }
+
     if !resource.has_values && path == name {
         for (side, field) in sides.iter_mut().zip(["BeforeValue", "AfterValue"]) {
             if let Some(value) = target.get(field) {
@@ -233,6 +255,7 @@ fn read_detail(detail: Record, resource: &mut Transition, sides: &mut [Definitio
             }
         }
     }
+
     // Masked, truncated and dynamic values can look equal although they change.
     let [old, new] = sides.each_ref().map(|side| side.properties.get(&name));
     if is_first && is_property && (resource.has_values || !old.is_absent()) {
@@ -243,8 +266,23 @@ fn read_detail(detail: Record, resource: &mut Transition, sides: &mut [Definitio
     }
 }
 
+/// Records a path if its change requires, or may require, replacement.
+fn add_forcing_path(resource: &mut Transition, target: Record, path: &str) {
+    let chance = match target.text_of("RequiresRecreation").as_deref() {
+        Some("Always") => Chance::Yes,
+        Some("Conditionally") => Chance::Maybe,
+        _ => return,
+    };
+    match resource.forced_by.last_mut() {
+        Some((last, strongest)) if last == path => *strongest = chance.max(*strongest),
+        _ => resource.forced_by.push((path.to_owned(), chance)),
+    }
+}
+
 fn set_property(side: &mut Definition, name: &str, value: Expr) {
-    if let (Expr::Map(fields), false) = (&mut side.properties, value.is_absent()) {
+    if let Expr::Map(fields) = &mut side.properties
+        && !value.is_absent()
+    {
         fields.insert(name.to_owned(), value);
     }
 }
@@ -257,6 +295,7 @@ fn retention(change: Record, resource: &Transition) -> Retention {
     };
     let is_visible = resource.sides().any(|side| !side.attributes.get(policy).is_absent());
     let declared = if is_visible { resource.worst_retention(policy) } else { Retention::Delete };
+
     let Some(stated) = change.text_of("PolicyAction") else { return declared };
     let stated = Retention::parse(stated.trim_start_matches("ReplaceAnd"));
     let is_changing = resource.changed.contains_key(policy)

@@ -130,6 +130,7 @@ impl Differ<'_> {
                     .fold(chance, Chance::max);
             }
         }
+
         let is_computed =
             [old, new].iter().any(|list| list.contains(&|value| matches!(value, Expr::Call(..))));
         chance.min(self.differs(old, new)).min(if is_computed { Chance::Maybe } else { Chance::Yes })
@@ -159,11 +160,12 @@ impl Differ<'_> {
         let has_same_text = || old.iter().map(Expr::scalar).eq(new.iter().map(Expr::scalar));
         let [old_prefix, new_prefix] =
             [old, new].map(|parts| parts.first().and_then(Expr::scalar).unwrap_or(""));
+        let have_compatible_prefixes =
+            || old_prefix.starts_with(new_prefix) || new_prefix.starts_with(old_prefix);
+
         if old.len() > 1 && is_aligned && (has_same_symbols || has_same_text()) {
             self.any_differs(old, new)
-        } else if has_same_symbols
-            || !old_prefix.starts_with(new_prefix) && !new_prefix.starts_with(old_prefix)
-        {
+        } else if has_same_symbols || !have_compatible_prefixes() {
             Chance::Yes
         } else {
             Chance::Maybe
@@ -197,9 +199,11 @@ fn items_by_key<'v>(list: &'v Expr, key: &str) -> BTreeMap<String, Vec<&'v Expr>
 
 /// Whether an attribute, or `Ref` if it is empty, has a different value for each resource.
 pub fn is_identifier(attribute: &str) -> bool {
-    attribute.is_empty()
-        || attribute != "VpcId"
-            && ["Arn", "Id", "Name", "Url", "Version"].iter().any(|end| attribute.ends_with(end))
+    match attribute {
+        "" => true,
+        "VpcId" => false,
+        _ => ["Arn", "Id", "Name", "Url", "Version"].iter().any(|end| attribute.ends_with(end)),
+    }
 }
 
 /// Whether two different references read the same identifier of two resources.

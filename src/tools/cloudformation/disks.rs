@@ -13,6 +13,7 @@ pub fn settings(instance: &Definition) -> Settings {
     if roots.is_empty() || mappings.is_absent() {
         return settings;
     }
+
     let is_root = |mapping: &Expr| roots.contains(mapping.get("DeviceName"));
     let mut deletes_data = Chance::No;
     // Includes the mappings in each branch of a function.
@@ -21,17 +22,22 @@ pub fn settings(instance: &Definition) -> Settings {
             deletes_data = deletes_data.max(deletes_volume(value));
         }
     });
-    let is_listed = mappings.items().iter().any(|each| {
-        each.get("DeviceName").scalar().is_some() && !is_root(each) && deletes_volume(each) == Chance::Yes
+
+    let is_certain = mappings.items().iter().any(|mapping| {
+        mapping.get("DeviceName").scalar().is_some()
+            && !is_root(mapping)
+            && deletes_volume(mapping) == Chance::Yes
     });
     let is_hidden = matches!(mappings, Expr::Unknown | Expr::Text(_));
     if deletes_data > Chance::No || is_hidden {
         // An empty setting is unknown.
-        let value = if is_listed { "true" } else { "" };
+        let value = if is_certain { "true" } else { "" };
         settings.insert("ebs_block_device.delete_on_termination".into(), value.into());
     }
-    let keeps_root =
-        |each: &Expr| is_root(each) && each.get("Ebs").get("DeleteOnTermination").truth() == Some(false);
+
+    let keeps_root = |mapping: &Expr| {
+        is_root(mapping) && mapping.get("Ebs").get("DeleteOnTermination").truth() == Some(false)
+    };
     if mappings.items().iter().any(keeps_root) {
         settings.insert("root_block_device.delete_on_termination".into(), "false".into());
     }

@@ -2,7 +2,7 @@
 
 use super::difference::Chance;
 use super::parameters::StackParameters;
-use super::transition::{Declaration, TemplateEdit, Transitions};
+use super::transition::{Declaration, Definition, TemplateEdit, Transitions};
 use super::value::Expr;
 use crate::diagnostics::listed;
 use crate::schema::Action;
@@ -36,17 +36,18 @@ pub fn find(templates: [Cursor; 2], parameters: &StackParameters) -> BTreeSet<Te
 pub fn causes(resources: &Transitions) -> Vec<String> {
     let mut users = BTreeMap::<&TemplateEdit, BTreeSet<String>>::new();
     for resource in &resources.all {
-        let is_reconditioned = resource.follows_condition()
-            || resource.action != Action::NoOp
-                && resource.sides().any(|side| side.condition != resource.latest().condition);
+        let has_other_condition = |side: &Definition| side.condition != resource.latest().condition;
+        let is_affected_by_condition = resource.follows_condition()
+            || (resource.action != Action::NoOp && resource.sides().any(has_other_condition));
         for (property, edit) in resource.sides().flat_map(|side| &side.edits) {
             if resource.changed.contains_key(property) {
                 users.entry(edit).or_default().insert(format!("{}.{property}", resource.id));
-            } else if property == OWN_CONDITION && is_reconditioned {
+            } else if property == OWN_CONDITION && is_affected_by_condition {
                 users.entry(edit).or_default().insert(resource.id.clone());
             }
         }
     }
+
     let sentence = |((kind, name), users): (&TemplateEdit, BTreeSet<String>)| {
         let subject = match kind {
             Declaration::Mapping => format!("mapping `{name}` changed"),

@@ -51,29 +51,27 @@ impl StackEmitter<'_> {
             [_, Expr::Absent] => Action::Delete,
             _ => Action::Update,
         };
+
         let mut change = ResourceChange::new(&PROFILE, Section::Output, name.to_owned(), String::new());
-        (change.stack, change.stated, change.certainty) =
-            (self.stack, Some(Stated::of(action)), Some(certainty(chance)));
+        change.stack = self.stack;
+        change.stated = Some(Stated::of(action));
+        change.certainty = Some(certainty(chance));
         change.values = ChangeValues::Pair(self.values(builder, &mut change.secrets, sides));
         builder.changes.push(change);
     }
 
     fn describe(&self, resource: &Transition) -> ResourceChange {
-        let deletes_first = resource.schema.map(|schema| schema.deletes_first);
-        let order = deletes_first
-            .map(|first| if first { ReplaceOrder::DeleteFirst } else { ReplaceOrder::CreateFirst });
+        let construct_path =
+            if resource.action == Action::NoOp { None } else { resource.latest().construct_path() };
         // The old type determines which data is at stake.
         let r#type = resource.old.as_deref().unwrap_or(resource.latest()).r#type.clone();
+
         ResourceChange {
             stack: self.stack,
-            construct_path: resource
-                .latest()
-                .construct_path()
-                .filter(|_| resource.action != Action::NoOp)
-                .map(str::to_owned),
+            construct_path: construct_path.map(str::to_owned),
             stated: Some(Stated {
                 reasons: reasons(resource),
-                order: order.filter(|_| resource.action == Action::Replace),
+                order: replace_order(resource),
                 ..Stated::of(resource.action)
             }),
             certainty: Some(certainty(resource.chance)),
@@ -99,6 +97,7 @@ impl StackEmitter<'_> {
                 ..Dependency::new(split_reference(target).0.to_owned(), LinkKind::Reference)
             });
         }
+
         let declared = resource.latest().attributes.get("DependsOn").items().iter().filter_map(Expr::scalar);
         change.dependencies.extend(declared.map(|id| Dependency::new(id.to_owned(), LinkKind::Dependency)));
         change.unknown = Rc::new(cascading);
@@ -116,8 +115,9 @@ impl StackEmitter<'_> {
             change.values = ChangeValues::Pair(SideSpans { old: span, new: span, ..SideSpans::default() });
             return;
         }
-        let old = resource.old.as_ref().filter(|_| resource.action != Action::Create);
-        let new = resource.new.as_ref().filter(|_| !resource.is_removal());
+
+        let old = if resource.action == Action::Create { None } else { resource.old.as_ref() };
+        let new = if resource.is_removal() { None } else { resource.new.as_ref() };
         let [old, new] = [old, new].map(|side| side.map(|side| flatten(side, resource)).unwrap_or_default());
         let mut sides = self.values(builder, &mut change.secrets, [&old, &new]);
         if !resource.has_values {
@@ -154,31 +154,34 @@ impl StackEmitter<'_> {
         path: &mut Vec<Step>,
         found: &mut Vec<Path>,
     ) {
-        let is_secret =
-            |value: &Expr| matches!(value, Expr::Parameter(name) if self.parameters.no_echo.contains(name));
         if let (Expr::Map(fields), Expr::Map(_)) = (old, new) {
             for (key, value) in fields {
                 path.push(Step::Key(key.clone()));
                 self.find_secrets(builder, [value, new.get(key)], path, found);
                 path.pop();
             }
-        } else if !old.is_absent() && !new.is_absent() && self.differ.differs(old, new) > Chance::No {
-            let is_aligned = !old.items().is_empty() && old.items().len() == new.items().len();
-            let moves_secret =
-                |(old, new): (&Expr, &Expr)| old.contains(&is_secret) != new.contains(&is_secret);
-            if is_aligned && !old.items().iter().zip(new.items()).any(moves_secret) {
-                path.push(Step::AnyElement);
-                old.items()
-                    .iter()
-                    .zip(new.items())
-                    .for_each(|(old, new)| self.find_secrets(builder, [old, new], path, found));
-                path.pop();
-            } else if old.contains(&is_secret) || new.contains(&is_secret) {
-                found.push(Path(path.clone()));
-                let literals = builder
-                    .append(&Expr::List([old, new].into_iter().flat_map(literals).collect()).to_json());
-                builder.secrets.push(literals);
+            return;
+        }
+        if old.is_absent() || new.is_absent() || self.differ.differs(old, new) == Chance::No {
+            return;
+        }
+
+        let is_secret =
+            |value: &Expr| matches!(value, Expr::Parameter(name) if self.parameters.no_echo.contains(name));
+        let moves_secret = |(old, new): (&Expr, &Expr)| old.contains(&is_secret) != new.contains(&is_secret);
+        let are_aligned_lists = !old.items().is_empty() && old.items().len() == new.items().len();
+
+        if are_aligned_lists && !old.items().iter().zip(new.items()).any(moves_secret) {
+            path.push(Step::AnyElement);
+            for (old, new) in old.items().iter().zip(new.items()) {
+                self.find_secrets(builder, [old, new], path, found);
             }
+            path.pop();
+        } else if old.contains(&is_secret) || new.contains(&is_secret) {
+            found.push(Path(path.clone()));
+            let strings = Expr::List([old, new].into_iter().flat_map(literals).collect());
+            let span = builder.append(&strings.to_json());
+            builder.secrets.push(span);
         }
     }
 }
@@ -211,9 +214,17 @@ fn reasons(resource: &Transition) -> Vec<String> {
             .filter(|(_, chance)| resource.chance == Chance::Yes && *chance == wanted);
         paths.filter_map(|(path, _)| path.split('/').next()).collect()
     };
-    let (possible, definite) = (properties(Chance::Maybe), properties(Chance::Yes));
+    let possible = properties(Chance::Maybe);
+    let definite = properties(Chance::Yes);
     let conditional = possible.difference(&definite).map(|name| [CONDITIONAL, name].concat());
     resource.reason.map(str::to_owned).into_iter().chain(conditional).collect()
+}
+
+fn replace_order(resource: &Transition) -> Option<ReplaceOrder> {
+    if resource.action != Action::Replace {
+        return None;
+    }
+    Some(if resource.schema?.deletes_first { ReplaceOrder::DeleteFirst } else { ReplaceOrder::CreateFirst })
 }
 
 fn certainty(chance: Chance) -> Certainty {

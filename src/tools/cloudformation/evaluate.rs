@@ -40,11 +40,13 @@ impl<'t> Evaluator<'t> {
         let mut conditions = IndexMap::new();
         conditions.extend(template.members_of("Conditions"));
         let mappings = template.get("Mappings").map(|node| Expr::from_json(node, 0)).unwrap_or_default();
+
         let has_macro = |section: Cursor| section.members().any(|(key, _)| key.starts_with("Fn::"));
         let has_transform = template.get("Transform").is_some()
             || has_macro(template)
             || template.members().any(|(_, section)| has_macro(section))
             || mappings.contains(&|value| !value.get("Fn::Transform").is_absent());
+
         let budget = template.json().len().saturating_mul(BUDGET_PER_BYTE).saturating_add(BASE_BUDGET);
         Evaluator {
             bindings,
@@ -95,6 +97,7 @@ impl<'t> Evaluator<'t> {
         if self.spend(NODE_SIZE).is_none() {
             return Expr::Unknown;
         }
+
         self.depth.update(|depth| depth + 1);
         let value = match node.kind() {
             NodeKind::Map => self.object(node),
@@ -105,6 +108,7 @@ impl<'t> Evaluator<'t> {
             _ => self.spend(node.json().len()).map_or(Expr::Unknown, |()| Expr::from_json(node, 0)),
         };
         self.depth.update(|depth| depth - 1);
+
         // The value of an ambiguous scalar depends on the YAML parser, so it stays symbolic.
         match value.scalar().and_then(|text| text.strip_suffix(UNQUOTED)) {
             Some(text) => Expr::labeled_call("Unquoted", Expr::Text(text.to_owned()), None),
@@ -148,6 +152,7 @@ impl<'t> Evaluator<'t> {
         if members.as_slice().iter().any(|(key, _)| key == "Fn::Transform") {
             self.has_transform.set(true);
         }
+
         if let [(name, argument)] = members.as_slice() {
             if name == "Ref" || name.starts_with("Fn::") {
                 return self.function(name, *argument);
@@ -158,6 +163,7 @@ impl<'t> Evaluator<'t> {
                 return self.condition(&condition);
             }
         }
+
         Expr::map(&mut members.map(|(key, value)| {
             // A resource is at depth 1, and its `Properties` at depth 2.
             if self.depth.get() <= 2 {
@@ -191,6 +197,7 @@ impl<'t> Evaluator<'t> {
         Expr::labeled_call("Fn::If", Expr::List(vec![condition, then, otherwise]), Some(name))
     }
 
+    /// Applies an intrinsic function. Returns `None` if the call stays symbolic.
     fn apply(&self, name: &str, argument: &Expr) -> Option<Expr> {
         match (name, argument.items()) {
             ("Ref" | "Fn::GetAtt", []) => Some(self.resolve(argument.scalar()?)),
@@ -211,26 +218,32 @@ impl<'t> Evaluator<'t> {
             }
             ("Fn::Select", [index, list]) => functions::select(index, list),
             ("Fn::Split", [separator, text]) => Some(self.copy(&functions::split(separator, text)?)),
-            ("Fn::FindInMap", arguments) => {
-                let (keys, options) = arguments.split_at_checked(3)?;
-                let default = options.first().map_or(&Expr::Unknown, |options| options.get("DefaultValue"));
-                let mapping = keys[0].scalar();
-                self.record_use(Declaration::Mapping, mapping.unwrap_or_default());
-                let found = functions::lookup(&self.mappings, keys, default, mapping);
-                (found != Expr::Unknown).then(|| self.copy(&found))
-            }
-            ("Fn::Equals", [left, right]) => {
-                match [left, right].map(|side| self.bindings.reveal(side).scalar()) {
-                    [Some(left), Some(right)] => Some((left == right).into()),
-                    [Some(_), None] => Some(Expr::call(name, vec![right.clone(), left.clone()])),
-                    _ => None,
-                }
-            }
+            ("Fn::FindInMap", arguments) => self.find_in_map(arguments),
+            ("Fn::Equals", [left, right]) => self.equals(left, right),
             ("Fn::Not", [operand]) => Some((!operand.truth()?).into()),
             ("Fn::And" | "Fn::Or", operands @ [_, ..]) => {
                 self.spend(argument.size())?;
                 Some(functions::connective(name, name == "Fn::Or", operands))
             }
+            _ => None,
+        }
+    }
+
+    fn find_in_map(&self, arguments: &[Expr]) -> Option<Expr> {
+        let (keys, options) = arguments.split_at_checked(3)?;
+        let default = options.first().map_or(&Expr::Unknown, |options| options.get("DefaultValue"));
+        let mapping = keys[0].scalar();
+        self.record_use(Declaration::Mapping, mapping.unwrap_or_default());
+
+        let found = functions::lookup(&self.mappings, keys, default, mapping);
+        (found != Expr::Unknown).then(|| self.copy(&found))
+    }
+
+    fn equals(&self, left: &Expr, right: &Expr) -> Option<Expr> {
+        match [left, right].map(|side| self.bindings.reveal(side).scalar()) {
+            [Some(left), Some(right)] => Some((left == right).into()),
+            // Normalize the call, so that the constant comes last.
+            [Some(_), None] => Some(Expr::call("Fn::Equals", vec![right.clone(), left.clone()])),
             _ => None,
         }
     }

@@ -73,6 +73,7 @@ impl<'r> Resolver<'r> {
             }
             External::MangledText { is_response } => is_response.to_string(),
         };
+
         let lookups = &mut self.lookups.borrow_mut().0;
         let lookup = lookups.entry(key + &consumer.label).or_insert_with(|| ExternalLookup {
             answer: self
@@ -81,6 +82,7 @@ impl<'r> Resolver<'r> {
             consumer: consumer.clone(),
             external,
         });
+
         match lookup.answer {
             Resolution::Unchanged => Chance::No,
             Resolution::Assumed(assumption, _) if self.doubted != Some(assumption) => Chance::No,
@@ -109,7 +111,10 @@ impl Lookups {
                 names.insert(name.as_str());
             }
         }
-        names.first()?;
+        if names.is_empty() {
+            return None;
+        }
+
         let message = match wanted {
             Assumption::SameValue => format!(
                 "values in Systems Manager and in other stacks are assumed to be unchanged: {}",
@@ -119,6 +124,7 @@ impl Lookups {
                 format!("{MANGLING}, so text that differs only in that way is assumed to be unchanged")
             }
         };
+
         let at_risk = at_risk();
         let note = if at_risk.is_empty() {
             "A change would cause no further replacement.".to_owned()
@@ -138,7 +144,6 @@ impl Lookups {
 const MANGLING: &str = "`get-template` returns non-ASCII characters as `?`";
 
 fn answer(external: &External, consumer: &Location, producers: &Producers) -> Resolution {
-    let text = |value| Formatter(&StackParameters::default()).string(value);
     match external {
         External::MangledText { is_response: true } => {
             Resolution::Assumed(Assumption::SameText, String::new())
@@ -146,41 +151,57 @@ fn answer(external: &External, consumer: &Location, producers: &Producers) -> Re
         External::MangledText { .. } => Resolution::MayChange(Some(format!(
             "{MANGLING}, which may explain a difference if the old template came from it"
         ))),
-        External::SsmParameter(name) => match (ssm::public_path(name), producers.writer(name, consumer)) {
-            (Some(_), _) => Resolution::MayChange(Some(format!(
-                "AWS updates the Systems Manager parameter `{}`, so any deployment may read a new value",
-                text(name)
-            ))),
-            (_, Some(id)) => Resolution::MayChange(Some(format!(
-                "`{id}` may change the value of the Systems Manager parameter `{}`",
-                text(name)
-            ))),
-            _ => Resolution::Assumed(Assumption::SameValue, text(name)),
-        },
-        External::StackOutput { calls, is_same } => {
-            let [old, new] = [0, 1].map(|side| producers.outputs(&calls[side], side, consumer));
-            let is_exact = |outputs: &[StackOutput]| outputs.first().is_some_and(|output| output.is_exact);
-            if !(*is_same || is_exact(&old) && is_exact(&new)) {
-                return Resolution::MayChange(None);
-            }
-            let is_lost = |output: &&StackOutput| !new.iter().any(|other| output.equals(*other));
-            let is_gained =
-                |output: &&StackOutput| output.is_exact && !old.iter().any(|other| other.equals(**output));
-            match (old.iter().find(is_lost).or_else(|| new.iter().find(is_gained)), &calls[1]) {
-                (Some(StackOutput { producer, name, .. }), _) => {
-                    Resolution::MayChange(is_same.then(|| {
-                        format!("output `{name}` of stack `{}` may change", producer.location.label)
-                    }))
-                }
-                // An export cannot change while a stack imports it.
-                (_, Expr::Call(function, argument, _))
-                    if function != "Fn::ImportValue" && !is_exact(&new) =>
-                {
-                    let [stack, output] = ["StackName", "OutputName"].map(|key| text(argument.get(key)));
-                    Resolution::Assumed(Assumption::SameValue, format!("{stack}.{output}"))
-                }
-                _ => Resolution::Unchanged,
-            }
-        }
+        External::SsmParameter(name) => resolve_ssm_parameter(name, consumer, producers),
+        External::StackOutput { calls, is_same } => resolve_output(calls, *is_same, consumer, producers),
     }
+}
+
+fn resolve_ssm_parameter(name: &Expr, consumer: &Location, producers: &Producers) -> Resolution {
+    let shown = display(name);
+    let reason = if ssm::public_path(name).is_some() {
+        format!("AWS updates the Systems Manager parameter `{shown}`, so any deployment may read a new value")
+    } else if let Some(id) = producers.writer(name, consumer) {
+        format!("`{id}` may change the value of the Systems Manager parameter `{shown}`")
+    } else {
+        return Resolution::Assumed(Assumption::SameValue, shown);
+    };
+    Resolution::MayChange(Some(reason))
+}
+
+fn resolve_output(
+    calls: &[Expr; 2],
+    is_same_call: bool,
+    consumer: &Location,
+    producers: &Producers,
+) -> Resolution {
+    let [old, new] = [0, 1].map(|side| producers.outputs(&calls[side], side, consumer));
+    let is_exact = |outputs: &[StackOutput]| outputs.first().is_some_and(|output| output.is_exact);
+    let are_both_exact = is_exact(&old) && is_exact(&new);
+    if !is_same_call && !are_both_exact {
+        return Resolution::MayChange(None);
+    }
+
+    let is_lost = |output: &&StackOutput| !new.iter().any(|other| output.equals(*other));
+    let is_gained =
+        |output: &&StackOutput| output.is_exact && !old.iter().any(|other| other.equals(**output));
+    let changed = old.iter().find(is_lost).or_else(|| new.iter().find(is_gained));
+    if let Some(StackOutput { producer, name, .. }) = changed {
+        let reason = || format!("output `{name}` of stack `{}` may change", producer.location.label);
+        return Resolution::MayChange(is_same_call.then(reason));
+    }
+
+    // An export cannot change while a stack imports it.
+    if let Expr::Call(function, argument, _) = &calls[1]
+        && function != "Fn::ImportValue"
+        && !is_exact(&new)
+    {
+        let stack = display(argument.get("StackName"));
+        let output = display(argument.get("OutputName"));
+        return Resolution::Assumed(Assumption::SameValue, format!("{stack}.{output}"));
+    }
+    Resolution::Unchanged
+}
+
+fn display(value: &Expr) -> String {
+    Formatter(&StackParameters::default()).string(value)
 }

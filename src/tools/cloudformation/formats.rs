@@ -65,10 +65,9 @@ fn has_types(resources: Cursor) -> bool {
 
 fn text_hint(text: &str) -> Option<Hint> {
     let has_type = |line: &str| line.contains("AWS::") || line.contains("Custom::");
-    let is_change = |line: &str| {
-        text::has_change(line)
-            || ["[~]", "[+]", "[-]"].iter().any(|mark| line.contains(mark)) && has_type(line)
-    };
+    let has_mark = |line: &str| ["[~]", "[+]", "[-]"].iter().any(|mark| line.contains(mark));
+    let is_change = |line: &str| text::has_change(line) || (has_mark(line) && has_type(line));
+
     if text.lines().any(text::is_about_drift) {
         return Some(CDK_DRIFT);
     }

@@ -77,6 +77,7 @@ impl StackParameters {
         if inherited.is_none() && !is_redeclared && !is_from_ssm(new) {
             supplied[1] = supplied[1].or(supplied[0]);
         }
+
         let is_secret = declarations.into_iter().any(is_no_echo);
         if is_secret {
             self.no_echo.insert(name.to_owned());
@@ -84,34 +85,32 @@ impl StackParameters {
                 declarations.into_iter().flat_map(|each| [each.get("Default"), each.get("AllowedValues")]);
             self.secrets.extend(declared.chain(supplied.into_iter().flatten()).cloned());
         }
+
         let texts = supplied.map(|value| value?.scalar());
         let values = [0, 1].map(|side| typed(declarations[side], texts[side]?, inherited.is_some()));
-        let names = [0, 1].map(|side| texts[side].or(declarations[side].get("Default").scalar()));
-        let change = match (&values, inherited) {
-            ([Some(old), Some(new)], _) => {
-                let dynamic = inherited.filter(|change| *change == Chance::Maybe);
-                Differ::STATIC.differs(old, new).max(dynamic.unwrap_or_default())
-            }
-            _ if arguments.all_may_change || is_from_ssm(old) != is_from_ssm(new) => Chance::Maybe,
-            (_, Some(change)) if !is_from_ssm(new) => change,
-            (_, Some(change)) => change.min(Chance::Maybe),
-            _ if is_from_ssm(new) && names[0] != names[1] => Chance::Maybe,
-            _ => Chance::from(is_redeclared && texts.contains(&None)).min(Chance::Maybe),
+        let change = if let [Some(old), Some(new)] = &values {
+            let dynamic = if inherited == Some(Chance::Maybe) { Chance::Maybe } else { Chance::No };
+            Differ::STATIC.differs(old, new).max(dynamic)
+        } else if arguments.all_may_change {
+            Chance::Maybe
+        } else {
+            symbolic_change(declarations, texts, inherited, is_redeclared)
         };
+
         if values.contains(&None) {
             let declaration = if new.is_absent() { old } else { new };
             self.find_sources(name, declaration, supplied[1], arguments);
         }
         self.allowed.extend(allowed_values(declarations).map(|values| (name.to_owned(), values)));
         self.changes.insert(name.to_owned(), change);
+
         for ((bindings, declaration), mut value) in self.bindings.iter_mut().zip(declarations).zip(values) {
-            if let Some(secret) = value.take_if(|_| is_secret) {
+            if is_secret && let Some(secret) = value.take() {
                 bindings.hidden.insert(name.to_owned(), secret);
             }
             if !declaration.is_absent() {
-                bindings
-                    .values
-                    .insert(name.to_owned(), value.unwrap_or_else(|| Expr::Parameter(name.to_owned())));
+                let value = value.unwrap_or_else(|| Expr::Parameter(name.to_owned()));
+                bindings.values.insert(name.to_owned(), value);
             }
         }
     }
@@ -128,17 +127,23 @@ impl StackParameters {
         let declared =
             |key| if is_passed || supplied.is_some() { &Expr::Absent } else { declaration.get(key) };
         let value = supplied.unwrap_or(declared("Default"));
+
         let public_path = ssm::public_path(value)
             .or_else(|| ssm::public_path(declared("AllowedValues")))
             .or(arguments.public_paths.get(name).map(String::as_str));
-        self.public_paths.extend(public_path.map(|path| (name.to_owned(), path.to_owned())));
+        if let Some(path) = public_path {
+            self.public_paths.insert(name.to_owned(), path.to_owned());
+        }
+
         let is_secret = self.no_echo.contains(name);
-        let sources = match public_path {
-            _ if !is_from_ssm(declaration) && is_secret => Vec::new(),
-            _ if !is_from_ssm(declaration) => ssm::latest_references(value),
-            Some(path) => vec![Expr::Text(path.to_owned())],
-            None if is_secret || value.is_absent() => vec![Expr::Parameter(name.to_owned())],
-            None => vec![value.clone()],
+        let sources = if !is_from_ssm(declaration) {
+            if is_secret { Vec::new() } else { ssm::latest_references(value) }
+        } else if let Some(path) = public_path {
+            vec![Expr::Text(path.to_owned())]
+        } else if is_secret || value.is_absent() {
+            vec![Expr::Parameter(name.to_owned())]
+        } else {
+            vec![value.clone()]
         };
         self.sources.insert(name.to_owned(), sources);
     }
@@ -159,6 +164,29 @@ impl StackParameters {
             self.public_paths.get(name).cloned().map(Expr::Text)
         })
     }
+}
+
+/// Whether a parameter changes, if its value is unknown on at least one side. `inherited` is the change
+/// of the value that a parent stack passes.
+fn symbolic_change(
+    declarations: [&Expr; 2],
+    supplied: [Option<&str>; 2],
+    inherited: Option<Chance>,
+    is_redeclared: bool,
+) -> Chance {
+    let [was_ssm, is_ssm] = declarations.map(is_from_ssm);
+    if was_ssm != is_ssm {
+        return Chance::Maybe;
+    }
+    if let Some(change) = inherited {
+        return if is_ssm { change.min(Chance::Maybe) } else { change };
+    }
+
+    let [old_name, new_name] =
+        [0, 1].map(|side| supplied[side].or(declarations[side].get("Default").scalar()));
+    let reads_other_ssm_parameter = is_ssm && old_name != new_name;
+    let may_follow_declaration = is_redeclared && supplied.contains(&None);
+    if reads_other_ssm_parameter || may_follow_declaration { Chance::Maybe } else { Chance::No }
 }
 
 /// The parameters that both templates declare, with declarations that can lead to different values.
@@ -185,8 +213,9 @@ fn is_redeclared(old: &Expr, new: &Expr) -> bool {
     let [was_allowed, allowed] = [old, new].map(|side| {
         side.get("AllowedValues").items().iter().filter_map(Expr::scalar).collect::<BTreeSet<_>>()
     });
-    old.get("Default").scalar() != new.get("Default").scalar()
-        || !allowed.is_empty() && !was_allowed.is_subset(&allowed)
+    let changes_default = old.get("Default").scalar() != new.get("Default").scalar();
+    let withdraws_value = !allowed.is_empty() && !was_allowed.is_subset(&allowed);
+    changes_default || withdraws_value
 }
 
 /// The union of both lists. The `AllowedValues` of other types constrain a name, an item or a number rather than the text.

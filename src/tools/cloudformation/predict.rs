@@ -22,8 +22,10 @@ pub struct StackScope<'p, 's> {
 pub fn predict<'s>(resource: &Transition, scope: &StackScope<'_, 's>) -> Transition<'s> {
     let StackScope { schemas, differ, allowed, may_be_removed } = *scope;
     let mut result = Transition::new(resource.id.clone(), [resource.old.clone(), resource.new.clone()]);
-    let (old, new) = (resource.old.as_deref(), resource.new.as_deref());
-    match (old.filter(|old| exists(old) > Chance::No), new.filter(|new| exists(new) > Chance::No)) {
+    let old = resource.old.as_deref().filter(|old| exists(old) > Chance::No);
+    let new = resource.new.as_deref().filter(|new| exists(new) > Chance::No);
+
+    match (old, new) {
         (Some(old), Some(new)) => {
             modify(&mut result, [old, new], schemas, differ);
             let toggle = toggle([&old.condition, &new.condition], differ, allowed);
@@ -31,21 +33,27 @@ pub fn predict<'s>(resource: &Transition, scope: &StackScope<'_, 's>) -> Transit
                 result.schema = schemas.get(&new.r#type);
                 result = possible_removal(result);
             } else if toggle.may_turn_on && result.action == Action::NoOp {
-                (result.action, result.chance, result.reason) =
-                    (Action::Create, Chance::Maybe, Some(CONDITION));
+                result.action = Action::Create;
+                result.chance = Chance::Maybe;
+                result.reason = Some(CONDITION);
             }
         }
         (Some(old), None) => {
             result.retention = result.worst_retention(DELETION_POLICY);
-            (result.action, result.chance) = (result.retention.removal(), exists(old));
-            result.reason = Some(if result.new.take().is_some() { CONDITION } else { REMOVED });
+            result.action = result.retention.removal();
+            result.chance = exists(old);
+            result.reason = Some(if result.new.is_some() { CONDITION } else { REMOVED });
+            result.new = None;
         }
         (None, Some(new)) => {
-            (result.action, result.chance) = (Action::Create, exists(new));
-            result.reason = result.old.take().map(|_| CONDITION);
+            result.action = Action::Create;
+            result.chance = exists(new);
+            result.reason = result.old.is_some().then_some(CONDITION);
+            result.old = None;
         }
         (None, None) => {}
     }
+
     if result.action != Action::NoOp {
         result.schema = schemas.get(&result.latest().r#type);
     }
@@ -65,18 +73,23 @@ fn modify(result: &mut Transition, [old, new]: [&Definition; 2], schemas: &Schem
             updated = updated.max(chance);
         }
     }
+
     let mut replaced = Chance::No;
     if old.r#type != new.r#type {
-        (replaced, result.reason) = (Chance::Yes, Some(TYPE_CHANGE));
+        replaced = Chance::Yes;
+        result.reason = Some(TYPE_CHANGE);
     } else if !result.changed.is_empty() {
         (replaced, result.forced_by) =
             replacement(schemas.get(&new.r#type), new.behavior(), &old.properties, &new.properties, differ);
     }
+
     if replaced > Chance::No {
-        (result.action, result.chance) = (Action::Replace, replaced.min(exists(old)));
+        result.action = Action::Replace;
+        result.chance = replaced.min(exists(old));
         result.retention = result.worst_retention(REPLACE_POLICY);
     } else if updated > Chance::No {
-        (result.action, result.chance) = (Action::Update, updated.min(exists(old)));
+        result.action = Action::Update;
+        result.chance = updated.min(exists(old));
     }
 }
 
@@ -88,13 +101,15 @@ pub fn replacement(
     new: &Expr,
     differ: Differ,
 ) -> (Chance, Vec<(String, Chance)>) {
-    let (mut replaced, mut paths) = (Chance::No, Vec::new());
+    let mut replaced = Chance::No;
+    let mut paths = Vec::new();
     let mut add = |path: &str, chance: Chance| {
         if chance > Chance::No {
             replaced = replaced.max(chance);
             paths.push((path.to_owned(), chance));
         }
     };
+
     for name in old.keys_with(new).filter(|name| schema.is_none() || name.starts_with("Fn::")) {
         let [old, new] = [old, new].map(|side| side.get(name));
         if behavior.updates_assets_in(name) {
@@ -103,6 +118,7 @@ pub fn replacement(
             add(name, differ.differs(old, new).min(Chance::Maybe));
         }
     }
+
     if let Some(schema) = schema {
         for (list, at_most) in [(schema.create_only, Chance::Yes), (schema.conditional, Chance::Maybe)] {
             for path in list.split_ascii_whitespace() {
@@ -133,8 +149,11 @@ fn without_hashes(value: &Expr) -> Expr {
 fn possible_removal(mut kept: Transition) -> Transition {
     let mut removal = Transition::new(kept.id.clone(), [kept.old.clone(), kept.new.clone()]);
     removal.retention = removal.worst_retention(DELETION_POLICY);
-    (removal.action, removal.chance) = (removal.retention.removal(), Chance::Maybe);
-    (removal.reason, removal.changed) = (Some(CONDITION), kept.changed.clone());
+    removal.action = removal.retention.removal();
+    removal.chance = Chance::Maybe;
+    removal.reason = Some(CONDITION);
+    removal.changed.clone_from(&kept.changed);
+
     kept.chance = Chance::Maybe;
     kept.is_accounted_for = kept.action == Action::Replace && kept.retention <= removal.retention;
     removal.alternative = (kept.action != Action::NoOp).then(|| Box::new(kept));
@@ -149,11 +168,12 @@ pub fn reference_change(target: &Transition, attribute: &str) -> Chance {
     let change_of = |property: &str| target.changed.get(property).copied().unwrap_or_default();
     let direct = change_of(attribute.split('.').next().unwrap_or_default());
     let derived = behavior.attribute_source(attribute).map_or(Chance::No, change_of);
+
     // A nested stack or a handler can return other attributes after any update.
-    let is_computed = behavior.is_nested_stack()
-        || behavior.has_known_handler()
-            && !target.changed.is_empty()
-            && behavior.attribute_source(attribute).is_none();
+    let is_from_handler = behavior.has_known_handler()
+        && !target.changed.is_empty()
+        && behavior.attribute_source(attribute).is_none();
+    let is_computed = behavior.is_nested_stack() || is_from_handler;
     let indirect = match target.action {
         Action::Update => Chance::from(is_computed && !attribute.is_empty()).min(Chance::Maybe),
         _ if is_identifier(attribute) => target.chance,
@@ -165,7 +185,8 @@ pub fn reference_change(target: &Transition, attribute: &str) -> Chance {
 /// Orders resources after those that they reference (Kahn's algorithm, linear). Resources in or behind a cycle are returned second.
 pub fn dependency_order(resources: &Transitions) -> (Vec<usize>, Vec<usize>) {
     let count = resources.all.len();
-    let (mut waiting, mut users) = (vec![0_usize; count], vec![Vec::new(); count]);
+    let mut waiting = vec![0_usize; count];
+    let mut users = vec![Vec::new(); count];
     for (user, resource) in resources.all.iter().enumerate() {
         let ids = resource.new.iter().flat_map(|new| new.referenced_ids());
         for used in ids.filter_map(|id| resources.index.get(id)) {
@@ -173,6 +194,7 @@ pub fn dependency_order(resources: &Transitions) -> (Vec<usize>, Vec<usize>) {
             users[*used].push(user);
         }
     }
+
     let mut order: Vec<usize> = (0..count).filter(|index| waiting[*index] == 0).collect();
     let mut next = 0;
     while let Some(used) = order.get(next).copied() {

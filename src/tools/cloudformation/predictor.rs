@@ -95,6 +95,7 @@ fn supplied_arguments(
         arguments.values[side]
             .extend(values.iter().map(|(name, text)| (name.clone(), Expr::Text(text.clone()))));
     }
+
     let assumed =
         kept.keys().filter(|name| !name.starts_with("AWS::") && !old_parameters.contains_key(*name));
     let assumed = listed(assumed.map(String::as_str), ", ");
@@ -107,7 +108,7 @@ fn supplied_arguments(
     arguments
 }
 
-impl StackPredictor<'_> {
+impl<'p> StackPredictor<'p> {
     /// `parent` is the resource that declares a nested stack.
     fn stack(
         &mut self,
@@ -117,42 +118,21 @@ impl StackPredictor<'_> {
     ) -> OutputChanges {
         let name = if self.path.is_empty() { DEFAULT_STACK.to_owned() } else { self.path.join("/") };
         let stack = self.builder.stack(name, &PROFILE);
+
         let annotated = Template::annotate_conflicts(templates, self.builder.limits);
         let roots = [0, 1].map(|side| annotated[side].as_ref().unwrap_or(&templates[side]).root());
-        let surroundings = (self.location(arguments), self.resolver, &templates[0]);
         let parameters = StackParameters::new(roots, arguments);
-        let mut update = StackUpdate::new(roots, parameters, surroundings, &mut self.builder.problems);
-        let chance = parent.map_or(Chance::Yes, |parent| parent.chance);
-        let may_be_removed =
-            parent.is_some_and(|parent| parent.action == Action::Delete && parent.new.is_some());
-        let (ordered, cyclic) = dependency_order(&update.resources);
-        if !cyclic.is_empty() {
-            let ids = listed(cyclic.iter().map(|index| update.resources.all[*index].id.as_str()), ", ");
-            self.builder.report(Code::PlanIncomplete, format!("a circular dependency affects {ids}"), None);
-        }
-        for index in ordered.into_iter().chain(cyclic) {
-            let differ = Differ(&|symbol| update.symbol_change(symbol));
-            let allowed = &update.parameters.allowed;
-            let scope = StackScope { schemas: self.input.schemas, differ, allowed, may_be_removed };
-            let mut resource = predict(&update.resources.all[index], &scope);
-            if resource.action != Action::NoOp {
-                resource.chance = resource.chance.min(chance);
-            }
-            if resource.sides().any(|side| side.behavior().is_nested_stack()) {
-                let passed = nested_arguments(&resource, arguments, &update.parameters, differ);
-                let outputs = self.nested_stack(&resource, &passed);
-                resource.is_accounted_for = outputs.is_some();
-                let outputs = outputs.into_iter().flatten();
-                update.nested_outputs.extend(
-                    outputs.map(|(name, change)| (format!("{}.Outputs.{name}", resource.id), change)),
-                );
-            }
-            if resource.is_removal() || resource.action == Action::Replace {
-                self.destroyed
-                    .insert([&self.path[..], std::slice::from_ref(&resource.id)].concat().join("/"));
-            }
-            update.resources.all[index] = resource;
-        }
+        let mut update = StackUpdate::new(
+            roots,
+            parameters,
+            self.location(arguments),
+            self.resolver,
+            &templates[0],
+            &mut self.builder.problems,
+        );
+
+        self.predict_resources(&mut update, arguments, parent);
+
         self.emit(stack, &update);
         self.causes.extend(edits::causes(&update.resources));
         let outputs = update.output_changes();
@@ -160,11 +140,58 @@ impl StackPredictor<'_> {
         outputs
     }
 
+    /// Predicts resources in dependency order, so that each sees the changes to those that it references.
+    fn predict_resources<'u>(
+        &mut self,
+        update: &mut StackUpdate<'u>,
+        arguments: &StackArguments,
+        parent: Option<&Transition>,
+    ) where
+        'p: 'u,
+    {
+        let (ordered, cyclic) = dependency_order(&update.resources);
+        if !cyclic.is_empty() {
+            let ids = listed(cyclic.iter().map(|index| update.resources.all[*index].id.as_str()), ", ");
+            self.builder.report(Code::PlanIncomplete, format!("a circular dependency affects {ids}"), None);
+        }
+
+        let stack_chance = parent.map_or(Chance::Yes, |parent| parent.chance);
+        let may_be_removed =
+            parent.is_some_and(|parent| parent.action == Action::Delete && parent.new.is_some());
+        for index in ordered.into_iter().chain(cyclic) {
+            let differ = Differ(&|symbol| update.symbol_change(symbol));
+            let allowed = &update.parameters.allowed;
+            let scope = StackScope { schemas: self.input.schemas, differ, allowed, may_be_removed };
+            let mut resource = predict(&update.resources.all[index], &scope);
+            if resource.action != Action::NoOp {
+                resource.chance = resource.chance.min(stack_chance);
+            }
+
+            if resource.sides().any(|side| side.behavior().is_nested_stack()) {
+                let passed = nested_arguments(&resource, arguments, &update.parameters, differ);
+                let outputs = self.nested_stack(&resource, &passed);
+                resource.is_accounted_for = outputs.is_some();
+                for (name, change) in outputs.into_iter().flatten() {
+                    update.nested_outputs.insert(format!("{}.Outputs.{name}", resource.id), change);
+                }
+            }
+
+            if resource.is_removal() || resource.action == Action::Replace {
+                let address = [&self.path[..], std::slice::from_ref(&resource.id)].concat().join("/");
+                self.destroyed.insert(address);
+            }
+            update.resources.all[index] = resource;
+        }
+    }
+
     fn location(&self, arguments: &StackArguments) -> Location {
         let given = &self.input.context.name;
         let label = [std::slice::from_ref(given), &self.path[..]].concat().join("/");
-        let [name, account, region] = ["AWS::StackName", "AWS::AccountId", "AWS::Region"]
-            .map(|name| arguments.values[1].get(name).cloned().unwrap_or_default());
+        let argument = |name: &str| arguments.values[1].get(name).cloned().unwrap_or_default();
+        let account = argument("AWS::AccountId");
+        let region = argument("AWS::Region");
+
+        let name = argument("AWS::StackName");
         let is_unnamed = name.is_absent() && self.path.is_empty() && !given.is_empty();
         let name = if is_unnamed { Expr::Text(given.clone()) } else { name };
         Location { label: label.trim_start_matches('/').to_owned(), name, account, region }
@@ -176,6 +203,7 @@ impl StackPredictor<'_> {
         if old_tags == tags {
             return;
         }
+
         let side = |tags: &BTreeMap<String, String>| {
             let tags =
                 Expr::map(&mut tags.iter().map(|(key, value)| (key.clone(), Expr::Text(value.clone()))));
@@ -186,6 +214,7 @@ impl StackPredictor<'_> {
                 ..Definition::default()
             }))
         };
+
         let mut update = Transition::new(STACK_ADDRESS.to_owned(), [old_tags, tags].map(side));
         update.action = Action::Update;
         let emitter =
@@ -214,18 +243,21 @@ impl StackPredictor<'_> {
     /// Returns `None` if the nested stack was not read.
     fn nested_stack(&mut self, resource: &Transition, arguments: &StackArguments) -> Option<OutputChanges> {
         let is_disabled = resource.sides().all(|side| side.condition.truth() == Some(false));
-        if is_disabled || resource.action == Action::Forget && resource.chance == Chance::Yes {
+        let is_retained = resource.action == Action::Forget && resource.chance == Chance::Yes;
+        if is_disabled || is_retained {
             return None;
         }
-        let new = resource.new.as_deref().filter(|_| !resource.if_kept().is_some_and(Transition::destroys));
-        if let [Some(old), Some(new)] =
-            [self.nested_template(0, resource.old.as_deref()), self.nested_template(1, new)]
-        {
+
+        let is_destroyed = resource.if_kept().is_some_and(Transition::destroys);
+        let old = self.nested_template(0, resource.old.as_deref());
+        let new = self.nested_template(1, if is_destroyed { None } else { resource.new.as_deref() });
+        if let (Some(old), Some(new)) = (old, new) {
             self.path.push(resource.id.clone());
             let outputs = self.stack(&[old, new], arguments, Some(resource));
             self.path.pop();
             return Some(outputs);
         }
+
         // The URL of a CDK asset has a content hash. Any other URL can serve a new template.
         if resource.action != Action::NoOp || resource.latest().asset_path().is_none() {
             let message = format!("the templates of nested stack `{}` were not read", resource.id);
@@ -240,10 +272,18 @@ impl StackPredictor<'_> {
         let key = stack.asset_path().or(stack.properties.get("TemplateURL").scalar())?;
         let TemplateContext { old_nested_templates, nested_templates, .. } = &self.input.context;
         let text = [old_nested_templates, nested_templates][side].get(key)?;
-        (self.path.len() < MAX_NESTING && self.used[side].insert(key.to_owned())).then_some(())?;
-        let template = Template::read(text.clone().into_bytes(), self.builder.limits);
-        let report = |message| self.builder.report(Code::PlanEntry, format!("`{key}`: {message}"), None);
-        template.map_err(|failure| failure.problem.message).map_err(report).ok()
+        if self.path.len() >= MAX_NESTING || self.used[side].contains(key) {
+            return None;
+        }
+        self.used[side].insert(key.to_owned());
+
+        match Template::read(text.clone().into_bytes(), self.builder.limits) {
+            Ok(template) => Some(template),
+            Err(failure) => {
+                self.builder.report(Code::PlanEntry, format!("`{key}`: {}", failure.problem.message), None);
+                None
+            }
+        }
     }
 }
 
@@ -263,14 +303,17 @@ fn nested_arguments(
         let known = inherited.chain(passed.fields()).filter(|(_, value)| value.scalar().is_some());
         values.extend(known.map(|(name, value)| (name.clone(), value.clone())));
     }
+
     let [old, new] = passed;
-    arguments
-        .changes
-        .extend(old.keys_with(new).map(|name| (name.clone(), differ.differs(old.get(name), new.get(name)))));
-    for (name, value) in new.fields() {
-        let path = ssm::public_path(&parameters.with_public_paths(value)).map(str::to_owned);
-        arguments.public_paths.extend(path.map(|path| (name.clone(), path)));
+    for name in old.keys_with(new) {
+        arguments.changes.insert(name.clone(), differ.differs(old.get(name), new.get(name)));
     }
+    for (name, value) in new.fields() {
+        if let Some(path) = ssm::public_path(&parameters.with_public_paths(value)) {
+            arguments.public_paths.insert(name.clone(), path.to_owned());
+        }
+    }
+
     let is_computed = passed.iter().any(|side| !matches!(side, Expr::Map(_) | Expr::Absent));
     arguments.all_may_change = is_computed && differ.differs(old, new) > Chance::No;
     arguments

@@ -62,24 +62,30 @@ impl Producers {
         let is_import = function == "Fn::ImportValue";
         let region = argument.fields().get("Region").unwrap_or(&consumer.region);
         let account = if argument.get("RoleArn").is_absent() { &consumer.account } else { &Expr::Absent };
+
         let mut found = Vec::new();
         for producer in self.within(account, region).filter(|each| each.location.label != consumer.label) {
-            let stack = if is_import {
+            let stack_matches = if is_import {
                 Chance::Yes
             } else {
                 same_name(argument.get("StackName"), &producer.location.name)
             };
-            for (name, output) in producer.outputs[side].fields().iter().filter(|_| stack > Chance::No) {
+            if stack_matches == Chance::No {
+                continue;
+            }
+
+            for (name, output) in producer.outputs[side].fields() {
                 let chance = if is_import {
                     same_name(argument, output.get("Export").get("Name"))
                 } else {
-                    stack.min(same_name(argument.get("OutputName"), &Expr::Text(name.clone())))
+                    stack_matches.min(same_name(argument.get("OutputName"), &Expr::Text(name.clone())))
                 };
                 if chance > Chance::No {
                     found.push(StackOutput { producer, name, is_exact: chance == Chance::Yes });
                 }
             }
         }
+
         if found.iter().any(|output| output.is_exact) {
             found.retain(|output| output.is_exact);
         }
@@ -109,6 +115,7 @@ fn same_name(a: &Expr, b: &Expr) -> Chance {
     if let Some((a, b)) = a.scalar().zip(b.scalar()) {
         return (a == b).into();
     }
+
     let [a_start, b_start] = [a, b].map(|name| name.parts().first().and_then(Expr::scalar).unwrap_or(""));
     let [a_end, b_end] = [a, b].map(|name| name.parts().last().and_then(Expr::scalar).unwrap_or(""));
     let is_compatible = (a_start.starts_with(b_start) || b_start.starts_with(a_start))

@@ -29,7 +29,8 @@ const CLUES: [(Clue, Grade); 7] = [
     // Equal settings say nothing about a generated value.
     (
         |search, resource| {
-            search.content(resource).filter(|_| !ATTRIBUTES.is_generated(&resource.latest().r#type))
+            let is_generated = ATTRIBUTES.is_generated(&resource.latest().r#type);
+            if is_generated { None } else { search.content(resource) }
         },
         Grade::Likely,
     ),
@@ -69,6 +70,7 @@ pub fn find(resources: &Transitions, problems: &mut Vec<Problem>) -> Vec<Option<
             break;
         }
     }
+
     problems.extend(search.groups(SAME_CONTENT).map(|group| search.ambiguity(&group)));
     search
         .pairs
@@ -207,6 +209,7 @@ impl<'t> RenameSearch<'t> {
         let pinned = old.properties.rewrite(&|value| self.retarget(value));
         let (_, forced_by) =
             replacement(created.schema, new.behavior(), &pinned, &new.properties, Differ::STATIC);
+
         let property = |name: String| {
             let is_derived = mentions_scope(old, new, &name) || mentions_scope(new, old, &name);
             (name, is_derived)
@@ -225,8 +228,8 @@ impl<'t> RenameSearch<'t> {
             .each_ref()
             .map(|side| listed(side.iter().map(|index| self.resources.all[*index].id.as_str()), ", "));
         let message = format!("{removed} may have been renamed to {created}, but the pairing is ambiguous");
-        Problem::new(Code::DeploymentRisk, message, None)
-            .with_note("To keep a resource, restore its logical ID. In the CDK, call `renameLogicalId(NEW, OLD)` on the stack.")
+        let note = "To keep a resource, restore its logical ID. In the CDK, call `renameLogicalId(NEW, OLD)` on the stack.";
+        Problem::new(Code::DeploymentRisk, message, None).with_note(note)
     }
 }
 
@@ -238,7 +241,9 @@ fn candidates(all: &[Transition]) -> Vec<usize> {
             .filter_map(|each| each.latest().construct_path())
             .collect()
     };
-    let (removed, created) = (paths(&[Action::Delete, Action::Forget]), paths(&[Action::Create]));
+    let removed = paths(&[Action::Delete, Action::Forget]);
+    let created = paths(&[Action::Create]);
+
     let is_candidate = |resource: &Transition| {
         (resource.is_removal() || resource.action == Action::Create)
             && !resource.follows_condition()

@@ -6,7 +6,7 @@ const OPENER: &str = "{{resolve:ssm:";
 
 /// Whether text names a parameter, by its path or its ARN.
 pub fn is_name(text: &str) -> bool {
-    text.starts_with('/') || text.contains(":ssm:") && text.contains(":parameter/")
+    text.starts_with('/') || (text.contains(":ssm:") && text.contains(":parameter/"))
 }
 
 /// Finds the path of a public parameter in a value. AWS updates those, such as the ID of the latest machine image.
@@ -24,28 +24,35 @@ pub fn dynamic_reference(name: &str) -> String {
 
 /// The parameters whose latest value a string reads: `{{resolve:ssm:name}}`, but not `{{resolve:ssm:name:3}}`.
 pub fn latest_references(string: &Expr) -> Vec<Expr> {
-    let (mut names, mut open) = (Vec::new(), None::<Vec<Expr>>);
+    let mut names = Vec::new();
+    // The parts of a name whose closing `}}` has not been seen yet.
+    let mut unclosed: Option<Vec<Expr>> = None;
+
     for part in string.parts() {
         let Some(mut text) = part.scalar() else {
-            if let Some(name) = &mut open {
+            if let Some(name) = &mut unclosed {
                 name.push(part.clone());
             }
             continue;
         };
+
         loop {
-            if let Some(name) = &mut open {
+            if let Some(name) = &mut unclosed {
                 let end = text.find("}}");
                 name.push(Expr::Text(text[..end.unwrap_or(text.len())].to_owned()));
                 let Some(end) = end else { break };
-                names.extend(open.take().map(Expr::concat).filter(|name| !has_version(name)));
+                names.extend(unclosed.take().map(Expr::concat).filter(|name| !has_version(name)));
                 text = &text[end..];
             }
+
             let Some((_, rest)) = text.split_once(OPENER) else { break };
-            (open, text) = (Some(Vec::new()), rest);
+            unclosed = Some(Vec::new());
+            text = rest;
         }
     }
+
     // A function that was not evaluated may supply the rest.
-    names.extend(open.map(Expr::concat).filter(|name| public_path(name).is_some()));
+    names.extend(unclosed.map(Expr::concat).filter(|name| public_path(name).is_some()));
     names
 }
 

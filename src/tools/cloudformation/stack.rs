@@ -39,12 +39,18 @@ pub fn read_all(
 ) -> Vec<Result<Plan, TemplateFailure>> {
     let schemas = &SchemaTable::new(schemas);
     let read = |bytes, side| Template::read(bytes, limits).map_err(|failure| (failure, side));
-    let (mut inputs, mut results) = (Vec::new(), Vec::new());
+    let mut inputs = Vec::new();
+    let mut results = Vec::new();
     for ([old, new], context) in stacks {
-        let templates = read(old, Input::Old).and_then(|old| Ok([old, read(new, Input::New)?]));
-        results
-            .push(templates.map(|templates| inputs.push(StackInput { templates, context, schemas, limits })));
+        match read(old, Input::Old).and_then(|old| Ok([old, read(new, Input::New)?])) {
+            Ok(templates) => {
+                inputs.push(StackInput { templates, context, schemas, limits });
+                results.push(Ok(()));
+            }
+            Err(failure) => results.push(Err(failure)),
+        }
     }
+
     let (predictions, producers) = predict_all(&inputs);
     let mut plans =
         predictions.into_iter().zip(&inputs).map(|(each, input)| explained(each, input, &producers));

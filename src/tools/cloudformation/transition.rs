@@ -44,8 +44,10 @@ pub struct Definition {
 impl Definition {
     /// Splits an evaluated entry of `Resources`.
     pub fn new(r#type: String, body: Expr, condition: Expr) -> Definition {
-        let (mut properties, mut attributes) = (Expr::Map(Fields::new()), Fields::new());
-        for (key, value) in if let Expr::Map(fields) = body { fields } else { Fields::new() } {
+        let fields = if let Expr::Map(fields) = body { fields } else { Fields::new() };
+        let mut properties = Expr::Map(Fields::new());
+        let mut attributes = Fields::new();
+        for (key, value) in fields {
             match key.as_str() {
                 "Type" | "Condition" => {}
                 "Properties" if matches!(value, Expr::Map(_)) => properties = value,
@@ -53,22 +55,18 @@ impl Definition {
                 "Properties" => {
                     properties = Expr::map(&mut std::iter::once(("Fn::Properties".to_owned(), value)));
                 }
-                _ => drop(attributes.insert(key, value)),
+                _ => {
+                    attributes.insert(key, value);
+                }
             }
         }
+
         if let Some(ids) = attributes.get_mut("DependsOn") {
             let sorted: BTreeSet<&str> = ids.items().iter().chain([&*ids]).filter_map(Expr::scalar).collect();
             *ids = Expr::List(sorted.into_iter().map(|id| Expr::Text(id.to_owned())).collect());
         }
-        let mut references = Vec::new();
-        for (property, value) in properties.fields() {
-            value.visit(&mut |inner| {
-                if let Expr::Reference(target) = inner {
-                    references.push((property.clone(), target.clone()));
-                }
-            });
-        }
-        references.dedup();
+
+        let references = find_references(&properties);
         Definition {
             r#type,
             properties,
@@ -97,7 +95,8 @@ impl Definition {
 
     /// Reads one of the two policies. One that cannot be evaluated counts as `Delete`.
     pub fn retention(&self, policy: &str) -> Retention {
-        let (value, behavior) = (self.attributes.get(policy), self.behavior());
+        let value = self.attributes.get(policy);
+        let behavior = self.behavior();
         match Retention::parse(value.scalar().unwrap_or_default()) {
             _ if value.is_absent() && policy == DELETION_POLICY && behavior.snapshots_by_default() => {
                 Retention::Snapshot
@@ -115,7 +114,21 @@ impl Definition {
     }
 }
 
-/// What happens to the old physical resource, from best to worst.
+/// Pairs each top-level property with the references in it.
+fn find_references(properties: &Expr) -> Vec<(String, String)> {
+    let mut references = Vec::new();
+    for (property, value) in properties.fields() {
+        value.visit(&mut |inner| {
+            if let Expr::Reference(target) = inner {
+                references.push((property.clone(), target.clone()));
+            }
+        });
+    }
+    references.dedup();
+    references
+}
+
+/// The outcome for the old physical resource, from best to worst.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Retention {
     Retain,

@@ -39,7 +39,9 @@ impl<'s> StackUpdate<'s> {
     pub fn new(
         templates: [Cursor; 2],
         parameters: StackParameters,
-        (location, resolver, deployed): (Location, &'s Resolver<'s>, &'s Template),
+        location: Location,
+        resolver: &'s Resolver<'s>,
+        deployed: &'s Template,
         problems: &mut Vec<Problem>,
     ) -> StackUpdate<'s> {
         let edits = edits::find(templates, &parameters);
@@ -50,22 +52,12 @@ impl<'s> StackUpdate<'s> {
         };
         let has_same_scope =
             parameters.bindings[0] == parameters.bindings[1] && is_same("Conditions") && is_same("Mappings");
+
         let resources = resources(templates, &evaluators, has_same_scope);
         let outputs = [0, 1].map(|side| outputs(templates[side], &evaluators[side]));
-        let has_module = resources.all.iter().any(|each| each.latest().r#type.ends_with("::MODULE"));
-        if has_module || evaluators.iter().any(Evaluator::has_transform) {
-            let message =
-                "a template uses a transform or a module, which can add, change or remove any resource";
-            let note = "Review a change set instead: run `aws cloudformation create-change-set` or `sam deploy --no-execute-changeset`, and pass the output of `aws cloudformation describe-change-set`.";
-            problems.push(Problem::new(Code::PlanIncomplete, message, None).with_note(note));
-        } else {
-            problems.extend(unresolved_references(&resources));
-        }
-        if evaluators.iter().any(Evaluator::is_exhausted) {
-            let message = "a template has a circular condition, or an expression that is too deep or too large to evaluate";
-            problems.push(Problem::new(Code::PlanIncomplete, message, None));
-        }
+        report_evaluation(&resources, &evaluators, problems);
         drop(evaluators);
+
         StackUpdate {
             location,
             resolver,
@@ -98,7 +90,11 @@ impl<'s> StackUpdate<'s> {
 
     fn parameter_change(&self, name: &str) -> Chance {
         let change = self.parameters.changes.get(name).copied().unwrap_or_default();
-        let sources = self.parameters.sources.get(name).filter(|_| change == Chance::No);
+        if change != Chance::No {
+            return change;
+        }
+
+        let sources = self.parameters.sources.get(name);
         sources
             .into_iter()
             .flatten()
@@ -108,33 +104,46 @@ impl<'s> StackUpdate<'s> {
 
     /// The values that other stacks can read.
     pub fn into_producer(self) -> Producer {
-        let differ = Differ(&|symbol| self.symbol_change(symbol));
         let [old, new] = &self.outputs;
-        let differing = |before: &Expr| {
-            let differs = |name: &&String| {
-                let [before, after] = [before, new].map(|side| side.get(name));
-                ["Value", "Condition"]
-                    .iter()
-                    .any(|field| differ.differs(before.get(field), after.get(field)) > Chance::No)
-            };
-            before.fields().keys().filter(differs).cloned().collect()
-        };
-        let is_rewritten = |each: &&Transition| {
-            each.is_removal() || each.action == Action::Replace || each.changed.contains_key("Value")
-        };
-        let changed_parameters = self.resources.all.iter().filter(is_rewritten).filter_map(|each| {
-            let old = each.old.as_ref().filter(|old| old.behavior().is_ssm_parameter())?;
-            // A generated name matches only names that are unknown too.
-            let name = old.properties.fields().get("Name").cloned().unwrap_or(Expr::Text(String::new()));
-            Some((each.id.clone(), name))
-        });
         Producer {
-            changed: differing(old),
-            unstable: differing(new),
-            changed_parameters: changed_parameters.collect(),
+            changed: self.differing_outputs(old, new),
+            // An output differs from itself if a symbol in it may change.
+            unstable: self.differing_outputs(new, new),
+            changed_parameters: self.changed_ssm_parameters(),
             location: self.location,
             outputs: self.outputs,
         }
+    }
+
+    /// The names of the outputs in `before` whose value or condition may differ in `after`.
+    fn differing_outputs(&self, before: &Expr, after: &Expr) -> BTreeSet<String> {
+        let differ = Differ(&|symbol| self.symbol_change(symbol));
+        let differs = |name: &&String| {
+            let [before, after] = [before, after].map(|side| side.get(name));
+            ["Value", "Condition"]
+                .iter()
+                .any(|field| differ.differs(before.get(field), after.get(field)) > Chance::No)
+        };
+        before.fields().keys().filter(differs).cloned().collect()
+    }
+
+    /// The logical IDs and names of the Systems Manager parameters whose value may change.
+    fn changed_ssm_parameters(&self) -> Vec<(String, Expr)> {
+        let mut changed = Vec::new();
+        for resource in &self.resources.all {
+            let is_rewritten = resource.is_removal()
+                || resource.action == Action::Replace
+                || resource.changed.contains_key("Value");
+            if is_rewritten
+                && let Some(old) = &resource.old
+                && old.behavior().is_ssm_parameter()
+            {
+                // A generated name matches only names that are unknown too.
+                let name = old.properties.fields().get("Name").cloned().unwrap_or(Expr::Text(String::new()));
+                changed.push((resource.id.clone(), name));
+            }
+        }
+        changed
     }
 
     fn output_change(&self, name: &str, field: &str) -> Chance {
@@ -171,9 +180,8 @@ impl<'s> StackUpdate<'s> {
         let mut names = BTreeSet::new();
         for resource in self.resources.all.iter().filter(|each| each.chance == Chance::Maybe) {
             for side in resource.sides() {
-                for value in
-                    resource.changed.keys().map(|name| side.properties.get(name)).chain([&side.condition])
-                {
+                let changed_values = resource.changed.keys().map(|name| side.properties.get(name));
+                for value in changed_values.chain([&side.condition]) {
                     value.visit(&mut |inner| {
                         if let Expr::Parameter(name) = inner
                             && self.parameters.public_source(inner).is_none()
@@ -184,10 +192,31 @@ impl<'s> StackUpdate<'s> {
                 }
             }
         }
-        names.first()?;
+        if names.is_empty() {
+            return None;
+        }
+
         let message = format!("the outcome may depend on the value of {}", listed(names.into_iter(), ", "));
         let note = "A default is not the deployed value. Supply values with `--parameter NAME=VALUE` or `parameters`. If the declaration changes, also use `--old-parameter` or `oldParameters`.";
         Some(Problem::new(Code::PredictionLimit, message, None).with_note(note))
+    }
+}
+
+/// Reports transforms, undefined references and exceeded limits.
+fn report_evaluation(resources: &Transitions, evaluators: &[Evaluator; 2], problems: &mut Vec<Problem>) {
+    let has_module = resources.all.iter().any(|each| each.latest().r#type.ends_with("::MODULE"));
+    if has_module || evaluators.iter().any(Evaluator::has_transform) {
+        let message = "a template uses a transform or a module, which can add, change or remove any resource";
+        let note = "Review a change set instead: run `aws cloudformation create-change-set` or `sam deploy --no-execute-changeset`, and pass the output of `aws cloudformation describe-change-set`.";
+        problems.push(Problem::new(Code::PlanIncomplete, message, None).with_note(note));
+    } else {
+        problems.extend(unresolved_references(resources));
+    }
+
+    if evaluators.iter().any(Evaluator::is_exhausted) {
+        let message =
+            "a template has a circular condition, or an expression that is too deep or too large to evaluate";
+        problems.push(Problem::new(Code::PlanIncomplete, message, None));
     }
 }
 
@@ -208,11 +237,10 @@ fn resources<'s>(
         });
         all.push(Transition::new(id, [old, Some(new)]));
     }
-    all.extend(
-        remaining
-            .into_iter()
-            .map(|(id, old)| Transition::new(id, [Some(definition(old, &evaluators[0])), None])),
-    );
+
+    for (id, old) in remaining {
+        all.push(Transition::new(id, [Some(definition(old, &evaluators[0])), None]));
+    }
     all.retain(|each| !each.sides().map(Definition::behavior).all(TypeBehavior::is_telemetry));
     Transitions::new(all)
 }
@@ -231,8 +259,11 @@ fn condition(node: Cursor, evaluator: &Evaluator) -> Expr {
 
 fn outputs(template: Cursor, evaluator: &Evaluator) -> Expr {
     Expr::map(&mut entries(template, "Outputs").filter_map(|(name, node)| {
-        let condition =
-            Some(condition(node, evaluator)).filter(|condition| condition.truth() != Some(false))?;
+        let condition = condition(node, evaluator);
+        if condition.truth() == Some(false) {
+            return None;
+        }
+
         let Expr::Map(mut fields) = evaluator.evaluate(node) else { return None };
         fields.insert("Condition".to_owned(), condition);
         Some((name, Expr::Map(fields)))
@@ -248,7 +279,10 @@ fn unresolved_references(resources: &Transitions) -> Option<Problem> {
     let ids = enabled.flat_map(|new| new.referenced_ids());
     let missing: BTreeSet<&str> =
         ids.filter(|id| resources.get(id).is_none_or(|target| target.new.is_none())).collect();
-    missing.first()?;
+    if missing.is_empty() {
+        return None;
+    }
+
     let message = format!(
         "the update is expected to fail: the new template references undefined {}",
         listed(missing.into_iter(), ", ")

@@ -27,7 +27,11 @@ pub fn find(resources: &Transitions) -> Vec<Problem> {
 }
 
 fn type_change(resource: &Transition) -> Option<Problem> {
-    let old = resource.old.as_ref().filter(|_| resource.reason == Some(TYPE_CHANGE))?;
+    if resource.reason != Some(TYPE_CHANGE) {
+        return None;
+    }
+
+    let old = resource.old.as_ref()?;
     let message = format!(
         "the update is expected to fail: the type of `{}` cannot change from `{}` to `{}`",
         resource.id,
@@ -46,6 +50,7 @@ fn named_replacement(resource: &Transition) -> Option<Problem> {
     {
         return None;
     }
+
     let (id, name) = (&resource.id, names.first()?);
     let (code, outcome) = match resource.chance {
         Chance::Yes => (Code::DeploymentFails, "the update is expected to fail"),
@@ -74,13 +79,13 @@ fn rejected_update(resource: &Transition) -> Option<Problem> {
 
 fn policy_change(resource: &Transition) -> Option<Problem> {
     let best = resource.sides().map(|side| side.retention(REPLACE_POLICY)).min()?;
-    (resource.action == Action::Replace && best < resource.worst_retention(REPLACE_POLICY)).then(|| {
-        let message =
-            format!("`{REPLACE_POLICY}` of `{}` changes in the update that replaces it", resource.id);
-        Problem::new(Code::DeploymentRisk, message, None).with_note(
-            "This report assumes the more destructive policy. Deploy the policy change on its own first.",
-        )
-    })
+    if resource.action != Action::Replace || best >= resource.worst_retention(REPLACE_POLICY) {
+        return None;
+    }
+
+    let message = format!("`{REPLACE_POLICY}` of `{}` changes in the update that replaces it", resource.id);
+    let note = "This report assumes the more destructive policy. Deploy the policy change on its own first.";
+    Some(Problem::new(Code::DeploymentRisk, message, None).with_note(note))
 }
 
 /// Old resources are deleted during the cleanup, where a failure does not roll back the update.
@@ -90,6 +95,7 @@ fn protection(resource: &Transition) -> Option<Problem> {
     if is_replaced && resource.schema.is_some_and(|schema| schema.deletes_first) {
         return None;
     }
+
     let is_on = |name: &str| {
         let mut scopes = old.properties.get("Replicas").items().iter().chain([&old.properties]);
         scopes.any(|scope| matches!(scope.get(name).scalar(), Some("true" | "ACTIVE")))
@@ -102,10 +108,14 @@ fn protection(resource: &Transition) -> Option<Problem> {
 }
 
 fn replacement_note(resource: &Transition) -> Option<Problem> {
+    if resource.chance != Chance::Maybe {
+        return None;
+    }
+
     let behavior = resource.latest().behavior();
     let notes: Option<Vec<&str>> =
         resource.forced_by.iter().map(|(path, _)| behavior.replacement_note(path)).collect();
-    let note = notes?.pop().filter(|_| resource.chance == Chance::Maybe)?;
+    let note = notes?.pop()?;
     Some(Problem::new(Code::PredictionLimit, format!("`{}` is replaced only if {note}", resource.id), None))
 }
 
@@ -129,10 +139,15 @@ fn name_conflicts(resources: &Transitions) -> Vec<Problem> {
 /// For a destroyed cleanup handler such as that of `autoDeleteObjects`: its target, and whether it empties one that would otherwise keep
 /// its data.
 pub fn cleanup_target<'r>(handler: &Transition, resources: &'r Transitions) -> Option<(&'r str, bool)> {
-    let old = handler.old.as_ref().filter(|_| handler.destroys())?;
+    if !handler.destroys() {
+        return None;
+    }
+
+    let old = handler.old.as_ref()?;
     let (property, tag) = old.behavior().empties()?;
     let Expr::Reference(id) = old.properties.get(property) else { return None };
     let target = resources.get(id)?;
+
     let state = if target.action == Action::Update { &target.new } else { &target.old };
     let is_tagged = state.as_ref()?.properties.contains(&|value| value.scalar() == Some(tag));
     let is_triggered = handler.action == Action::Delete || handler.changed.contains_key(property);

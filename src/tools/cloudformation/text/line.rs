@@ -44,6 +44,7 @@ impl<'t> DiffLine<'t> {
                 .or_else(|| Some(DiffLine::Output(mark, entry.strip_prefix("Output ")?)))
                 .or_else(|| DiffHeader::parse(mark, entry).map(DiffLine::Resource));
         }
+
         Some(match text {
             _ if SECTIONS.contains(&text) => DiffLine::Section(text),
             _ if text.starts_with("There were no differences") => DiffLine::NoDifferences,
@@ -67,7 +68,10 @@ fn stack_name(text: &str) -> Option<&str> {
 fn closing(text: &str) -> Option<DiffLine<'_>> {
     let (symbol, count) = text.split_once(CLOSING)?;
     let is_quoted = symbol.contains(|character: char| character.is_ascii_alphabetic());
-    count.parse().ok().filter(|_| !is_quoted).map(DiffLine::Closing)
+    if is_quoted {
+        return None;
+    }
+    count.parse().ok().map(DiffLine::Closing)
 }
 
 /// Whether a line is a heading or the closing line of `cdk drift`.
@@ -102,9 +106,8 @@ pub fn marked(line: &str) -> Option<(char, &str)> {
 pub fn has_change(line: &str) -> bool {
     let has_json = line.contains('{');
     let mut entries = line.match_indices('[').filter_map(|(start, _)| marked(&line[start..]));
-    entries.any(|(mark, entry)| {
-        mark != ' ' && (leading_type(entry).is_some() || has_json && is_declaration(entry))
-    })
+    let is_entry = |text: &str| leading_type(text).is_some() || (has_json && is_declaration(text));
+    entries.any(|(mark, text)| mark != ' ' && is_entry(text))
 }
 
 fn is_declaration(entry: &str) -> bool {
@@ -157,6 +160,7 @@ impl<'t> DiffHeader<'t> {
         let (names, impact, action) = impacts
             .iter()
             .find_map(|(impact, action)| Some((rest.strip_suffix(impact)?, impact, *action)))?;
+
         let (path, id) = names.rsplit_once(' ').unwrap_or(("", names));
         let chance = if impact.starts_with(" may") { Chance::Maybe } else { Chance::Yes };
         let move_to = entry

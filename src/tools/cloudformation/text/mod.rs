@@ -48,24 +48,37 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
     if streams.iter().flat_map(|stream| &stream.lines).any(|line| is_about_drift(&line.text)) {
         return;
     }
+
     let mut reader = DiffReader { plan, stacks: Vec::new(), run: RunState::default(), first_grant: None };
     for stream in streams {
         reader.stream(&stream.lines);
     }
     let DiffReader { stacks, first_grant, .. } = reader;
+
     if let Some(span) = first_grant {
         let message =
             "`cdk diff` lists new IAM or security group rules in tables that this report does not include";
         let note = "Review them there, or compare the templates.";
         plan.problems.push(Problem::new(Code::PlanWarning, message, span).with_note(note));
     }
-    let (facts, mut gaps) = (plan.facts.clone(), TextGaps::default());
-    plan.build(|builder| stacks.into_iter().for_each(|stack| stack.emit(builder, facts.as_ref(), &mut gaps)));
+
+    let facts = plan.facts.clone();
+    let mut gaps = TextGaps::default();
+    plan.build(|builder| {
+        for stack in stacks {
+            stack.emit(builder, facts.as_ref(), &mut gaps);
+        }
+    });
+    report_gaps(plan, gaps);
+}
+
+fn report_gaps(plan: &mut TextPlan, gaps: TextGaps) {
     if gaps.has_unchecked_update {
         let message =
             "without the provider facts, an update may be a replacement that `cdk diff` does not mark";
         plan.report(Code::PlanUnchecked, message, None);
     }
+
     if gaps.has_replacement {
         let message =
             "`cdk diff` omits retention policies, and can omit resources that depend on a replaced one";
@@ -139,9 +152,11 @@ impl<'t> DiffReader<'_, 't> {
 
     fn block(&mut self, kind: DiffLine<'t>, body: &'t [LogLine<'t>], span: Span) {
         let is_entry = matches!(kind, DiffLine::Resource(_) | DiffLine::Declaration(_));
-        if std::mem::take(&mut self.run.awaits_resource) && !is_entry {
+        if self.run.awaits_resource && !is_entry {
             self.damaged(span);
         }
+        self.run.awaits_resource = false;
+
         match kind {
             DiffLine::Resource(header) => return self.resource(header, body, span),
             DiffLine::Table { is_addition } => {
@@ -157,18 +172,7 @@ impl<'t> DiffReader<'_, 't> {
             }
             // Outside a stack, these words may be the headings of another program.
             DiffLine::Section(_) if self.run.stage == StackStage::Outside => {}
-            DiffLine::Section(name) => {
-                // A stack has each section once.
-                if self.run.section == name {
-                    self.begin_stack(None, span);
-                }
-                self.changed_stack(span);
-                (self.run.section, self.run.awaits_resource) = (name, name == "Resources");
-                let next = body.iter().find(|line| !line.text.trim().is_empty());
-                if let Some(line) = next.filter(|_| name == "Resources") {
-                    self.damaged(line.span());
-                }
-            }
+            DiffLine::Section(name) => self.begin_section(name, body, span),
             DiffLine::Declaration(kind) => {
                 self.changed_stack(span);
                 self.omits(&format!("a `{kind}` changes"), span);
@@ -185,7 +189,25 @@ impl<'t> DiffReader<'_, 't> {
             }
             DiffLine::Closing(stated) => self.close(stated, span),
         }
+
         self.stray_lines(body);
+    }
+
+    fn begin_section(&mut self, name: &'t str, body: &[LogLine], span: Span) {
+        // A stack has each section once.
+        if self.run.section == name {
+            self.begin_stack(None, span);
+        }
+        self.changed_stack(span);
+        self.run.section = name;
+
+        // Only blank lines may separate this heading from its first entry.
+        self.run.awaits_resource = name == "Resources";
+        if self.run.awaits_resource
+            && let Some(line) = body.iter().find(|line| !line.text.trim().is_empty())
+        {
+            self.damaged(line.span());
+        }
     }
 
     /// Reads properties whose header was cut off.
@@ -208,6 +230,7 @@ impl<'t> DiffReader<'_, 't> {
             self.damaged(damage);
         }
         self.run.section = "Resources";
+
         let DiffHeader { id, r#type, action, .. } = header;
         if TypeBehavior::of(r#type).is_nested_stack() && action != Action::Forget {
             self.omits(&format!("nested stack `{id}` changes"), span);
@@ -225,7 +248,9 @@ impl<'t> DiffReader<'_, 't> {
         }
         let index = self.plan.add_stack(name, &PROFILE);
         self.stacks.push(PrintedStack { name, index, ..PrintedStack::default() });
-        (self.run.is_started, self.run.stage, self.run.section) = (true, StackStage::Named, "");
+        self.run.is_started = true;
+        self.run.stage = StackStage::Named;
+        self.run.section = "";
         if name.is_none() {
             self.partial(Problem::new(
                 Code::PlanFragment,
@@ -284,8 +309,12 @@ impl<'t> DiffReader<'_, 't> {
 
     /// Reports only the first reason why the current stack is incomplete.
     fn partial(&mut self, problem: Problem) {
-        if self.plan.stacks.last_mut().is_none_or(|stack| std::mem::take(&mut stack.complete)) {
-            self.plan.problems.push(problem);
+        if let Some(stack) = self.plan.stacks.last_mut() {
+            if !stack.complete {
+                return;
+            }
+            stack.complete = false;
         }
+        self.plan.problems.push(problem);
     }
 }

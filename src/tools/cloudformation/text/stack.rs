@@ -37,6 +37,20 @@ pub struct TextGaps {
     pub has_unchecked_update: bool,
 }
 
+impl TextGaps {
+    fn record(&mut self, resource: &Transition, facts: Option<&FactLookup>) {
+        if resource.action == Action::Replace {
+            self.has_replacement |= !resource.is_accounted_for && !resource.latest().behavior().is_revision();
+        } else if resource.action == Action::Update {
+            let mut properties = resource.changed.keys().filter(|name| !is_attribute(name));
+            self.has_unchecked_update |= facts.is_none() && properties.clone().next().is_some();
+            if let Some(attribute) = properties.find_map(|name| attribute_set_by(resource, name, facts)) {
+                self.changed_attribute.get_or_insert_with(|| format!("{}.{attribute}", resource.id));
+            }
+        }
+    }
+}
+
 impl<'t> PrintedStack<'t> {
     /// Reads `Path Name: OLD to NEW`, or a single value after `[+]` and `[-]`.
     pub fn add_output(&mut self, mark: char, entry: &'t str) -> Option<()> {
@@ -60,6 +74,7 @@ impl<'t> PrintedStack<'t> {
         link_unknowns(&mut self.resources);
         let all = self.resources.iter().map(|(header, tree)| transition(self.name, header, tree, facts));
         let transitions = Transitions::new(all.collect());
+
         let changes = |symbol: Symbol| match symbol {
             Symbol::Reference(target) => transitions
                 .get(split_reference(target).0)
@@ -69,6 +84,7 @@ impl<'t> PrintedStack<'t> {
         };
         let parameters = &StackParameters::default();
         let emitter = StackEmitter { stack: self.index, differ: Differ(&changes), parameters };
+
         let first = builder.changes.len();
         emitter.resources(builder, &transitions);
         for (change, (header, tree)) in builder.changes[first..].iter_mut().zip(self.resources) {
@@ -78,17 +94,9 @@ impl<'t> PrintedStack<'t> {
         for (name, [old, new]) in &self.outputs {
             emitter.output(builder, name, [old, new]);
         }
-        for each in &transitions.all {
-            let behavior = each.latest().behavior();
-            let mut properties = each.changed.keys().filter(|name| !is_attribute(name));
-            if each.action == Action::Replace {
-                gaps.has_replacement |= !each.is_accounted_for && !behavior.is_revision();
-            } else if each.action == Action::Update {
-                gaps.has_unchecked_update |= facts.is_none() && properties.clone().next().is_some();
-                if let Some(attribute) = properties.find_map(|name| attribute_set_by(each, name, facts)) {
-                    gaps.changed_attribute.get_or_insert_with(|| format!("{}.{attribute}", each.id));
-                }
-            }
+
+        for resource in &transitions.all {
+            gaps.record(resource, facts);
         }
     }
 }
@@ -115,23 +123,14 @@ fn transition(
     tree: &PropertyTree,
     facts: Option<&FactLookup>,
 ) -> Transition<'static> {
-    let side = |index: usize| {
-        let (mut body, mut properties) = (Fields::new(), Fields::new());
-        for (name, value) in &tree.sides[index] {
-            let fields = if is_attribute(name) { &mut body } else { &mut properties };
-            fields.insert(name.clone(), value.clone());
-        }
-        body.insert("Properties".to_owned(), Expr::Map(properties));
-        let mut side = Definition::new(header.r#type.to_owned(), Expr::Map(body), true.into());
-        side.references.extend(tree.references.iter().cloned());
-        side.printed_path = (!header.path.is_empty())
-            .then(|| stack.map_or_else(|| header.path.to_owned(), |stack| [stack, header.path].join("/")));
-        Rc::new(side)
-    };
+    let side = |index: usize| Rc::new(definition(stack, header, tree, index));
     let old = (!matches!(header.action, Action::Create | Action::Import)).then(|| side(0));
     let new = (!matches!(header.action, Action::Delete | Action::Forget)).then(|| side(1));
     let mut resource = Transition::new(header.id.to_owned(), [old, new]);
-    (resource.action, resource.chance, resource.has_values) = (header.action, header.chance, false);
+    resource.action = header.action;
+    resource.chance = header.chance;
+    resource.has_values = false;
+
     if resource.is_removal() {
         resource.reason = Some(REMOVED);
         resource.retention =
@@ -142,6 +141,27 @@ fn transition(
     resource
 }
 
+/// The printed parts of the old (0) or the new (1) side of a resource.
+fn definition(stack: Option<&str>, header: &DiffHeader, tree: &PropertyTree, side: usize) -> Definition {
+    let mut body = Fields::new();
+    let mut properties = Fields::new();
+    for (name, value) in &tree.sides[side] {
+        let fields = if is_attribute(name) { &mut body } else { &mut properties };
+        fields.insert(name.clone(), value.clone());
+    }
+    body.insert("Properties".to_owned(), Expr::Map(properties));
+
+    let mut definition = Definition::new(header.r#type.to_owned(), Expr::Map(body), true.into());
+    definition.references.extend(tree.references.iter().cloned());
+    if !header.path.is_empty() {
+        definition.printed_path = Some(match stack {
+            Some(stack) => [stack, header.path].join("/"),
+            None => header.path.to_owned(),
+        });
+    }
+    definition
+}
+
 fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&FactLookup>) {
     // The CDK shows an update for any custom resource, but its handler decides.
     let r#type = resource.latest().r#type.clone();
@@ -149,13 +169,17 @@ fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&Fa
     let behavior = resource.latest().behavior();
     for (name, stated) in &tree.changed {
         resource.changed.insert((*name).to_owned(), Chance::Yes);
-        let is_open = is_custom && !is_attribute(name) && !behavior.updates_in_place(name);
-        let chance = (*stated).max(if is_open { Chance::Maybe } else { Chance::No });
+        let handler_may_replace = is_custom && !is_attribute(name) && !behavior.updates_in_place(name);
+        let chance = (*stated).max(if handler_may_replace { Chance::Maybe } else { Chance::No });
         if chance > Chance::No {
             resource.forced_by.push(((*name).to_owned(), chance));
         }
     }
-    if let Some(facts) = facts.filter(|_| !is_custom && !r#type.is_empty()) {
+
+    if let Some(facts) = facts
+        && !is_custom
+        && !r#type.is_empty()
+    {
         let line = line_in(facts, &r#type).unwrap_or_default();
         for (path, chance) in forcing_paths(resource, tree, SchemaTable::new(&line).get(&r#type)) {
             let property = path.split('/').next().unwrap_or_default();
@@ -164,7 +188,8 @@ fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&Fa
             }
         }
     }
-    // The header lacks what the CDK does not know, and its end may be cut off.
+
+    // The header omits replacements that the CDK cannot predict, and its end may be cut off.
     if let Some(chance) = resource.forced_by.iter().map(|(_, chance)| *chance).max() {
         resource.chance =
             if resource.action == Action::Replace { resource.chance.max(chance) } else { chance };

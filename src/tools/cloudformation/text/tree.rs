@@ -75,6 +75,7 @@ impl<'t> TreeParser<'t> {
     pub fn parse(lines: &'t [LogLine<'t>], position: Span) -> PropertyTree<'t> {
         let tree = PropertyTree::default();
         let mut parser = TreeParser { lines, position, keys: Vec::new(), is_padded: false, tree };
+
         let mut is_closed = true;
         let mut is_after_blank = false;
         while let Some(line) = parser.lines.first() {
@@ -84,7 +85,8 @@ impl<'t> TreeParser<'t> {
                 parser.expect(!is_closed || parser.tree.changed.is_empty());
                 parser.advance();
                 parser.property(branch, property);
-                (is_closed, is_after_blank) = (branch.is_last, false);
+                is_closed = branch.is_last;
+                is_after_blank = false;
             } else {
                 // A blank line ends the section, and log output may follow it.
                 is_after_blank |= is_blank(line);
@@ -93,6 +95,7 @@ impl<'t> TreeParser<'t> {
                 parser.lines = &parser.lines[1..];
             }
         }
+
         parser.expect(is_closed);
         parser.tree
     }
@@ -188,7 +191,11 @@ impl<'t> TreeParser<'t> {
         // A removed property looks like an old value, but no new value follows it.
         let mut later = self.lines.iter().filter_map(|line| Branch::parse(&line.text)).skip(1);
         let new = later.next().filter(|next| next.is_last).and_then(|next| value(next, '+'));
-        let (_, old) = value(first, '-').filter(|_| new.is_some() || first.column > parent.column)?;
+        if new.is_none() && first.column <= parent.column {
+            return None;
+        }
+
+        let (_, old) = value(first, '-')?;
         let old = self.text(old, true);
         self.expect(new.is_some());
         let new = match new {
@@ -205,16 +212,19 @@ impl<'t> TreeParser<'t> {
         let mut rest = &self.lines[..end.unwrap_or(self.lines.len())];
         // After the last value, the blank line that ends the section may be followed by log output.
         let is_last = end.is_none() && !is_multiline;
-        if rest.iter().all(is_blank) || is_last && rest.first().is_some_and(is_blank) {
+        let ends_section = is_last && rest.first().is_some_and(is_blank);
+        if ends_section || rest.iter().all(is_blank) {
             rest = &[];
         }
         self.lines = &self.lines[rest.len()..];
+
         let mut text = self.unpadded(first).to_owned();
         for line in rest {
             self.position = line.span();
             self.expect(!is_abbreviation(&line.text) && !line.text.contains('─'));
             text.extend(["\n", self.unpadded(&line.text)]);
         }
+
         if !rest.is_empty() {
             text.truncate(text.trim_end_matches('\n').len());
         }
@@ -235,10 +245,12 @@ impl<'t> TreeParser<'t> {
                 self.expect(false);
                 break;
             };
+
             self.advance();
             self.keys.push(key);
             let values = if mark == '~' { self.difference(branch) } else { one_side(mark, self.omitted()) };
             self.keys.pop();
+
             // An excerpt of the arguments stands for the whole call.
             if is_function(key) && branch.is_last && values.iter().any(is_excerpt) {
                 return values;
@@ -267,6 +279,7 @@ impl<'t> TreeParser<'t> {
             self.expect(stated.eq(lengths));
             header = self.peek().map(content).filter(|line| line.starts_with("@@ "));
         }
+
         if texts.iter().any(|text| is_redacted(text)) {
             self.mark_partial();
         }

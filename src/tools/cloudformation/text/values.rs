@@ -29,7 +29,12 @@ pub fn scalar(text: String) -> Expr {
 
 /// An added or removed property, which is printed as JSON unless it is a string.
 pub fn whole(text: String) -> Expr {
-    text.starts_with(['{', '[']).then(|| parse_json(&text)).flatten().unwrap_or_else(|| scalar(text))
+    if text.starts_with(['{', '['])
+        && let Some(value) = parse_json(&text)
+    {
+        return value;
+    }
+    scalar(text)
 }
 
 pub fn is_function(key: &str) -> bool {
@@ -39,8 +44,12 @@ pub fn is_function(key: &str) -> bool {
 /// Turns the objects that call a function into calls and references.
 pub fn with_calls(value: &Expr) -> Expr {
     value.rewrite(&|inner| {
-        let (name, argument) = inner.fields().first_key_value().filter(|_| inner.fields().len() == 1)?;
-        let argument = is_function(name).then(|| with_calls(argument))?;
+        let (name, argument) = inner.fields().first_key_value()?;
+        if inner.fields().len() != 1 || !is_function(name) {
+            return None;
+        }
+
+        let argument = with_calls(argument);
         Some(apply(name, &argument).unwrap_or_else(|| Expr::labeled_call(name, argument, None)))
     })
 }
