@@ -67,6 +67,7 @@ impl AlignedPair {
     ) -> Option<AppliedFacts> {
         let [old, new] = self.roots();
         let may_edit = may_edit && old.is_container() && new.is_container() && (old.is_map() || new.is_map());
+
         self.stated = stated_type([&self.documents[OLD], &self.documents[NEW]]);
         if may_edit {
             self.unwrap();
@@ -75,15 +76,21 @@ impl AlignedPair {
         if !may_edit {
             return applied;
         }
+
         let is_wrapped_alike = self.stated.is_some() && self.moves.is_empty();
-        if !is_wrapped_alike && self.merge_nested(applied.as_ref()).is_none() {
-            self.descend(applied.as_ref().map(|applied| &applied.facts));
+        if !is_wrapped_alike {
+            let is_merged = self.merge_nested(applied.as_ref()).is_some();
+            if !is_merged {
+                self.descend(applied.as_ref().map(|applied| &applied.facts));
+            }
         }
+
         // The wrapper may have held a manifest.
         if self.stated.is_none() && self.has_note(Code::WrapperSkipped) {
             self.stated = stated_type([&self.documents[OLD], &self.documents[NEW]]);
             applied = AppliedFacts::find(lookup, self.stated.as_ref(), given);
         }
+
         self.match_string_data();
         let mut applied = applied?;
         self.unwrap_untyped(&applied.facts);
@@ -102,7 +109,7 @@ impl AlignedPair {
         !self.notes.is_empty()
     }
 
-    /// Returns what a pattern for the inputs matches in the aligned documents, if that is another pattern.
+    /// Translates a pattern for the inputs to the aligned documents. Returns only the patterns that differ from it.
     pub fn moved(&self, pattern: &Path) -> Vec<Path> {
         let mut patterns = vec![pattern.clone()];
         for (Path(from), Path(to)) in &self.moves {
@@ -135,10 +142,12 @@ impl AlignedPair {
     /// Edits one document. Returns `None` if the result is not valid.
     fn edit(&mut self, side: usize, mut edits: Vec<JsonEdit>) -> Option<()> {
         let document = &self.documents[side];
-        let (root, text) = (Cursor::root(document).range(), document.source().text());
+        let root = Cursor::root(document).range();
+        let text = document.source().text();
         edits.extend([(0..root.start, String::new()), (root.end..text.len(), String::new())]);
         edits.order_by_key(|(range, _)| (range.start, range.end));
         let (json, offsets) = edited(text, &edits);
+
         let moved = |offset: u32| {
             let preceding = offsets.iter().rfind(|mapped| mapped.original <= offset);
             preceding.map_or(0, |mapped| offset - mapped.original + mapped.converted)
@@ -147,7 +156,9 @@ impl AlignedPair {
             span: problem.span.map(|span| Span { start: moved(span.start), end: moved(span.end) }),
             ..problem.clone()
         });
-        let (problems, source) = (problems.collect(), Source::from(json));
+
+        let problems = problems.collect();
+        let source = Source::from(json);
         source.set_origin(Some(Origin::edited(document.source().clone(), offsets)));
         let aligned = pulumi_value::read_part(&source, source.whole(), self.limits).ok()?;
         self.documents[side] = Rc::new(aligned.with_problems(problems));

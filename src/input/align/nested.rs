@@ -39,7 +39,8 @@ struct NestedObject<'d> {
 impl NestedObject<'_> {
     /// Whether it has clearly more in common with the other document than the top level has, and a third of the keys of one of them.
     fn fits(&self, other_keys: usize, shared_at_top: usize) -> bool {
-        let (shared, own_keys) = (self.shared.len(), self.value.entries().len());
+        let shared = self.shared.len();
+        let own_keys = self.value.entries().len();
         shared > 2 * shared_at_top && shared >= other_keys.min(2) && 3 * shared >= own_keys.min(other_keys)
     }
 
@@ -62,23 +63,26 @@ impl AlignedPair {
         let roots = documents.each_ref().map(|document| Cursor::root(document));
         let members = roots.map(folded_members);
         let shared_at_top = members[OLD].keys().filter(|name| members[NEW].contains_key(*name)).count();
+
         let mut objects = nested_objects(OLD, roots[OLD], &members[NEW], facts);
         objects.extend(nested_objects(NEW, roots[NEW], &members[OLD], facts));
-        let fits = |each: &&NestedObject| {
-            let shared_at_top = if is_list_of_one(roots[each.side]) { 0 } else { shared_at_top };
-            each.fits(members[1 - each.side].len(), shared_at_top)
+        let fits = |object: &&NestedObject| {
+            let shared_at_top = if is_list_of_one(roots[object.side]) { 0 } else { shared_at_top };
+            object.fits(members[1 - object.side].len(), shared_at_top)
         };
         let fitting: Vec<&NestedObject> = objects.iter().filter(fits).collect();
-        // Of equally good objects, the outermost wins.
-        let Some(best) = fitting.iter().rev().max_by_key(|each| each.shared.len()) else {
+
+        // In a tie, the outermost object wins.
+        let Some(best) = fitting.iter().rev().max_by_key(|object| object.shared.len()) else {
             if are_unrelated(roots, shared_at_top, facts) {
                 self.give_up(OLD, "they have almost no keys in common");
             }
             return;
         };
+
         if best.is_tainted {
             self.give_up(best.side, "this resource is marked for replacement, whatever its attributes are");
-        } else if let Some(rival) = fitting.iter().find(|each| each.contradicts(best)) {
+        } else if let Some(rival) = fitting.iter().find(|object| object.contradicts(best)) {
             let (first, second) = (&best.path, &rival.path);
             self.give_up(
                 best.side,
@@ -86,8 +90,8 @@ impl AlignedPair {
             );
         } else {
             let around =
-                objects.iter().filter(|each| each.side == best.side && !best.path.contains(&each.path));
-            self.skipped_names = around.flat_map(|each| each.shared.keys().cloned()).gather();
+                objects.iter().filter(|object| object.side == best.side && !best.path.contains(&object.path));
+            self.skipped_names = around.flat_map(|object| object.shared.keys().cloned()).gather();
             self.lift(roots[best.side], best, &members[1 - best.side]);
         }
     }
@@ -106,10 +110,12 @@ impl AlignedPair {
         }
         kept.push(value.range().start + 1..value.range().end - 1);
         self.edit(*side, keeping_members(root.range(), kept))?;
+
         let compared = if outer_keys.is_empty() { "is" } else { "and the shared top-level keys are" };
         let message =
             format!("only `{path}` {compared} compared, because the documents have different shapes");
         self.report(*side, Code::WrapperSkipped, message);
+
         if *side == NEW {
             self.new_root.0.extend(path.0.iter().cloned());
             self.outer_keys = outer_keys;
@@ -148,6 +154,7 @@ fn nested_objects<'d>(
     let is_attribute = |key: &str| {
         other.contains_key(&fold_name(key)) || facts.is_some_and(|facts| facts.root.child(key).is_some())
     };
+
     let mut found = Vec::new();
     let top = NestedObject {
         side,
@@ -156,8 +163,8 @@ fn nested_objects<'d>(
         shared: BTreeMap::new(),
         is_tainted: is_tainted(root),
     };
-    let mut open = VecDeque::from([top]);
-    while let Some(parent) = open.pop_front() {
+    let mut pending = VecDeque::from([top]);
+    while let Some(parent) = pending.pop_front() {
         let depth = parent.path.0.len();
         let members = parent.value.members().filter(|(key, _)| depth > 0 || !is_attribute(key));
         let elements = (0..).map(Step::Index).zip(parent.value.elements());
@@ -167,7 +174,7 @@ fn nested_objects<'d>(
                 let mut shared = folded_members(value);
                 shared.retain(|name, _| other.contains_key(name));
                 let path = Path([&parent.path.0[..], &[step]].concat());
-                open.push_back(NestedObject {
+                pending.push_back(NestedObject {
                     side,
                     path,
                     value,
@@ -176,6 +183,7 @@ fn nested_objects<'d>(
                 });
             }
         }
+
         if !parent.shared.is_empty() {
             found.push(parent);
         }
@@ -191,7 +199,8 @@ fn are_unrelated(roots: [Cursor; 2], shared: usize, facts: Option<&TypeFacts>) -
     roots.into_iter().any(|root| {
         let keys: BTreeSet<String> = root.members().map(|(key, _)| key).gather();
         let attributes = keys.iter().filter(|key| facts.has_attribute(key)).count();
-        root.kind() == NodeKind::List || shared <= 1 && 2 * shared.max(attributes) < keys.len()
+        let has_mostly_foreign_keys = shared <= 1 && 2 * shared.max(attributes) < keys.len();
+        root.kind() == NodeKind::List || has_mostly_foreign_keys
     })
 }
 
@@ -214,11 +223,11 @@ fn are_equal(a: Cursor, b: Cursor, depth: usize) -> bool {
     if depth == 0 || !a.is_container() || a.kind() != b.kind() {
         return a.json() == b.json();
     }
-    let of_b: BTreeMap<String, Cursor> = b.members().gather();
+    let b_members: BTreeMap<String, Cursor> = b.members().gather();
     a.elements().len() == b.elements().len()
         && a.elements().zip(b.elements()).all(|(a, b)| are_equal(a, b, depth - 1))
-        && a.members().len() == of_b.len()
-        && a.members().all(|(key, a)| of_b.get(&key).is_some_and(|b| are_equal(a, *b, depth - 1)))
+        && a.members().len() == b_members.len()
+        && a.members().all(|(key, a)| b_members.get(&key).is_some_and(|b| are_equal(a, *b, depth - 1)))
 }
 
 /// Whether the wrapper records that the resource is replaced, whatever its attributes are.

@@ -11,15 +11,20 @@ use std::collections::{BTreeMap, BTreeSet};
 impl AlignedPair {
     pub(super) fn respell(&mut self, applied: &AppliedFacts) -> Option<()> {
         // The API server accepts one spelling only.
-        let roots = applied.roots().iter().filter(|_| !applied.facts.is_manifest);
+        if applied.facts.is_manifest {
+            return None;
+        }
+
         let mut renames = Renames { has_plain_leaves: !applied.facts.is_partial, ..Renames::default() };
-        for root in roots {
+        for root in applied.roots() {
             let sides = [OLD, NEW].map(|side| values_at(&[&self.documents[side]], root));
             renames.block(&applied.facts.root, &root.0, &sides, false);
         }
+
         let Renames { edits, moves, .. } = renames;
         let (from, to) = moves.first().cloned()?;
         self.edit(OLD, edits)?;
+
         let [from, to] = [from, to].map(|Path(mut steps)| Path(Vec::from_iter(steps.pop())));
         self.note(
             OLD,
@@ -44,20 +49,24 @@ type Occurrences<'d> = Vec<(Cursor<'d>, Cursor<'d>)>;
 impl Renames {
     /// `sides` has all old and all new occurrences of a block.
     fn block(&mut self, block: &Attribute, steps: &[Step], sides: &[Vec<Cursor>; 2], is_nested: bool) {
+        let accepts_unlisted_keys = is_nested && self.has_plain_leaves;
         let mut attributes: BTreeMap<String, (Option<&Attribute>, [Occurrences; 2])> = BTreeMap::new();
         for side in [OLD, NEW] {
             for (key, value) in sides[side].iter().flat_map(|object| object.entries()) {
                 let text = key.text().unwrap_or_default();
                 let child = block.child(&text);
-                if child.is_some() || is_nested && self.has_plain_leaves {
+                if child.is_some() || accepts_unlisted_keys {
                     let name = fold_name(child.map_or(&text, |child| &child.name));
-                    attributes.entry(name).or_insert((child, Default::default())).1[side].push((key, value));
+                    let (_, members) = attributes.entry(name).or_insert((child, Default::default()));
+                    members[side].push((key, value));
                 }
             }
         }
+
         for (child, members) in attributes.values() {
             // A side with two spellings of one attribute is compared as written.
             let [Some(old), Some(new)] = members.each_ref().map(only_spelling) else { continue };
+
             let below = |key: &str| [steps, &[Step::Key(key.to_owned())]].concat();
             if old != new {
                 self.edits.extend(members[OLD].iter().map(|(key, _)| (key.range(), quoted(&new))));
@@ -93,5 +102,5 @@ fn objects_in(value: Cursor, is_map: bool) -> Vec<Cursor> {
 
 fn only_spelling(members: &Occurrences) -> Option<String> {
     let mut spellings: BTreeSet<String> = members.iter().filter_map(|(key, _)| key.text()).collect();
-    spellings.pop_first().filter(|_| spellings.is_empty())
+    if spellings.len() == 1 { spellings.pop_first() } else { None }
 }

@@ -1,6 +1,6 @@
 //! The API server stores a Secret's `stringData` in `data`, as Base64. This moves each old key to the field that the new document uses.
 
-use super::{AlignedPair, NEW, OLD};
+use super::{AlignedPair, JsonEdit, OLD};
 use crate::normalize::{base64_decoded, base64_encoded};
 use crate::syntax::cursor::Cursor;
 use json_diff::json::quoted;
@@ -11,49 +11,79 @@ const STRING_DATA: &str = "stringData";
 
 impl AlignedPair {
     pub(super) fn match_string_data(&mut self) -> Option<()> {
-        let roots = self.roots();
-        let is_secret = |root: &Cursor| {
-            root.text_of("apiVersion").as_deref() == Some("v1")
-                && root.text_of("kind").as_deref() == Some("Secret")
-        };
-        roots.iter().all(is_secret).then_some(())?;
-        let (old, new) = (roots[OLD], roots[NEW]);
-        // `stringData` overrides `data`.
-        let (mut stored, mut in_new) = (BTreeMap::new(), BTreeMap::new());
-        for field in [DATA, STRING_DATA] {
-            stored.extend(old.members_of(field).map(|(key, value)| (key, (field, value))));
-            in_new.extend(new.members_of(field).map(|(key, _)| (key, field)));
+        let [old, new] = self.roots();
+        if !is_secret(old) || !is_secret(new) {
+            return None;
         }
-        let (mut fields, mut is_moved) = (BTreeMap::<&str, Vec<String>>::new(), false);
-        for (key, (field, value)) in stored {
-            let wanted = in_new.get(&key).copied();
-            let moved =
-                wanted.filter(|wanted| *wanted != field).and_then(|to| Some((to, converted(value, to)?)));
-            is_moved |= moved.is_some();
-            let (field, json) = moved.unwrap_or_else(|| (field, value.json().to_owned()));
-            fields.entry(field).or_default().push(format!("{}: {json}", quoted(&key)));
-        }
-        is_moved.then_some(())?;
-        let objects =
-            fields.iter().map(|(field, members)| format!("\"{field}\": {{{}}}", members.join(", ")));
-        let mut json = Some(objects.collect::<Vec<_>>().join(", "));
-        // The result replaces the first of the two fields. The second is removed with the comma before it.
-        let entries: Vec<_> = old.entries().collect();
-        let mut edits = Vec::new();
-        for (index, (key, value)) in entries.iter().enumerate() {
-            if key.str().is_some_and(|key| key == DATA || key == STRING_DATA) {
-                let start = if json.is_some() { key.range().start } else { entries[index - 1].1.range().end };
-                edits.push((start..value.range().end, json.take().unwrap_or_default()));
-            }
-        }
+
+        let edits = replace_fields(old, regrouped_fields(old, new)?);
         self.edit(OLD, edits)?;
         self.note(OLD, "`stringData` is compared with `data`, where the API server stores it as Base64");
         Some(())
     }
 }
 
+fn is_secret(root: Cursor) -> bool {
+    root.text_of("apiVersion").as_deref() == Some("v1") && root.text_of("kind").as_deref() == Some("Secret")
+}
+
+/// The old `data` and `stringData` as JSON members, with each key in the field that `new` uses.
+/// Returns `None` if no key moves.
+fn regrouped_fields(old: Cursor, new: Cursor) -> Option<String> {
+    // `stringData` overrides `data`.
+    let mut stored = BTreeMap::new();
+    let mut new_fields = BTreeMap::new();
+    for field in [DATA, STRING_DATA] {
+        stored.extend(old.members_of(field).map(|(key, value)| (key, (field, value))));
+        new_fields.extend(new.members_of(field).map(|(key, _)| (key, field)));
+    }
+
+    let mut fields = BTreeMap::<&str, Vec<String>>::new();
+    let mut is_moved = false;
+    for (key, (old_field, value)) in stored {
+        let (field, json) = if let Some(&new_field) = new_fields.get(&key)
+            && new_field != old_field
+            && let Some(json) = converted(value, new_field)
+        {
+            is_moved = true;
+            (new_field, json)
+        } else {
+            (old_field, value.json().to_owned())
+        };
+        fields.entry(field).or_default().push(format!("{}: {json}", quoted(&key)));
+    }
+    if !is_moved {
+        return None;
+    }
+
+    let objects = fields.iter().map(|(field, members)| format!("\"{field}\": {{{}}}", members.join(", ")));
+    Some(objects.collect::<Vec<_>>().join(", "))
+}
+
+/// Replaces the first of the two fields with `json`, and removes the second with the comma before it.
+fn replace_fields(secret: Cursor, json: String) -> Vec<JsonEdit> {
+    let mut replacement = Some(json);
+    let mut previous_end = 0;
+    let mut edits = Vec::new();
+    for (key, value) in secret.entries() {
+        let end = value.range().end;
+        if key.str().is_some_and(|key| key == DATA || key == STRING_DATA) {
+            edits.push(match replacement.take() {
+                Some(json) => (key.range().start..end, json),
+                None => (previous_end..end, String::new()),
+            });
+        }
+        previous_end = end;
+    }
+    edits
+}
+
 fn converted(value: Cursor, field: &str) -> Option<String> {
-    let text = value.text().filter(|_| !value.is_opaque())?;
+    let text = value.text()?;
+    if value.is_opaque() {
+        return None;
+    }
+
     let text = if field == DATA {
         base64_encoded(text.as_bytes())
     } else {

@@ -45,12 +45,37 @@ fn share_key(a: Cursor, b: Cursor) -> bool {
     b.members().any(|(key, _)| names.contains(&fold_name(&key)))
 }
 
+/// An object under one of the `NESTED` keys, whose members the other document has at the top level.
+struct NestedAttributes<'d> {
+    name: &'static str,
+    side: usize,
+    key: Cursor<'d>,
+    inner: Cursor<'d>,
+}
+
+fn find_nested<'d>(roots: [Cursor<'d>; 2], applied: Option<&AppliedFacts>) -> Option<NestedAttributes<'d>> {
+    for name in NESTED {
+        for (side, other) in [(OLD, NEW), (NEW, OLD)] {
+            let entry = roots[side].entries().rfind(|(key, _)| key.str().is_some_and(|key| key == name));
+            let Some((key, inner)) = entry else { continue };
+
+            let is_attribute = applied.is_some_and(|applied| applied.facts.root.child(name).is_some());
+            let is_other_flat = !roots[other].has(name) && share_key(inner, roots[other]);
+            if is_other_flat && !is_attribute && !share_key(inner, roots[side]) {
+                return Some(NestedAttributes { name, side, key, inner });
+            }
+        }
+    }
+    None
+}
+
 impl AlignedPair {
     /// Replaces a wrapper with its attributes, unless the other document is wrapped alike.
     pub(super) fn unwrap(&mut self) -> Option<()> {
         let roots = self.roots();
         let wrappers = roots.map(Wrapper::read);
         let stated = wrappers.iter().flatten().next()?.stated.clone();
+
         let mut attributes = roots;
         for (side, other) in [(OLD, NEW), (NEW, OLD)] {
             let Some(wrapper) = &wrappers[side] else { continue };
@@ -60,24 +85,27 @@ impl AlignedPair {
             }
             attributes[side] = value_at(roots[side], &wrapper.path)?;
         }
+
         let [old, new] = attributes;
-        (share_key(old, new) || wraps(old, new) || wraps(new, old)).then_some(())?;
+        let are_related = share_key(old, new) || wraps(old, new) || wraps(new, old);
+        if !are_related {
+            return None;
+        }
+
         let ranges = [OLD, NEW].map(|side| (roots[side].range(), attributes[side].range()));
         for (side, (wrapper, (outer, inner))) in wrappers.into_iter().zip(ranges).enumerate() {
             let Some(Wrapper { path, .. }) = wrapper else { continue };
-            self.edit(
-                side,
-                vec![(outer.start..inner.start, String::new()), (inner.end..outer.end, String::new())],
-            )?;
-            self.note(
-                side,
-                format!("only `{path}` is compared, because the documents have different shapes"),
-            );
+            let edits =
+                vec![(outer.start..inner.start, String::new()), (inner.end..outer.end, String::new())];
+            self.edit(side, edits)?;
+            let message = format!("only `{path}` is compared, because the documents have different shapes");
+            self.note(side, message);
             if side == NEW {
                 self.new_root = path.clone();
             }
             self.moves.push((path, Path::default()));
         }
+
         self.stated = Some(StatedType { roots: vec![Path::default()], ..stated });
         Some(())
     }
@@ -86,10 +114,11 @@ impl AlignedPair {
     pub(super) fn unwrap_untyped(&mut self, facts: &TypeFacts) {
         let recorded = |value: Cursor| {
             let is_pair = value.entries().len() == 2 && value.has("type");
-            value.get("value").filter(|_| is_pair).map(Cursor::range)
+            if is_pair { value.get("value").map(Cursor::range) } else { None }
         };
         let is_from_state =
             self.moves.iter().any(|(from, _)| from.0.last() == Some(&Step::Key("attributes".to_owned())));
+
         let [old, new] = self.roots();
         let mut edits = Vec::new();
         for (key, value) in old.members() {
@@ -101,6 +130,7 @@ impl AlignedPair {
                 edits.push((inner.end..value.range().end, String::new()));
             }
         }
+
         if is_from_state && !edits.is_empty() {
             self.edit(OLD, edits);
         }
@@ -108,34 +138,26 @@ impl AlignedPair {
 
     /// Merges a nested object into the top level, if that is where the other document has its keys.
     pub(super) fn merge_nested(&mut self, applied: Option<&AppliedFacts>) -> Option<()> {
-        let roots = self.roots();
         let is_wrapped = !self.moves.is_empty() || self.stated.is_some();
-        let mut candidates =
-            NESTED.into_iter().filter(|_| !is_wrapped).flat_map(|name| [(name, OLD, NEW), (name, NEW, OLD)]);
-        let (name, side, key, inner) = candidates.find_map(|(name, side, other)| {
-            let (key, inner) =
-                roots[side].entries().rfind(|(key, _)| key.str().is_some_and(|key| key == name))?;
-            let is_attribute = applied.is_some_and(|applied| applied.facts.root.child(name).is_some());
-            let is_flat = !roots[other].has(name) && share_key(inner, roots[other]);
-            (is_flat && !is_attribute && !share_key(inner, roots[side])).then_some((
-                name,
-                side,
-                key.range(),
-                inner,
-            ))
-        })?;
+        if is_wrapped {
+            return None;
+        }
+        let roots = self.roots();
+        let NestedAttributes { name, side, key, inner } = find_nested(roots, applied)?;
+
         let own_keys = roots[side].members().map(|(key, _)| key).filter(|key| key != name);
         let azure_keys = AZURE_KEYS.into_iter().filter(|key| name == NESTED[0] && !inner.has(key));
         let outer_keys = own_keys.chain(azure_keys.map(str::to_owned)).collect();
-        let inner = inner.range();
-        self.edit(
-            side,
-            vec![(key.start..inner.start + 1, String::new()), (inner.end - 1..inner.end, String::new())],
-        )?;
+
+        let opening = key.range().start..inner.range().start + 1;
+        let closing = inner.range().end - 1..inner.range().end;
+        self.edit(side, vec![(opening, String::new()), (closing, String::new())])?;
         self.note(side, format!("the keys in `{name}` are compared as top-level keys"));
+
         let path = Path(vec![Step::Key(name.to_owned())]);
         if side == NEW {
-            (self.new_root, self.outer_keys) = (path.clone(), outer_keys);
+            self.new_root = path.clone();
+            self.outer_keys = outer_keys;
         }
         self.moves.push((path, Path::default()));
         Some(())

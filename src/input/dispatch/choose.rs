@@ -18,8 +18,37 @@ pub struct ChosenPlan<'d> {
     pub is_log_line: bool,
     /// The number of skipped duplicates.
     pub repeated: usize,
-    /// Documents of other formats, which are not read, and whether each is probably a log line.
-    pub others: Vec<(Format, Span, bool)>,
+    pub others: Vec<OtherDocument>,
+}
+
+/// A document of another format, which is not read.
+pub struct OtherDocument {
+    pub format: Format,
+    pub span: Span,
+    /// Whether it is probably a log line that only resembles a pair.
+    pub is_log_line: bool,
+}
+
+/// A document that a reader recognizes.
+struct Candidate<'d> {
+    reader: &'static PlanReader,
+    document: Cursor<'d>,
+    /// False if it is inside a list or a wrapper.
+    is_root: bool,
+}
+
+impl Candidate<'_> {
+    /// For example, `{"msg": "log level changed", "old": "info", "new": "debug"}`.
+    fn is_log_line(&self) -> bool {
+        if self.reader.unit != DocumentUnit::Item || !self.is_root {
+            return false;
+        }
+
+        let document = self.document;
+        let has_object = ["old", "new"].iter().any(|side| document.get(side).is_some_and(Cursor::is_map));
+        let is_resource = has_object && ["address", "urn", "type"].iter().any(|name| document.has(name));
+        !is_resource
+    }
 }
 
 /// Returns `None` if no document has a supported format.
@@ -28,32 +57,32 @@ pub fn choose<'d>(source: &Source, documents: &'d [Document]) -> Option<ChosenPl
     for root in documents.iter().map(Cursor::root) {
         for document in plans(root) {
             if let Some(reader) = detect::reader(document) {
-                candidates.push((reader, document, document.span() == root.span()));
+                candidates.push(Candidate { reader, document, is_root: document.span() == root.span() });
             }
         }
     }
-    // For example, `{"msg": "log level changed", "old": "info", "new": "debug"}`.
-    let is_log_line = |(reader, document, is_root): (&PlanReader, Cursor, bool)| {
-        let has_object = ["old", "new"].iter().any(|side| document.get(side).is_some_and(Cursor::is_map));
-        reader.unit == DocumentUnit::Item
-            && is_root
-            && !(has_object && ["address", "urn", "type"].iter().any(|name| document.has(name)))
-    };
-    let first @ (reader, ..) = *candidates.iter().min_by_key(|candidate| is_log_line(**candidate))?;
+
+    let first = candidates.iter().min_by_key(|candidate| candidate.is_log_line())?;
     let mut chosen = ChosenPlan {
-        reader,
-        is_log_line: is_log_line(first),
+        reader: first.reader,
+        is_log_line: first.is_log_line(),
         documents: Vec::new(),
         repeated: 0,
         others: Vec::new(),
     };
-    for (reader, document, is_root) in candidates {
+
+    for candidate in candidates {
+        let Candidate { reader, document, is_root } = candidate;
         // CI logs echo a command's output. Equal plans inside one document are separate plans.
         let may_be_echo = is_root && reader.unit == DocumentUnit::Plan { skip_echo: true };
-        let is_again = |other: &Cursor| source.slice(other.span()) == source.slice(document.span());
+        let has_same_text = |other: &Cursor| source.slice(other.span()) == source.slice(document.span());
         if reader.format != chosen.reader.format {
-            chosen.others.push((reader.format, document.span(), is_log_line((reader, document, is_root))));
-        } else if may_be_echo && chosen.documents.iter().any(is_again) {
+            chosen.others.push(OtherDocument {
+                format: reader.format,
+                span: document.span(),
+                is_log_line: candidate.is_log_line(),
+            });
+        } else if may_be_echo && chosen.documents.iter().any(has_same_text) {
             chosen.repeated += 1;
         } else {
             chosen.documents.push(document);

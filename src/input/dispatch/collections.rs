@@ -11,9 +11,13 @@ use json_diff::json::{Document, Limits};
 
 /// Compares two Pulumi stack exports or two Terraform states. Returns `None` for any other input.
 pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
-    let states =
-        (may_be_state(&old) && may_be_state(&new)).then(|| compare_states(old.clone(), new.clone(), limits));
-    states.flatten().or_else(|| stack_export::exports(old, new, limits))
+    if may_be_state(&old)
+        && may_be_state(&new)
+        && let Some(plan) = compare_states(old.clone(), new.clone(), limits)
+    {
+        return Some(plan);
+    }
+    stack_export::exports(old, new, limits)
 }
 
 /// Returns a warning if the document is a whole state, template or plan.
@@ -44,12 +48,12 @@ fn wrapped_kind(root: Cursor) -> Option<&'static str> {
 
 fn is_terraform_state(root: Cursor) -> bool {
     let has_any = |names: &[&str]| names.iter().any(|name| root.has(name));
-    has_any(&["lineage", "terraform_version", "format_version"])
-        && has_any(&["resources", "modules", "values"])
+    let is_whole_state = has_any(&["lineage", "terraform_version", "format_version"])
+        && has_any(&["resources", "modules", "values"]);
+    let is_indexed = |instance: Cursor| instance.has("attributes") && instance.has("index_key");
+    is_whole_state
         || has_any(&["root_module", "child_modules"])
-        || root
-            .elements_of("instances")
-            .any(|instance| instance.has("attributes") && instance.has("index_key"))
+        || root.elements_of("instances").any(is_indexed)
 }
 
 /// A type token such as `aws:rds:Instance` or `random:RandomPet`.
@@ -58,34 +62,13 @@ fn has_pulumi_type(resource: Cursor) -> bool {
 }
 
 fn collection_kind(root: Cursor) -> Option<&'static str> {
-    let has_any = |names: &[&str]| names.iter().any(|name| root.has(name));
-    let is_resource = |entry: Cursor| {
-        [
-            ["type", "instances"],
-            ["type", "apiVersion"],
-            ["type", "properties"],
-            ["type", "urn"],
-            ["type", "address"],
-            ["kind", "apiVersion"],
-        ]
-        .iter()
-        .any(|keys| keys.iter().all(|key| entry.has(key)))
-    };
-    let listed = root.elements_of("resources").chain(root.elements_of("items")).chain(root.elements());
-    let mut entries = listed.chain(root.members_of("resources").map(|(_, entry)| entry));
     if is_terraform_state(root) {
         Some("a Terraform state file")
-    } else if root.has("AWSTemplateFormatVersion")
-        || root.members_of("Resources").any(|(_, resource)| resource.has("Type"))
-        || root.has("TemplateBody")
-    {
+    } else if is_cloudformation_template(root) {
         Some("a CloudFormation template")
-    } else if has_any(&["ChangeSetId", "ChangeSetName"]) {
+    } else if root.has("ChangeSetId") || root.has("ChangeSetName") {
         Some("a CloudFormation change set")
-    } else if root
-        .members_of("resource")
-        .any(|(name, blocks)| name.contains('_') && blocks.members().any(|(_, block)| block.is_map()))
-    {
+    } else if is_terraform_configuration(root) {
         Some("a Terraform configuration")
     } else if root.members_of("resources").any(|(_, resource)| has_pulumi_type(resource)) {
         Some("a Pulumi YAML program")
@@ -93,9 +76,36 @@ fn collection_kind(root: Cursor) -> Option<&'static str> {
         Some("an Azure Resource Manager template")
     } else if root.has("bundle") && root.has("resources") {
         Some("a Databricks bundle")
-    } else if deployment(root).is_some() || root.has("state_version") && root.has("state") {
+    } else if deployment(root).is_some() || (root.has("state_version") && root.has("state")) {
         Some("a stack's state")
     } else {
-        entries.any(is_resource).then_some("a collection of resources")
+        lists_resources(root).then_some("a collection of resources")
     }
+}
+
+fn is_cloudformation_template(root: Cursor) -> bool {
+    root.has("AWSTemplateFormatVersion")
+        || root.members_of("Resources").any(|(_, resource)| resource.has("Type"))
+        || root.has("TemplateBody")
+}
+
+fn is_terraform_configuration(root: Cursor) -> bool {
+    root.members_of("resource")
+        .any(|(name, blocks)| name.contains('_') && blocks.members().any(|(_, block)| block.is_map()))
+}
+
+fn lists_resources(root: Cursor) -> bool {
+    /// An object with both keys of any pair is a resource.
+    const KEY_PAIRS: [[&str; 2]; 6] = [
+        ["type", "instances"],
+        ["type", "apiVersion"],
+        ["type", "properties"],
+        ["type", "urn"],
+        ["type", "address"],
+        ["kind", "apiVersion"],
+    ];
+
+    let listed = root.elements_of("resources").chain(root.elements_of("items")).chain(root.elements());
+    let mut entries = listed.chain(root.members_of("resources").map(|(_, entry)| entry));
+    entries.any(|entry| KEY_PAIRS.iter().any(|keys| keys.iter().all(|key| entry.has(key))))
 }

@@ -30,7 +30,7 @@ use crate::tools::common::text_plan::TextPlan;
 use crate::tools::terraform::formats::binary_hint;
 use crate::tools::terraform::state_file::is_state;
 use crate::tools::terraform::{lone_change, run_summary};
-use choose::{ChosenPlan, choose, first_hint, has_plan};
+use choose::{ChosenPlan, OtherDocument, choose, first_hint, has_plan};
 use json_diff::diagnostic::{Code, Problem, Span};
 use json_diff::json::{Document, Limits, ParseFailure, Source};
 use text::extract_documents;
@@ -56,6 +56,7 @@ fn read_restored(input: String, options: ReadOptions) -> Result<Plan, ParseFailu
     if let Some(plan) = read_obvious_text(&input, options) {
         return Ok(plan.finish(input));
     }
+
     let limits = options.limits;
     let extracted = extract_documents(input, limits);
     let Some(chosen) = choose(&extracted.source, &extracted.documents) else {
@@ -65,16 +66,21 @@ fn read_restored(input: String, options: ReadOptions) -> Result<Plan, ParseFailu
         }
         return without_documents(extracted, options);
     };
+
     let mut builder = PlanBuilder::new(&extracted.source, extracted.mark, limits);
     builder.cuts.clone_from(&extracted.cuts);
     builder.problems.clone_from(&extracted.problems);
     report_others(&mut builder, &chosen);
+
     (chosen.reader.read)(&mut builder, &chosen.documents);
     builder.leave_out_lone_sides();
+
     if chosen.reader.unit == DocumentUnit::Item {
         report_non_pairs(&mut builder, &extracted.documents);
     }
-    extracted.documents.iter().for_each(|document| builder.report_repeated_keys(document, has_plan));
+    for document in &extracted.documents {
+        builder.report_repeated_keys(document, has_plan);
+    }
     report_echoes(&mut builder, &chosen);
     let segments = report_unread(&mut builder, &extracted, &chosen);
     refuse_if_unreadable(Plan { segments, ..builder.finish(chosen.reader.format, chosen.reader.tool) })
@@ -109,23 +115,27 @@ fn report_unread(
     let malformed =
         extracted.skipped_problems.iter().filter(|(index, _)| has_plan(&extracted.documents[*index]));
     builder.report_malformed(malformed.map(|(_, problem)| problem.clone()));
+
     let (segments, unread) = unread::scan(extracted, Some(chosen), &builder.changes);
     builder.problems.extend(unread);
     builder.problems.extend(run_summary::around_documents(extracted, &has_plan));
-    // In `…, {"old": 1, "new": 2}]`, the document is the last child of a container that never opened.
-    let is_orphan = |document: &&Document| {
-        let span = Cursor::root(document).span();
-        let before = extracted.source.slice(Span { end: span.start, ..extracted.searched }).trim_end();
-        let after = extracted.source.slice(Span { start: span.end, ..extracted.searched }).trim_start();
-        (before.is_empty() || before.ends_with([',', ':']))
-            && after.starts_with([']', '}'])
-            && has_plan(document)
-    };
-    if let Some(orphan) = extracted.documents.iter().find(is_orphan).filter(|_| extracted.cuts.is_empty()) {
+
+    if extracted.cuts.is_empty()
+        && let Some(orphan) = extracted.documents.iter().find(|document| is_orphan(document, extracted))
+    {
         let message = "unmatched closing bracket after this value: the input is truncated or malformed";
         builder.report(Code::PlanIncomplete, message, Cursor::root(orphan).span());
     }
     segments
+}
+
+/// Whether a plan is the last child of a container that never opened, as in `…, {"old": 1, "new": 2}]`.
+fn is_orphan(document: &Document, extracted: &ExtractedDocuments) -> bool {
+    let span = Cursor::root(document).span();
+    let before = extracted.source.slice(Span { end: span.start, ..extracted.searched }).trim_end();
+    let after = extracted.source.slice(Span { start: span.end, ..extracted.searched }).trim_start();
+    let may_be_child = before.is_empty() || before.ends_with([',', ':']);
+    may_be_child && after.starts_with([']', '}']) && has_plan(document)
 }
 
 /// Refuses a plan with read errors and no resources, which would otherwise be reported as having no changes.
@@ -137,8 +147,11 @@ fn refuse_if_unreadable(plan: Plan) -> Result<Plan, ParseFailure> {
     if !plan.changes.is_empty() || !plan.problems.iter().any(is_read_error) {
         return Ok(plan);
     }
-    let problem = Problem::new(Code::PlanUnknown, "no resource could be read from this plan", None)
-        .with_note("Write the plan's JSON directly to a file. Terminals and CI logs can wrap or truncate long lines.");
+
+    let note =
+        "Write the plan's JSON directly to a file. Terminals and CI logs can wrap or truncate long lines.";
+    let problem =
+        Problem::new(Code::PlanUnknown, "no resource could be read from this plan", None).with_note(note);
     Err(ParseFailure { source: plan.source, problem, earlier: plan.problems })
 }
 
@@ -152,17 +165,21 @@ pub fn detect(bytes: Vec<u8>) -> DetectedFormat {
         hint: detect::supported_formats(),
         pairable: None,
     };
+
     if let Some(hint) = binary_hint(&bytes) {
         return hint.detected(Confidence::Certain);
     }
+
     let Ok((text, _)) = decode(bytes).map(copied::restore) else { return unknown() };
     if let Some(plan) = read_obvious_text(&text, ReadOptions::default()) {
         return known(plan.format, Confidence::Certain);
     }
+
     let extracted = extract_documents(text, Limits::default());
     if let Some(plan) = lone_change::read(&extracted, Limits::default()) {
         return known(plan.format, Confidence::Likely);
     }
+
     let ExtractedDocuments { source, documents, .. } = extracted;
     if let Some(chosen) = choose(&source, &documents) {
         known(chosen.reader.format, Confidence::Certain)
@@ -194,6 +211,7 @@ fn without_documents(extracted: ExtractedDocuments, options: ReadOptions) -> Res
     if let Some(plan) = lone_change::read(&extracted, options.limits) {
         return Ok(plan);
     }
+
     let hint = first_hint(&extracted.documents);
     if let (None, Some(mut plan)) = (hint, read_text(extracted.source.text())) {
         let (_, unread) = unread::scan(&extracted, None, &plan.changes);
@@ -203,6 +221,7 @@ fn without_documents(extracted: ExtractedDocuments, options: ReadOptions) -> Res
     if let Some(plan) = read_any_text(extracted.source.text(), options) {
         return Ok(plan);
     }
+
     let ExtractedDocuments { source, problems: earlier, .. } = extracted;
     let problem = match hint {
         Some((hint, span)) => hint.problem(Some(span)),
@@ -226,7 +245,7 @@ fn read_text(text: &str) -> Option<Plan> {
 }
 
 fn report_others(builder: &mut PlanBuilder, chosen: &ChosenPlan) {
-    for (format, span, is_log_line) in &chosen.others {
+    for OtherDocument { format, span, is_log_line } in &chosen.others {
         let code = if *is_log_line { Code::PlanAround } else { Code::PlanEntry };
         let format = format.as_str();
         let message =

@@ -41,43 +41,43 @@ pub struct ReadFile {
 /// JSON, and each file's problems, such as entries that cannot be converted.
 pub fn read_rules(texts: Vec<Vec<u8>>, file: Option<RuleFileFormat>) -> (String, Vec<ReadFile>) {
     let mut rules = RuleSetBuilder::default();
-    let mut read = Vec::new();
+    let mut files = Vec::new();
     for (index, text) in texts.into_iter().enumerate() {
         let is_generated = index > 0;
-        match syntax::read(text, Limits::default()) {
-            Ok(document) => {
-                let source = document.source().clone();
-                let text = source.original().unwrap_or(&source).text();
-                let mut problems = Vec::new();
-                let mut reader = RuleFileReader {
-                    document: &document,
-                    is_generated,
-                    rules: &mut rules,
-                    problems: &mut problems,
-                };
-                match file.or_else(|| kind(&document)) {
-                    Some(RuleFileFormat::Databricks) => databricks::rule_file::read(&mut reader, text),
-                    Some(RuleFileFormat::PulumiSchema) => pulumi::rule_file::read(&mut reader),
-                    Some(RuleFileFormat::TerraformSchema) => terraform::rule_file::read(&mut reader),
-                    None => reader.report(
-                        Code::RuleFileUnknown,
-                        "unrecognized rule file; expected a Databricks resources.yml, a Pulumi package \
-                         schema, or the output of `terraform providers schema -json`"
-                            .to_owned(),
-                    ),
-                }
-                read.push(ReadFile { source, problems });
-            }
-            Err(ParseFailure { source, problem, .. }) => {
-                read.push(ReadFile { source, problems: vec![problem] });
-            }
+        files.push(match syntax::read(text, Limits::default()) {
+            Ok(document) => add_rules(&mut rules, &document, file, is_generated),
+            Err(ParseFailure { source, problem, .. }) => ReadFile { source, problems: vec![problem] },
+        });
+    }
+    (rules.written(), files)
+}
+
+fn add_rules(
+    rules: &mut RuleSetBuilder,
+    document: &Document,
+    format: Option<RuleFileFormat>,
+    is_generated: bool,
+) -> ReadFile {
+    let source = document.source().clone();
+    let text = source.original().unwrap_or(&source).text();
+    let mut problems = Vec::new();
+    let mut reader = RuleFileReader { document, is_generated, rules, problems: &mut problems };
+
+    match format.or_else(|| detect_format(document)) {
+        Some(RuleFileFormat::Databricks) => databricks::rule_file::read(&mut reader, text),
+        Some(RuleFileFormat::PulumiSchema) => pulumi::rule_file::read(&mut reader),
+        Some(RuleFileFormat::TerraformSchema) => terraform::rule_file::read(&mut reader),
+        None => {
+            let message = "unrecognized rule file; expected a Databricks resources.yml, a Pulumi package \
+                           schema, or the output of `terraform providers schema -json`";
+            reader.report(Code::RuleFileUnknown, message.to_owned());
         }
     }
-    (rules.written(), read)
+    ReadFile { source, problems }
 }
 
 /// Detects the format by shape.
-fn kind(document: &Document) -> Option<RuleFileFormat> {
+fn detect_format(document: &Document) -> Option<RuleFileFormat> {
     let has = |name| document.member(document.root(), name).is_some();
     if has("provider_schemas") {
         Some(RuleFileFormat::TerraformSchema)

@@ -32,16 +32,9 @@ pub fn read(
     let mut streams = log::split(text);
     for stream in &mut streams {
         stream.strip_learned_prefix(|line| TOOLS.iter().find_map(|tool| (tool.line_prefix)(line)));
-        let (mut next, mut is_noise) = (None, Vec::new());
-        for line in stream.lines.iter().rev() {
-            let is_message = progress::is_lock_noise(&line.text, next);
-            if !is_message && !line.text.trim_ascii_start().is_empty() {
-                next = Some(&line.text);
-            }
-            is_noise.push(is_message);
-        }
-        stream.lines.retain(|_| is_noise.pop() == Some(false));
+        remove_lock_noise(stream);
     }
+
     let (tool, reader) = accepted
         .iter()
         .find_map(|wanted| readers().find(|(_, reader)| (reader.detect)(&streams) == *wanted))?;
@@ -56,6 +49,7 @@ pub fn read(
         plan.is_truncated_log = true;
         plan.incomplete("incomplete log: a parallel build step starts but does not finish", step);
     }
+
     for stream in &mut streams {
         stream.lines.retain(|line| (!line.is_claimed() || hides_lines(line)) && !line.text.is_empty());
     }
@@ -68,6 +62,22 @@ pub fn read(
     }
     plan.problems.extend(unread);
     (!plan.stacks.is_empty()).then_some(plan)
+}
+
+/// Scans backward, because the next line of real output helps to recognize a state lock message.
+fn remove_lock_noise(stream: &mut LogStream) {
+    let mut next = None;
+    let mut is_noise = Vec::new();
+    for line in stream.lines.iter().rev() {
+        let is_message = progress::is_lock_noise(&line.text, next);
+        if !is_message && !line.text.trim_ascii_start().is_empty() {
+            next = Some(&line.text);
+        }
+        is_noise.push(is_message);
+    }
+
+    // Popping yields the flags in line order.
+    stream.lines.retain(|_| is_noise.pop() == Some(false));
 }
 
 fn readers() -> impl Iterator<Item = (&'static ToolFormats, &'static TextReader)> {
@@ -106,24 +116,28 @@ fn other_tool(chosen: &ToolFormats, streams: &[LogStream]) -> Option<Problem> {
 
 /// Reports changes in `lines` other than the `known` ones. Returns `None` if the lines contain a JSON plan.
 fn scan(lines: &[&LogLine], known: &[ResourceChange], limits: Limits) -> Option<Vec<Problem>> {
-    let (mut text, mut starts) = (String::new(), Vec::new());
+    let mut text = String::new();
+    let mut starts = Vec::new();
     for line in lines {
         starts.push(text.len() as u32);
-        text.push_str(&if may_be_echo(line) {
-            line.text.replace("%0A", "\n")
+        if may_be_echo(line) {
+            text.push_str(&line.text.replace("%0A", "\n"));
         } else {
-            line.text.to_string()
-        });
+            text.push_str(&line.text);
+        }
         text.push('\n');
     }
+
     let extracted = extract_documents(text, limits);
     if choose(&extracted.source, &extracted.documents).is_some_and(|chosen| !chosen.is_log_line) {
         return None;
     }
+
     let (_, mut problems) = unread::scan(&extracted, None, known);
     if has_truncated_plan(&extracted) {
         problems.push(Problem::new(Code::PlanUnread, "the input also contains a truncated JSON plan", None));
     }
+
     let line_of =
         |span: Span| lines.get(starts.partition_point(|start| *start <= span.start).checked_sub(1)?);
     for problem in &mut problems {

@@ -92,8 +92,9 @@ pub fn scan(
 ) -> (Vec<Segment>, Vec<Problem>) {
     let read = chosen.iter().flat_map(|chosen| &chosen.documents).map(|document| document.span());
     let others = chosen.iter().flat_map(|chosen| &chosen.others);
-    let mut handled: Vec<Span> = read.clone().chain(others.clone().map(|(_, span, _)| *span)).collect();
+    let mut handled: Vec<Span> = read.clone().chain(others.clone().map(|other| other.span)).collect();
     handled.order_by_key(|span| span.start);
+
     let mut scanner = UnreadScanner {
         changes,
         index: OnceCell::new(),
@@ -105,39 +106,31 @@ pub fn scan(
         warning: WarningState::default(),
         unread: Vec::new(),
     };
-    let mut spans = Vec::new();
-    let mut start = extracted.searched.start;
-    for root in extracted.documents.iter().map(Cursor::root) {
-        let gap = Span { start, end: root.span().start };
-        scanner.gap(extracted, gap);
-        scanner.document(root);
-        spans.extend([gap, root.span()]);
-        start = root.span().end;
+    let mut segments = scanner.input(extracted);
+    for span in read {
+        mark_segment(&mut segments, span.start, SegmentStatus::Read);
     }
-    let tail = Span { start, ..extracted.searched };
-    scanner.gap(extracted, tail);
-    let spans = spans.into_iter().chain([tail]).filter(|span| span.start < span.end);
-    let mut segments: Vec<Segment> =
-        spans.map(|span| Segment { span, status: SegmentStatus::Ignored }).collect();
-    let mut mark = |offset: u32, status| {
-        let index = segments.partition_point(|segment| segment.span.end <= offset);
-        if let Some(segment) = segments.get_mut(index) {
-            segment.status = status;
-        }
-    };
-    read.for_each(|span| mark(span.start, SegmentStatus::Read));
+
     // The first occurrence of each kind comes last, so that it is the one reported.
     let unread: Vec<_> =
         scanner.awaiting_summary.into_iter().chain(scanner.unread.into_iter().rev()).collect();
-    let other_plans = others.filter(|(.., is_log_line)| !is_log_line).map(|(_, span, _)| span.start);
-    for offset in
-        unread.iter().map(|(_, span)| span.start).chain(other_plans).chain(extracted.cuts.iter().copied())
-    {
-        mark(offset, SegmentStatus::Unread);
+    let unread_starts = unread.iter().map(|(_, span)| span.start);
+    let other_plans = others.filter(|other| !other.is_log_line).map(|other| other.span.start);
+    for offset in unread_starts.chain(other_plans).chain(extracted.cuts.iter().copied()) {
+        mark_segment(&mut segments, offset, SegmentStatus::Unread);
     }
+
     let mut by_kind = BTreeMap::new();
     by_kind.extend(unread);
     (segments, by_kind.into_iter().map(|(kind, span)| kind.problem(span)).collect())
+}
+
+/// Sets the status of the segment at an offset.
+fn mark_segment(segments: &mut [Segment], offset: u32, status: SegmentStatus) {
+    let index = segments.partition_point(|segment| segment.span.end <= offset);
+    if let Some(segment) = segments.get_mut(index) {
+        segment.status = status;
+    }
 }
 
 /// The planned actions that were read.
@@ -155,10 +148,12 @@ impl<'p> ActionIndex<'p> {
         let has_drift = changes.iter().any(|change| change.section == Section::Drift);
         let addresses = changes.iter().map(|change| change.address.as_str()).collect();
         let mut index = ActionIndex { addresses, has_drift, ..ActionIndex::default() };
+
         // Pulumi prints the results of a refresh like planned changes.
-        let is_printed = |change: &&ResourceChange| {
-            change.section == Section::Planned
-                || change.section == Section::Drift && change.tool.prints_state_changes
+        let is_printed = |change: &&ResourceChange| match change.section {
+            Section::Planned => true,
+            Section::Drift => change.tool.prints_state_changes,
+            Section::Output => false,
         };
         for change in changes.iter().filter(is_printed) {
             let Some(stated) = &change.stated else { continue };
@@ -223,6 +218,24 @@ impl<'p> UnreadScanner<'p> {
         }
     }
 
+    /// Scans the documents and the gaps around them, and returns each as an ignored segment.
+    fn input(&mut self, extracted: &ExtractedDocuments) -> Vec<Segment> {
+        let mut spans = Vec::new();
+        let mut start = extracted.searched.start;
+        for root in extracted.documents.iter().map(Cursor::root) {
+            let gap = Span { start, end: root.span().start };
+            self.gap(extracted, gap);
+            self.document(root);
+            spans.extend([gap, root.span()]);
+            start = root.span().end;
+        }
+        let tail = Span { start, ..extracted.searched };
+        self.gap(extracted, tail);
+
+        let spans = spans.into_iter().chain([tail]).filter(|span| span.start < span.end);
+        spans.map(|span| Segment { span, status: SegmentStatus::Ignored }).collect()
+    }
+
     /// Scans a JSON document, including its strings: structured logs wrap each line of output in one.
     fn document(&mut self, root: Cursor) {
         let mut pending = vec![root];
@@ -250,9 +263,8 @@ impl<'p> UnreadScanner<'p> {
     fn fragment(&mut self, value: Cursor) {
         let span = value.span();
         let is_change_set = value.has("ChangeSetName") || value.has("ChangeSetId");
-        if cloudformation::change_set::is_entry(value)
-            || is_change_set && value.elements_of("Changes").next().is_some()
-        {
+        let lists_changes = is_change_set && value.elements_of("Changes").next().is_some();
+        if cloudformation::change_set::is_entry(value) || lists_changes {
             self.report(UnreadKind::ChangeSet, span);
         } else if let Some((urn, op)) = value.text_of("urn").zip(value.text_of("op")) {
             self.expect_change(&urn, action_named(&op), UnreadKind::Fragment, span);
@@ -267,7 +279,8 @@ impl<'p> UnreadScanner<'p> {
     }
 
     fn stream_message(&mut self, message: Cursor) {
-        let (kind, span) = (UnreadKind::MessageStream, message.span());
+        let kind = UnreadKind::MessageStream;
+        let span = message.span();
         match message.text_of("type").as_deref() {
             Some("planned_change" | "refresh_start") => {
                 self.awaiting_summary.entry(kind).or_insert(span);
@@ -330,7 +343,7 @@ impl<'p> UnreadScanner<'p> {
         let Some(last_plan) = self.handled.last() else { return };
         let line = strip_ansi(line);
         let is_warning = self.warning.continues(&line);
-        if self.failures.is_abort(&line) || !is_warning && progress::is_error(&line) {
+        if self.failures.is_abort(&line) || (!is_warning && progress::is_error(&line)) {
             self.report(UnreadKind::FailedRun, span);
         } else if span.start >= last_plan.end && !progress::is_workflow_echo(&line) {
             self.trailing_line(&line, span);
@@ -342,6 +355,7 @@ impl<'p> UnreadScanner<'p> {
         if progress::applied_totals(line).any(|(action, count)| count > self.index().count(action)) {
             self.report(UnreadKind::Apply, span);
         }
+
         let is_start = match progress::step(line) {
             Some((address, Action::Read, _)) => !self.index().addresses.contains(address),
             Some((address, action, _)) => {
@@ -354,6 +368,7 @@ impl<'p> UnreadScanner<'p> {
             }
             None => RUN_STARTS.iter().any(|start| line.contains(start)),
         };
+
         if is_start {
             self.awaiting_summary.entry(UnreadKind::UnfinishedRun).or_insert(span);
         } else if progress::is_completion(line) || RUN_ENDS.iter().any(|end| line.contains(end)) {
@@ -407,10 +422,12 @@ impl<'p> UnreadScanner<'p> {
         } else if line.trim_end().ends_with("Resources:") {
             self.awaiting_summary.remove(&kind);
         }
+
         // The line breaks may be missing.
         if let Some((_, totals)) = line.split_once("Resources: ") {
             self.summary(&totals.replace("+-", ""), kind, span);
         }
+
         let symbols = ['+', '-', '~'];
         let words = line.split_whitespace().skip_while(|word| !word.starts_with(symbols));
         let words = words.map(|word| word.trim_matches(|character: char| !character.is_alphanumeric()));
@@ -433,10 +450,12 @@ fn is_cut_summary(line: &str) -> bool {
 /// Recognizes a plan that was converted to YAML, and a change set in the other output formats of the AWS CLI.
 fn unquoted_marker(line: &str) -> Option<UnreadKind> {
     let last_word = line.trim_end_matches(['|', ' ', '\r', '\n']).rsplit(' ').next()?;
-    let is_row = line.contains("RESOURCECHANGE\t") || last_word == "ResourceChange" && line.contains("||");
-    if is_row || last_word == "ResourceChange:" {
+    let is_text_row = line.contains("RESOURCECHANGE\t");
+    let is_table_row = last_word == "ResourceChange" && line.contains("||");
+    if is_text_row || is_table_row || last_word == "ResourceChange:" {
         return Some(UnreadKind::ChangeSet);
     }
+
     let key = last_word.strip_suffix(':')?;
     let mut markers = TOOLS.iter().flat_map(|tool| tool.markers);
     markers.any(|marker| marker.trim_matches(['"', ':']) == key).then_some(UnreadKind::Fragment)
