@@ -15,20 +15,25 @@ const SYSTEM_ERRORS: [&str; 3] = ["command not found", "no such file or director
 
 /// The problem does not quote the message, which may contain a secret.
 pub fn find(text: &str) -> Option<Problem> {
-    let (mut offset, mut has_data) = (0, false);
+    let mut offset = 0;
+    let mut has_data = false;
     for line in text.split_inclusive('\n') {
         if line.starts_with("---") && !has_data {
             return None;
         }
-        let is_nested = has_data && line.starts_with([' ', '\t']) || line.starts_with("- ");
+
+        let is_indented_data = has_data && line.starts_with([' ', '\t']);
+        let is_nested = is_indented_data || line.starts_with("- ");
         has_data |= is_nested;
+
         if !is_nested
             && !line.starts_with('#')
             && let Some((key, value)) = line.trim().split_once(':')
         {
             let is_whole_text = !has_data && text[offset + line.len()..].trim_start().is_empty();
             let is_prose = is_message(value.trim(), is_whole_text);
-            if is_prose && (is_error_label(key) || !has_data && is_leading_error(key, value)) {
+            let names_error = || is_error_label(key) || (!has_data && is_leading_error(key, value));
+            if is_prose && names_error() {
                 let message = "expected a document, but found a command's error message";
                 let note =
                     "Check the command that produced this input. If it is YAML, start it with a `---` line.";
@@ -44,9 +49,10 @@ pub fn find(text: &str) -> Option<Problem> {
 fn is_message(value: &str, is_whole_text: bool) -> bool {
     let value = value.split(" #").next().unwrap_or_default();
     let is_list = value.starts_with('[') && value.ends_with(']');
-    !is_list
-        && !value.starts_with(['{', '#', '&'])
-        && (value.contains(' ') || is_whole_text && value.starts_with(char::is_uppercase))
+    if is_list || value.starts_with(['{', '#', '&']) {
+        return false;
+    }
+    value.contains(' ') || (is_whole_text && value.starts_with(char::is_uppercase))
 }
 
 /// `Error` or `Error from server (NotFound)`, which may follow partial output. A lowercase word is likely a key.

@@ -69,7 +69,7 @@ impl<'d> Cursor<'d> {
     /// Whether it is null, `false`, `0` or empty.
     pub fn is_zero(self) -> bool {
         matches!(self.json(), "null" | "false" | "0" | r#""""#)
-            || self.is_container() && self.document.len(self.node) == 0
+            || (self.is_container() && self.document.len(self.node) == 0)
     }
 
     /// Whether it is an object.
@@ -184,6 +184,6 @@ impl<'d> Cursor<'d> {
 /// Flattens top-level lists.
 pub fn documents<'d>(roots: &[Cursor<'d>]) -> Vec<Cursor<'d>> {
     let is_list = |root: &Cursor| root.kind() == NodeKind::List;
-    let of = |root: &Cursor<'d>| if is_list(root) { root.elements().collect() } else { vec![*root] };
-    roots.iter().flat_map(of).collect()
+    let unwrap_list = |root: &Cursor<'d>| if is_list(root) { root.elements().collect() } else { vec![*root] };
+    roots.iter().flat_map(unwrap_list).collect()
 }

@@ -12,8 +12,11 @@ pub struct Fence<'t> {
 pub fn fence(text: &str) -> Option<Fence<'_>> {
     let (opening, rest) = text.trim_start().split_once('\n')?;
     let language = opening.trim_start_matches(['`', '~']);
-    let delimiter =
-        Some(&opening[..opening.len() - language.len()]).filter(|delimiter| delimiter.len() >= 3)?;
+    let delimiter = &opening[..opening.len() - language.len()];
+    if delimiter.len() < 3 {
+        return None;
+    }
+
     let content = rest.trim_end().strip_suffix(delimiter)?;
     Some(Fence { language: language.trim(), content, offset: text.len() - rest.len() })
 }
@@ -25,13 +28,14 @@ pub fn is_yaml(text: &str) -> bool {
     if matches!(first.split(' ').next(), Some("---" | "%YAML" | "-")) {
         return true;
     }
+
     let Some((key, value)) = split_key(first) else { return false };
+    let ends_like_json = value.ends_with([',', '{', '[']);
     if key.starts_with('"') {
         let has_bare_key = |line| split_key(line).is_some_and(|(key, _)| is_bare_key(key));
-        return !value.ends_with([',', '{', '['])
-            && (value.is_empty() || value.starts_with('#') || lines.any(has_bare_key));
+        return !ends_like_json && (value.is_empty() || value.starts_with('#') || lines.any(has_bare_key));
     }
-    key.starts_with('\'') && !value.ends_with([',', '{', '[']) || is_bare_key(key)
+    (key.starts_with('\'') && !ends_like_json) || is_bare_key(key)
 }
 
 fn split_key(line: &str) -> Option<(&str, &str)> {

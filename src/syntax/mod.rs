@@ -40,15 +40,17 @@ pub fn recover(failure: ParseFailure, limits: Limits) -> Result<Document, ParseF
     ) {
         return Err(failure);
     }
+
     let (text, fence, start) = content(&failure.source);
     let mut json_problem = failure.problem;
     if fence.is_some() {
-        match pulumi_value::read_part(&failure.source, Span { start, end: start + text.len() as u32 }, limits)
-        {
+        let fenced = Span { start, end: start + text.len() as u32 };
+        match pulumi_value::read_part(&failure.source, fenced, limits) {
             Ok(document) => return Ok(document.with_problems(vec![Syntax::Json.note(true)])),
             Err(inner) => json_problem = inner.problem,
         }
     }
+
     let problem = match convert(text, fence, Annotations::Drop) {
         Some(Ok((writer, syntax))) => {
             return parse_converted(writer, syntax.note(fence.is_some()), &failure.source, start, limits);
@@ -74,7 +76,10 @@ fn annotate(document: &Document, limits: Limits) -> Option<Document> {
     let original = document.source().original()?;
     let (text, fence, start) = content(original);
     let (writer, syntax) = convert(text, fence, Annotations::Keep)?.ok()?;
-    (writer.json.contains(UNQUOTED) || writer.json.contains(CLASS_KEY)).then_some(())?;
+    if !writer.json.contains(UNQUOTED) && !writer.json.contains(CLASS_KEY) {
+        return None;
+    }
+
     // The document has passed the size limit already.
     let limits = Limits { bytes: u32::MAX, ..limits };
     parse_converted(writer, syntax.note(fence.is_some()), original, start, limits).ok()

@@ -73,11 +73,13 @@ impl<'t> LiteralParser<'t> {
     fn value(&mut self) -> Result<(), Problem> {
         let is_set = self.peek().starts_with("Set(");
         self.out.mark(self.offset);
+
         let mut class = None;
         if let Some(length) = tokens::label_length(self.rest()) {
             class = self.rest()[..length].split([' ', '(']).find(|word| word.starts_with(char::is_uppercase));
             self.advance(length, Syntax::JavaScript);
         }
+
         let rest = self.rest();
         if let Some(length) = tokens::ellipsis_length(rest).or_else(|| tokens::placeholder_length(rest)) {
             self.omit(length);
@@ -93,6 +95,7 @@ impl<'t> LiteralParser<'t> {
                 _ => self.word()?,
             }
         }
+
         if let Some(class) = class {
             self.annotate_class(class);
         }
@@ -117,9 +120,11 @@ impl<'t> LiteralParser<'t> {
             let message = format!("nesting exceeds {MAX_DEPTH} levels; use JSON for deeper documents");
             return Err(Problem::new(Code::TooDeep, message, point(self.offset)));
         }
+
         self.depth += 1;
         self.offset += 1;
         self.out.json.push(if is_map { '{' } else { '[' });
+
         while !self.eat(close) {
             if is_map {
                 self.member()?;
@@ -127,12 +132,17 @@ impl<'t> LiteralParser<'t> {
                 self.out.separate();
                 self.value()?;
             }
-            match (self.eat(","), self.peek().starts_with(close)) {
-                (true, true) => self.advance(0, Syntax::Jsonc),
-                (false, false) => return Err(self.expected(&format!("',' or '{close}'"))),
-                _ => {}
+
+            let has_comma = self.eat(",");
+            let is_last = self.peek().starts_with(close);
+            if has_comma && is_last {
+                // JSON has no trailing commas.
+                self.advance(0, Syntax::Jsonc);
+            } else if !has_comma && !is_last {
+                return Err(self.expected(&format!("',' or '{close}'")));
             }
         }
+
         self.out.json.push(if is_map { '}' } else { ']' });
         self.depth -= 1;
         Ok(())
@@ -144,18 +154,22 @@ impl<'t> LiteralParser<'t> {
             self.out.json.push_str("\"...\":");
             return self.value();
         }
+
         let start = self.offset;
         let (key, syntax) = self.key()?;
         let end = self.offset;
-        if !(self.eat(":") || self.syntax == Syntax::JavaScript && self.eat("=>")) {
+        let has_separator = self.eat(":") || (self.syntax == Syntax::JavaScript && self.eat("=>"));
+        if !has_separator {
             return Err(self.expected("':' after the key"));
         }
         self.advance(0, syntax);
+
         // Like `JSON.stringify`, drop undefined members.
         if tokens::word(self.peek()) == "undefined" {
             self.advance("undefined".len(), Syntax::JavaScript);
             return Ok(());
         }
+
         self.out.separate();
         self.out.mark(start);
         push_quoted(&mut self.out.json, &key);
@@ -238,7 +252,10 @@ impl<'t> LiteralParser<'t> {
 
     /// Dates, bytes, calls and non-finite numbers. These are accepted only after other evidence that the text is not JSON.
     fn non_json_value(&mut self, word: &str) -> Option<()> {
-        (self.syntax >= Syntax::Python).then_some(())?;
+        if self.syntax < Syntax::Python {
+            return None;
+        }
+
         let rest = self.rest();
         let after = &rest[word.len()..];
         let (length, is_comparable) = match word.trim_start_matches('-') {
@@ -249,6 +266,7 @@ impl<'t> LiteralParser<'t> {
             }
             _ => (tokens::date(rest)?.len(), true),
         };
+
         if is_comparable && !rest[..length].contains("...") {
             push_quoted(&mut self.out.json, &rest[..length]);
             self.offset += length;

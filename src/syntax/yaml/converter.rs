@@ -67,6 +67,7 @@ impl YamlConverter<'_> {
         if let Some(offset) = text.find('\0') {
             return Err(Problem::new(Code::YamlSyntax, "invalid YAML: NUL character", point(offset)));
         }
+
         let content =
             if matches!(mode, YamlMode::File(_)) { text.trim_start_matches('\u{feff}') } else { text };
         let mut converter = YamlConverter {
@@ -81,6 +82,7 @@ impl YamlConverter<'_> {
             last_end: 0,
             cursor: (0, text.len() - content.len()),
         };
+
         for event in Parser::new_from_str(content) {
             let (event, span) =
                 event.map_err(|error| converter.syntax_error(error.info(), error.marker().index()))?;
@@ -132,6 +134,7 @@ impl YamlConverter<'_> {
         if is_file && is_plain && (content.starts_with('\u{a0}') || content.contains(":\u{a0}")) {
             return Err(self.unsupported("a non-breaking space (U+00A0) in place of a space"));
         }
+
         let is_file_key = is_file && self.open.last().is_some_and(|parent| parent.expects_key);
         match self.open.last_mut() {
             // An empty document, as after a trailing `---`.
@@ -141,14 +144,16 @@ impl YamlConverter<'_> {
             }
             _ => {}
         }
-        let (is_resolved, custom_tag) = match tag.and_then(core_name) {
+
+        let (infers_type, custom_tag) = match tag.and_then(core_name) {
             Some("str") => (false, None),
             Some("binary" | "timestamp") if is_file => (false, None),
             Some("int" | "float" | "bool" | "null") if is_file => (true, None),
             _ => (is_bare, tag),
         };
+
         let start = self.begin_node(anchor, custom_tag)?;
-        if !is_resolved || is_file_key {
+        if !infers_type || is_file_key {
             self.write_scalar(content, PlainScalar::String);
         } else if matches!(self.mode, YamlMode::File(Annotations::Keep)) && is_ambiguous(content) {
             self.write_ambiguous(&[content, UNQUOTED].concat());
@@ -190,14 +195,13 @@ impl YamlConverter<'_> {
         let (name, bracket) = if is_map { ("map", '{') } else { ("seq", '[') };
         let start = self.begin_node(anchor, tag.filter(|tag| core_name(tag) != Some(name)))?;
         self.out.json.push(bracket);
-        let (keys, merges) = (Vec::new(), Vec::new());
         self.open.push(OpenCollection {
             start,
             is_map,
             expects_key: is_map,
-            keys,
+            keys: Vec::new(),
             merge_start: None,
-            merges,
+            merges: Vec::new(),
         });
         Ok(())
     }
@@ -222,7 +226,9 @@ impl YamlConverter<'_> {
             let list = if merged.starts_with('[') { merged } else { format!("[{merged}]") };
             let list = json::read(list.into_bytes(), Limits::default()).ok()?;
             for map in list.elements(list.root()) {
-                (list.kind(map) == NodeKind::Map).then_some(())?;
+                if list.kind(map) != NodeKind::Map {
+                    return None;
+                }
                 for member in list.members(map).filter(|member| !seen.contains(list.raw(member.key))) {
                     self.out.separate();
                     self.out.json.extend([list.raw(member.key), ":", list.raw(member.value)]);

@@ -15,21 +15,36 @@ const MAX_GROWTH: usize = 8;
 /// Text with added spaces.
 pub struct Indented {
     pub text: String,
-    /// For each addition: where it starts in `text`, its length, and the total length of earlier ones.
-    additions: Vec<(usize, usize, usize)>,
+    additions: Vec<Addition>,
+}
+
+/// The spaces that were added to one line.
+struct Addition {
+    /// An offset in the indented text.
+    start: usize,
+    length: usize,
+    /// The total length of earlier additions.
+    added_before: usize,
 }
 
 impl Indented {
     /// Returns `None` if no line needs more indentation.
     pub fn new(original: &str) -> Option<Indented> {
         let mut result = Indented { text: String::new(), additions: Vec::new() };
-        let (mut lexer, mut added) = (LineLexer::default(), 0);
+        let mut lexer = LineLexer::default();
+        let mut added = 0;
         for line in original.split_inclusive('\n') {
             let missing = lexer.missing_indentation(line.trim_start_matches('\u{feff}'));
             if missing > 0 {
-                result.additions.push((result.text.len(), missing, added));
+                result.additions.push(Addition {
+                    start: result.text.len(),
+                    length: missing,
+                    added_before: added,
+                });
                 added += missing;
-                (added <= original.len().saturating_mul(MAX_GROWTH)).then_some(())?;
+                if added > original.len().saturating_mul(MAX_GROWTH) {
+                    return None;
+                }
                 result.text.extend(std::iter::repeat_n(' ', missing));
             }
             result.text.push_str(line);
@@ -39,9 +54,10 @@ impl Indented {
 
     pub fn original_offset(&self, offset: u32) -> u32 {
         let offset = offset as usize;
-        let before = &self.additions[..self.additions.partition_point(|(start, ..)| *start < offset)];
-        (offset - before.last().map_or(0, |(start, length, earlier)| earlier + (offset - start).min(*length)))
-            as u32
+        let before = &self.additions[..self.additions.partition_point(|addition| addition.start < offset)];
+        let added =
+            before.last().map_or(0, |last| last.added_before + (offset - last.start).min(last.length));
+        (offset - added) as u32
     }
 }
 
@@ -62,15 +78,18 @@ impl LineLexer {
     fn missing_indentation(&mut self, line: &str) -> usize {
         let line = line.trim_end_matches(['\r', '\n']);
         let indentation = line.len() - line.trim_start_matches(' ').len();
-        if line.trim_ascii().is_empty() || self.is_in_text && indentation > self.parent {
+        let continues_text = self.is_in_text && indentation > self.parent;
+        if line.trim_ascii().is_empty() || continues_text {
             return 0;
         }
+
         let is_marker =
             |marker| line.strip_prefix(marker).is_some_and(|rest| is_separated(rest.as_bytes(), 0));
         if is_marker("---") || is_marker("...") {
             *self = LineLexer::default();
             return 0;
         }
+
         if self.is_open() {
             self.scan_flow(line.as_bytes(), 0);
             return (self.parent + 1).saturating_sub(indentation);
@@ -85,26 +104,35 @@ impl LineLexer {
     }
 
     fn scan_block(&mut self, line: &[u8]) {
+        let mut at = 0;
         // A key starts at its tag or anchor.
-        let (mut at, mut node) = (0, None);
+        let mut node_start = None;
+
         while let Some(byte) = line.get(at) {
-            let start = node.unwrap_or(at);
+            let start = node_start.unwrap_or(at);
             match byte {
                 b' ' | b'\t' => at += 1,
                 b'#' => return,
-                b'-' | b'?' | b':' if is_separated(line, at + 1) => (self.parent, at) = (at, at + 1),
-                b'!' | b'&' => (node, at) = (Some(start), find(line, at, |at| is_separated(line, at))),
+                b'-' | b'?' | b':' if is_separated(line, at + 1) => {
+                    self.parent = at;
+                    at += 1;
+                }
+                b'!' | b'&' => {
+                    node_start = Some(start);
+                    at = find(line, at, |at| is_separated(line, at));
+                }
                 _ => {
                     let is_flow = b"'\"[{".contains(byte);
                     let end = if is_flow { self.scan_flow(line, at) } else { at };
-                    at = find(line, end, |at| {
-                        is_comment(line, at) || line[at] == b':' && is_separated(line, at + 1)
-                    });
+                    at = find(line, end, |at| is_comment(line, at) || ends_key(line, at));
                     if line.get(at) != Some(&b':') {
                         self.is_in_text = !is_flow;
                         return;
                     }
-                    (self.parent, node, at) = (start, None, at + 1);
+
+                    self.parent = start;
+                    node_start = None;
+                    at += 1;
                 }
             }
         }
@@ -119,8 +147,14 @@ impl LineLexer {
                 (Some(quote), _) if quote == byte => self.quote = None,
                 (Some(_), _) | (None, b' ' | b'\t') => {}
                 (None, b'#') if is_comment(line, at) => break,
-                (None, b'[' | b'{') => (self.flow_depth, self.is_in_word) = (self.flow_depth + 1, false),
-                (None, b']' | b'}') => (self.flow_depth, self.is_in_word) = (self.flow_depth - 1, false),
+                (None, b'[' | b'{') => {
+                    self.flow_depth += 1;
+                    self.is_in_word = false;
+                }
+                (None, b']' | b'}') => {
+                    self.flow_depth -= 1;
+                    self.is_in_word = false;
+                }
                 (None, b',') => self.is_in_word = false,
                 (None, b':') => self.is_in_word &= !is_separated(line, at + 1),
                 (None, b'\'' | b'"') if !self.is_in_word => self.quote = Some(byte),
@@ -129,6 +163,7 @@ impl LineLexer {
                 }
                 (None, _) => self.is_in_word = true,
             }
+
             at += 1;
             if !self.is_open() {
                 return at;
@@ -144,6 +179,10 @@ fn find(line: &[u8], start: usize, is_found: impl Fn(usize) -> bool) -> usize {
 
 fn is_separated(line: &[u8], at: usize) -> bool {
     line.get(at).is_none_or(u8::is_ascii_whitespace)
+}
+
+fn ends_key(line: &[u8], at: usize) -> bool {
+    line[at] == b':' && is_separated(line, at + 1)
 }
 
 fn is_comment(line: &[u8], at: usize) -> bool {

@@ -26,21 +26,23 @@ pub fn resolve(content: &str) -> PlainScalar {
 
 /// Whether quotes change the value for some parsers. Includes the rarer YAML 1.1 forms: `y`, `1_000`, `0b11` and `22:22`.
 pub fn is_ambiguous(content: &str) -> bool {
+    match resolve(content) {
+        PlainScalar::Json(_) => false,
+        PlainScalar::String => matches!(content, "y" | "Y" | "n" | "N") || is_legacy_integer(content),
+        PlainScalar::AmbiguousBoolean | PlainScalar::AmbiguousNumber => true,
+    }
+}
+
+/// A YAML 1.1 integer, which may have underscores or be in base 2 or 60.
+fn is_legacy_integer(content: &str) -> bool {
     let is_integer = |text: &str| {
         text.starts_with(|first: char| first.is_ascii_digit())
             && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_')
     };
     let unsigned = content.strip_prefix(['-', '+']).unwrap_or(content);
     let mut places = unsigned.strip_prefix("0b").unwrap_or(unsigned).split(':');
-    match resolve(content) {
-        PlainScalar::Json(_) => false,
-        PlainScalar::String => {
-            matches!(content, "y" | "Y" | "n" | "N")
-                || places.next().is_some_and(is_integer)
-                    && places.all(|place| place.parse::<u8>().is_ok_and(|value| value < 60))
-        }
-        PlainScalar::AmbiguousBoolean | PlainScalar::AmbiguousNumber => true,
-    }
+    places.next().is_some_and(is_integer)
+        && places.all(|place| place.parse::<u8>().is_ok_and(|value| value < 60))
 }
 
 fn number(content: &str) -> Option<PlainScalar> {
@@ -50,37 +52,40 @@ fn number(content: &str) -> Option<PlainScalar> {
     }
     for (prefix, radix) in [("0o", 8), ("0x", 16)] {
         if let Some(digits) = content.strip_prefix(prefix) {
-            if digits.is_empty() || !digits.chars().all(|digit| digit.is_digit(radix)) {
-                return None;
-            }
-            let is_long = digits.len() > MAX_RADIX_DIGITS;
-            return Some(if is_long {
-                PlainScalar::AmbiguousNumber
-            } else {
-                PlainScalar::Json(decimal(digits, radix))
-            });
+            return radix_integer(digits, radix);
         }
     }
+
     let exponent_start = unsigned.find(['e', 'E']).unwrap_or(unsigned.len());
     let (mantissa, exponent) = unsigned.split_at(exponent_start);
     let (integer, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let power = exponent.get(1..).map(|power| power.strip_prefix(['-', '+']).unwrap_or(power));
-    if integer.len() + fraction.len() == 0
-        || ![integer, fraction, power.unwrap_or_default()].into_iter().all(is_digits)
-        || power == Some("")
-    {
+    let is_missing_digits = integer.len() + fraction.len() == 0 || power == Some("");
+    if is_missing_digits || ![integer, fraction, power.unwrap_or_default()].into_iter().all(is_digits) {
         return None;
     }
+
     // YAML 1.1, which many tools still read, treats these as octal.
     if integer.len() > 1 && integer.starts_with('0') {
         return Some(PlainScalar::AmbiguousNumber);
     }
+
     let sign = if content.starts_with('-') { "-" } else { "" };
+    let integer = if integer.is_empty() { "0" } else { integer };
     let point = if fraction.is_empty() { "" } else { "." };
-    Some(PlainScalar::Json(
-        [sign, if integer.is_empty() { "0" } else { integer }, point, fraction, exponent].concat(),
-    ))
+    Some(PlainScalar::Json([sign, integer, point, fraction, exponent].concat()))
+}
+
+/// Resolves the digits after `0o` or `0x`.
+fn radix_integer(digits: &str, radix: u32) -> Option<PlainScalar> {
+    if digits.is_empty() || !digits.chars().all(|digit| digit.is_digit(radix)) {
+        return None;
+    }
+    if digits.len() > MAX_RADIX_DIGITS {
+        return Some(PlainScalar::AmbiguousNumber);
+    }
+    Some(PlainScalar::Json(decimal(digits, radix)))
 }
 
 /// Bounds the quadratic cost of base conversion.
