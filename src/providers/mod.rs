@@ -1,4 +1,4 @@
-//! What is known about providers. `facts` are generated from their schemas; `quirks` are curated notes on their behavior.
+//! Provider knowledge. `facts` are generated from their schemas; `quirks` are curated notes on their behavior.
 
 pub mod facts;
 pub mod quirks;

@@ -62,6 +62,7 @@ impl AppliedFacts {
         let foreign =
             old.members().filter(|(key, _)| !self.facts.has_attribute(key) && !new.has(key)).count();
         self.is_old_foreign = !self.facts.is_manifest && foreign >= 2 && 5 * foreign >= old.entries().len();
+
         for (key, _) in old.members().chain(new.members()) {
             let is_in_doubt = self.is_old_foreign || skipped_names.contains(&fold_name(&key));
             if is_in_doubt
@@ -85,14 +86,15 @@ impl AppliedFacts {
         let mut rules = Vec::new();
         for root in &self.roots {
             rules.extend(kubernetes::rules(&self.facts, root, documents));
-            let of_schema = schema_rules(&self.facts, root, documents);
-            rules.extend(of_schema.rules);
-            self.omitted_from_sets.extend(of_schema.omitted_from_sets);
+            let schema = schema_rules(&self.facts, root, documents);
+            rules.extend(schema.rules);
+            self.omitted_from_sets.extend(schema.omitted_from_sets);
             let new = values_at(&documents[1..2], root);
             for prior in [documents.first(), documents.get(2)].into_iter().flatten() {
                 self.conditions.extend(evaluate(&self.facts, root, &values_at(&[prior], root), &new));
             }
         }
+
         let immutable = |path: &Path| (path.clone(), vec![Term::new(Word::Cost(Cost::Immutable), "")]);
         rules.splice(0..0, self.forced_by_condition().map(immutable));
         for (_, words) in rules.iter_mut().filter(|(path, _)| self.is_unmatched(path)) {
@@ -120,9 +122,11 @@ impl AppliedFacts {
         {
             return true;
         }
-        let Some(path) = self.relative(path).filter(|_| !has_known_condition(&self.facts)) else {
+        if has_known_condition(&self.facts) {
             return false;
-        };
+        }
+
+        let Some(path) = self.relative(path) else { return false };
         let attributes: Vec<Option<&Attribute>> = self.facts.root.along(&path).collect();
         let innermost = attributes.last().copied().unwrap_or(Some(&self.facts.root));
         attributes.iter().flatten().any(|attribute| attribute.is(Trait::Conditional))
@@ -131,19 +135,14 @@ impl AppliedFacts {
 
     /// Whether the provider compares the value at a path with a function that neither a keyword nor a condition models.
     pub fn is_suppressed(&self, path: &Path) -> bool {
-        if self
-            .facts
-            .root
-            .along(&self.relative(path).unwrap_or_default())
-            .last()
-            .flatten()
-            .is_some_and(|own| own.is(Trait::Forcing))
-            && self.forced_by_condition().any(|forced| forced == path)
-        {
+        let Some(relative) = self.relative(path) else { return false };
+        let is_forcing =
+            self.facts.attribute_at(&relative).is_some_and(|attribute| attribute.is(Trait::Forcing));
+        if is_forcing && self.forced_by_condition().any(|forced| forced == path) {
             return false;
         }
-        self.relative(path)
-            .is_some_and(|path| self.facts.root.along(&path).flatten().any(|each| each.is(Trait::Suppressed)))
+
+        self.facts.root.along(&relative).flatten().any(|attribute| attribute.is(Trait::Suppressed))
     }
 
     /// Whether the facts cover the top-level attribute of a path.
@@ -161,15 +160,18 @@ impl AppliedFacts {
 
     /// Whether the table does not say if the API server stores a zero value at a path.
     pub fn may_drop_zero(&self, path: &Path) -> bool {
-        self.facts.root.along(path).last().flatten().is_none()
+        self.facts.attribute_at(path).is_none()
     }
 
     /// The scalars of a new manifest that the API server rejects for their type.
     pub fn mistyped(&self, new: &Document) -> Vec<Mistyped> {
-        let roots = self.roots.iter().filter(|_| self.facts.is_manifest);
-        let at =
+        if !self.facts.is_manifest {
+            return Vec::new();
+        }
+
+        let mistyped_at =
             |root: &Path| values_at(&[new], root).pop().map(|value| mistyped(&self.facts.root, root, value));
-        roots.filter_map(at).flatten().collect()
+        self.roots.iter().filter_map(mistyped_at).flatten().collect()
     }
 
     /// The conditions on the value at a path, on its ancestors and on the values inside it.

@@ -71,22 +71,15 @@ impl<'a> Occurrence<'a> {
     }
 
     fn operand(self, side: usize) -> Option<Operand> {
-        let is = |flag| self.attribute.is(flag);
         let Some(value) = self.sides[side].filter(|value| value.kind() != NodeKind::Null) else {
-            return match &self.attribute.default {
-                Some(default) => Some(Operand::Scalar(default.trim_matches('"').to_owned())),
-                None if side == NEW && (is(Trait::Computed) || is(Trait::ReadOnly)) => self.operand(OLD),
-                None if [Trait::Required, Trait::Computed, Trait::ReadOnly, Trait::UnknownDefault]
-                    .into_iter()
-                    .any(is) =>
-                {
-                    None
-                }
-                None => Some(Operand::Unset),
-            };
+            return self.omitted_operand(side);
         };
+        let is_interpolated = value.json().starts_with('"') && value.json().contains("${");
+        if value.is_opaque() || is_interpolated {
+            return None;
+        }
+
         match value.written() {
-            _ if value.is_opaque() || value.json().contains("${") && value.json().starts_with('"') => None,
             Some(text) => Some(Operand::Scalar(text)),
             None if value.is_map() => Some(Operand::Collection(vec![value.json().to_owned()])),
             None if value.has_elements() => {
@@ -96,19 +89,36 @@ impl<'a> Occurrence<'a> {
         }
     }
 
+    /// The value of an attribute that one side omits or sets to null.
+    fn omitted_operand(self, side: usize) -> Option<Operand> {
+        if let Some(default) = &self.attribute.default {
+            return Some(Operand::Scalar(default.trim_matches('"').to_owned()));
+        }
+
+        let is = |flag| self.attribute.is(flag);
+        let is_computed = is(Trait::Computed) || is(Trait::ReadOnly);
+        if side == NEW && is_computed {
+            self.operand(OLD)
+        } else if is_computed || is(Trait::Required) || is(Trait::UnknownDefault) {
+            None
+        } else {
+            Some(Operand::Unset)
+        }
+    }
+
     /// Whether one side is among the listed values.
     fn is_one_of(self, side: usize, values: &Value) -> Option<bool> {
         let operand = self.operand(side)?;
-        let folds = self.attribute.normalizer.as_deref() == Some("case-insensitive");
+        let ignores_case = self.attribute.normalizer.as_deref() == Some("case-insensitive");
         let is_match = |value: &Value| match (&operand, value) {
             (Operand::Unset, _) => value.is_null() || *value == false,
             (Operand::Collection(_), _) => false,
             (Operand::Scalar(text), Value::Null) => matches!(text.as_str(), "" | "0" | "false"),
-            (Operand::Scalar(text), Value::String(glob)) if folds => {
+            (Operand::Scalar(text), Value::String(glob)) if ignores_case => {
                 matches_glob(&glob.to_lowercase(), &text.to_lowercase())
             }
             (Operand::Scalar(text), Value::String(glob)) => matches_glob(glob, text),
-            (Operand::Scalar(text), other) => text.parse::<Value>().is_ok_and(|own| own == *other),
+            (Operand::Scalar(text), other) => text.parse::<Value>().is_ok_and(|parsed| parsed == *other),
         };
         Some(values.as_array()?.iter().any(is_match))
     }
@@ -137,16 +147,18 @@ fn rank(a: &str, b: &str, order: &Value) -> Option<Ordering> {
         let position = |text: &str| order.iter().position(|each| each == text);
         return Some(position(a)?.cmp(&position(b)?));
     }
+
     let numbers = |text: &str| -> Option<Vec<Decimal>> {
         let digits = text.split(|letter: char| !letter.is_ascii_digit()).filter(|part| !part.is_empty());
         digits.map(Decimal::of_digits).collect()
     };
     let (a, b) = (numbers(a)?, numbers(b)?);
     // `7` and `6.x` may mean any release of that series, so a common prefix decides nothing.
-    a.iter()
-        .zip(&b)
-        .find(|(a, b)| a != b)
-        .map_or((a.len() == b.len() && !a.is_empty()).then_some(Ordering::Equal), |(a, b)| a.partial_cmp(b))
+    match a.iter().zip(&b).find(|(a, b)| a != b) {
+        Some((a, b)) => a.partial_cmp(b),
+        None if a.len() == b.len() && !a.is_empty() => Some(Ordering::Equal),
+        None => None,
+    }
 }
 
 struct ConditionEvaluator<'a> {
@@ -157,43 +169,46 @@ struct ConditionEvaluator<'a> {
 impl<'a> ConditionEvaluator<'a> {
     fn block(&mut self, block: Occurrence<'a>, steps: &[Step]) {
         for attribute in block.attribute.children.iter().flatten().filter(|child| has_conditions(child)) {
-            let (own, Some(key)) = block.child(attribute) else { continue };
-            let [old, new] = own.sides.map(|side| side.map(Cursor::json));
-            if old == new && !own.sides[NEW].is_some_and(Cursor::is_opaque) {
+            let (occurrence, Some(key)) = block.child(attribute) else { continue };
+            let [old, new] = occurrence.sides.map(|side| side.map(Cursor::json));
+            if old == new && !occurrence.sides[NEW].is_some_and(Cursor::is_opaque) {
                 continue;
             }
+
             let steps = [steps, &[Step::Key(key)]].concat();
             if let Some(condition) = &attribute.condition {
-                let result = self.decide(condition, own, block).unwrap_or(ConditionResult::Unknown);
+                let result = self.decide(condition, occurrence, block).unwrap_or(ConditionResult::Unknown);
                 self.results.push(EvaluatedCondition {
                     path: Path(steps.clone()),
                     result,
                     when: condition["when"].as_str().map(str::to_owned),
                 });
             }
-            self.elements(own, &steps);
+            self.elements(occurrence, &steps);
         }
     }
 
     /// Pairs the elements of a block by position, as the provider does for a list.
-    fn elements(&mut self, own: Occurrence<'a>, steps: &[Step]) {
-        if own.sides.iter().flatten().any(|side| side.kind() == NodeKind::String) {
-            return self.leave_open(own.attribute, steps);
+    fn elements(&mut self, occurrence: Occurrence<'a>, steps: &[Step]) {
+        if occurrence.sides.iter().flatten().any(|side| side.kind() == NodeKind::String) {
+            return self.leave_open(occurrence.attribute, steps);
         }
-        if !own.sides.iter().flatten().any(|side| side.kind() == NodeKind::List) {
-            return self.block(own, steps);
+        if !occurrence.sides.iter().flatten().any(|side| side.kind() == NodeKind::List) {
+            return self.block(occurrence, steps);
         }
-        let [old, new] = own.sides.map(|side| match side {
+
+        let [old, new] = occurrence.sides.map(|side| match side {
             Some(single) if single.is_map() => vec![single],
             list => list.map(Cursor::elements).unwrap_or_default().collect(),
         });
         let length = old.len().max(new.len());
-        if length > 1 && own.attribute.is(Trait::Set) {
-            return self.leave_open(own.attribute, &[steps, &[Step::AnyElement]].concat());
+        if length > 1 && occurrence.attribute.is(Trait::Set) {
+            return self.leave_open(occurrence.attribute, &[steps, &[Step::AnyElement]].concat());
         }
+
         for index in 0..length {
             let sides = [old.get(index).copied(), new.get(index).copied()];
-            self.block(Occurrence { sides, ..own }, &[steps, &[Step::Index(index as i64)]].concat());
+            self.block(Occurrence { sides, ..occurrence }, &[steps, &[Step::Index(index as i64)]].concat());
         }
     }
 
@@ -208,11 +223,11 @@ impl<'a> ConditionEvaluator<'a> {
     fn decide(
         &self,
         condition: &Value,
-        own: Occurrence<'a>,
+        occurrence: Occurrence<'a>,
         block: Occurrence<'a>,
     ) -> Option<ConditionResult> {
         for case in condition["cases"].as_array()? {
-            if self.matches(case, own, block)? {
+            if self.matches(case, occurrence, block)? {
                 return match case["then"].as_str() {
                     None | Some("replace") => Some(ConditionResult::Replace),
                     Some("update") => Some(ConditionResult::Update),
@@ -224,15 +239,15 @@ impl<'a> ConditionEvaluator<'a> {
     }
 
     /// Whether all tests of a case hold. One that fails decides, even if others are unknown.
-    fn matches(&self, case: &Value, own: Occurrence<'a>, block: Occurrence<'a>) -> Option<bool> {
+    fn matches(&self, case: &Value, occurrence: Occurrence<'a>, block: Occurrence<'a>) -> Option<bool> {
         let mut tests = Vec::new();
         for (side, values, siblings) in [(OLD, "old", "whereOld"), (NEW, "new", "where")] {
-            tests.extend(case.get(values).map(|values| own.is_one_of(side, values)));
+            tests.extend(case.get(values).map(|values| occurrence.is_one_of(side, values)));
             for (path, values) in case[siblings].as_object().into_iter().flatten() {
                 tests.push(self.sibling(block, path, |sibling| sibling.is_one_of(side, values)));
             }
         }
-        tests.extend(case["change"].as_str().map(|change| own.changes_as(change, &case["order"])));
+        tests.extend(case["change"].as_str().map(|change| occurrence.changes_as(change, &case["order"])));
         for path in case["unchanged"].as_array().into_iter().flatten().filter_map(Value::as_str) {
             // Two spellings may name one value, so a difference is no proof of a change.
             let is_unchanged = |sibling: Occurrence| {
@@ -241,6 +256,7 @@ impl<'a> ConditionEvaluator<'a> {
             };
             tests.push(self.sibling(block, path, is_unchanged));
         }
+
         if tests.contains(&Some(false)) {
             Some(false)
         } else {

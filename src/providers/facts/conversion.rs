@@ -22,24 +22,34 @@ pub fn conversion(facts: &TypeFacts, attribute: &Attribute, values: &[Cursor]) -
     if !is_typed || attribute.is(Trait::Untyped) || attribute.children.is_some() {
         return None;
     }
+
     let wanted = declared_type(attribute).unwrap_or(ValueType::String);
-    values.iter().filter_map(|value| scalar_type(*value)).find(|found| *found != wanted)?;
+    if values.iter().filter_map(|value| scalar_type(*value)).all(|found| found == wanted) {
+        return None;
+    }
+
     // Whether `CloudFormation` passes 1.30 as "1.30" or "1.3" depends on how the template is submitted.
     let is_ambiguous = |value: &Cursor| {
         Decimal::parse(value.json()).is_some_and(|number| number.plain().as_deref() != Some(value.json()))
     };
     // The bridge for Terraform's plugin framework rejects a string in a Boolean attribute.
     let is_rejected = facts.is_bridged && !facts.has_zero_values && wanted == ValueType::Boolean;
-    if is_rejected || facts.is_partial && values.iter().any(is_ambiguous) {
+    if is_rejected || (facts.is_partial && values.iter().any(is_ambiguous)) {
         return None;
     }
+
     let (_, word) = CONVERSIONS.into_iter().find(|(to, _)| *to == wanted)?;
     Some(Term::new(Word::Equality(word), ""))
 }
 
 /// The type to which a rule from provider facts converts values.
 pub fn converted_type(rule: &Rule) -> Option<ValueType> {
-    let first = rule.equalities.first().filter(|_| rule.source.is_some())?;
+    let is_from_facts = rule.source.is_some();
+    if !is_from_facts {
+        return None;
+    }
+
+    let first = rule.equalities.first()?;
     CONVERSIONS.into_iter().find(|(_, word)| first.word == Word::Equality(*word)).map(|(to, _)| to)
 }
 
@@ -78,19 +88,30 @@ fn mistyped_scalar(attribute: &Attribute, path: Path, value: Cursor) -> Option<M
     if is_integer_or_string && let Some(number) = value.text().and_then(|text| text.parse::<u32>().ok()) {
         return Some(Mistyped { path, wanted: ValueType::Number, converted: Some(number.to_string()) });
     }
-    let of_default = || match attribute.default.as_deref()? {
-        "true" | "false" => Some(ValueType::Boolean),
-        json => Some(if json.starts_with('"') { ValueType::String } else { ValueType::Number }),
-    };
-    let is_open = attribute.is(Trait::Untyped) || attribute.normalizer.is_some() || value.is_opaque();
-    let wanted = declared_type(attribute).or_else(of_default).filter(|_| !is_open)?;
-    let text = value.written().filter(|_| scalar_type(value) != Some(wanted))?;
+
+    if attribute.is(Trait::Untyped) || attribute.normalizer.is_some() || value.is_opaque() {
+        return None;
+    }
+    let wanted = declared_type(attribute).or_else(|| type_of_default(attribute))?;
+    if scalar_type(value) == Some(wanted) {
+        return None;
+    }
+
+    let text = value.written()?;
     let converted = match wanted {
         ValueType::Number => is_number(&text).then_some(text),
         ValueType::Boolean => matches!(text.as_str(), "true" | "false").then_some(text),
         _ => Some(quoted(&text)),
     };
     Some(Mistyped { path, wanted, converted })
+}
+
+fn type_of_default(attribute: &Attribute) -> Option<ValueType> {
+    Some(match attribute.default.as_deref()? {
+        "true" | "false" => ValueType::Boolean,
+        json if json.starts_with('"') => ValueType::String,
+        _ => ValueType::Number,
+    })
 }
 
 fn declared_type(attribute: &Attribute) -> Option<ValueType> {

@@ -18,7 +18,7 @@ pub fn default_in<'a>(facts: &TypeFacts, attribute: &'a Attribute, blocks: &[Cur
         _ => Some(usual),
     });
     let first = defaults.next().unwrap_or(Some(usual));
-    first.filter(|_| defaults.all(|other| other == first))
+    if defaults.all(|other| other == first) { first } else { None }
 }
 
 /// Whether omitting a computed attribute may still change it. `values` are its occurrences in the documents.
@@ -28,10 +28,11 @@ pub fn is_reset_if_omitted(facts: &TypeFacts, attribute: &Attribute, values: &[C
         facts.root.child(&attribute.name).is_some_and(|top| std::ptr::eq(top, attribute))
             && (attribute.name == "name" || facts.root.child(&format!("{}_prefix", attribute.name)).is_some())
     };
+    let is_auto_named = facts.is_bridged && !attribute.is(Trait::ReadOnly) && is_name();
+
     // The API server never makes a Service headless.
-    let is_headless =
-        || attribute.name == "clusterIP" && values.iter().any(|value| value.json() == r#""None""#);
-    facts.is_bridged && !attribute.is(Trait::ReadOnly) && is_name() || is_headless()
+    let is_headless = attribute.name == "clusterIP" && values.iter().any(|value| value.json() == r#""None""#);
+    is_auto_named || is_headless
 }
 
 /// Whether the old object's `immutable` flag makes changes to an attribute force replacement, as in a `ConfigMap`.

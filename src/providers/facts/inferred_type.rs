@@ -43,10 +43,11 @@ pub fn with_fitting_secrets(mut rules: Rc<Rules>, lookup: &FactLookup, documents
 
 /// In an excerpt of a Terraform plan, sets each missing type that the attribute names identify, and notes that it is inferred.
 pub fn with_inferred_types(mut plan: Plan, options: &Options) -> Plan {
-    let is_terraform = matches!(plan.format, Format::TerraformText | Format::TerraformPlan);
-    let Some(lookup) = options.facts.as_ref().filter(|_| is_terraform) else {
+    if !matches!(plan.format, Format::TerraformText | Format::TerraformPlan) {
         return plan;
-    };
+    }
+    let Some(lookup) = &options.facts else { return plan };
+
     let is_untyped =
         |change: &&mut ResourceChange| change.r#type.is_empty() && change.section == Section::Planned;
     for change in plan.changes.iter_mut().filter(is_untyped) {
@@ -55,7 +56,8 @@ pub fn with_inferred_types(mut plan: Plan, options: &Options) -> Plan {
         };
         let message = format!("the resource type `{type}` is inferred from the attribute names");
         plan.problems.push(Problem::new(Code::TypeInferred, message, None));
-        (change.r#type, change.is_type_inferred) = (r#type, true);
+        change.r#type = r#type;
+        change.is_type_inferred = true;
     }
     plan
 }

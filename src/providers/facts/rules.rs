@@ -75,6 +75,7 @@ impl RuleWriter<'_> {
             let words = vec![term(Word::Scope(Scope::Computed)), term(Word::Scope(Scope::WriteOnly))];
             self.add(below(steps, Step::Key(PULUMI_DEFAULTS.to_owned())), words);
         }
+
         let found: Vec<_> =
             members.iter().filter_map(|(key, values)| Some((block.child(key)?, key, values))).collect();
         for child in block.children.iter().flatten() {
@@ -83,10 +84,11 @@ impl RuleWriter<'_> {
             if spellings.peek().is_none() {
                 self.attribute(child, values, &below(steps, Step::Key(self.spelling(child))), &[]);
             }
-            for (_, key, own) in spellings {
-                self.attribute(child, values, &below(steps, Step::Key((*key).clone())), own);
+            for (_, key, child_values) in spellings {
+                self.attribute(child, values, &below(steps, Step::Key((*key).clone())), child_values);
             }
         }
+
         if self.facts.is_partial || !std::ptr::eq(block, &raw const self.facts.root) {
             for (key, values) in members.iter().filter(|(key, _)| block.child(key).is_none()) {
                 self.unlisted(key, steps, values);
@@ -104,10 +106,12 @@ impl RuleWriter<'_> {
         if self.facts.is_partial && may_hold_json(key) {
             return;
         }
-        let (each, elements) = (below(&steps, Step::AnyElement), descend(values.to_vec(), &Step::AnyElement));
-        self.add(each.clone(), Vec::from_iter(conversion(self.facts, &plain, &elements)));
+
+        let element_steps = below(&steps, Step::AnyElement);
+        let elements = descend(values.to_vec(), &Step::AnyElement);
+        self.add(element_steps.clone(), Vec::from_iter(conversion(self.facts, &plain, &elements)));
         if self.facts.is_partial && steps.len() < STEPS {
-            for (steps, values) in [(&steps, values), (&each, &elements)] {
+            for (steps, values) in [(&steps, values), (&element_steps, &elements)] {
                 for (key, values) in members(values) {
                     self.unlisted(&key, steps, &values);
                 }
@@ -115,8 +119,9 @@ impl RuleWriter<'_> {
         }
     }
 
+    /// Writes the rules for an attribute and its contents. `values` are its occurrences in the documents,
+    /// and `blocks` those of its parent.
     fn attribute(&mut self, attribute: &Attribute, blocks: &[Cursor], steps: &[Step], values: &[Cursor]) {
-        let default = default_in(self.facts, attribute, blocks);
         let secret = attribute.is(Trait::Sensitive).then(|| term(Word::Scope(Scope::Secret)));
         if self.is_omitted_from_set(attribute, blocks, steps, values) {
             self.written.omitted_from_sets.push(Path(steps.to_vec()));
@@ -124,6 +129,8 @@ impl RuleWriter<'_> {
             // This precedes the attribute's usual rule, and so overrides its cost and scope.
             self.add(steps.to_vec(), words.into_iter().chain(secret.clone()).collect());
         }
+
+        let default = default_in(self.facts, attribute, blocks);
         let scope = if self.is_defaulted(blocks, steps) {
             computed()
         } else {
@@ -131,38 +138,49 @@ impl RuleWriter<'_> {
         };
         let mut words: Vec<Term> =
             self.cost(attribute, blocks).into_iter().chain(scope).chain(secret).collect();
+
         let elements = self.element_step(attribute, values);
         let leaves = elements.as_ref().map_or_else(|| values.to_vec(), |step| descend(values.to_vec(), step));
-        let (conversion, normalizer) = (
-            conversion(self.facts, attribute, &leaves),
-            container_normalizer(attribute, blocks, &leaves)
-                .or_else(|| provider_normalizer(attribute, &leaves, self.old)),
-        );
+        let conversion = conversion(self.facts, attribute, &leaves);
+        let normalizer = container_normalizer(attribute, blocks, &leaves)
+            .or_else(|| provider_normalizer(attribute, &leaves, self.old));
         let is_set = |term: &Term| term.word == Word::Equality(EqualityWord::Set);
-        let (of_list, of_leaves): (Vec<Term>, Vec<Term>) = normalizer.into_iter().partition(is_set);
-        let is_zero_flag =
+        let (list_words, leaf_words): (Vec<Term>, Vec<Term>) = normalizer.into_iter().partition(is_set);
+
+        let defaults_to_false =
             attribute.is(Trait::Boolean) && elements.is_none() && self.has_zero_value(attribute);
-        let default = default
-            .or(is_zero_flag.then_some("false"))
+        let default_word = default
+            .or(defaults_to_false.then_some("false"))
             .map(|value| Term::new(Word::Equality(EqualityWord::Default), value));
-        let own = default.into_iter().chain(self.normalizers(attribute, values)).chain(of_list);
+        let value_words =
+            default_word.into_iter().chain(self.normalizers(attribute, values)).chain(list_words);
+
+        // In a collection, the keywords for scalars go into a separate rule for the elements.
         if let Some(step) = &elements {
-            self.add(below(steps, step.clone()), conversion.into_iter().chain(of_leaves).collect());
-            words.extend(own);
+            self.add(below(steps, step.clone()), conversion.into_iter().chain(leaf_words).collect());
+            words.extend(value_words);
         } else {
-            words.extend(conversion.into_iter().chain(own).chain(of_leaves));
+            words.extend(conversion.into_iter().chain(value_words).chain(leaf_words));
         }
         words.dedup();
         self.add(steps.to_vec(), words);
-        let is_open = self.facts.is_partial && !may_hold_json(&attribute.name);
-        if attribute.children.is_none() && !attribute.is(Trait::ForcingLength) && !is_open {
+
+        self.children(attribute, steps, values, elements);
+    }
+
+    /// Writes the rules for nested attributes. `elements` is the step into a collection.
+    fn children(&mut self, attribute: &Attribute, steps: &[Step], values: &[Cursor], elements: Option<Step>) {
+        let may_have_unlisted = self.facts.is_partial && !may_hold_json(&attribute.name);
+        if attribute.children.is_none() && !attribute.is(Trait::ForcingLength) && !may_have_unlisted {
             return;
         }
+
         let (steps, values) = match elements {
             Some(step) => (below(steps, step.clone()), descend(values.to_vec(), &step)),
             None => (steps.to_vec(), values.to_vec()),
         };
         self.block(attribute, &steps, &values);
+
         // The table omits nested attributes that have no facts of their own.
         let mutable = attribute.is(Trait::ForcingLength).then(|| term(Word::Cost(Cost::Mutable)));
         let optional = self.facts.has_zero_values.then(|| optional(ZERO_VALUES));
@@ -198,6 +216,7 @@ impl RuleWriter<'_> {
         if !attribute.is(Trait::Computed) {
             return false;
         }
+
         let in_old = values.iter().filter(|value| value.is_in(self.old) && !value.is_zero()).count();
         let in_new =
             values.iter().filter(|value| !value.is_in(self.old) && value.kind() != NodeKind::Null).count();
@@ -205,17 +224,25 @@ impl RuleWriter<'_> {
         if in_new >= in_old.min(new_blocks) {
             return false;
         }
+
         let parent = Path(steps[self.depth..steps.len() - 1].to_vec());
         let mut can_force = false;
-        self.facts.root.along(&parent).flatten().any(|block| {
+        for block in self.facts.root.along(&parent).flatten() {
             can_force |= block.can_force();
-            block.is(Trait::Set) && (can_force || block.has_forcing_child())
-        })
+            if block.is(Trait::Set) && (can_force || block.has_forcing_child()) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Whether Pulumi records that the provider supplied the old value, as it does for a generated name.
     fn is_defaulted(&self, blocks: &[Cursor], steps: &[Step]) -> bool {
-        let Some(Step::Key(key)) = steps.last().filter(|_| self.facts.is_bridged) else { return false };
+        if !self.facts.is_bridged {
+            return false;
+        }
+
+        let Some(Step::Key(key)) = steps.last() else { return false };
         let mut old = blocks.iter().filter(|block| block.is_in(self.old) && block.has(key)).peekable();
         old.peek().is_some() && old.all(|block| block.texts(PULUMI_DEFAULTS).contains(key))
     }
@@ -270,11 +297,14 @@ impl RuleWriter<'_> {
         if attribute.is(Trait::Map) {
             return Some(Step::Any);
         }
+
         let has = |kind| values.iter().any(|value| value.kind() == kind);
-        let is_flattened = has(NodeKind::Map) || self.facts.is_bridged && attribute.is(Trait::Single);
+        let is_unwrapped_by_pulumi = self.facts.is_bridged && attribute.is(Trait::Single);
+        let is_flattened = has(NodeKind::Map) || is_unwrapped_by_pulumi;
+        let is_declared_as_list = attribute.is_collection() && !is_flattened;
         let is_repeatable = attribute.is_collection() || attribute.children.is_some();
-        (is_repeatable && has(NodeKind::List) || attribute.is_collection() && !is_flattened)
-            .then_some(Step::AnyElement)
+        let is_written_as_list = is_repeatable && has(NodeKind::List);
+        (is_written_as_list || is_declared_as_list).then_some(Step::AnyElement)
     }
 
     /// The usual name of an attribute that the documents lack.
@@ -282,12 +312,14 @@ impl RuleWriter<'_> {
         if !self.facts.is_bridged {
             return attribute.name.clone();
         }
+
         let mut words = attribute.name.split('_');
         let mut name = words.next().unwrap_or_default().to_owned();
         for word in words {
             let mut letters = word.chars();
             name.extend(letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters));
         }
+
         match name.strip_suffix('y') {
             _ if !attribute.is_collection() || attribute.is(Trait::Single) || name.ends_with('s') => name,
             Some(stem) if !stem.ends_with(['a', 'e', 'o']) => format!("{stem}ies"),

@@ -40,6 +40,7 @@ fn collect(
         paths.insert(Path(steps.to_vec()));
         return;
     }
+
     let below = |step| [steps, &[step]].concat();
     let is_element = matches!(steps.last(), Some(Step::Any | Step::AnyElement));
     match document.kind(node) {
@@ -53,13 +54,8 @@ fn collect(
                 if attribute.is(Trait::Map) && !is_element {
                     collect(attribute, document, member.value, &below(Step::Any), paths);
                 } else if let Some(child) = attribute.child_with_secrets(&document.str(member.key)) {
-                    collect(
-                        child,
-                        document,
-                        member.value,
-                        &below(Step::Key(document.text(member.key))),
-                        paths,
-                    );
+                    let steps = below(Step::Key(document.text(member.key)));
+                    collect(child, document, member.value, &steps, paths);
                 }
             }
         }

@@ -95,12 +95,13 @@ impl TypeFacts {
     /// Looks up a Terraform, Pulumi, Kubernetes or `CloudFormation` type.
     pub fn find(lookup: &FactLookup, r#type: &str) -> Option<TypeFacts> {
         let key = table_key(r#type);
-        let (source, own) = entry(lookup, &key)?;
-        let target = match own["as"].as_str() {
+        let (source, type_entry) = entry(lookup, &key)?;
+        let bridged_entry = match type_entry["as"].as_str() {
             Some(name) => Some(entry(lookup, name)?.1),
             None => None,
         };
-        let facts = target.as_ref().unwrap_or(&own);
+        let facts = bridged_entry.as_ref().unwrap_or(&type_entry);
+
         let mut attributes = facts["attributes"].as_object()?.clone();
         let is_manifest = key.starts_with("kubernetes:");
         if !is_manifest && !key.contains("::") {
@@ -110,6 +111,7 @@ impl TypeFacts {
         for (path, condition) in facts["conditions"].as_object().into_iter().flatten() {
             add_condition(&mut attributes, path, condition);
         }
+
         let tool = match key.matches(':').count() {
             _ if is_manifest => PairTool::Kubernetes,
             0 => PairTool::Terraform,
@@ -122,12 +124,17 @@ impl TypeFacts {
             has_zero_values: facts["sdk"] == true,
             is_partial: facts["partial"] == true,
             schema_type: facts["line"].as_str().and_then(|line| line.split('|').next()).map(str::to_owned),
-            is_bridged: target.is_some(),
+            is_bridged: bridged_entry.is_some(),
             is_manifest,
-            root: Attribute::default().with_children(&attributes, &own["names"]),
+            root: Attribute::default().with_children(&attributes, &type_entry["names"]),
             other_names: facts["others"].as_str().map(|names| names.split(' ').map(fold_name).collect()),
             name: key,
         })
+    }
+
+    /// The attribute at exactly this path, if the facts list it.
+    pub(super) fn attribute_at(&self, path: &Path) -> Option<&Attribute> {
+        self.root.along(path).last().flatten()
     }
 
     /// Whether another tool's type is described by the `CloudFormation` schema from which it is generated.
@@ -137,10 +144,10 @@ impl TypeFacts {
 
     /// Whether a top-level key is, or may be, an attribute of the type. That includes Pulumi's own keys, such as `__defaults`.
     pub fn has_attribute(&self, key: &str) -> bool {
-        self.root.child(key).is_some()
-            || key.starts_with("__")
-            || self.is_partial
-                && self.other_names.as_ref().is_none_or(|names| names.contains(&fold_name(key)))
+        if self.root.child(key).is_some() || key.starts_with("__") {
+            return true;
+        }
+        self.is_partial && self.other_names.as_ref().is_none_or(|names| names.contains(&fold_name(key)))
     }
 
     /// Whether the configuration cannot set the value at a path.
@@ -150,11 +157,7 @@ impl TypeFacts {
 
     /// Whether a value, as JSON, is the one that the attribute at a path has if the configuration omits it.
     pub fn is_default(&self, path: &Path, json: &str) -> bool {
-        self.root
-            .along(path)
-            .last()
-            .flatten()
-            .is_some_and(|attribute| attribute.default.as_deref() == Some(json))
+        self.attribute_at(path).is_some_and(|attribute| attribute.default.as_deref() == Some(json))
     }
 
     /// Whether a change at or below a path can force replacement.
@@ -166,24 +169,26 @@ impl TypeFacts {
 
     /// Whether a change at a path can force replacement, perhaps only under a condition. `None` if the facts do not list it.
     pub fn can_force(&self, path: &Path) -> Option<bool> {
-        self.root.along(path).last()??;
+        self.attribute_at(path)?;
         Some(self.has_forcing_part(path))
     }
 
     pub fn is_required(&self, path: &Path) -> bool {
-        self.root.along(path).last().flatten().is_some_and(|attribute| attribute.is(Trait::Required))
+        self.attribute_at(path).is_some_and(|attribute| attribute.is(Trait::Required))
     }
 
     pub fn has_nonempty_default(&self, path: &Path) -> bool {
-        let attribute = self.root.along(path).last().flatten();
+        let attribute = self.attribute_at(path);
         attribute.and_then(|attribute| attribute.default.as_deref()).is_some_and(|json| json != "\"\"")
     }
 
     /// Whether the provider may supply this JSON if the configuration omits the attribute. True if the facts do not list it.
     pub fn may_supply(&self, path: &Path, json: &str) -> bool {
-        let Some(attribute) = self.root.along(path).last().flatten().filter(|_| !self.is_partial) else {
+        if self.is_partial {
             return true;
-        };
+        }
+
+        let Some(attribute) = self.attribute_at(path) else { return true };
         match &attribute.default {
             Some(default) => default == json,
             None => [Trait::Computed, Trait::ReadOnly, Trait::UnknownDefault]
@@ -216,18 +221,18 @@ impl TypeFacts {
 
     /// Whether omitting the attribute at a path keeps its current value.
     pub fn is_computed(&self, path: &Path) -> bool {
-        let attribute = self.root.along(path).last().flatten();
+        let attribute = self.attribute_at(path);
         attribute.is_some_and(|attribute| attribute.is(Trait::Computed)) || self.is_read_only(path)
     }
 
     /// Whether the list at exactly this path has at most one element.
     pub fn is_single(&self, path: &Path) -> bool {
-        self.root.along(path).last().flatten().is_some_and(|attribute| attribute.is(Trait::Single))
+        self.attribute_at(path).is_some_and(|attribute| attribute.is(Trait::Single))
     }
 
     /// Whether the value at exactly this path is a set.
     pub fn is_set(&self, path: &Path) -> bool {
-        self.root.along(path).last().flatten().is_some_and(|attribute| attribute.is(Trait::Set))
+        self.attribute_at(path).is_some_and(|attribute| attribute.is(Trait::Set))
     }
 }
 
@@ -286,7 +291,8 @@ impl Attribute {
 
     /// Finds the child that a key names, in Terraform's or Pulumi's spelling.
     pub fn child(&self, key: &str) -> Option<&Attribute> {
-        let (children, folded) = (self.children.as_ref()?, fold_name(key));
+        let children = self.children.as_ref()?;
+        let folded = fold_name(key);
         let is_plural =
             |child: &&Attribute| child.is_collection() && is_plural_of(&child.folded_name, &folded);
         let is_former = |child: &&Attribute| child.former_name.as_ref() == Some(&folded);
@@ -296,7 +302,10 @@ impl Attribute {
 
     /// Like `child`, but only for children with secrets. Rejects most keys without searching all children.
     pub(super) fn child_with_secrets(&self, key: &str) -> Option<&Attribute> {
-        self.has_secret_stem(key).then(|| self.child(key))?.filter(|child| child.has_secrets)
+        if !self.has_secret_stem(key) {
+            return None;
+        }
+        self.child(key).filter(|child| child.has_secrets)
     }
 
     /// Whether a text starts like the name of a child with secrets.

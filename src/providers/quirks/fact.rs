@@ -35,7 +35,7 @@ pub struct AttributeFact {
     pub added_elements: Vec<String>,
     /// The service or the user may have added this key, or elements of this list.
     pub may_be_added: bool,
-    /// What may change the value outside the configuration, such as "an autoscaler".
+    /// The actor that may change the value outside the configuration, such as "an autoscaler".
     pub managed_by: Option<String>,
     pub not_read_back: bool,
     pub read_only: bool,

@@ -41,10 +41,10 @@ impl GoogleScope {
     /// `parents` lists what a short name can expand to inside the project, such as `zones/{zone}/disks`.
     pub fn completes(&self, links: [&str; 2], parents: &[String]) -> bool {
         let [(old_project, old), (new_project, new)] = links.map(split_project);
-        let own = self.project.as_deref();
+        let own_project = self.project.as_deref();
         let longer = if old.len() > new.len() { old } else { new };
         let is_default = |parent: &str| parents.iter().any(|pattern| self.expands_to(pattern, parent));
-        old_project.or(own) == new_project.or(own)
+        old_project.or(own_project) == new_project.or(own_project)
             && (old == new || longer.rsplit_once('/').is_some_and(|(parent, _)| is_default(parent)))
     }
 
@@ -95,7 +95,7 @@ impl AwsScope {
             name == "id" || name.ends_with("arn")
         });
         let arns = match document.member(root, "arn").and_then(arn) {
-            Some(own) => vec![own],
+            Some(own_arn) => vec![own_arn],
             None => related.filter_map(|member| arn(member.value)).collect(),
         };
         AwsScope { arns, is_partial }
@@ -104,17 +104,21 @@ impl AwsScope {
     /// Whether an ARN may name another account or region than its short name does. A key ID is unique, while an alias exists once per
     /// account.
     pub fn may_be_foreign(&self, text: &str) -> bool {
-        text.starts_with("arn:")
-            && (text.contains(":alias/")
-                || self.is_partial && self.arns.is_empty() && !text.contains(":key/")
-                || self.arns.iter().any(|own| differ_in_scope(own, text)))
+        if !text.starts_with("arn:") {
+            return false;
+        }
+
+        let is_scope_hidden = self.is_partial && self.arns.is_empty();
+        text.contains(":alias/")
+            || (is_scope_hidden && !text.contains(":key/"))
+            || self.arns.iter().any(|own_arn| differ_in_scope(own_arn, text))
     }
 }
 
 /// Whether two ARNs name different partitions, regions or accounts. Global services leave some of these empty.
-fn differ_in_scope(one: &str, other: &str) -> bool {
+fn differ_in_scope(a: &str, b: &str) -> bool {
     const SERVICE: usize = 2;
-    let fields = one.split(':').zip(other.split(':')).take(5).enumerate();
+    let fields = a.split(':').zip(b.split(':')).take(5).enumerate();
     let mut scope = fields.filter(|(index, _)| *index != SERVICE);
-    scope.any(|(_, (one, other))| !one.is_empty() && !other.is_empty() && one != other)
+    scope.any(|(_, (a, b))| !a.is_empty() && !b.is_empty() && a != b)
 }

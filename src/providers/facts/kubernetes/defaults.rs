@@ -18,6 +18,7 @@ pub fn add_defaults(added: &mut AddedValues, kind: &str, object: Field) {
         added.copy(name, alias);
         added.copy(alias, name);
     }
+
     match kind {
         "ClusterRole" => added.add_if(object.key("rules"), object.key("aggregationRule").is_set()),
         "ClusterRoleBinding" | "RoleBinding" => {
@@ -26,7 +27,8 @@ pub fn add_defaults(added: &mut AddedValues, kind: &str, object: Field) {
             }
         }
         "CustomResourceDefinition" => {
-            let (names, kind) = (spec.key("names"), spec.at("names.kind").text());
+            let names = spec.key("names");
+            let kind = spec.at("names.kind").text();
             added.default(names.key("singular"), &format!("\"{}\"", kind.to_ascii_lowercase()));
             added.default(names.key("listKind"), &format!("\"{kind}List\""));
         }
@@ -80,25 +82,35 @@ fn binding(added: &mut AddedValues, object: Field) {
 
 fn job(added: &mut AddedValues, object: Field) {
     let spec = object.key("spec");
-    let (completions, parallelism) = (spec.key("completions"), spec.key("parallelism"));
+    let completions = spec.key("completions");
+    let parallelism = spec.key("parallelism");
     if !parallelism.is_set() && completions.is_live() {
         added.default(completions, "1");
         added.default(parallelism, "1");
     }
+
     let policy =
         if spec.key("podFailurePolicy").is_set() { r#""Failed""# } else { r#""TerminatingOrFailed""# };
     added.default(spec.key("podReplacementPolicy"), policy);
     if spec.key("backoffLimitPerIndex").is_set() {
         added.default(spec.key("backoffLimit"), "2147483647");
     }
-    let (labels, of_pods) = (object.at("metadata.labels"), spec.at("template.metadata.labels"));
+
+    job_labels(added, object);
+}
+
+fn job_labels(added: &mut AddedValues, object: Field) {
+    let spec = object.key("spec");
+    let pod_labels = spec.at("template.metadata.labels");
     for name in ["controller-uid", "job-name"] {
-        added.add_if(of_pods.key(name), !spec.key("manualSelector").manifest.is_some_and(Cursor::is_true));
+        added.add_if(pod_labels.key(name), !spec.key("manualSelector").manifest.is_some_and(Cursor::is_true));
     }
+
     // A Job without labels gets those of its pods.
-    let names = of_pods.keys();
+    let labels = object.at("metadata.labels");
+    let names = pod_labels.keys();
     let is_copied = labels.manifest.is_none_or(|labels| labels.members().next().is_none())
-        && names.iter().all(|name| labels.key(name).live_text() == of_pods.key(name).live_text());
+        && names.iter().all(|name| labels.key(name).live_text() == pod_labels.key(name).live_text());
     for name in names {
         added.add_if(labels.key(&name), is_copied);
     }
@@ -126,6 +138,7 @@ fn pod(added: &mut AddedValues, object: Field) {
     added.add_if(spec.key("nodeName"), is_scheduled);
     added.add_if(spec.key("preemptionPolicy"), !spec.key("priorityClassName").text().is_empty());
     added.chosen(spec, "imagePullSecrets");
+
     for toleration in spec.key("tolerations").elements() {
         for taint in ["not-ready", "unreachable"] {
             let default = format!(
@@ -134,6 +147,7 @@ fn pod(added: &mut AddedValues, object: Field) {
             added.default(toleration, &default);
         }
     }
+
     token_volumes(added, spec.key("volumes"));
     let limit_ranger = object.at("metadata.annotations").key("kubernetes.io/limit-ranger").live_text();
     for container in ["containers", "initContainers"].iter().flat_map(|list| spec.key(list).elements()) {
@@ -159,12 +173,13 @@ fn container_resources(added: &mut AddedValues, container: Field, limit_ranger: 
     for resource in resources.key("requests").keys() {
         added.copy(resources.key("requests").key(&resource), resources.key("limits").key(&resource));
     }
+
     for clause in limit_ranger.split(';') {
         let words: Vec<&str> = clause.split(' ').collect();
         let map = if words.contains(&"limit") { "limits" } else { "requests" };
         for word in &words {
-            let is_own = words.last() == Some(&container.key("name").text().as_str());
-            added.add_if(resources.key(map).key(word.trim_end_matches(',')), is_own);
+            let names_container = words.last() == Some(&container.key("name").text().as_str());
+            added.add_if(resources.key(map).key(word.trim_end_matches(',')), names_container);
         }
     }
 }

@@ -88,8 +88,12 @@ impl AddedValues {
 
     /// Adds a field, whatever its value.
     pub fn add_if(&mut self, field: Field, condition: bool) {
-        let Some(live) = field.live.filter(|_| condition && !field.is_set()) else { return };
-        self.offsets.insert(live.span().start);
+        if condition
+            && !field.is_set()
+            && let Some(live) = field.live
+        {
+            self.offsets.insert(live.span().start);
+        }
     }
 
     /// Adds a field if it has this value, given as JSON.

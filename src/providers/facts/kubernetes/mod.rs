@@ -91,30 +91,37 @@ impl ObjectRules {
         if object.manifest.is_none() || !object.is_live() {
             return;
         }
+
         let mut added = AddedValues::new(object);
         metadata::add_generated_name(&mut added, object.key("metadata"));
         // Pulumi compares inputs, so an explicit default differs from an omitted one.
         if facts.is_manifest {
-            metadata::add_metadata(&mut added, object);
-            let kind = facts.name.rsplit(':').next().unwrap_or_default();
-            let is_built_in =
-                facts.name != CUSTOM_RESOURCE || object.manifest.and_then(built_in_kind).is_some();
-            if is_built_in {
-                defaults::add_defaults(&mut added, kind, object);
-            }
-            // The type says what these would.
-            for name in ["apiVersion", "kind"] {
-                if object.key(name).is_live() != object.key(name).is_set() {
-                    self.add_at(name, &["computed", "write-only"]);
-                }
-            }
-            self.allocated(kind, object);
-            self.dropped(Some(&facts.root), object);
-            if facts.root.child("metadata").is_some_and(|metadata| metadata.child("namespace").is_none()) {
-                self.add_at("metadata.namespace", &["write-only"]);
-            }
+            self.manifest(facts, object, &mut added);
         }
         self.added(&added, object);
+    }
+
+    /// Accounts for the values that the API server adds to a manifest, or drops from it.
+    fn manifest(&mut self, facts: &TypeFacts, object: Field, added: &mut AddedValues) {
+        metadata::add_metadata(added, object);
+        let kind = facts.name.rsplit(':').next().unwrap_or_default();
+        let is_built_in = facts.name != CUSTOM_RESOURCE || object.manifest.and_then(built_in_kind).is_some();
+        if is_built_in {
+            defaults::add_defaults(added, kind, object);
+        }
+
+        // The type implies these fields, so either side may omit them.
+        for name in ["apiVersion", "kind"] {
+            if object.key(name).is_live() != object.key(name).is_set() {
+                self.add_at(name, &["computed", "write-only"]);
+            }
+        }
+
+        self.allocated(kind, object);
+        self.dropped(Some(&facts.root), object);
+        if facts.root.child("metadata").is_some_and(|metadata| metadata.child("namespace").is_none()) {
+            self.add_at("metadata.namespace", &["write-only"]);
+        }
     }
 
     /// Writes the rules for fields that can be set once.
@@ -139,9 +146,10 @@ impl ObjectRules {
             // The manifest has an empty list.
             return self.below(Step::AnyElement, &mut |writer| writer.add(ADDED));
         }
-        if added.has(live) || field.manifest.is_none() && is_all_added(added, live) {
+        if added.has(live) || (field.manifest.is_none() && is_all_added(added, live)) {
             return self.add(ADDED);
         }
+
         for (key, value) in live.members().filter(|(_, value)| added.has_part_of(*value)) {
             let member = Field { live: Some(value), ..field.key(&key) };
             self.below(Step::Key(key), &mut |writer| writer.added(added, member));
@@ -155,40 +163,52 @@ impl ObjectRules {
     /// in `podSelector: {}`.
     fn dropped(&mut self, attribute: Option<&Attribute>, field: Field) {
         let Some(manifest) = field.manifest else { return };
-        let is_map = attribute.is_some_and(|attribute| attribute.is(Trait::Map));
-        let is_empty = match manifest.kind() {
-            NodeKind::Map => is_map && manifest.members().next().is_none(),
-            kind => kind == NodeKind::Null || !field.is_set(),
-        };
-        if is_empty && !field.is_live() {
-            return self.add(&["empty-is-missing"]);
+        if !field.is_live() {
+            return self.missing_from_live(attribute, manifest);
         }
-        // A zero leaves the choice to the server, which has chosen nothing.
-        let is_chosen = |attribute: &Attribute| {
-            attribute.is(Trait::Computed)
-                || attribute.default.is_some() && manifest.kind() == NodeKind::String
-        };
-        if !field.is_live() && manifest.is_zero() && attribute.is_some_and(is_chosen) {
-            return self.add(&[&format!("default({})", manifest.json())]);
-        }
-        if is_map || !field.is_live() {
+        if attribute.is_some_and(|attribute| attribute.is(Trait::Map)) {
             return;
         }
-        let is_root = attribute.is_some_and(|attribute| attribute.name.is_empty());
+
         // The server prints some unset fields as null.
         for key in field.keys().into_iter().filter(|key| !field.key(key).is_live() && !manifest.has(key)) {
             self.below(Step::Key(key), &mut |writer| writer.add(&["optional"]));
         }
+
+        let is_root = attribute.is_some_and(|attribute| attribute.name.is_empty());
         for (key, value) in manifest.members() {
             let child = attribute.and_then(|attribute| attribute.child(&key));
             // Custom resources and their schemas are stored as written.
-            if child.is_some() || !is_root && key != "openAPIV3Schema" {
+            let is_stored_as_written = child.is_none() && (is_root || key == "openAPIV3Schema");
+            if !is_stored_as_written {
                 let member = Field { manifest: Some(value), ..field.key(&key) };
                 self.below(Step::Key(key), &mut |writer| writer.dropped(child, member));
             }
         }
+
         for (index, element) in (0..).zip(field.elements()) {
             self.below(Step::Index(index), &mut |writer| writer.dropped(attribute, element));
+        }
+    }
+
+    /// Writes a rule for a value that only the manifest has, if the server would not store it.
+    fn missing_from_live(&mut self, attribute: Option<&Attribute>, value: Cursor) {
+        let is_map = attribute.is_some_and(|attribute| attribute.is(Trait::Map));
+        let is_empty = match value.kind() {
+            NodeKind::Map => is_map && value.members().next().is_none(),
+            NodeKind::List => !value.has_elements(),
+            kind => kind == NodeKind::Null,
+        };
+        if is_empty {
+            return self.add(&["empty-is-missing"]);
+        }
+
+        // A zero leaves the choice to the server, which has chosen nothing.
+        let Some(attribute) = attribute else { return };
+        let is_string_with_default = attribute.default.is_some() && value.kind() == NodeKind::String;
+        let is_chosen_by_server = attribute.is(Trait::Computed) || is_string_with_default;
+        if value.is_zero() && is_chosen_by_server {
+            self.add(&[&format!("default({})", value.json())]);
         }
     }
 
@@ -212,8 +232,10 @@ impl ObjectRules {
 }
 
 fn is_all_added(added: &AddedValues, value: Cursor) -> bool {
+    if added.has(value) || value.kind() == NodeKind::Null {
+        return true;
+    }
+
     let mut parts = value.members().map(|(_, member)| member).chain(value.elements());
-    added.has(value)
-        || value.kind() == NodeKind::Null
-        || added.has_part_of(value) && parts.all(|part| is_all_added(added, part))
+    added.has_part_of(value) && parts.all(|part| is_all_added(added, part))
 }
