@@ -134,7 +134,7 @@ pub struct ResourceChange {
 /// A change of the provider that manages a resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProviderChange {
-    /// The default provider gives way to that of another version.
+    /// Another version of the default provider takes over.
     Upgrade(AddressMove),
     /// The resource moves to another provider.
     Switch(AddressMove),
@@ -394,7 +394,9 @@ impl ResourceChange {
     /// Orders a provider's changed settings: the version explains an update, and the target a replacement.
     pub fn provider_setting_rank(&self, path: &Path) -> u8 {
         let is_replaced = self.stated_action() == Some(Action::Replace);
-        u8::from(!if is_replaced { self.is_provider_target(path) } else { self.is_provider_version(path) })
+        let explains_action =
+            if is_replaced { self.is_provider_target(path) } else { self.is_provider_version(path) };
+        u8::from(!explains_action)
     }
 
     /// Whether a change of provider is the only reason for a replacement.
@@ -414,8 +416,12 @@ impl ResourceChange {
 
     /// The hidden changes that can be responsible for the action.
     pub fn hidden_causes(&self) -> impl Iterator<Item = &(Path, Event)> + Clone {
-        let forcing: PatternSet =
-            self.replace_paths.iter().filter(|_| !self.hidden_changes.is_empty()).cloned().collect();
+        // Avoid copying the paths if there is nothing to match.
+        let forcing = if self.hidden_changes.is_empty() {
+            PatternSet::default()
+        } else {
+            self.replace_paths.iter().cloned().collect()
+        };
         self.hidden_changes.iter().filter(move |(path, _)| forcing.is_empty() || forcing.meet(path))
     }
 

@@ -140,11 +140,12 @@ impl FixedProperty {
             path.iter().filter_map(|step| if let Step::Key(key) = step { Some(key.clone()) } else { None });
         let mut blocks: Vec<String> = keys.collect();
         let name = blocks.pop().unwrap_or_default();
+
         let json = recorded.as_deref().unwrap_or_default();
-        let is_unset =
-            json == "null" || form == PropertyForm::Block && !json.is_empty() && !json.contains('{');
-        let (steps, is_collection) =
-            (path.iter().cloned().map(PathStep).collect(), json.starts_with(['[', '{']));
+        let has_no_blocks = form == PropertyForm::Block && !json.is_empty() && !json.contains('{');
+        let is_unset = json == "null" || has_no_blocks;
+        let is_collection = json.starts_with(['[', '{']);
+        let steps = path.iter().cloned().map(PathStep).collect();
         FixedProperty { blocks, name, recorded, steps, label: None, form, is_unset, is_collection }
     }
 
