@@ -63,6 +63,7 @@ impl<'s> PlanBuilder<'s> {
         if self.stacks.is_empty() {
             self.stack(DEFAULT_STACK.to_owned(), tool);
         }
+
         let source = self.finished_source();
         let PlanBuilder { mark, stacks, changes, secrets, marked, problems, is_past, .. } = self;
         let stacks = stacks.into_values().collect();
@@ -122,6 +123,7 @@ impl<'s> PlanBuilder<'s> {
             }
             all.append(&mut self.changes);
         }
+
         self.changes = all;
     }
 
@@ -209,6 +211,7 @@ impl<'s> PlanBuilder<'s> {
                 Action::Replace => has_old && !has_new,
                 _ => false,
             };
+
             if is_missing {
                 let side = if has_old { "after" } else { "before" };
                 let message = format!(
@@ -225,10 +228,13 @@ impl<'s> PlanBuilder<'s> {
     /// Reports duplicate keys in the plan's structure. The comparison finds those inside values.
     pub fn report_repeated_keys(&mut self, document: &Document, is_plan: fn(&Document) -> bool) {
         let repeated = diff::repeated_keys(document);
-        if let Some(key) = repeated.first().filter(|_| is_plan(document)) {
+        if let Some(key) = repeated.first()
+            && is_plan(document)
+        {
             let message = "skipping the value of a duplicate key, so changes may be missing";
             self.report(Code::PlanEntry, message, document.span(*key));
         }
+
         let message = "duplicate key; the last value is used";
         let problem = |key: NodeId| Problem::new(Code::DuplicateKey, message, document.span(key));
         self.problems.extend(first_of(repeated.into_iter().map(problem), "duplicate keys are not listed."));

@@ -60,8 +60,9 @@ fn decode_parts(bytes: &[u8]) -> Result<String, ParseFailure> {
 
 /// Whether a line is ASCII that was decoded with the wrong encoding, by the caller or because its own is not supported.
 pub fn is_misdecoded(line: &str) -> bool {
-    line.contains('\0') && line.split('\0').filter(|part| part.len() == 1).count() >= MIN_LETTERS
-        || !line.is_ascii() && has_ascii_bytes(line.encode_utf16(), ByteOrder::Little)
+    let has_interleaved_zeros =
+        line.contains('\0') && line.split('\0').filter(|part| part.len() == 1).count() >= MIN_LETTERS;
+    has_interleaved_zeros || (!line.is_ascii() && has_ascii_bytes(line.encode_utf16(), ByteOrder::Little))
 }
 
 /// UTF-8 ends at a UTF-16 byte order mark, or where every other byte is zero. Never returns zero.
@@ -98,30 +99,40 @@ fn is_short_part(bytes: &[u8]) -> bool {
 }
 
 /// Whether consecutive code units spell ASCII words: as UTF-8, or with their bytes swapped.
-fn has_ascii_bytes(mut units: impl Iterator<Item = u16>, order: ByteOrder) -> bool {
-    let (mut letters, mut previous, mut continuations) = (0, 0, 0);
-    let mut is_text = |byte: u8| {
-        let expected = std::mem::take(&mut continuations);
-        match byte {
-            0x80..=0xbf if expected > 0 => continuations = expected - 1,
-            0xc2..=0xf4 if expected == 0 => continuations = byte.leading_ones() - 1,
-            _ => return expected == 0 && matches!(byte, 0 | b'\t' | b'\n' | b'\r' | 0x1b | b' '..=b'~'),
-        }
-        true
-    };
-    units.any(|unit| {
+fn has_ascii_bytes(units: impl Iterator<Item = u16>, order: ByteOrder) -> bool {
+    let mut letters = 0;
+    let mut previous_high = 0;
+    let mut continuations = 0;
+
+    for unit in units {
         let [high, low] = unit.to_be_bytes();
-        let bytes = match order {
+        let [first, second] = match order {
             ByteOrder::Little => [low, high],
             ByteOrder::Big => [high, low],
         };
-        let is_letter = high.is_ascii_alphabetic() && high != previous;
-        letters = if high != 0 && bytes.into_iter().all(&mut is_text) {
-            letters + usize::from(is_letter)
-        } else {
-            0
-        };
-        previous = high;
-        letters >= MIN_LETTERS
-    })
+
+        let is_text =
+            high != 0 && accept_utf8(first, &mut continuations) && accept_utf8(second, &mut continuations);
+        if !is_text {
+            letters = 0;
+        } else if high.is_ascii_alphabetic() && high != previous_high {
+            letters += 1;
+        }
+        if letters >= MIN_LETTERS {
+            return true;
+        }
+        previous_high = high;
+    }
+    false
+}
+
+/// Returns whether a byte can come next in UTF-8 text, and updates the number of expected continuation bytes.
+fn accept_utf8(byte: u8, continuations: &mut u32) -> bool {
+    let expected = std::mem::take(continuations);
+    match byte {
+        0x80..=0xbf if expected > 0 => *continuations = expected - 1,
+        0xc2..=0xf4 if expected == 0 => *continuations = byte.leading_ones() - 1,
+        _ => return expected == 0 && matches!(byte, 0 | b'\t' | b'\n' | b'\r' | 0x1b | b' '..=b'~'),
+    }
+    true
 }

@@ -29,8 +29,8 @@ pub struct ExtractedDocuments {
 /// Finds all documents. A malformed one is kept up to its first error.
 pub fn find(text: String, limits: Limits, first_keys: &[&str]) -> ExtractedDocuments {
     let repaired = repaired(&text);
-    let (source, made, mark) = with_marks(text, repaired.as_ref().map_or("", |(clean, _)| clean));
-    let searched = if repaired.is_some() { made } else { Span { start: 0, end: made.start } };
+    let (source, copy, mark) = with_marks(text, repaired.as_ref().map_or("", |(clean, _)| clean));
+    let searched = if repaired.is_some() { copy } else { Span { start: 0, end: copy.start } };
     let mut found = ExtractedDocuments {
         source,
         mark,
@@ -45,7 +45,8 @@ pub fn find(text: String, limits: Limits, first_keys: &[&str]) -> ExtractedDocum
         let message = format!("removed {what} from the input; source positions are unavailable");
         found.problems.push(Problem::new(Code::PlanRepaired, message, None));
     }
-    found.documents(searched, limits, first_keys);
+
+    found.read_documents(searched, limits, first_keys);
     found
 }
 
@@ -65,20 +66,30 @@ pub fn empty_behind(mark: Span) -> Span {
     Span { start: mark.end, end: mark.end + EMPTY.len() as u32 }
 }
 
+/// The nonblank lines outside all documents.
+#[derive(Default)]
+struct SkippedLines {
+    /// The offset of the first one.
+    start: usize,
+    count: usize,
+}
+
 impl ExtractedDocuments {
-    fn documents(&mut self, within: Span, limits: Limits, first_keys: &[&str]) {
+    fn read_documents(&mut self, within: Span, limits: Limits, first_keys: &[&str]) {
         let source = self.source.clone();
         let text = source.slice(within);
         let mut at = 0;
         let mut truncated = None;
-        let mut around: Option<(usize, usize)> = None;
+        let mut skipped = SkippedLines::default();
+
         while let Some(start) = next_start(text, at) {
             let rest = Span { start: within.start + start as u32, ..within };
             let skimmed = json::skim_validating(&source, rest, limits, is_skipped);
             let end = (skimmed.end - within.start) as usize;
+
             let is_hcl = skimmed.problem.is_some() && is_hcl_list(text, start..end);
-            let filled = skimmed.document.as_ref().filter(|_| !is_hcl).and_then(first_filled);
-            let inside =
+            let filled = if is_hcl { None } else { skimmed.document.as_ref().and_then(first_filled) };
+            let filled_start =
                 skimmed.document.as_ref().zip(filled).map(|(document, node)| document.span(node).start);
             let document = skimmed.document.filter(|document| filled == Some(document.root()));
             let Some(document) = document else {
@@ -86,39 +97,49 @@ impl ExtractedDocuments {
                     truncated = skimmed.problem;
                 }
                 // A log line may start with a bracket. Resume after the failed parse to stay linear.
-                let inside = inside.map(|start| (start - within.start) as usize);
-                let next = inside.unwrap_or_else(|| line_end(text, start).max(end));
-                pass_over(text, at..next, &mut around);
+                let filled_start = filled_start.map(|start| (start - within.start) as usize);
+                let next = filled_start.unwrap_or_else(|| line_end(text, start).max(end));
+                count_skipped(text, at..next, &mut skipped);
                 at = next;
                 continue;
             };
-            pass_over(text, at..start, &mut around);
+
+            count_skipped(text, at..start, &mut skipped);
             if skimmed.problem.is_some() {
                 self.cuts.push(document.span(document.root()).end);
             }
             self.skipped_problems
                 .extend(skimmed.skipped_problem.map(|problem| (self.documents.len(), problem)));
             self.documents.push(document);
+
             at = end;
             if let Some(problem) = skimmed.problem {
                 let is_line = !text.get(start..end).unwrap_or_default().contains('\n');
-                self.problems.push(problem.with_note(
-                    "The input was read up to this position. Anything after it is missing from the \
-                         report.",
-                ));
+                let note =
+                    "The input was read up to this position. Anything after it is missing from the report.";
+                self.problems.push(problem.with_note(note));
                 // The next line of a stream is another document.
                 at = if is_line { line_end(text, end) } else { text.len() };
             }
         }
+
         self.has_truncated_start = truncated.is_some();
-        if let Some(problem) = truncated.filter(|_| !self.documents.is_empty()) {
+        count_skipped(text, at..text.len(), &mut skipped);
+        if !self.documents.is_empty() {
+            self.report_unread(within, truncated, &skipped);
+        }
+    }
+
+    fn report_unread(&mut self, within: Span, truncated: Option<Problem>, skipped: &SkippedLines) {
+        if let Some(problem) = truncated {
             self.problems.push(problem.with_note("This looks like a truncated plan. None of it was read."));
         }
-        pass_over(text, at..text.len(), &mut around);
-        if let Some((start, lines)) = around.filter(|_| !self.documents.is_empty()) {
-            let lines = if lines == 1 { "1 line".to_owned() } else { format!("{lines} lines") };
+
+        if skipped.count > 0 {
+            let lines =
+                if skipped.count == 1 { "1 line".to_owned() } else { format!("{} lines", skipped.count) };
             let message = format!("ignoring {lines} outside the JSON");
-            let start = within.start + start as u32;
+            let start = within.start + skipped.start as u32;
             self.problems.push(Problem::new(Code::PlanAround, message, Span { start, end: start }));
         }
     }
@@ -136,35 +157,38 @@ fn is_hcl_list(text: &str, parsed: std::ops::Range<usize>) -> bool {
 fn is_truncated_start(text: &str, gap: std::ops::Range<usize>, stop: usize, first_keys: &[&str]) -> bool {
     let begins_line = text[gap.clone()].rsplit('\n').next().is_some_and(|line| line.trim().is_empty());
     let (bracket, body) = text[gap.end..].split_at(1);
-    let Some(member) = body.trim_start().strip_prefix('"').filter(|_| bracket == "{") else {
+    let ("{", Some(member)) = (bracket, body.trim_start().strip_prefix('"')) else {
         return begins_line && body.trim_start().is_empty();
     };
+
     let (key, rest) = member.split_at(member.find(['"', '\r', '\n', '{']).unwrap_or(member.len()));
     let is_plan_key = match rest.strip_prefix('"') {
         Some(rest) => first_keys.contains(&key) && !rest.trim_start().starts_with('='),
         None => first_keys.iter().any(|known| known.starts_with(key)),
     };
+
     let token = text.get(stop..).unwrap_or_default();
     let string = token.strip_prefix('"').map(|string| string.lines().next().unwrap_or_default());
     let is_unterminated = string.is_some_and(|string| !string.contains('"'));
     let ends_with_line = rest.trim_start_matches('"').starts_with(['\r', '\n']);
-    token.is_empty() || begins_line && (is_plan_key || is_unterminated || ends_with_line)
+    let looks_cut_off = is_plan_key || is_unterminated || ends_with_line;
+    token.is_empty() || (begins_line && looks_cut_off)
 }
 
 /// Counts skipped nonblank lines and records the offset of the first.
-fn pass_over(text: &str, stretch: std::ops::Range<usize>, around: &mut Option<(usize, usize)>) {
+fn count_skipped(text: &str, stretch: std::ops::Range<usize>, skipped: &mut SkippedLines) {
     let from = stretch.start;
     let stretch = text.get(stretch).unwrap_or_default();
     // Ignore separators between documents.
-    let is_something = |line: &&str| {
+    let has_content = |line: &&str| {
         !line.trim_matches(|mark: char| mark.is_whitespace() || matches!(mark, ',' | '\u{feff}')).is_empty()
     };
-    let lines = stretch.lines().filter(is_something).count();
-    if lines > 0 {
-        let start = from + stretch.len() - stretch.trim_start().len();
-        let (first, before) = around.unwrap_or((start, 0));
-        *around = Some((first, before + lines));
+    let lines = stretch.lines().filter(has_content).count();
+
+    if lines > 0 && skipped.count == 0 {
+        skipped.start = from + stretch.len() - stretch.trim_start().len();
     }
+    skipped.count += lines;
 }
 
 /// The offset of the first `{` or `[` at or after `from`.
@@ -195,11 +219,11 @@ fn is_filled(document: &Document, node: NodeId) -> bool {
 
 /// Strips ANSI escapes and timestamps. Also returns a description for the diagnostic.
 fn repaired(text: &str) -> Option<(String, &'static str)> {
-    let has_colour = json::contains(text, "\u{1b}[");
-    let plain = if has_colour { strip_ansi(text).into_owned() } else { String::new() };
-    let text = if has_colour { &plain } else { text };
+    let has_color = json::contains(text, "\u{1b}[");
+    let plain = if has_color { strip_ansi(text).into_owned() } else { String::new() };
+    let text = if has_color { &plain } else { text };
     let stamped = without_stamps(text);
-    match (has_colour, stamped) {
+    match (has_color, stamped) {
         (true, Some(text)) => Some((text, "ANSI escape codes and log timestamps")),
         (true, None) => Some((plain, "ANSI escape codes")),
         (false, Some(text)) => Some((text, "log timestamps")),
@@ -213,14 +237,14 @@ pub fn is_bare_json(text: &str) -> bool {
 }
 
 /// The number of lines sampled to detect timestamp prefixes.
-const SHOWN_LINES: usize = 20;
+const SAMPLED_LINES: usize = 20;
 
 /// Strips timestamps if most sampled lines start with one, which no JSON line does.
 fn without_stamps(text: &str) -> Option<String> {
     if is_bare_json(text) {
         return None;
     }
-    let first = || text.lines().filter(|line| !line.trim().is_empty()).take(SHOWN_LINES);
+    let first = || text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLED_LINES);
     let stamped = first().filter(|line| strip_timestamp(line).is_some()).count();
     if 2 * stamped <= first().count() {
         return None;

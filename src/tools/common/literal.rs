@@ -16,6 +16,7 @@ pub fn go_string(text: &str) -> Option<(Cow<'_, str>, &str)> {
         if bytes[end] == b'"' {
             return Some((if decoded.is_empty() { plain.into() } else { (decoded + plain).into() }, after));
         }
+
         let (character, length) = escape(after).unwrap_or(('\\', 0));
         decoded.push_str(plain);
         decoded.push(character);
@@ -47,29 +48,36 @@ fn escape(text: &str) -> Option<(char, usize)> {
 
 /// Whether a value contains a placeholder such as `xxxx`, `***`, `...`, `<project>` or `[redacted]`.
 pub fn is_redacted(text: &str) -> bool {
-    let (mut rest, mut has_angle) = (text.as_bytes(), false);
+    let mut rest = text.as_bytes();
+    let mut has_angle = false;
     let is_date_format = LazyCell::new(|| has_month_pattern(text));
+
     while let [first, after @ ..] = rest {
-        let has = |word: &str| {
+        let starts_with = |word: &str| {
             rest.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word.as_bytes()))
         };
         let is_placeholder = match rest {
             [b'x'..=b'z' | b'X'..=b'Z' | b'*' | b'.' | b'#' | b'?', second, third, ..] => {
-                *second == *first
-                    && *third == *first
-                    && !(first.eq_ignore_ascii_case(&b'y') && *is_date_format)
+                let is_tripled = *second == *first && *third == *first;
+                let is_year = || first.eq_ignore_ascii_case(&b'y') && *is_date_format;
+                is_tripled && !is_year()
             }
-            [b'r' | b'R', b'e' | b'E', b'd' | b'D', ..] => has("redacted"),
-            [b'[', ..] => ["[hidden]", "[masked]", "[removed]", "[omitted]", "[snip]"].into_iter().any(has),
-            [0xe2, ..] => has("…") || has("█"),
+            [b'r' | b'R', b'e' | b'E', b'd' | b'D', ..] => starts_with("redacted"),
+            [b'[', ..] => {
+                ["[hidden]", "[masked]", "[removed]", "[omitted]", "[snip]"].into_iter().any(starts_with)
+            }
+            [0xe2, ..] => starts_with("…") || starts_with("█"),
             _ => false,
         };
+
         if is_placeholder {
             return true;
         }
+
         has_angle |= *first == b'<';
         rest = after;
     }
+
     has_angle && has_angle_placeholder(text)
 }
 

@@ -76,12 +76,17 @@ impl LogStream<'_> {
     pub fn strip_learned_prefix(&mut self, prefix_of: impl Fn(&str) -> Option<&str>) {
         let prefix = self.lines.iter().find_map(|line| prefix_of(&line.text)).unwrap_or_default();
         let prefix = prefix.trim_end().to_owned();
+        if prefix.is_empty() {
+            return;
+        }
+
         // If only one sentence has the prefix, it is a quotation, as in a `grep` command.
         let mut matching = self.lines.iter().filter_map(|line| strip_numbered(&line.text, &prefix));
         let is_sentence = |rest: &str| rest.trim_start().starts_with(char::is_uppercase);
-        if prefix.is_empty() || matching.next().is_some_and(is_sentence) && matching.next().is_none() {
+        if matching.next().is_some_and(is_sentence) && matching.next().is_none() {
             return;
         }
+
         for line in &mut self.lines {
             if let Some(rest) = strip_numbered(&line.text, &prefix) {
                 line.keep_last(rest.strip_prefix([' ', '\t']).unwrap_or(rest).len());
@@ -95,6 +100,7 @@ pub fn split(text: &str) -> Vec<LogStream<'_>> {
     let mut streams = StreamTable::default();
     let has_ansi = json::contains(text, "\u{1b}[");
     let has_damaged_ansi = !has_ansi && json::contains(text, "[0m") && text.lines().any(has_color_reset);
+
     let mut offset = 0;
     let separator = if json::contains(text, "\n") { b"\n" } else { b"\r" };
     while let Some(rest) = text.get(offset as usize..).filter(|rest| !rest.is_empty()) {
@@ -107,6 +113,7 @@ pub fn split(text: &str) -> Vec<LogStream<'_>> {
         streams.add(LogLine::new(plain, offset));
         offset += raw.len() as u32 + 1;
     }
+
     let unnamed = LogStream { name: None, lines: streams.unnamed };
     let named = streams.named.into_iter().map(|(name, lines)| LogStream { name: Some(name), lines });
     std::iter::once(unnamed).chain(named).collect()
@@ -131,15 +138,18 @@ impl<'t> StreamTable<'t> {
             self.last = None;
             return self.unnamed.push(line);
         }
+
         let (rest, is_continuation) = strip_ci_prefix(&line.text);
         if is_continuation && let Some(previous) = self.current().last_mut() {
             return previous.text.to_mut().push_str(rest);
         }
+
         if let Some((unit, message)) = json_record(rest) {
             self.select(unit.as_deref());
             let lines = message.split_terminator('\n').map(|text| strip_ansi(text).into_owned());
             return self.current().extend(lines.map(|text| LogLine::new(text.into(), line.offset)));
         }
+
         let (unit, rest) = key_value_record(rest).unwrap_or_else(|| strip_unit(rest));
         self.select(unit);
         line.keep_last(rest.len());
@@ -166,11 +176,13 @@ fn strip_ci_prefix(line: &str) -> (&str, bool) {
     // `gh run view --log` puts the job and the step before the timestamp.
     let stamped = strip_timestamp(line).or_else(|| strip_timestamp(line.splitn(3, '\t').nth(2)?));
     let mut rest = stamped.unwrap_or_else(|| line.trim_start_matches('\u{feff}'));
+
     let mut is_continuation = false;
     if let Some(flag) = stamped.and_then(|rest| strip_shape(rest, "00")?.strip_prefix(['O', 'E'])) {
         is_continuation = flag.starts_with('+');
         rest = flag.strip_prefix(['+', ' ']).unwrap_or(flag);
     }
+
     while rest.starts_with("section_start:") || rest.starts_with("section_end:") {
         rest = rest.split_once('\r').map_or("", |(_, rest)| rest);
     }
@@ -184,11 +196,14 @@ fn strip_unit(line: &str) -> (Option<&str>, &str) {
     let after_level = levels.iter().find_map(|level| line.strip_prefix(level)).map(str::trim_start);
     let rest = after_level.unwrap_or(line);
     let is_name = |name: &str| {
-        after_level.is_some() || name.contains(char::is_alphabetic) && !name.contains([' ', '=', '"'])
+        after_level.is_some() || (name.contains(char::is_alphabetic) && !name.contains([' ', '=', '"']))
     };
     let bracketed = rest.strip_prefix('[').and_then(|rest| rest.split_once("] "));
-    let (unit, rest) =
-        bracketed.filter(|(name, _)| is_name(name)).map_or((None, rest), |(name, rest)| (Some(name), rest));
+    let (unit, rest) = match bracketed {
+        Some((name, rest)) if is_name(name) => (Some(name), rest),
+        _ => (None, rest),
+    };
+
     let is_binary = |name: &str| !name.contains(' ') && (name.contains("terraform") || name.contains("tofu"));
     match after_level.and_then(|_| rest.split_once(':')).filter(|(name, _)| is_binary(name)) {
         Some((_, output)) => (unit, output.strip_prefix(' ').unwrap_or(output)),

@@ -61,8 +61,10 @@ pub fn strip_timestamp(line: &str) -> Option<&str> {
 
 /// Removes a prefix that equals `shape`, except that any digit matches any other.
 pub fn strip_shape<'t>(text: &'t str, shape: &str) -> Option<&'t str> {
-    let fits = |(byte, wanted): (u8, u8)| byte == wanted || byte.is_ascii_digit() && wanted.is_ascii_digit();
-    text.get(shape.len()..).filter(|_| text.bytes().zip(shape.bytes()).all(fits))
+    let fits =
+        |(byte, wanted): (u8, u8)| byte == wanted || (byte.is_ascii_digit() && wanted.is_ascii_digit());
+    let rest = text.get(shape.len()..)?;
+    text.bytes().zip(shape.bytes()).all(fits).then_some(rest)
 }
 
 /// Removes a prefix that equals `shape`, except that any number matches any other, whatever its width and left padding.

@@ -30,7 +30,11 @@ impl<'t> NumberedLine<'t> {
         let (start, line) = (start + mark, &line[mark..]);
         let padding = line.bytes().take(MAX_GUTTER).take_while(|byte| *byte == b' ').count();
         let end = padding + line[padding..].bytes().take_while(u8::is_ascii_digit).count();
-        let number = line[padding..end].parse().ok().filter(|_| end <= MAX_GUTTER)?;
+        if end > MAX_GUTTER {
+            return None;
+        }
+
+        let number = line[padding..end].parse().ok()?;
         Some(NumberedLine { number, index, start, rest: &line[end..], length: line.len() })
     }
 
@@ -52,6 +56,7 @@ pub fn edits(text: &str) -> Vec<TextEdit> {
     }
     let numbered = lines(text).enumerate().filter_map(NumberedLine::parse);
     let numbered: Vec<_> = numbered.filter(|line| line.gutter().is_some()).collect();
+
     let mut edits = Vec::new();
     let gutters = runs(&numbered, 1).filter(|run| !run.iter().all(NumberedLine::is_alone));
     edits.extend(gutters.flatten().map(|line| (line.start..line.start + line.gutter().unwrap_or(0), "")));

@@ -13,33 +13,50 @@ const OPERATORS: [&str; 6] = ["-> ", "=> ", "= ", "> \"", "> (", "# forces "];
 pub fn edits(text: &str) -> Vec<TextEdit> {
     let Some(width) = terminal_width(text) else { return Vec::new() };
     let is_full = |line: &str| line.len() >= width && content(line).chars().count() == width;
+
     // One break in JSON is as likely to be damage.
     let has_several = || lines(text).filter(|(_, line)| is_full(line)).nth(1).is_some();
     if content(text).starts_with(['{', '[']) && !has_several() {
         return Vec::new();
     }
-    let (mut edits, mut lines) = (Vec::new(), lines(text).peekable());
+
+    let mut edits = Vec::new();
+    let mut lines = lines(text).peekable();
     while let Some((mut start, mut line)) = lines.next() {
         if !is_full(line) {
             continue;
         }
-        let (first, first_edit) = (line, edits.len());
+
+        let first = line;
+        let first_edit = edits.len();
         let mut nesting = LineNesting::new(line);
         while is_full(line)
             && let Some(&(next_start, next)) = lines.peek()
-            && !starts_line(next)
-            && (nesting.depth.is_some() || !shares_prefix(first, next))
-            && (nesting.is_open() || is_indented(first) && is_continuation(next))
+            && continues(first, next, &nesting)
         {
             edits.push((start + content(line).len()..next_start, ""));
             nesting.add(next);
             (start, line) = lines.next().unwrap_or_default();
         }
+
+        // The joined line is still unbalanced, so undo the joins.
         if nesting.is_open() {
             edits.truncate(first_edit);
         }
     }
     edits
+}
+
+/// Whether `next` is part of the wrapped line that begins with `first`.
+fn continues(first: &str, next: &str, nesting: &LineNesting) -> bool {
+    if starts_line(next) {
+        return false;
+    }
+    if nesting.depth.is_none() && shares_prefix(first, next) {
+        return false;
+    }
+
+    nesting.is_open() || (is_indented(first) && is_continuation(next))
 }
 
 /// The width of the longest line, if a terminal can have it. Text with escape codes was not copied from a screen.
@@ -52,11 +69,14 @@ fn terminal_width(text: &str) -> Option<usize> {
     {
         return None;
     }
+
     let mut width = 0;
     for (_, line) in lines(text) {
         if line.len() > width {
             width = width.max(content(line).chars().count());
-            (width <= *WIDTHS.end()).then_some(())?;
+            if width > *WIDTHS.end() {
+                return None;
+            }
         }
     }
     WIDTHS.contains(&width).then_some(width)
@@ -97,7 +117,7 @@ fn is_continuation(line: &str) -> bool {
         |first: char| first.is_ascii_lowercase() || first.is_ascii_digit() || "\"()_,.".contains(first);
     line == "{"
         || OPERATORS.iter().any(|operator| line.starts_with(operator))
-        || line.starts_with(is_part) && !line.contains(": ")
+        || (line.starts_with(is_part) && !line.contains(": "))
 }
 
 /// Tracks open strings and brackets in a line. Brackets count only if the line starts with one, as in JSON or `[urn=…]`.
