@@ -30,8 +30,11 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
     if !builder.is_whole(pair, format_args!("an element")) {
         return;
     }
+
     let number = builder.changes.len() + 1;
-    let named = NAMES.iter().find_map(|name| pair.get(name)?.written());
+    let address =
+        NAMES.iter().find_map(|name| pair.get(name)?.written()).unwrap_or_else(|| format!("#{number}"));
+
     let side = |builder: &PlanBuilder, name| pair.span_of(name).filter(|span| !builder.is_null(*span));
     let old = side(builder, "old");
     let old_is = pair.get("oldIs").map_or("\"inputs\"", Cursor::json);
@@ -41,19 +44,17 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
     }
     let is_state = old_is == "\"state\"";
     let sides = SideSpans { old, new: side(builder, "new"), state: old, is_state, ..SideSpans::default() };
+
     let dependencies = pair.texts("dependsOn").into_iter();
     // Unknown values matter only for tracing them to a dependency.
-    let properties = members(builder, sides.new.filter(|_| pair.has("dependsOn")));
+    let traced = if pair.has("dependsOn") { sides.new } else { None };
+    let properties = members(builder, traced);
+
     let entry = ResourceChange {
         unknown: Rc::new(unknown(builder, &properties)),
         values: ChangeValues::Pair(sides),
         dependencies: dependencies.map(|address| Dependency::new(address, LinkKind::Dependency)).collect(),
-        ..ResourceChange::new(
-            &PROFILE,
-            Section::Planned,
-            named.unwrap_or_else(|| format!("#{number}")),
-            pair.text_of("type").unwrap_or_default(),
-        )
+        ..ResourceChange::new(&PROFILE, Section::Planned, address, pair.text_of("type").unwrap_or_default())
     };
     builder.changes.push(entry);
 }

@@ -44,10 +44,13 @@ pub fn find(text: &str) -> Option<PrintedDiff> {
         let (old, new) = dictionaries(text)?;
         let syntax = old.syntax.max(new.syntax);
         Some(PrintedSides { old: old.writer.json, new: new.writer.json, syntax, ..PrintedSides::default() })
-    });
+    })?;
     // Valid JSON is never a log, whatever it contains.
-    let PrintedSides { old, new, unread, is_state, syntax } =
-        found.filter(|_| json::read(text.into(), Limits::default()).is_err())?;
+    if json::read(text.into(), Limits::default()).is_ok() {
+        return None;
+    }
+
+    let PrintedSides { old, new, unread, is_state, syntax } = found;
     let (source, tail) = Source::with_tail(text.to_owned(), &[&old, &new]);
     let middle = tail.start + old.len() as u32;
     let old = Some(Span { start: tail.start, end: middle });
@@ -58,6 +61,7 @@ pub fn find(text: &str) -> Option<PrintedDiff> {
         is_state,
         ..SideSpans::default()
     };
+
     let change = ResourceChange {
         values: ChangeValues::Pair(sides),
         ..ResourceChange::new(&PROFILE, Section::Planned, String::new(), String::new())
@@ -79,7 +83,10 @@ struct PrintedSides {
 
 /// Parses one line per key: `DIFF key: old='3' (str) new=3 (int)`.
 fn lines(text: &str) -> Option<PrintedSides> {
-    let (mut old, mut new, mut unread, mut is_state) = (Vec::new(), Vec::new(), 0, true);
+    let (mut old, mut new) = (Vec::new(), Vec::new());
+    let mut unread = 0;
+    let mut is_state = true;
+
     for line in text.lines() {
         let Some((_, rest)) = line.split_once("DIFF ") else { continue };
         match values(rest) {
@@ -93,15 +100,12 @@ fn lines(text: &str) -> Option<PrintedSides> {
             None => unread += 1,
         }
     }
-    let is_any = !old.is_empty() || !new.is_empty();
+    if old.is_empty() && new.is_empty() {
+        return None;
+    }
+
     let object = |members: &[String]| format!("{{{}}}", members.join(","));
-    is_any.then(|| PrintedSides {
-        old: object(&old),
-        new: object(&new),
-        unread,
-        is_state,
-        ..PrintedSides::default()
-    })
+    Some(PrintedSides { old: object(&old), new: object(&new), unread, is_state, ..PrintedSides::default() })
 }
 
 /// The key of a line and both values; `None` for a value printed as missing.
@@ -129,18 +133,18 @@ fn dictionaries(text: &str) -> Option<(PrintedValue, PrintedValue)> {
     let (before, first, rest) = next_dictionary(text)?;
     let (between, second, after) = next_dictionary(rest)?;
     let are_alone = !after.contains('{') && between.trim().lines().count() <= 1;
-    let sides = [before, between].map(named_side);
-    match sides.map(|side| side.filter(|_| are_alone)) {
-        [Some(Side::Old), Some(Side::New)] => Some((first, second)),
-        [Some(Side::New), Some(Side::Old)] => Some((second, first)),
+
+    match [before, between].map(named_side) {
+        [Some(Side::Old), Some(Side::New)] if are_alone => Some((first, second)),
+        [Some(Side::New), Some(Side::Old)] if are_alone => Some((second, first)),
         // A single label may precede both: `diff {'a': 1} {'a': 2}`.
         _ => {
-            let is_all = before.trim().lines().count() <= 1 && !before.contains('[');
+            let starts_input = before.trim().lines().count() <= 1 && !before.contains('[');
             let is_bare = |text: &str| !text.contains(char::is_alphanumeric);
-            let is_pair = is_all
+            let is_pair = starts_input
                 && is_bare(between)
                 && is_bare(after)
-                && are_states_of_one(&first.writer.json, &second.writer.json);
+                && are_same_resource(&first.writer.json, &second.writer.json);
             is_pair.then_some((first, second))
         }
     }
@@ -178,20 +182,21 @@ const LOG: [&[&str]; 2] =
 const IDENTITY: [&str; 3] = ["id", "urn", "address"];
 
 /// Whether two objects look like versions of one resource: they share most keys and are not log lines.
-fn are_states_of_one(old: &str, new: &str) -> bool {
+fn are_same_resource(old: &str, new: &str) -> bool {
     let [Ok(old), Ok(new)] = [old, new].map(|text| json::read(text.into(), Limits::default())) else {
         return false;
     };
     let (in_old, in_new) = (old.property_names(), new.property_names());
     let shared = in_old.iter().filter(|name| in_new.contains(*name)).count();
+
     let is_log = LOG.iter().all(|names| names.iter().any(|name| in_old.contains(*name)));
     let value = |document: &Document, name| {
         document.member(document.root(), name).map(|value| document.raw(value).to_owned())
     };
-    let are_two = IDENTITY
+    let identities_differ = IDENTITY
         .iter()
         .any(|name| value(&old, name).zip(value(&new, name)).is_some_and(|(old, new)| old != new));
-    shared > 0 && 2 * shared >= in_old.len().min(in_new.len()) && !is_log && !are_two
+    shared > 0 && 2 * shared >= in_old.len().min(in_new.len()) && !is_log && !identities_differ
 }
 
 #[cfg(test)]
