@@ -8,38 +8,50 @@ use std::collections::BTreeMap;
 /// style is recognized.
 pub fn item_comments<'t>(yaml: &'t str, category: &str) -> BTreeMap<&'t str, Vec<String>> {
     let mut comments: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    // The enclosing keys, each with its indentation.
     let mut keys: Vec<(usize, &str)> = Vec::new();
-    let (mut above, mut of_category, mut of_group) = (Vec::new(), String::new(), String::new());
+    let mut comment_lines = Vec::new();
+    let mut category_comment = String::new();
+    // A group is a run of items with no blank line in between.
+    let mut group_comment = String::new();
+
     for line in yaml.lines() {
         let content = line.trim_start();
         if let Some(comment) = content.strip_prefix('#') {
-            above.push(comment.trim());
+            comment_lines.push(comment.trim());
             continue;
         }
         if content.is_empty() {
-            of_group.clone_from(&of_category);
+            group_comment.clone_from(&category_comment);
             continue;
         }
+
         let is_item = content.starts_with('-');
         let indent = line.len() - content.len() + usize::from(is_item);
         let (content, inline) = content.split_once(" #").unwrap_or((content, ""));
-        let leading = std::mem::take(&mut above).join(" ");
-        let own = format!("{leading} {}", inline.trim()).trim().to_owned();
+        let leading = std::mem::take(&mut comment_lines).join(" ");
+        let line_comment = format!("{leading} {}", inline.trim()).trim().to_owned();
+
         while keys.pop_if(|(outer, _)| *outer >= indent).is_some() {}
         if keys.last().is_none_or(|(_, key)| *key != category) {
             keys.push((indent, content.trim_end().trim_end_matches(':').trim_matches(['"', '\''])));
-            (of_category, of_group) = (own.clone(), own);
+            category_comment.clone_from(&line_comment);
+            group_comment = line_comment;
             continue;
         }
-        let items = comments.entry(keys.iter().nth_back(1).map_or("", |(_, key)| key)).or_default();
+
+        let parent = keys.iter().nth_back(1).map_or("", |(_, key)| key);
+        let items = comments.entry(parent).or_default();
         if is_item {
             if !leading.is_empty() {
-                of_group = leading;
+                group_comment = leading;
             }
-            items.push(of_group.clone());
+            items.push(group_comment.clone());
         }
-        if let Some(last) = items.last_mut().filter(|_| !own.is_empty()) {
-            *last = own;
+        if !line_comment.is_empty()
+            && let Some(last) = items.last_mut()
+        {
+            *last = line_comment;
         }
     }
     comments

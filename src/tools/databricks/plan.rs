@@ -40,12 +40,13 @@ pub fn read(builder: &mut PlanBuilder, documents: &[Cursor]) {
 
 /// Reads a whole plan, its `plan` member, or one entry.
 fn read_document(builder: &mut PlanBuilder, top: Cursor) {
-    if let Some(version) =
-        top.get("plan_version").and_then(Cursor::written).filter(|version| version != VERSION)
+    if let Some(version) = top.get("plan_version").and_then(Cursor::written)
+        && version != VERSION
     {
         let message = format!("unsupported plan version {version}; reading it as version {VERSION}");
         builder.report(Code::PlanVersion, message, top.span_of("plan_version"));
     }
+
     let entries = if is_entry(top) {
         let name = format!("entry {}", builder.changes.len() + 1);
         vec![(name, top)].into_iter()
@@ -54,6 +55,7 @@ fn read_document(builder: &mut PlanBuilder, top: Cursor) {
     } else {
         top.members()
     };
+
     for (key, entry) in entries {
         if !entry.is_map() {
             let message = format!("skipping `{key}`: it has no action");
@@ -63,46 +65,25 @@ fn read_document(builder: &mut PlanBuilder, top: Cursor) {
         if !builder.is_whole(entry, format_args!("`{key}`")) {
             continue;
         }
+
         let change = resource_change(builder, &key, entry);
         builder.changes.push(change);
     }
 }
 
 fn resource_change(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> ResourceChange {
-    let action = entry.text_of("action").unwrap_or_default();
-    let known = ACTIONS.iter().find(|(name, _)| *name == action);
-    if known.is_none() {
-        let message = format!("`{key}` has an unknown action; inferring one from its changes");
-        builder.report(Code::PlanEntry, message, entry.span());
-    }
-    let stated = known.map(|(_, action)| {
-        let is_gone = entry.flag("gone");
-        let reasons = if is_gone { vec!["gone".to_owned()] } else { Vec::new() };
-        // The object is already gone, so only its state entry is removed.
-        let action = if is_gone && *action == Action::Delete { Action::Forget } else { *action };
-        Stated { action, reasons, order: None }
-    });
+    let stated = stated_action(builder, key, entry);
+    let action = stated.as_ref().map(|stated| stated.action);
+
     let state = entry.span_of("new_state").and_then(|span| builder.read_part(span));
     let new = state.as_ref().and_then(|state| Cursor::root(state).span_of("value"));
     let remote = entry.span_of("remote_state");
-    let (changes, has_open_reason) = changes(builder, key, entry.span_of("changes"));
-    let mut dependencies: Vec<Dependency> = entry
-        .elements_of("depends_on")
-        .filter_map(|link| link.text_of("node"))
-        .map(|address| Dependency::new(address, LinkKind::Dependency))
-        .collect();
-    let vars = state.as_ref().and_then(|state| Cursor::root(state).get("vars"));
-    for (path, reference) in vars.into_iter().flat_map(Cursor::members) {
-        let property = databricks_path(&path).ok().map(|path| path.first_name());
-        let text = reference.text().unwrap_or_default();
-        dependencies.extend(referred(&text).map(|address| Dependency {
-            property: property.clone(),
-            ..Dependency::new(address, LinkKind::Reference)
-        }));
-    }
-    let open = dependencies.iter().filter_map(|link| link.property.clone()).collect();
-    let whole = stated.as_ref().map(|stated| stated.action);
-    let values = match whole {
+    let (changes, has_unknown_reason) = changes(builder, key, entry.span_of("changes"));
+
+    let dependencies = dependencies(entry, state.as_ref().map(Cursor::root));
+    let unknown = dependencies.iter().filter_map(|link| link.property.clone()).collect();
+
+    let values = match action {
         Some(Action::Create) => ChangeValues::Pair(SideSpans { new, ..SideSpans::default() }),
         Some(Action::Delete) => ChangeValues::Pair(SideSpans { old: remote, ..SideSpans::default() }),
         _ => ChangeValues::Changes(changes),
@@ -112,18 +93,53 @@ fn resource_change(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> Resou
         values,
         states: new.map(|new| [remote.unwrap_or(new), new]),
         dependencies,
-        has_unknown_reason: has_open_reason,
-        unknown: Rc::new(open),
+        has_unknown_reason,
+        unknown: Rc::new(unknown),
         exported_values: entry.span_of("id").into_iter().collect(),
-        settings: Rc::new(settings(builder, whole, remote)),
+        settings: Rc::new(settings(builder, action, remote)),
         ..ResourceChange::new(&PROFILE, Section::Planned, key.to_owned(), r#type(key))
     }
+}
+
+fn stated_action(builder: &mut PlanBuilder, key: &str, entry: Cursor) -> Option<Stated> {
+    let name = entry.text_of("action").unwrap_or_default();
+    let Some(&(_, action)) = ACTIONS.iter().find(|(known, _)| *known == name) else {
+        let message = format!("`{key}` has an unknown action; inferring one from its changes");
+        builder.report(Code::PlanEntry, message, entry.span());
+        return None;
+    };
+
+    let is_gone = entry.flag("gone");
+    let reasons = if is_gone { vec!["gone".to_owned()] } else { Vec::new() };
+    // The object is already gone, so only its state entry is removed.
+    let action = if is_gone && action == Action::Delete { Action::Forget } else { action };
+    Some(Stated { action, reasons, order: None })
+}
+
+/// The entry's `depends_on` list, followed by the references in its new state.
+fn dependencies(entry: Cursor, new_state: Option<Cursor>) -> Vec<Dependency> {
+    let mut dependencies: Vec<Dependency> = entry
+        .elements_of("depends_on")
+        .filter_map(|link| link.text_of("node"))
+        .map(|address| Dependency::new(address, LinkKind::Dependency))
+        .collect();
+
+    let vars = new_state.and_then(|state| state.get("vars"));
+    for (path, reference) in vars.into_iter().flat_map(Cursor::members) {
+        let property = databricks_path(&path).ok().map(|path| path.first_name());
+        let text = reference.text().unwrap_or_default();
+        dependencies.extend(referred(&text).map(|address| Dependency {
+            property: property.clone(),
+            ..Dependency::new(address, LinkKind::Reference)
+        }));
+    }
+    dependencies
 }
 
 /// The live scalar attributes of a destroyed resource, for assessing data loss.
 fn settings(builder: &mut PlanBuilder, action: Option<Action>, remote: Option<Span>) -> Settings {
     let is_destroyed = matches!(action, Some(Action::Delete | Action::Replace));
-    let state = remote.filter(|_| is_destroyed).and_then(|span| builder.read_part(span));
+    let state = if is_destroyed { remote.and_then(|span| builder.read_part(span)) } else { None };
     let members = state.iter().flat_map(|state| Cursor::root(state).members());
     let scalars = members.filter(|(_, value)| value.written().is_some());
     scalars.map(|(name, value)| (name, value.json().to_owned())).gather()
@@ -145,17 +161,18 @@ fn changes(builder: &mut PlanBuilder, key: &str, span: Option<Span>) -> (Vec<Sta
         return (Vec::new(), span.is_some());
     };
     let root = Cursor::root(&document);
-    let mut is_open = !root.is_map();
-    if is_open {
+    let mut has_unreadable = !root.is_map();
+    if has_unreadable {
         builder.report(Code::PlanEntry, format!("skipping the changes of `{key}`: expected an object"), span);
     }
+
     let mut changes = Vec::new();
     for (text, change) in root.members() {
-        let path = databricks_path(&text).ok().filter(|_| change.is_map());
+        let path = if change.is_map() { databricks_path(&text).ok() } else { None };
         let Some(path) = path else {
             let message = format!("skipping `{text}` in `{key}`: invalid path or change");
             builder.report(Code::PlanEntry, message, change.span());
-            is_open = true;
+            has_unreadable = true;
             continue;
         };
         changes.push(StatedChange {
@@ -167,7 +184,8 @@ fn changes(builder: &mut PlanBuilder, key: &str, span: Option<Span>) -> (Vec<Sta
             remote: change.span_of("remote"),
         });
     }
-    (changes, is_open)
+
+    (changes, has_unreadable)
 }
 
 /// The resources that a string references: `${resources.jobs.a.id}`.

@@ -42,6 +42,7 @@ const NEEDS_REASON: &str = "ignore_local_changes";
 pub fn read(reader: &mut RuleFileReader, text: &str) {
     let comments = item_comments(text, NEEDS_REASON);
     let comments_of = |r#type: &str| comments.get(r#type).map_or(&[][..], Vec::as_slice);
+
     let document = reader.document;
     let root = document.root();
     match document.member(root, "resources") {
@@ -56,10 +57,8 @@ pub fn read(reader: &mut RuleFileReader, text: &str) {
             }
         }
         Some(_) => {
-            reader.report(
-                Code::RuleFileKey,
-                "`resources` must be an object that maps types to rules".to_owned(),
-            );
+            let message = "`resources` must be an object that maps types to rules";
+            reader.report(Code::RuleFileKey, message.to_owned());
         }
         None => resource(reader, crate::rules::ANY_TYPE, root, comments_of("")),
     }
@@ -73,9 +72,10 @@ fn resource(reader: &mut RuleFileReader, r#type: &str, rules: NodeId, comments: 
     if document.kind(rules) != NodeKind::Map {
         return reader.report(Code::RuleFileKey, format!("the rules for `{type}` must be an object"));
     }
+
     for member in document.members(rules) {
         let name = document.text(member.key);
-        let Some((_, becomes)) = CATEGORIES.iter().find(|(known, _)| *known == name) else {
+        let Some((_, rule)) = CATEGORIES.iter().find(|(known, _)| *known == name) else {
             reader.report(Code::RuleFileKey, format!("ignoring unknown key `{name}` in `{type}`"));
             continue;
         };
@@ -83,92 +83,134 @@ fn resource(reader: &mut RuleFileReader, r#type: &str, rules: NodeId, comments: 
             reader.report(Code::RuleShape, format!("`{name}` in `{type}` must be a list of fields"));
             continue;
         }
+
         for (index, item) in document.elements(member.value).enumerate() {
             let comment = comments.get(index).filter(|comment| name == NEEDS_REASON && !comment.is_empty());
-            self::item(reader, r#type, &name, *becomes, item, comment);
+            RuleItem { r#type, category: &name, rule: *rule, node: item, comment }.read(reader);
         }
     }
 }
 
-/// Reads `{field, reason}`, `{field, values}` or a bare field name.
-fn item(
-    reader: &mut RuleFileReader,
-    r#type: &str,
-    category: &str,
-    becomes: CategoryRule,
-    item: NodeId,
-    comment: Option<&String>,
-) {
-    let document = reader.document;
-    let is_map = document.kind(item) == NodeKind::Map;
-    let member = |name| if is_map { document.member(item, name) } else { None };
-    let text = |node: NodeId| (document.kind(node) == NodeKind::String).then(|| document.text(node));
-    let field =
-        if is_map { member("field").map(|field| text(field).unwrap_or_default()) } else { text(item) };
-    let pattern = match field.as_deref() {
-        // Omitting the field matches every path.
-        None if is_map => "*".to_owned(),
-        Some("") | None => {
-            // Dropping one of these rules would hide a replacement or reveal a secret.
-            let is_critical = matches!(
-                becomes,
-                CategoryRule::WithReason("immutable" | "changes-id", _) | CategoryRule::Plain("secret")
-            );
-            return reader.report(
-                if is_critical { Code::PathSyntax } else { Code::RuleFilePart },
-                format!("an entry in `{category}` of `{type}` has no field, so it matches nothing"),
-            );
-        }
-        Some(field) => match pattern(field) {
-            Ok(pattern) => pattern.to_string(),
-            Err(_) => {
-                return reader.report(
-                    Code::PathSyntax,
-                    format!("invalid path `{field}` in `{category}` of `{type}`: expected a path such as `a.b`, `a[*].b` or `a['key']`"),
-                );
-            }
-        },
-    };
-    let word = match becomes {
-        CategoryRule::Plain(word) => word.to_owned(),
-        CategoryRule::WithReason(word, choices) => {
-            let generated = reader.is_generated && HAVE_GENERATED.contains(&word);
-            let reason = member("reason").and_then(text).filter(|reason| !reason.trim().is_empty());
-            let reason = reason.as_ref().or(comment).map(|reason| json::quoted(reason));
-            if reason.is_none() && category == NEEDS_REASON {
-                let message = format!(
-                    "`{pattern}` in `{category}` of `{type}` has no reason or comment; explain why its changes are ignored"
-                );
-                reader.report(Code::RuleReason, message);
-            }
-            let choices = choices.iter().map(|choice| (*choice).to_owned());
-            let arguments: Vec<String> =
-                choices.chain(reason).chain(generated.then(|| "generated".to_owned())).collect();
-            written(word, &arguments)
-        }
-        CategoryRule::WithValues(word) => {
-            let values = member("values").into_iter().flat_map(|values| document.elements(values));
-            let values: Vec<NodeId> = values.collect();
-            let is_scalar = |value: &NodeId| !matches!(document.kind(*value), NodeKind::List | NodeKind::Map);
-            if !values.iter().all(is_scalar) {
-                let message = format!(
-                    "ignoring a value for `{pattern}` in `{category}` of `{type}`: lists and objects are not \
-                     supported"
-                );
-                reader.report(Code::RuleFilePart, message);
-            }
-            let all = values.iter().filter(|value| is_scalar(value)).map(|value| literal(document, *value));
-            let all: Vec<String> = all.collect();
-            if all.is_empty() && !values.is_empty() {
-                return;
-            }
-            written(word, &all)
-        }
-    };
-    reader.rules.add(r#type, &pattern, word);
+/// A list item of a category: `{field, reason}`, `{field, values}` or a bare field name.
+struct RuleItem<'a> {
+    r#type: &'a str,
+    category: &'a str,
+    rule: CategoryRule,
+    node: NodeId,
+    comment: Option<&'a String>,
 }
 
-fn written(word: &str, arguments: &[String]) -> String {
+impl RuleItem<'_> {
+    fn read(&self, reader: &mut RuleFileReader) {
+        let Some(pattern) = self.field_pattern(reader) else { return };
+
+        let word = match self.rule {
+            CategoryRule::Plain(word) => word.to_owned(),
+            CategoryRule::WithReason(word, modifiers) => {
+                let mut arguments: Vec<String> =
+                    modifiers.iter().map(|modifier| (*modifier).to_owned()).collect();
+                arguments.extend(self.reason(reader, &pattern));
+                if reader.is_generated && HAVE_GENERATED.contains(&word) {
+                    arguments.push("generated".to_owned());
+                }
+                with_arguments(word, &arguments)
+            }
+            CategoryRule::WithValues(word) => {
+                let Some(values) = self.values(reader, &pattern) else { return };
+                with_arguments(word, &values)
+            }
+        };
+        reader.rules.add(self.r#type, &pattern, word);
+    }
+
+    /// The field as a path pattern. Reports an empty or invalid field.
+    fn field_pattern(&self, reader: &mut RuleFileReader) -> Option<String> {
+        let Self { r#type, category, .. } = self;
+        let document = reader.document;
+        let node = match self.member(document, "field") {
+            Some(field) => field,
+            // Omitting the field matches every path.
+            None if document.kind(self.node) == NodeKind::Map => return Some("*".to_owned()),
+            None => self.node,
+        };
+
+        let field = string(document, node).unwrap_or_default();
+        if field.is_empty() {
+            // Dropping one of these rules would hide a replacement or reveal a secret.
+            let is_critical = matches!(
+                self.rule,
+                CategoryRule::WithReason("immutable" | "changes-id", _) | CategoryRule::Plain("secret")
+            );
+            let code = if is_critical { Code::PathSyntax } else { Code::RuleFilePart };
+            let message = format!("an entry in `{category}` of `{type}` has no field, so it matches nothing");
+            reader.report(code, message);
+            return None;
+        }
+
+        let Ok(pattern) = pattern(&field) else {
+            let message = format!(
+                "invalid path `{field}` in `{category}` of `{type}`: expected a path such as `a.b`, \
+                 `a[*].b` or `a['key']`"
+            );
+            reader.report(Code::PathSyntax, message);
+            return None;
+        };
+        Some(pattern.to_string())
+    }
+
+    /// The quoted reason, or else the comment. Reports if a required one is missing.
+    fn reason(&self, reader: &mut RuleFileReader, pattern: &str) -> Option<String> {
+        let Self { r#type, category, .. } = *self;
+        let document = reader.document;
+        let stated = self.member(document, "reason").and_then(|node| string(document, node));
+        let reason = stated.as_ref().filter(|reason| !reason.trim().is_empty()).or(self.comment);
+
+        if reason.is_none() && category == NEEDS_REASON {
+            let message = format!(
+                "`{pattern}` in `{category}` of `{type}` has no reason or comment; explain why its changes \
+                 are ignored"
+            );
+            reader.report(Code::RuleReason, message);
+        }
+        reason.map(|reason| json::quoted(reason))
+    }
+
+    /// The scalar values as arguments. `None` if the item has values, but none is supported.
+    fn values(&self, reader: &mut RuleFileReader, pattern: &str) -> Option<Vec<String>> {
+        let Self { r#type, category, .. } = self;
+        let document = reader.document;
+        let mut scalars = Vec::new();
+        let mut has_containers = false;
+        for value in self.member(document, "values").into_iter().flat_map(|list| document.elements(list)) {
+            match document.kind(value) {
+                NodeKind::List | NodeKind::Map => has_containers = true,
+                _ => scalars.push(literal(document, value)),
+            }
+        }
+
+        if has_containers {
+            let message = format!(
+                "ignoring a value for `{pattern}` in `{category}` of `{type}`: lists and objects are not \
+                 supported"
+            );
+            reader.report(Code::RuleFilePart, message);
+            if scalars.is_empty() {
+                return None;
+            }
+        }
+        Some(scalars)
+    }
+
+    fn member(&self, document: &Document, name: &str) -> Option<NodeId> {
+        if document.kind(self.node) == NodeKind::Map { document.member(self.node, name) } else { None }
+    }
+}
+
+fn string(document: &Document, node: NodeId) -> Option<String> {
+    (document.kind(node) == NodeKind::String).then(|| document.text(node))
+}
+
+fn with_arguments(word: &str, arguments: &[String]) -> String {
     if arguments.is_empty() { word.to_owned() } else { format!("{word}({})", arguments.join(", ")) }
 }
 
@@ -206,6 +248,7 @@ fn pattern(text: &str) -> Result<Path, &'static str> {
             rest = after;
             continue;
         }
+
         if !steps.is_empty() && dotted.len() == rest.len() {
             return Err("expected a dot after the bracket");
         }
