@@ -44,6 +44,7 @@ impl<'d> ResourceCalls<'d> {
             {
                 resources[*index].secret_outputs = names;
             }
+
             let Some((urn, call)) = Call::read(builder, line) else { continue };
             let index = *by_urn.entry(urn.clone()).or_insert(resources.len());
             if index == resources.len() {
@@ -51,6 +52,7 @@ impl<'d> ResourceCalls<'d> {
             }
             resources[index].add(call);
         }
+
         for resource in &resources {
             resource.collect_secrets(builder);
         }
@@ -68,8 +70,13 @@ impl<'d> ResourceCalls<'d> {
 
     /// Collects the values of secret outputs, which may also appear elsewhere.
     fn collect_secrets(&self, builder: &mut PlanBuilder) {
-        let calls = self.calls.iter().filter(|_| !self.secret_outputs.is_empty());
-        let states = calls
+        if self.secret_outputs.is_empty() {
+            return;
+        }
+
+        let states = self
+            .calls
+            .iter()
             .flat_map(|call| [call.asked("olds"), call.asked("properties"), call.answered("properties")]);
         for state in states.flatten() {
             let outputs = members(builder, Some(state.span()));
@@ -80,7 +87,11 @@ impl<'d> ResourceCalls<'d> {
 
 /// Returns a resource's URN and the outputs that the program declares secret.
 fn registered_secrets(line: Cursor) -> Option<(String, Vec<String>)> {
-    let request = line.get("request").filter(|_| line.text_of("method").as_deref() == Some(REGISTRATION))?;
+    let request = line.get("request")?;
+    if line.text_of("method")? != REGISTRATION {
+        return None;
+    }
+
     Some((line.get("response")?.text_of("urn")?, request.texts("additionalSecretOutputs")))
 }
 
@@ -182,30 +193,29 @@ impl<'d> Call<'d> {
     /// Converts to the plan model.
     pub fn logged(self, builder: &mut PlanBuilder) -> LoggedCall {
         let end = self.end();
-        let [got, gave] = self.exchange().map(|side| Some(side.map_or(builder.empty, Cursor::span)));
-        let is_exchange = end == CallEnd::Answered && !self.finds_nothing();
-        let answer = self.answer().filter(|_| self.method == ProviderMethod::Diff);
-        let state = self.asked("olds").map(Cursor::span);
+        let [sent, received] = self.exchange().map(|side| side.map_or(builder.empty, Cursor::span));
+        let has_result = end == CallEnd::Answered && !self.finds_nothing();
+        let values = SideSpans {
+            old: Some(sent),
+            new: has_result.then_some(received),
+            state: self.asked("olds").map(Cursor::span),
+            state_paths: self.prior_outputs(builder),
+            new_has_outputs: self.method == ProviderMethod::Update,
+            ..SideSpans::default()
+        };
+
+        let request = self.line.get("request");
+        let diff_response = if self.method == ProviderMethod::Diff { self.answer() } else { None };
         LoggedCall {
             method: self.method,
             end,
             is_preview: self.is_preview(),
             has_old: self.has_old(),
             refused: self.refused(),
-            ignore_changes: self
-                .line
-                .get("request")
-                .map_or_else(Vec::new, |request| request.texts("ignoreChanges")),
-            values: SideSpans {
-                old: got,
-                new: gave.filter(|_| is_exchange),
-                state,
-                state_paths: self.prior_outputs(builder),
-                new_has_outputs: self.method == ProviderMethod::Update,
-                ..SideSpans::default()
-            },
-            provider_diff: answer.map(Cursor::span),
-            stables: answer.map_or_else(Vec::new, |answer| answer.texts("stables")),
+            ignore_changes: request.map_or_else(Vec::new, |request| request.texts("ignoreChanges")),
+            values,
+            provider_diff: diff_response.map(Cursor::span),
+            stables: diff_response.map_or_else(Vec::new, |response| response.texts("stables")),
         }
     }
 }

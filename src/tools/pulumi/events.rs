@@ -15,9 +15,10 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
         if let Some(step) = step(builder, event, "resourcePreEvent") {
             steps.add(step);
         } else if let Some(step) = step(builder, event, "resOutputsEvent") {
-            done(builder, &mut steps, step);
+            complete_step(builder, &mut steps, step);
         }
     }
+
     let errors = events().filter(|event| is_error(*event)).count();
     incomplete(builder, errors);
     // Every stream ends with `cancelEvent`. An interrupted one has no summary before it.
@@ -32,9 +33,10 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
         let message = "the event stream is incomplete: its summary counts more changes than it contains";
         builder.report(Code::PlanIncomplete, message, None);
     }
+
     // The last run decides.
     builder.is_past =
-        events().filter_map(|event| event.get("summaryEvent")).last().is_some_and(is_of_whole_run);
+        events().filter_map(|event| event.get("summaryEvent")).last().is_some_and(is_successful_update);
     steps.push_changes(builder);
 }
 
@@ -92,13 +94,13 @@ fn is_error(event: Cursor) -> bool {
 }
 
 /// Whether the summary is from a successful update rather than a preview.
-fn is_of_whole_run(summary: Cursor) -> bool {
+fn is_successful_update(summary: Cursor) -> bool {
     summary.get("isPreview").is_some_and(|is_preview| is_preview.kind() == NodeKind::False)
         && summary.text_of("result").as_deref() == Some("succeeded")
 }
 
 /// Records a completed step's outputs, or the drift that a refresh found.
-fn done(builder: &mut PlanBuilder, steps: &mut Steps, step: PreviewStep) {
+fn complete_step(builder: &mut PlanBuilder, steps: &mut Steps, step: PreviewStep) {
     match steps.begun(&step) {
         None => steps.add(step),
         Some(begun) if begun.op == "refresh" && matches!(&*step.op, "update" | "delete") => {

@@ -27,10 +27,11 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
         let message = "the provider log ends in the middle of a run, so changes may be missing";
         builder.report(Code::PlanIncomplete, message, None);
     }
-    if resources.iter().any(|resource| is_asked_again(resource)) {
+    if resources.iter().any(|resource| has_repeated_diffs(resource)) {
         let message = "the log contains repeated calls for the same resource; the last response is used";
         builder.report(Code::PlanSeveral, message, None);
     }
+
     for resource in &resources {
         let planned = planned_change(builder, resource);
         let drift = drift(builder, resource, &planned);
@@ -54,12 +55,13 @@ fn is_program_running(lines: &[Cursor]) -> bool {
 
 /// The indexes of `Diff` calls for program changes. One that directly follows a refresh checks for drift instead.
 fn diffs(ResourceCalls { calls, .. }: &ResourceCalls) -> impl Iterator<Item = usize> {
-    let is_look = |index: usize| index > 0 && calls[index - 1].is_refresh();
-    (0..calls.len()).filter(move |index| calls[*index].method == ProviderMethod::Diff && !is_look(*index))
+    let follows_refresh = |index: usize| index > 0 && calls[index - 1].is_refresh();
+    (0..calls.len())
+        .filter(move |index| calls[*index].method == ProviderMethod::Diff && !follows_refresh(*index))
 }
 
 /// Whether several such `Diff` calls have responses.
-fn is_asked_again(resource: &ResourceCalls) -> bool {
+fn has_repeated_diffs(resource: &ResourceCalls) -> bool {
     diffs(resource).filter(|index| resource.calls[*index].answer().is_some()).count() > 1
 }
 
@@ -71,15 +73,17 @@ fn planned_change(builder: &mut PlanBuilder, resource: &ResourceCalls) -> Resour
     let r#type = r#type.unwrap_or_else(|| type_in(urn));
     let mut change = ResourceChange::new(&PROFILE, Section::Planned, urn.clone(), r#type);
     change.secrets = secret_outputs.iter().map(|name| Path(vec![Step::Key(name.clone())])).collect();
+
     change.calls = calls.iter().map(|call| call.logged(builder)).collect();
     for (index, call) in calls.iter().enumerate().filter(|(index, _)| Some(*index) != diff) {
         if call.method == ProviderMethod::Diff && call.end() == CallEnd::Answered {
             change.calls[index].values = DiffExchange::read(builder, *call, &change.r#type).values;
         }
     }
+
     match diff {
-        Some(index) => add_answer(builder, &mut change, calls, index),
-        None => add_done(&mut change, resource),
+        Some(index) => add_diff_response(builder, &mut change, calls, index),
+        None => add_implied_action(&mut change, resource),
     }
     change
 }
@@ -98,6 +102,7 @@ impl DiffExchange {
         let [old, new, state] = ["oldInputs", "news", "olds"].map(|name| diff.asked(name).map(Cursor::span));
         let inputs = Inputs { old: members(builder, old), new: members(builder, new) };
         let reasons = answer.as_ref().map(diff_reasons).unwrap_or_default();
+
         // The engine has already applied `ignoreChanges` to the new inputs.
         let mut values = SideSpans {
             old: Some(old.or(state).unwrap_or(builder.empty)),
@@ -106,14 +111,17 @@ impl DiffExchange {
             ..SideSpans::default()
         };
         reasons.set_baseline(builder, &inputs, r#type, &mut values);
-        if state.is_some() && !values.is_state && reasons.is_empty() && reasons.diffs.is_empty() {
+
+        let names_nothing = reasons.is_empty() && reasons.diffs.is_empty();
+        if state.is_some() && !values.is_state && names_nothing {
             let [old, new] = [old, new].map(|side| side.map(|span| builder.source.slice(span)));
             match answer.as_ref().map(|answer| answer.changes) {
                 // With unchanged inputs, only the state can differ.
                 Some(DiffChanges::Some) => values.is_state = old == new,
                 // The state may already have the edited values.
                 Some(DiffChanges::None) if old != new && !inputs.has_removal() => {
-                    (values.is_state, values.state_diff) = (true, Some(Vec::new()));
+                    values.is_state = true;
+                    values.state_diff = Some(Vec::new());
                 }
                 _ => {}
             }
@@ -123,11 +131,12 @@ impl DiffExchange {
 }
 
 /// Adds the `Diff` response that the engine acts on.
-fn add_answer(builder: &mut PlanBuilder, change: &mut ResourceChange, calls: &[Call], index: usize) {
+fn add_diff_response(builder: &mut PlanBuilder, change: &mut ResourceChange, calls: &[Call], index: usize) {
     let DiffExchange { answer, inputs, reasons, values } =
         DiffExchange::read(builder, calls[index], &change.r#type);
-    let stated = decided(calls, index, answer.as_ref().and_then(stated));
+    let stated = engine_action(calls, index, answer.as_ref().and_then(stated));
     let is_same = stated.as_ref().is_some_and(|stated| stated.action == Action::NoOp);
+
     change.calls[index].values = values.clone();
     change.stated = stated;
     change.replace_paths = if is_same { Vec::new() } else { reasons.replace_paths(&inputs) };
@@ -137,7 +146,7 @@ fn add_answer(builder: &mut PlanBuilder, change: &mut ResourceChange, calls: &[C
 }
 
 /// The engine's action, which also depends on imports and options such as `replaceOnChanges`.
-fn decided(calls: &[Call], diff: usize, answered: Option<Stated>) -> Option<Stated> {
+fn engine_action(calls: &[Call], diff: usize, answered: Option<Stated>) -> Option<Stated> {
     if is_imported(calls) {
         return Some(Stated::of(Action::Import));
     }
@@ -166,7 +175,7 @@ fn order(calls: &[Call]) -> Option<ReplaceOrder> {
 }
 
 /// The action that each call implies without a `Diff`, strongest first.
-const DONE: [(ProviderMethod, Action); 5] = [
+const IMPLIED_ACTIONS: [(ProviderMethod, Action); 5] = [
     (ProviderMethod::Create, Action::Create),
     (ProviderMethod::Delete, Action::Delete),
     (ProviderMethod::Update, Action::Update),
@@ -176,11 +185,11 @@ const DONE: [(ProviderMethod, Action); 5] = [
 ];
 
 /// Infers the action from the other calls of a resource that has no `Diff`.
-fn add_done(change: &mut ResourceChange, resource: &ResourceCalls) {
+fn add_implied_action(change: &mut ResourceChange, resource: &ResourceCalls) {
     let last = |method| resource.calls.iter().rfind(|call| call.method == method);
     let state = last(ProviderMethod::Delete).and_then(|call| call.asked("properties")).map(Cursor::span);
-    let done = DONE.iter().find_map(|(method, action)| Some((last(*method)?, *action)));
-    let (action, new) = match done {
+    let implied = IMPLIED_ACTIONS.iter().find_map(|(method, action)| Some((last(*method)?, *action)));
+    let (action, new) = match implied {
         _ if is_imported(&resource.calls) => (Action::Import, None),
         Some((call, Action::Create)) if !call.has_old() => {
             let action = if state.is_some() { Action::Replace } else { Action::Create };
@@ -189,7 +198,8 @@ fn add_done(change: &mut ResourceChange, resource: &ResourceCalls) {
         Some((_, action)) if action != Action::Create => (action, None),
         _ => return,
     };
-    let order = order(&resource.calls).filter(|_| action == Action::Replace);
+
+    let order = if action == Action::Replace { order(&resource.calls) } else { None };
     let values = SideSpans { old: state, new, state, is_state: state.is_some(), ..SideSpans::default() };
     change.stated = Some(Stated { order, ..Stated::of(action) });
     if state.or(new).is_some() {
@@ -203,8 +213,8 @@ fn drift(
     resource: &ResourceCalls,
     planned: &ResourceChange,
 ) -> Option<ResourceChange> {
-    let is_look = |call: &&Call| call.is_refresh() && call.end() == CallEnd::Answered;
-    let values = resource.calls.iter().rfind(is_look)?.logged(builder).values;
+    let is_completed_refresh = |call: &&Call| call.is_refresh() && call.end() == CallEnd::Answered;
+    let values = resource.calls.iter().rfind(is_completed_refresh)?.logged(builder).values;
     let [old, new] = [values.old, values.new].map(|side| side.map(|span| builder.source.slice(span)));
     let differs = old != new;
     differs.then(|| ResourceChange {
@@ -221,7 +231,7 @@ fn diff_result(builder: &mut PlanBuilder, response: Cursor) -> Option<DiffResult
     let (DiffResponse { result, .. }, problems) = DiffResponse::read(&document);
     builder.problems.extend(problems);
     // Without the flag, the engine ignores the detailed diff.
-    let detailed = result.detailed.filter(|_| response.flag("hasDetailedDiff"));
+    let detailed = if response.flag("hasDetailedDiff") { result.detailed } else { None };
     Some(DiffResult { detailed, ..result })
 }
 

@@ -98,9 +98,9 @@ impl DiffReasons {
 
     /// Whether a name is both a property and a non-property reason, with no diff to disambiguate it.
     pub fn is_ambiguous(&self, inputs: &Inputs) -> bool {
-        let is_all = self.by_engine && self.detail.is_empty() && self.diffs.is_empty();
-        let is_word = |name: &String| OTHER_REASONS.iter().any(|(word, _)| word == name);
-        is_all && self.replaces.iter().any(|name| is_word(name) && inputs.has(name))
+        let has_only_names = self.by_engine && self.detail.is_empty() && self.diffs.is_empty();
+        let is_other_reason = |name: &String| OTHER_REASONS.iter().any(|(word, _)| word == name);
+        has_only_names && self.replaces.iter().any(|name| is_other_reason(name) && inputs.has(name))
     }
 
     /// Decides which old values come from the state.
@@ -116,22 +116,25 @@ impl DiffReasons {
             values.is_state = values.state.is_some();
             return;
         }
+
         let state = if self.is_empty() && self.diffs.is_empty() {
             MemberSpans::default()
         } else {
             members(builder, values.state)
         };
         let entries = self.entries(builder, inputs, &state);
+
         // Older engines send no `oldInputs`.
         let has_inputs = values.old != values.state;
-        if has_inputs && !is_about_state(builder, &entries, inputs, &state) {
+        if has_inputs && !is_state_diff(builder, &entries, inputs, &state) {
             values.state_paths =
                 entries.into_iter().filter(Entry::has_state_value).map(|entry| entry.path).collect();
             return;
         }
+
         values.is_state = true;
         if has_inputs || !self.detail.is_empty() {
-            let listed = entries.into_iter().filter(|entry| entry.is_of_state || !has_inputs);
+            let listed = entries.into_iter().filter(|entry| entry.is_against_state || !has_inputs);
             values.state_diff = Some(listed.map(|entry| (entry.path, entry.kind)).collect());
         }
     }
@@ -141,9 +144,10 @@ impl DiffReasons {
         let entry = |diff: &PropertyDiff| Entry {
             path: path(&diff.path),
             kind: diff.kind,
-            is_of_state: !diff.input_diff,
+            is_against_state: !diff.input_diff,
         };
         let mut entries: Vec<Entry> = self.detail.iter().map(entry).collect();
+
         let detailed: BTreeSet<String> = entries.iter().map(|entry| entry.path.first_name()).collect();
         let named: BTreeSet<Path> =
             self.replaces.iter().chain(&self.diffs).map(|name| inputs.path(name)).collect();
@@ -151,9 +155,9 @@ impl DiffReasons {
             let name = path.first_name();
             if inputs.has(&name) && !detailed.contains(&name) {
                 let sides = [&inputs.old, &inputs.new, state];
-                let is_of_state = self
+                let is_against_state = self
                     .is_compared_with_state(sides.map(|side| Some(builder.source.slice(*side.get(&name)?))));
-                entries.push(Entry { path, kind: DiffKind::Update, is_of_state });
+                entries.push(Entry { path, kind: DiffKind::Update, is_against_state });
             }
         }
         entries
@@ -176,8 +180,10 @@ impl DiffReasons {
     }
 
     fn other_reason(&self, name: &str, inputs: &Inputs) -> Option<&'static str> {
-        let mut known = OTHER_REASONS.iter().filter(|_| self.by_engine && !inputs.has(name));
-        known.find(|(word, _)| *word == name).map(|(_, reason)| *reason)
+        if !self.by_engine || inputs.has(name) {
+            return None;
+        }
+        OTHER_REASONS.iter().find(|(word, _)| *word == name).map(|(_, reason)| *reason)
     }
 }
 
@@ -185,13 +191,13 @@ impl DiffReasons {
 struct Entry {
     path: Path,
     kind: DiffKind,
-    is_of_state: bool,
+    is_against_state: bool,
 }
 
 impl Entry {
     /// Whether the state's value can replace the old input at this path.
     fn has_state_value(&self) -> bool {
-        self.is_of_state
+        self.is_against_state
             && match self.kind {
                 DiffKind::Add | DiffKind::AddReplace => false,
                 // The state may order a set differently, so the index of a removed element does not apply to the inputs.
@@ -204,18 +210,13 @@ impl Entry {
 }
 
 /// Whether the provider diffed unchanged or newly set inputs against state. Any old inputs that it diffed must also match the state.
-fn is_about_state(
-    builder: &mut PlanBuilder,
-    entries: &[Entry],
-    inputs: &Inputs,
-    state: &MemberSpans,
-) -> bool {
-    let (of_state, of_inputs): (Vec<&Entry>, Vec<&Entry>) =
-        entries.iter().partition(|entry| entry.is_of_state);
-    of_state.iter().any(|entry| inputs.has(&entry.path.first_name()))
+fn is_state_diff(builder: &mut PlanBuilder, entries: &[Entry], inputs: &Inputs, state: &MemberSpans) -> bool {
+    let (state_entries, input_entries): (Vec<&Entry>, Vec<&Entry>) =
+        entries.iter().partition(|entry| entry.is_against_state);
+    state_entries.iter().any(|entry| inputs.has(&entry.path.first_name()))
         && !inputs.has_removal()
-        && of_state.iter().all(|entry| inputs.has_old_request(builder, &entry.path))
-        && of_inputs.iter().map(|entry| entry.path.first_name()).all(|name| {
+        && state_entries.iter().all(|entry| inputs.has_old_request(builder, &entry.path))
+        && input_entries.iter().map(|entry| entry.path.first_name()).all(|name| {
             let [asked, recorded] =
                 [&inputs.old, state].map(|side| side.get(&name).map(|span| builder.source.slice(*span)));
             asked == recorded

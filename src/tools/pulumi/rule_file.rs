@@ -7,10 +7,10 @@ use json_diff::json::{Document, Member, NodeId, NodeKind};
 use json_diff::path::{Path, PathSyntax};
 
 /// The maximum type nesting depth.
-const DEPTH: u32 = 50;
+const MAX_DEPTH: u32 = 50;
 
 /// The limit on properties visited per resource, as type references can grow exponentially.
-const MANY: u32 = 20_000;
+const MAX_PROPERTIES: u32 = 20_000;
 
 /// A schema property flag.
 #[derive(Clone, Copy)]
@@ -18,19 +18,19 @@ struct SchemaMark {
     /// The flag's key.
     name: &'static str,
     /// The section with those properties.
-    of: &'static str,
+    section: &'static str,
     word: &'static str,
 }
 
 /// Upstream, `willReplaceOnChanges` only documents the provider's behavior.
 const MARKS: [SchemaMark; 3] = [
-    SchemaMark { name: "replaceOnChanges", of: "properties", word: "immutable(\"replaceOnChanges\")" },
+    SchemaMark { name: "replaceOnChanges", section: "properties", word: "immutable(\"replaceOnChanges\")" },
     SchemaMark {
         name: "willReplaceOnChanges",
-        of: "inputProperties",
+        section: "inputProperties",
         word: "immutable(\"willReplaceOnChanges\")",
     },
-    SchemaMark { name: "secret", of: "inputProperties", word: "secret" },
+    SchemaMark { name: "secret", section: "inputProperties", word: "secret" },
 ];
 
 pub fn read(reader: &mut RuleFileReader) {
@@ -38,16 +38,25 @@ pub fn read(reader: &mut RuleFileReader) {
     let Some(resources) = map_member(document, document.root(), "resources") else {
         return reader.report(Code::RuleFileKey, "the schema has no resources".to_owned());
     };
+
     let types = map_member(document, document.root(), "types");
     for member in document.members(resources) {
         let r#type = document.text(member.key);
-        let mut is_cut = false;
-        left_out(reader, &r#type, member.value);
+        report_unneeded_rules(reader, &r#type, member.value);
+
+        let mut is_truncated = false;
         for mark in MARKS {
-            let Some(properties) = map_member(document, member.value, mark.of) else { continue };
-            let mut tree = Schema { document, types, mark, open: Vec::new(), left: MANY, is_cut: false };
-            let properties = tree.properties(properties, DEPTH);
-            is_cut |= tree.is_cut;
+            let Some(properties) = map_member(document, member.value, mark.section) else { continue };
+            let mut tree = Schema {
+                document,
+                types,
+                mark,
+                open: Vec::new(),
+                budget: MAX_PROPERTIES,
+                is_truncated: false,
+            };
+            let properties = tree.properties(properties, MAX_DEPTH);
+            is_truncated |= tree.is_truncated;
             for path in replace_on_changes(&properties) {
                 if Path::parse(&path, PathSyntax::Own).is_ok() {
                     reader.rules.add(&r#type, &path, mark.word.to_owned());
@@ -56,7 +65,8 @@ pub fn read(reader: &mut RuleFileReader) {
                 }
             }
         }
-        if is_cut {
+
+        if is_truncated {
             let message = format!("skipping recursive or deeply nested types in `{type}`");
             reader.report(Code::RuleFilePart, message);
         }
@@ -64,14 +74,14 @@ pub fn read(reader: &mut RuleFileReader) {
 }
 
 /// Input fields that need no rule: the SDK writes constants and defaults into the values.
-const LEFT_OUT: [&str; 2] = ["const", "default"];
+const FILLED_BY_SDK: [&str; 2] = ["const", "default"];
 
-fn left_out(reader: &mut RuleFileReader, r#type: &str, resource: NodeId) {
+fn report_unneeded_rules(reader: &mut RuleFileReader, r#type: &str, resource: NodeId) {
     let document = reader.document;
     let Some(inputs) = map_member(document, resource, "inputProperties") else { return };
-    for name in LEFT_OUT {
-        let says = |member: &Member| document.member(member.value, name).is_some();
-        let count = document.members(inputs).filter(says).count();
+    for name in FILLED_BY_SDK {
+        let has_field = |member: &Member| document.member(member.value, name).is_some();
+        let count = document.members(inputs).filter(has_field).count();
         if count > 0 {
             let message = format!(
                 "no rule is needed for `{name}` on {count} input{} of `{type}`: the SDK fills in the value \
@@ -90,12 +100,12 @@ struct Schema<'d> {
     /// The types being visited.
     open: Vec<String>,
     /// The remaining property budget.
-    left: u32,
-    is_cut: bool,
+    budget: u32,
+    is_truncated: bool,
 }
 
 impl Schema<'_> {
-    fn properties(&mut self, of: NodeId, depth: u32) -> Vec<SchemaProperty> {
+    fn properties(&mut self, map: NodeId, depth: u32) -> Vec<SchemaProperty> {
         let document = self.document;
         let property = |member: Member| SchemaProperty {
             name: document.text(member.key),
@@ -105,7 +115,7 @@ impl Schema<'_> {
                     .is_some_and(|mark| document.kind(mark) == NodeKind::True),
             shape: self.shape(member.value, depth),
         };
-        document.members(of).map(property).collect()
+        document.members(map).map(property).collect()
     }
 
     fn shape(&mut self, schema: NodeId, depth: u32) -> SchemaType {
@@ -113,11 +123,12 @@ impl Schema<'_> {
         if document.kind(schema) != NodeKind::Map {
             return SchemaType::Scalar;
         }
-        let (Some(depth), Some(left)) = (depth.checked_sub(1), self.left.checked_sub(1)) else {
-            self.is_cut = true;
+        let (Some(depth), Some(budget)) = (depth.checked_sub(1), self.budget.checked_sub(1)) else {
+            self.is_truncated = true;
             return SchemaType::Scalar;
         };
-        self.left = left;
+        self.budget = budget;
+
         if let Some(items) = map_member(document, schema, "items") {
             return SchemaType::List(Box::new(self.shape(items, depth)));
         }
@@ -128,14 +139,21 @@ impl Schema<'_> {
         let Some(name) = reference.as_deref().and_then(|reference| reference.strip_prefix("#/types/")) else {
             return SchemaType::Scalar;
         };
+        self.named_type(name, depth)
+    }
+
+    fn named_type(&mut self, name: &str, depth: u32) -> SchemaType {
         if self.open.iter().any(|open| open == name) {
-            self.is_cut = true;
+            self.is_truncated = true;
             return SchemaType::Scalar;
         }
-        let of_type = self
-            .types
-            .and_then(|types| map_member(document, map_member(document, types, name)?, "properties"));
-        let Some(properties) = of_type else { return SchemaType::Scalar };
+
+        let definition = self.types.and_then(|types| map_member(self.document, types, name));
+        let Some(properties) = definition.and_then(|node| map_member(self.document, node, "properties"))
+        else {
+            return SchemaType::Scalar;
+        };
+
         self.open.push(name.to_owned());
         let properties = self.properties(properties, depth);
         self.open.pop();

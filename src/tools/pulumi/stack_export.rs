@@ -23,30 +23,35 @@ const VERSIONS: [&str; 2] = ["3", "4"];
 
 /// Returns `None` unless both inputs are exports.
 pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
-    let is_like_one = |text: &[u8]| may_be_export(text) && text.len() <= limits.bytes as usize;
-    if !is_like_one(&old) || !is_like_one(&new) {
+    let is_candidate = |text: &[u8]| may_be_export(text) && text.len() <= limits.bytes as usize;
+    if !is_candidate(&old) || !is_candidate(&new) {
         return None;
     }
+
     let [old, new] = [old, new].map(|text| Source::read(text).ok());
-    let (source, of_old, mark) = with_marks(new?, &old?);
-    let of_new = Span { start: 0, end: of_old.start };
-    let [old, new] = [of_old, of_new].map(|span| whole(&source, span, limits));
-    let ((old, old_problem), (new, new_problem)) = (old?, new?);
+    let (source, old_span, mark) = with_marks(new?, &old?);
+    let new_span = Span { start: 0, end: old_span.start };
+    let (old, old_problem) = parse_document(&source, old_span, limits)?;
+    let (new, new_problem) = parse_document(&source, new_span, limits)?;
     let (old, new) = (Cursor::root(&old), Cursor::root(&new));
+
     let mut builder = PlanBuilder::new(&source, mark, limits);
     builder.is_past = true;
     for export in [old, new] {
-        version(&mut builder, export);
+        check_version(&mut builder, export);
     }
+
     let [old, new] = [deployment(old)?, deployment(new)?].map(|state| resources(&mut builder, state));
     builder.changes.reserve(new.len());
     for [old, new] in matched(&old, &new) {
         push_pair(&mut builder, old, new, old_problem.is_some() || new_problem.is_some());
     }
+
     // The readers above name the resource, so their errors take precedence.
     let is_reported = |problem: &Problem| builder.problems.iter().any(|other| other.code == problem.code);
     let malformed = new_problem.or(old_problem).filter(|problem| !is_reported(problem));
     builder.problems.extend(malformed);
+
     assign_stacks(&mut builder);
     Some(Plan { sides: ComparedSides::States, ..builder.finish(Format::PulumiExport, &PROFILE) })
 }
@@ -64,16 +69,19 @@ fn may_be_export(text: &[u8]) -> bool {
 }
 
 /// Parses a span that holds exactly one document. Also returns the first syntax error in skipped sections.
-fn whole(source: &Source, span: Span, limits: Limits) -> Option<(Document, Option<Problem>)> {
+fn parse_document(source: &Source, span: Span, limits: Limits) -> Option<(Document, Option<Problem>)> {
     let text = source.slice(span);
     let start = span.start + (text.len() - text.trim_start_matches('\u{feff}').len()) as u32;
     let skimmed = json::skim_validating(source, Span { start, ..span }, limits, is_skipped);
     let rest = source.slice(Span { start: skimmed.end, ..span });
-    let is_whole = skimmed.problem.is_none() && rest.trim().is_empty();
-    Some((skimmed.document.filter(|_| is_whole)?, skimmed.skipped_problem))
+    if skimmed.problem.is_some() || !rest.trim().is_empty() {
+        return None;
+    }
+
+    Some((skimmed.document?, skimmed.skipped_problem))
 }
 
-fn version(builder: &mut PlanBuilder, export: Cursor) {
+fn check_version(builder: &mut PlanBuilder, export: Cursor) {
     let version = export.get("version").and_then(Cursor::written);
     if let Some(version) = version.filter(|version| !VERSIONS.contains(&version.as_str())) {
         let message =
@@ -118,6 +126,7 @@ fn matched<'r, 'd>(
     for (number, StateResource { urn, deposed_id, .. }) in old.iter().enumerate() {
         index_of.insert((urn.as_str(), deposed_id), number);
     }
+
     let mut old = old.iter().map(Some).collect::<Vec<_>>();
     let mut take =
         |urn: &str, resource: &StateResource| old[*index_of.get(&(urn, &resource.deposed_id))?].take();
@@ -126,6 +135,7 @@ fn matched<'r, 'd>(
     for ([found, _], resource) in pairs.iter_mut().zip(new).filter(|([found, _], _)| found.is_none()) {
         *found = resource.entry.texts("aliases").iter().find_map(|alias| take(alias, resource));
     }
+
     pairs.extend(old.into_iter().flatten().map(|resource| [Some(resource), None]));
     pairs
 }
@@ -140,12 +150,16 @@ fn push_pair(
     let is_same = old.zip(new).is_some_and(|(old, new)| old.is_same(new));
     let mut read = |side: &StateResource| ResourceState::read(builder, side.entry, &side.urn);
     let new = new.map(&mut read);
-    let changed = old.filter(|_| !is_same).map(read);
-    push_changes(builder, if is_same { &new } else { &changed }.as_ref(), new.as_ref(), is_malformed);
+    if is_same {
+        push_changes(builder, new.as_ref(), new.as_ref(), is_malformed);
+    } else {
+        let old = old.map(read);
+        push_changes(builder, old.as_ref(), new.as_ref(), is_malformed);
+    }
 }
 
 /// Infers the action. A changed ID means replacement.
-fn what_happened(
+fn inferred_action(
     source: &Source,
     old: Option<&ResourceState>,
     new: Option<&ResourceState>,
@@ -169,11 +183,10 @@ fn push_changes(
 ) {
     let Some(resource) = new.or(old) else { return };
     let ResourceState { urn, r#type, deposed_id, .. } = resource;
+    let previous_urn =
+        old.map(|old| &old.urn).filter(|before| !json::are_same(before.as_bytes(), urn.as_bytes()));
     let change = |section, values| ResourceChange {
-        previous_address: old
-            .map(|old| &old.urn)
-            .filter(|before| !json::are_same(before.as_bytes(), urn.as_bytes()))
-            .cloned(),
+        previous_address: previous_urn.cloned(),
         old_object: old_object(old),
         secrets: secrets(old, new),
         deposed: deposed_id.clone(),
@@ -181,6 +194,7 @@ fn push_changes(
         dependencies: resource.dependencies.clone(),
         ..ResourceChange::new(&PROFILE, section, urn.clone(), r#type.clone())
     };
+
     let outputs = output_sides(builder, old, new);
     let inputs = input_sides(builder, old, new);
     let differ = |sides: &SideSpans| {
@@ -189,15 +203,18 @@ fn push_changes(
     };
     // Changed outputs with unchanged inputs are drift. Stack outputs are listed separately, by name.
     let is_drift = r#type != STACK && !differ(&inputs) && differ(&outputs);
-    let stated = Some(Stated::of(what_happened(builder.source, old, new, differ(&inputs))));
+    let stated = Some(Stated::of(inferred_action(builder.source, old, new, differ(&inputs))));
+
     // Both exports are already validated. This only attributes an error to its resource.
     if is_malformed && !is_drift && r#type != STACK {
         check_outputs(builder, urn, &outputs);
     }
+
     let drift = is_drift.then(|| change(Section::Drift, outputs));
     let planned = ResourceChange { stated, ..change(Section::Planned, inputs) };
     builder.changes.push(planned);
     builder.changes.extend(drift);
+
     if r#type == STACK {
         let outputs = stack_outputs(builder, old, new);
         builder.changes.extend(outputs);
@@ -206,7 +223,8 @@ fn push_changes(
 
 /// Reports syntax errors in uncompared outputs.
 fn check_outputs(builder: &mut PlanBuilder, urn: &str, outputs: &SideSpans) {
-    for (side, span) in [("old", outputs.old.filter(|_| outputs.old != outputs.new)), ("new", outputs.new)] {
+    let old = if outputs.old == outputs.new { None } else { outputs.old };
+    for (side, span) in [("old", old), ("new", outputs.new)] {
         let Some(problem) = span.and_then(|span| builder.damage_in(span)) else { continue };
         // The scan for secret outputs may have reported it.
         builder.problems.pop_if(|last| *last == problem);

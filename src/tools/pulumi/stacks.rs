@@ -21,6 +21,7 @@ pub fn assign_stacks(builder: &mut PlanBuilder) {
     let mut changes = std::mem::take(&mut builder.changes);
     let mut previous: Option<(String, usize)> = None;
     let mut destroyed = BTreeSet::new();
+
     for change in changes.iter_mut().filter(|change| change.section != Section::Output) {
         // Adjacent resources almost always belong to one stack.
         change.stack = match &previous {
@@ -35,9 +36,11 @@ pub fn assign_stacks(builder: &mut PlanBuilder) {
             destroyed.insert(change.stack);
         }
     }
+
     for change in changes.iter_mut().filter(|change| destroyed.contains(&change.stack)) {
         change.delete_event = Some(Event::Destroy);
     }
+
     if changes.is_empty() {
         builder.stack(DEFAULT_STACK.to_owned(), &PROFILE);
     }

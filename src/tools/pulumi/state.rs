@@ -107,6 +107,7 @@ impl ResourceState {
             trigger: state.get("replacementTrigger").map(Cursor::span),
             marks: MARKS.iter().filter(|(_, is_set)| is_set(state)).map(|(mark, _)| *mark).collect(),
         };
+
         collect_secrets(builder, &read);
         read.marked_outputs = read_marked_outputs(builder, &read);
         read
@@ -144,11 +145,12 @@ fn read_marked_outputs(builder: &PlanBuilder, state: &ResourceState) -> Vec<Path
 
 /// Dependencies, by property where known.
 fn dependencies(builder: &mut PlanBuilder, state: Cursor) -> Vec<Dependency> {
-    const WHOLE: [(&str, LinkKind); 3] = [
+    const RESOURCE_LINKS: [(&str, LinkKind); 3] = [
         ("dependencies", LinkKind::Dependency),
         ("deletedWith", LinkKind::Dependency),
         ("replaceWith", LinkKind::Trigger),
     ];
+
     let mut dependencies = Vec::new();
     let by_property = state.get("propertyDependencies").and_then(|uses| builder.read_part(uses.span()));
     for (property, urns) in by_property.iter().flat_map(|uses| Cursor::root(uses).members()) {
@@ -158,9 +160,10 @@ fn dependencies(builder: &mut PlanBuilder, state: Cursor) -> Vec<Dependency> {
             ..Dependency::new(address, LinkKind::Property)
         }));
     }
+
     let mut seen: BTreeSet<String> =
         dependencies.iter().map(|dependency| dependency.address.clone()).collect();
-    for (name, kind) in WHOLE {
+    for (name, kind) in RESOURCE_LINKS {
         let Some(used) = state.get(name) else { continue };
         for address in used.elements().chain([used]).filter_map(Cursor::text) {
             if seen.insert(address.clone()) {
@@ -168,6 +171,7 @@ fn dependencies(builder: &mut PlanBuilder, state: Cursor) -> Vec<Dependency> {
             }
         }
     }
+
     let provider = state.text_of("provider").and_then(|reference| provider_in(&reference));
     dependencies.extend(provider.map(|address| Dependency::new(address, LinkKind::Provider)));
     dependencies
@@ -248,21 +252,32 @@ pub fn hidden_paths(old: Option<&ResourceState>, new: Option<&ResourceState>) ->
 
 /// The members that contain unknown values.
 pub fn unknown(builder: &PlanBuilder, members: &MemberSpans) -> BTreeSet<String> {
+    members
+        .iter()
+        .filter(|(_, span)| contains_unknown(builder, **span))
+        .map(|(name, _)| name.clone())
+        .collect()
+}
+
+/// Whether a value contains an unknown sentinel, or a reference to a resource whose ID is unknown.
+fn contains_unknown(builder: &PlanBuilder, span: Span) -> bool {
     // All sentinels have the same length.
     const QUOTED_LENGTH: usize = signature::UNKNOWNS[0].len() + 2;
     let is_sentinel = |window: &[u8]| match window {
         [b'"', content @ .., b'"'] => signature::UNKNOWNS.iter().any(|unknown| unknown.as_bytes() == content),
         _ => false,
     };
-    let is_unknown = |span: Span| {
-        let text = builder.source.slice(span);
-        json::contains(text, UUID_VERSION) && text.as_bytes().windows(QUOTED_LENGTH).any(is_sentinel)
-            || json::contains(text, signature::REFERENCE)
-                && pulumi_value::read_part(builder.source, span, builder.limits).is_ok_and(|value| {
-                    value.descendants(value.root()).any(|node| pulumi_value::has_unknown_id(&value, node))
-                })
-    };
-    members.iter().filter(|(_, span)| is_unknown(**span)).map(|(name, _)| name.clone()).collect()
+
+    let text = builder.source.slice(span);
+    if json::contains(text, UUID_VERSION) && text.as_bytes().windows(QUOTED_LENGTH).any(is_sentinel) {
+        return true;
+    }
+    if !json::contains(text, signature::REFERENCE) {
+        return false;
+    }
+
+    let Ok(value) = pulumi_value::read_part(builder.source, span, builder.limits) else { return false };
+    value.descendants(value.root()).any(|node| pulumi_value::has_unknown_id(&value, node))
 }
 
 /// Returns one change per stack output.
@@ -275,6 +290,7 @@ pub fn stack_outputs(
     let stack = stack_of(builder, &root.urn);
     let [old, new] = [old, new].map(|side| members(builder, side.and_then(|side| side.outputs)));
     let added = new.iter().filter(|(name, _)| !old.contains_key(*name));
+
     let value =
         |side: &MemberSpans, name: &str| side.get(name).copied().filter(|span| !builder.is_null(*span));
     let entry = |name: &String| ResourceChange {

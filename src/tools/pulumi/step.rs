@@ -114,14 +114,16 @@ impl PreviewStep {
         if !builder.is_whole(step, format_args!("a step for `{urn}`")) {
             return None;
         }
+
         let [old, new] = ["oldState", "newState"].map(|name| {
             let outline = step.get(spelling.of(name)).and_then(|state| builder.read_outline(state.span()))?;
             Some(ResourceState::read(builder, Cursor::root(&outline), &urn))
         });
-        let of_state = new.as_ref().or(old.as_ref()).map(|state| state.r#type.clone());
+        let state_type = new.as_ref().or(old.as_ref()).map(|state| state.r#type.clone());
+
         Some(PreviewStep {
             op,
-            r#type: of_state.unwrap_or_else(|| type_in(&urn)),
+            r#type: state_type.unwrap_or_else(|| type_in(&urn)),
             urn,
             old,
             new,
@@ -176,8 +178,10 @@ impl PreviewStep {
 
     /// The ID of the already replaced object that this step removes.
     pub fn deposed_id(&self) -> Option<&str> {
-        let is_gone = matches!(self.action(), Some(Action::Delete | Action::Forget));
-        self.old.as_ref().filter(|_| is_gone)?.deposed_id.as_deref()
+        if !matches!(self.action(), Some(Action::Delete | Action::Forget)) {
+            return None;
+        }
+        self.old.as_ref()?.deposed_id.as_deref()
     }
 
     /// Whether this is a refresh that changed the outputs.
@@ -189,9 +193,9 @@ impl PreviewStep {
 
     /// Converts a refresh result to a drift entry.
     pub fn drift(self, builder: &mut PlanBuilder) -> ResourceChange {
-        let (old, new) = (self.old.as_ref(), self.new.as_ref());
         let action = if self.role() == StepRole::Refresh { Some(Action::Update) } else { self.action() };
-        let new = new.filter(|_| action != Some(Action::Delete));
+        let old = self.old.as_ref();
+        let new = if action == Some(Action::Delete) { None } else { self.new.as_ref() };
         let inputs = Inputs { old: MemberSpans::default(), new: MemberSpans::default() };
         ResourceChange {
             stated: action.map(|action| Stated { action, reasons: Vec::new(), order: None }),
@@ -255,11 +259,12 @@ impl Steps {
     pub fn push_changes(mut self, builder: &mut PlanBuilder) {
         let secrets = std::mem::take(&mut self.secrets);
         for steps in self.by_object(builder.source) {
-            if let Some(odd) = steps.iter().find(|step| step.known().is_none()) {
+            if let Some(step) = steps.iter().find(|step| step.known().is_none()) {
                 let message =
-                    format!("`{}` has an unknown operation; inferring the action from its values", odd.urn);
+                    format!("`{}` has an unknown operation; inferring the action from its values", step.urn);
                 builder.report(Code::PlanEntry, message, None);
             }
+
             let order = order(&steps);
             let Some(step) = merged(steps) else { continue };
             // Stack outputs may still be unknown.
@@ -267,6 +272,7 @@ impl Steps {
                 let outputs = stack_outputs(builder, step.old.as_ref(), step.new.as_ref());
                 builder.changes.extend(outputs);
             }
+
             let secrets = secrets.get(&step.urn).cloned().unwrap_or_default();
             let change = ResourceChange { secrets, ..resource_change(builder, &step, order) };
             builder.changes.push(change);
@@ -277,33 +283,41 @@ impl Steps {
     /// Groups steps by object, following aliases. A pending deletion from an earlier run is a separate object with the
     /// same URN.
     fn by_object(self, source: &Source) -> Vec<Vec<PreviewStep>> {
+        let keys = self.object_keys(source);
+
+        let mut index_of = IndexMap::new();
+        let mut groups: Vec<Vec<PreviewStep>> = Vec::new();
+        for (key, step) in keys.into_iter().zip(self.all) {
+            let index = *index_of.entry(key).or_insert(groups.len());
+            if index == groups.len() {
+                groups.push(Vec::new());
+            }
+            groups[index].push(step);
+        }
+        groups
+    }
+
+    /// For each step, the current URN of its object, and its ID if an earlier run replaced it.
+    fn object_keys(&self, source: &Source) -> Vec<(String, Option<String>)> {
         let renamed: BTreeMap<&str, &str> =
             self.all.iter().filter_map(|step| Some((step.previous_urn()?, &*step.urn))).gather();
-        let urn = |step: &PreviewStep| -> String {
-            let is_of_old = matches!(step.role(), StepRole::Old | StepRole::Refresh);
-            let new = renamed.get(&*step.urn).filter(|_| is_of_old);
-            (*new.unwrap_or(&&*step.urn)).to_owned()
-        };
         let id = |step: &PreviewStep| Some(source.slice(step.old.as_ref()?.id?));
         let replacing = self.all.iter().filter(|step| step.action() == Some(Action::Replace));
         let replaced: BTreeSet<(String, Option<&str>)> =
             replacing.map(|step| (step.urn.clone(), id(step))).gather();
-        let object = |step: &PreviewStep| {
-            let urn = urn(step);
+
+        let mut keys = Vec::with_capacity(self.all.len());
+        for step in &self.all {
+            let has_old_urn = matches!(step.role(), StepRole::Old | StepRole::Refresh);
+            let urn = match renamed.get(&*step.urn) {
+                Some(&new_urn) if has_old_urn => new_urn.to_owned(),
+                _ => step.urn.clone(),
+            };
             let is_replaced_now = replaced.contains(&(urn.clone(), id(step)));
-            (urn, step.deposed_id().filter(|_| !is_replaced_now).map(str::to_owned))
-        };
-        let objects: Vec<_> = self.all.iter().map(object).collect::<Vec<_>>();
-        let mut index_of = IndexMap::new();
-        let mut steps: Vec<Vec<PreviewStep>> = Vec::new();
-        for (object, step) in objects.into_iter().zip(self.all) {
-            let index = *index_of.entry(object).or_insert(steps.len());
-            if index == steps.len() {
-                steps.push(Vec::new());
-            }
-            steps[index].push(step);
+            let deposed_id = if is_replaced_now { None } else { step.deposed_id() };
+            keys.push((urn, deposed_id.map(str::to_owned)));
         }
-        steps
+        keys
     }
 }
 
@@ -329,6 +343,7 @@ fn merged(mut steps: Vec<PreviewStep>) -> Option<PreviewStep> {
     if strongest.action() != Some(Action::Replace) {
         return Some(strongest);
     }
+
     for step in steps.into_iter().filter(|step| matches!(step.role(), StepRole::New | StepRole::Old)) {
         // A cascading replacement has its reasons on the create step. Use them unless property dependencies explain it.
         let is_silent = strongest.reasons.is_empty() && !strongest.has_property_dependencies();
@@ -348,44 +363,29 @@ fn resource_change(
 ) -> ResourceChange {
     let (old, new) = (step.old.as_ref(), step.new.as_ref());
     let action = step.action();
+    let is_same = action == Some(Action::NoOp);
+    let is_replaced = action == Some(Action::Replace);
     let inputs = Inputs {
         old: members(builder, old.and_then(|old| old.inputs)),
         new: members(builder, new.and_then(|new| new.inputs)),
     };
-    let is_update_of_stack = step.r#type == STACK && action == Some(Action::Update);
+
+    let is_stack_update = step.r#type == STACK && action == Some(Action::Update);
     let mut values = input_sides(builder, old, new);
     step.reasons.set_baseline(builder, &inputs, &step.r#type, &mut values);
-    if is_update_of_stack && new.is_some_and(|new| new.outputs.is_some()) {
+    if is_stack_update && new.is_some_and(|new| new.outputs.is_some()) {
         // The root resource has only outputs.
         values = output_sides(builder, old, new);
     }
-    let is_same = action == Some(Action::NoOp);
     if is_same {
         values = unchanged(values);
     }
-    let is_replaced = action == Some(Action::Replace);
-    let is_retained = old.is_some_and(|old| old.has(StateMark::Retained));
-    let mut reasons = step.reasons.replaces.clone();
-    if is_replaced && is_retained {
-        reasons.push("forget".to_owned());
-    }
-    let text = |state: &ResourceState| state.inputs.map(|span| builder.source.slice(span));
-    if action == Some(Action::Update)
-        && old.is_some_and(|old| old.has(StateMark::Failed))
-        && old.map(text) == new.map(text)
-    {
-        reasons.push("#initerror".to_owned());
-    }
-    let stated = action.map(|action| Stated {
-        action: if action == Action::Delete && is_retained { Action::Forget } else { action },
-        reasons,
-        order: order.filter(|_| is_replaced),
-    });
+
     ResourceChange {
         previous_address: step.previous_urn().map(str::to_owned),
         deposed: step.deposed_id().map(str::to_owned),
-        stated,
-        other_reasons: other_reasons(builder, step, &inputs).into_iter().filter(|_| is_replaced).collect(),
+        stated: stated(builder.source, step, order),
+        other_reasons: if is_replaced { other_reasons(builder, step, &inputs) } else { Vec::new() },
         replace_paths: step.reasons.replace_paths(&inputs),
         has_unknown_reason: is_replaced && step.reasons.is_ambiguous(&inputs),
         // In a `same` step, masked values are unchanged too.
@@ -403,6 +403,29 @@ fn resource_change(
     }
 }
 
+/// The step's action with its reasons. `None` for an unknown operation.
+fn stated(source: &Source, step: &PreviewStep, order: Option<ReplaceOrder>) -> Option<Stated> {
+    let action = step.action()?;
+    let (old, new) = (step.old.as_ref(), step.new.as_ref());
+    let is_retained = old.is_some_and(|old| old.has(StateMark::Retained));
+    let has_failed = old.is_some_and(|old| old.has(StateMark::Failed));
+    let inputs = |state: &ResourceState| state.inputs.map(|span| source.slice(span));
+
+    let mut reasons = step.reasons.replaces.clone();
+    if action == Action::Replace && is_retained {
+        reasons.push("forget".to_owned());
+    }
+    if action == Action::Update && has_failed && old.map(inputs) == new.map(inputs) {
+        reasons.push("#initerror".to_owned());
+    }
+
+    Some(Stated {
+        action: if action == Action::Delete && is_retained { Action::Forget } else { action },
+        reasons,
+        order: if action == Action::Replace { order } else { None },
+    })
+}
+
 /// Returns non-property replacement reasons.
 fn other_reasons(builder: &PlanBuilder, step: &PreviewStep, inputs: &Inputs) -> Vec<&'static str> {
     let mut reasons = step.reasons.other_reasons(inputs);
@@ -411,6 +434,7 @@ fn other_reasons(builder: &PlanBuilder, step: &PreviewStep, inputs: &Inputs) -> 
             *reason = "taint";
         }
     }
+
     // The engine gives no reason for a changed trigger. Adding or removing one does not replace.
     let [old, new] = [&step.old, &step.new]
         .map(|side| side.as_ref().and_then(|state| state.trigger).map(|span| builder.source.slice(span)));

@@ -32,12 +32,15 @@ impl DiffResponse {
             reader.expected("the Diff response", "an object", root);
             return (DiffResponse::default(), reader.problems);
         }
-        let (mut response, mut result) = (DiffResponse::default(), DiffResult::default());
+
+        let mut response = DiffResponse::default();
+        let mut result = DiffResult::default();
         let has_changes = document.member(root, "changes").is_some();
-        let mut says_detailed = None;
+        let mut has_detailed_diff = None;
         for member in document.members(root) {
-            let name = document.text(member.key);
-            let (name, value) = (name.as_str(), member.value);
+            let key = document.text(member.key);
+            let name = key.as_str();
+            let value = member.value;
             match name {
                 "changes" => result.changes = reader.changes(value),
                 "replaces" => response.replaces = reader.names(name, value),
@@ -46,7 +49,7 @@ impl DiffResponse {
                 "deleteBeforeReplace" | "delete_before_replace" => {
                     result.delete_before_replace = reader.flag(name, value).unwrap_or_default();
                 }
-                "hasDetailedDiff" => says_detailed = reader.flag(name, value),
+                "hasDetailedDiff" => has_detailed_diff = reader.flag(name, value),
                 "detailedDiff" => result.detailed = reader.detailed(value),
                 // A verdict is a Diff response with these extra fields, which the engine ignores.
                 "action" | "atLeast" | "certainty" | "reasons" | "changesId" if has_changes => {}
@@ -59,13 +62,15 @@ impl DiffResponse {
                 }
             }
         }
+
         // On the wire, the engine ignores `detailedDiff` without `hasDetailedDiff`, which is omitted if false.
         let is_wire = document
             .member(root, "changes")
             .is_some_and(|changes| document.kind(changes) == NodeKind::String);
-        if says_detailed == Some(false) || is_wire && says_detailed.is_none() {
+        if has_detailed_diff == Some(false) || (is_wire && has_detailed_diff.is_none()) {
             result.detailed = None;
         }
+
         result.replace_keys = texts(&response.replaces);
         (DiffResponse { result, ..response }, reader.problems)
     }
@@ -155,18 +160,21 @@ impl ResponseReader<'_> {
             NodeKind::Map => Some(document.members(value).map(|member| (member.key, member.value)).collect()),
             _ => None,
         };
-        if by_path.is_none() {
+        let Some(by_path) = by_path else {
             self.expected("detailedDiff", "an object that maps paths to diff kinds", value);
-        }
+            return None;
+        };
+
         let mut entries = Vec::new();
-        for (path, entry) in by_path? {
+        for (path, entry) in by_path {
             if document.kind(entry) != NodeKind::Map {
                 self.expected("a detailedDiff entry", "an object with kind and inputDiff", entry);
                 continue;
             }
-            let of = |name| document.member(entry, name);
-            let kind = of("kind").or_else(|| of("diffKind"));
-            let input_diff = of("inputDiff").and_then(|node| self.flag("inputDiff", node));
+
+            let field = |name| document.member(entry, name);
+            let kind = field("kind").or_else(|| field("diffKind"));
+            let input_diff = field("inputDiff").and_then(|node| self.flag("inputDiff", node));
             entries.push(PropertyDiff {
                 path: document.text(path),
                 kind: kind.map_or(DiffKind::Add, |node| self.kind(node)),

@@ -21,7 +21,7 @@ pub fn ignore_changes(old: &PropertyMap, new: &PropertyMap, paths: &[String]) ->
 /// Copies the old value at a path into `new`. Returns false if the path does not resolve on both sides; earlier writes
 /// are not rolled back.
 pub fn reset(path: &Path, old: &Property, new: &mut Property) -> bool {
-    inside(&path.0, old, new, Secrecy::default())
+    reset_steps(&path.0, old, new, Secrecy::default())
 }
 
 /// Which sides are in a secret.
@@ -43,30 +43,30 @@ impl Secrecy {
     }
 }
 
-fn inside(steps: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy) -> bool {
+fn reset_steps(steps: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy) -> bool {
     match (old, new) {
-        (Property::Secret(old), new) => inside(steps, old, new, Secrecy { old: true, ..secrecy }),
-        (old, Property::Secret(new)) => inside(steps, old, new, Secrecy { new: true, ..secrecy }),
+        (Property::Secret(old), new) => reset_steps(steps, old, new, Secrecy { old: true, ..secrecy }),
+        (old, Property::Secret(new)) => reset_steps(steps, old, new, Secrecy { new: true, ..secrecy }),
         (old, new) => match steps {
             [Step::Index(index), rest @ ..] => match usize::try_from(*index) {
-                Ok(index) => at_index(index, rest, old, new, secrecy),
+                Ok(index) => reset_index(index, rest, old, new, secrecy),
                 Err(_) => false,
             },
-            [Step::Any | Step::AnyElement, rest @ ..] => everywhere(rest, old, new, secrecy),
-            [Step::Key(key), rest @ ..] => at_key(key, rest, old, new, secrecy),
+            [Step::Any | Step::AnyElement, rest @ ..] => reset_all(rest, old, new, secrecy),
+            [Step::Key(key), rest @ ..] => reset_key(key, rest, old, new, secrecy),
             [] | [Step::Match(_) | Step::KeyLike(_), ..] => false,
         },
     }
 }
 
-fn at_index(index: usize, rest: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy) -> bool {
+fn reset_index(index: usize, rest: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy) -> bool {
     match (old, new) {
         (Property::List(old), Property::List(new)) => match (old.get(index), new.get_mut(index)) {
             (Some(old), Some(new)) if rest.is_empty() => {
                 *new = secrecy.carried(old);
                 true
             }
-            (Some(old), Some(new)) => inside(rest, old, new, secrecy),
+            (Some(old), Some(new)) => reset_steps(rest, old, new, secrecy),
             // Absent on both sides, which is valid only at the end of the path.
             (None, None) => rest.is_empty(),
             _ => false,
@@ -76,31 +76,31 @@ fn at_index(index: usize, rest: &[Step], old: &Property, new: &mut Property, sec
     }
 }
 
-fn at_key(key: &str, rest: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy) -> bool {
-    let members = |value: &Property| matches!(value, Property::Map(_));
-    let of_old = match old {
+fn reset_key(key: &str, rest: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy) -> bool {
+    let is_map = |value: &Property| matches!(value, Property::Map(_));
+    let old_value = match old {
         Property::Map(old) => old.get(key),
         _ => None,
     };
     match new {
         Property::Map(new) if rest.is_empty() => {
-            match of_old {
+            match old_value {
                 Some(old) => new.insert(key.to_owned(), secrecy.carried(old)),
                 None => new.remove(key),
             }
             true
         }
-        Property::Map(new) if members(old) => match (of_old, new.get_mut(key)) {
+        Property::Map(new) if is_map(old) => match (old_value, new.get_mut(key)) {
             (Some(_), None) => false,
             (None, None) => true,
-            (of_old, Some(new)) => inside(rest, of_old.unwrap_or(&Property::Null), new, secrecy),
+            (old_value, Some(new)) => reset_steps(rest, old_value.unwrap_or(&Property::Null), new, secrecy),
         },
-        _ if rest.is_empty() => of_old.is_none(),
-        new => !members(old) && !members(new),
+        _ if rest.is_empty() => old_value.is_none(),
+        new => !is_map(old) && !is_map(new),
     }
 }
 
-fn everywhere(rest: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy) -> bool {
+fn reset_all(rest: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy) -> bool {
     match (old, new) {
         (Property::Map(old), Property::Map(new)) if rest.is_empty() => {
             *new = old.iter().map(|(key, value)| (key.to_owned(), secrecy.carried(value))).collect();
@@ -108,17 +108,17 @@ fn everywhere(rest: &[Step], old: &Property, new: &mut Property, secrecy: Secrec
         }
         (Property::Map(old), Property::Map(new)) => old.iter().all(|(key, old)| {
             let new = new.get_mut(key);
-            new.is_some_and(|new| inside(rest, old, new, secrecy))
+            new.is_some_and(|new| reset_steps(rest, old, new, secrecy))
         }),
         (Property::List(old), Property::List(new)) => {
-            let done = old.iter().zip(new.iter_mut()).all(|(old, new)| {
-                if !rest.is_empty() {
-                    return inside(rest, old, new, secrecy);
+            for (old, new) in old.iter().zip(new.iter_mut()) {
+                if rest.is_empty() {
+                    *new = secrecy.carried(old);
+                } else if !reset_steps(rest, old, new, secrecy) {
+                    return false;
                 }
-                *new = secrecy.carried(old);
-                true
-            });
-            done && old.len() == new.len()
+            }
+            old.len() == new.len()
         }
         // Nothing to copy, which is valid only if the path ends in a container.
         (_, Property::Map(_) | Property::List(_)) => rest.is_empty(),

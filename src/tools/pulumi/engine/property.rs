@@ -217,17 +217,18 @@ impl Property {
             }
             (Property::Secret(a), Property::Secret(b)) => a.equals(b),
             (Property::Reference(a), Property::Reference(b)) => {
-                a.urn == b.urn && (a.id.is_computed() && b.id.is_computed() || a.id.equals(&b.id))
+                let are_ids_unknown = a.id.is_computed() && b.id.is_computed();
+                a.urn == b.urn && (are_ids_unknown || a.id.equals(&b.id))
             }
             (Property::Output(a), Property::Output(b)) => {
-                let values = match (&a.value, &b.value) {
+                let are_values_equal = match (&a.value, &b.value) {
                     (Some(a), Some(b)) => a.equals(b),
                     (None, None) => true,
                     _ => false,
                 };
-                values && a.secret == b.secret && sorted(&a.dependencies) == sorted(&b.dependencies)
+                are_values_equal && a.secret == b.secret && sorted(&a.dependencies) == sorted(&b.dependencies)
             }
-            (Property::Number(a), Property::Number(b)) => is_one_double(a, b),
+            (Property::Number(a), Property::Number(b)) => is_same_double(a, b),
             (Property::Special(Special::NotANumber), _) => false,
             _ => self == other,
         }
@@ -267,20 +268,20 @@ impl Property {
     /// The signature-tagged wire object for a special value.
     fn signed(&self) -> PropertyMap {
         let text = |text: &str| Property::Text(text.to_owned());
-        let maybe = |name: &str, value: Option<Property>| Some((name.to_owned(), value?));
+        let optional = |name: &str, value: Option<Property>| Some((name.to_owned(), value?));
+        let member = |name: &str, value: Property| optional(name, Some(value));
+
         let (signature, members) = match self {
-            Property::Secret(inner) => (signature::SECRET, vec![maybe("value", Some((**inner).clone()))]),
-            Property::Sealed(ciphertext) => {
-                (signature::SECRET, vec![maybe("ciphertext", Some(text(ciphertext)))])
-            }
+            Property::Secret(inner) => (signature::SECRET, vec![member("value", (**inner).clone())]),
+            Property::Sealed(ciphertext) => (signature::SECRET, vec![member("ciphertext", text(ciphertext))]),
             Property::Asset(content) => (signature::ASSET, content.members()),
             Property::Archive(content) => (signature::ARCHIVE, content.members()),
             Property::Output(output) => {
                 let dependencies = output.dependencies.iter().map(|urn| text(urn)).collect();
                 let members = vec![
-                    maybe("value", output.value.clone()),
-                    maybe("secret", Some(Property::Boolean(output.secret))),
-                    maybe("dependencies", Some(Property::List(dependencies))),
+                    optional("value", output.value.clone()),
+                    member("secret", Property::Boolean(output.secret)),
+                    member("dependencies", Property::List(dependencies)),
                 ];
                 (signature::OUTPUT, members)
             }
@@ -291,21 +292,22 @@ impl Property {
                     id => Some(id.clone()),
                 };
                 let members = vec![
-                    maybe("urn", Some(text(&reference.urn))),
-                    maybe("id", id),
-                    maybe("packageVersion", Some(text(&reference.package_version))),
+                    member("urn", text(&reference.urn)),
+                    optional("id", id),
+                    member("packageVersion", text(&reference.package_version)),
                 ];
                 (signature::REFERENCE, members)
             }
             Property::Bytes(bytes) => {
-                (signature::BYTES, vec![maybe("value", Some(text(&normalize::base64_encoded(bytes))))])
+                (signature::BYTES, vec![member("value", text(&normalize::base64_encoded(bytes)))])
             }
             Property::Special(special) => {
                 let bits = SPECIALS.iter().find(|(_, other)| other == special).map_or("", |(bits, _)| bits);
-                (signature::SPECIAL_NUMBER, vec![maybe("value", Some(text(bits)))])
+                (signature::SPECIAL_NUMBER, vec![member("value", text(bits))])
             }
             _ => ("", Vec::new()),
         };
+
         let signed = (signature::KEY.to_owned(), text(signature));
         [signed].into_iter().chain(members.into_iter().flatten()).collect()
     }
@@ -352,7 +354,7 @@ fn sorted(urns: &[String]) -> Vec<&String> {
 }
 
 /// Compares numbers as doubles, like the engine.
-fn is_one_double(a: &str, b: &str) -> bool {
+fn is_same_double(a: &str, b: &str) -> bool {
     let double = |written: &str| Decimal::parse(written)?.rounded(Float::DOUBLE);
     a == b || double(a).is_some_and(|a| Some(a) == double(b))
 }
@@ -374,10 +376,7 @@ impl<'d> PropertyReader<'d> {
 
     fn value(&self, node: NodeId) -> Result<Property, Problem> {
         let document = self.document;
-        let deeper = || {
-            let too_deep = || self.malformed("values are nested too deeply", node);
-            self.depth.checked_sub(1).ok_or_else(too_deep)
-        };
+
         match document.kind(node) {
             NodeKind::Null => Ok(Property::Null),
             NodeKind::True => Ok(Property::Boolean(true)),
@@ -385,7 +384,7 @@ impl<'d> PropertyReader<'d> {
             NodeKind::Number => Ok(Property::Number(document.raw(node).to_owned())),
             NodeKind::String => Ok(self.text(document.text(node))),
             NodeKind::List => {
-                let inside = PropertyReader { depth: deeper()?, ..*self };
+                let inside = self.descend(node)?;
                 document
                     .elements(node)
                     .map(|item| inside.value(item))
@@ -393,12 +392,20 @@ impl<'d> PropertyReader<'d> {
                     .map(Property::List)
             }
             NodeKind::Map => {
-                let inside = PropertyReader { depth: deeper()?, ..*self };
+                let inside = self.descend(node)?;
                 match document.member(node, signature::KEY) {
                     Some(signature) => inside.special(node, signature),
                     None => inside.members(node).map(Property::Map),
                 }
             }
+        }
+    }
+
+    /// A reader for the contents of a list or object.
+    fn descend(&self, container: NodeId) -> Result<Self, Problem> {
+        match self.depth.checked_sub(1) {
+            Some(depth) => Ok(PropertyReader { depth, ..*self }),
+            None => Err(self.malformed("values are nested too deeply", container)),
         }
     }
 
@@ -436,20 +443,20 @@ impl<'d> PropertyReader<'d> {
     }
 
     /// Reads a string member. Other types are errors.
-    fn member_text(&self, map: NodeId, name: &str, what: &'static str) -> Result<Option<String>, Problem> {
+    fn member_text(&self, map: NodeId, name: &str, message: &'static str) -> Result<Option<String>, Problem> {
         match self.document.member(map, name) {
             Some(node) if self.document.kind(node) == NodeKind::String => Ok(Some(self.document.text(node))),
-            Some(other) => Err(self.malformed(what, other)),
+            Some(other) => Err(self.malformed(message, other)),
             None => Ok(None),
         }
     }
 
     fn secret(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed secret: expected exactly one of value, ciphertext and plaintext";
-        let malformed = || self.malformed(WHAT, map);
+        const MESSAGE: &str = "malformed secret: expected exactly one of value, ciphertext and plaintext";
+        let malformed = || self.malformed(MESSAGE, map);
         let value = self.document.member(map, "value");
-        let ciphertext = self.member_text(map, "ciphertext", WHAT)?;
-        let plaintext = self.member_text(map, "plaintext", WHAT)?;
+        let ciphertext = self.member_text(map, "ciphertext", MESSAGE)?;
+        let plaintext = self.member_text(map, "plaintext", MESSAGE)?;
         match (value, ciphertext, plaintext) {
             (Some(value), None, None) => Ok(Property::Secret(Box::new(self.value(value)?))),
             (None, Some(ciphertext), None) => Ok(Property::Sealed(ciphertext)),
@@ -466,53 +473,53 @@ impl<'d> PropertyReader<'d> {
     }
 
     fn asset(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed asset: expected at most one of text, path and uri, as a string";
-        let text = self.member_text(map, "text", WHAT)?.map(ContentSource::Text);
-        self.content(map, text, WHAT).map(Property::Asset)
+        const MESSAGE: &str = "malformed asset: expected at most one of text, path and uri, as a string";
+        let text = self.member_text(map, "text", MESSAGE)?.map(ContentSource::Text);
+        self.content(map, text, MESSAGE).map(Property::Asset)
     }
 
     fn archive(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed archive: expected at most one of assets, path and uri";
+        const MESSAGE: &str = "malformed archive: expected at most one of assets, path and uri";
         let assets = match self.document.member(map, "assets") {
             Some(assets) if self.document.kind(assets) == NodeKind::Map => {
                 let assets = self.members(assets)?;
                 let is_file =
                     |(_, file): (&str, &Property)| matches!(file, Property::Asset(_) | Property::Archive(_));
                 if !assets.iter().all(is_file) {
-                    return Err(self.malformed(WHAT, map));
+                    return Err(self.malformed(MESSAGE, map));
                 }
                 Some(ContentSource::Assets(assets))
             }
             Some(other) if self.document.kind(other) != NodeKind::Null => {
-                return Err(self.malformed(WHAT, other));
+                return Err(self.malformed(MESSAGE, other));
             }
             _ => None,
         };
-        self.content(map, assets, WHAT).map(Property::Archive)
+        self.content(map, assets, MESSAGE).map(Property::Archive)
     }
 
     /// Reads the hash and the single source of an asset or archive.
     fn content(
         &self,
         map: NodeId,
-        own: Option<ContentSource>,
-        what: &'static str,
+        inline: Option<ContentSource>,
+        message: &'static str,
     ) -> Result<AssetContent, Problem> {
         // On the wire, empty means absent.
         let filled = |text: Option<String>| text.filter(|text| !text.is_empty());
-        let path = filled(self.member_text(map, "path", what)?).map(ContentSource::Path);
-        let uri = filled(self.member_text(map, "uri", what)?).map(ContentSource::Uri);
-        let mut sources = [own, path, uri].into_iter().flatten();
+        let path = filled(self.member_text(map, "path", message)?).map(ContentSource::Path);
+        let uri = filled(self.member_text(map, "uri", message)?).map(ContentSource::Uri);
+        let mut sources = [inline, path, uri].into_iter().flatten();
         let from = sources.next();
         if sources.next().is_some() {
-            return Err(self.malformed(what, map));
+            return Err(self.malformed(message, map));
         }
-        Ok(AssetContent { hash: filled(self.member_text(map, "hash", what)?), from })
+        Ok(AssetContent { hash: filled(self.member_text(map, "hash", message)?), from })
     }
 
     fn reference(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed resource reference: urn is required, and id must be a string";
-        let urn = self.member_text(map, "urn", WHAT)?.ok_or_else(|| self.malformed(WHAT, map))?;
+        const MESSAGE: &str = "malformed resource reference: urn is required, and id must be a string";
+        let urn = self.member_text(map, "urn", MESSAGE)?.ok_or_else(|| self.malformed(MESSAGE, map))?;
         let written = self.document.member(map, "id");
         // An old version wrote the ID with its Go wrapper.
         let unwrapped = written
@@ -523,28 +530,30 @@ impl<'d> PropertyReader<'d> {
             Some(id) => match self.value(id)? {
                 Property::Text(text) if text.is_empty() => Property::Computed(UnknownKind::Text),
                 id @ (Property::Text(_) | Property::Computed(_) | Property::Null) => id,
-                _ => return Err(self.malformed(WHAT, id)),
+                _ => return Err(self.malformed(MESSAGE, id)),
             },
         };
-        let package_version = self.member_text(map, "packageVersion", WHAT)?.unwrap_or_default();
+        let package_version = self.member_text(map, "packageVersion", MESSAGE)?.unwrap_or_default();
         Ok(Property::Reference(Box::new(Reference { urn, id, package_version })))
     }
 
     fn output(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed output value: secret must be a boolean, and dependencies must be URNs";
+        const MESSAGE: &str =
+            "malformed output value: secret must be a boolean, and dependencies must be URNs";
         let document = self.document;
         let value = document.member(map, "value").map(|value| self.value(value)).transpose()?;
         let secret = match document.member(map, "secret").map(|node| (node, document.kind(node))) {
             Some((_, NodeKind::True)) => true,
             None | Some((_, NodeKind::False)) => false,
-            Some((other, _)) => return Err(self.malformed(WHAT, other)),
+            Some((other, _)) => return Err(self.malformed(MESSAGE, other)),
         };
+
         let mut dependencies = Vec::new();
         if let Some(list) = document.member(map, "dependencies") {
             let is_list = document.kind(list) == NodeKind::List;
             let are_texts = document.elements(list).all(|urn| document.kind(urn) == NodeKind::String);
             if !is_list || !are_texts {
-                return Err(self.malformed(WHAT, list));
+                return Err(self.malformed(MESSAGE, list));
             }
             dependencies.extend(document.elements(list).map(|urn| document.text(urn)));
         }
@@ -552,18 +561,21 @@ impl<'d> PropertyReader<'d> {
     }
 
     fn bytes(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed byte string: expected Base64";
-        let text = self.member_text(map, "value", WHAT)?;
+        const MESSAGE: &str = "malformed byte string: expected Base64";
+        let text = self.member_text(map, "value", MESSAGE)?;
         let bytes = text.and_then(|text| normalize::base64_decoded(&text));
-        bytes.map(Property::Bytes).ok_or_else(|| self.malformed(WHAT, map))
+        bytes.map(Property::Bytes).ok_or_else(|| self.malformed(MESSAGE, map))
     }
 
     fn special_number(&self, map: NodeId) -> Result<Property, Problem> {
-        const WHAT: &str = "malformed number: expected 16 hexadecimal digits";
-        let malformed = || self.malformed(WHAT, map);
-        let digits = self.member_text(map, "value", WHAT)?.ok_or_else(malformed)?.to_ascii_lowercase();
-        let bits =
-            u64::from_str_radix(&digits, 16).ok().filter(|_| digits.len() == 16).ok_or_else(malformed)?;
+        const MESSAGE: &str = "malformed number: expected 16 hexadecimal digits";
+        let malformed = || self.malformed(MESSAGE, map);
+        let digits = self.member_text(map, "value", MESSAGE)?.ok_or_else(malformed)?.to_ascii_lowercase();
+        if digits.len() != 16 {
+            return Err(malformed());
+        }
+        let bits = u64::from_str_radix(&digits, 16).map_err(|_| malformed())?;
+
         let number = f64::from_bits(bits);
         if number.is_nan() {
             return Ok(Property::Special(Special::NotANumber));

@@ -27,6 +27,7 @@ pub fn push_changes(plan: &mut TextPlan, run: &TextRun, groups: &[StepGroup], st
     let qualified_types = run.blocks.iter().filter_map(|block| urn::fields(block.urn?));
     parent_types.extend(qualified_types.flat_map(|[_, _, types, _]| types.rsplit('$').skip(1)));
     let is_destroy = groups.iter().any(|group| group.main().r#type == STACK && group.main().op == "delete");
+
     let mut builder = RunConverter {
         plan,
         stack,
@@ -37,6 +38,7 @@ pub fn push_changes(plan: &mut TextPlan, run: &TextRun, groups: &[StepGroup], st
         first_damage: None,
         steps: Vec::new(),
     };
+
     for group in groups {
         builder.push_resource(group);
     }
@@ -65,22 +67,27 @@ impl RunConverter<'_> {
             stack: self.stack,
             ..ResourceChange::new(&PROFILE, self.section, address, main.r#type.to_owned())
         };
+
         for step in &group.0 {
             self.push_drift(step, &change);
         }
-        if main.role() == StepRole::Refresh || main.op == "same" && self.section == Section::Drift {
+        if self.is_refresh(main) {
             return;
         }
+
         change.stated = Some(stated(group));
         change.delete_event = Some(self.delete_event);
         change.old_object = self.old_object(group);
         change.is_removal_requested = main.op == "discard";
-        change.deposed = main.id.filter(|_| main.role() == StepRole::Old).map(str::to_owned);
+        if main.role() == StepRole::Old {
+            change.deposed = main.id.map(str::to_owned);
+        }
         let mut urns = group.0.iter().filter_map(|step| step.urn);
         change.previous_address = urns.find(|urn| *urn != change.address).map(str::to_owned);
         if main.is_protected {
             Rc::make_mut(&mut change.settings).insert("protect".to_owned(), "true".to_owned());
         }
+
         let properties = self.properties(group, &mut change);
         let [old, new] = object_sides(&properties, &mut change);
         change.values = match main.action() {
@@ -88,16 +95,7 @@ impl RunConverter<'_> {
             Some(Action::Delete | Action::Forget) => self.plan.values(Some(&old), None),
             Some(Action::NoOp) => self.plan.values(Some("{}"), Some("{}")),
             _ => {
-                let printed = change.hidden_changes.len();
-                change.provider_change = provider_change(group).map(Box::new);
-                add_causes_without_values(group, &properties, &mut change);
-                change.shows_equal_inputs = are_printed_alike(&properties)
-                    && change.hidden_changes.len() == printed
-                    && change.provider_change.is_none()
-                    && !change.is_redacted;
-                for (_, event) in change.hidden_changes.iter_mut().filter(|_| change.shows_equal_inputs) {
-                    *event = Event::NoInputChange;
-                }
+                add_hidden_causes(group, &properties, &mut change);
                 // Any property may change, including one that deletes data.
                 let is_unknown = main.action() == Some(Action::Update)
                     && group.0.iter().all(|step| step.omits_keys || step.role() == StepRole::Refresh);
@@ -108,8 +106,13 @@ impl RunConverter<'_> {
                 }
             }
         };
+
         self.steps.push(LinkedStep::new(self.plan.changes.len(), group, &properties));
         self.plan.changes.push(change);
+    }
+
+    fn is_refresh(&self, step: &TextStep) -> bool {
+        step.role() == StepRole::Refresh || (self.section == Section::Drift && step.op == "same")
     }
 
     /// The URN if it is shown, and otherwise its last two fields.
@@ -122,6 +125,7 @@ impl RunConverter<'_> {
             (r#type, None) => r#type.to_owned(),
             (r#type, Some(step)) => format!("{type}::{}", step.name),
         };
+
         let count = self.addresses.entry(address.clone()).or_default();
         *count += usize::from(group.main().role() != StepRole::Refresh);
         if *count <= 1 { address } else { format!("{address} ({count})") }
@@ -146,39 +150,43 @@ impl RunConverter<'_> {
         change: &mut ResourceChange,
     ) -> Vec<PrintedProperty<'t>> {
         let main = group.main();
-        let (mut shown, mut old_inputs) = (Vec::new(), Vec::new());
+        let mut shown = Vec::new();
+        let mut old_inputs = Vec::new();
         for step in &group.0 {
             let (properties, damage) = properties::parse(self.plan, &step.body);
             self.first_damage = self.first_damage.or(damage);
             change.is_redacted |= damage.is_some();
-            // `create-replacement` compares inputs, whereas `replace` can include outputs.
-            let is_preferred = step.role() == StepRole::New || !has_changes(&shown);
+
             if step.role() == StepRole::Old {
                 old_inputs.extend(properties);
-            } else if (step.action() == main.action() || step.op.is_empty())
-                && !properties.is_empty()
-                && (shown.is_empty() || is_preferred && has_changes(&properties))
-            {
+                continue;
+            }
+
+            let has_main_action = step.action() == main.action() || step.op.is_empty();
+            // `create-replacement` compares inputs, whereas `replace` can include outputs.
+            let is_preferred = step.role() == StepRole::New || !has_changes(&shown);
+            let is_more_detailed = shown.is_empty() || (is_preferred && has_changes(&properties));
+            if has_main_action && !properties.is_empty() && is_more_detailed {
                 shown = properties;
             }
         }
+
         let mut keys = BTreeSet::new();
         keys.extend(shown.iter().map(|property| property.key));
         let is_complete = main.role() == StepRole::Old;
-        shown.extend(
-            old_inputs
-                .into_iter()
-                .filter(|property| (is_complete || property.marker.is_empty()) && keys.insert(property.key)),
-        );
+        for property in old_inputs {
+            let is_usable = is_complete || property.marker.is_empty();
+            if is_usable && keys.insert(property.key) {
+                shown.push(property);
+            }
+        }
         shown
     }
 
     /// A refresh prints the changes that it finds as outputs.
     fn push_drift(&mut self, step: &TextStep, resource: &ResourceChange) {
         let (outputs, _) = properties::parse(self.plan, &step.outputs);
-        let is_refresh =
-            step.role() == StepRole::Refresh || self.section == Section::Drift && step.op == "same";
-        if is_refresh && has_changes(&outputs) {
+        if self.is_refresh(step) && has_changes(&outputs) {
             let mut drift = ResourceChange {
                 section: Section::Drift,
                 stated: Some(Stated::of(Action::Update)),
@@ -227,6 +235,23 @@ fn stated(group: &StepGroup) -> Stated {
     }
 }
 
+/// Adds the causes that the properties do not show, or records that no input changes.
+fn add_hidden_causes(group: &StepGroup, properties: &[PrintedProperty], change: &mut ResourceChange) {
+    let hidden_before = change.hidden_changes.len();
+    change.provider_change = provider_change(group).map(Box::new);
+    add_causes_without_values(group, properties, change);
+
+    change.shows_equal_inputs = are_printed_alike(properties)
+        && change.hidden_changes.len() == hidden_before
+        && change.provider_change.is_none()
+        && !change.is_redacted;
+    if change.shows_equal_inputs {
+        for (_, event) in &mut change.hidden_changes {
+            *event = Event::NoInputChange;
+        }
+    }
+}
+
 /// Adds the keys that only a row names, and a changed provider.
 fn add_causes_without_values(group: &StepGroup, properties: &[PrintedProperty], change: &mut ResourceChange) {
     let is_replaced = change.stated_action() == Some(Action::Replace);
@@ -234,26 +259,33 @@ fn add_causes_without_values(group: &StepGroup, properties: &[PrintedProperty], 
     seen.extend(
         properties.iter().filter(|property| !property.marker.is_empty()).map(|property| property.key),
     );
+
     let steps = group.0.iter().filter(|step| step.role() != StepRole::Refresh);
     for &key in steps.flat_map(|step| &step.changed_keys) {
-        match key {
-            // Rows list these options as if they were properties.
-            "provider" | "protect" if is_replaced => {}
-            _ if !seen.insert(key) => {}
-            "taint" if is_replaced => change.other_reasons.push("taint"),
-            _ => change.hidden_changes.push((Path(vec![Step::Key(key.to_owned())]), Event::ValueHidden)),
+        // Rows list these options as if they were properties.
+        if is_replaced && matches!(key, "provider" | "protect") {
+            continue;
+        }
+        if !seen.insert(key) {
+            continue;
+        }
+
+        if is_replaced && key == "taint" {
+            change.other_reasons.push("taint");
+        } else {
+            change.hidden_changes.push((Path(vec![Step::Key(key.to_owned())]), Event::ValueHidden));
         }
     }
+
     // A provider upgrade is printed like a provider replacement, and rarely forces one.
-    match change.provider_change.as_deref().filter(|_| is_replaced) {
-        Some(provider) if seen.is_empty() || *provider == ProviderChange::Replacement => {
+    if is_replaced && let Some(provider) = change.provider_change.as_deref() {
+        if seen.is_empty() || *provider == ProviderChange::Replacement {
             change.other_reasons.push("provider");
-        }
-        Some(_) => {
+        } else {
             change.hidden_changes.push((Path(vec![Step::Key("provider".to_owned())]), Event::ValueHidden));
         }
-        None => {}
     }
+
     let mut hidden = std::mem::take(&mut change.hidden_changes);
     hidden.order_by_key(|(path, _)| change.provider_setting_rank(path));
     change.hidden_changes = hidden;

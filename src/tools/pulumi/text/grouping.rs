@@ -32,7 +32,7 @@ impl<'r, 't> StepGroup<'r, 't> {
 
     /// Whether the totals count this resource under `op`.
     pub fn is_counted_as(&self, op: &str) -> bool {
-        self.0.iter().any(|step| step.op == op || op == "replace" && step.role() == StepRole::New)
+        self.0.iter().any(|step| step.op == op || (op == "replace" && step.role() == StepRole::New))
     }
 }
 
@@ -43,6 +43,7 @@ pub fn group_steps<'r, 't>(run: &'r TextRun<'t>) -> Vec<StepGroup<'r, 't>> {
         let main = group.main();
         unmatched.entry((short_type(main.r#type), main.name)).or_default().push(index);
     }
+
     // A run can show both forms. A block without a URN has no name.
     for rows in group_rows(&run.rows) {
         let row = rows.main();
@@ -61,11 +62,15 @@ fn attach_details(groups: &mut Vec<StepGroup>) {
     let mut owners: IndexMap<&str, Option<usize>> = IndexMap::new();
     for (index, group) in groups.iter().enumerate() {
         let has_values = group.0.iter().any(|step| !step.body.is_empty());
-        for &key in group.0.iter().filter(|_| !has_values).flat_map(|step| &step.changed_keys) {
+        if has_values {
+            continue;
+        }
+        for &key in group.0.iter().flat_map(|step| &step.changed_keys) {
             let owner = owners.entry(key).or_insert(Some(index));
             *owner = owner.filter(|owner| *owner == index);
         }
     }
+
     let mut attached = BTreeSet::new();
     for index in 0..groups.len() {
         let [block] = groups[index].0[..] else { continue };
@@ -81,6 +86,15 @@ fn attach_details(groups: &mut Vec<StepGroup>) {
     groups.retain(|group| !group.0.is_empty());
 }
 
+/// Steps with equal keys belong to one object. Fields that do not identify it are left empty.
+#[derive(Default, PartialEq, Eq, Hash)]
+struct GroupKey<'t> {
+    r#type: &'t str,
+    urn_or_name: &'t str,
+    /// Distinguishes objects whose other fields are equal.
+    ordinal: usize,
+}
+
 /// A deletion that is not part of a replacement is its own object, even if it shares a URN.
 fn group_blocks<'r, 't>(blocks: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
     let mut replaced = BTreeSet::new();
@@ -92,27 +106,31 @@ fn group_blocks<'r, 't>(blocks: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
     );
     let mut awaiting = awaiting_deletion(blocks);
     let mut occurrences: IndexMap<_, usize> = IndexMap::new();
+
     group_by(blocks, |index, block| {
-        let is_part = match block.role() {
+        let is_replacement_step = match block.role() {
             StepRole::Old => replaced.contains(&(block.urn, block.id)),
             _ => block.action() == Some(Action::Replace),
         };
         let is_removal = matches!(block.action(), Some(Action::Delete | Action::Forget));
-        if !is_part
+        if !is_replacement_step
             && block.role() == StepRole::Old
             && let Some(new_urn) = block.id.and_then(|id| awaiting.swap_remove(id))
         {
-            return (new_urn, "", 0);
+            return GroupKey { urn_or_name: new_urn, ..GroupKey::default() };
         }
+
         match block.urn {
-            Some(urn) if is_part || !is_removal => (urn, "", 0),
+            Some(urn) if is_replacement_step || !is_removal => {
+                GroupKey { urn_or_name: urn, ..GroupKey::default() }
+            }
             // Without URNs, the nth `++` of a type belongs to its nth `+-`.
-            None if is_part => (
-                "",
-                block.r#type,
-                *occurrences.entry((block.r#type, block.op)).and_modify(|count| *count += 1).or_default(),
-            ),
-            _ => ("", "", index),
+            None if is_replacement_step => {
+                let entry = occurrences.entry((block.r#type, block.op));
+                let ordinal = *entry.and_modify(|count| *count += 1).or_default();
+                GroupKey { r#type: block.r#type, ordinal, ..GroupKey::default() }
+            }
+            _ => GroupKey { ordinal: index, ..GroupKey::default() },
         }
     })
 }
@@ -127,18 +145,16 @@ fn awaiting_deletion<'t>(blocks: &[TextStep<'t>]) -> IndexMap<&'t str, &'t str> 
 }
 
 fn group_rows<'r, 't>(rows: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
-    group_by(rows, |index, row| {
-        (
-            row.r#type,
-            row.urn.unwrap_or(row.name),
-            if row.is_table_row { index } else { usize::from(row.op == "delete") },
-        )
+    group_by(rows, |index, row| GroupKey {
+        r#type: row.r#type,
+        urn_or_name: row.urn.unwrap_or(row.name),
+        ordinal: if row.is_table_row { index } else { usize::from(row.op == "delete") },
     })
 }
 
 fn group_by<'r, 't>(
     steps: &'r [TextStep<'t>],
-    mut key: impl FnMut(usize, &TextStep<'t>) -> (&'t str, &'t str, usize),
+    mut key: impl FnMut(usize, &TextStep<'t>) -> GroupKey<'t>,
 ) -> Vec<StepGroup<'r, 't>> {
     let mut groups: IndexMap<_, Vec<_>> = IndexMap::new();
     for (index, step) in steps.iter().enumerate() {

@@ -77,18 +77,22 @@ impl<'t> TextStep<'t> {
         let (subject, rest) = line.content.split_once(": (").or_else(without_colon)?;
         let (label, locks) = rest.split_once(')')?;
         let op = label.trim_end_matches("[retain]");
+
         let is_op = op.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-')
             && !matches!(op, "json" | "yaml");
         let is_urn = urn::fields(subject).is_some();
         let is_component = operation(op).is_some() && !subject.contains([' ', '"']);
-        (is_op && (is_urn || is_type(subject) || is_component)).then_some(())?;
-        let (is_retained, is_protected) = (op != label, locks.contains('🔒'));
+        let is_header = is_op && (is_urn || is_type(subject) || is_component);
+        if !is_header {
+            return None;
+        }
+
         let mut step = TextStep {
             op,
             r#type: subject,
             column: line.column,
-            is_retained,
-            is_protected,
+            is_retained: op != label,
+            is_protected: locks.contains('🔒'),
             ..TextStep::default()
         };
         if is_urn {
@@ -104,32 +108,51 @@ impl<'t> TextStep<'t> {
         let has_urn = content.starts_with("urn:pulumi:");
         let (r#type, rest) = if has_urn { ("", content) } else { content.split_once(char::is_whitespace)? };
         let rest = rest.trim_start();
+
         // Only custom resources need a type with three parts.
         let is_certain = has_urn || is_type(r#type);
-        let is_expected = is_table_row || layout == RowLayout::Progress && line.column == ROW_COLUMN;
-        (!rest.starts_with([':', '=']) && (is_certain || is_expected && !r#type.ends_with(':')))
-            .then_some(())?;
+        let is_expected = is_table_row || (layout == RowLayout::Progress && line.column == ROW_COLUMN);
+        let is_plausible = is_certain || (is_expected && !r#type.ends_with(':'));
+        if !is_plausible || rest.starts_with([':', '=']) {
+            return None;
+        }
+
         let (cells, diff) = rest.split_once("[diff: ").unwrap_or((rest, ""));
         let (name, op, status) = split_status(cells, line.marker, is_table_row)?;
-        (is_certain || op != "same").then_some(())?;
+        if !is_certain && op == "same" {
+            return None;
+        }
+
         let mut step = TextStep { op, r#type, name, is_table_row, ..TextStep::default() };
         if has_urn {
             step.set_urn(name);
+            // Reject a malformed URN.
             step.urn?;
         }
         step.is_retained = status.contains("[retain]");
-        step.changed_keys = changed_keys(diff.split(']').next().unwrap_or_default());
+        step.read_changed_keys(diff, status);
+        Some(step)
+    }
+
+    /// `diff` is the rest of a row after `[diff: `.
+    fn read_changed_keys(&mut self, diff: &'t str, status: &'t str) {
+        self.changed_keys = changed_keys(diff.split(']').next().unwrap_or_default());
         // Early versions print `changes: +-a, ~ b`.
         let legacy = status.split_once("changes: ").into_iter().flat_map(|(_, keys)| keys.split([',', ' ']));
-        step.changed_keys
+        self.changed_keys
             .extend(legacy.map(|key| key.trim_start_matches(['+', '-', '~'])).filter(|key| !key.is_empty()));
-        let is_truncated = !diff.is_empty() && !diff.contains(']')
-            || step.changed_keys.last().is_some_and(|key| key.ends_with("...") || key.ends_with('…'));
-        // The last name of a truncated list may be partial.
-        step.changed_keys.pop_if(|_| is_truncated);
-        step.omits_keys = step.changed_keys.is_empty() || is_truncated;
-        step.changes_provider = step.changed_keys.contains(&"provider");
-        Some(step)
+
+        let is_unclosed = !diff.is_empty() && !diff.contains(']');
+        let has_ellipsis =
+            self.changed_keys.last().is_some_and(|key| key.ends_with("...") || key.ends_with('…'));
+        let is_truncated = is_unclosed || has_ellipsis;
+        if is_truncated {
+            // The last name of a truncated list may be partial.
+            self.changed_keys.pop();
+        }
+
+        self.omits_keys = self.changed_keys.is_empty() || is_truncated;
+        self.changes_provider = self.changed_keys.contains(&"provider");
     }
 
     /// Reads an `[id=…]`, `[urn=…]` or `[provider…]` line.
@@ -140,7 +163,8 @@ impl<'t> TextStep<'t> {
         }
         self.id = self.id.or(inner.strip_prefix("[id="));
         if let Some(references) = inner.strip_prefix("[provider: ") {
-            (self.changes_provider, self.providers) = (true, references.split_once(" => "));
+            self.changes_provider = true;
+            self.providers = references.split_once(" => ");
         }
     }
 
@@ -149,7 +173,8 @@ impl<'t> TextStep<'t> {
             if self.r#type.is_empty() || self.r#type == urn {
                 self.r#type = types.rsplit('$').next().unwrap_or(types);
             }
-            (self.urn, self.name) = (Some(urn), name);
+            self.urn = Some(urn);
+            self.name = name;
         }
     }
 

@@ -80,6 +80,7 @@ fn is_replaced(change: &ResourceChange) -> bool {
 
 /// A row names no provider, so it follows the only replaced provider of its package.
 fn link_providers(changes: &mut [ResourceChange], steps: &[LinkedStep]) {
+    // `None` if a package has several replaced providers.
     let mut by_package: IndexMap<String, Option<String>> = IndexMap::new();
     for change in steps.iter().map(|step| &changes[step.change]).filter(|change| is_replaced(change)) {
         if let Some(package) = change.r#type.strip_prefix(PROVIDER_TYPE) {
@@ -89,6 +90,7 @@ fn link_providers(changes: &mut [ResourceChange], steps: &[LinkedStep]) {
                 .or_insert(Some(change.address.clone()));
         }
     }
+
     for step in steps {
         let change = &mut changes[step.change];
         let mut provider = step.provider.clone();
@@ -100,7 +102,9 @@ fn link_providers(changes: &mut [ResourceChange], steps: &[LinkedStep]) {
             provider = Some(only.clone());
             change.provider_change = Some(Box::new(ProviderChange::Replacement));
             change.hidden_changes.retain(|(path, _)| path.first_name() != "provider");
-            change.other_reasons.extend(change.other_reasons.is_empty().then_some("provider"));
+            if change.other_reasons.is_empty() {
+                change.other_reasons.push("provider");
+            }
         }
         change.dependencies.extend(provider.map(|address| Dependency::new(address, LinkKind::Provider)));
     }
@@ -109,36 +113,26 @@ fn link_providers(changes: &mut [ResourceChange], steps: &[LinkedStep]) {
 /// An unknown value comes from the changing resource whose ID it held. Failing that, it can only come from the one resource that
 /// changes by itself, if the text is whole or that resource is the cluster of a provider.
 fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole: bool) {
-    let has_action = |step: &LinkedStep, actions: &[Action]| {
-        changes[step.change].stated_action().is_some_and(|action| actions.contains(&action))
+    let is_modified = |step: &&LinkedStep| {
+        matches!(changes[step.change].stated_action(), Some(Action::Update | Action::Replace))
     };
-    let modified: Vec<&LinkedStep> =
-        steps.iter().filter(|step| has_action(step, &[Action::Update, Action::Replace])).collect();
-    let mut by_id: IndexMap<&str, Option<usize>> = IndexMap::new();
-    for step in &modified {
-        // A bucket policy has the ID of its bucket.
-        let id = step.id.as_deref().map(last_segment).filter(|id| id.len() >= MIN_ID_LENGTH);
-        if let Some(id) = id.filter(|id| !step.old_values().any(|old| last_segment(old) == *id)) {
-            by_id.entry(id).and_modify(|only| *only = None).or_insert(Some(step.change));
-        }
-    }
-    let mut independent = steps.iter().filter(|step| {
-        has_action(step, &[Action::Create, Action::Update, Action::Replace])
-            && step.unknowns.is_empty()
-            && !changes[step.change].follows_provider()
-    });
-    let only = independent.next().filter(|_| independent.next().is_none()).map(|step| step.change);
+    let modified: Vec<&LinkedStep> = steps.iter().filter(is_modified).collect();
+    let by_id = changes_by_id(&modified);
+    let independent = sole_independent_change(changes, steps);
+
     for step in modified {
         let change = &changes[step.change];
-        let fallback = only.filter(|only| {
-            is_replaced(change)
-                && (is_whole || change.is_provider() && changes[*only].r#type.ends_with("Cluster"))
+        let fallback = independent.filter(|index| {
+            let is_cluster_provider = change.is_provider() && changes[*index].r#type.ends_with("Cluster");
+            is_replaced(change) && (is_whole || is_cluster_provider)
         });
+
         let mut sources = IndexMap::new();
         for (property, old) in &step.unknowns {
             let source = old.as_deref().and_then(|old| *by_id.get(last_segment(old))?).or(fallback);
             sources.extend(source.map(|source| ((property, source), changes[source].address.clone())));
         }
+
         let change = &mut changes[step.change];
         for ((property, _), address) in sources {
             Rc::make_mut(&mut change.unknown).insert(property.clone());
@@ -148,6 +142,31 @@ fn link_unknowns(changes: &mut [ResourceChange], steps: &[LinkedStep], is_whole:
             change.dependencies.push(Dependency { property: Some(property.clone()), ..dependency });
         }
     }
+}
+
+/// Maps the last segment of each ID to the index of its change, or to `None` if several share it.
+fn changes_by_id<'s>(steps: &[&'s LinkedStep]) -> IndexMap<&'s str, Option<usize>> {
+    let mut by_id = IndexMap::new();
+    for step in steps {
+        let Some(id) = step.id.as_deref().map(last_segment) else { continue };
+        // Skip borrowed IDs: a bucket policy has the ID of its bucket.
+        if id.len() >= MIN_ID_LENGTH && !step.old_values().any(|old| last_segment(old) == id) {
+            by_id.entry(id).and_modify(|only| *only = None).or_insert(Some(step.change));
+        }
+    }
+    by_id
+}
+
+/// The index of the resource that changes by itself, if there is exactly one.
+fn sole_independent_change(changes: &[ResourceChange], steps: &[LinkedStep]) -> Option<usize> {
+    let mut independent = steps.iter().filter(|step| {
+        let change = &changes[step.change];
+        matches!(change.stated_action(), Some(Action::Create | Action::Update | Action::Replace))
+            && step.unknowns.is_empty()
+            && !change.follows_provider()
+    });
+    let first = independent.next()?;
+    independent.next().is_none().then_some(first.change)
 }
 
 /// The name at the end of a path or an ARN.

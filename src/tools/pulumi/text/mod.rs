@@ -28,20 +28,10 @@ use summary::COUNTED;
 
 pub fn detect(streams: &[LogStream]) -> Confidence {
     let mut confidence = Confidence::None;
-    for line in streams
-        .iter()
-        .flat_map(|stream| &stream.lines)
-        .filter(|line| line.text.contains(':') || line.text.contains("Previewing"))
-    {
+    let lines = streams.iter().flat_map(|stream| &stream.lines);
+    for line in lines.filter(|line| line.text.contains(':') || line.text.contains("Previewing")) {
         let line = MarkedLine::new(&line.text);
-        let is_step = |step: TextStep| step.action().is_some() && step.r#type.contains(':');
-        if banner(line.content).is_some_and(|(command, _)| command.starts_with("Previewing"))
-            || ["[urn=urn:pulumi:", "pulumi:pulumi:Stack "]
-                .iter()
-                .any(|start| line.content.starts_with(start))
-            || TextStep::from_header(line).is_some_and(is_step)
-            || !line.marker.is_empty() && TextStep::from_row(line, RowLayout::Unknown).is_some_and(is_step)
-        {
+        if is_unique_to_pulumi(line) {
             return Confidence::Certain;
         }
         if properties::is_changed_property(line) || with_lost_marker(line).is_some() {
@@ -49,6 +39,18 @@ pub fn detect(streams: &[LogStream]) -> Confidence {
         }
     }
     confidence
+}
+
+fn is_unique_to_pulumi(line: MarkedLine) -> bool {
+    let is_step = |step: TextStep| step.action().is_some() && step.r#type.contains(':');
+    let is_marked_row =
+        || !line.marker.is_empty() && TextStep::from_row(line, RowLayout::Unknown).is_some_and(is_step);
+
+    banner(line.content).is_some_and(|(command, _)| command.starts_with("Previewing"))
+        || line.content.starts_with("[urn=urn:pulumi:")
+        || line.content.starts_with("pulumi:pulumi:Stack ")
+        || TextStep::from_header(line).is_some_and(is_step)
+        || is_marked_row()
 }
 
 /// Returns the text that a logger put before the banner.
@@ -59,11 +61,13 @@ pub fn line_prefix(line: &str) -> Option<&str> {
 }
 
 pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
-    let (mut has_preview, mut has_values) = (false, false);
+    let mut has_preview = false;
+    let mut has_values = false;
+
     for stream in streams {
-        let mut all = runs(&stream.lines);
-        all.dedup_by(|run, previous| repeats_preview(run, previous));
-        for run in &all {
+        let mut stream_runs = runs(&stream.lines);
+        stream_runs.dedup_by(|run, previous| repeats_preview(run, previous));
+        for run in &stream_runs {
             // A command that fails before its banner prints only the error.
             if run.is_empty() {
                 report_failure(plan, run);
@@ -74,11 +78,13 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
             read_run(plan, run, stream.name.as_deref());
         }
     }
+
     if plan.stacks.is_empty() {
         read_run(plan, &TextRun::default(), None);
     } else {
         plan.is_past = !has_preview;
     }
+
     let missing = if has_values { "unchanged values" } else { "the values" };
     let message = format!(
         "`pulumi preview --json` would add {missing}, dependencies and the properties that force replacement"
@@ -95,6 +101,7 @@ fn read_run(plan: &mut TextPlan, run: &TextRun, stream_name: Option<&str>) {
     let stack = plan.add_stack(from_urn.as_deref().or(run.stack).or(stream_name), &PROFILE);
     let groups = group_steps(run);
     let damage = run.first_damage.or(changes::push_changes(plan, run, &groups, stack));
+
     if has_failed(run) {
         report_failure(plan, run);
     } else if let Some(reason) = incompleteness(run, &groups) {

@@ -52,7 +52,10 @@ pub fn is_changed_property(line: MarkedLine) -> bool {
 
 /// The key of an added, removed or changed property.
 pub fn marked_key(line: MarkedLine<'_>) -> Option<&str> {
-    split_property(line.content).filter(|_| matches!(line.marker, "+" | "-" | "~")).map(|(key, _)| key)
+    if !matches!(line.marker, "+" | "-" | "~") {
+        return None;
+    }
+    split_property(line.content).map(|(key, _)| key)
 }
 
 fn split_property(content: &str) -> Option<(&str, &str)> {
@@ -78,8 +81,13 @@ impl<'t> PropertyParser<'_, 't> {
         accepts: impl FnOnce(MarkedLine) -> bool,
     ) -> Option<(&'t LogLine<'t>, MarkedLine<'t>)> {
         let (&line, rest) = self.lines.split_first()?;
-        let marked = Some(MarkedLine::new(&line.text)).filter(|marked| accepts(*marked))?;
-        (self.lines, self.current) = (rest, Some(line));
+        let marked = MarkedLine::new(&line.text);
+        if !accepts(marked) {
+            return None;
+        }
+
+        self.lines = rest;
+        self.current = Some(line);
         Some((line, marked))
     }
 
@@ -90,11 +98,14 @@ impl<'t> PropertyParser<'_, 't> {
     fn children(&mut self, parent_column: Option<usize>, is_list: bool) -> Vec<PrintedProperty<'t>> {
         // Columns up to 2 are log noise or lost indentation.
         let is_inside = |line: MarkedLine| {
+            let is_aligned_item =
+                is_list && line.content.starts_with('[') && Some(line.column) == parent_column;
             is_closing(line.content)
                 || line.column <= 2
                 || Some(line.column) > parent_column
-                || is_list && line.content.starts_with('[') && Some(line.column) == parent_column
+                || is_aligned_item
         };
+
         let mut children = Vec::new();
         while let Some((line, marked)) = self.next_if(|line| is_inside(line) || line.content.starts_with('#'))
         {
@@ -112,6 +123,8 @@ impl<'t> PropertyParser<'_, 't> {
                 self.mark_damage();
             }
         }
+
+        // The closing bracket is missing.
         if parent_column.is_some() {
             self.mark_damage();
         }
@@ -119,7 +132,10 @@ impl<'t> PropertyParser<'_, 't> {
     }
 
     fn property(&mut self, line: MarkedLine<'t>) -> Option<PrintedProperty<'t>> {
-        matches!(line.marker, "" | "+" | "-" | "~").then_some(())?;
+        if !matches!(line.marker, "" | "+" | "-" | "~") {
+            return None;
+        }
+
         let content = line.content.trim_end_matches(FORCES_REPLACEMENT);
         let (key, (value, new_value)) = if let Some(path) = content.strip_suffix(" (hidden)") {
             (path, (PropertyValue::Hidden, None))
@@ -128,6 +144,7 @@ impl<'t> PropertyParser<'_, 't> {
             let unreadable = (!line.marker.is_empty()).then_some((PropertyValue::Hidden, None));
             (key, self.values(text, line).or(unreadable)?)
         };
+
         // For a container, the annotation follows the closing bracket.
         let forces_replacement = content.len() < line.content.len()
             || self.current.is_some_and(|last| last.text.ends_with(FORCES_REPLACEMENT));
@@ -141,6 +158,7 @@ impl<'t> PropertyParser<'_, 't> {
         if text.starts_with("asset(") || text.starts_with("archive(") {
             return self.asset(text, line.column);
         }
+
         let (value, rest) = self.value(text, line.column)?;
         // After a decoded string, the arrow starts a new line.
         let new_text = rest
@@ -166,6 +184,7 @@ impl<'t> PropertyParser<'_, 't> {
         if let Some((_, rest)) = text.strip_prefix('b').and_then(go_string) {
             return Some((PropertyValue::Excerpt(text[..text.len() - rest.len()].to_owned()), rest));
         }
+
         let (word, rest) = text.split_at(text.find(' ').unwrap_or(text.len()));
         let container =
             |children| PropertyValue::Container { is_list: word.starts_with('['), encoding, children };

@@ -41,8 +41,10 @@ pub struct TextRun<'t> {
 
 impl TextRun<'_> {
     pub fn is_preview(&self) -> bool {
+        if self.command.is_empty() {
+            return !self.totals.as_ref().is_some_and(|totals| totals.is_past);
+        }
         self.command.starts_with("Previewing")
-            || self.command.is_empty() && !self.totals.as_ref().is_some_and(|totals| totals.is_past)
     }
 
     pub fn is_refresh(&self) -> bool {
@@ -117,7 +119,9 @@ pub fn runs<'t>(lines: &'t [LogLine<'t>]) -> Vec<TextRun<'t>> {
 impl<'t> RunScanner<'t> {
     fn finish_run(&mut self) {
         let run = std::mem::take(&mut self.run);
-        self.finished.extend((!run.is_empty() || run.first_error.is_some()).then_some(run));
+        if !run.is_empty() || run.first_error.is_some() {
+            self.finished.push(run);
+        }
         self.shows_details = false;
         self.row_keys.clear();
     }
@@ -151,6 +155,7 @@ impl<'t> RunScanner<'t> {
                 RunSection::Other
             }
         };
+
         if self.section == RunSection::StackOutputs {
             self.run.outputs.clear();
         }
@@ -168,9 +173,11 @@ impl<'t> RunScanner<'t> {
     }
 
     fn read_total(&mut self, line: MarkedLine) -> bool {
-        let Some((number, label)) = count(line).filter(|_| self.section == RunSection::Totals) else {
+        if self.section != RunSection::Totals {
             return false;
-        };
+        }
+        let Some((number, label)) = count(line) else { return false };
+
         self.run.totals.get_or_insert_default().add(number, label, !line.marker.is_empty());
         true
     }
@@ -181,24 +188,27 @@ impl<'t> RunScanner<'t> {
                 self.run.first_damage.get_or_insert(span);
             }
             self.push_block(block);
-        } else if is_metadata(line.content) {
+            return true;
+        }
+
+        if is_metadata(line.content) {
             if line.content.starts_with("[urn=") && !line.content.ends_with(']') {
                 self.run.first_damage.get_or_insert(span);
             }
             self.read_metadata(line);
-        } else if let Some(row) = self.row_without_marker(line, span).or_else(|| self.row(line)) {
-            if self.run.totals.is_some() {
-                self.finish_run();
-            }
-            if line.content.contains("failed**") {
-                self.run.first_error.get_or_insert(span);
-            }
-            self.section = if row.is_table_row { RunSection::Table } else { RunSection::Other };
-            self.row_keys.extend(&row.changed_keys);
-            self.run.rows.push(row);
-        } else {
-            return false;
+            return true;
         }
+
+        let Some(row) = self.row_without_marker(line, span).or_else(|| self.row(line)) else { return false };
+        if self.run.totals.is_some() {
+            self.finish_run();
+        }
+        if line.content.contains("failed**") {
+            self.run.first_error.get_or_insert(span);
+        }
+        self.section = if row.is_table_row { RunSection::Table } else { RunSection::Other };
+        self.row_keys.extend(&row.changed_keys);
+        self.run.rows.push(row);
         true
     }
 
@@ -241,7 +251,7 @@ impl<'t> RunScanner<'t> {
 
     fn read_metadata(&mut self, line: MarkedLine<'t>) {
         let is_expected = |block: &TextStep| {
-            block.urn.is_none() || block.body.is_empty() && !line.content.starts_with("[urn=")
+            block.urn.is_none() || (block.body.is_empty() && !line.content.starts_with("[urn="))
         };
         let repeats_urn =
             |block: &TextStep| block.urn.is_some_and(|urn| line.content == format!("[urn={urn}]"));
@@ -261,12 +271,15 @@ impl<'t> RunScanner<'t> {
             self.run.first_error.get_or_insert(line.span());
             return;
         }
+
         let is_outside_block = matches!(self.section, RunSection::Other | RunSection::Table);
         let is_detail = (is_outside_block || self.section == RunSection::Totals)
             && marked_key(marked).is_some_and(|key| self.row_keys.contains(key));
-        if is_detail || is_outside_block && self.run.totals.is_none() && is_changed_property(marked) {
+        let may_lack_header = is_outside_block && self.run.totals.is_none();
+        if is_detail || (may_lack_header && is_changed_property(marked)) {
             self.push_block(TextStep::default());
         }
+
         match (self.section, self.run.blocks.last_mut()) {
             (RunSection::Body, Some(block)) => block.body.push(line),
             (RunSection::StepOutputs, Some(block)) => block.outputs.push(line),

@@ -82,19 +82,23 @@ impl SideBuilder<'_> {
                 self.steps.push(Step::Key(key.to_owned()));
                 quoted(key) + ":"
             };
+
             let mut values = self.member(entries, inherited);
             if is_list && children.len() > 1 && inherited.is_empty() && may_hide_members(&entries[0]) {
                 values.iter_mut().flatten().for_each(|json| add_hidden_members(json, sides[0].len()));
             }
             self.steps.pop();
-            self.skip_items(&mut sides, usize::from(is_list && values == [None, None]));
+
+            if is_list && values == [None, None] {
+                self.skip_items(&mut sides, 1);
+            }
             for (side, value) in sides.iter_mut().zip(values) {
                 side.extend(value.map(|value| format!("{prefix}{value}")));
             }
         }
-        sides.map(
-            |side| if is_list { format!("[{}]", side.join(",")) } else { format!("{{{}}}", side.join(",")) },
-        )
+
+        let (open, close) = if is_list { ("[", "]") } else { ("{", "}") };
+        sides.map(|side| format!("{open}{}{close}", side.join(",")))
     }
 
     fn skip_items(&mut self, sides: &mut [Vec<String>; 2], count: usize) {
@@ -111,7 +115,8 @@ impl SideBuilder<'_> {
     /// `inherited` is the marker of an enclosing value that is added or removed as a whole.
     fn member(&mut self, entries: &[PrintedProperty], inherited: &str) -> JsonSides {
         let hidden_before = self.change.hidden_changes.len();
-        let (mut old, mut new, mut is_marked) = (None, None, false);
+        let (mut old, mut new) = (None, None);
+        let mut is_marked = false;
         for entry in entries {
             let marker = match entry.marker {
                 _ if !inherited.is_empty() => inherited,
@@ -123,6 +128,7 @@ impl SideBuilder<'_> {
             is_marked |= !marker.is_empty();
             self.change.replace_paths.extend(entry.forces_replacement.then(|| self.path()));
         }
+
         let has_secret = || old.as_ref().is_some_and(|json| json.contains(SENSITIVE));
         if is_marked && old == new && self.change.hidden_changes.len() == hidden_before && !has_secret() {
             self.change.hidden_changes.push((self.path(), Event::ValueHidden));
@@ -134,15 +140,19 @@ impl SideBuilder<'_> {
         match (&entry.value, &entry.new_value) {
             (PropertyValue::Hidden, _) => {
                 // `hideDiffs` prints whole paths at the top level.
-                let printed =
-                    Path::parse(entry.key, PathSyntax::Engine).ok().filter(|_| self.steps.len() == 1);
+                let printed = if self.steps.len() == 1 {
+                    Path::parse(entry.key, PathSyntax::Engine).ok()
+                } else {
+                    None
+                };
                 self.change.hidden_changes.push((printed.unwrap_or_else(|| self.path()), Event::ValueHidden));
                 [None, None]
             }
             (old, Some(new)) => {
                 let unquoted = requoted_document(old).zip(requoted_document(new));
                 let (old, new) = unquoted.as_ref().map_or((old, new), |(old, new)| (old, new));
-                let ([old, _], [_, new]) = (self.value(old, "-"), self.value(new, "+"));
+                let [old, _] = self.value(old, "-");
+                let [_, new] = self.value(new, "+");
                 [old, new]
             }
             (value, None) => self.value(value, marker),
@@ -181,15 +191,19 @@ impl SideBuilder<'_> {
         if marker == "~" && is_list {
             self.change.abridged_paths.push(self.path());
         }
+
         // Decoding YAML drops comments such as `#cloud-config`, and a removal with an addition can hide a move.
         let has_lone =
             |marker| members(children).any(|entries| matches!(entries, [entry] if entry.marker == marker));
-        self.change.is_redacted |= !marker.is_empty() && encoding.is_some_and(|encoding| encoding != "json")
-            || is_list && has_lone("-") && has_lone("+");
+        let may_drop_comments = !marker.is_empty() && encoding.is_some_and(|encoding| encoding != "json");
+        let may_hide_move = is_list && has_lone("-") && has_lone("+");
+        self.change.is_redacted |= may_drop_comments || may_hide_move;
+
         let inherited = if marker == "~" { "" } else { marker };
         if encoding.is_none() || self.decoded_depth.is_some() {
             return self.container(children, is_list, inherited);
         }
+
         // The value stays a string, because types and order matter inside an embedded document.
         self.decoded_depth = Some(self.steps.len());
         let sides = self.container(children, is_list, inherited);
