@@ -76,8 +76,8 @@ pub fn binary_hint(bytes: &[u8]) -> Option<Hint> {
 
 fn text_hint(text: &str) -> Option<Hint> {
     let starts = |prefix| has_line_starting(text, prefix);
-    if BANNERS.iter().any(|banner| text.contains(banner)) || starts("Plan: ") && text.contains(" to destroy")
-    {
+    let has_summary = || starts("Plan: ") && text.contains(" to destroy");
+    if BANNERS.iter().any(|banner| text.contains(banner)) || has_summary() {
         Some(TEXT_PLAN)
     } else if is_shown_state(text) {
         Some(STATE)

@@ -27,21 +27,24 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
     if open.is_empty() {
         return;
     }
+
     let relevant = top.elements_of("relevant_attributes").filter_map(|each| {
         let attribute = each.texts("attribute").into_iter().next().unwrap_or_default();
         Some((without_instances(&each.text_of("resource")?), attribute))
     });
     let relevant: BTreeSet<(String, String)> = relevant.gather();
     let names: BTreeSet<&String> = relevant.iter().map(|(name, _)| name).gather();
+
     let mut sources = Sources::default();
     for index in positions(builder, |change| names.contains(&&change.name) && !change.unknown.is_empty()) {
         let Some(old) = old(builder, index) else { continue };
-        add(&mut sources, &builder.changes[index], &old, &relevant);
+        add_sources(&mut sources, &builder.changes[index], &old, &relevant);
     }
+
     for index in open {
         let Some(old) = old(builder, index) else { continue };
         let change = &builder.changes[index];
-        let found = followed(change, &old, &sources);
+        let found = inferred_dependencies(change, &old, &sources);
         builder.changes[index].dependencies.extend(found);
     }
 }
@@ -58,7 +61,7 @@ fn old(builder: &mut PlanBuilder, index: usize) -> Option<Document> {
 
 /// Indexes a resource's computed strings that are now unknown; configured ones originate elsewhere. A reference to a
 /// whole resource counts as its ID.
-fn add(
+fn add_sources(
     sources: &mut Sources,
     change: &ResourceChange,
     old: &Document,
@@ -68,10 +71,12 @@ fn add(
         instances: instances(&change.address).into_iter().map(WantedInstance::This).collect(),
         ..Dependency::new(change.name.clone(), LinkKind::Reference)
     };
-    let is_set = |name: &String| change.configured.as_ref().is_some_and(|set| set.contains(name));
-    let is_taken = |attribute: &str| relevant.contains(&(change.name.clone(), attribute.to_owned()));
-    let is_wanted = |name: &String| is_taken(name) || name == "id" && is_taken("");
-    let is_lost = |name: &String| change.unknown.contains(name) && !is_set(name) && is_wanted(name);
+
+    let is_configured = |name: &String| change.configured.as_ref().is_some_and(|set| set.contains(name));
+    let is_referenced = |attribute: &str| relevant.contains(&(change.name.clone(), attribute.to_owned()));
+    let is_wanted = |name: &String| is_referenced(name) || (name == "id" && is_referenced(""));
+    let is_lost = |name: &String| change.unknown.contains(name) && !is_configured(name) && is_wanted(name);
+
     for (attribute, value) in Cursor::root(old).members().filter(|(name, _)| is_lost(name)) {
         let Some(text) = value.text().filter(|text| !text.is_empty()) else { continue };
         let is_other =
@@ -83,13 +88,17 @@ fn add(
 }
 
 /// Finds the resources whose values appeared in a now-unknown property with unresolvable references.
-fn followed(change: &ResourceChange, old: &Document, sources: &Sources) -> Vec<Dependency> {
+fn inferred_dependencies(change: &ResourceChange, old: &Document, sources: &Sources) -> Vec<Dependency> {
     let mut found: Vec<Dependency> = Vec::new();
     let is_open = |name: &String| change.unknown.contains(name) && change.open_references.contains(name);
     for member in old.members(old.root()) {
         let property = old.text(member.key);
+        if !is_open(&property) {
+            continue;
+        }
+
         let texts = old.descendants(member.value).filter(|node| old.kind(*node) == NodeKind::String);
-        for text in texts.filter(|_| is_open(&property)) {
+        for text in texts {
             for source in sources_in(&old.text(text), sources) {
                 let source = Dependency { property: Some(property.clone()), ..source.clone() };
                 if source.address != change.name && !found.contains(&source) {

@@ -33,6 +33,7 @@ pub fn traces(module: &Module, resource: Cursor, variables: Option<Cursor>) -> V
         tracer.expression(module, &references_of(expression, resource), None, true);
         traces.push(tracer.trace);
     }
+
     let origins = repetition(module, resource, variables);
     if !origins.is_empty() {
         traces.push(AttributeTrace {
@@ -77,6 +78,7 @@ fn own_inputs(module: &Module, variables: Option<Cursor>) -> ModuleInputs {
         inputs.suppliers.extend(tracer.trace.suppliers);
         inputs.origins.extend(tracer.trace.origins.into_iter().map(|origin| (name.clone(), origin)));
     }
+
     if let Some((caller, call)) = module.calls {
         inputs.repetition = repetition(caller, call, variables);
         let value = Some(EditSource::new(EditSourceKind::Module, &inputs.module, ""));
@@ -112,11 +114,17 @@ impl Tracer<'_> {
             !["count.", "each.", "path."].iter().any(|start| reference.starts_with(start))
         };
         let uses_each = references.iter().any(|reference| reference.starts_with("each."));
-        let known = self.trace.origins.len();
         let references: Vec<&String> = references.iter().filter(is_input).collect();
         let is_sole = is_sole && (references.len() == 1 || !is_editable);
+
+        let first_added = self.trace.origins.len();
         for reference in references {
             self.followed += 1;
+            if self.followed > MAX_FOLLOWED {
+                self.trace.is_open = true;
+                continue;
+            }
+
             let parts = parts(reference);
             let origin = |kind, constant: Option<Cursor>| TracedOrigin {
                 value: Some(EditSource::new(kind, &module.address(), reference)),
@@ -126,7 +134,6 @@ impl Tracer<'_> {
                 is_per_instance: false,
             };
             match (parts[0].name, parts.get(1).map(|part| part.name), module.calls) {
-                _ if self.followed > MAX_FOLLOWED => self.trace.is_open = true,
                 ("var", Some(name), Some((caller, call))) => {
                     self.input(module, (caller, call), name, is_sole);
                 }
@@ -144,7 +151,8 @@ impl Tracer<'_> {
                 _ => {}
             }
         }
-        for origin in &mut self.trace.origins[known..] {
+
+        for origin in &mut self.trace.origins[first_added..] {
             origin.is_per_instance |= uses_each;
         }
     }
@@ -156,11 +164,14 @@ impl Tracer<'_> {
         let Some(expression) = call.get("expressions").and_then(|all| all.get(name)) else {
             return self.trace.unset.extend(argument);
         };
+
         let references = references_of(expression, call);
-        let (origins, unset) = (self.trace.origins.len(), self.trace.unset.len());
+        let origins_before = self.trace.origins.len();
+        let unset_before = self.trace.unset.len();
         self.expression(caller, &references, argument.as_ref(), is_sole);
-        let passes_default = references.len() == 1 && self.trace.unset.len() > unset;
-        if argument.is_some() && self.trace.origins.len() == origins && !passes_default {
+
+        let passes_default = references.len() == 1 && self.trace.unset.len() > unset_before;
+        if argument.is_some() && self.trace.origins.len() == origins_before && !passes_default {
             let constant = expression.get("constant_value").and_then(json);
             self.push(TracedOrigin { value: None, argument, constant, is_sole, is_per_instance: false });
         }

@@ -62,22 +62,42 @@ fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
     if is_from_opentofu(top) {
         stack.tool.cli = Some("tofu");
     }
-    version(builder, top);
+
+    report_limitations(builder, top);
+
     let configuration = top.span_of("configuration").and_then(|span| builder.read_part(span));
     secrets::collect(builder, top, configuration.as_ref());
     let variables = top.span_of("variables").and_then(|span| builder.read_part(span));
     let variables = variables.as_ref().map(Cursor::root);
     let configuration = configuration.as_ref().map(|document| Configuration::new(document, variables));
     let configuration = configuration.unwrap_or_default();
+
     for name in ["resource_changes", "deferred_changes", "resource_drift"] {
         builder.expect_list(top, name);
     }
+
+    read_planned(builder, top, &configuration);
+    locals::follow(builder, top);
+    triggers::follow(builder, top);
+    mark_tainted(builder, top);
+
+    for change in top.elements_of("resource_drift") {
+        let change = resource(builder, change, Section::Drift);
+        builder.changes.extend(change);
+    }
+    read_outputs(builder, top);
+    infer_destroy(&mut builder.changes, top);
+}
+
+/// Reads the resource changes, including deferred ones.
+fn read_planned(builder: &mut PlanBuilder, top: Cursor, configuration: &Configuration) {
     let planned = top.elements_of("resource_changes");
     builder.changes.reserve(planned.len());
     for change in planned {
         let change = resource(builder, change, Section::Planned);
         builder.changes.extend(change.map(|change| configuration.applied_to(change)));
     }
+
     for deferred in top.elements_of("deferred_changes") {
         let Some(change) = deferred.get("resource_change") else {
             builder.report(Code::PlanEntry, "skipping a deferred change without a resource", deferred.span());
@@ -89,41 +109,39 @@ fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
             builder.changes.push(ResourceChange { deferred, ..configuration.applied_to(change) });
         }
     }
-    locals::follow(builder, top);
-    triggers::follow(builder, top);
-    mark_tainted(builder, top);
-    for change in top.elements_of("resource_drift") {
-        let change = resource(builder, change, Section::Drift);
-        builder.changes.extend(change);
+}
+
+fn read_outputs(builder: &mut PlanBuilder, top: Cursor) {
+    let Some(document) = top.span_of("output_changes").and_then(|span| builder.read_part(span)) else {
+        return;
+    };
+    let outputs = Cursor::root(&document);
+    if !outputs.is_map() && outputs.kind() != NodeKind::Null {
+        builder.report(Code::PlanEntry, "skipping `output_changes`: expected an object", outputs.span());
     }
-    let outputs = top.span_of("output_changes").and_then(|span| builder.read_part(span));
-    if let Some(no_map) = outputs
-        .as_ref()
-        .map(Cursor::root)
-        .filter(|outputs| !outputs.is_map() && outputs.kind() != NodeKind::Null)
-    {
-        builder.report(Code::PlanEntry, "skipping `output_changes`: expected an object", no_map.span());
-    }
-    for (name, change) in outputs.iter().flat_map(|outputs| Cursor::root(outputs).members()) {
+
+    for (name, change) in outputs.members() {
         let entry = ResourceChange::new(&PROFILE, Section::Output, name, "output".to_owned());
         let entry = values(builder, entry, change);
         builder.changes.push(entry);
     }
-    infer_destroy(&mut builder.changes, top);
 }
 
 /// Checks the provider registry or, for built-in providers, `applyable`, which Terraform has written since 1.8.
 fn is_from_opentofu(top: Cursor) -> bool {
     let providers = || top.elements_of("resource_changes").filter_map(|change| change.get("provider_name"));
+    if providers().any(|name| name.json().starts_with("\"registry.opentofu.org/")) {
+        return true;
+    }
+
     let minor = top
         .text_of("terraform_version")
         .and_then(|version| version.strip_prefix("1.")?.split('.').next()?.parse::<u32>().ok());
-    providers().any(|name| name.json().starts_with("\"registry.opentofu.org/"))
-        || minor >= Some(8)
-            && top.has("errored")
-            && !top.has("applyable")
-            && top.has("timestamp")
-            && providers().all(|name| name.json().starts_with("\"terraform.io/builtin/"))
+    minor >= Some(8)
+        && top.has("errored")
+        && !top.has("applyable")
+        && top.has("timestamp")
+        && providers().all(|name| name.json().starts_with("\"terraform.io/builtin/"))
 }
 
 /// Whether `-target` or a deferral left changes for another run.
@@ -159,6 +177,7 @@ fn infer_destroy(changes: &mut [ResourceChange], top: Cursor) {
             && change.address == change.name
     };
     let is_destroy = deletes_all && (!omits_reasons || planned().any(is_declared));
+
     let is_partial = is_partial(top);
     for change in changes {
         change.delete_event =
@@ -167,7 +186,7 @@ fn infer_destroy(changes: &mut [ResourceChange], top: Cursor) {
 }
 
 /// Reports an unknown version, an incomplete plan and action invocations.
-fn version(builder: &mut PlanBuilder, top: Cursor) {
+fn report_limitations(builder: &mut PlanBuilder, top: Cursor) {
     let version = top.text_of("format_version").or_else(|| top.text_of("plan_format_version"));
     let is_known = |version: &str| version.starts_with("0.") || version.starts_with("1.");
     if let Some(version) = version.filter(|version| !is_known(version)) {
@@ -176,10 +195,12 @@ fn version(builder: &mut PlanBuilder, top: Cursor) {
         );
         builder.report(Code::PlanVersion, message, top.span_of("format_version"));
     }
+
     if top.flag("errored") {
         let message = "planning failed: this plan is incomplete and cannot be applied";
         builder.report(Code::PlanIncomplete, message, top.span_of("errored"));
     }
+
     let deferred =
         top.elements_of("deferred_action_invocations").filter_map(|each| each.get("action_invocation"));
     let actions =
@@ -190,6 +211,7 @@ fn version(builder: &mut PlanBuilder, top: Cursor) {
         let message = format!("the apply also invokes actions, whose effects are not analyzed: {actions}");
         builder.report(Code::PlanActions, message, top.span_of("action_invocations"));
     }
+
     if is_partial(top) {
         let message = "the plan is partial: deferred or excluded changes require another run";
         builder.report(Code::PlanContinued, message, top.span_of("complete"));
@@ -201,14 +223,14 @@ pub(super) fn resource(
     resource: Cursor,
     section: Section,
 ) -> Option<ResourceChange> {
-    let address = resource.text_of("address");
-    let Some(address) = address else {
+    let Some(address) = resource.text_of("address") else {
         builder.report(Code::PlanEntry, "skipping a resource without an address", resource.span());
         return None;
     };
     if !builder.is_whole(resource, format_args!("`{address}`")) {
         return None;
     }
+
     let r#type = resource.text_of("type").unwrap_or_else(|| type_in(&address).to_owned());
     let has_actions = |change: &Cursor| change.get("actions").is_some_and(Cursor::has_elements);
     let Some(change) = resource.get("change").filter(has_actions) else {
@@ -216,6 +238,7 @@ pub(super) fn resource(
         builder.report(Code::PlanEntry, message, resource.span());
         return None;
     };
+
     let entry = ResourceChange {
         previous_address: resource.text_of("previous_address").filter(|before| *before != address),
         deposed: resource.text_of("deposed"),
@@ -223,27 +246,36 @@ pub(super) fn resource(
         ..ResourceChange::new(&PROFILE, section, address, r#type)
     };
     let mut entry = values(builder, entry, change);
+
     // Terraform marks sensitive values from 0.15 on.
     if !change.has("before_sensitive") && !change.has("after_sensitive") {
-        // A resource with a secret path cannot take the shortcut for unchanged values. An escape could hide a key.
-        let text = change.json();
-        let has_escape = LazyCell::new(|| json::contains(text, "\\u"));
-        let may_occur = |path: &Path| *has_escape || json::contains(text, &path.first_name());
-        entry.secrets.extend(secrets::of_type(&entry.r#type).filter(may_occur));
+        add_unmarked_secrets(&mut entry, change.json());
     }
-    let reason = resource.text_of("action_reason");
+    add_action_reason(&mut entry, resource.text_of("action_reason"));
+    Some(entry)
+}
+
+/// Adds the known secret attributes of the resource type that may occur in `text`, the JSON of its change.
+fn add_unmarked_secrets(entry: &mut ResourceChange, text: &str) {
+    // A resource with a secret path cannot take the shortcut for unchanged values. An escape could hide a key.
+    let has_escape = LazyCell::new(|| json::contains(text, "\\u"));
+    let may_occur = |path: &Path| *has_escape || json::contains(text, &path.first_name());
+    entry.secrets.extend(secrets::of_type(&entry.r#type).filter(may_occur));
+}
+
+fn add_action_reason(entry: &mut ResourceChange, reason: Option<String>) {
     entry.is_removal_requested = is_removal_requested(reason.as_deref());
     entry.other_reasons = OTHER_REASONS
         .iter()
         .filter(|(name, _)| reason.as_deref() == Some(*name))
         .map(|(_, reason)| *reason)
         .collect();
+
     if let Some(stated) = &mut entry.stated {
         let is_known = |reason: &str| reason == CANNOT_UPDATE || !entry.other_reasons.is_empty();
         entry.has_unknown_reason |= reason.as_deref().is_some_and(|reason| !is_known(reason));
         stated.reasons.splice(0..0, reason);
     }
-    Some(entry)
 }
 
 /// Reads a `change` object.
@@ -251,23 +283,14 @@ pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: C
     let actions: Vec<_> =
         change.elements_of("actions").map(|action| action.str().unwrap_or_default()).collect();
     let known = ACTIONS.iter().find(|(names, ..)| *names == actions);
-    let mut reasons = Vec::new();
     if known.is_none() {
         let message =
             format!("`{}` has unknown actions; inferring the action from its values", entry.address);
         builder.report(Code::PlanEntry, message, change.span());
     }
-    if actions == ["create", "forget"] || actions == ["forget", "create"] {
-        reasons.push("forget".to_owned());
-    }
-    let is_imported = change.get("importing").is_some();
-    let stated = known.map(|(_, action, order)| {
-        let action = if is_imported && *action == Action::NoOp { Action::Import } else { *action };
-        if is_imported && action != Action::Import {
-            reasons.push("importing".to_owned());
-        }
-        Stated { action, reasons, order: *order }
-    });
+    let is_forgotten = known.is_some_and(|(names, ..)| names.contains(&"forget"));
+    let stated = known.map(|&(_, action, order)| stated_action(change, action, order, is_forgotten));
+
     let secrets =
         ["before_sensitive", "after_sensitive"].map(|name| sensitive(builder, change.span_of(name)));
     let paths: Vec<Option<Path>> = change.elements_of("replace_paths").map(path).collect();
@@ -276,12 +299,13 @@ pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: C
         let message = format!("invalid replace_paths for `{}`: each path must be a list", entry.address);
         builder.report(Code::PlanEntry, message, change.span_of("replace_paths"));
     }
-    let is_update = stated.as_ref().is_some_and(|stated| stated.action == Action::Update);
-    let is_forgotten = known.is_some_and(|(names, ..)| names.contains(&"forget"));
+
     if actions == ["open"] {
         // Ephemeral values are often credentials, and there is nothing to compare them with.
         return ResourceChange { stated, ..entry };
     }
+
+    let is_update = stated.as_ref().is_some_and(|stated| stated.action == Action::Update);
     let unknown = unknown(builder, change.span_of("after_unknown"));
     ResourceChange {
         stated,
@@ -302,16 +326,33 @@ pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: C
     }
 }
 
+/// Combines an action with any forgetting or import that accompanies it.
+fn stated_action(change: Cursor, action: Action, order: Option<ReplaceOrder>, is_forgotten: bool) -> Stated {
+    let is_imported = change.get("importing").is_some();
+    let action = if is_imported && action == Action::NoOp { Action::Import } else { action };
+
+    let mut reasons = Vec::new();
+    if is_forgotten && action == Action::Replace {
+        reasons.push("forget".to_owned());
+    }
+    if is_imported && action != Action::Import {
+        reasons.push("importing".to_owned());
+    }
+    Stated { action, reasons, order }
+}
+
 /// Parses a list of keys and indexes.
 fn path(steps: Cursor) -> Option<Path> {
+    if steps.kind() != NodeKind::List {
+        return None;
+    }
+
     let step = |step: Cursor| match step.kind() {
         NodeKind::String => step.text().map(Step::Key),
         NodeKind::Number => step.written()?.parse().ok().map(Step::Index),
         _ => None,
     };
-    let steps =
-        (steps.kind() == NodeKind::List).then(|| steps.elements().map(step).collect::<Option<_>>())??;
-    Some(Path(steps))
+    steps.elements().map(step).collect::<Option<_>>().map(Path)
 }
 
 /// The top-level properties that contain unknown values.
@@ -326,20 +367,21 @@ fn sensitive(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<Path> {
     let Some(span) = tree.filter(|span| builder.holds_true(*span)) else { return BTreeSet::default() };
     // If the mask is unreadable, everything may be sensitive.
     let Some(tree) = builder.read_part(span) else { return BTreeSet::from_iter([Path::default()]) };
+
     let mut paths = Vec::new();
     // Each entry stores its parent path's length, so that all share one buffer.
-    let mut open: Vec<(Cursor, usize, Option<Step>)> = vec![(Cursor::root(&tree), 0, None)];
+    let mut pending: Vec<(Cursor, usize, Option<Step>)> = vec![(Cursor::root(&tree), 0, None)];
     let mut path = Vec::new();
-    while let Some((node, around, step)) = open.pop() {
-        path.truncate(around);
+    while let Some((node, parent_length, step)) = pending.pop() {
+        path.truncate(parent_length);
         path.extend(step);
         let length = path.len();
         match node.kind() {
             NodeKind::Map => {
-                open.extend(node.members().map(|(key, member)| (member, length, Some(Step::Key(key)))));
+                pending.extend(node.members().map(|(key, member)| (member, length, Some(Step::Key(key)))));
             }
             NodeKind::List => {
-                open.extend(node.elements().map(|element| (element, length, Some(Step::AnyElement))));
+                pending.extend(node.elements().map(|element| (element, length, Some(Step::AnyElement))));
             }
             NodeKind::True => paths.push(Path(path.clone())),
             _ => {}
@@ -370,5 +412,5 @@ impl Configuration {
 pub fn is_plan(document: Cursor) -> bool {
     let has_version = document.has("format_version") || document.has("plan_format_version");
     document.has("resource_changes")
-        || has_version && (document.has("planned_values") || document.has("output_changes"))
+        || (has_version && (document.has("planned_values") || document.has("output_changes")))
 }

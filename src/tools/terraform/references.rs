@@ -15,11 +15,11 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The depth limit for nested modules and for references through variables and outputs.
-const DEPTH: u32 = 20;
+const MAX_DEPTH: u32 = 20;
 
 /// The limit on references followed per property. Each is followed once per module instance, and instances multiply
 /// with nesting.
-const FOLLOWED: usize = 1_000;
+const MAX_FOLLOWED: usize = 1_000;
 
 /// Each resource's configuration, by address without instance keys.
 #[derive(Default)]
@@ -52,7 +52,7 @@ impl Configuration {
         let mut configuration =
             Configuration { providers: Providers::new(top, variables), ..Configuration::default() };
         let module = Module { prefix: String::new(), instances: Vec::new(), cursor: root, calls: None };
-        configuration.module(&module, variables, &[], DEPTH, false);
+        configuration.add_module(&module, variables, &[], MAX_DEPTH, false);
         configuration
     }
 
@@ -68,7 +68,8 @@ impl Configuration {
             + usize::from(self.of(name).is_some()))
     }
 
-    fn module(
+    /// Adds the resources of a module and of its descendants. `is_shared` means that several calls use its source.
+    fn add_module(
         &mut self,
         module: &Module,
         variables: Option<Cursor>,
@@ -78,6 +79,7 @@ impl Configuration {
     ) {
         let external_module = module.external();
         let inputs = [outer, &[Rc::new(inputs(module, variables))]].concat();
+
         for resource in module.cursor.elements_of("resources") {
             let Some(address) = resource.text_of("address") else { continue };
             let name = format!("{}{address}", module.prefix);
@@ -87,6 +89,7 @@ impl Configuration {
             } else {
                 Default::default()
             };
+
             let configured = ConfiguredResource {
                 written: Rc::new(WrittenResource {
                     inputs: inputs.clone(),
@@ -103,24 +106,30 @@ impl Configuration {
             };
             self.resources.insert(name, configured);
         }
+
         let Some(depth) = depth.checked_sub(1) else { return };
-        let mut seen = BTreeSet::new();
-        let sources = module.cursor.members_of("module_calls").filter_map(|(_, call)| call.text_of("source"));
-        let repeated: BTreeSet<String> = sources.filter(|source| !seen.insert(source.clone())).collect();
+        let repeated = repeated_sources(module);
         for (name, call) in module.cursor.members_of("module_calls") {
             let is_shared =
                 is_shared || call.text_of("source").is_some_and(|source| repeated.contains(&source));
             self.modules.insert(format!("{}module.{name}", module.prefix));
             let Some(cursor) = call.get("module") else { continue };
-            self.module(
-                &module.inner(&name, WantedInstance::Same, call, cursor),
-                variables,
-                &inputs,
-                depth,
-                is_shared,
-            );
+            let inner = module.inner(&name, WantedInstance::Same, call, cursor);
+            self.add_module(&inner, variables, &inputs, depth, is_shared);
         }
     }
+}
+
+/// The sources that a module calls more than once.
+fn repeated_sources(module: &Module) -> BTreeSet<String> {
+    let mut seen = BTreeSet::new();
+    let mut repeated = BTreeSet::new();
+    for source in module.cursor.members_of("module_calls").filter_map(|(_, call)| call.text_of("source")) {
+        if !seen.insert(source.clone()) {
+            repeated.insert(source);
+        }
+    }
+    repeated
 }
 
 /// Resolved references.
@@ -135,9 +144,11 @@ struct Referenced {
 
 /// Resolves a resource's references, and lists the string keys in them.
 fn configured(module: &Module, resource: Cursor) -> (ConfiguredResource, Vec<String>) {
-    let (mut all, mut lookups) = (ConfiguredResource::default(), Vec::new());
-    let (mut set, mut open) = (BTreeSet::default(), BTreeSet::default());
-    let each = resource.get("for_each_expression").map(references).unwrap_or_default();
+    let mut configured = BTreeSet::new();
+    let mut open_references = BTreeSet::new();
+    let mut dependencies = Vec::new();
+    let mut lookups = Vec::new();
+
     for (property, expression) in resource.members_of("expressions") {
         // An empty expression is a function call, such as `timestamp()`.
         let is_call = expression.kind() == NodeKind::Map && expression.members().next().is_none();
@@ -145,57 +156,81 @@ fn configured(module: &Module, resource: Cursor) -> (ConfiguredResource, Vec<Str
         if references.is_empty() && !is_call {
             continue;
         }
+
         let referenced = referenced(module, &references, LinkKind::Reference);
         let followed = referenced.followed.iter().flat_map(|(.., reference)| parts(reference));
         lookups.extend(
             followed.filter(|part| part.instance.starts_with("[\"")).map(|part| part.instance.to_owned()),
         );
-        if referenced.is_open {
-            open.insert(property.clone());
-        }
-        let uses =
-            referenced.uses.into_iter().map(|used| Dependency { property: Some(property.clone()), ..used });
+
         let mut seen = IndexSet::new();
-        all.dependencies.extend(uses.filter(|used| seen.insert(used.clone())));
-        set.insert(property);
+        for used in referenced.uses {
+            let dependency = Dependency { property: Some(property.clone()), ..used };
+            if seen.insert(dependency.clone()) {
+                dependencies.push(dependency);
+            }
+        }
+
+        if referenced.is_open {
+            open_references.insert(property.clone());
+        }
+        configured.insert(property);
     }
+
+    add_meta_dependencies(&mut dependencies, module, resource);
+    let resolved = ConfiguredResource {
+        configured: Rc::new(configured),
+        open_references: Rc::new(open_references),
+        dependencies,
+        ..ConfiguredResource::default()
+    };
+    (resolved, lookups)
+}
+
+/// Adds the resources that only `for_each`, `count` or `depends_on` references.
+fn add_meta_dependencies(dependencies: &mut Vec<Dependency>, module: &Module, resource: Cursor) {
+    let for_each = resource.get("for_each_expression").map(references).unwrap_or_default();
     let count = resource.get("count_expression").map(references).unwrap_or_default();
-    let whole: Vec<String> = each.into_iter().chain(count).chain(resource.texts("depends_on")).collect();
-    let mut used = IndexSet::new();
-    for dependency in &all.dependencies {
-        used.insert(dependency.address.clone());
+    let targets: Vec<String> =
+        for_each.into_iter().chain(count).chain(resource.texts("depends_on")).collect();
+
+    let mut seen = IndexSet::new();
+    for dependency in dependencies.iter() {
+        seen.insert(dependency.address.clone());
     }
-    let uses = referenced(module, &whole, LinkKind::Dependency).uses.into_iter();
-    all.dependencies.extend(uses.filter(|other| used.insert(other.address.clone())));
-    (ConfiguredResource { configured: Rc::new(set), open_references: Rc::new(open), ..all }, lookups)
+    for dependency in referenced(module, &targets, LinkKind::Dependency).uses {
+        if seen.insert(dependency.address.clone()) {
+            dependencies.push(dependency);
+        }
+    }
 }
 
 fn referenced(module: &Module, references: &[String], kind: LinkKind) -> Referenced {
     let mut referenced = Referenced::default();
     for reference in references {
-        follow(&mut referenced, module, reference, kind, DEPTH);
+        follow(&mut referenced, module, reference, kind, MAX_DEPTH);
     }
     referenced
 }
 
 /// Resolves a reference to resources, following variables to module arguments and outputs to their expressions.
 fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: LinkKind, depth: u32) {
-    let depth = depth.checked_sub(1).filter(|_| referenced.followed.len() < FOLLOWED);
-    let Some(depth) = depth else {
+    if depth == 0 || referenced.followed.len() >= MAX_FOLLOWED {
         referenced.is_open = true;
         return;
-    };
+    }
     if !referenced.followed.insert((module.prefix.clone(), module.instances.clone(), reference.to_owned())) {
         return;
     }
+
     let parts = parts(reference);
     let name = |index: usize| parts.get(index).map(|part| part.name);
     match (name(0), name(1), name(2)) {
         (Some("var"), Some(name), _) => {
             let Some((caller, call)) = module.calls else { return };
-            let given = call.get("expressions").and_then(|expressions| expressions.get(name));
-            for reference in given.map(|given| references_of(given, call)).unwrap_or_default() {
-                follow(referenced, caller, &reference, kind, depth);
+            let argument = call.get("expressions").and_then(|expressions| expressions.get(name));
+            for reference in argument.map(|argument| references_of(argument, call)).unwrap_or_default() {
+                follow(referenced, caller, &reference, kind, depth - 1);
             }
         }
         (Some("module"), Some(name), output) => {
@@ -205,30 +240,49 @@ fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: L
                 return;
             };
             let inner = module.inner(name, wanted(parts.get(1)), call, cursor);
-            let outputs = cursor.get("outputs");
-            referenced.is_open |=
-                output.is_some_and(|output| outputs.and_then(|outputs| outputs.get(output)).is_none());
-            let outputs = outputs.into_iter().flat_map(Cursor::members);
-            for (_, value) in outputs.filter(|(name, _)| output.is_none_or(|output| output == name)) {
-                for reference in value.get("expression").map(references).unwrap_or_default() {
-                    follow(referenced, &inner, &reference, kind, depth);
-                }
-            }
+            follow_outputs(referenced, &inner, output, kind, depth - 1);
         }
         // `each.value` is resolved elsewhere; the others are known.
         (Some("each" | "count" | "path" | "terraform" | "self"), ..) => {}
         (Some("local" | "ephemeral" | "action") | None, ..) | (_, None, _) => referenced.is_open = true,
-        (Some(first), Some(_), _) => {
-            let length = if first == "data" { 3 } else { 2 };
-            let names: Vec<&str> = parts.iter().take(length).map(|part| part.name).collect();
-            let before = names.len().saturating_sub(1);
-            let around = module.instances.iter().cloned().chain(vec![WantedInstance::Any; before]);
-            referenced.uses.push(Dependency {
-                instances: around.chain([wanted(parts.get(before))]).collect(),
-                attribute: parts.get(length).map(|part| part.name.to_owned()),
-                ..Dependency::new(format!("{}{}", module.prefix, names.join(".")), kind)
-            });
+        (Some(_), Some(_), _) => referenced.uses.push(resource_dependency(module, &parts, kind)),
+    }
+}
+
+/// Follows the `selected` output of a module, or all of them.
+fn follow_outputs(
+    referenced: &mut Referenced,
+    module: &Module,
+    selected: Option<&str>,
+    kind: LinkKind,
+    depth: u32,
+) {
+    let outputs = module.cursor.get("outputs");
+    if let Some(name) = selected {
+        referenced.is_open |= outputs.and_then(|outputs| outputs.get(name)).is_none();
+    }
+
+    for (name, output) in outputs.into_iter().flat_map(Cursor::members) {
+        if selected.is_some_and(|selected| selected != name) {
+            continue;
         }
+        for reference in output.get("expression").map(references).unwrap_or_default() {
+            follow(referenced, module, &reference, kind, depth);
+        }
+    }
+}
+
+/// Converts a reference such as `aws_vpc.main[0].id` or `data.aws_ami.base.id`.
+fn resource_dependency(module: &Module, parts: &[AddressPart], kind: LinkKind) -> Dependency {
+    let length = if parts[0].name == "data" { 3 } else { 2 };
+    let names: Vec<&str> = parts.iter().take(length).map(|part| part.name).collect();
+    let last = names.len().saturating_sub(1);
+    let leading_instances = module.instances.iter().cloned().chain(vec![WantedInstance::Any; last]);
+
+    Dependency {
+        instances: leading_instances.chain([wanted(parts.get(last))]).collect(),
+        attribute: parts.get(length).map(|part| part.name.to_owned()),
+        ..Dependency::new(format!("{}{}", module.prefix, names.join(".")), kind)
     }
 }
 
@@ -338,7 +392,7 @@ mod tests {
         let table = [
             ("circle", circle(), 1..=1, false),
             ("attributes", wide(|number| format!("module.m.o[{number}]")), 1..=1, false),
-            ("instances", wide(|number| format!("module.m[{number}].o")), 1..=FOLLOWED, true),
+            ("instances", wide(|number| format!("module.m[{number}].o")), 1..=MAX_FOLLOWED, true),
         ];
         for (name, root_module, uses, is_open) in table {
             let text = json!({"root_module": root_module}).to_string();

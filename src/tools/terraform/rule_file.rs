@@ -6,7 +6,7 @@ use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, Step};
 
 /// The maximum block nesting depth.
-const DEPTH: u32 = 50;
+const MAX_DEPTH: u32 = 50;
 
 pub fn read(reader: &mut RuleFileReader) {
     let document = reader.document;
@@ -17,34 +17,37 @@ pub fn read(reader: &mut RuleFileReader) {
         let Some(resources) = map_member(document, provider.value, "resource_schemas") else { continue };
         for resource in document.members(resources) {
             if let Some(block) = map_member(document, resource.value, "block") {
-                self::block(reader, &document.text(resource.key), &Path::default(), block, DEPTH);
+                self::block(reader, &document.text(resource.key), &Path::default(), block, MAX_DEPTH);
             }
         }
     }
 }
 
-fn is_true(document: &Document, of: NodeId, name: &str) -> bool {
-    document.member(of, name).is_some_and(|flag| document.kind(flag) == NodeKind::True)
+fn is_true(document: &Document, node: NodeId, name: &str) -> bool {
+    document.member(node, name).is_some_and(|flag| document.kind(flag) == NodeKind::True)
 }
 
-fn below(path: &Path, key: &str, inside: Option<Step>) -> Path {
+fn child_path(path: &Path, key: &str, inside: Option<Step>) -> Path {
     Path(path.0.iter().cloned().chain([Step::Key(key.to_owned())]).chain(inside).collect())
 }
 
 fn block(reader: &mut RuleFileReader, r#type: &str, parent: &Path, block: NodeId, depth: u32) {
     let document = reader.document;
     let Some(depth) = depth.checked_sub(1) else {
-        let message = format!("skipping blocks nested more than {DEPTH} levels deep in `{type}`");
+        let message = format!("skipping blocks nested more than {MAX_DEPTH} levels deep in `{type}`");
         return reader.report(Code::RuleFilePart, message);
     };
+
     let attributes = map_member(document, block, "attributes");
     for member in attributes.into_iter().flat_map(|attributes| document.members(attributes)) {
-        let (name, attribute) = (document.text(member.key), member.value);
+        let name = document.text(member.key);
+        let attribute = member.value;
         if document.kind(attribute) != NodeKind::Map {
             continue;
         }
-        let path = below(parent, &name, None).to_string();
-        let is_set = document.member(attribute, "type").is_some_and(|of| is_set_type(document, of));
+
+        let path = child_path(parent, &name, None).to_string();
+        let is_set = document.member(attribute, "type").is_some_and(|node| is_set_type(document, node));
         let words = [
             (is_set, "set"),
             (is_true(document, attribute, "computed"), "computed"),
@@ -54,10 +57,12 @@ fn block(reader: &mut RuleFileReader, r#type: &str, parent: &Path, block: NodeId
         for (_, word) in words.iter().filter(|(holds, _)| *holds) {
             reader.rules.add(r#type, &path, (*word).to_owned());
         }
+
         if let Some(nested) = map_member(document, attribute, "nested_type") {
             self::nested(reader, r#type, parent, &name, nested, nested, depth);
         }
     }
+
     let blocks = map_member(document, block, "block_types");
     for member in blocks.into_iter().flat_map(|blocks| document.members(blocks)) {
         if let Some(inner) = map_member(document, member.value, "block") {
@@ -85,16 +90,16 @@ fn nested(
         _ => None,
     };
     if mode == "set" {
-        reader.rules.add(r#type, &below(parent, name, None).to_string(), "set".to_owned());
+        reader.rules.add(r#type, &child_path(parent, name, None).to_string(), "set".to_owned());
     }
-    block(reader, r#type, &below(parent, name, inside), inner, depth);
+    block(reader, r#type, &child_path(parent, name, inside), inner, depth);
 }
 
 /// `["set", ...]`
-fn is_set_type(document: &Document, of: NodeId) -> bool {
-    document.kind(of) == NodeKind::List
+fn is_set_type(document: &Document, node: NodeId) -> bool {
+    document.kind(node) == NodeKind::List
         && document
-            .elements(of)
+            .elements(node)
             .next()
             .is_some_and(|first| document.kind(first) == NodeKind::String && document.is(first, "set"))
 }

@@ -28,10 +28,13 @@ pub fn collect(builder: &mut PlanBuilder, top: Cursor, configuration: Option<&Do
 
 /// Collects the arguments and defaults of variables declared sensitive.
 fn variables(builder: &mut PlanBuilder, top: Cursor, root: Option<Cursor>) {
-    let values = top.span_of("variables").filter(|_| root.is_some()).and_then(|span| builder.read_part(span));
+    let Some(root) = root else { return };
+    let values = top.span_of("variables").and_then(|span| builder.read_part(span));
     let given_to_root = |name: &str| Cursor::root(values.as_ref()?).get(name)?.span_of("value");
-    let mut open: Vec<(Cursor, Option<Cursor>)> = root.map(|root| (root, None)).into_iter().collect();
-    while let Some((module, call)) = open.pop() {
+
+    // Each module with the call that instantiates it.
+    let mut pending: Vec<(Cursor, Option<Cursor>)> = vec![(root, None)];
+    while let Some((module, call)) = pending.pop() {
         let declared = module.members_of("variables");
         for (name, variable) in declared.filter(|(_, variable)| variable.flag("sensitive")) {
             let given = match call {
@@ -43,17 +46,21 @@ fn variables(builder: &mut PlanBuilder, top: Cursor, root: Option<Cursor>) {
             builder.secrets.extend(given.into_iter().chain(variable.span_of("default")));
         }
         let calls = module.members_of("module_calls");
-        open.extend(calls.filter_map(|(_, call)| Some((call.get("module")?, Some(call)))));
+        pending.extend(calls.filter_map(|(_, call)| Some((call.get("module")?, Some(call)))));
     }
 }
 
 /// Collects a state's sensitive outputs and resource attributes.
 fn values(builder: &mut PlanBuilder, state: Span) {
-    let outline = Some(state).filter(|state| builder.holds_true(*state));
-    let Some(outline) = outline.and_then(|span| state::outline(builder, span)) else { return };
+    if !builder.holds_true(state) {
+        return;
+    }
+    let Some(outline) = state::outline(builder, state) else { return };
+
     let outputs = Cursor::root(&outline).members_of("outputs");
     let outputs = outputs.filter(|(_, output)| output.flag("sensitive"));
     builder.secrets.extend(outputs.filter_map(|(_, output)| output.span_of("value")));
+
     for resource in state::resources(&outline) {
         let sensitive = resource.span_of("sensitive_values").filter(|tree| builder.holds_true(*tree));
         if let (Some(tree), Some(values)) = (sensitive, resource.span_of("values")) {
@@ -71,14 +78,15 @@ fn marked(builder: &mut PlanBuilder, r#type: &str, value: Span, tree: Span) -> V
     };
     let attributes = Cursor::root(&values);
     let plain = plain_attribute(r#type, attributes).and_then(|name| attributes.span_of(name));
+
     let mut marked = Vec::new();
-    let mut open = vec![(attributes, Cursor::root(&tree))];
-    while let Some((value, tree)) = open.pop() {
+    let mut pending = vec![(attributes, Cursor::root(&tree))];
+    while let Some((value, tree)) = pending.pop() {
         if tree.is_true() && Some(value.span()) != plain {
             marked.push(value.span());
         }
-        open.extend(tree.members().filter_map(|(name, tree)| Some((value.get(&name)?, tree))));
-        open.extend(value.elements().zip(tree.elements()));
+        pending.extend(tree.members().filter_map(|(name, tree)| Some((value.get(&name)?, tree))));
+        pending.extend(value.elements().zip(tree.elements()));
     }
     marked
 }

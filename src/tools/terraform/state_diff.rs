@@ -23,29 +23,33 @@ type ObjectPair<'s, 'd> = [Option<&'s StateObject<'d>>; 2];
 pub fn may_be_state(text: &[u8]) -> bool {
     let head: Vec<u8> = text.iter().take(HEAD_LENGTH).copied().filter(|byte| *byte != 0).collect();
     let has = |key: &str| json::find(&head, key.as_bytes()).is_some();
-    has("\"lineage\"") || has("\"format_version\"") && !has("\"planned_values\"")
+    has("\"lineage\"") || (has("\"format_version\"") && !has("\"planned_values\""))
 }
 
 /// Returns `None` unless both inputs are states.
 pub fn compare_states(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
-    let [old, new] =
-        [old, new].map(|text| (text.len() <= limits.bytes as usize).then(|| Source::read(text).ok())?);
+    let [old, new] = [old, new]
+        .map(|text| if text.len() <= limits.bytes as usize { Source::read(text).ok() } else { None });
     let (source, old_span, mark) = with_marks(new?, old?.trim_start_matches('\u{feff}'));
     let [old, new] =
         [old_span, source.whole()].map(|span| json::read_part(&source, span, limits, NO_MARKS).ok());
     let documents = [old?, new?];
     let states = documents.each_ref().map(Cursor::root);
-    states.into_iter().all(is_state).then_some(())?;
+    if !states.into_iter().all(is_state) {
+        return None;
+    }
 
     let mut builder = PlanBuilder::new(&source, mark, limits);
     builder.is_past = true;
     describe_stack(&mut builder, states);
+
     let [old, new] = states.map(|state| objects(&mut builder, state));
     for object in old.values().chain(new.values()) {
         let plain = plain_attribute(&object.r#type, object.attributes);
         let names = object.sensitive.iter().filter(|name| Some(name.as_str()) != plain);
         builder.secrets.extend(names.filter_map(|name| object.attributes.span_of(name)));
     }
+
     let pairs = match_objects(&old, &new);
     builder.problems.extend(pairs.iter().copied().filter_map(status_change));
     builder.changes.extend(pairs.into_iter().filter_map(resource_change));
@@ -67,26 +71,22 @@ fn describe_stack(builder: &mut PlanBuilder, states: [Cursor; 2]) {
     if json::contains(builder.source.text(), "\"registry.opentofu.org/") {
         builder.stacks[stack].tool.cli = Some("tofu");
     }
-    for version in
-        states.iter().filter_map(|state| state.get("version")).filter(|version| version.json() != "4")
-    {
+
+    let versions = states.iter().filter_map(|state| state.get("version"));
+    for version in versions.filter(|version| version.json() != "4") {
         builder.report(Code::PlanVersion, "unknown state version; read as version 4", version.span());
     }
+
     let lineages = states.map(|state| state.text_of("lineage"));
     let serials = states.map(|state| state.get("serial")?.json().parse::<u64>().ok());
     if matches!(lineages, [Some(old), Some(new)] if old != new) {
-        builder.report(
-            Code::StateHistory,
-            "the states have different lineages, so they are not two versions of one state",
-            None,
-        );
+        let message = "the states have different lineages, so they are not two versions of one state";
+        builder.report(Code::StateHistory, message, None);
     } else if matches!(serials, [Some(old), Some(new)] if old > new) {
-        builder.report(
-            Code::StateHistory,
-            "the old state has the higher serial; the files may be swapped",
-            None,
-        );
+        let message = "the old state has the higher serial; the files may be swapped";
+        builder.report(Code::StateHistory, message, None);
     }
+
     let message = "actions are inferred: a replacement that keeps its `id` looks like an update or no change, and `state rm` looks like a deletion";
     builder.report(Code::StateInferred, message, None);
 }
@@ -98,6 +98,7 @@ fn match_objects<'s, 'd>(old: &'s StateObjects<'d>, new: &'s StateObjects<'d>) -
     for (_, object) in old.iter().filter(|(key, _)| !new.contains_key(*key)) {
         removed.entry(identity(object)).or_default().push(object);
     }
+
     let mut take_moved = |object: &'s StateObject<'d>| {
         id(object)?;
         removed.get_mut(&identity(object))?.pop_if(|old| are_equal(old.attributes, object.attributes))
@@ -138,6 +139,7 @@ fn resource_change(pair: ObjectPair) -> Option<ResourceChange> {
         [Some(old), Some(new)] if id(old) != id(new) => Action::Replace,
         _ => Action::Update,
     };
+
     let sensitive = pair.into_iter().flatten().flat_map(|side| &side.sensitive);
     Some(ResourceChange {
         name: without_instances(&object.address),
@@ -172,7 +174,11 @@ fn values(sides: [Option<Cursor>; 2]) -> ChangeValues {
 
 /// JSON equality. Terraform indents states and `OpenTofu` does not, so comparing bytes is not enough.
 fn are_equal(old: Cursor, new: Cursor) -> bool {
-    let mut pending = Vec::from_iter((old.json() != new.json()).then_some((old, new)));
+    if old.json() == new.json() {
+        return true;
+    }
+
+    let mut pending = vec![(old, new)];
     while let Some((old, new)) = pending.pop() {
         let is_equal = match old.kind() {
             kind if kind != new.kind() => false,

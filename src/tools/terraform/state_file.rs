@@ -24,9 +24,8 @@ pub type StateObjects<'d> = IndexMap<(String, Option<String>), StateObject<'d>>;
 pub fn is_state(root: Cursor) -> bool {
     let is_file = root.has("lineage") && root.has("resources");
     let is_empty = || root.members().len() == 1;
-    is_file
-        || root.has("format_version")
-            && root.get("values").map_or_else(is_empty, |values| values.has("root_module"))
+    let has_values = || root.get("values").map_or_else(is_empty, |values| values.has("root_module"));
+    is_file || (root.has("format_version") && has_values())
 }
 
 pub fn outputs(state: Cursor<'_>) -> IndexMap<String, Cursor<'_>> {
@@ -65,18 +64,14 @@ fn object<'d>(resource: Cursor, instance: Cursor<'d>) -> Option<StateObject<'d>>
         .iter()
         .find_map(|name| instance.get(name))
         .filter(|values| values.is_map())?;
-    let address = resource.text_of("address").or_else(|| {
-        let module = resource.text_of("module").map(|module| module + ".").unwrap_or_default();
-        let mode = if is_data_source { "data." } else { "" };
-        let key = instance
-            .get("index_key")
-            .map(|key| key.text().map_or_else(|| key.json().to_owned(), |key| quoted(&key)));
-        let key = key.map(|key| format!("[{key}]")).unwrap_or_default();
-        Some(format!("{module}{mode}{type}.{}{key}", resource.text_of("name")?))
-    })?;
+    let address = resource
+        .text_of("address")
+        .or_else(|| compose_address(resource, instance, &r#type, is_data_source))?;
+
     let mut sensitive =
         marked_attributes(instance).unwrap_or_else(|| attributes.members().map(|(name, _)| name).collect());
     sensitive.extend(UNMARKED_SECRETS.get(&r#type).into_iter().flatten().cloned());
+
     Some(StateObject {
         address,
         deposed: instance.text_of("deposed").or_else(|| instance.text_of("deposed_key")),
@@ -86,6 +81,18 @@ fn object<'d>(resource: Cursor, instance: Cursor<'d>) -> Option<StateObject<'d>>
         attributes,
         sensitive,
     })
+}
+
+/// A `.tfstate` file stores the parts of an address separately.
+fn compose_address(resource: Cursor, instance: Cursor, r#type: &str, is_data_source: bool) -> Option<String> {
+    let module = resource.text_of("module").map(|module| module + ".").unwrap_or_default();
+    let mode = if is_data_source { "data." } else { "" };
+    let name = resource.text_of("name")?;
+    let key = instance.get("index_key").map(|key| match key.text() {
+        Some(text) => format!("[{}]", quoted(&text)),
+        None => format!("[{}]", key.json()),
+    });
+    Some(format!("{module}{mode}{type}.{name}{}", key.unwrap_or_default()))
 }
 
 /// Returns `None` if the marks cover the whole object or are malformed. Only the first step of a path is used, because

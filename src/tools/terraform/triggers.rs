@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 type Recorded = BTreeMap<String, BTreeSet<String>>;
 
 /// The dependency limit, because the search is quadratic.
-const FEW: usize = 100;
+const MAX_DEPENDENCIES: usize = 100;
 
 /// Links each triggered resource to its trigger, if that is unambiguous.
 pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
@@ -25,6 +25,7 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
     if !builder.changes.iter().any(is_triggered) {
         return;
     }
+
     let state = top.span_of("prior_state").and_then(|span| state::outline(builder, span));
     let recorded = state.iter().flat_map(state::resources).filter_map(|resource| {
         Some((
@@ -33,10 +34,12 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
         ))
     });
     let recorded: Recorded = recorded.gather();
+
     let changing = builder.changes.iter().filter(|change| {
         change.stated.as_ref().is_some_and(|stated| matches!(stated.action, Action::Update | Action::Replace))
     });
     let changing: BTreeSet<String> = changing.map(|change| change.name.clone()).collect();
+
     for change in builder.changes.iter_mut().filter(|change| is_triggered(change)) {
         let used = change.dependencies.iter().map(|used| used.address.as_str());
         if let Some(trigger) = trigger(&change.name, &used.collect::<Vec<_>>(), &recorded, &changing) {
@@ -51,11 +54,21 @@ fn trigger(name: &str, used: &[&str], recorded: &Recorded, changing: &BTreeSet<S
     if used.iter().any(|used| changing.contains(*used)) {
         return None;
     }
-    let is_behind = |other: &str, one: &str| recorded.get(one).is_some_and(|behind| behind.contains(other));
-    let all = recorded.get(name).filter(|all| all.len() <= FEW && used.len() <= FEW)?.iter();
-    let all = all.filter(|other| changing.contains(*other) && *other != name);
-    let unexplained = all.filter(|other| !used.iter().any(|used| used == other || is_behind(other, used)));
-    let unexplained: Vec<&String> = unexplained.collect();
-    let mut nearest = unexplained.iter().filter(|other| !unexplained.iter().any(|one| is_behind(other, one)));
-    nearest.next().filter(|_| nearest.next().is_none()).map(|nearest| (*nearest).clone())
+
+    let dependencies = recorded.get(name)?;
+    if dependencies.len() > MAX_DEPENDENCIES || used.len() > MAX_DEPENDENCIES {
+        return None;
+    }
+
+    let depends_on = |from: &str, to: &str| recorded.get(from).is_some_and(|targets| targets.contains(to));
+    let is_explained = |target: &str| used.iter().any(|used| *used == target || depends_on(used, target));
+    let unexplained: Vec<&String> = dependencies
+        .iter()
+        .filter(|target| changing.contains(*target) && *target != name && !is_explained(target))
+        .collect();
+
+    let mut direct =
+        unexplained.iter().filter(|target| !unexplained.iter().any(|other| depends_on(other, target)));
+    let first = direct.next()?;
+    direct.next().is_none().then(|| (*first).clone())
 }

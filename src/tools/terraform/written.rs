@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The block nesting limit, which no provider reaches.
-const DEPTH: usize = 20;
+const MAX_DEPTH: usize = 20;
 
 /// Provider settings. An empty string marks a value that the plan does not show.
 #[derive(Default)]
@@ -25,12 +25,13 @@ impl Providers {
         let mut by_key = BTreeMap::new();
         let mut by_name: BTreeMap<String, Vec<Rc<Settings>>> = BTreeMap::new();
         for (key, provider) in configuration.members_of("provider_config") {
-            let own = Rc::new(settings(provider, variables));
+            let settings = Rc::new(settings(provider, variables));
             let source = provider.text_of("full_name").or_else(|| provider.text_of("name"));
             let name = source.as_ref().unwrap_or(&key).rsplit('/').next().unwrap_or_default();
-            by_name.entry(name.to_owned()).or_default().push(Rc::clone(&own));
-            by_key.insert(key, own);
+            by_name.entry(name.to_owned()).or_default().push(Rc::clone(&settings));
+            by_key.insert(key, settings);
         }
+
         let merged = by_name.into_iter().map(|(name, all)| {
             let merged = merge(by_key.get(&name).map(Rc::as_ref), &all);
             (name, Rc::new(merged))
@@ -40,8 +41,8 @@ impl Providers {
 
     /// Returns the provider settings of a configured resource.
     pub fn of(&self, resource: Cursor) -> Rc<Settings> {
-        let own = resource.text_of("provider_config_key").and_then(|key| self.by_key.get(&key).cloned());
-        own.unwrap_or_else(|| self.of_type(&resource.text_of("type").unwrap_or_default()))
+        let settings = resource.text_of("provider_config_key").and_then(|key| self.by_key.get(&key).cloned());
+        settings.unwrap_or_else(|| self.of_type(&resource.text_of("type").unwrap_or_default()))
     }
 
     /// Returns the provider settings of a removed resource, whose provider alias the plan does not record.
@@ -53,11 +54,14 @@ impl Providers {
 /// Takes top-level settings from the default configuration. A setting inside a block is known only if all
 /// configurations agree.
 fn merge(default: Option<&Settings>, all: &[Rc<Settings>]) -> Settings {
-    let nested: BTreeMap<_, _> =
-        all.iter().flat_map(|own| own.iter()).filter(|(name, _)| name.matches('.').count() > 1).gather();
+    let nested: BTreeMap<_, _> = all
+        .iter()
+        .flat_map(|settings| settings.iter())
+        .filter(|(name, _)| name.matches('.').count() > 1)
+        .gather();
     let mut merged = default.cloned().unwrap_or_else(|| Settings::from([presence()]));
     for (name, value) in nested {
-        let is_agreed = all.iter().all(|own| own.get(name) == Some(value));
+        let is_agreed = all.iter().all(|settings| settings.get(name) == Some(value));
         merged.insert(name.clone(), if is_agreed { value.clone() } else { String::new() });
     }
     merged
@@ -70,21 +74,25 @@ fn presence() -> (String, String) {
 
 fn settings(provider: Cursor, variables: Option<Cursor>) -> Settings {
     let mut settings = vec![presence()];
-    let mut open = provider.get("expressions").map_or(Vec::new(), |all| members(&[], all));
-    while let Some((path, expression)) = open.pop() {
-        if !is_value(expression) && path.len() <= DEPTH {
+    let mut pending = provider.get("expressions").map_or(Vec::new(), |all| members(&[], all));
+    while let Some((path, expression)) = pending.pop() {
+        if !is_value(expression) && path.len() <= MAX_DEPTH {
             for block in blocks(expression) {
-                open.extend(members(&path, block));
+                pending.extend(members(&path, block));
             }
             continue;
         }
-        let of_variable = || {
+
+        let variable_value = || {
             let reference = expression.texts("references").into_iter().next()?;
             variables?.get(reference.strip_prefix("var.")?)?.get("value")
         };
         // A plan records `!var.x` like `var.x`, so the safeguards inside blocks are known only if they are constants.
         let is_nested = path.len() > 1;
-        let value = expression.get("constant_value").or_else(|| of_variable().filter(|_| !is_nested));
+        let value = match expression.get("constant_value") {
+            None if !is_nested => variable_value(),
+            constant => constant,
+        };
         if value.is_some() || is_nested {
             let json = value.map(|value| value.json().to_owned());
             settings.push((format!("provider.{}", path.join(".")), json.unwrap_or_default()));
@@ -113,11 +121,11 @@ pub fn written(resource: Cursor) -> WrittenResource {
 /// The attributes and nested blocks of a resource, by their paths without indexes.
 pub fn expressions(resource: Cursor<'_>) -> Vec<(String, Cursor<'_>)> {
     let mut found = Vec::new();
-    let mut open = resource.get("expressions").map_or(Vec::new(), |all| members(&[], all));
-    while let Some((path, expression)) = open.pop() {
-        if !is_value(expression) && path.len() <= DEPTH {
+    let mut pending = resource.get("expressions").map_or(Vec::new(), |all| members(&[], all));
+    while let Some((path, expression)) = pending.pop() {
+        if !is_value(expression) && path.len() <= MAX_DEPTH {
             for block in blocks(expression) {
-                open.extend(members(&path, block));
+                pending.extend(members(&path, block));
             }
         }
         found.push((path.join("."), expression));

@@ -70,8 +70,10 @@ struct BodyParser<'t> {
 
 impl<'t> BodyParser<'t> {
     fn top_level(&mut self, kind: BodyKind) -> Vec<DiffEntry<'t>> {
-        let (mut entries, mut first_column) = (Vec::new(), None);
+        let mut entries = Vec::new();
+        let mut first_column = None;
         let mut is_closed = kind == BodyKind::Outputs;
+
         while self.advance() {
             if kind == BodyKind::Outputs && !self.is_output() {
                 self.body.length -= 1;
@@ -82,19 +84,18 @@ impl<'t> BodyParser<'t> {
                 entries.extend(self.entry(true));
                 continue;
             };
+
             let is_nested = first_column.is_some_and(|first| first > 4 && self.column() >= first);
             self.eat(closer);
-            if kind == BodyKind::Resource
-                && matches!(closer, "}" | MASK)
-                && !is_nested
-                && self.rest.is_empty()
-            {
+            let is_final_brace = matches!(closer, "}" | MASK) && !is_nested && self.rest.is_empty();
+            if kind == BodyKind::Resource && is_final_brace {
                 is_closed = true;
                 break;
             }
             self.mark_damaged();
             self.close_unopened(closer, &mut entries);
         }
+
         if !is_closed {
             self.mark_damaged();
         }
@@ -105,7 +106,7 @@ impl<'t> BodyParser<'t> {
     /// Reads the rest of a line that closes a value whose opening line is missing.
     fn close_unopened(&mut self, closer: &str, entries: &mut Vec<DiffEntry<'t>>) {
         let mut entry = DiffEntry { mark: DiffMark::Change, is_truncated: true, ..DiffEntry::default() };
-        self.line().inspect(|line| line.claim());
+        self.claim_line();
         let elements = entries.iter().rev().take_while(|entry| closer == "]" && entry.key.is_none());
         let count = elements.count();
         let is_list = count > 0;
@@ -115,7 +116,9 @@ impl<'t> BodyParser<'t> {
             self.finish_entry(&mut entry);
         }
         self.skip_line(&mut entry);
-        entries.extend((is_list || entry.forces_replacement).then_some(entry));
+        if is_list || entry.forces_replacement {
+            entries.push(entry);
+        }
     }
 
     fn is_output(&self) -> bool {
@@ -135,6 +138,7 @@ impl<'t> BodyParser<'t> {
                 self.body.length += length;
                 continue;
             }
+
             let text = undecorated(text);
             if Landmark::parse(text).is_some() {
                 return false;
@@ -148,6 +152,12 @@ impl<'t> BodyParser<'t> {
 
     fn line(&self) -> Option<&'t LogLine<'t>> {
         self.lines.get(self.body.length.saturating_sub(1))
+    }
+
+    fn claim_line(&self) {
+        if let Some(line) = self.line() {
+            line.claim();
+        }
     }
 
     fn column(&self) -> usize {
@@ -166,7 +176,9 @@ impl<'t> BodyParser<'t> {
         if self.rest.is_empty() || self.rest.as_bytes()[0] != token.as_bytes()[0] {
             return false;
         }
-        self.rest.strip_prefix(token).inspect(|rest| self.rest = rest.trim_ascii_start()).is_some()
+        let Some(rest) = self.rest.strip_prefix(token) else { return false };
+        self.rest = rest.trim_ascii_start();
+        true
     }
 
     fn skip_line(&mut self, entry: &mut DiffEntry) {
@@ -191,27 +203,34 @@ impl<'t> BodyParser<'t> {
     /// Parses the entries up to `expected`. Indentation, if intact, reveals a missing bracket.
     fn children(&mut self, parent: &mut DiffEntry, expected: &str) -> Vec<DiffEntry<'t>> {
         self.markers(parent);
-        let (opening_line, column) = (self.body.length, self.column());
+        let opening_line = self.body.length;
+        let column = self.column();
         let first_child = self.lines.get(opening_line);
-        let (mut entries, mut is_closed) = (Vec::new(), false);
+
+        let mut entries = Vec::new();
+        let mut is_closed = false;
         self.depth += 1;
         while self.advance() {
             if let Some(closer) = self.closer() {
-                is_closed = (closer == expected || closer == MASK || expected == MASK) && self.eat(closer);
-                self.line().inspect(|line| line.claim());
+                if closer == expected || closer == MASK || expected == MASK {
+                    is_closed = self.eat(closer);
+                }
+                self.claim_line();
                 break;
             }
-            if self.indent <= column
+
+            let has_left_parent = self.indent <= column
                 && first_child.is_some_and(|child| column_of(child) == column + 4)
                 && self.body.length > opening_line
                 && self.column() <= column
-                && is_diff_line(self.rest)
-            {
+                && is_diff_line(self.rest);
+            if has_left_parent {
                 break;
             }
             entries.extend(self.entry(expected == "}"));
         }
         self.depth -= 1;
+
         if !is_closed {
             self.mark_damaged();
             parent.is_truncated = true;
@@ -223,9 +242,8 @@ impl<'t> BodyParser<'t> {
     fn entry(&mut self, expects_key: bool) -> Option<DiffEntry<'t>> {
         let (mark, rest) = DiffMark::split(self.rest);
         self.rest = rest;
-        if matches!(rest.as_bytes(), [b'#', ..])
-            || matches!(rest.as_bytes(), [b'(', ..]) && rest.ends_with(" hidden)")
-        {
+        let is_hidden_note = matches!(rest.as_bytes(), [b'(', ..]) && rest.ends_with(" hidden)");
+        if matches!(rest.as_bytes(), [b'#', ..]) || is_hidden_note {
             return self.comment();
         }
         if let Some(after) = after_ellipsis(rest) {
@@ -233,25 +251,23 @@ impl<'t> BodyParser<'t> {
             self.rest = after;
             return Some(DiffEntry::hidden(0));
         }
+
         let line = self.line()?;
         let mut entry = DiffEntry { mark, ..DiffEntry::default() };
         let label = self.key(&mut entry);
-        let is_element = || {
-            matches!(rest.as_bytes(), [b'"' | b'{' | b'[' | b'<' | b'*', ..])
-                || rest.starts_with("jsonencode(")
-                || scalar::printed(rest).is_some()
-                || mark != DiffMark::Same && !expects_key
-        };
-        if entry.key.is_none() && (!is_element() || rest.starts_with("{\"") || rest.starts_with("[.")) {
+        let is_marked_in_list = mark != DiffMark::Same && !expects_key;
+        if entry.key.is_none() && !is_element(rest, is_marked_in_list) {
             self.mark_damaged();
             self.rest = "";
             return Some(DiffEntry::hidden(0));
         }
+
         if self.rest.starts_with('#') {
             self.markers(&mut entry);
         }
         entry.value = self.value(&mut entry);
         if entry.key.is_none() && !self.rest.starts_with("=>") && self.eat("=") {
+            // The value was the key of a map entry, as in `"Name" = "web"`.
             entry.key = match std::mem::take(&mut entry.value) {
                 DiffValue::String(key) => Some(key),
                 DiffValue::Heredoc(sides) => Some(sides[0].trim_end().to_owned().into()),
@@ -260,6 +276,7 @@ impl<'t> BodyParser<'t> {
             entry.value = self.value(&mut entry);
         }
         self.finish_entry(&mut entry);
+
         if entry.key.is_some() || !expects_key {
             line.claim();
         }
@@ -272,22 +289,30 @@ impl<'t> BodyParser<'t> {
     /// Parses `name =`, or the name of a block. Returns the block's label as an attribute.
     fn key(&mut self, entry: &mut DiffEntry<'t>) -> Option<DiffEntry<'t>> {
         let (name, after) = split_name(self.rest);
-        if matches!(name.as_bytes(), [] | [.., b':']) || name == "jsonencode" && after.starts_with('(') {
+        let is_function_call = name == "jsonencode" && after.starts_with('(');
+        if matches!(name.as_bytes(), [] | [.., b':']) || is_function_call {
             return None;
         }
+
         if let [b'=', ..] = after.as_bytes() {
             let is_plain = name.as_bytes()[0].is_ascii_alphabetic();
             if !is_plain && name.starts_with(['*', '`', '<']) && !name.starts_with(MASK) {
                 self.mark_damaged();
             }
             let name = if is_plain { name } else { name.trim_matches(['\'', '“', '”']) };
-            (entry.key, self.rest) = (Some(name.into()), after[1..].trim_ascii_start());
+            entry.key = Some(name.into());
+            self.rest = after[1..].trim_ascii_start();
             return None;
         }
-        let (label, after) =
-            go_string(after).map_or((None, after), |(label, rest)| (Some(label), rest.trim_ascii_start()));
+
+        let (label, after) = match go_string(after) {
+            Some((label, rest)) => (Some(label), rest.trim_ascii_start()),
+            None => (None, after),
+        };
         if ["{", MASK, "(known after apply)"].iter().any(|opener| after.starts_with(opener)) {
-            (entry.key, entry.is_block, self.rest) = (Some(name.into()), true, after);
+            entry.key = Some(name.into());
+            entry.is_block = true;
+            self.rest = after;
         }
         Some(DiffEntry {
             key: Some("(label)".into()),
@@ -306,17 +331,20 @@ impl<'t> BodyParser<'t> {
         {
             self.advance();
         }
+
         if self.eat("->") || self.eat("→") || self.eat("-&gt;") || self.eat("=>") {
             self.advance();
             let new = self.value(entry);
             // Markdown turns symbols into bullets, so the arrow is more reliable.
             if entry.mark == DiffMark::Change || !matches!(new, DiffValue::Literal("null")) {
-                (entry.mark, entry.new) = (DiffMark::Change, Some(new));
+                entry.mark = DiffMark::Change;
+                entry.new = Some(new);
             } else {
                 entry.mark = DiffMark::Remove;
             }
             self.markers(entry);
         }
+
         if std::mem::take(&mut self.is_next_unchanged) {
             entry.mark = DiffMark::Same;
         }
@@ -344,7 +372,9 @@ impl<'t> BodyParser<'t> {
         let comment = std::mem::take(&mut self.rest).trim_start_matches(['#', ' ']);
         let starts = |prefix| comment.starts_with(prefix);
         let mut entry = None;
-        if let Some(hidden) = comment.strip_prefix('(').filter(|_| comment.ends_with(" hidden)")) {
+        if let Some(hidden) = comment.strip_prefix('(')
+            && comment.ends_with(" hidden)")
+        {
             let count = split_name(hidden).0.parse().unwrap_or(0);
             entry = Some(DiffEntry { hides_blocks: hidden.contains("block"), ..DiffEntry::hidden(count) });
             if self.depth == 0 {
@@ -360,6 +390,7 @@ impl<'t> BodyParser<'t> {
             self.mark_damaged();
             return Some(DiffEntry::hidden(0));
         }
+
         self.line()?.claim();
         entry
     }
@@ -394,7 +425,7 @@ impl<'t> BodyParser<'t> {
             let code = self.rest.split(" # ").next().unwrap_or_default();
             open = open.saturating_sub(usize::from(code.starts_with(['}', ']', ')'])));
             open += usize::from(code.ends_with(['{', '[', '(']));
-            self.line().inspect(|line| line.claim());
+            self.claim_line();
             self.skip_line(entry);
             if open == 0 || !self.advance() {
                 return;
@@ -405,22 +436,25 @@ impl<'t> BodyParser<'t> {
     fn collection(&mut self, entry: &mut DiffEntry) -> Option<DiffValue<'t>> {
         // `[redacted]`, `{ ... }`
         let inner = self.rest.strip_prefix(['[', '{']).unwrap_or_default().trim_ascii_start();
-        if inner.starts_with(['.', '…'])
-            || self.rest.starts_with('[') && inner.starts_with(char::is_alphabetic)
-        {
+        let is_bracketed_word = self.rest.starts_with('[') && inner.starts_with(char::is_alphabetic);
+        if inner.starts_with(['.', '…']) || is_bracketed_word {
             return None;
         }
         if self.eat("jsonencode(") {
             return Some(DiffValue::Json(self.children(entry, ")")));
         }
+
         let closer = if self.eat("[") {
             "]"
         } else if self.eat("{") {
             "}"
+        } else if self.is_next_line_deeper() && self.eat(MASK) {
+            MASK
         } else {
-            (self.is_next_line_deeper() && self.eat(MASK)).then_some(MASK)?
+            return None;
         };
         let mut entries = self.children(entry, closer);
+
         if entry.is_truncated && entries.is_empty() {
             return Some(DiffValue::Omitted);
         }
@@ -438,7 +472,9 @@ impl<'t> BodyParser<'t> {
     /// Keeps list elements whose opening line is missing.
     fn name_elements(&mut self, entries: &mut [DiffEntry]) {
         for entry in entries.iter_mut().filter(|entry| entry.key.is_none() && !entry.is_hidden()) {
-            (entry.key, entry.is_block, entry.is_truncated) = (Some(UNKNOWN_ATTRIBUTE.into()), true, true);
+            entry.key = Some(UNKNOWN_ATTRIBUTE.into());
+            entry.is_block = true;
+            entry.is_truncated = true;
             self.mark_damaged();
         }
     }
@@ -457,6 +493,14 @@ impl<'t> BodyParser<'t> {
         self.rest = heredoc.rest.trim();
         DiffValue::Heredoc(Box::new(heredoc.sides))
     }
+}
+
+/// Whether text without a key starts a value. Compact JSON and `[...]` do not count.
+fn is_element(text: &str, is_marked_in_list: bool) -> bool {
+    let is_value = matches!(text.as_bytes(), [b'"' | b'{' | b'[' | b'<' | b'*', ..])
+        || text.starts_with("jsonencode(")
+        || scalar::printed(text).is_some();
+    (is_value || is_marked_in_list) && !text.starts_with("{\"") && !text.starts_with("[.")
 }
 
 /// Skips `...` among the entries of a one-line list or block.

@@ -47,6 +47,7 @@ pub fn resource(
     if body.entries.is_empty() {
         return from_header(plan, header, header.action.unwrap_or(Action::Update));
     }
+
     let mark = match header.action {
         Some(Action::Create | Action::Read) => DiffMark::Add,
         Some(Action::Delete | Action::Forget) => DiffMark::Remove,
@@ -59,10 +60,12 @@ pub fn resource(
         value: DiffValue::object(body.entries),
         ..DiffEntry::default()
     });
+
     let is_forced = !facts.replace_paths.is_empty();
     let action = header.action.unwrap_or(if is_forced { Action::Replace } else { Action::Update });
     // A replacement makes computed attributes unknown as a whole, so a partly unknown one is probably configured.
     let configured = (action == Action::Replace && !is_forced).then(|| Rc::new(facts.partly_unknown));
+
     let [old, new] = written(writer);
     ResourceChange {
         values: plan.values(old, new),

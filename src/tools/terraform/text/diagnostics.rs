@@ -51,25 +51,32 @@ pub fn location(line: &str) -> Option<&str> {
 
 /// The location and first paragraph of the error that precedes `lines`. Source excerpts are skipped, since they may contain secrets.
 pub fn details(lines: &[LogLine]) -> Vec<String> {
-    let (mut notes, mut paragraph) = (Vec::new(), Vec::new());
+    let mut notes = Vec::new();
+    let mut paragraph = Vec::new();
     for line in lines.iter().take(MAX_DETAIL_LINES) {
         let boxed = line.text.strip_prefix('│').map(|rest| rest.strip_prefix(' ').unwrap_or(rest));
         let text = boxed.unwrap_or(&line.text);
         let is_prose = text.starts_with(|first: char| !first.is_whitespace() && !first.is_ascii_digit());
         let is_foreign = is_prose && boxed.is_none() && notes.is_empty();
+        let ends_paragraph = !is_prose && !paragraph.is_empty();
         if is_foreign
-            || !is_prose && !paragraph.is_empty()
+            || ends_paragraph
             || text.starts_with('╵')
             || is_fence(text)
             || Landmark::parse(text).is_some()
         {
             break;
         }
-        match location(text) {
-            Some(place) => notes.push(format!("In {place}.")),
-            None => paragraph.extend(is_prose.then_some(text.trim_end())),
+
+        if let Some(place) = location(text) {
+            notes.push(format!("In {place}."));
+        } else if is_prose {
+            paragraph.push(text.trim_end());
         }
     }
-    notes.extend((!paragraph.is_empty()).then(|| paragraph.join(" ")));
+
+    if !paragraph.is_empty() {
+        notes.push(paragraph.join(" "));
+    }
     notes
 }

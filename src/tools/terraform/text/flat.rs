@@ -30,14 +30,18 @@ pub fn split_row(line: &str) -> Option<(&str, &str)> {
 }
 
 pub fn parse<'t>(lines: &'t [LogLine<'t>]) -> ResourceBody<'t> {
-    let (mut body, mut rows) = (ResourceBody::default(), Vec::new());
+    let mut body = ResourceBody::default();
+    let mut rows = Vec::new();
     while let Some(line) = lines.get(body.length).filter(|line| !is_end(line)) {
         body.length += 1;
         let Some((key, values)) = split_row(&line.text) else {
-            body.damage = body.damage.or((!line.text.trim().is_empty()).then(|| line.span()));
+            if !line.text.trim().is_empty() {
+                body.damage.get_or_insert(line.span());
+            }
             continue;
         };
         line.claim();
+
         let (mut entry, is_intact) = row(values);
         if !is_intact {
             body.damage.get_or_insert(line.span());
@@ -50,6 +54,7 @@ pub fn parse<'t>(lines: &'t [LogLine<'t>]) -> ResourceBody<'t> {
         if key.matches('.').nth(MAX_DEPTH).is_some() {
             body.too_deep.get_or_insert(line.span());
         }
+
         // The marker on `id` only repeats that the resource is replaced.
         entry.forces_replacement &= key != "id";
         rows.push((key, entry));
@@ -58,7 +63,7 @@ pub fn parse<'t>(lines: &'t [LogLine<'t>]) -> ResourceBody<'t> {
 }
 
 fn is_end(line: &LogLine) -> bool {
-    is_fence(&line.text) || split_row(&line.text).is_none() && Landmark::parse(&line.text).is_some()
+    is_fence(&line.text) || (split_row(&line.text).is_none() && Landmark::parse(&line.text).is_some())
 }
 
 /// Parses the values of a row, and tells whether they are as Terraform prints them.
@@ -70,35 +75,32 @@ fn row(text: &str) -> (DiffEntry<'_>, bool) {
             scalar::edited(text)
         })
     };
-    let (old, rest) = parse(text);
-    let (new, rest) = rest
-        .trim_start()
-        .strip_prefix("=>")
-        .map(|new| parse(new.trim_start()))
-        .map_or((None, rest), |(new, rest)| (Some(new), rest));
-    let is_unknown = |text: &str| text == "<computed>" || text.starts_with("${") && text.ends_with('}');
+
+    let (old, mut rest) = parse(text);
+    let mut new = None;
+    if let Some(after_arrow) = rest.trim_start().strip_prefix("=>") {
+        let (value, after) = parse(after_arrow.trim_start());
+        new = Some(value);
+        rest = after;
+    }
+
+    let entry = DiffEntry { forces_replacement: rest.contains("(forces new"), ..marked_entry(old, new) };
+    (entry, is_intact)
+}
+
+/// Infers the mark from the values of a row. An empty string means unset.
+fn marked_entry<'t>(old: DiffValue<'t>, new: Option<DiffValue<'t>>) -> DiffEntry<'t> {
+    let is_unknown = |text: &str| text == "<computed>" || (text.starts_with("${") && text.ends_with('}'));
+    let entry = |mark, value| DiffEntry { mark, value, ..DiffEntry::default() };
     let planned = |value| if text_of(&value).is_some_and(is_unknown) { DiffValue::Unknown } else { value };
-    let (mark, value, new) = match new {
-        None => (DiffMark::Add, planned(old), None),
-        Some(new) => match (text_of(&old), text_of(&new)) {
-            (Some(before), Some(after)) if before == after && !is_redacted(before) => {
-                (DiffMark::Same, old, None)
-            }
-            (Some(""), _) => (DiffMark::Add, planned(new), None),
-            (_, Some("")) => (DiffMark::Remove, old, None),
-            _ => (DiffMark::Change, old, Some(planned(new))),
-        },
-    };
-    (
-        DiffEntry {
-            mark,
-            value,
-            new,
-            forces_replacement: rest.contains("(forces new"),
-            ..DiffEntry::default()
-        },
-        is_intact,
-    )
+
+    let Some(new) = new else { return entry(DiffMark::Add, planned(old)) };
+    match (text_of(&old), text_of(&new)) {
+        (Some(before), Some(after)) if before == after && !is_redacted(before) => entry(DiffMark::Same, old),
+        (Some(""), _) => entry(DiffMark::Add, planned(new)),
+        (_, Some("")) => entry(DiffMark::Remove, old),
+        _ => DiffEntry { new: Some(planned(new)), ..entry(DiffMark::Change, old) },
+    }
 }
 
 fn text_of<'v>(value: &'v DiffValue) -> Option<&'v str> {
@@ -116,25 +118,25 @@ fn unwrapped(values: &str, following: &[LogLine]) -> Option<(DiffEntry<'static>,
         .take_while(continues)
         .map(|line| undecorated(&line.text))
         .collect();
+
     let length = parts.iter().rposition(|part| part.ends_with(['"', '\'', ')', '>']))? + 1;
     let joined = values.to_owned() + &parts[..length].concat();
     let (DiffEntry { mark, value, new, forces_replacement, .. }, _) = row(&joined);
+
     let owned = |value| match value {
         DiffValue::String(text) => DiffValue::String(Cow::Owned(text.into_owned())),
         DiffValue::Unknown => DiffValue::Unknown,
         DiffValue::Sensitive => DiffValue::Sensitive,
         _ => DiffValue::Omitted,
     };
-    Some((
-        DiffEntry {
-            mark,
-            value: owned(value),
-            new: new.map(owned),
-            forces_replacement,
-            ..DiffEntry::default()
-        },
-        length,
-    ))
+    let entry = DiffEntry {
+        mark,
+        value: owned(value),
+        new: new.map(owned),
+        forces_replacement,
+        ..DiffEntry::default()
+    };
+    Some((entry, length))
 }
 
 fn split_key(key: &str) -> (&str, &str) {
@@ -168,25 +170,20 @@ fn is_index(name: &str) -> bool {
 
 /// A set element is never updated. The attributes of a removed one change to zero values.
 fn element<'t>(index: &str, entries: Vec<DiffEntry<'t>>) -> DiffEntry<'t> {
-    let has = |mark| index.len() > 3 && entries.iter().any(|entry| entry.mark == mark);
+    let is_set_hash = index.len() > 3;
+    let has = |mark| is_set_hash && entries.iter().any(|entry| entry.mark == mark);
+    let is_added_or_empty = |entry: &DiffEntry| {
+        entry.new.is_none()
+            && (entry.mark == DiffMark::Add || text_of(&entry.value).is_none_or(str::is_empty))
+    };
+    let is_removed_or_zero = |entry: &DiffEntry| {
+        let new = text_of(entry.new.as_ref().unwrap_or(&entry.value));
+        entry.mark == DiffMark::Remove || new.is_none_or(|new| ["", "0", "false"].contains(&new))
+    };
+
     let mark = match (has(DiffMark::Add), has(DiffMark::Remove)) {
-        (true, false)
-            if entries.iter().all(|entry| {
-                entry.new.is_none()
-                    && (entry.mark == DiffMark::Add || text_of(&entry.value).is_none_or(str::is_empty))
-            }) =>
-        {
-            DiffMark::Add
-        }
-        (false, true)
-            if entries.iter().all(|entry| {
-                entry.mark == DiffMark::Remove
-                    || text_of(entry.new.as_ref().unwrap_or(&entry.value))
-                        .is_none_or(|new| ["", "0", "false"].contains(&new))
-            }) =>
-        {
-            DiffMark::Remove
-        }
+        (true, false) if entries.iter().all(is_added_or_empty) => DiffMark::Add,
+        (false, true) if entries.iter().all(is_removed_or_zero) => DiffMark::Remove,
         _ => DiffMark::Same,
     };
     DiffEntry { mark, is_block: true, value: DiffValue::object(entries), ..DiffEntry::default() }
@@ -200,8 +197,12 @@ fn collection<'t>(rows: &mut [FlatRow<'t>], depth: usize) -> DiffEntry<'t> {
         _ => (DiffEntry::default(), rows),
     };
     let is_unknown = matches!(size.new.as_ref().unwrap_or(&size.value), DiffValue::Unknown);
-    let is_resized =
-        size.mark == DiffMark::Change || size.mark != DiffMark::Same && text_of(&size.value) != Some("0");
+    let is_resized = match size.mark {
+        DiffMark::Change => true,
+        DiffMark::Add | DiffMark::Remove => text_of(&size.value) != Some("0"),
+        DiffMark::Same => false,
+    };
+
     let mut entries = if is_list {
         nest(rows, depth)
     } else {
@@ -209,6 +210,7 @@ fn collection<'t>(rows: &mut [FlatRow<'t>], depth: usize) -> DiffEntry<'t> {
             .map(|(key, entry)| DiffEntry { key: Some((*key).into()), ..std::mem::take(entry) })
             .collect()
     };
+
     // Updates omit unchanged entries without counting them.
     let first_index = entries.first().and_then(|first| first.key.as_ref()?.parse::<u8>().ok());
     entries.insert(0, DiffEntry::hidden(first_index.map_or(0, usize::from)));

@@ -75,19 +75,24 @@ impl<'t> ResourceHeader<'t> {
     /// `# aws_instance.web (deposed object 1a2b) will be destroyed`. Markdown may have consumed the `#`, and a diff fence may
     /// have a symbol before it.
     pub fn parse(line: &'t str) -> Option<Self> {
-        let line = Some(split_symbol(line).2).filter(|rest| rest.starts_with("# ")).unwrap_or(line);
+        let (_, _, after_symbol) = split_symbol(line);
+        let line = if after_symbol.starts_with("# ") { after_symbol } else { line };
         let (address, mut rest) = split_address(line.trim_start_matches(['#', '\\', ' ']))?;
+
         let mut deposed = None;
         if let Some((key, after)) =
             rest.strip_prefix("(deposed object ").and_then(|rest| rest.split_once(") "))
         {
-            (deposed, rest) = (Some(key), after);
+            deposed = Some(key);
+            rest = after;
         }
+
         let &(phrase, action, reason) = PHRASES.iter().find(|(phrase, ..)| rest.starts_with(phrase))?;
         let is_prose = !line.starts_with('#') && (!is_plain_address(address) || rest.ends_with(['.', ':']));
         if is_prose || !address.contains(['.', '<', '*']) || address.split('[').next()?.contains('/') {
             return None;
         }
+
         let header = ResourceHeader { address, action: Some(action), reason, deposed, ..Self::default() };
         Some(match phrase {
             "has moved to" => ResourceHeader {
@@ -105,19 +110,25 @@ impl<'t> ResourceHeader<'t> {
         let (action, order, rest) = split_symbol(line);
         let (address, notes) = split_address(rest)?;
         let is_replaced = notes.ends_with("(new resource required)");
-        let (is_tainted, is_deposed) = (notes.starts_with("(tainted)"), notes.starts_with("(deposed"));
+        let is_tainted = notes.starts_with("(tainted)");
+        let is_deposed = notes.starts_with("(deposed");
+
         let action =
             if is_replaced { Action::Replace } else { action.filter(|action| *action != Action::Forget)? };
-        (is_replaced || (notes.is_empty() || is_tainted || is_deposed) && is_plain_address(address)).then(
-            || ResourceHeader {
-                address,
-                action: Some(action),
-                order,
-                reason: is_tainted.then_some("replace_because_tainted"),
-                deposed: is_deposed.then_some("unknown"),
-                ..Self::default()
-            },
-        )
+        let has_known_notes = notes.is_empty() || is_tainted || is_deposed;
+        let is_header = is_replaced || (has_known_notes && is_plain_address(address));
+        if !is_header {
+            return None;
+        }
+
+        Some(ResourceHeader {
+            address,
+            action: Some(action),
+            order,
+            reason: is_tainted.then_some("replace_because_tainted"),
+            deposed: is_deposed.then_some("unknown"),
+            ..Self::default()
+        })
     }
 
     /// `# (because index [3] is out of range for count)`
@@ -193,8 +204,10 @@ pub fn split_symbol(line: &str) -> (Option<Action>, Option<ReplaceOrder>, &str) 
 
 /// Splits at the first space outside an instance key or a `<placeholder>`.
 fn split_address(text: &str) -> Option<(&str, &str)> {
-    let (mut closer, mut is_escaped) = (None, false);
-    let end = text.bytes().position(|byte| {
+    let mut closer = None;
+    let mut is_escaped = false;
+    let mut end = text.len();
+    for (offset, byte) in text.bytes().enumerate() {
         match (byte, closer) {
             _ if is_escaped => is_escaped = false,
             (b'\\', _) => is_escaped = true,
@@ -203,9 +216,13 @@ fn split_address(text: &str) -> Option<(&str, &str)> {
             _ if closer == Some(byte) => closer = None,
             _ => {}
         }
-        byte == b' ' && closer.is_none()
-    });
-    let (address, rest) = text.split_at(end.unwrap_or(text.len()));
+        if byte == b' ' && closer.is_none() {
+            end = offset;
+            break;
+        }
+    }
+
+    let (address, rest) = text.split_at(end);
     (!address.is_empty() && !address.starts_with('"')).then(|| (address, rest.trim_start()))
 }
 

@@ -153,8 +153,10 @@ fn is_body_line(line: &str) -> bool {
 pub fn is_diff_line(line: &str) -> bool {
     let (mark, rest) = DiffMark::split(undecorated(line));
     let (name, after) = split_name(rest);
-    let is_entry = after.starts_with("= ") || after == "{" || after.starts_with('"') && after.contains(" = ");
-    mark != DiffMark::Same && is_entry && !name.ends_with(':') || is_plan_diff_line(line)
+    let has_quoted_key = after.starts_with('"') && after.contains(" = ");
+    let is_entry = after.starts_with("= ") || after == "{" || has_quoted_key;
+    let is_changed_entry = mark != DiffMark::Same && is_entry && !name.ends_with(':');
+    is_changed_entry || is_plan_diff_line(line)
 }
 
 /// Whether a line is an added or removed string in a list.
@@ -168,18 +170,20 @@ pub fn is_plan_diff_line(line: &str) -> bool {
     let (mark, rest) = DiffMark::split(undecorated(line));
     let (name, after) = split_name(rest);
     let is_entry = after.starts_with("= ")
-        || mark != DiffMark::Same && after.starts_with(['{', '"'])
+        || (mark != DiffMark::Same && after.starts_with(['{', '"']))
         || name.starts_with([']', '}']);
-    let has_notation = || {
-        ["\" -> ", " -> null", "# forces replacement", "(known after apply)"]
-            .iter()
-            .any(|notation| rest.contains(notation))
-            || !rest.contains('"') && rest.contains(" -> ")
-    };
-    is_entry && !name.ends_with(':') && (mark == DiffMark::Change || has_notation())
-        || rest.starts_with("# (") && rest.ends_with(" hidden)")
-        || rest.ends_with("(forces new resource)")
-        || rest.ends_with("=> <computed>")
+    if is_entry && !name.ends_with(':') && (mark == DiffMark::Change || has_plan_notation(rest)) {
+        return true;
+    }
+
+    let is_hidden_note = rest.starts_with("# (") && rest.ends_with(" hidden)");
+    is_hidden_note || rest.ends_with("(forces new resource)") || rest.ends_with("=> <computed>")
+}
+
+fn has_plan_notation(text: &str) -> bool {
+    const NOTATIONS: [&str; 4] = ["\" -> ", " -> null", "# forces replacement", "(known after apply)"];
+    let has_unquoted_arrow = || !text.contains('"') && text.contains(" -> ");
+    NOTATIONS.iter().any(|notation| text.contains(notation)) || has_unquoted_arrow()
 }
 
 /// The text that an unknown logger put before a line of the plan.
@@ -191,22 +195,22 @@ pub fn line_prefix(line: &str) -> Option<&str> {
     if line.strip_prefix('>').is_some_and(is_diff_line) {
         return Some(">");
     }
-    if Landmark::parse(line).is_some_and(|landmark| landmark.is_conclusive())
-        || is_plan_diff_line(line) && !line.ends_with([')', '>'])
-    {
+    let is_conclusive = |text: &str| Landmark::parse(text).is_some_and(|landmark| landmark.is_conclusive());
+    if is_conclusive(line) || (is_plan_diff_line(line) && !line.ends_with([')', '>'])) {
         return Some("");
     }
+
+    // Try each position where a sentence, a header or a change symbol may start.
     let candidates = line.bytes().take(MAX_LENGTH).take_while(|byte| *byte != b'"').enumerate();
     let mut starts =
         candidates.filter(|(_, byte)| b"TONA#~-+".contains(byte)).map(|(start, _)| line.split_at(start));
-    let found = starts.find(|(prefix, rest)| {
-        prefix.ends_with([' ', '>', '.', '\t'])
-            && (Landmark::parse(rest).is_some_and(|landmark| landmark.is_conclusive())
-                || rest.starts_with(['~', '+', '-']) && !prefix.contains('=') && is_plan_diff_line(rest))
-    });
+    let (prefix, _) = starts.find(|(prefix, rest)| {
+        let is_change =
+            || rest.starts_with(['~', '+', '-']) && !prefix.contains('=') && is_plan_diff_line(rest);
+        prefix.ends_with([' ', '>', '.', '\t']) && (is_conclusive(rest) || is_change())
+    })?;
+
     // A lone symbol is part of a diff, and differs from line to line.
-    let is_notation = |prefix: &str| {
-        matches!(prefix.trim(), "+" | "-" | "!" | "#") || prefix.contains("forces replacement")
-    };
-    found.map(|(prefix, _)| prefix).filter(|prefix| !is_notation(prefix))
+    let is_notation = matches!(prefix.trim(), "+" | "-" | "!" | "#") || prefix.contains("forces replacement");
+    if is_notation { None } else { Some(prefix) }
 }

@@ -84,8 +84,8 @@ pub fn is_lock_noise(line: &str, next: Option<&str>) -> bool {
         let content = next.trim_ascii_start();
         let is_body =
             content.starts_with(['+', '-', '~', '#', '<', '}', ']', ')', '"']) || content.contains(" = ");
-        is_body && content.len() < next.len()
-            || ["-/+ ", "+/- ", "Plan: "].iter().any(|start| next.starts_with(start))
+        let is_indented = content.len() < next.len();
+        (is_body && is_indented) || ["-/+ ", "+/- ", "Plan: "].iter().any(|start| next.starts_with(start))
     };
     match line.trim_ascii_end().strip_suffix(" state lock. This may take a few moments...") {
         Some("Releasing") => true,

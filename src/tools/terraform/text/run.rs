@@ -61,16 +61,14 @@ impl PlanTotals {
         let Some(stated) = &change.stated else { return };
         let is = |action| stated.action == action;
         let survives = change.old_object == OldObject::Survives;
-        let counted = [
-            is(Action::Create) || is(Action::Replace),
-            is(Action::Update),
-            is(Action::Delete) || is(Action::Replace) && !survives,
-            is(Action::Import) || stated.reasons.iter().any(|reason| reason == "importing"),
-            survives,
-        ];
-        for (total, is_counted) in self.0.iter_mut().zip(counted) {
-            *total += usize::from(is_counted);
-        }
+        let [add, update, destroy, import, forget] = &mut self.0;
+
+        *add += usize::from(is(Action::Create) || is(Action::Replace));
+        *update += usize::from(is(Action::Update));
+        *destroy += usize::from(is(Action::Delete) || (is(Action::Replace) && !survives));
+        *import +=
+            usize::from(is(Action::Import) || stated.reasons.iter().any(|reason| reason == "importing"));
+        *forget += usize::from(survives);
     }
 
     /// Terraform, unlike `OpenTofu`, does not count forgotten resources.
@@ -168,12 +166,14 @@ impl<'p> RunTracker<'p> {
 
     /// Moves on to a section. One that is out of order starts another run.
     pub fn enter(&mut self, stage: RunStage, span: Span) {
+        let is_out_of_order = stage >= RunStage::Drift && stage <= self.run.stage;
         if self.run.stage == RunStage::Done && !self.run.has_content {
             // Pull request comments put a copy of the summary first.
             self.run.stage = RunStage::Idle;
-        } else if self.run.stage == RunStage::Done || stage >= RunStage::Drift && stage <= self.run.stage {
+        } else if self.run.stage == RunStage::Done || is_out_of_order {
             self.end_run();
         }
+
         self.run.stage = self.run.stage.max(stage);
         let follows_plan = self.plan.stacks.len() > self.first_stack;
         self.unfinished = (self.run.stage == RunStage::Init && follows_plan).then_some(span);
@@ -204,24 +204,30 @@ impl<'p> RunTracker<'p> {
             self.end_run();
         }
         self.unfinished = None;
-        (self.run.summary, self.run.stage, self.run.span) = (Some(totals), RunStage::Done, span);
+        self.run.summary = Some(totals);
+        self.run.stage = RunStage::Done;
+        self.run.span = span;
     }
 
     /// From Terraform 1.16, a replacement with `destroy = false` is streamed like any other, but the summary does not count it.
     /// Call this before [`Self::summarize`].
     pub fn find_forgotten(&mut self, totals: PlanTotals, span: Span) {
         let stack = self.plan.stacks.len();
-        let of_run = self.plan.changes.iter_mut().rev().take_while(|change| change.stack == stack);
+        let run_changes = self.plan.changes.iter_mut().rev().take_while(|change| change.stack == stack);
         let is_replaced = |change: &&mut ResourceChange| {
             change.section == Section::Planned && change.stated_action() == Some(Action::Replace)
         };
-        let replaced: Vec<_> = of_run.filter(is_replaced).collect();
-        let ([add, _, destroy, ..], [listed_add, _, listed_destroy, ..]) = (totals.0, &mut self.run.listed.0);
+        let replaced: Vec<_> = run_changes.filter(is_replaced).collect();
+
+        let [add, _, destroy, ..] = totals.0;
+        let [listed_add, _, listed_destroy, ..] = &mut self.run.listed.0;
         let uncounted = listed_destroy.saturating_sub(destroy);
         if !(1..=replaced.len()).contains(&uncounted) || listed_add.saturating_sub(add) != uncounted {
             return;
         }
-        (*listed_add, *listed_destroy) = (add, destroy);
+
+        *listed_add = add;
+        *listed_destroy = destroy;
         if uncounted == replaced.len() {
             for change in replaced {
                 change.old_object = OldObject::Survives;
@@ -246,6 +252,7 @@ impl<'p> RunTracker<'p> {
         if progress::is_workflow_echo(line) {
             return;
         }
+
         let run = &mut self.run;
         let step = progress::applied_step(line).map(|(action, phase)| match phase {
             StepPhase::Started => (action, run.started.increment(action)),
@@ -274,7 +281,10 @@ impl<'p> RunTracker<'p> {
     fn end_stream(&mut self) {
         // In other stages, the missing summary is reported.
         let is_between_plans = matches!(self.run.stage, RunStage::Idle | RunStage::Init | RunStage::Done);
-        if let Some(span) = self.unfinished.take().filter(|_| is_between_plans && !self.run.has_failed) {
+        if let Some(span) = self.unfinished.take()
+            && is_between_plans
+            && !self.run.has_failed
+        {
             self.plan.is_truncated_log = true;
             self.report(Problem::new(
                 Code::PlanFragment,
@@ -305,11 +315,13 @@ impl<'p> RunTracker<'p> {
                 Problem::new(Code::PlanFragment, format!("incomplete plan{subject}: {reason}"), span);
             self.plan.problems.push(problem.with_note("Changes may be missing."));
         }
+
         self.plan_ends.push(run.span.start);
         let index = self.plan.add_stack(run.name.as_deref(), &PROFILE);
         let stack = &mut self.plan.stacks[index];
-        (stack.version, stack.complete, stack.omits_unchanged) =
-            (run.version, !run.is_targeted, !run.is_targeted);
+        stack.version = run.version;
+        stack.complete = !run.is_targeted;
+        stack.omits_unchanged = !run.is_targeted;
         if run.is_opentofu {
             stack.tool.cli = Some("tofu");
         }
@@ -325,32 +337,31 @@ impl<'p> RunTracker<'p> {
                 self.add_stack(run);
             }
         }
-        let (found, announced) = (self.plan.stacks.len(), self.announced);
+
+        let found = self.plan.stacks.len();
+        let announced = self.announced;
         if found < announced {
             self.plan.is_truncated_log = true;
-            self.plan.incomplete(
-                format!("incomplete log: it announces {announced} plans, but contains {found}"),
-                None,
-            );
+            let message = format!("incomplete log: it announces {announced} plans, but contains {found}");
+            self.plan.incomplete(message, None);
         }
+
         let lines = streams.iter().flat_map(|stream| &stream.lines).filter(|line| !line.is_claimed());
-        if let Some(problem) =
-            run_summary::check(lines.map(|line| (&*line.text, line.span())), &self.plan_ends)
-        {
+        let unclaimed = lines.map(|line| (&*line.text, line.span()));
+        if let Some(problem) = run_summary::check(unclaimed, &self.plan_ends) {
             self.plan.is_truncated_log = true;
             self.plan.problems.push(problem);
         }
+
         if found == 0 && self.plan.problems.iter().any(|problem| problem.code == Code::PlanIncomplete) {
             self.plan.add_stack(None, &PROFILE);
         }
-        if let Some(cli) =
-            self.plan.changes.first().and_then(|change| self.plan.stacks[change.stack].tool.cli)
+
+        if let Some(change) = self.plan.changes.first()
+            && let Some(cli) = self.plan.stacks[change.stack].tool.cli
         {
-            self.plan.report(
-                Code::PlanText,
-                format!("`{cli} show -json PLANFILE` would add {missing}"),
-                None,
-            );
+            let message = format!("`{cli} show -json PLANFILE` would add {missing}");
+            self.plan.report(Code::PlanText, message, None);
         }
     }
 }

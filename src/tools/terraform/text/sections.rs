@@ -101,11 +101,8 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             Landmark::Outputs => self.outputs(span),
             Landmark::PartialActions | Landmark::Failed => {
                 self.runs.enter(RunStage::Actions, span);
-                self.runs.fail(Problem::new(
-                    Code::PlanIncomplete,
-                    "planning failed, so this plan cannot be applied",
-                    span,
-                ));
+                let message = "planning failed, so this plan cannot be applied";
+                self.runs.fail(Problem::new(Code::PlanIncomplete, message, span));
             }
             Landmark::Error(summary) if !is_detailed_exit_code(summary) => {
                 report_error(self.runs, summary, details(self.lines), span);
@@ -114,18 +111,27 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                 if self.runs.run.stage > RunStage::Init {
                     report_warning(self.runs, summary, span);
                 }
-                let mut state = WarningState::at(&line.text);
-                let length = self.lines.iter().take_while(|line| state.continues(&line.text)).count();
-                self.lines = &self.lines[length..];
+                self.skip_warning_body(line);
             }
             _ => {}
         }
+
         self.runs.run.is_opentofu |= matches!(landmark, Landmark::Stage(_) | Landmark::PartialActions)
             && line.text.contains("OpenTofu");
     }
 
+    fn skip_warning_body(&mut self, heading: &LogLine) {
+        let mut state = WarningState::at(&heading.text);
+        while let [line, rest @ ..] = self.lines
+            && state.continues(&line.text)
+        {
+            self.lines = rest;
+        }
+    }
+
     fn other_line(&mut self, line: &'t LogLine) {
-        let (text, remaining) = (undecorated(&line.text), self.lines.len());
+        let text = undecorated(&line.text);
+        let remaining = self.lines.len();
         if (is_change(text) || is_changed_element(text)) && self.has_fragment_ahead() {
             self.resource(ResourceHeader::default(), None, line.span());
         } else if text.starts_with(['#', '(']) && is_import_note(text) && self.has_body_after_notes() {
@@ -140,6 +146,8 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             self.lines = &self.lines[1..];
             self.skip_id(line);
         }
+
+        // Always make progress.
         if self.lines.len() == remaining {
             self.lines = &self.lines[1..];
         }
@@ -184,7 +192,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             matches!(Landmark::parse(next), Some(Landmark::FlatHeader(_) | Landmark::Summary(_)));
         header.action != Some(Action::Delete)
             || self.runs.run.stage == RunStage::Actions
-            || self.runs.run.stage != RunStage::Done && is_followed
+            || (self.runs.run.stage != RunStage::Done && is_followed)
     }
 
     /// IDs are printed unescaped, so the rest of a multiline ID can look like a resource.
@@ -209,6 +217,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
     fn headed_resource(&mut self, mut header: ResourceHeader<'t>, span: Span) {
         while let Some(line) = self.lines.first() {
             let text = undecorated(&line.text);
+            let is_note = text.starts_with(['#', '(', '.']) && !text.starts_with("##");
             match Landmark::parse(text) {
                 Some(Landmark::Resource(opening)) => {
                     self.consume(1);
@@ -217,7 +226,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                 None if is_fence(&line.text) => {
                     self.lines = &self.lines[wrappers::comment_break(self.lines).unwrap_or(1)..];
                 }
-                None if text.is_empty() || text.starts_with(['#', '(', '.']) && !text.starts_with("##") => {
+                None if text.is_empty() || is_note => {
                     header.add_note(text);
                     self.lines = &self.lines[1..];
                     self.skip_id(line);
@@ -248,6 +257,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
     fn resource(&mut self, header: ResourceHeader, opening: Option<ResourceLine>, span: Span) {
         let mut body = self.body(opening);
         self.runs.plan.report_too_deep(body.too_deep);
+
         let symbol = opening.and_then(|opening| opening.action);
         let damage = match (header.action, symbol) {
             (None, None) => Some(("the resource's heading is missing, so its action is inferred", span)),
@@ -260,13 +270,15 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         if header.action.or(symbol).is_none() || body.too_deep.is_some() {
             body.damage = Some(span);
         }
-        let address = opening.filter(|_| header.address.is_empty()).map(|opening| opening.address());
+
+        let address = if header.address.is_empty() { opening.map(|opening| opening.address()) } else { None };
         let header = ResourceHeader {
             address: address.as_deref().unwrap_or(header.address),
-            action: symbol.filter(|symbol| *symbol == Action::Replace).or(header.action).or(symbol),
+            action: if symbol == Some(Action::Replace) { symbol } else { header.action.or(symbol) },
             order: opening.map_or(header.order, |opening| opening.order),
             ..header
         };
+
         let r#type = opening.map_or_else(|| type_in(header.address), |opening| opening.r#type);
         let mut change = change::resource(self.runs.plan, self.writer, &header, r#type, body);
         if let Some(opening) = opening {
@@ -275,6 +287,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
                 change.old_object = OldObject::Survives;
             }
         }
+
         self.runs.add(change, span);
         if let Some((reason, span)) = damage {
             self.runs.run.mark_damaged(reason, span);
@@ -286,6 +299,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
             self.runs.enter(RunStage::Refresh, span);
         }
         self.runs.run.has_outputs = true;
+
         let body = body::parse(self.lines, BodyKind::Outputs);
         self.lines = &self.lines[body.length..];
         self.runs.plan.report_too_deep(body.too_deep);
@@ -302,5 +316,5 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
 
 /// Whether a line is a changed attribute in either layout.
 pub fn is_change(line: &str) -> bool {
-    is_diff_line(line) || line.contains("\" => \"") && flat::split_row(line).is_some()
+    is_diff_line(line) || (line.contains("\" => \"") && flat::split_row(line).is_some())
 }

@@ -41,10 +41,9 @@ pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
             if is_message(line) {
                 line.claim();
                 let document = json::read(line.text.as_bytes().to_vec(), Limits::default()).ok();
-                if document
-                    .and_then(|document| message(&mut runs, Cursor::root(&document), line.span()))
-                    .is_none()
-                {
+                let outcome =
+                    document.and_then(|document| message(&mut runs, Cursor::root(&document), line.span()));
+                if outcome.is_none() {
                     runs.enter(RunStage::Refresh, line.span());
                     runs.run.mark_damaged("a message is truncated or not supported", line.span());
                 }
@@ -71,34 +70,39 @@ fn message(runs: &mut RunTracker, message: Cursor, span: Span) -> Option<()> {
         kind @ ("planned_change" | "resource_drift") => {
             change(runs, message.get("change")?, kind == "resource_drift", span)?;
         }
-        "change_summary" => {
-            let text = message.text_of("@message")?;
-            if text.starts_with("Plan:") || runs.run.stage != RunStage::Done {
-                let totals = PlanTotals::parse(&text)?;
-                if omits_forgotten(&runs.run) {
-                    runs.find_forgotten(totals, span);
-                }
-                runs.summarize(totals, span);
-                report_actions(runs, &text, span);
-            }
-            runs.check_applied(&text, span);
-        }
+        "change_summary" => change_summary(runs, &message.text_of("@message")?, span)?,
         "apply_start" | "apply_progress" | "apply_complete" => {
             runs.check_applied(&message.text_of("@message").unwrap_or_default(), span);
         }
         "outputs" => outputs(runs, message, span),
-        "diagnostic" => {
-            let diagnostic = message.get("diagnostic")?;
-            let summary = diagnostic.text_of("summary")?;
-            if diagnostic.text_of("severity")? == "warning" {
-                report_warning(runs, &summary, span);
-            } else {
-                let detail = diagnostic.text_of("detail").unwrap_or_default();
-                report_error(runs, &summary, detail.lines().take(1).map(str::to_owned).collect(), span);
-            }
-        }
+        "diagnostic" => diagnostic(runs, message.get("diagnostic")?, span)?,
         _ if message.has("change") || message.has("test_plan") => return None,
         _ => {}
+    }
+    Some(())
+}
+
+fn change_summary(runs: &mut RunTracker, text: &str, span: Span) -> Option<()> {
+    if text.starts_with("Plan:") || runs.run.stage != RunStage::Done {
+        let totals = PlanTotals::parse(text)?;
+        if omits_forgotten(&runs.run) {
+            runs.find_forgotten(totals, span);
+        }
+        runs.summarize(totals, span);
+        report_actions(runs, text, span);
+    }
+
+    runs.check_applied(text, span);
+    Some(())
+}
+
+fn diagnostic(runs: &mut RunTracker, diagnostic: Cursor, span: Span) -> Option<()> {
+    let summary = diagnostic.text_of("summary")?;
+    if diagnostic.text_of("severity")? == "warning" {
+        report_warning(runs, &summary, span);
+    } else {
+        let detail = diagnostic.text_of("detail").unwrap_or_default();
+        report_error(runs, &summary, detail.lines().take(1).map(str::to_owned).collect(), span);
     }
     Some(())
 }
@@ -138,6 +142,7 @@ fn change(runs: &mut RunTracker, change: Cursor, is_drift: bool, span: Span) -> 
         "remove" | "forget" => Action::Forget,
         _ => return None,
     };
+
     let address = change.get("resource")?.text_of("addr")?;
     let previous = change.get("previous_resource").and_then(|resource| resource.text_of("addr"));
     let reason = change.text_of("reason");
@@ -155,6 +160,7 @@ fn change(runs: &mut RunTracker, change: Cursor, is_drift: bool, span: Span) -> 
         is_imported: change.has("importing"),
         ..ResourceHeader::default()
     };
+
     // OpenTofu has no name for forgetting an object and creating another, but it gives the reason.
     let forgets =
         action == Action::NoOp && header.reason.is_some_and(|reason| reason.starts_with("replace_"));

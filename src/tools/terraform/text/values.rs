@@ -149,8 +149,11 @@ impl SideWriter {
         if !mask[0] || !mask[1] {
             return write(self);
         }
-        let (starts, explained) = (self.lengths(), self.explained);
+
+        let starts = self.lengths();
+        let explained = self.explained;
         write(self);
+
         let [old, new] = self.since(starts);
         let is_marked = |entry: &DiffEntry| entry.mark != DiffMark::Same || entry.forces_replacement;
         if explained == self.explained && entries.iter().any(is_marked) && old == new {
@@ -257,11 +260,13 @@ impl SideWriter {
         let is_list = group[0].is_block || old_count > 1 || new_count > 1;
         let mask =
             if fills_null || is_list { mask } else { [mask[0] && old_count > 0, mask[1] && new_count > 0] };
+
         self.separate(mask);
         self.for_sides(mask, |json| {
             push_quoted(json, group[0].key.as_deref().unwrap_or_default());
             json.push(':');
         });
+
         self.expect_difference(group, mask, trail, &|writer| {
             if let Some(unknown) = group.iter().find(|entry| is_unknown_block(entry)) {
                 writer.list(group, false, [mask[0], false], trail);
@@ -279,8 +284,10 @@ impl SideWriter {
 
     fn list(&mut self, entries: &[DiffEntry], is_truncated: bool, mask: SideMask, trail: &Trail) {
         self.push(mask, "[");
+        // The index of the next element on the old and on the new side.
         let mut indexes = [0, 0];
         let has_several = entries.iter().filter(|entry| !entry.is_hidden()).count() > 1;
+
         for (position, entry) in entries.iter().enumerate().filter(|(_, entry)| !is_unknown_block(entry)) {
             if let DiffValue::Hidden(count) = entry.value {
                 trail.add_to(&mut self.facts.inexact_paths);
@@ -289,6 +296,7 @@ impl SideWriter {
                 indexes = indexes.map(|index| index + count);
                 continue;
             }
+
             let sides = sides_of(entry, mask);
             let has_index = sides == mask && (mask != BOTH || indexes[0] == indexes[1]);
             let child = if has_index {
@@ -296,6 +304,7 @@ impl SideWriter {
             } else {
                 Trail { is_sealed: true, ..*trail }
             };
+
             self.separate(sides);
             self.expect_difference(std::slice::from_ref(entry), sides, &child, &|writer| {
                 writer.entry(entry, sides, &child);
@@ -307,6 +316,7 @@ impl SideWriter {
             }
             indexes = [indexes[0] + usize::from(sides[0]), indexes[1] + usize::from(sides[1])];
         }
+
         // A document is shown whole, so a list whose visible elements are all added or removed must not look empty.
         if trail.json_depth > 0 && mask == BOTH && (indexes[0] == 0) != (indexes[1] == 0) {
             if entries.iter().any(|entry| matches!(entry.value, DiffValue::Hidden(1..))) {

@@ -13,38 +13,54 @@ use json_diff::diagnostic::{Code, Problem};
 pub fn read_line(runs: &mut RunTracker, line: &LogLine) {
     let text = line.text.trim();
     runs.check_applied(text, line.span());
-    let tree_item = text.trim_start_matches(['│', ' ']).strip_prefix(['├', '╰', '└']);
+
     if let Some(name) = project_name(text) {
         runs.begin(Some(name));
         runs.enter(RunStage::Refresh, line.span());
-    } else if let Some(count) =
-        text.strip_prefix("Ran Plan for ").and_then(|rest| rest.split(' ').next()?.parse().ok())
-    {
+    } else if let Some(count) = announced_plans(text) {
         runs.announced = runs.announced.saturating_add(count);
     } else if text.contains("units will be run") {
         runs.is_listing_units = true;
-    } else if let Some(unit) = text
-        .strip_prefix("- Unit ")
-        .or_else(|| text.strip_prefix("- Module "))
-        .or(tree_item.filter(|_| runs.is_listing_units))
-    {
+    } else if let Some(unit) = listed_unit(text, runs.is_listing_units) {
         runs.units.insert(unit.to_owned());
-    } else if (text.starts_with("ERROR ") || text.contains(" level=error ")) && !is_detailed_exit_code(text)
-        || runs.failures.is_abort(&line.text)
-    {
+    } else if is_logged_error(text) || runs.failures.is_abort(&line.text) {
         runs.fail(Problem::new(Code::PlanIncomplete, "the log reports an error", line.span()));
     } else if matches!(progress::step(text), Some((_, Action::Read, _))) && !progress::is_workflow_echo(text)
     {
         // An apply also reads data sources, so this line does not always start another plan.
         runs.unfinished = Some(line.span());
-    } else if progress::is_completion(text)
-        // Terragrunt initializes a unit again to read its outputs.
-        || runs.run.name.is_some() && text.ends_with("has been successfully initialized!")
-    {
+    } else if ends_command(text, runs.run.name.is_some()) {
         runs.unfinished = None;
     } else if text.len() > 1 {
         runs.is_listing_units = false;
     }
+}
+
+/// The count in Atlantis's `Ran Plan for 3 projects:`.
+fn announced_plans(line: &str) -> Option<usize> {
+    line.strip_prefix("Ran Plan for ")?.split(' ').next()?.parse().ok()
+}
+
+/// A unit that Terragrunt announces. An item of a tree counts only inside a listing of units.
+fn listed_unit(line: &str, is_listing_units: bool) -> Option<&str> {
+    if let Some(unit) = line.strip_prefix("- Unit ").or_else(|| line.strip_prefix("- Module ")) {
+        return Some(unit);
+    }
+    if is_listing_units {
+        line.trim_start_matches(['│', ' ']).strip_prefix(['├', '╰', '└'])
+    } else {
+        None
+    }
+}
+
+fn is_logged_error(line: &str) -> bool {
+    (line.starts_with("ERROR ") || line.contains(" level=error ")) && !is_detailed_exit_code(line)
+}
+
+fn ends_command(line: &str, is_in_unit: bool) -> bool {
+    // Terragrunt initializes a unit again to read its outputs.
+    let ends_unit_init = is_in_unit && line.ends_with("has been successfully initialized!");
+    ends_unit_init || progress::is_completion(line)
 }
 
 /// ``### 1. project: `db` dir: `live/db` workspace: `default` `` or ``Ran Plan for dir: `db` workspace: `staging` ``
@@ -74,15 +90,20 @@ pub fn is_joined(line: &str) -> bool {
     }
     let line = undecorated(line);
     let unquoted = line.split('"').next().unwrap_or_default();
+    let has_inline_body = || line.contains(" resource \"") && line.contains("\" { ") && line.contains(" = ");
     let has_joint =
         ["following actions: ", "(new resource required) "].iter().any(|joint| unquoted.contains(joint))
-            || line.contains(" resource \"") && line.contains("\" { ") && line.contains(" = ");
+            || has_inline_body();
     has_joint && line.starts_with(['T', 'O', 'A', '#', '-', '+', '~'])
 }
 
 /// Splits a joined line before each symbol, comment and flat key.
 pub fn split_joined(line: &str) -> Vec<&str> {
-    let (mut parts, mut start, mut is_quoted, mut is_escaped) = (Vec::new(), 0, false, false);
+    let mut parts = Vec::new();
+    let mut start = 0;
+    let mut is_quoted = false;
+    let mut is_escaped = false;
+
     for (index, byte) in line.bytes().enumerate() {
         is_quoted ^= byte == b'"' && !is_escaped;
         is_escaped = byte == b'\\' && !is_escaped;
@@ -101,8 +122,9 @@ fn is_line_break(before: &str, after: &str) -> bool {
         "#" => !rest.starts_with("forces ") && !rest.starts_with("whitespace "),
         "Plan:" | "Terraform" | "OpenTofu" | "}" => true,
         _ => {
+            let is_flat_key = word.ends_with(':') && rest.trim_start().starts_with(['"', '<']);
             matches!(split_symbol(word), (Some(_), _, ""))
-                || word.ends_with(':') && rest.trim_start().starts_with(['"', '<'])
+                || is_flat_key
                 || before.ends_with('{')
                 || before.ends_with(" hidden)")
         }

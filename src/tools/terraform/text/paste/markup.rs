@@ -55,9 +55,11 @@ impl Escaping {
 }
 
 fn without_escapes(text: &str, escaped: &str) -> String {
-    let (mut plain, mut characters) = (String::new(), text.chars());
+    let mut plain = String::new();
+    let mut characters = text.chars();
     while let Some(character) = characters.next() {
-        match (character == '\\').then(|| characters.next()).flatten() {
+        let after_backslash = if character == '\\' { characters.next() } else { None };
+        match after_backslash {
             Some(next) if escaped.contains(next) => plain.push(next),
             next => plain.extend([character].into_iter().chain(next)),
         }
@@ -81,12 +83,15 @@ pub fn without_formatting(line: &str) -> String {
     let backtick = if is_sentence { "\n" } else { "" };
     let code = |code: &str| {
         let mut code = without_bold(&replace_each(code, &LINE_BREAKS)).replace('`', backtick);
-        for tag in TAGS.iter().filter(|_| line.contains('<')) {
-            code = replace_each(&code, &[(&format!("<{tag}>"), ""), (&format!("</{tag}>"), "")]);
+        if line.contains('<') {
+            for tag in TAGS {
+                code = replace_each(&code, &[(&format!("<{tag}>"), ""), (&format!("</{tag}>"), "")]);
+            }
         }
         code
     };
     let line = edit_parts(line, &code, &without_highlights);
+
     // Italics, as in `_~ size = 1 -> 2_`. A bullet is followed by a space, and a mask by another asterisk.
     let inner = ['_', '*'].iter().find_map(|mark| line.trim().strip_prefix(*mark)?.strip_suffix(*mark));
     inner.filter(|inner| !inner.is_empty() && !inner.starts_with([' ', '*'])).unwrap_or(&line).to_owned()

@@ -55,7 +55,9 @@ fn repair_lines(lines: &[LogLine]) -> Vec<LogLine<'static>> {
     let escaping = Escaping::detect(&unquoted);
     // The first line of a selection often starts after the prefix that the others have.
     let prefix = unquoted.iter().find_map(|line| log_prefix(line));
-    let (mut repaired, mut is_heredoc) = (Vec::new(), false);
+
+    let mut repaired = Vec::new();
+    let mut is_heredoc = false;
     for (line, text) in lines.iter().zip(unquoted) {
         let text = prefix.and_then(|prefix| strip_numbered(text, prefix.trim_end())).unwrap_or(text);
         let text = escaping.decode(text);
@@ -64,6 +66,7 @@ fn repair_lines(lines: &[LogLine]) -> Vec<LogLine<'static>> {
             part.carriage_returns = line.carriage_returns;
             repaired.push(part);
         };
+
         is_heredoc &= !text.trim_start().starts_with("EOT")
             && !matches!(Landmark::parse(&text), Some(Landmark::Header(_)));
         if is_heredoc || is_fence(&text) {
@@ -71,6 +74,7 @@ fn repair_lines(lines: &[LogLine]) -> Vec<LogLine<'static>> {
             push(text);
             continue;
         }
+
         for row in markup::without_formatting(&escaping.unescape(&text)).split('\n') {
             let row = notation::with_plain_symbols(row);
             let parts = if notation::is_joined(&row) { split_joined(&row) } else { vec![&*row] };
@@ -81,6 +85,7 @@ fn repair_lines(lines: &[LogLine]) -> Vec<LogLine<'static>> {
             }
         }
     }
+
     notation::restore_across_lines(&mut repaired);
     repaired
 }

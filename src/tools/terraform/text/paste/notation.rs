@@ -29,8 +29,11 @@ pub fn with_plain_symbols(line: &str) -> String {
 pub fn is_joined(line: &str) -> bool {
     let line = line.trim();
     let has_heading = line.contains(" resource \"") || line.contains(" data \"");
-    has_heading && (ResourceHeader::parse(line).is_some() || line.contains("\" { ") && line.contains(" = "))
-        || unquoted_parts(line).any(|code| code.contains(" hidden) "))
+    let has_inline_body = || line.contains("\" { ") && line.contains(" = ");
+    if has_heading && (ResourceHeader::parse(line).is_some() || has_inline_body()) {
+        return true;
+    }
+    unquoted_parts(line).any(|code| code.contains(" hidden) "))
 }
 
 pub fn restore_line(line: &str) -> String {
@@ -95,9 +98,11 @@ fn respell_marker(code: &str) -> String {
     let lowercase = code.to_ascii_lowercase();
     let found =
         MARKER_SPELLINGS.iter().find_map(|spelling| Some((lowercase.find(spelling)?, spelling.len())));
-    let Some((start, length)) = found.filter(|_| !code.contains("whitespace changes")) else {
+    let Some((start, length)) = found else { return code.to_owned() };
+    if code.contains("whitespace changes") {
         return code.to_owned();
-    };
+    }
+
     let (before, after) = (&code[..start], &code[start + length..]);
     let after = after.trim_start_matches(char::is_alphabetic).trim_start_matches([')', '*', '_', '!']);
     // A longer run of asterisks before the space is a masked value.
@@ -108,7 +113,10 @@ fn respell_marker(code: &str) -> String {
 
 /// Joins a marker with the line that it was wrapped from, and gives the blocks around a change their symbols.
 pub fn restore_across_lines(lines: &mut [LogLine]) {
-    let (mut has_marker, mut next_mark) = (false, DiffMark::Same);
+    // Lines are visited bottom-up, so both describe the line below the current one.
+    let mut has_marker = false;
+    let mut next_mark = DiffMark::Same;
+
     for line in lines.iter_mut().rev().filter(|line| !line.text.trim().is_empty()) {
         if line.text.trim() == MARKER {
             has_marker = true;
@@ -118,6 +126,7 @@ pub fn restore_across_lines(lines: &mut [LogLine]) {
         if std::mem::take(&mut has_marker) && ResourceHeader::parse(line.text.trim()).is_none() {
             line.text = format!("{} {MARKER}", line.text).into();
         }
+
         let (margin, text) = line.text.split_at(indentation(&line.text));
         let restored = match (text.strip_prefix(BULLET).filter(|rest| is_opener(rest)), next_mark) {
             (Some(opener), DiffMark::Add) => format!("{margin}+ {opener}"),
@@ -128,6 +137,7 @@ pub fn restore_across_lines(lines: &mut [LogLine]) {
             }
             _ => line.text.to_string(),
         };
+
         next_mark = match DiffMark::split(restored.trim_start()).0 {
             _ if !is_diff_line(&restored) && !is_changed_element(&restored) => DiffMark::Same,
             DiffMark::Same => DiffMark::Change,
