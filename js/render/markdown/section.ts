@@ -25,11 +25,13 @@ export function sectionParts(section: SectionView, place: RichText): CommentPart
   const isCause = (change: ChangeView) => destructive.has(change) || needsHeading(change);
   const causes = changesOf(section).filter(isCause);
   const others = changesOf(section).filter((change) => !isCause(change));
+
   const heading = (title: string) => `### ${inline(joinRich([place, [title]], ": "))}`;
   const traces = section.traces.items.map(
     ({ name, calls }) => `${inline(code(name))}\n\n${calls.map(listItem).join("")}\n`,
   );
   const drift = diffBlock("routine change", section.drift.items.flatMap(changeHunks));
+
   return [
     ...causeParts(causes, place),
     {
