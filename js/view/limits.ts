@@ -13,8 +13,6 @@ const LIMITS = {
   memberRows: 90,
   /** Elements that are edited as they shift to another index. */
   shifts: 50,
-  /** Policy documents that are read during apply. A stack that has more shows none. */
-  documents: 2,
   /** Nodes of a cascade. */
   nodes: 40,
   /** Keys named for a wildcard, snippets of one fix, and the lines of a gate. */

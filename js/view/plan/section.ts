@@ -7,6 +7,7 @@ import { truncate } from "../../text/collections.js";
 import { limitOf } from "../limits.js";
 import type { AttributeView, ChangeView, SectionView, Truncated } from "../types.js";
 import { attributesOf } from "../values/attributes.js";
+import { blockOf } from "../values/grants.js";
 import { groupView } from "./change.js";
 import { driftRows } from "./drift.js";
 import { displayName } from "./heading.js";
@@ -60,15 +61,20 @@ export function traceViews(resources: readonly Resource[], options: ChangeOption
 export const isDeferredDocument = (resource: Resource): boolean =>
   happensTo(resource).action === "read" && resource.values.length > 0;
 
-/** A report has room for the statements of a few documents. A `depends_on` defers documents that nobody edited. */
-function shownDocuments({ unchanged }: Outline, options: ChangeOptions): Resource[] {
-  const documents = unchanged.filter(isDeferredDocument);
-  if (options.verbose) return documents;
+/** Most deferred documents were not edited, so by default a report shows only those that a reviewer must not miss. */
+function shownDocuments({ unchanged }: Outline, { verbose }: ChangeOptions): Resource[] {
+  return unchanged.filter((each) => isDeferredDocument(each) && (verbose || allowsEveryAction(each)));
+}
 
-  const withUnknowns = documents.filter((each) =>
-    happensTo(each).reasons.includes("read_because_config_unknown"),
+/** Whether a statement allows `*`, or all actions of a service, as in `iam:*`. */
+function allowsEveryAction({ values }: Resource): boolean {
+  const denying = new Set(
+    values.filter(({ value }) => value.text === '"Deny"').map(({ path }) => blockOf(path)),
   );
-  return withUnknowns.length <= limitOf("documents", options) ? withUnknowns : [];
+  return values.some(
+    ({ path, value }) =>
+      path.endsWith(".actions") && /"(?:[\w-]+:)?\*"/.test(value.text ?? "") && !denying.has(blockOf(path)),
+  );
 }
 
 /** Groups can overlap, but each resource has one row. */

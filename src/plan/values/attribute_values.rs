@@ -146,7 +146,7 @@ impl ValueLister<'_> {
             )
         };
         let origin = match value.r#type {
-            ValueType::Unknown if self.is_referenced_security_setting(path) => AttributeOrigin::Set,
+            ValueType::Unknown if self.is_referenced_policy(path) => AttributeOrigin::Set,
             ValueType::Unknown => AttributeOrigin::Computed,
             // Any other origin would reveal something about the value.
             _ if value.masked == Some(MaskReason::Declared) => AttributeOrigin::Set,
@@ -155,11 +155,13 @@ impl ValueLister<'_> {
         self.values.push(AttributeValue { path: path.to_string(), value, origin });
     }
 
-    /// Whether the configuration builds a security setting, such as a policy, from another resource. A reviewer cannot read it.
-    fn is_referenced_security_setting(&self, path: &Path) -> bool {
+    /// Whether the configuration builds an access policy from another resource. A reviewer cannot read it.
+    fn is_referenced_policy(&self, path: &Path) -> bool {
         let [Step::Key(name)] = &path.0[..] else { return false };
         let has_reference = self.change.dependencies.iter().any(|used| used.property.as_ref() == Some(name));
-        has_reference && self.reviewed.knowledge().security_sensitive(path).is_some()
+        has_reference
+            && name.contains("policy")
+            && self.reviewed.knowledge().security_sensitive(path).is_some()
     }
 
     /// Whether the provider copies a sensitive attribute to this one without its mark, as from `input` to `output`.
