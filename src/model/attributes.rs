@@ -158,7 +158,11 @@ impl AttributeConventions {
 
     /// Whether a top-level attribute only names or describes an object.
     pub fn is_label(&self, name: &str) -> bool {
-        self.names.iter().chain(&self.descriptive).chain(self.derived.keys()).any(|label| label == name)
+        self.names
+            .iter()
+            .chain(&self.descriptive)
+            .chain(self.derived.keys())
+            .any(|label| label.eq_ignore_ascii_case(name))
     }
 
     /// Matches the start of a Terraform or Pulumi type.

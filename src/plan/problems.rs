@@ -88,7 +88,7 @@ fn shared_object(destroyed: &ResourceChange, other: &ResourceChange) -> Problem 
         destroyed.address, other.address
     );
     Problem::new(Code::SharedObject, message, None)
-        .with_note("To keep the object, remove one address from the state instead of destroying it.")
+        .with_note("To keep the object, none of its addresses may be destroyed: remove each unwanted one from the state instead.")
 }
 
 /// Reports an action that the values contradict.

@@ -101,9 +101,14 @@ impl ReviewedPlan {
         }
 
         let is_cause = |each: &AssessedDifference| revisions.contains_key(&(&each.path, each.kind as u8));
-        let grouping = grouping_keys(reviewed, &differences, |each| {
-            is_cause(each) || !is_computed(change, reviewed, each)
-        });
+        let is_shown = |each: &AssessedDifference| is_cause(each) || !is_computed(change, reviewed, each);
+        // The keys do not cover changes without values, so such resources are grouped by their rows.
+        let grouping = if change.hidden_changes.is_empty() {
+            grouping_keys(reviewed, &differences, is_shown)
+        } else {
+            None
+        };
+
         let security = self.security_changes(index, self.happens(index), reviewed, &differences);
         ResourceAnalysis { differences, attributes, grouping, security }
     }

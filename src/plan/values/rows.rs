@@ -1,13 +1,15 @@
 //! The diff and the name of a plan's resource.
 
 use super::computed::is_computed;
-use crate::diff::decide::limits;
-use crate::model::Section;
+use crate::diff::decide::{limits, visible_part};
+use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
-use crate::report::RowFacts;
-use crate::schema::{Action, DiffRow};
+use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
+use crate::schema::{Action, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges};
 use crate::syntax::cursor::Cursor;
+use indexmap::IndexSet;
 use json_diff::path::{Path, Step};
+use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
 
 const MAX_NAME_LENGTH: usize = 100;
@@ -31,7 +33,10 @@ impl ReviewedPlan {
             is_computed: &|difference| is_computed(change, &reviewed, difference),
             states: states.as_ref().map(<[_; 2]>::each_ref),
         };
-        reviewed.rows(&self.analysis(id as usize).differences, facts)
+        let differences = &self.analysis(id as usize).differences;
+        let mut rows = reviewed.rows(differences, facts);
+        rows.extend(valueless_rows(change, &reviewed, differences));
+        rows
     }
 
     /// The object's name attribute, unless it is masked. An ID is never used, because it can be a secret.
@@ -49,6 +54,46 @@ impl ReviewedPlan {
             return None;
         }
         Some(document.text(node))
+    }
+}
+
+/// A row for each attribute that the input names as changed without its values, as a change set does by default.
+fn valueless_rows(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    differences: &[AssessedDifference],
+) -> Vec<DiffRow> {
+    if change.hidden_changes.is_empty() {
+        return Vec::new();
+    }
+
+    let with_row: PatternSet = differences.iter().map(|difference| difference.path.clone()).collect();
+    let paths: IndexSet<String> = change
+        .hidden_changes
+        .iter()
+        .filter(|(path, event)| *event == Event::ValueHidden && !with_row.meet(path))
+        .map(|(path, _)| visible_part(path, &reviewed.decision().plan_metadata).to_string())
+        .collect();
+    paths.into_iter().map(valueless_row).collect()
+}
+
+fn valueless_row(path: String) -> DiffRow {
+    DiffRow {
+        label: path.clone(),
+        path,
+        within: None,
+        kind: ChangeKind::Update,
+        old: None,
+        new: None,
+        class: Classification::Unknown,
+        cause: Cause::WriteOnly,
+        really_changes: ReallyChanges::Unknown,
+        evidence: None,
+        forces_replace: false,
+        computed: false,
+        context: None,
+        moves: None,
+        effect: None,
     }
 }
 
