@@ -114,6 +114,7 @@ impl NameKind {
         })
     }
 
+    /// Classifies a name by its words: `db_password` is a credential, but `max_tokens` is a setting.
     fn of_words(name: &str) -> NameKind {
         let name = without_domain(name);
         let words = words(name);

@@ -44,6 +44,7 @@ impl Archive {
     }
 }
 
+/// The tar (ustar) header of a file with `length` bytes. `None` if the name is too long or not ASCII.
 fn header(name: &str, length: usize) -> Option<[u8; BLOCK]> {
     if name.len() > LONGEST_NAME || !name.is_ascii() {
         return None;

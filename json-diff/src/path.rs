@@ -265,6 +265,7 @@ impl<'t> PathParser<'t> {
         if name == "*" { Step::Any } else { Step::Key(name) }
     }
 
+    /// Parses a step from its opening bracket: `[0]`, `[*]`, `["key"]` or `[name="PORT"]`.
     fn bracket(&mut self) -> Result<Step, PathError> {
         self.at += 1;
         if self.peek() == Some(b'"') {
@@ -319,7 +320,7 @@ impl<'t> PathParser<'t> {
         Ok(())
     }
 
-    /// Splits a quoted string at wildcards.
+    /// Parses a quoted string and splits it at wildcards: `"a*b"` becomes `["a", "b"]`.
     fn quoted(&mut self) -> Result<Vec<String>, PathError> {
         let start = self.at;
         self.at += 1;

@@ -41,6 +41,7 @@ impl CredentialSearch<'_> {
         self.value(document, node, kind, 0)
     }
 
+    /// Like [`Self::redacted`], for a value inside `depth` embedded documents.
     fn value(&mut self, document: &Document, root: NodeId, kind: NameKind, depth: u32) -> Option<String> {
         let mut edits = Vec::new();
         let mut pending = vec![(root, kind)];

@@ -57,7 +57,7 @@ const QUOTES: [char; 2] = ['"', '\''];
 /// A credential, and the kind of the name that gave it away.
 pub type FoundCredential = (Range<usize>, NameKind);
 
-/// The ranges are unordered and may overlap.
+/// Locates all credentials in a text. The ranges are unordered and may overlap.
 pub fn credentials(text: &str) -> Vec<FoundCredential> {
     let mut found = Vec::new();
     if text.len() < "pw=".len() + MIN_VALUE {
@@ -165,6 +165,7 @@ impl<'t> TextScanner<'t> {
         self.open.last().map_or(0, |(_, start)| *start)
     }
 
+    /// Records the access tokens, the commands that take a password and the assignments on one line.
     fn read_line(&mut self, line: Range<usize>) {
         let text = &self.text[line.clone()];
         let bytes = text.as_bytes();
@@ -320,7 +321,8 @@ impl<'t> TextScanner<'t> {
         }
     }
 
-    /// `rest` is the line from the opening quote on.
+    /// Returns the range to hide in a value such as that of `password = "abc"`, or `None` if it is harmless. `rest`
+    /// is the line from the opening quote on.
     fn quoted_value(
         &self,
         assignment: &Assignment,
@@ -364,33 +366,27 @@ impl<'t> TextScanner<'t> {
         (start < end && !is_described).then_some(start..end)
     }
 
-    /// `rest` is the line from the start of the value on.
+    /// Returns the range to hide in a value such as that of `PASSWORD=abc`, with its continuation lines, or `None`
+    /// if it is a setting or a reference. `rest` is the line from the start of the value on.
     fn unquoted_value(&self, assignment: &Assignment, kind: NameKind, rest: &str) -> Option<Range<usize>> {
         // A YAML alias refers to a value that may be anywhere in the text.
         if assignment.separator == Separator::Colon && rest.starts_with('*') && !rest.starts_with("**") {
             return Some(0..self.text.len());
         }
 
-        let delimiters: &[char] = match assignment.separator {
-            Separator::Colon => &['"', '\'', ',', '#'],
-            _ => &['"', '\'', ',', ';', '&', ' '],
-        };
-        let first = without_scheme(rest).split(delimiters).next().unwrap_or_default().trim_ascii_end();
-        // A call may have a default, as in `os.getenv("A", "b")`.
-        let starts_with_setting = || {
-            !first.is_empty()
-                && !first.ends_with('(')
-                && !is_secret_data(assignment.name)
-                && !kind.holds(first)
-        };
-        let is_line_harmless = !is_credential(assignment, kind, rest) || starts_with_setting();
+        let value = without_scheme(rest);
+        let first = first_field(value, assignment.separator);
+        let is_line_harmless = !is_credential(assignment, kind, rest) || is_setting(assignment, kind, first);
 
+        // A harmless line may still start a credential that continues below it, unless it is a reference.
         let end = self.end_of(assignment, assignment.value);
         let is_continued = end > assignment.line.end;
         if is_line_harmless && (!is_continued || is_reference(first) || is_reference(rest)) {
             return None;
         }
-        Some(assignment.value + rest.len() - without_scheme(rest).len()..end)
+
+        let scheme_length = rest.len() - value.len();
+        Some(assignment.value + scheme_length..end)
     }
 
     /// The end of the line that has `from`, and of the lines that may continue the value.
@@ -432,6 +428,22 @@ impl<'t> TextScanner<'t> {
 
 fn is_credential(assignment: &Assignment, kind: NameKind, value: &str) -> bool {
     is_secret_data(assignment.name) || (value.len() >= MIN_VALUE && kind.holds(without_scheme(value)))
+}
+
+/// An unquoted value up to the first character that may end it: `$SECRET` in `$SECRET ./run`.
+fn first_field(value: &str, separator: Separator) -> &str {
+    let delimiters: &[char] = match separator {
+        Separator::Colon => &['"', '\'', ',', '#'],
+        _ => &['"', '\'', ',', ';', '&', ' '],
+    };
+    value.split(delimiters).next().unwrap_or_default().trim_ascii_end()
+}
+
+/// Whether the first field of a value shows that it is not a credential.
+fn is_setting(assignment: &Assignment, kind: NameKind, field: &str) -> bool {
+    // A call may have a default, as in `os.getenv("A", "b")`.
+    let is_call = field.ends_with('(');
+    !field.is_empty() && !is_call && !is_secret_data(assignment.name) && !kind.holds(field)
 }
 
 /// Whether a value opens a heredoc, a quote or a bracket that its line does not close.
@@ -480,18 +492,25 @@ fn separator<'t>(name: &str, kind: NameKind, before: &str, after: &'t str) -> Op
     }
 
     if name.starts_with("--") && kind.is_secret() {
-        // The arguments may be the elements of a list.
-        let value = unquoted.trim_start_matches([' ', '\t', ',', '\\']);
-        let next_line = value.trim_ascii_start();
-        let is_continued = after[..after.len() - value.len()].contains([',', '\\']);
-        let value = next_line.strip_prefix("- ").unwrap_or(if is_continued { next_line } else { value });
-        let is_value = !value.trim_start_matches(QUOTES).starts_with(['-', '|', '<', '>', '&', '\r', '\n']);
-        return (is_value && value.len() < after.len()).then_some((Separator::Equals, value));
+        return option_argument(after, unquoted).map(|value| (Separator::Equals, value));
     }
 
     // SQL's `PASSWORD 'x'`.
     (kind == NameKind::Credential && after.starts_with(' ') && rest.starts_with(QUOTES))
         .then_some((Separator::Equals, rest))
+}
+
+/// The text from the argument of an option on, as in `--token abc`. `after` follows the option's name, and `unquoted`
+/// is the same without the name's closing quote.
+fn option_argument<'t>(after: &str, unquoted: &'t str) -> Option<&'t str> {
+    // The arguments may be the elements of a list.
+    let value = unquoted.trim_start_matches([' ', '\t', ',', '\\']);
+    let next_line = value.trim_ascii_start();
+    let is_continued = after[..after.len() - value.len()].contains([',', '\\']);
+    let value = next_line.strip_prefix("- ").unwrap_or(if is_continued { next_line } else { value });
+
+    let is_value = !value.trim_start_matches(QUOTES).starts_with(['-', '|', '<', '>', '&', '\r', '\n']);
+    (is_value && value.len() < after.len()).then_some(value)
 }
 
 /// Whether a shell assigns the output of a command and goes on to another, as in `$(cat token) && run`.

@@ -79,6 +79,7 @@ impl Assessor {
         }
     }
 
+    /// Decides whether a difference is a real change. Evidence of a change outranks evidence of equivalence.
     pub fn assess(&self, observation: &Observation) -> Assessment {
         let Observation { context, class, cause, suggestion, is_masked } = *observation;
 
@@ -120,16 +121,20 @@ impl Assessor {
             }
             Some(Equivalence::TypeMismatch) => ReallyChanges::No.into(),
             _ if is_ignored && cause != Cause::Real => ReallyChanges::Unknown.into(),
-            _ => {
-                let answer =
-                    suggestion.map_or(ReallyChanges::Yes, |rule| self.without_evidence(context, rule));
-                // A hint describes the values, which must not happen for a secret.
-                match self.by_hint(context, answer) {
-                    Some(hint) if !is_masked() => hint,
-                    _ if suggestion.is_none() => by_resemblance(context).unwrap_or(answer.into()),
-                    _ => answer.into(),
-                }
-            }
+            _ => self.best_guess(observation, suggestion),
+        }
+    }
+
+    /// Assesses a difference with no evidence either way. `suggestion` is one that would resolve it.
+    fn best_guess(&self, observation: &Observation, suggestion: Option<&RuleSuggestion>) -> Assessment {
+        let Observation { context, is_masked, .. } = *observation;
+        let answer = suggestion.map_or(ReallyChanges::Yes, |rule| self.without_evidence(context, rule));
+
+        // A hint describes the values, which must not happen for a secret.
+        match self.by_hint(context, answer) {
+            Some(hint) if !is_masked() => hint,
+            _ if suggestion.is_none() => by_resemblance(context).unwrap_or(answer.into()),
+            _ => answer.into(),
         }
     }
 

@@ -13,18 +13,25 @@ pub struct DifferencesBelow {
     first: Vec<Option<usize>>,
     /// Per path, its end in `counting`.
     end: Vec<usize>,
-    /// Per path, whether a direct child was removed, and whether one was added.
-    lacks: Vec<[bool; 2]>,
+    /// Per path, the changes to its direct children.
+    children: Vec<ChildChanges>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct ChildChanges {
+    has_removal: bool,
+    has_addition: bool,
 }
 
 impl DifferencesBelow {
+    /// Selects the differences for whose index `counts` holds.
     pub fn new(differences: &Differences, counts: impl Fn(usize) -> bool) -> DifferencesBelow {
         let paths = differences.paths.count();
         let mut below = DifferencesBelow {
             counting: (0..differences.all.len()).filter(|index| counts(*index)).collect(),
             first: vec![None; paths],
             end: vec![0; paths],
-            lacks: vec![[false; 2]; paths],
+            children: vec![ChildChanges::default(); paths],
         };
         let site = |index: usize| differences.all[index].site;
 
@@ -39,15 +46,16 @@ impl DifferencesBelow {
                 true
             });
 
-            let lacks = &mut below.lacks[differences.paths.parent(site(*index).path).index()];
-            lacks[0] |= site(*index).kind == ChangeKind::Delete;
-            lacks[1] |= site(*index).kind == ChangeKind::Add;
+            let siblings = &mut below.children[differences.paths.parent(site(*index).path).index()];
+            siblings.has_removal |= site(*index).kind == ChangeKind::Delete;
+            siblings.has_addition |= site(*index).kind == ChangeKind::Add;
         }
 
         for (number, index) in below.counting.iter().enumerate().rev() {
             differences.paths.up(site(*index).path, |path| {
                 let end = &mut below.end[path.index()];
-                if *end != 0 {
+                let is_set = *end != 0;
+                if is_set {
                     return false;
                 }
                 *end = number + 1;
@@ -64,11 +72,12 @@ impl DifferencesBelow {
 
     /// Whether a path has both added and removed direct children.
     pub fn is_exchanged(&self, path: PathId) -> bool {
-        self.lacks[path.index()] == [true; 2]
+        let children = self.children[path.index()];
+        children.has_removal && children.has_addition
     }
 
     /// Whether a path has an added direct child.
     pub fn has_addition(&self, path: PathId) -> bool {
-        self.lacks[path.index()][1]
+        self.children[path.index()].has_addition
     }
 }

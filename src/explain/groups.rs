@@ -22,7 +22,8 @@ use json_diff::sort::Order;
 use std::borrow::Cow;
 
 impl Explainer<'_> {
-    /// Groups differences. If groups nest, the outermost wins.
+    /// Groups differences. If groups nest, the outermost wins. `used` are the keywords that opened the compared
+    /// value.
     pub fn group_sites(&mut self, differences: &Differences, used: &[Term], explanation: &mut Explanation) {
         let below = DifferencesBelow::new(differences, |index| self.is_real(differences, index));
         let mut is_grouped = vec![false; differences.paths.count()];

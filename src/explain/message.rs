@@ -503,6 +503,8 @@ pub fn group_message(facts: &GroupFacts) -> String {
     format!("{fact} {values}.{}{replace_reason}", conclusion(assessment, suggestion))
 }
 
+/// Describes how the elements of a list match, as in "… has the same 3 items in a different order." `whole` names
+/// the list.
 fn list_sentence(group: &GroupExplanation, alignment: &ListAlignment, whole: &str) -> String {
     let moved = alignment.moved();
     if let Some(names) = alignment.keys.first() {

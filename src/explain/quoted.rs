@@ -68,24 +68,25 @@ fn first_difference(lines: &[Option<String>]) -> usize {
 
 /// A short value in full, or an excerpt of a long one from character `start`. A truncated string keeps both quotes.
 fn excerpt(line: &str, start: usize) -> String {
-    let length = if line.len() <= QUOTED { 0 } else { line.chars().count() };
+    // The length in bytes is an upper bound, which saves counting the characters of a short line.
+    let length = if line.len() <= QUOTED { line.len() } else { line.chars().count() };
     if length <= QUOTED + CUT {
         return line.to_owned();
     }
 
     let end = if length <= start + QUOTED + CUT { length } else { start + QUOTED };
     let mut quoted = String::new();
-    let mut is_text = false;
+    let mut is_in_string = false;
     let mut is_escaped = false;
     for (index, mark) in line.chars().enumerate().take(end) {
         if index == start && start > 0 {
-            quoted.push_str(if is_text { "\"…" } else { "…" });
+            quoted.push_str(if is_in_string { "\"…" } else { "…" });
         }
         // Do not split an escape sequence.
         if index > start || (index == start && !is_escaped) {
             quoted.push(mark);
         }
-        is_text ^= mark == '"' && !is_escaped;
+        is_in_string ^= mark == '"' && !is_escaped;
         is_escaped = mark == '\\' && !is_escaped;
     }
 
@@ -93,7 +94,7 @@ fn excerpt(line: &str, start: usize) -> String {
         if is_escaped {
             quoted.pop();
         }
-        quoted.push_str(if is_text { "…\"" } else { "…" });
+        quoted.push_str(if is_in_string { "…\"" } else { "…" });
     }
     quoted
 }

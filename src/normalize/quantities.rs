@@ -89,6 +89,7 @@ pub fn iso8601_duration(text: &str) -> Option<String> {
         None => (parts, ""),
     };
 
+    // The total months, days and seconds; `None` where the text has no such unit.
     let mut sums = [None, None, None];
     add_designated(date, &DATE, &mut sums)?;
     add_designated(time, &TIME, &mut sums)?;

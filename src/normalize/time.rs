@@ -24,6 +24,7 @@ pub fn timestamp(text: &str, to_minute: bool) -> Option<String> {
     Some(if to_minute { Moment { second: 0, fraction: "", ..moment } } else { moment }.written())
 }
 
+/// Parses an RFC 3339 timestamp, such as `2024-05-01T12:00:00.5+02:00`, and converts it to UTC.
 fn moment(text: &str) -> Option<Moment<'_>> {
     let (date, time) = text.split_once(['T', 't'])?;
     let (clock, offset) = clock_and_offset(time)?;

@@ -35,6 +35,7 @@ pub fn coverage(
     coverage
 }
 
+/// Adds a finding's path to each list of `coverage` that describes it.
 fn add_finding(
     coverage: &mut Coverage,
     reviewed: &ReviewedResource,

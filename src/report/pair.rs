@@ -70,7 +70,8 @@ impl ReviewedPair {
         ReviewedPair::compare(self.inputs.clone(), ExtraInputs::default(), None, options, Some(self))
     }
 
-    /// `untyped` is the comparison from which the type in the options was inferred.
+    /// Aligns the documents, collects the rules that apply to them, and decides the outcome. `untyped` is the
+    /// comparison from which the type in the options was inferred.
     fn compare(
         documents: Documents,
         extra: ExtraInputs,
@@ -84,61 +85,40 @@ impl ReviewedPair {
             ProviderAnswers::read(extra.provider_diff, extra.update_outputs, limits(options.limits));
         let inputs = Documents { update_outputs, ..documents };
 
-        let mut aligned =
-            AlignedPair::unchanged([Rc::clone(&inputs.old), Rc::clone(&inputs.new)], limits(options.limits));
-        // Extra inputs refer to the original paths, which alignment would move.
-        let may_align = lists == ListMode::Shifts && !inputs.identical;
-        let mut facts = options
-            .facts
-            .as_ref()
-            .and_then(|lookup| aligned.align(lookup, options.r#type.as_deref(), may_align));
+        let (aligned, mut facts) = align_inputs(&inputs, &options, lists);
         let [old, new] = aligned.documents.clone();
         let documents = Documents { old, new, ..inputs.clone() };
 
-        let searches_state = !inputs.identical || remote.is_some();
-        let mut marked = Vec::new();
-        if searches_state {
-            marked.extend(state_secrets(&inputs.old));
-            marked.extend(state_secrets(&inputs.new));
-        }
+        let (marked, state_search) = marked_secrets(&inputs, &aligned, remote.is_some());
 
         let rules = match untyped {
             Some(untyped) => Rc::clone(&untyped.rules),
             None => PairRules::new(extra.rules, options.r#type.as_deref()),
         };
-        let (mut in_force, manifest_note) = ignore_server_fields(
+        let (in_force, manifest_note) = ignore_server_fields(
             with_moved_rules(&rules.rules, &aligned, &marked),
             [&documents.old, &documents.new],
             remote.as_deref(),
         );
-        let all: Vec<&Document> =
-            [&*documents.old, &documents.new].into_iter().chain(remote.as_deref()).collect();
-        if let Some(applied) = &mut facts {
-            in_force = with_fact_rules(&in_force, applied, &all, &aligned);
-        }
-        if let Some(lookup) = &options.facts
-            && (facts.is_none() || untyped.is_some())
-        {
-            in_force = with_fitting_secrets(in_force, lookup, &all);
-        }
+        let is_type_inferred = untyped.is_some();
+        let in_force = with_provider_rules(
+            in_force,
+            facts.as_mut(),
+            &aligned,
+            remote.as_deref(),
+            &options,
+            is_type_inferred,
+        );
 
-        let plan_metadata = Rc::new(if remote.is_some() {
-            PlanMetadata::default()
-        } else {
-            metadata_with_hidden_keys(&marked, &aligned)
+        let plan_metadata = Rc::new(match remote {
+            Some(_) => PlanMetadata::default(),
+            None => metadata_with_hidden_keys(&marked, &aligned),
         });
         let decision =
             Rc::new(ResourceDecision::with_lists(&documents, in_force, options, plan_metadata, lists));
         let three_way = remote.map(|remote| ThreeWay::new(&documents, &decision, remote));
         let outcome = resource_outcome(&documents, &decision, three_way.as_ref(), &provider_answers);
 
-        let state_search = if !searches_state {
-            StateSearch::Skip
-        } else if marked.is_empty() && !aligned.is_changed() {
-            StateSearch::OtherDocuments
-        } else {
-            StateSearch::All
-        };
         let originals = aligned.is_changed().then_some(&inputs);
         let reviewed = reviewed_resource(documents, decision, three_way, originals, state_search);
 
@@ -152,7 +132,7 @@ impl ReviewedPair {
             manifest_note,
             type_warning,
             facts,
-            is_type_inferred: untyped.is_some(),
+            is_type_inferred,
         }
     }
 
@@ -328,6 +308,64 @@ fn resource_outcome(
     resource
 }
 
+/// Aligns the two documents where possible, and looks up the provider facts for their type.
+fn align_inputs(
+    inputs: &Documents,
+    options: &Options,
+    lists: ListMode,
+) -> (AlignedPair, Option<AppliedFacts>) {
+    let mut aligned =
+        AlignedPair::unchanged([Rc::clone(&inputs.old), Rc::clone(&inputs.new)], limits(options.limits));
+    // Extra inputs refer to the original paths, which alignment would move.
+    let may_align = lists == ListMode::Shifts && !inputs.identical;
+    let facts =
+        options.facts.as_ref().and_then(|lookup| aligned.align(lookup, options.r#type.as_deref(), may_align));
+    (aligned, facts)
+}
+
+/// The secrets that the inputs mark as sensitive, and which documents must still be searched before display.
+fn marked_secrets(
+    inputs: &Documents,
+    aligned: &AlignedPair,
+    has_remote: bool,
+) -> (Vec<StateSecret>, StateSearch) {
+    if inputs.identical && !has_remote {
+        return (Vec::new(), StateSearch::Skip);
+    }
+
+    let mut marked = state_secrets(&inputs.old);
+    marked.extend(state_secrets(&inputs.new));
+    let search = if marked.is_empty() && !aligned.is_changed() {
+        StateSearch::OtherDocuments
+    } else {
+        StateSearch::All
+    };
+    (marked, search)
+}
+
+/// Adds the rules from the type's facts. If the type is unknown or only inferred, also adds the secrets of the types
+/// that fit the documents.
+fn with_provider_rules(
+    mut rules: Rc<Rules>,
+    facts: Option<&mut AppliedFacts>,
+    aligned: &AlignedPair,
+    remote: Option<&Document>,
+    options: &Options,
+    is_type_inferred: bool,
+) -> Rc<Rules> {
+    let [old, new] = &aligned.documents;
+    let documents: Vec<&Document> = [&**old, &**new].into_iter().chain(remote).collect();
+    let is_type_uncertain = facts.is_none() || is_type_inferred;
+
+    if let Some(applied) = facts {
+        rules = with_fact_rules(&rules, applied, &documents, aligned);
+    }
+    if is_type_uncertain && let Some(lookup) = &options.facts {
+        rules = with_fitting_secrets(rules, lookup, &documents);
+    }
+    rules
+}
+
 /// Hides the secrets whose keys are sensitive too, at both their original and their aligned paths.
 fn metadata_with_hidden_keys(marked: &[StateSecret], aligned: &AlignedPair) -> PlanMetadata {
     let hidden = marked
@@ -412,7 +450,8 @@ enum StateSearch {
     All,
 }
 
-/// `originals` are the documents before alignment, if it changed them.
+/// Bundles a decision with the context for displaying it. `originals` are the documents before alignment, if it
+/// changed them.
 fn reviewed_resource(
     documents: Documents,
     decision: Rc<ResourceDecision>,

@@ -11,6 +11,7 @@ use std::rc::Rc;
 const PAGE_SIZE: usize = 500;
 
 impl ResourceDecision {
+    /// One page of the keys that the report only counts, starting at the offset `from`.
     pub fn keys(&self, documents: &Documents, kind: UnlistedKind, from: u32) -> UnlistedKeys {
         if documents.lifecycle().is_some() {
             return UnlistedKeys::default();

@@ -126,7 +126,8 @@ impl<'t> Edits<'t> {
     }
 }
 
-/// Merges `others` into the text. `join` combines a rule's existing and new keywords.
+/// Merges the wanted sections of `others` into the text. `join` combines a rule's existing and new keywords. Returns
+/// `None` if the text cannot be edited or nothing changes.
 fn edited(
     text: Vec<u8>,
     others: Vec<Vec<u8>>,
@@ -158,7 +159,7 @@ fn edited(
     }
 
     edits.edits.retain(|edit| edit.words != edit.before);
-    (!edits.edits.is_empty()).then(|| text.with(&edits.edits))
+    (!edits.edits.is_empty()).then(|| text.with_edits(&edits.edits))
 }
 
 /// A span and its replacement text.
@@ -233,7 +234,8 @@ impl RuleSetText {
         Path::parse(&key, PathSyntax::Own).map_or(key, |path| path.to_string())
     }
 
-    fn with(&self, edits: &[RuleTextEdit]) -> String {
+    /// Returns the text with rules removed, rewritten or added. An edit's `members` are the rule's existing entries.
+    fn with_edits(&self, edits: &[RuleTextEdit]) -> String {
         let mut changes: Vec<Change> = Vec::new();
         let mut removed_keys: Vec<NodeId> = Vec::new();
         // New rules, grouped by section. Each group has the first edit of its section.

@@ -13,7 +13,7 @@ type Check = fn(&Rules, &Rule) -> Option<(Code, String)>;
 const CHECKS: &[Check] = &[
     is_for_elements,
     never_matches,
-    is_for_other_kind,
+    conflicts_with_parent,
     is_stable_input,
     is_unique_in_vain,
     is_hashed_and_compared,
@@ -55,7 +55,8 @@ fn never_matches(_: &Rules, rule: &Rule) -> Option<(Code, String)> {
     Some((Code::RuleNeverMatches, format!("`{}` can never match: {why}", rule.pattern)))
 }
 
-fn is_for_other_kind(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
+/// Reports a pattern that conflicts with the rule on its parent, such as `ports[0]` if `ports` is a `set`.
+fn conflicts_with_parent(rules: &Rules, rule: &Rule) -> Option<(Code, String)> {
     if never_matches(rules, rule).is_some() {
         return None;
     }

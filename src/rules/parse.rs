@@ -121,6 +121,7 @@ impl RuleSetReader<'_> {
         types
     }
 
+    /// Parses an object that maps patterns to keywords. Invalid patterns are reported and skipped.
     fn rules(&mut self, map: NodeId) -> Vec<Rc<Rule>> {
         let mut rules = Vec::new();
         let mut name_patterns = 0;

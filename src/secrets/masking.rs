@@ -284,7 +284,8 @@ impl Masking {
         for (side, value) in values.into_iter().enumerate() {
             let Some((document, node)) = value else { continue };
             let replace = &mut |secret: &str, _| {
-                if side == 0 {
+                let is_old = side == 0;
+                if is_old {
                     old_secrets.insert(secret.to_owned());
                 }
                 if old_secrets.is_empty() || old_secrets.contains(secret) { HIDDEN } else { CHANGED }
@@ -356,15 +357,16 @@ fn site_kind(context: &SiteContext) -> NameKind {
         let holder = if key.is_some() { paths.parent(path) } else { path };
         let documents = pairs.documents(paths.pair_of(holder));
         let nodes = paths.values(holder);
-        let kinds = [(documents.old, nodes.old), (documents.new, nodes.new)].map(|(document, node)| {
-            match (&key, node) {
-                (Some(key), Some(map)) => kind.member_in(document, map, key),
-                (Some(key), None) => kind.member(key),
-                (None, Some(element)) => kind.element(document, element),
-                (None, None) => kind,
-            }
-        });
-        kind = kinds[0].max(kinds[1]);
+        let [old_kind, new_kind] =
+            [(documents.old, nodes.old), (documents.new, nodes.new)].map(|(document, node)| {
+                match (&key, node) {
+                    (Some(key), Some(map)) => kind.member_in(document, map, key),
+                    (Some(key), None) => kind.member(key),
+                    (None, Some(element)) => kind.element(document, element),
+                    (None, None) => kind,
+                }
+            });
+        kind = old_kind.max(new_kind);
     }
     kind
 }

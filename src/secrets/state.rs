@@ -82,6 +82,7 @@ struct SecretSearch<'d> {
 }
 
 impl SecretSearch<'_> {
+    /// Records the secrets that any supported format marks in a value or its descendants.
     fn visit(&mut self, node: NodeId) {
         let document = self.document;
         if self.steps.len() > MAX_DEPTH {

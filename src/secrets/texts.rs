@@ -372,7 +372,9 @@ impl SecretTexts {
         let splits_secret = |end: usize| end > 0 && is_secret[end - 1] && is_secret.get(end) == Some(&true);
 
         let mut shown = String::new();
+        // The end of the part of `text` that `shown` covers.
         let mut done = 0;
+        // The parts between backticks, each with its offset.
         let quoted =
             text.split('`').scan(0, |at, part| Some((std::mem::replace(at, *at + part.len() + 1), part)));
         for (start, part) in [(0, text)].into_iter().chain(quoted) {

@@ -155,10 +155,11 @@ impl<'d> ListMatcher<'d> {
         let mut winners = vec![None; new_prints.len()];
         for ((old, print), mut candidates) in old_prints.iter().zip(votes) {
             candidates.sort_unstable();
-            let Some(best) = candidates.chunk_by(|a, b| a == b).max_by_key(|run| run.len()) else { continue };
-            let favorite = best[0];
+            let votes_by_candidate = candidates.chunk_by(|a, b| a == b);
+            let Some(most_votes) = votes_by_candidate.max_by_key(|run| run.len()) else { continue };
+            let favorite = most_votes[0];
             if print.is_similar_to(&new_prints[favorite].1) {
-                winners[favorite] = winners[favorite].max(Some((best.len(), *old)));
+                winners[favorite] = winners[favorite].max(Some((most_votes.len(), *old)));
             }
         }
 

@@ -260,6 +260,7 @@ impl<'d, 'p> Walk<'d, 'p> {
         self.open[first..].reverse();
     }
 
+    /// Compares one member of two objects. Except in plain JSON, a null member counts as absent.
     #[inline]
     fn member(&mut self, parent: OpenPair, old: Option<Member>, new: Option<Member>) {
         let is_value = |document: &Document, member: Option<Member>| {

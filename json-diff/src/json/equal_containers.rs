@@ -31,6 +31,9 @@ pub const WORTHWHILE: usize = if cfg!(any(test, debug_assertions)) { 64 } else {
 const SHIFT_TRIES: u32 = 8;
 
 /// Finds the outermost equal containers without marks, in order.
+///
+/// Alternates between two steps: parse the bytes that both inputs share, which records the containers in them, and
+/// skip the member or element in which they differ. Only `old` is parsed.
 pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec<EqualContainer> {
     let mut parser = Parser::new(EqualFinder::default(), depth, marks);
     let mut next = NextChild { starts: [0, 0], resume: Resume::AtChild };
@@ -44,36 +47,36 @@ pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec
         let same = common_prefix(&old[old_at..], &new[new_at..]);
         let differs_at = old_at + same;
         parser.sink.shift = new_at.wrapping_sub(old_at);
-        let end = parser.read(&old[..differs_at], old_at, next.resume);
-        let EqualFinder { child, shift, .. } = parser.sink;
+        let document_end = parser.read(&old[..differs_at], old_at, next.resume);
+        let old_child = parser.sink.child;
         // No container is open: the document has ended.
-        if end.is_some() || child > differs_at {
+        if document_end.is_some() || old_child > differs_at {
             break;
         }
 
-        // Skip the child that differs.
-        let starts = [child, child.wrapping_add(shift)];
+        // Skip the child that differs, looking no further than the allowance.
+        let new_child = old_child.wrapping_add(parser.sink.shift);
         allowance += same;
-        let windows = [(old, starts[0]), (new, starts[1])]
+        let windows = [(old, old_child), (new, new_child)]
             .map(|(text, start)| &text[..text.len().min(start + allowance)]);
-        // Stop if either side is invalid JSON.
-        let Some(found) = next_child(windows, starts, differs_at - child).filter(|found| *found != next)
-        else {
-            break;
-        };
-        next = found;
-        parser.sink.unequal = next.starts[0];
+        match next_child(windows, [old_child, new_child], differs_at - old_child) {
+            Some(found) if found != next => next = found,
+            // The child exceeds the allowance, or either side is invalid JSON.
+            _ => break,
+        }
+        let [old_next, new_next] = next.starts;
+        parser.sink.equal_from = old_next;
 
+        // After an insertion, the rest may be only shifted. One more parse then finishes the search.
         shift_tries = shift_tries.saturating_sub(1);
-        let rest = &old[next.starts[0]..];
-        if shift_tries > 0 && rest.len() > WORTHWHILE && ends_with(&new[next.starts[1]..], rest) {
-            // After an insertion, the rest is only shifted.
+        let rest = &old[old_next..];
+        if shift_tries > 0 && rest.len() > WORTHWHILE && ends_with(&new[new_next..], rest) {
             parser.sink.shift = new.len().wrapping_sub(old.len());
-            parser.read(old, next.starts[0], next.resume);
+            parser.read(old, old_next, next.resume);
             break;
         }
 
-        let skipped = next.starts[0] - starts[0] + next.starts[1] - starts[1];
+        let skipped = old_next - old_child + new_next - new_child;
         let Some(remaining) = allowance.checked_sub(skipped) else { break };
         allowance = remaining;
     }
@@ -86,7 +89,7 @@ pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec
 struct EqualFinder {
     equal: Vec<EqualContainer>,
     /// Containers that start before this differ or contain a mark.
-    unequal: usize,
+    equal_from: usize,
     /// The delta from an old offset to the new one.
     shift: usize,
     /// The start of the current member or element.
@@ -99,7 +102,7 @@ impl Sink for EqualFinder {
     }
 
     fn mark(&mut self, span: Span) {
-        self.unequal = span.end as usize;
+        self.equal_from = span.end as usize;
     }
 
     fn lone_surrogate(&mut self, span: Span) {
@@ -119,7 +122,7 @@ impl Sink for EqualFinder {
         self.child = end;
         let length = end as u32 - start;
         // The root is always read, so never fold it.
-        if start as usize >= self.unequal && length >= SHORTEST && !is_root {
+        if start as usize >= self.equal_from && length >= SHORTEST && !is_root {
             self.equal.truncate(index as usize);
             self.equal
                 .push(EqualContainer { starts: [start, start.wrapping_add(self.shift as u32)], length });
@@ -130,24 +133,39 @@ impl Sink for EqualFinder {
 /// Where the inputs match again.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct NextChild {
+    /// The offsets in the old and the new input.
     starts: [usize; 2],
     resume: Resume,
 }
 
 /// Resynchronizes after differing children: right after them, or at a later member that matches the other side's.
+/// The children begin at `starts` (old, then new) and share their first `same` bytes.
 fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<NextChild> {
-    let byte = |side: usize, at: usize| texts[side].get(at).copied();
-    let mut ends = [0, 1].map(|side| child_end(texts[side], starts[side]));
+    let ends = [0, 1].map(|side| child_end(texts[side], starts[side]));
+    later_matching_member(texts, starts, ends, same).or_else(|| behind_children(texts, ends))
+}
 
+/// Looks past added or removed members for the one that shares the longest prefix with the other side's child. The
+/// prefix must be longer than `same`.
+fn later_matching_member(
+    texts: [&[u8]; 2],
+    starts: [usize; 2],
+    ends: [usize; 2],
+    same: usize,
+) -> Option<NextChild> {
     // Only members, which match by key, need lookahead. An insertion shifts a list, and lists are compared by index.
     let common = &texts[0][starts[0]..starts[0] + same];
-    let ahead = if common.starts_with(b"\"") && !common.contains(&b':') { AHEAD } else { 0 };
+    let differs_in_key = common.starts_with(b"\"") && !common.contains(&b':');
+    if !differs_in_key {
+        return None;
+    }
+
     let mut longest = same;
     let mut best = None;
     for side in [0, 1] {
         let mut end = ends[side];
-        for _ in 0..ahead {
-            if byte(side, end) != Some(b',') {
+        for _ in 0..AHEAD {
+            if texts[side].get(end) != Some(&b',') {
                 break;
             }
             let common = common_prefix(&texts[side][end + 1..], &texts[1 - side][starts[1 - side]..]);
@@ -160,9 +178,12 @@ fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<Next
             end = child_end(texts[side], end + 1);
         }
     }
-    if best.is_some() {
-        return best;
-    }
+    best
+}
+
+/// Resumes behind two children, or at the end of both containers if only one has more children.
+fn behind_children(texts: [&[u8]; 2], mut ends: [usize; 2]) -> Option<NextChild> {
+    let byte = |side: usize, at: usize| texts[side].get(at).copied();
 
     // Skip the rest of the longer container.
     if byte(0, ends[0]) != byte(1, ends[1]) {

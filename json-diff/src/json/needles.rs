@@ -57,6 +57,7 @@ impl Needles {
                 &padded
             };
 
+            // One bit for each of the next 64 offsets at which a needle may occur.
             let mut candidates = Block::new(window).sums_are(Block::new(&window[GAP..]), sums, nibble);
             while candidates != 0 {
                 if let Some((needle, end)) = self.at(text, offset + candidates.trailing_zeros() as usize)

@@ -161,7 +161,8 @@ impl<S: Sink> Parser<S> {
             }
 
             // A value has ended. Unless it is the root, a comma or a closing bracket follows.
-            if self.innermost.closer == 0 {
+            let is_root = self.innermost.closer == 0;
+            if is_root {
                 return Some(offset);
             }
 
@@ -247,7 +248,8 @@ impl<S: Sink> Parser<S> {
         }
     }
 
-    /// The slow path for strings that may be escaped, marks or invalid.
+    /// The slow path for strings that may be escaped, marks or invalid. Continues at `offset` in the string that
+    /// opens at `start`, and returns its end.
     #[inline(never)]
     fn rest_of_string(&mut self, text: &[u8], start: usize, mut offset: usize) -> Option<usize> {
         // Escape bytes beyond the first of each.

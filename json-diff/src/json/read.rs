@@ -55,6 +55,7 @@ pub fn read_both_parts(
     let equal =
         if is_long { equal_containers([old, new].map(part), limits.depth, marks) } else { Vec::new() };
 
+    // The spans of the equal containers, which are parsed lazily. Side 0 is old, and 1 is new.
     let folds = |start: u32, side: usize| {
         let span_of = |EqualContainer { starts, length }: &EqualContainer| {
             let start = start + starts[side];

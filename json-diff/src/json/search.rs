@@ -78,6 +78,7 @@ pub fn find(text: &[u8], needle: &[u8]) -> Option<usize> {
     };
 
     let last_block = count.saturating_sub(64);
+    // A block has one bit per offset. This mask clears those beyond the end of a short text.
     let in_text = u64::MAX >> 64_usize.saturating_sub(count);
     let mut offset = 0;
     loop {

@@ -120,6 +120,7 @@ fn number_message_and_note(error: NumberError) -> (&'static str, &'static str) {
     }
 }
 
+/// Describes an unexpected byte or end of input, with a hint for common mistakes.
 fn unexpected(at: usize, expected: Expected, stop: &StopPoint) -> Problem {
     let bytes = stop.bytes;
     let Some(found) = bytes.get(at).copied() else {

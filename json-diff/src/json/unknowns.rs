@@ -72,6 +72,7 @@ impl<'d> UnknownsOverlay<'d> {
         }
     }
 
+    /// Writes an object: its known members, overlaid with those that the object `mask` marks as unknown.
     fn members(&mut self, known: Option<(&'d Document, NodeId)>, mask: NodeId, depth: u32) {
         let known = known.filter(|(document, node)| document.kind(*node) == NodeKind::Map);
         let unknown = self.unknown;

@@ -127,6 +127,7 @@ impl Differences {
 }
 
 impl ListPair<'_> {
+    /// Matches the elements by a key or else by their text. `None` if that is no better than matching by position.
     fn alignment(&self) -> Option<ListAlignment> {
         let [mut olds, mut news] =
             [Side::Old, Side::New].map(|side| self.differing(side).map(|(index, _)| index));
@@ -138,10 +139,10 @@ impl ListPair<'_> {
 
         // If few differ, they usually show that nothing moved, so the rest can be skipped.
         let few_differ = FEW * self.differing(Side::Old).count() < self.old.nodes.len();
-        if few_differ && are_in_place(&self.keyed(Among::Differing)) {
+        if few_differ && are_in_place(&self.key_candidates(Among::Differing)) {
             return None;
         }
-        let keyed = self.keyed(Among::All);
+        let keyed = self.key_candidates(Among::All);
         if are_in_place(&keyed) {
             return None;
         }
@@ -242,7 +243,7 @@ impl ListPair<'_> {
     }
 
     /// Candidate keys: single members or, if none is unique, pairs of members.
-    fn keyed(&self, among: Among) -> Vec<KeyPairing> {
+    fn key_candidates(&self, among: Among) -> Vec<KeyPairing> {
         let Some((_, first)) = self.differing(Side::Old).next() else { return Vec::new() };
         let document = &self.old.document;
         if document.kind(first) != NodeKind::Map || pulumi_value::is_special(document, first) {

@@ -35,6 +35,8 @@ struct CanonicalWriter<'r> {
 }
 
 impl CanonicalWriter<'_> {
+    /// Writes the canonical text of a value under the rules in `state`. `None` if it has none, as when it is
+    /// unknown.
     fn value(
         &self,
         document: &Rc<Document>,
@@ -161,6 +163,7 @@ impl CanonicalWriter<'_> {
         Some(())
     }
 
+    /// Writes the canonical text of an object, with its members sorted. `None` if a member has no canonical text.
     fn map(&self, document: &Rc<Document>, map: NodeId, state: &RuleState, out: &mut Vec<u8>) -> Option<()> {
         let ignores_case = has_equality(state.resolved.equalities(), EqualityWord::KeysCaseInsensitive);
         let mut keys = document.keys(map);

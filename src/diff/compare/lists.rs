@@ -34,6 +34,7 @@ impl Differences {
         false
     }
 
+    /// Compares two lists regardless of order, and returns whether a matched element moved or changed its notation.
     fn compare_sets(&mut self, base: PathId, olds: &[NodeId], news: &[NodeId]) -> bool {
         let pair = self.pair_at(base).clone();
         let state = self.rule_state(base).clone();

@@ -241,6 +241,7 @@ impl<'a> SiteContext<'a> {
                     && !is_unset(rules, &rules.state_at(level), document, inner)
                 {
                     effect.most = Action::Replace;
+                    // The replacement is certain only if the value is readable and known.
                     if pulumi_value::opened(document, inner, is_known) == Some(true) {
                         effect.least = Action::Replace;
                     }

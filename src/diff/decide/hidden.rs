@@ -8,8 +8,8 @@ use json_diff::diff::{DiffSite, PathId};
 use json_diff::kinds::ChangeKind;
 use json_diff::path::Path;
 
-/// Each merged difference has the strongest classification and the combined effect of its parts, so the
-/// outcome stays the same.
+/// Merges all differences inside a hidden value into one at that value's path. Each merged difference has the
+/// strongest classification and the combined effect of its parts, so the outcome stays the same.
 pub fn merge_hidden(
     differences: &mut Differences,
     decisions: &mut Vec<SiteDecision>,

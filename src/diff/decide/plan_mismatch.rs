@@ -62,6 +62,7 @@ fn unseen<'p>(
         }
 
         let outermost = paths.outermost(site.path);
+        // Saves a second lookup if the site is the property itself.
         let mut site_overlaps = None;
         if property != Some(outermost) {
             property = Some(outermost);

@@ -109,7 +109,8 @@ impl PlanRules {
         !self.read.set.types.is_empty() && self.rules(address, r#type, &[]).rules().iter().any(speaks)
     }
 
-    /// Diagnoses the rules for the `used` addresses and types. The actions of `by_rules` depend on rules alone.
+    /// Diagnoses the rules for the `used` addresses and types. `by_rules` has the address and type of each resource
+    /// whose action depends on rules alone.
     pub fn diagnostics(
         &self,
         used: &BTreeSet<&str>,

@@ -119,6 +119,7 @@ fn is_relative_name(short: &str, long: &str) -> bool {
 }
 
 /// Whether the old JSON text is the new one with trimmed strings or generated fields. Blank fields may accompany these.
+/// `None` also means no: a side is not JSON, or something else differs.
 fn looks_normalized([old, new]: &[NormalValue; 2]) -> Option<bool> {
     let (NormalValue::Container(old, _), NormalValue::Container(new, _)) =
         (parsed_json(old)?, parsed_json(new)?)

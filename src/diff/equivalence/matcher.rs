@@ -77,6 +77,8 @@ struct Matcher<'k> {
 }
 
 impl Matcher<'_> {
+    /// How two values are equivalent, judged by their shape and then by the facts about the attribute. `None` if
+    /// there is no evidence that they are.
     fn values(&mut self, old: &NormalValue, new: &NormalValue, origin: ValueOrigin) -> Option<Equivalence> {
         if are_identical(old, new, origin) {
             return Some(Equivalence::Identical);
@@ -104,6 +106,8 @@ impl Matcher<'_> {
         if reorders_operands(name, old, new) { None } else { Some(found) }
     }
 
+    /// Whether a fact accounts for the difference: the service added the old value or its extra elements, or the
+    /// fact's normalizers make the values equivalent.
     fn is_explained_by(
         &mut self,
         fact: &AttributeFact,
@@ -275,6 +279,8 @@ impl Matcher<'_> {
         self.sets(old, new, origin).map(|_| Equivalence::by_format("Both list the same CIDR blocks."))
     }
 
+    /// Pairs each old element with an equivalent new one in any order, and returns the weakest equivalence among the
+    /// pairs. `None` if an element has no partner or the order matters.
     fn sets(
         &mut self,
         (old, old_list): DocumentNode,

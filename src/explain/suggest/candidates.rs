@@ -404,7 +404,8 @@ impl<'c> CandidateSite<'c> {
         self.context.differences.paths.ends_with_key(self.context.site.path)
     }
 
-    /// Tests a precondition on a value that only one side has.
+    /// Tests a precondition on a value that only one side has. `is_default` is whether Pulumi recorded it as a provider
+    /// default, or `None` if it recorded no defaults.
     fn holds_one_sided(&self, fits: Fits, is_default: Option<bool>) -> bool {
         let context = self.context;
         let is_unscoped_member = || context.resolved().scope.is_none() && self.is_member();
@@ -429,6 +430,7 @@ impl<'c> CandidateSite<'c> {
         }
     }
 
+    /// Whether the site's values meet a candidate's precondition.
     fn holds(&self, fits: Fits) -> bool {
         let context = self.context;
         let is_default = context.differences.is_recorded_default(context.site.path);
@@ -469,19 +471,20 @@ impl<'c> CandidateSite<'c> {
             }
             Fits::Hash => types == [ValueType::String; 2] && (is_hash(old) || is_hash(new)),
             Fits::Nothing | Fits::OneSide | Fits::LeftOut | Fits::Gone | Fits::Set => false,
-            of_texts => types == [ValueType::String; 2] && of_texts.hold_texts(old, new),
+            of_texts => types == [ValueType::String; 2] && of_texts.holds_for_strings(old, new),
         }
     }
 }
 
 impl Fits {
-    fn hold_texts(self, old: &[u8], new: &[u8]) -> bool {
+    /// Whether two strings meet this precondition.
+    fn holds_for_strings(self, old: &[u8], new: &[u8]) -> bool {
         let both = |test: &dyn Fn(&[u8]) -> bool| test(old) && test(new);
         match self {
             _ if are_milli_and_mega(old, new) => false,
             Fits::SameLetters => !both(&<[u8]>::is_ascii) || letters(old).eq(letters(new)),
             Fits::SameLettersOnOneLine => {
-                Fits::SameLetters.hold_texts(old, new)
+                Fits::SameLetters.holds_for_strings(old, new)
                     && both(&|text| !text.trim_ascii_end().contains(&b'\n'))
             }
             // A wildcard is not the short form of a name.

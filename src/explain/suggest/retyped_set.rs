@@ -15,6 +15,7 @@ use json_diff::sort::Order;
 
 pub const SET_CONDITION: &str = "the order of this list does not matter";
 
+/// Matches the elements and suggests the rules, if both lists have the same numbers in another order and type.
 pub fn retyped_set(context: &SiteContext) -> Option<(ListAlignment, RuleSuggestion)> {
     let old = sorted_numbers(context.documents.old, context.old?)?;
     let new = sorted_numbers(context.documents.new, context.new?)?;

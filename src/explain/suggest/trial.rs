@@ -51,7 +51,8 @@ struct Trial<'t> {
 }
 
 impl Explainer<'_> {
-    /// The suggestion for a real difference.
+    /// The suggestion for a real difference: the first candidate that resolves it, or else the first that opens the
+    /// value, or else a question for the user.
     pub fn suggest_for_different(&mut self, context: &SiteContext) -> FoundSuggestion {
         let is_secret = LazyCell::new(|| self.masking.is_of_secret(context));
         let site = self.trial_site(context);
@@ -194,6 +195,8 @@ impl Explainer<'_> {
         Cow::Owned(words)
     }
 
+    /// Compares a site again with extra keywords. `None` if they neither resolve the difference nor narrow it down
+    /// to nested values.
     fn compare_with<'t>(
         &self,
         site: &TrialSite,

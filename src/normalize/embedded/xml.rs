@@ -51,6 +51,7 @@ struct OpenElement<'t> {
 }
 
 impl<'t> XmlWriter<'t> {
+    /// Adds a token to the canonical text. `None` if the XML is malformed or the token is unsupported.
     fn write(&mut self, token: Token<'t>, is_first: bool) -> Option<()> {
         // Names come from the source, because the tokenizer reports `:a` and `a` alike.
         let source = token.span().as_str();

@@ -24,6 +24,7 @@ use old_state::state_problems;
 use std::rc::Rc;
 
 impl ResourceDecision {
+    /// The diagnostics about the old document, followed by those about the new one and the options.
     pub fn diagnostics(
         &self,
         documents: &Documents,

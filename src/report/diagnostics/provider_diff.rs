@@ -25,6 +25,7 @@ fn action_name(action: Action) -> &'static str {
 }
 
 impl ProviderDiffCheck<'_> {
+    /// All conflicts between the response and the values: in its action, its `replaces` and its `stables`.
     pub fn problems(&self) -> Vec<Problem> {
         let ProviderDiffCheck { response, documents, decision, .. } = *self;
         if let Some((action, _)) = documents.lifecycle() {
@@ -71,7 +72,7 @@ impl ProviderDiffCheck<'_> {
 
     /// Reports an engine action that contradicts the values, and response fields that have no effect.
     fn action_problems(&self) -> Vec<Problem> {
-        let ProviderDiffCheck { response, stated, decision, documents } = *self;
+        let ProviderDiffCheck { response, decision, .. } = *self;
         let result = &response.result;
         let mut problems = Vec::new();
         let mut report = |code, message: String| {
@@ -88,24 +89,8 @@ impl ProviderDiffCheck<'_> {
             );
         }
 
-        match (result.changes, stated.map(|stated| stated.action)) {
-            (DiffChanges::None, _) if result.replaces() => report(
-                Code::ReplacesInVain,
-                "Diff sets `replaces` but reports no changes, so the resource is not replaced".to_owned(),
-            ),
-            (DiffChanges::Unknown, None) if result.replaces() => report(
-                Code::ReplacesInVain,
-                "Diff sets `replaces` but omits `changes`, so the resource is replaced only if its inputs \
-                 differ"
-                    .to_owned(),
-            ),
-            (DiffChanges::Unknown, Some(Action::NoOp)) if result.replaces() => report(
-                Code::ReplacesInVain,
-                "Diff sets `replaces` but omits `changes`, and the inputs are unchanged, so the resource is \
-                 not replaced"
-                    .to_owned(),
-            ),
-            _ => {}
+        if let Some(message) = self.ineffective_replaces() {
+            report(Code::ReplacesInVain, message.to_owned());
         }
 
         if result.delete_before_replace && !result.replaces() {
@@ -115,26 +100,56 @@ impl ProviderDiffCheck<'_> {
             );
         }
 
-        let verdict = decision.verdict_outcome(documents);
-        match stated.map(|stated| stated.action) {
-            Some(Action::Replace) if verdict.action != Action::Replace => report(
+        if let Some((code, message)) = self.verdict_conflict() {
+            report(code, message);
+        }
+        problems
+    }
+
+    /// The message for a response whose `changes` field keeps its `replaces` from taking effect.
+    fn ineffective_replaces(&self) -> Option<&'static str> {
+        let result = &self.response.result;
+        if !result.replaces() {
+            return None;
+        }
+
+        match (result.changes, self.stated.map(|stated| stated.action)) {
+            (DiffChanges::None, _) => {
+                Some("Diff sets `replaces` but reports no changes, so the resource is not replaced")
+            }
+            (DiffChanges::Unknown, None) => Some(
+                "Diff sets `replaces` but omits `changes`, so the resource is replaced only if its inputs \
+                 differ",
+            ),
+            (DiffChanges::Unknown, Some(Action::NoOp)) => Some(
+                "Diff sets `replaces` but omits `changes`, and the inputs are unchanged, so the resource is \
+                 not replaced",
+            ),
+            _ => None,
+        }
+    }
+
+    /// The code and message for a requested action that is stronger or weaker than the verdict.
+    fn verdict_conflict(&self) -> Option<(Code, String)> {
+        let verdict = self.decision.verdict_outcome(self.documents);
+        match self.stated?.action {
+            Action::Replace if verdict.action != Action::Replace => Some((
                 Code::StatedIsMore,
                 format!(
                     "Diff requests a replacement, but the values and rules call for {}",
                     action_name(verdict.action)
                 ),
-            ),
-            Some(Action::Update) if verdict.action == Action::Replace => report(
+            )),
+            Action::Update if verdict.action == Action::Replace => Some((
                 Code::StatedIsLess,
                 "Diff requests an in-place update, but the rules require a replacement".to_owned(),
-            ),
-            Some(Action::Update) if verdict.action == Action::NoOp => report(
+            )),
+            Action::Update if verdict.action == Action::NoOp => Some((
                 Code::StatedIsMore,
                 "Diff requests an update, but there are no effective changes under the rules".to_owned(),
-            ),
-            _ => {}
+            )),
+            _ => None,
         }
-        problems
     }
 
     /// Whether a property is or was configured. State does not distinguish inputs from outputs.

@@ -27,6 +27,7 @@ impl ResourceDecision {
         let can_replace = |term: &Term| {
             matches!(term.word.cost(), Some(Cost::Immutable | Cost::IncreaseOnly | Cost::DecreaseOnly))
         };
+        // Index the rules by the spelling variants of their steps, so that a path is tested only against similar ones.
         let mut by_variant: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         let mut max_depth = 0;
         for (index, rule) in unused.iter().enumerate().filter(|(_, rule)| rule.words.iter().any(can_replace))

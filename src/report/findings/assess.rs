@@ -41,7 +41,8 @@ impl FindingReader<'_> {
         }
     }
 
-    /// A member of a group shares its cause and assessment.
+    /// Determines the cause of the difference at `index`, and whether it is a real change. A member of a group
+    /// shares its cause and assessment.
     pub(super) fn assess_site(&self, index: usize, group: Option<&AssessedDifference>) -> AssessedDifference {
         let context = &self.site_context(index);
         let decision = self.decisions[index];

@@ -43,11 +43,11 @@ impl ExplainedDecision {
                 let parent = self.reader(documents).assess_group(group);
                 let container =
                     self.decision.context(DiffSite { path: group.path, kind: ChangeKind::Update });
-                self.inner(documents, &container, &group.nested.words, parent.assessment)
+                self.nested_findings(documents, &container, &group.nested.words, parent.assessment)
             }
             (None, Some(nested)) if !self.masking.hides_whole(&context) => {
                 let parent = self.reader(documents).assess_site(index, None);
-                self.inner(documents, &context, &nested.words, parent.assessment)
+                self.nested_findings(documents, &context, &nested.words, parent.assessment)
             }
             _ => Vec::new(),
         };
@@ -61,7 +61,7 @@ impl ExplainedDecision {
     }
 
     /// The differences in a value opened by keywords.
-    fn inner(
+    fn nested_findings(
         &self,
         documents: &Documents,
         context: &SiteContext,

@@ -141,6 +141,8 @@ impl ExplainedDecision {
 }
 
 impl<'d> FindingReader<'d> {
+    /// Builds the listed findings, with IDs from `first`. `assessed` has one entry per group, followed by the
+    /// ungrouped differences. `is_wanted` filters only the latter.
     fn findings(
         &self,
         assessed: &[AssessedDifference],
@@ -181,6 +183,7 @@ impl<'d> FindingReader<'d> {
         group.and_then(|group| group.members.get(LISTED)).is_none_or(|first_unlisted| index < *first_unlisted)
     }
 
+    /// Builds the finding for the difference at `index`, with its message, values and suggestion.
     fn finding(
         &self,
         id: u32,
@@ -258,6 +261,7 @@ impl<'d> FindingReader<'d> {
         }
     }
 
+    /// Builds the report's entry for a group. `ids` maps the index of each difference to its finding ID.
     fn group(
         &self,
         id: u32,

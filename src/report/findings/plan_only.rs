@@ -44,6 +44,7 @@ fn sides<'d>(documents: &'d Documents, path: &Path) -> [ValueAt<'d>; 2] {
     [&*documents.old, &*documents.new].map(|document| (document, decide::node_at(document, path)))
 }
 
+/// Builds the finding for a path that the plan marks as changed, although the values show no difference.
 pub fn finding(
     explained: &ExplainedDecision,
     documents: &Documents,

@@ -40,6 +40,8 @@ impl<'d> ThreeWayReader<'d> {
         &self.three_way.fields
     }
 
+    /// Assesses a field as old versus new and as remote versus new, and keeps the result that is closer to a real
+    /// change.
     pub fn assess(&self, field: &FieldDecision) -> AssessedDifference {
         let FieldDecision { difference, decision, class, .. } = field;
         let contexts = self.three_way.contexts(self.local, difference);
@@ -165,6 +167,7 @@ const STATED: [(&str, Cause); 3] = [
     ("empty", Cause::Empty),
 ];
 
+/// The cause implied by the policy step that decided a field.
 fn cause(
     decision: &PolicyDecision,
     context: Option<&SiteContext>,
@@ -204,6 +207,7 @@ fn settlement(decision: &PolicyDecision) -> Settlement {
     Settlement { kind, text: decision.reason.clone().unwrap_or_default(), source: None, server_set: None }
 }
 
+/// The message of a three-way finding: its three values, and the reason for the decision.
 fn sentence(
     difference: &JoinedDifference,
     decision: &PolicyDecision,
@@ -262,7 +266,7 @@ struct ThreeLineIndexes<'d> {
 }
 
 impl<'d> ThreeLineIndexes<'d> {
-    /// The three values for display, with their ranges. Embedded values have no range.
+    /// The old, new and remote values for display, with their ranges. Embedded values have no range.
     fn shown(
         &self,
         difference: &'d JoinedDifference,

@@ -128,6 +128,8 @@ impl<'r> Labeler<'r> {
         Rc::new(LabeledElement { path, identity: identity.unwrap_or_default(), has_index })
     }
 
+    /// Finds the unchanged settings that tell a reader which list element is at `path`. `lists` and `values` are the
+    /// old and new list and element. The result is empty if the element cannot or need not be identified.
     pub fn identify(&mut self, path: &Path, lists: [Cursor; 2], values: [Cursor; 2]) -> ElementIdentity {
         let (reviewed, list) = (self.reviewed, list_of(path));
         if !values.iter().all(|value| value.is_map()) || reviewed.has_positional_scope(path) {

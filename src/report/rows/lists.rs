@@ -14,7 +14,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub type MispairedLists = BTreeMap<PathId, Vec<PairedElement>>;
 
 impl ReviewedResource {
-    /// `is_paired` says that the compared value is itself a list, and already paired by content.
+    /// Finds the outermost lists whose elements pair differently by content than in `compared`. `is_paired` says
+    /// that the compared value is itself a list, and already paired by content.
     pub(super) fn mispaired_lists(
         &self,
         compared: &Differences,

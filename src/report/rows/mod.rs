@@ -44,6 +44,7 @@ impl ReviewedResource {
         )
     }
 
+    /// The rows for a resource's differences.
     pub fn rows(&self, differences: &[AssessedDifference], facts: RowFacts) -> Vec<DiffRow> {
         let mut rows = Vec::new();
         if !self.has_three_sides() {
@@ -53,6 +54,7 @@ impl ReviewedResource {
         // Three-way differences, and those that only the plan states, have no site to compare again.
         if self.has_three_sides() || differences.iter().any(|each| each.site.is_none()) {
             let findings = self.findings(differences);
+            // They come last, both among the differences and among the findings.
             let siteless = differences
                 .iter()
                 .rev()
@@ -118,6 +120,8 @@ impl<'r> RowBuilder<'r> {
         }
     }
 
+    /// Builds the rows in document order. The differences in a mispaired list are handled together. `is_paired` says
+    /// that the compared value is itself a list, and already paired by content.
     fn rows(&mut self, differences: &[AssessedDifference], is_paired: bool) -> Vec<DiffRow> {
         let mut lists = BTreeMap::new();
         if self.nesting < MAX_NESTING {
@@ -180,6 +184,7 @@ impl<'r> RowBuilder<'r> {
         row_of(difference, &self.labeler.label(self.compared, &self.base, site.path), values, self.facts)
     }
 
+    /// The rows of a list whose `elements` are paired by content. They replace those of the differences `inside` it.
     /// Returns `None` if the new pairing shows no difference.
     fn list_rows(
         &mut self,
@@ -203,7 +208,8 @@ impl<'r> RowBuilder<'r> {
         let has_move = elements.iter().any(|element| element.moved_from.is_some());
         let is_edited_set = whole.really_changes() == ReallyChanges::Yes && self.reviewed.is_set(&whole.path);
         let are_scalars = !lists.iter().flat_map(|list| list.elements()).any(Cursor::is_container);
-        if are_scalars && has_move && !is_edited_set {
+        let is_shown_whole = are_scalars && has_move && !is_edited_set;
+        if is_shown_whole {
             // The placeholders for omitted elements are all alike, and only seem to move.
             if self.reviewed.is_excerpt(&whole.path) {
                 return None;
@@ -214,7 +220,8 @@ impl<'r> RowBuilder<'r> {
 
         let mut rows = self.inner_rows(&self.compared.with_pairing(list, elements), list, true);
         let has_edit = rows.iter().any(is_edit);
-        if has_move && !(is_edited_set && has_edit) {
+        let needs_order_row = has_move && !(is_edited_set && has_edit);
+        if needs_order_row {
             let label = self.labeler.label(self.compared, &self.base, list);
             let mut order = DiffRow {
                 class: Classification::Different,

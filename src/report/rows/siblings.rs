@@ -55,6 +55,8 @@ impl SiblingElements {
         siblings
     }
 
+    /// Distinguishes an element from its siblings by its unchanged settings: one as the selector, and the rarest
+    /// others as context. A nested setting is added only if none of these is unique.
     pub fn identify(&self, [old, new]: [Cursor; 2], is_visible: VisibilityTest) -> ElementIdentity {
         let mut old_keys: Vec<String> = settings_of(old).into_iter().map(|setting| setting.key).collect();
         old_keys.order();

@@ -70,10 +70,11 @@ impl ExplainedDecision {
 
     /// Per suggestion, the outcome of accepting it and all earlier ones, in finding order.
     pub(super) fn suggested_outcomes(&self, documents: &Documents) -> &[Option<Outcome>] {
-        self.suggested_outcomes.get_or_init(|| self.outcomes_of(documents))
+        self.suggested_outcomes.get_or_init(|| self.cumulative_outcomes(documents))
     }
 
-    fn outcomes_of(&self, documents: &Documents) -> Vec<Option<Outcome>> {
+    /// Computes [`Self::suggested_outcomes`]. A suggestion beyond the limits gets `None`.
+    fn cumulative_outcomes(&self, documents: &Documents) -> Vec<Option<Outcome>> {
         let Explanation { suggestions, sites, .. } = self.explanation();
         let length = |document: &Document| document.raw(document.root()).len();
         let bytes = length(&documents.old) + length(&documents.new);
@@ -89,6 +90,7 @@ impl ExplainedDecision {
         }
 
         let ties = self.ties();
+        // Per independent suggestion, the differences that it resolves.
         let mut settled = vec![Vec::new(); suggestions.len()];
         // Differences that no accepted suggestion resolves.
         let mut waiting = Vec::new();
@@ -125,6 +127,8 @@ impl ExplainedDecision {
         outcomes
     }
 
+    /// Determines which suggestions are independent, and which are tied: their effect is known only by comparing
+    /// again.
     fn ties(&self) -> Ties {
         let Explanation { suggestions, sites, groups } = self.explanation();
         let rules = suggestions.iter().enumerate();
@@ -178,7 +182,8 @@ impl ExplainedDecision {
         let mut outcome = OutcomeBuilder::default();
         let sites = || self.decision.site_decisions().zip(&ties.settled_by);
 
-        if rules.is_empty() && !self.decision.is_decided_by_position() {
+        let can_reuse_decisions = rules.is_empty() && !self.decision.is_decided_by_position();
+        if can_reuse_decisions {
             for ((decision, site), _) in sites().filter(|(_, by)| by.is_none()) {
                 self.decision.add_to(&mut outcome, *decision, site);
             }

@@ -95,7 +95,8 @@ fn candidates(three_way: &ThreeWay, display: &DisplayContext) -> Vec<(usize, Rul
     };
 
     let suggestion = |(index, field): (usize, &FieldDecision)| {
-        let (container, _) = field.difference.found[1]?;
+        let [_, found_in_drift] = field.difference.found;
+        let (container, _) = found_in_drift?;
         let mut explained = differences.all.iter().zip(sites);
         let suggestion = explained.find_map(|(difference, site)| {
             let suggestion = site.suggestion?;

@@ -243,6 +243,7 @@ impl ThreeDocuments<'_> {
         }
     }
 
+    /// Combines the differences at one path: old versus new (`local`) and remote versus new (`drift`).
     fn joined(&self, local: Option<&PathDifference>, drift: Option<&PathDifference>) -> JoinedDifference {
         let path = local.or(drift).map(|found| found.path.clone()).unwrap_or_default();
 
@@ -343,6 +344,8 @@ fn rank(classification: Classification) -> u8 {
     }
 }
 
+/// Moves a two-way difference up to the path at which it is joined, such as the string that holds its embedded
+/// document. `None` if the values are the same without a rule, or are a list that was only reordered.
 fn path_difference(differences: &Differences, difference: &Difference) -> Option<PathDifference> {
     let site = difference.site;
     let pair = differences.paths.pair_of(site.path);

@@ -91,6 +91,7 @@ impl FieldDecision {
 }
 
 impl ThreeWay {
+    /// Compares remote with new, joins the result with `local` (old versus new), and decides each differing field.
     pub fn new(documents: &Documents, local: &ResourceDecision, remote: Rc<Document>) -> ThreeWay {
         let options = &local.options;
         let (overridden, overrides, option_problems) = overrides(&options.overrides);
