@@ -24,6 +24,7 @@ const TEMPLATES: Templates = {
   ...CAUSES,
 };
 
+/** Turns the core's structured advice into a fix, worded for the stack's tool. */
 export function fixOf(advice: Advice, stack: Stack | undefined): Fix {
   const { situation, kind, when, recurring, primary, notable, grade, resource, externalModule } = advice;
   const { ignoreOption, ...general } = TOOL_ADVICE[stack?.tool.id ?? ""] ?? GENERIC_ADVICE;

@@ -29,6 +29,10 @@ export function comparePlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   return compareMaskedPlans(withSecretsOf(old, now), withSecretsOf(now, old));
 }
 
+/**
+ * Matches the objects of two plans, and reports what became of each one that either plan destroys, and which
+ * changes are new.
+ */
 function compareMaskedPlans(old: PlainPlan, now: PlainPlan): ComparedPlans {
   const [before, after] = [byObject(old), byObject(now)];
   const obstacle = OBSTACLES.find(([, holds]) => holds(old, now))?.[0] ?? null;

@@ -10,7 +10,7 @@ import {
 import { isPlainData, isPlainObject, type Step } from "../bridge/encode.js";
 import { Handle } from "../bridge/handle.js";
 import { isIgnored } from "../bridge/ignored.js";
-import { liveValues } from "../bridge/live-values.js";
+import { type LiveValues, liveValues } from "../bridge/live-values.js";
 import { buffer, call, optionBuffers } from "../bridge/module.js";
 import { checkedOptions } from "../bridge/options.js";
 import type { PairRow } from "../bridge/rows.js";
@@ -36,20 +36,12 @@ export function compareDocuments(
   now: JsonInput | null,
   options?: Options,
 ): Comparison {
-  const ignored = { depth: 1, has: (steps: readonly Step[]) => isIgnored(steps, options) };
   const live = liveValues(options);
-  const mayBeData = live.replacer === undefined && isPlainObject(old);
-  const likeness = mayBeData && isPlainObject(now) ? compareData(old, now) : "not-data";
-  const isData = mayBeData && (likeness !== "not-data" || isPlainData(old));
-
-  const oldText = isData ? JSON.stringify(old) : encodedSide(old, "old", live, ignored);
-  let newText = oldText;
-  if (likeness === "different") newText = JSON.stringify(now);
-  if (likeness === "not-data") newText = encodedSide(now, "new", live, ignored);
+  const { oldText, newText, oldData } = encodePair(old, now, live, options);
 
   const given = checkedOptions(options, false, live);
   const [isOldObject, isNewObject] = [isObjectInput(old), isObjectInput(now)];
-  const compared = () =>
+  const compareInCore = () =>
     call(
       ({ ComparisonHandle }) =>
         new ComparisonHandle(
@@ -61,13 +53,50 @@ export function compareDocuments(
         ),
     );
   const length = rereadableLength([oldText, newText, ...given]);
-  const handle = new Handle(compared, length);
+  const handle = new Handle(compareInCore, length);
 
-  const isIdentical = isData && isNewObject && oldText === newText && !WIRE_VALUE.test(oldText as string);
+  const isIdentical =
+    oldData !== undefined && isNewObject && oldText === newText && !WIRE_VALUE.test(oldText as string);
   if (!isIdentical || !isSimple(options, given)) return comparisonOf(handle, live, options);
-  return comparisonOf(handle, live, options, identicalRow(handle, given[0], shapeOf(old, options)));
+
+  const rules = given[0];
+  return comparisonOf(handle, live, options, identicalRow(handle, rules, shapeOf(oldData, options)));
 }
 
+interface EncodedPair {
+  oldText: EncodedDocument;
+  newText: EncodedDocument;
+  /** The old document, if it is an object of plain JSON data and no replacer applies. */
+  oldData: Readonly<Record<string, unknown>> | undefined;
+}
+
+/** Serializes both documents. Plain data takes the faster `JSON.stringify`, and only once if both sides are the same. */
+function encodePair(
+  old: JsonInput | null,
+  now: JsonInput | null,
+  live: LiveValues,
+  options: Options | undefined,
+): EncodedPair {
+  const oldObject = live.replacer === undefined && isPlainObject(old) ? old : undefined;
+  if (oldObject && isPlainObject(now)) {
+    const result = compareData(oldObject, now);
+    if (result !== "not-data") {
+      const oldText = JSON.stringify(oldObject);
+      return { oldText, newText: result === "same" ? oldText : JSON.stringify(now), oldData: oldObject };
+    }
+  }
+
+  // At least one side needs the general encoder.
+  const ignored = { depth: 1, has: (steps: readonly Step[]) => isIgnored(steps, options) };
+  const oldData = oldObject && isPlainData(oldObject) ? oldObject : undefined;
+  return {
+    oldText: oldData ? JSON.stringify(oldData) : encodedSide(old, "old", live, ignored),
+    newText: encodedSide(now, "new", live, ignored),
+    oldData,
+  };
+}
+
+/** Whether the options allow a cached result for identical objects. */
 function isSimple(options: Options = {}, [rules]: OptionDocuments): boolean {
   const isUnset = (name: string) => Reflect.get(options, name) === undefined;
   return (

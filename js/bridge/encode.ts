@@ -43,51 +43,71 @@ interface OpenValue {
  * `JSON.stringify` would write two different promises as `{}`, making them equal.
  */
 export function jsonText(root: object, name: string, live?: LiveValues, ignored?: Ignored): string {
-  const replacer = live?.replacer;
-  if (replacer === undefined && isPlainData(root)) return JSON.stringify(root);
+  if (live?.replacer === undefined && isPlainData(root)) return JSON.stringify(root);
+  return new JsonWriter(name, live, ignored).write(root);
+}
 
-  /** Undefined omits a member. */
-  const replaced = (holder: object, key: MemberKey, value: unknown) => {
+/** Serializes one document for {@link jsonText}. */
+class JsonWriter {
+  /** The document's name in errors and warnings. */
+  readonly #name: string;
+  readonly #live: LiveValues | undefined;
+  readonly #ignored: Ignored | undefined;
+  readonly #warnedClasses = new Set<string>();
+  readonly #out: string[] = [];
+  /** The open arrays and objects, outermost first. */
+  readonly #around: OpenValue[] = [];
+  /** Their data, to detect circular references. */
+  readonly #open = new Set<object>();
+  /** The remaining work, as a stack. */
+  readonly #tasks: Task[] = [];
+
+  constructor(name: string, live: LiveValues | undefined, ignored: Ignored | undefined) {
+    this.#name = name;
+    this.#live = live;
+    this.#ignored = ignored;
+  }
+
+  /** Applies the replacer, also inside a secret. Undefined omits a member. */
+  readonly #replaced = (holder: object, key: MemberKey, value: unknown) => {
+    const replacer = this.#live?.replacer;
     const replace = (each: unknown) => (replacer ? replacer.call(holder, String(key), each) : each);
     const first = replace(value);
     const result = first === value && isSecret(value) ? secret(replace(contentOf(value))) : first;
     return contentOf(result) === undefined ? undefined : result;
   };
 
-  const warnedClasses = new Set<string>();
-  const out: string[] = [];
-  const open = new Set<object>();
-  /** The open arrays and objects, outermost first. */
-  const around: OpenValue[] = [];
-  const tasks: Task[] = [{ value: replaced({ "": root }, "", root), path: "", key: "" }];
+  write(root: object): string {
+    this.#tasks.push({ value: this.#replaced({ "": root }, "", root), path: "", key: "" });
 
-  for (let task = tasks.pop(); task !== undefined; task = tasks.pop()) {
-    if ("text" in task) out.push(task.text);
-    else if ("leave" in task) leave(task.leave);
-    else {
-      const { value, path, key } = task;
-      const begun: OpenValue = { path, key, value, written: out.length, tasks: tasks.length };
-      const levels = open.size;
-      try {
-        writeValue(begun);
-        if (open.size > levels) around.push(begun);
-      } catch (error) {
-        if (!dropIgnored([...around, begun])) throw error;
+    for (let task = this.#tasks.pop(); task !== undefined; task = this.#tasks.pop()) {
+      if ("text" in task) this.#out.push(task.text);
+      else if ("leave" in task) this.#leave(task.leave);
+      else {
+        const { value, path, key } = task;
+        const begun: OpenValue = { path, key, value, written: this.#out.length, tasks: this.#tasks.length };
+        const levels = this.#open.size;
+        try {
+          this.#writeValue(begun);
+          if (this.#open.size > levels) this.#around.push(begun);
+        } catch (error) {
+          if (!this.#dropIgnored([...this.#around, begun])) throw error;
+        }
       }
     }
+    return this.#out.join("");
   }
-  return out.join("");
 
-  function leave(value: object) {
-    open.delete(value);
-    around.pop();
+  #leave(value: object) {
+    this.#open.delete(value);
+    this.#around.pop();
   }
 
   /** Finds the outermost of some nested values that is ignored, or of which only the ID counts. `keysOf` lists the possible IDs. */
-  function firstIgnored(values: readonly OpenValue[], keysOf: (open: OpenValue) => string[]) {
+  #firstIgnored(values: readonly OpenValue[], keysOf: (open: OpenValue) => string[]) {
     const steps: Step[] = [];
-    for (const current of ignored === undefined ? [] : values.slice(ignored.depth)) {
-      const has = (...last: Step[]) => ignored?.has([...steps, ...last], current.path);
+    for (const current of this.#ignored === undefined ? [] : values.slice(this.#ignored.depth)) {
+      const has = (...last: Step[]) => this.#ignored?.has([...steps, ...last], current.path);
       steps.push(current.key);
       if (has()) return { current };
       const candidates = keysOf(current);
@@ -98,41 +118,43 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
   }
 
   /** Drops the outermost ignored value of a chain of nested values, or reduces it to its ID. Returns false if none is ignored. */
-  function dropIgnored(values: readonly OpenValue[]): boolean {
-    const found = firstIgnored(values, ({ value }) => idKeys(value, "id"));
+  #dropIgnored(values: readonly OpenValue[]): boolean {
+    const found = this.#firstIgnored(values, ({ value }) => idKeys(value, "id"));
     if (found === undefined) return false;
     const { current, idKey } = found;
-    rewrite(current, idKey === undefined ? "null" : `{${JSON.stringify(idKey)}:`);
+    this.#rewrite(current, idKey === undefined ? "null" : `{${JSON.stringify(idKey)}:`);
     if (idKey === undefined) return true;
     const { value, path } = current;
-    const id = replaced(Object(value), idKey, Object(value)[idKey]) ?? null;
-    tasks.push({ text: "}" }, { value: id, path: path + step(idKey, false), key: idKey });
+    const id = this.#replaced(Object(value), idKey, Object(value)[idKey]) ?? null;
+    this.#tasks.push({ text: "}" }, { value: id, path: path + step(idKey, false), key: idKey });
     return true;
   }
 
   /** Warns once for each class, at its first instance that counts. */
-  function warnIfHiding(current: OpenValue, value: unknown) {
-    const member = live && hidingMember(value);
+  #warnIfHiding(current: OpenValue, value: unknown) {
+    const member = this.#live && hidingMember(value);
     if (member === undefined) return;
     const what = withArticle(classOf(value as object));
-    const chain = [...around, current];
-    if (warnedClasses.has(what) || firstIgnored(chain, ({ data }) => idKeys(data)) !== undefined) return;
-    warnedClasses.add(what);
-    live?.warnings.push(hiddenStateWarning(what, member, publicPath(current.path), name));
+    const chain = [...this.#around, current];
+    if (this.#warnedClasses.has(what) || this.#firstIgnored(chain, ({ data }) => idKeys(data)) !== undefined)
+      return;
+    this.#warnedClasses.add(what);
+    this.#live?.warnings.push(hiddenStateWarning(what, member, this.#publicPath(current.path), this.#name));
   }
 
   /** Stops at a secret, because the keys inside it are sensitive too. */
-  function publicPath(path: string): string {
-    return around.find(({ value }) => isSecret(value))?.path ?? path;
+  #publicPath(path: string): string {
+    return this.#around.find(({ value }) => isSecret(value))?.path ?? path;
   }
 
-  function rewrite({ written, tasks: before }: OpenValue, text: string) {
-    out.length = written;
-    out.push(text);
-    for (const task of tasks.splice(before)) if ("leave" in task) leave(task.leave);
+  /** Replaces everything written for a value with `text`, and cancels its pending tasks. */
+  #rewrite({ written, tasks: before }: OpenValue, text: string) {
+    this.#out.length = written;
+    this.#out.push(text);
+    for (const task of this.#tasks.splice(before)) if ("leave" in task) this.#leave(task.leave);
   }
 
-  function writeValue(current: OpenValue) {
+  #writeValue(current: OpenValue) {
     const { path, key } = current;
     let content = contentOf(current.value);
     let value = plain(content, String(key));
@@ -144,35 +166,35 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
     }
 
     if (isSecret(current.value)) {
-      if (live !== undefined) live.hasSecrets = true;
-      out.push(SECRET_START);
-      tasks.push({ text: "}" });
+      if (this.#live !== undefined) this.#live.hasSecrets = true;
+      this.#out.push(SECRET_START);
+      this.#tasks.push({ text: "}" });
     }
 
     current.data = value;
-    if (typeof value === "object" && value !== null) writeContainer(value, path);
-    else out.push(scalar(value, path));
-    warnIfHiding(current, content);
+    if (typeof value === "object" && value !== null) this.#writeContainer(value, path);
+    else this.#out.push(this.#scalar(value, path));
+    this.#warnIfHiding(current, content);
   }
 
-  function writeContainer(value: object, path: string) {
-    if (open.has(value)) throw refusal("a circular reference", path);
+  #writeContainer(value: object, path: string) {
+    if (this.#open.has(value)) throw this.#refusal("a circular reference", path);
     const elsewhere = Array.isArray(value) ? undefined : CONTENT_ELSEWHERE.find(({ is }) => is(value));
     if (elsewhere !== undefined) {
-      throw refusal(withArticle(elsewhere.name ?? classOf(value)), path, elsewhere.remedy);
+      throw this.#refusal(withArticle(elsewhere.name ?? classOf(value)), path, elsewhere.remedy);
     }
 
     const inside: Task[] = Array.isArray(value)
-      ? elements(value, path, replaced)
-      : members(value, path, replaced);
-    open.add(value);
+      ? elements(value, path, this.#replaced)
+      : members(value, path, this.#replaced);
+    this.#open.add(value);
     const [start, end] = Array.isArray(value) ? ["[", "]"] : ["{", "}"];
-    tasks.push({ leave: value }, { text: end });
-    for (const task of inside.reverse()) tasks.push(task);
-    tasks.push({ text: start });
+    this.#tasks.push({ leave: value }, { text: end });
+    for (const task of inside.reverse()) this.#tasks.push(task);
+    this.#tasks.push({ text: start });
   }
 
-  function scalar(value: unknown, path: string): string {
+  #scalar(value: unknown, path: string): string {
     switch (typeof value) {
       case "string":
         return JSON.stringify(value);
@@ -181,16 +203,17 @@ export function jsonText(root: object, name: string, live?: LiveValues, ignored?
         return String(value);
       case "number":
         if (Number.isFinite(value)) return String(value);
-        throw refusal(String(value), path);
+        throw this.#refusal(String(value), path);
       default:
         if (value === null) return "null";
-        throw refusal(kindOf(value), path);
+        throw this.#refusal(kindOf(value), path);
     }
   }
 
-  function refusal(what: string, path: string, remedy = "it cannot be represented in JSON"): TypeError {
-    const place = publicPath(path);
-    const subject = path === "" ? `${name} is ${what}` : `${name} contains ${what}${place && ` at ${place}`}`;
+  #refusal(what: string, path: string, remedy = "it cannot be represented in JSON"): TypeError {
+    const place = this.#publicPath(path);
+    const subject =
+      path === "" ? `${this.#name} is ${what}` : `${this.#name} contains ${what}${place && ` at ${place}`}`;
     return new TypeError(`${subject}: ${remedy}`);
   }
 }

@@ -30,6 +30,10 @@ export async function readAllowFiles(files: readonly string[]): Promise<FiledApp
   return lists.flat();
 }
 
+/**
+ * Parses and validates a list of exceptions. An unknown key is an error if it resembles a field, and otherwise a
+ * warning.
+ */
 function parseAllowFile(bytes: Uint8Array, name: string): Approval[] {
   const list = parseDocument(bytes, name);
   if (!Array.isArray(list)) throw notAListError(bytes, list, name);

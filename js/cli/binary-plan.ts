@@ -102,6 +102,10 @@ function parseObject(bytes: Buffer): object {
   }
 }
 
+/**
+ * Runs `show -json` on `copy`, a copy of the saved plan `file`, with each executable in each candidate directory.
+ * Returns the first successful output.
+ */
 function showJson(file: string, copy: string, env: NodeJS.ProcessEnv, saved: SavedPlan): Uint8Array {
   const failures = new Set<string>();
   const installed = new Set(saved.executables);

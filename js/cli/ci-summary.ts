@@ -17,7 +17,10 @@ export interface CiSummary {
 
 export const UNKNOWN_SUMMARY: CiSummary = { counts: {}, isEmpty: false };
 
-/** A count is known only if a gate on it could decide. Approvals and exemptions do not lower it. */
+/**
+ * Counts the changes for CI outputs. A count is known only if a gate on it could decide. Approvals and exemptions
+ * do not lower it.
+ */
 export function ciSummary({ shown, gated: report }: Reports, factsAreRules: boolean): CiSummary {
   const matches = (condition: GateCondition): number | undefined => {
     const { result, resources } = evaluateGate(report, { failOn: [condition], name: String }, factsAreRules);

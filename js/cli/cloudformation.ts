@@ -41,6 +41,7 @@ export function templateReport(
   });
 }
 
+/** Predicts the changes between the stacks of two `cdk.out` directories. */
 export async function assemblyReport(
   oldFolder: string,
   newFolder: string,

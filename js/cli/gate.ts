@@ -49,6 +49,10 @@ const GATE_EXIT = { passed: EXIT.fine, failed: EXIT.failed, undecided: EXIT.refu
 const flagName: OptionName = (option, value) =>
   `--${option === "failOn" ? "fail-on" : option}${value === undefined ? "" : ` ${value}`}`;
 
+/**
+ * Evaluates `--fail-on`, and returns the exit code and the messages to print. Without that option, only invalid
+ * input fails.
+ */
 export async function runGate(
   { shown, gated: report }: Reports,
   flags: GateFlags,

@@ -60,50 +60,62 @@ const hasOwnOrder = isOneOf("duration", "iso8601-duration", "timestamp", "time-o
 
 /** Plans a normalizer from the keywords that the language supports. */
 export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) => boolean): NormalizerPlan {
-  const omissions = new Map<string, Omission>();
+  const planner = new Planner(hasFunction);
   const open = rules.map((rule): OpenRule => ({ rule, ahead: rule.steps, isPartial: false }));
-  const root = nodeOf(open, { last: null, isInKeyedElement: false, inheritedCost: null });
-  return { root, omissions: [...omissions.values()] };
+  const root = planner.nodeOf(open, { last: null, isInKeyedElement: false, inheritedCost: null });
+  return { root, omissions: [...planner.omissions.values()] };
+}
 
-  function nodeOf(matching: readonly OpenRule[], reached: Reached): RuleNode {
+/** Builds the tree, and records the keywords that it omits. */
+class Planner {
+  readonly omissions = new Map<string, Omission>();
+  readonly #hasFunction: (term: Term) => boolean;
+
+  constructor(hasFunction: (term: Term) => boolean) {
+    this.#hasFunction = hasFunction;
+  }
+
+  /** Builds the node for one path, and its descendants, from the rules whose patterns match so far. */
+  nodeOf(matching: readonly OpenRule[], reached: Reached): RuleNode {
     const here = matching.filter(({ ahead }) => ahead.length === 0);
     const further = matching.filter(({ ahead }) => ahead.length > 0);
     const next = new Set(further.flatMap(({ ahead }) => ahead.slice(0, 1)));
 
     const around = { ...reached, next, inside: further.flatMap(({ rule }) => rule.terms) };
-    const scope = termsOf(here, "scope", around);
-    const { taken, left } = termsOf(here, "equality", around);
+    const scope = this.#termsOf(here, "scope", around);
+    const { taken, left } = this.#termsOf(here, "equality", around);
     const equality = (taken ?? []).filter((term) => !(isOrder(term) && further.some(needsPositions)));
 
     // A string that is not decoded hides the costs inside it.
     const hidden = left.some(isEmbedding) ? further.filter(({ rule }) => rule.terms.some(forcesReplace)) : [];
-    for (const { rule } of hidden) omit(rule, rule.terms.filter(forcesReplace), WIDENED);
-    const cost = costOf(here);
+    for (const { rule } of hidden) this.#omit(rule, rule.terms.filter(forcesReplace), WIDENED);
+    const cost = this.#costOf(here);
 
+    // `increase-only` and `decrease-only` need values that generated code can order.
     const hasDirection = (cost ?? reached.inheritedCost)?.endsWith("-only");
     const unordered = hasDirection
       ? [...equality.filter(hasOwnOrder), ...left.filter((term) => hasOwnOrder(term) || isSize(term))]
       : [];
     for (const { rule } of here) {
       const unorderedTerms = rule.terms.filter((term) => unordered.includes(term));
-      omit(rule, unorderedTerms, UNORDERED);
+      this.#omit(rule, unorderedTerms, UNORDERED);
     }
 
     const childAt = (last: PatternStep) => {
       const rules = further.flatMap((open) => advance(open, last, equality));
       if (rules.length === 0) return null;
       const isInKeyedElement = reached.isInKeyedElement || equality.some(isOneOf("keyed"));
-      return nodeOf(rules, { last, isInKeyedElement, inheritedCost: cost ?? reached.inheritedCost });
+      return this.nodeOf(rules, { last, isInKeyedElement, inheritedCost: cost ?? reached.inheritedCost });
     };
     const namedChildren = <Name>(steps: PatternStep[], nameOf: (step: PatternStep) => Name) =>
       new Map(steps.map((step) => [nameOf(step), childAt(step) as RuleNode]));
 
     return {
       cost: hidden.length + unordered.length > 0 ? "immutable" : cost,
-      flags: flagsOf(here, reached),
+      flags: this.#flagsOf(here, reached),
       scope: scope.taken,
       equality,
-      options: here.flatMap(optionsOf),
+      options: here.flatMap((open) => this.#optionsOf(open)),
       left: [...scope.left, ...left],
       keys: namedChildren([...next].filter(isKey), (step) => String(step).slice(1)),
       at: namedChildren(equality.some(isOrder) ? [] : [...next].filter(Number.isInteger), Number),
@@ -114,52 +126,53 @@ export function planOf(rules: readonly PatternRule[], hasFunction: (term: Term) 
 
   /**
    * Returns the keywords of the first matching rule in a family. They are supported either all together or
-   * not at all.
+   * not at all: `taken` has the supported ones, or is null if no rule matches, and `left` has the unsupported ones.
    */
-  function termsOf(here: readonly OpenRule[], family: "scope" | "equality", around: Surroundings) {
+  #termsOf(here: readonly OpenRule[], family: "scope" | "equality", around: Surroundings) {
     const candidates = candidatesOf(here, family);
     const [first] = candidates;
     if (first === undefined) return { taken: null, left: [] };
-    const isSupported = (term: Term) => isBuiltIn(term) || hasFunction(term);
+    const isSupported = (term: Term) => isBuiltIn(term) || this.#hasFunction(term);
     if (!first.isPartial && first.terms.every(isSupported) && isExpressible(first.terms, around)) {
       return { taken: first.terms, left: [] };
     }
-    for (const { rule, terms } of candidates) omit(rule, terms);
+    for (const { rule, terms } of candidates) this.#omit(rule, terms);
     return { taken: [], left: candidates.flatMap(({ terms }) => terms) };
   }
 
-  function costOf(here: readonly OpenRule[]): Cost | null {
+  #costOf(here: readonly OpenRule[]): Cost | null {
     const candidates = candidatesOf(here, "cost");
     const partial = candidates.filter(({ isPartial }) => isPartial);
-    for (const { rule, terms } of partial) omit(rule, terms, terms.some(forcesReplace) ? WIDENED : undefined);
+    for (const { rule, terms } of partial)
+      this.#omit(rule, terms, terms.some(forcesReplace) ? WIDENED : undefined);
     if (partial.some(({ terms }) => terms.some(forcesReplace))) return "immutable";
     const [term] = candidates.find(({ isPartial }) => !isPartial)?.terms ?? [];
     if (term === undefined) return null;
     return forcesReplace(term) ? (term.name as Cost) : "mutable";
   }
 
-  function flagsOf(here: readonly OpenRule[], { isInKeyedElement }: Reached): readonly Term[] | null {
+  #flagsOf(here: readonly OpenRule[], { isInKeyedElement }: Reached): readonly Term[] | null {
     const candidates = candidatesOf(here, "flag");
     for (const { rule, terms, isPartial } of candidates) {
-      if (isPartial) omit(rule, terms, "has no effect");
+      if (isPartial) this.#omit(rule, terms, "has no effect");
       // The core takes the flags of the whole element then.
       else if (isInKeyedElement && rule.steps.some(isKey))
-        omit(rule, terms, "also applies if the element's key changes");
+        this.#omit(rule, terms, "also applies if the element's key changes");
     }
     return candidates.find(({ isPartial }) => !isPartial)?.terms ?? null;
   }
 
-  function optionsOf({ rule, isPartial }: OpenRule): readonly Term[] {
+  #optionsOf({ rule, isPartial }: OpenRule): readonly Term[] {
     const terms = rule.terms.filter(({ family }) => family === "option");
     if (!isPartial) return terms;
     const replacing = terms.filter(isOneOf("replaceOnChanges"));
-    omit(rule, terms, replacing.length > 0 ? WIDENED : undefined);
+    this.#omit(rule, terms, replacing.length > 0 ? WIDENED : undefined);
     return replacing;
   }
 
-  function omit({ path, steps }: PatternRule, terms: readonly Term[], instead?: string) {
+  #omit({ path, steps }: PatternRule, terms: readonly Term[], instead?: string) {
     const words = terms.map(({ written }) => written).join();
-    if (terms.length > 0) omissions.set(`${path}: ${words}`, { path, steps, terms, instead });
+    if (terms.length > 0) this.omissions.set(`${path}: ${words}`, { path, steps, terms, instead });
   }
 }
 

@@ -42,23 +42,45 @@ export function treeTable(
   isPulumi: boolean,
   hasUnique: boolean,
 ): RuleTable {
-  const features = new Set<Feature>(["tree"]);
-  const value = (each: unknown) => valueCode(language, each);
+  const writer = new TreeWriter(language, isPulumi, hasUnique);
   const start: Above = { depth: 0, isElement: false, cost: "mutable", flags: [], scope: [] };
-  const table = objectCode(language, fieldsOf(root, start));
+  const table = objectCode(language, writer.fieldsOf(root, start));
 
+  const { features } = writer;
   if (features.has("set") || features.has("keyed")) features.add("order");
   if (features.has("direction") || features.has("innerCost")) features.add("values");
   const inherited = INHERITED.filter((name) => name === "cost" || features.has(name)).map(language.field);
-  const slots = { TABLE: indented(language, table), INHERITED: indented(language, value(inherited)) };
+  const slots = {
+    TABLE: indented(language, table),
+    INHERITED: indented(language, valueCode(language, inherited)),
+  };
   return { features, slots, constants: [] };
+}
 
-  function fieldsOf(node: RuleNode, above: Above): string[] {
+/** Renders the nodes of a tree, and records the features that they need. */
+class TreeWriter {
+  readonly features = new Set<Feature>(["tree"]);
+  readonly #language: Language;
+  readonly #isPulumi: boolean;
+  readonly #hasUnique: boolean;
+
+  constructor(language: Language, isPulumi: boolean, hasUnique: boolean) {
+    this.#language = language;
+    this.#isPulumi = isPulumi;
+    this.#hasUnique = hasUnique;
+  }
+
+  #value(value: unknown): string {
+    return valueCode(this.#language, value);
+  }
+
+  /** The code for each field of a node's object, such as `cost: "immutable"`. */
+  fieldsOf(node: RuleNode, above: Above): string[] {
     const fields: string[] = [];
     const put = (name: RuleField, code: string | false | undefined) => {
       if (!code) return;
-      features.add(name);
-      fields.push(language.member(language.field(name)) + code);
+      this.features.add(name);
+      fields.push(this.#language.member(this.#language.field(name)) + code);
     };
     const below: Above = {
       ...above,
@@ -68,97 +90,103 @@ export function treeTable(
       scope: node.scope?.some(isOneOf("optional")) ? [] : (node.scope ?? above.scope),
     };
 
-    if (node.left.length > 0) fields.push(`${language.comment} Compared without ${listed(node.left)}.`);
-    put("pulumi", above.depth === 0 && isPulumi && value(true));
-    putCost(node, above, put);
-    putScope(node, above, put);
-    putEquality(
+    if (node.left.length > 0) fields.push(`${this.#language.comment} Compared without ${listed(node.left)}.`);
+    put("pulumi", above.depth === 0 && this.#isPulumi && this.#value(true));
+    this.#putCost(node, above, put);
+    this.#putScope(node, above, put);
+    this.#putEquality(
       node.equality.filter((term) => !(above.isElement && term.name === "null-is-missing")),
       put,
     );
 
+    this.#putChildren(node, below, put);
+    return fields;
+  }
+
+  /** Adds the nodes of named keys and indexes, and the fallbacks for all other elements and keys. */
+  #putChildren(node: RuleNode, below: Above, put: Put) {
     const code = (inner: RuleNode | null, isElement: boolean) =>
-      objectCode(language, inner === null ? [] : fieldsOf(inner, { ...below, isElement }));
+      objectCode(this.#language, inner === null ? [] : this.fieldsOf(inner, { ...below, isElement }));
     const each = code(node.each, true);
     const others = code(node.others, false);
     const named = (nodes: ReadonlyMap<string | number, RuleNode>, isElement: boolean, fallback: string) => {
       const members = [...nodes].flatMap(([name, inner]) => {
         const innerCode = code(inner, isElement);
-        return innerCode === "{}" && fallback === "{}" ? [] : language.member(name) + innerCode;
+        return innerCode === "{}" && fallback === "{}" ? [] : this.#language.member(name) + innerCode;
       });
-      return members.length > 0 && objectCode(language, members);
+      return members.length > 0 && objectCode(this.#language, members);
     };
+
     put("keys", named(node.keys, false, others));
     put("at", named(node.at, true, each));
     put("each", each !== others && each);
     put("others", others !== "{}" && others);
-    return fields;
   }
 
-  function putCost({ cost, flags, options, equality }: RuleNode, above: Above, put: Put) {
-    put("cost", cost !== null && (cost !== "mutable" || above.cost !== "mutable") && value(cost));
-    if (cost !== null && cost !== "mutable" && above.depth > 1) features.add("innerCost");
+  #putCost({ cost, flags, options, equality }: RuleNode, above: Above, put: Put) {
+    put("cost", cost !== null && (cost !== "mutable" || above.cost !== "mutable") && this.#value(cost));
+    if (cost !== null && cost !== "mutable" && above.depth > 1) this.features.add("innerCost");
     if ((cost ?? above.cost).endsWith("-only")) {
-      features.add("direction");
+      this.features.add("direction");
       const fallback = equality.find(isDefault);
-      put("default", fallback && value(fallback.arguments[0]));
+      put("default", fallback && this.#value(fallback.arguments[0]));
     }
 
-    for (const flag of hasUnique ? (["unique", "stable"] as const) : (["stable"] as const)) {
+    for (const flag of this.#hasUnique ? (["unique", "stable"] as const) : (["stable"] as const)) {
       const [has, had] = [flags ?? above.flags, above.flags].map((terms) => terms.some(isOneOf(flag)));
       // Only top-level properties are reported as stable.
-      put(flag, has !== had && (flag === "unique" || above.depth <= 1) && value(has));
+      put(flag, has !== had && (flag === "unique" || above.depth <= 1) && this.#value(has));
     }
 
     for (const option of ["replaceOnChanges", "ignoreChanges"] as const) {
-      put(option, options.some(isOneOf(option)) && value(true));
+      put(option, options.some(isOneOf(option)) && this.#value(true));
     }
   }
 
-  function putScope({ scope }: RuleNode, above: Above, put: Put) {
+  #putScope({ scope }: RuleNode, above: Above, put: Put) {
     if (scope === null) return;
     const optional = scope.find(isOneOf("optional"));
-    const tests = scope.flatMap((term) => callOf(language, term) ?? []);
+    const tests = scope.flatMap((term) => callOf(this.#language, term) ?? []);
     const patterns = scope.filter(isExtraKeys).flatMap(keyPatterns);
 
-    put("scope", (tests.length > 0 || above.scope.length > 0) && listCode(language, tests));
-    put("extraKeys", (patterns.length > 0 || above.scope.some(isExtraKeys)) && value(patterns));
-    if (patterns.length > 0) features.add("scope");
+    put("scope", (tests.length > 0 || above.scope.length > 0) && listCode(this.#language, tests));
+    put("extraKeys", (patterns.length > 0 || above.scope.some(isExtraKeys)) && this.#value(patterns));
+    if (patterns.length > 0) this.features.add("scope");
 
     const isBlock = optional?.arguments.some((each) => typeof each === "object" && each !== null) === true;
-    put("optional", optional && value(isBlock ? [] : optional.arguments));
-    put("block", isBlock && value(true));
+    put("optional", optional && this.#value(isBlock ? [] : optional.arguments));
+    put("block", isBlock && this.#value(true));
 
-    if (scope.some(isIgnore)) features.add("ignore");
-    if (scope.some(isOneOf("computed"))) features.add("computedScope");
-    if (above.isElement && tests.length > 0) features.add("itemScope");
+    if (scope.some(isIgnore)) this.features.add("ignore");
+    if (scope.some(isOneOf("computed"))) this.features.add("computedScope");
+    if (above.isElement && tests.length > 0) this.features.add("itemScope");
   }
 
-  function putEquality(terms: readonly Term[], put: Put) {
+  #putEquality(terms: readonly Term[], put: Put) {
     const isForm = (term: Term) => !isRelation(term) && !isOrder(term) && !isReshaping(term);
     // A relation sees the output of the normalizers before it.
     const relations = terms.flatMap((term, index) => {
       if (!isRelation(term)) return [];
-      const call = callOf(language, term) ?? "";
+      const call = callOf(this.#language, term) ?? "";
       const forms = terms.slice(0, index).filter(isForm);
-      const sides = language.pair.map((side) => applied(language, forms, side));
+      const sides = this.#language.pair.map((side) => applied(this.#language, forms, side));
       return forms.length === 0
         ? call
-        : language.lambda(language.pair.join(", "), `${call}(${sides.join(", ")})`);
+        : this.#language.lambda(this.#language.pair.join(", "), `${call}(${sides.join(", ")})`);
     });
 
     const isSet = terms.some(isOneOf("set"));
     const keyed = terms.find(isOneOf("keyed"));
-    put("form", terms.some(isForm) && formCode(language, terms.filter(isForm)));
-    put("same", relations.length > 0 && listCode(language, relations));
-    put("oneOrMany", terms.some(isOneOf("one-or-many")) && value(true));
-    put("ignoreKeyCase", terms.some(isOneOf("keys-case-insensitive")) && value(true));
-    put("set", isSet && value(true));
-    put("keyed", !isSet && keyed && value(keyed.arguments.map(String)));
+    put("form", terms.some(isForm) && formCode(this.#language, terms.filter(isForm)));
+    put("same", relations.length > 0 && listCode(this.#language, relations));
+    put("oneOrMany", terms.some(isOneOf("one-or-many")) && this.#value(true));
+    put("ignoreKeyCase", terms.some(isOneOf("keys-case-insensitive")) && this.#value(true));
+    put("set", isSet && this.#value(true));
+    put("keyed", !isSet && keyed && this.#value(keyed.arguments.map(String)));
 
-    if (terms.some(isOneOf("json"))) features.add("json");
-    if (terms.some(isAbsence)) features.add("absence");
-    if (terms.some((term) => isAbsence(term) || term.name === "empty-is-missing")) features.add("unset");
+    if (terms.some(isOneOf("json"))) this.features.add("json");
+    if (terms.some(isAbsence)) this.features.add("absence");
+    if (terms.some((term) => isAbsence(term) || term.name === "empty-is-missing")) this.features.add("unset");
   }
 }
 
@@ -196,7 +224,10 @@ function isSimple(node: RuleNode): boolean {
 
 type NodeTest = (node: RuleNode) => boolean | undefined;
 
-/** Renders the rules as lists of property names; null if they need a tree. */
+/**
+ * Renders the rules as lists of property names; null if they need a tree. With `hasUnique` false, an option
+ * overrides the `unique` flag.
+ */
 export function flatTable(language: Language, root: RuleNode, hasUnique: boolean): RuleTable | null {
   const isBare = isLeaf({ ...root, keys: new Map() }) && (root.cost ?? root.flags ?? root.scope) === null;
   if (!isBare || ![...root.keys.values()].every(isSimple)) return null;

@@ -22,6 +22,7 @@ export function rootCauses(resources: readonly Resource[]): PlanCause[] {
   }));
 }
 
+/** Maps each resource that changes for a reason of its own to those that change because of it. */
 function dependentsByRoot(resources: readonly Resource[]): Map<Resource, Resource[]> {
   const lookup = lookupIn(resources);
   const changes = resources.filter(isChanging);
@@ -31,7 +32,8 @@ function dependentsByRoot(resources: readonly Resource[]): Map<Resource, Resourc
     const found = sourcesOf(resource, lookup);
     const others = found.filter((source) => source !== undefined);
     if (others.length > 0) sources.set(resource, others);
-    const isRoot = others.length === 0 || others.length < found.length;
+    const hasOwnCause = others.length < found.length;
+    const isRoot = others.length === 0 || hasOwnCause;
     if (isRoot) dependents.set(resource, []);
   }
 

@@ -17,8 +17,10 @@ const isNormalized = (difference: Difference): boolean =>
 
 const forces = ({ forcesReplace }: Difference): boolean => forcesReplace;
 
+/** Reconstructs a conclusion from the findings and outcomes of a report that was stored without one. */
 function derived(resource: ComparedResource): Conclusion {
   const { plain, verdict, suggested } = resource;
+  // Each list narrows the one before. They drop what is ignored, settled by provider facts, spurious and normalized.
   const compared = differencesOf(resource).filter((each) => each.class !== "ignored");
   const effective = compared.filter(({ finding }) => finding?.settledBy?.source === undefined);
   const unresolved = effective.filter((each) => each.class !== "spurious");

@@ -164,6 +164,10 @@ function withImpact(resource: Resource, path: string): Resource {
   return { ...resource, impact: path.startsWith("outputs") ? NO_IMPACT : assumedImpact(resource) };
 }
 
+/**
+ * Converts the fields that earlier releases stored under another name or in another shape. `path` locates the
+ * resource in errors.
+ */
 function migrateLegacyFields(stored: AliasedResource, path: string): Resource {
   const { raw, stated, proposed, ...fields } = stored;
   const resource = migrateDifferences<Resource>(fields, `${path}.`);

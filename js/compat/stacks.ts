@@ -4,7 +4,10 @@ import type { Tool } from "../generated/types.js";
 import type { PlainPlan, Resource } from "../model/report.js";
 import { qualify } from "../model/stacks.js";
 
-/** Concatenated Terraform plans stay one stack: the stored report does not record their boundaries. */
+/**
+ * Adds `stacks` to a plan that was stored without them. Concatenated Terraform plans stay one stack: the stored
+ * report does not record their boundaries.
+ */
 export function withStacks(plan: PlainPlan): PlainPlan {
   if (plan.stacks !== undefined) return plan;
 

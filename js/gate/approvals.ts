@@ -35,6 +35,10 @@ export interface AppliedApprovals {
   warnings: GateWarning[];
 }
 
+/**
+ * Returns a lookup of each resource's approval, and warnings for the approvals that are expired, unused or
+ * ambiguous.
+ */
 export function applyApprovals(all: readonly Approval[], report: Report): AppliedApprovals {
   const addressOf = (resource: Resource) => realAddresses(resource, report).address;
   const byAddress = groupBy(all.length === 0 ? [] : resourcesOf(report), addressOf);

@@ -82,6 +82,10 @@ export function scopeOf(
   return { ...approvals, isIncluded, isExempt, meetsCondition, isFailing };
 }
 
+/**
+ * Decides the gate from its failures (changes that meet a condition) and its obstacles (reasons why it cannot
+ * decide).
+ */
 function evaluate(report: Report, request: GateRequest): GateResult {
   if (report.format === "refused")
     return undecided(reason("unreadable", "the input could not be read.", report.diagnostics));

@@ -79,6 +79,7 @@ export function comparisonOf(
     return withFields(withMethods(COMPARISON_PROTOTYPE, unread), PAIR_FIELDS, source);
   }
   if (typeof resource !== "string") {
+    // The row of an unchanged resource has only its type and its number of attributes.
     const unchanged = withMethods(COMPARISON_PROTOTYPE, { schema, format, identical });
     return withFields(Object.assign(unchanged, unchangedPair(resource[0], resource[1])), PAIR_FIELDS, source);
   }

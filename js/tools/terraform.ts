@@ -57,6 +57,10 @@ export const TERRAFORM: ToolAdvice = {
   planAgain: ({ cli }) => shell(`${cli} plan`),
 };
 
+/**
+ * Advises on the attributes `names`, whose value is known only after apply, depending on where that value comes
+ * from.
+ */
 function unknownAdvice(
   { module }: AdviceTarget,
   names: string,

@@ -98,6 +98,7 @@ function editMemberHunks(change: ChangeView, moves: EditView["moves"]): DiffHunk
   });
 }
 
+/** The diff of an edit: its moves, its members and their shared attributes, and the created and shifted elements. */
 export function editHunks(change: ChangeView, { moves, shifts, created }: EditView): DiffHunk[] {
   const { members, attributes } = change;
   const hasMoves = moves.items.length > 0;

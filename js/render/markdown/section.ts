@@ -19,7 +19,10 @@ export interface CommentPart {
   resources: readonly number[];
 }
 
-/** `place` names the stacks, and may be empty. */
+/**
+ * Splits a section into parts of a comment: the changes that get a heading, the other changes, and drift with
+ * traces. `place` names the stacks, and may be empty.
+ */
 export function sectionParts(section: SectionView, place: RichText): CommentPart[] {
   const destructive = new Set(section.destructive.items);
   const isCause = (change: ChangeView) => destructive.has(change) || needsHeading(change);

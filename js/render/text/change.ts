@@ -61,6 +61,7 @@ export function changeLines(
   return [headingLine(change, change.title, 3), ...indent(body, BODY_INDENT)];
 }
 
+/** Prints an edit as a heading, with its resources, cascade and advice indented below it. */
 function editLines(
   change: ChangeView,
   { caption, shifts, created }: NonNullable<ChangeView["edit"]>,
@@ -146,6 +147,7 @@ function memberLines(change: ChangeView, columns: number): Line[] {
   return [...title, ...indent([...lines, ...moreLines(omitted)], sole ? 4 : 2)];
 }
 
+/** Prints a cascade as an indented tree, followed by the totals of the modules that are rolled up. */
 function treeLines(cascade: CascadeView, columns: number): Line[] {
   const { modules, elsewhere, total } = cascade;
   const tree = treeOf(cascade);

@@ -1,36 +1,24 @@
 // Derives the effect of each differing key for a report whose rows lack one, such as a report that an earlier release saved.
 
 import { conclusionOf } from "../../compat/conclusion.js";
-import type { KeyReasonKind } from "../../generated/types.js";
+import type { Conclusion, Coverage, KeyReasonKind } from "../../generated/types.js";
 import { type Difference, diagnosisOf, listedIn } from "../../model/differences.js";
 import type { ComparedResource } from "../../model/report.js";
 import { causesOf, isUnaligned, isUncomparable } from "./conclusion.js";
 import { type KeyEffect, NOT_COMPARED } from "./row-effects.js";
 
+/** Labels each difference with its effect, such as "Forces replacement" or "Likely no change". */
 export function keyEffects(
   resource: ComparedResource,
   differences: readonly Difference[],
 ): Map<Difference, KeyEffect> {
   const conclusion = conclusionOf(resource);
-  const { expected, inferred, reasons } = conclusion;
+  const { expected, inferred } = conclusion;
   const coverage = inferred ?? resource.coverage;
-
-  const at = (paths: readonly string[] = []) => new Set(listedIn(paths, differences));
-  const withReason = (...kinds: KeyReasonKind[]) =>
-    at(reasons.flatMap(({ kind, path }) => (kinds.includes(kind) ? path : [])));
-  const causes = inferred ? new Set(causesOf(expected, differences)) : at(expected.paths);
-  const conditional = at(coverage?.conditional);
-  const unlisted = at(coverage?.unlisted);
-  const unset = at(inferred?.unset);
-  const converted = withReason("converted");
-  const unmatched = withReason("unmatched");
-  const doubted = withReason(
-    "suppressed",
-    "unevaluated",
-    "unrecorded",
-    "live-only",
-    "zero-value",
-    "other-format",
+  const { causes, conditional, unlisted, unset, converted, unmatched, doubted } = keySets(
+    conclusion,
+    coverage,
+    differences,
   );
 
   const hasVerdict = !isUnaligned(conclusion) && ["no-op", "update", "replace"].includes(expected.action);
@@ -68,4 +56,25 @@ export function keyEffects(
   };
 
   return new Map(differences.map((difference) => [difference, effectOf(difference)]));
+}
+
+/** Sorts the differences into overlapping sets, by what the conclusion and the coverage say about their paths. */
+function keySets(
+  { expected, inferred, reasons }: Conclusion,
+  coverage: Coverage | undefined,
+  differences: readonly Difference[],
+) {
+  const at = (paths: readonly string[] = []) => new Set(listedIn(paths, differences));
+  const withReason = (...kinds: KeyReasonKind[]) =>
+    at(reasons.flatMap(({ kind, path }) => (kinds.includes(kind) ? path : [])));
+
+  return {
+    causes: inferred ? new Set(causesOf(expected, differences)) : at(expected.paths),
+    conditional: at(coverage?.conditional),
+    unlisted: at(coverage?.unlisted),
+    unset: at(inferred?.unset),
+    converted: withReason("converted"),
+    unmatched: withReason("unmatched"),
+    doubted: withReason("suppressed", "unevaluated", "unrecorded", "live-only", "zero-value", "other-format"),
+  };
 }

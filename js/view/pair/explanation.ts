@@ -26,6 +26,10 @@ interface Basis {
   explained: ReadonlySet<string>;
 }
 
+/**
+ * The paragraph that explains a headline. `stated` is the coverage to use unless the type was inferred, and
+ * `mismatches` are the rows with a type mismatch.
+ */
 export function explanationText(
   conclusion: Conclusion,
   stated: Coverage | undefined,
@@ -67,6 +71,7 @@ export function explanationText(
   ]);
 }
 
+/** Collects the facts about the `causes` of the prediction that is `shown`. */
 function basisOf(
   { reasons, inferred }: Conclusion,
   coverage: Coverage | undefined,
@@ -141,6 +146,7 @@ function mismatchText(
   return rich`${keysText(paths)} ${paths.length === 1 ? "has a type mismatch" : "have type mismatches"}${effect}.`;
 }
 
+/** States the provider facts behind a verdict, and how to confirm one that is not definite. */
 function verdictText(
   { verdict, paths }: Prediction,
   basis: Basis,

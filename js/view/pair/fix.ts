@@ -21,6 +21,7 @@ const plainSection = (label: string, text: RichText): PairFixSection => ({
   edits: { items: [], omitted: 0 },
 });
 
+/** The advice for a comparison, in order: known issues, edits, unavoidable replacements and data loss. */
 export function fixSections(
   { fix, tool, normalized }: Conclusion,
   type: string,
@@ -60,6 +61,10 @@ export function fixSections(
   return sections;
 }
 
+/**
+ * One section for each `when` of the edits. `normalizable` are the edits that a fix in the user's provider would
+ * make unnecessary; if there are any, the recommended section is only a workaround.
+ */
 function editSections(
   { edits, unavoidable, remaining }: PairFix,
   normalizable: readonly PairEdit[],

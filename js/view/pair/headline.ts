@@ -31,6 +31,10 @@ export interface Headline {
   detail?: string;
 }
 
+/**
+ * The headline for documents that differ, such as "Spurious replacement: nothing really changes". It contrasts the
+ * `expected` action with the one that remains once the values are `normalized`.
+ */
 export function changedHeadline(
   conclusion: Conclusion,
   differences: readonly Difference[],

@@ -65,6 +65,10 @@ function embeddedNote(mismatches: readonly KeyReason[]): Partial<PairAttribute> 
   };
 }
 
+/**
+ * Builds the verdict and the rows for one compared resource. Removed keys that may be computed are listed
+ * separately, in `onlyInOld`.
+ */
 function comparisonView(resource: Resource, report: PlainReport, options: ViewOptions): ComparisonView {
   const differences = pairDifferences(resource);
   const isLog = report.format === "diff-log";
@@ -102,18 +106,23 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   const rows = shown.filter((row) => !onlyInOld.has(row)).map(rowOf);
   const spellings = spellingsOf(report).map((spelling) => spellingRow(spelling, options));
 
-  const unlisted = Object.entries({
-    unchanged: resource.counts.unchanged,
-    "set by Kubernetes": differences.length - listed.length,
-    "not in the configuration": resource.counts.unmanaged,
-    "in a different notation": resource.counts.spelling - spellings.length,
-  });
   return {
     ...pairVerdict(resource, differences, "identical" in report && report.identical, { ...options, isLog }),
     attributes: { items: [...rows, ...spellings], omitted: all.length - shown.length },
     onlyInOld: { question: removalQuestion([...onlyInOld], isLog), rows: [...onlyInOld].map(rowOf) },
-    unlisted: unlisted.flatMap(([label, count]) => (count > 0 ? `${count} ${label}` : [])).join(", "),
+    unlisted: unlistedText(resource, differences.length - listed.length, spellings.length),
   };
+}
+
+/** Counts the keys that have no row, as in "3 unchanged, 2 set by Kubernetes". */
+function unlistedText({ counts }: Resource, serverSet: number, listedSpellings: number): string {
+  const unlisted = Object.entries({
+    unchanged: counts.unchanged,
+    "set by Kubernetes": serverSet,
+    "not in the configuration": counts.unmanaged,
+    "in a different notation": counts.spelling - listedSpellings,
+  });
+  return unlisted.flatMap(([label, count]) => (count > 0 ? `${count} ${label}` : [])).join(", ");
 }
 
 /** One wildcard rule covers many rows. */

@@ -165,6 +165,7 @@ function adviceView(fix: Fix, sentences: string[], snippets: Snippet[] = []): Ad
   };
 }
 
+/** Presents a fix as steps, as text alone, as a reference to code that is already shown, or as text with code. */
 function fixView(fix: Fix, { roots }: AdvisedGroup, options: AdviceOptions): AdviceView {
   const { when, text, cost, steps } = fix;
   if (steps !== undefined) {

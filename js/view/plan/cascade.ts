@@ -51,7 +51,10 @@ export const LINK_TEXT: Partial<Record<Link["kind"], string>> = {
 /** A longer tree rolls up by module. */
 const MAX_TREE = 12;
 
-/** `root` represents all roots of the group. Returns null if they affect nothing. */
+/**
+ * Builds the tree of the resources that a group affects. `root` represents all roots of the group. Returns null if
+ * they affect nothing.
+ */
 export function cascadeView(
   group: ChangeGroup,
   root: ResourceSet,
@@ -60,9 +63,9 @@ export function cascadeView(
   const { qualified = false, isElsewhere } = options;
   if (group.dependents.length === 0) return null;
 
-  const byPlace = groupBy(group.dependents, (each) => isElsewhere?.(each, false) ?? false);
-  const dependents = byPlace.get(false) ?? [];
-  const elsewhere = byPlace.get(true) ?? [];
+  const byPlace = groupBy(group.dependents, (each) => (isElsewhere?.(each, false) ? "elsewhere" : "here"));
+  const dependents = byPlace.get("here") ?? [];
+  const elsewhere = byPlace.get("elsewhere") ?? [];
 
   const diffOf = dependentReader(group.causes[0], options);
   const { nodes, modules } = buildGraph({ ...group, dependents }, root, diffOf, qualified);
@@ -213,6 +216,7 @@ function collapseDependents(
     const heading = resourceHeading(resource);
     const staysApart =
       others.length > 0 || withChildren.has(resource) || mayLoseData(heading) || editsOf(resource).length > 0;
+    // As a key, the resource itself equals no other.
     if (staysApart) return resource;
     return JSON.stringify([
       resource.type,
@@ -251,6 +255,7 @@ export function abridge(cascade: CascadeView, limit: number): CascadeView {
   const parentOf = breadthFirst(nodes);
   const rankOf = (index: number) => importanceOf(nodes[index] as CascadeNode);
   const inTree = [...parentOf.keys()].sort((a, b) => rankOf(b) - rankOf(a)).slice(0, limit - 1);
+  // Nodes are identified by index, and the root is 0.
   const kept = new Set([0, ...inTree]);
 
   const keptParentOf = (node: number): number => {

@@ -70,7 +70,10 @@ export function groupView(group: ChangeGroup, options: ChangeOptions): ChangeVie
   };
 }
 
-/** `isRepeated` tells whether an earlier edit has shown the values. */
+/**
+ * Describes a group of similar changes by its first root. `isRepeated` tells whether an earlier edit has shown the
+ * values.
+ */
 function similarView(
   group: ChangeGroup,
   isRepeated: boolean,

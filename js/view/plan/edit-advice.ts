@@ -12,6 +12,7 @@ import type { ChangeGroup } from "./outline.js";
 /** The kinds of resource whose own advice is shown. */
 const MAX_KINDS = 5;
 
+/** The advice for an edit itself, followed by the distinct advice for each kind of resource that it changes. */
 export function editAdvice(
   { roots, dependents }: ChangeGroup,
   cause: PlanCause,

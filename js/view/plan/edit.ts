@@ -29,7 +29,10 @@ const MAX_TYPES = 8;
 
 type EditFields = Omit<ChangeView, "title" | "count" | "cascade" | "effects">;
 
-/** `rows` are the roots that have no row yet. */
+/**
+ * Describes one edit, such as a rename, with the resources that it changes as members. `rows` are the roots that
+ * have no row yet.
+ */
 export function editView(
   group: ChangeGroup,
   cause: PlanCause,

@@ -98,7 +98,10 @@ function notesOf({ reasons = [], exempted = [], warnings = [] }: GateOutcome, li
   return notes;
 }
 
-/** A resource with several causes is listed under the first that changes it directly. */
+/**
+ * One line per cause, with the names of its failing resources. A resource with several causes is listed under the
+ * first that changes it directly.
+ */
 function causeLines(
   failing: readonly Resource[],
   causes: readonly PlanCause[],
@@ -113,7 +116,8 @@ function causeLines(
   const described = failing.map((resource) => {
     const cause = causesOf.get(resource.id)?.[0].cause;
     const edit = cause ? editHeading(cause) : [];
-    const root = byId.get(cause?.forces[0] ?? -1) ?? resource;
+    const rootId = cause?.forces[0];
+    const root = rootId === undefined ? resource : (byId.get(rootId) ?? resource);
     const text = edit.length > 0 ? edit : becauseText(root);
     return { resource, text, key: `${edit.length > 0 ? "" : root.type}\n${plainText(text)}` };
   });

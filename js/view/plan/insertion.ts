@@ -47,6 +47,7 @@ export function editedShifts(
   return truncate(shifts, limitOf("shifts", options), (shift) => shift);
 }
 
+/** Lists the elements that move to a new index, such as `[1]` to `[2]`, each with a value that identifies it. */
 export function shiftViews(
   cause: PlanCause,
   { resourceOf }: ChangeGroup,

@@ -68,7 +68,12 @@ export function variantReader(options: ViewOptions, cause?: PlanCause): (resourc
   };
 }
 
-/** With a `reader`, the roots need not be similar: those that can lose data or weaken security come first, and even a single one is a member. */
+/**
+ * Splits the rows of a group into the `attributes` that all roots share, and `members` with the rest.
+ *
+ * With a `reader`, the roots need not be similar: those that can lose data or weaken security come first, and even
+ * a single one is a member.
+ */
 export function groupValues(
   roots: NonEmpty<Resource>,
   options: ViewOptions & { qualified?: boolean },

@@ -22,7 +22,10 @@ export interface Candidates {
   varies(path: string): boolean;
 }
 
-/** Returns null if the group has few enough distinct values to build the rows of all. */
+/**
+ * Picks the roots with the most unusual values, so that a large group builds rows only for those. Returns null if
+ * the group has few enough distinct values to build the rows of all.
+ */
 export function candidatesOf(roots: readonly Resource[]): Candidates | null {
   if (roots.length <= MAX_CANDIDATES) return null;
 

@@ -21,7 +21,7 @@ export interface OutlinedStack extends Pick<PlainPlan, "resources" | "drift" | "
   options: ChangeOptions;
 }
 
-/** In input order. */
+/** Splits a plan into its stacks, in input order, each with its heading, outline and view options. */
 export function stacksOf(report: PlainPlan, options: ViewOptions): OutlinedStack[] {
   const outlines = stackOutlines(report);
   const resources = byStack(report.resources);

@@ -14,7 +14,7 @@ import { spanText, valueDiff } from "./display.js";
 import { hasGrant } from "./grants.js";
 import { displayPath, unescapeHtml } from "./json-format.js";
 
-/** `source` is the difference that the row stands for, or is a part of. */
+/** Formats one row of a diff for display. `source` is the difference that the row stands for, or is a part of. */
 export function attributeView(
   row: DiffRow,
   options: ViewOptions,

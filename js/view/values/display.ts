@@ -46,6 +46,7 @@ export function valueView(value: ShownValue | null, options: ViewOptions): Value
   return { type: value.type, placeholder: text === null, spans };
 }
 
+/** Formats two values with their differences highlighted, and as a line diff where one applies. */
 export function valueDiff(
   old: ShownValue | null,
   now: ShownValue | null,

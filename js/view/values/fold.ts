@@ -50,6 +50,7 @@ export function foldRows(rows: readonly DiffRow[], resource: FoldedResource, fol
   return { shown: wanted.filter((row) => !overflow.has(row)), hidden: hiddenCounts(byReason, overflow.size) };
 }
 
+/** Returns a function that gives the reason to hide a row, or null to show it. */
 function classifier(
   rows: readonly DiffRow[],
   { because }: FoldedResource,

@@ -124,7 +124,10 @@ export function diffLines(old: string[], now: string[], options: ViewOptions): D
   });
 }
 
-/** In YAML, the context of a change is its ancestors on either side. */
+/**
+ * The changed lines of a YAML document. Their context is their ancestors on either side, and other lines are only
+ * counted.
+ */
 function yamlLines(hunks: readonly Hunk[], options: ViewOptions): DiffLine[] {
   const plain = (op: DiffLine["op"], text: string): DiffLine => ({ op, spans: [{ text, changed: false }] });
   const all = hunks.flatMap((hunk) => {

@@ -3,6 +3,7 @@
 /** A key or a list item. */
 const STRUCTURE = /^ *(?:- |-$|[\w"'][\w"'./-]*:(?: |␍|␣|$))/;
 const BLANK_OR_COMMENT = /^[ ␍␣]*(?:#|---|$)/;
+const LIST_ITEM = /^ *-(?: |$)/;
 const ITEM_NAME = /^[ -]*"?name"?: /;
 
 export function isYaml(lines: readonly string[]): boolean {
@@ -21,32 +22,46 @@ interface Ancestor {
   name?: number;
 }
 
+/** A `---` line is the ancestor of its whole document, so it counts as less indented than any key. */
+const DOCUMENT_INDENTATION = -1;
+
+/** The innermost of `open` and its ancestors that is indented less than `indentation`. */
+function parentAt(indentation: number, open: Ancestor | undefined): Ancestor | undefined {
+  let parent = open;
+  while (parent !== undefined && parent.indentation >= indentation) parent = parent.parent;
+  return parent;
+}
+
+/** Places a line in the tree, after the `previous` one. `- name: web` adds two levels: the item, and its first key. */
+function placeLine(line: number, text: string, previous: Ancestor | undefined): Ancestor {
+  const spaces = text.search(/[^ ]/);
+  if (!LIST_ITEM.test(text))
+    return { line, indentation: spaces, parent: parentAt(spaces, previous), isItem: false };
+
+  // The dash may be in the same column as the list's key, so the item counts as one column deeper.
+  const item = { line, indentation: spaces + 1, parent: parentAt(spaces + 1, previous), isItem: true };
+  return { line, indentation: spaces + "- ".length, parent: item, isItem: false };
+}
+
 /** Returns the indexes of the ancestors of the changed lines, and of the names of the list items among them. */
 export function ancestorLines(lines: readonly string[], isChanged: (index: number) => boolean): Set<number> {
   const needed = new Set<Ancestor>();
-  let open: Ancestor | undefined;
-  const need = (innermost: Ancestor | undefined) => {
-    for (let each = innermost; each !== undefined && !needed.has(each); each = each.parent) needed.add(each);
-  };
+  // A blank line or a comment leaves this as it is, and so shares the ancestors of the line above.
+  let current: Ancestor | undefined;
 
   for (const [line, text] of lines.entries()) {
-    if (text.startsWith("---") && line > 0)
-      open = { line, indentation: -1, parent: undefined, isItem: false };
-    if (BLANK_OR_COMMENT.test(text)) {
-      if (isChanged(line)) need(open?.parent);
-      continue;
+    if (text.startsWith("---") && line > 0) {
+      current = { line, indentation: DOCUMENT_INDENTATION, parent: undefined, isItem: false };
+    } else if (!BLANK_OR_COMMENT.test(text)) {
+      current = placeLine(line, text, current);
+      if (current.parent?.isItem && ITEM_NAME.test(text)) current.parent.name = line;
     }
 
-    // An item may be indented no further than its key.
-    const isItem = /^ *-(?: |$)/.test(text);
-    const indentation = text.search(/[^ ]/) + Number(isItem);
-    while (open !== undefined && open.indentation >= indentation) open = open.parent;
-    if (isItem) open = { line, indentation, parent: open, isItem };
-
-    if (open?.isItem && ITEM_NAME.test(text)) open.name = line;
-    if (isChanged(line)) need(open);
-    open = { line, indentation: indentation + Number(isItem), parent: open, isItem: false };
+    if (!isChanged(line)) continue;
+    for (let each = current?.parent; each !== undefined && !needed.has(each); each = each.parent)
+      needed.add(each);
   }
+
   return new Set([...needed].flatMap(({ line, name = line }) => [line, name]));
 }
 
