@@ -29,6 +29,7 @@ struct SetMember {
 }
 
 impl PlanSet {
+    /// Combines plans, so that each redacts the secrets of all, and resource and finding IDs are unique across them.
     pub fn new(plans: Vec<NamedPlan>, unread: Vec<UnreadInput>, foreign_secrets: SecretTexts) -> PlanSet {
         let mut secrets = foreign_secrets.clone();
         for (_, plan) in &plans {

@@ -24,6 +24,7 @@ impl ReviewedPlan {
     }
 }
 
+/// Maps each change that destroys a shared object to a change at another address that holds the same object.
 fn find(inputs: &PlanInputs) -> SharedObjects {
     let changes = &inputs.plan.changes;
     let destroyed_types: BTreeSet<&str> =

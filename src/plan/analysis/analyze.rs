@@ -67,6 +67,7 @@ impl ReviewedPlan {
         matches!(self.happens(index), Action::Update | Action::Replace)
     }
 
+    /// Assesses a resource's differences, finds the causes of its action, and revises their assessments with the plan's evidence.
     fn analyze(&self, index: usize, reviewed: &ReviewedResource) -> ResourceAnalysis {
         let change = &self.changes()[index];
         let mut differences = reviewed.assess_differences();
@@ -78,6 +79,7 @@ impl ReviewedPlan {
         }
 
         let doubt = shared_doubt(change, &reviewed.documents, &attributes);
+        // Every cause gets an entry, which is `None` if its assessment is unchanged.
         let mut revisions = BTreeMap::new();
         for attribute in &mut attributes {
             let is_real = attribute.difference.really_changes() == ReallyChanges::Yes;
@@ -108,6 +110,7 @@ impl ReviewedPlan {
         ResourceAnalysis { differences, attributes, grouping, security }
     }
 
+    /// Turns differences into causes with evidence from drift and prior inputs. `find_sources` and `diagnose` fill in the rest.
     fn with_evidence(
         &self,
         index: usize,
@@ -139,10 +142,10 @@ impl ReviewedPlan {
             });
 
             let property = difference.property();
-            let is_ruled_out = number < MAX_LOOKUPS
+            let cannot_have_other_name = number < MAX_LOOKUPS
                 && (has_value(&documents.old, &property) || !has_value(&documents.new, &property));
             let other_name =
-                if is_ruled_out { None } else { other_name(change, &property, &recorded, &asked) };
+                if cannot_have_other_name { None } else { other_name(change, &property, &recorded, &asked) };
 
             attributes.push(CausalAttribute {
                 reverts_drift,
@@ -205,11 +208,13 @@ impl ReviewedPlan {
         }
     }
 
+    /// Sets each cause's diagnosis, and looks for another resource that manages the same property.
     fn diagnose(&self, index: usize, reviewed: &ReviewedResource, attributes: &mut [CausalAttribute]) {
         let change = &self.changes()[index];
         let has_other_pending = self.has_other_pending(index);
         let diagnoser = Diagnoser { change, reviewed, knowledge: reviewed.knowledge(), has_other_pending };
 
+        // Caches the search for each property.
         let mut owners: Vec<(String, Option<OtherOwner>)> = Vec::new();
         for attribute in attributes.iter_mut().take(MAX_DIAGNOSED) {
             let is_regenerated = || !has_other_pending && is_generated_trigger(change, reviewed, attribute);
@@ -321,7 +326,7 @@ fn other_name(
     recorded: &impl Deref<Target = Values>,
     asked: &Values,
 ) -> Option<String> {
-    let value = asked.get(name).filter(|value| !value.is_open)?;
+    let value = asked.get(name).filter(|value| !value.has_unknown)?;
     let is_distinctive = value.texts.iter().any(|text| text.len() >= MIN_NAME_LENGTH);
     if !is_distinctive || recorded.get(name).is_some_and(|value| !value.texts.is_empty()) {
         return None;
@@ -329,7 +334,7 @@ fn other_name(
 
     let is_configured = |other: &str| match &change.written {
         Some(written) => written.properties.contains(other),
-        None => asked.get(other).is_some_and(|value| !value.is_open),
+        None => asked.get(other).is_some_and(|value| !value.has_unknown),
     };
     // Equal values alone are no evidence: a bucket's `Name` tag is often its ID.
     let is_part = |other: &str| fold_name(other).contains(fold_name(name).trim_end_matches('s'));

@@ -243,6 +243,7 @@ impl ReviewedPlan {
         roots.into_iter().map(|root| self.attribute_cause(attribute, Some(&self.changes()[root]))).collect()
     }
 
+    /// Describes one changed attribute as a cause. `root` is the resource from which the change cascades, if any.
     fn attribute_cause(&self, attribute: &CausalAttribute, root: Option<&ResourceChange>) -> Because {
         let source = root.map(|root| root.address.clone());
         let is_lost_on_refresh = attribute.diagnosis == Diagnosis::NotReadBack && attribute.reverts_drift;

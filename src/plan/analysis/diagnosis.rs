@@ -19,6 +19,17 @@ pub struct Diagnoser<'p> {
     pub has_other_pending: bool,
 }
 
+/// The observations about a difference from which it is diagnosed.
+#[derive(Clone, Copy)]
+struct Symptoms {
+    /// The change reverts drift.
+    is_drift: bool,
+    /// The value, or some of its elements, is removed.
+    is_removed: bool,
+    /// The old value was empty or absent, and the new one is known.
+    was_empty: bool,
+}
+
 impl Diagnoser<'_> {
     /// Returns the best-supported explanation, and the knowledge base entry behind it.
     pub fn diagnose(
@@ -62,7 +73,16 @@ impl Diagnoser<'_> {
             return (if is_drift { Diagnosis::Managed } else { Diagnosis::MaybeManaged }, Some(fact));
         }
 
-        let diagnosis = match difference.class {
+        (self.general_diagnosis(difference, Symptoms { is_drift, is_removed, was_empty }), None)
+    }
+
+    /// The diagnosis of a difference that no knowledge base entry explains. The first match wins.
+    fn general_diagnosis(&self, difference: &AssessedDifference, symptoms: Symptoms) -> Diagnosis {
+        let Symptoms { is_drift, is_removed, was_empty } = symptoms;
+        let documents = &self.reviewed.documents;
+        let path = &difference.path;
+
+        match difference.class {
             _ if difference.cause == Cause::Contract => Diagnosis::NoVisibleChange,
             Classification::Unknown if difference.cause == Cause::WriteOnly => Diagnosis::NotRecorded,
             Classification::Unknown if difference.forces_replace && self.becomes_unknown(path) => {
@@ -84,8 +104,7 @@ impl Diagnoser<'_> {
             _ if is_removed && self.loses_vendor_entries(path) => Diagnosis::MaybeServiceAdded,
             _ if is_removed => Diagnosis::Removed,
             _ => self.generated_name(path).unwrap_or(Diagnosis::Changed),
-        };
-        (diagnosis, None)
+        }
     }
 
     /// Whether the likeliest reading of an apparently real change is that nobody edited the attribute. This needs a plan that

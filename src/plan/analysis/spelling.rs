@@ -18,6 +18,7 @@ pub fn respelled_keys(
         return None;
     }
 
+    // By parent and normalized key: the added path and the removed path.
     let mut pairs: BTreeMap<(&[Step], String), [Option<&Path>; 2]> = BTreeMap::new();
     for (path, kind) in causing_paths(change, attributes) {
         let (Step::Key(key), parent) = path.0.split_last()? else { return None };

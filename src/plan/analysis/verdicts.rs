@@ -92,6 +92,7 @@ impl ReviewedPlan {
         })
     }
 
+    /// Combines a resource's own verdict with those of its parents, and collects the roots of their cascades.
     fn inherit(
         &self,
         index: usize,

@@ -21,11 +21,11 @@ pub struct Candidates<'c> {
     /// Whether they are inputs of an enclosing module that no reference leads to.
     pub is_inferred: bool,
     /// Whether the plan hides some of the attribute's inputs.
-    pub is_open: bool,
+    pub has_hidden_inputs: bool,
 }
 
 impl<'c> Candidates<'c> {
-    /// Returns `None` without a configuration.
+    /// Finds the origins that may have supplied an edit's new value. `None` if the plan has no configuration.
     pub fn new(change: &'c ResourceChange, edit: &OwnEdit) -> Option<Candidates<'c>> {
         let written = change.written.as_ref()?;
         let trace = written.trace(&edit.path.0);
@@ -44,32 +44,26 @@ impl<'c> Candidates<'c> {
         };
         let is_confirmed = origins.iter().any(has_new);
 
-        let is_flag = |text: &str| ["true", "false", "null"].contains(&text);
-        // A switch does not supply a string, and a constant that both values contain is not what changed.
-        let is_unrelated = |constant: &str| {
-            let is_stray_flag = is_flag(constant) && !is_flag(old) && !is_flag(new);
-            is_stray_flag || (has_words(old, constant) && has_words(new, constant))
-        };
-        // A switch that changes too may select or extend the string, as `fifo_queue` appends `.fifo`.
-        let is_switched = |origin: &TracedOrigin| {
-            let mut traces = edit.switches.iter().filter_map(|path| written.trace(&path.0));
-            traces.any(|trace| matches!(&trace.origins[..], [only] if only.source() == origin.source()))
-        };
-        origins.retain(|origin| match &origin.constant {
-            _ if is_confirmed => has_new(origin),
-            _ if is_switched(origin) => true,
-            Some(constant) => !is_unrelated(constant.trim_matches('"')),
-            None => true,
+        origins.retain(|origin| {
+            if is_confirmed {
+                has_new(origin)
+            } else {
+                is_changed_switch(written, edit, origin) || !is_unrelated_constant(origin, old, new)
+            }
         });
 
-        let is_open = is_dynamic || trace.is_some_and(|trace| trace.is_open);
-        let hidden = if is_confirmed { Vec::new() } else { hidden_origins(written, edit, &origins, is_open) };
+        let has_hidden_inputs = is_dynamic || trace.is_some_and(|trace| trace.is_open);
+        let hidden = if is_confirmed {
+            Vec::new()
+        } else {
+            hidden_origins(written, edit, &origins, has_hidden_inputs)
+        };
         let is_inferred = !hidden.is_empty();
         Some(Candidates {
             origins: if is_inferred { hidden } else { origins },
             is_confirmed,
             is_inferred,
-            is_open,
+            has_hidden_inputs,
         })
     }
 
@@ -77,38 +71,66 @@ impl<'c> Candidates<'c> {
     pub fn may_come_from(&self, sources: &[EditSource]) -> bool {
         let is_local = |origin: &&TracedOrigin| origin.value.is_some() && origin.constant.is_none();
         let mut own = self.origins.iter().flat_map(|origin| origin.value.iter().chain(&origin.argument));
-        self.is_open || self.origins.iter().any(is_local) || own.any(|source| sources.contains(source))
+        self.has_hidden_inputs
+            || self.origins.iter().any(is_local)
+            || own.any(|source| sources.contains(source))
     }
 }
 
-/// Plans omit local values and dynamic blocks, which are often computed from the inputs of their module. Returns the only such input
-/// whose literal has the attribute's new words. Failing that, a trail that leads nowhere takes the module whose output it
-/// reads, or the input with the attribute's name.
+/// Whether an origin is a Boolean that changes too. It may select or extend the string, as `fifo_queue` appends `.fifo`.
+fn is_changed_switch(written: &WrittenResource, edit: &OwnEdit, origin: &TracedOrigin) -> bool {
+    let mut traces = edit.switches.iter().filter_map(|path| written.trace(&path.0));
+    traces.any(|trace| matches!(&trace.origins[..], [only] if only.source() == origin.source()))
+}
+
+/// Whether an origin is a constant that cannot explain the change from `old` to `new`.
+/// A switch does not supply a string, and a constant that both values contain is not what changed.
+fn is_unrelated_constant(origin: &TracedOrigin, old: &str, new: &str) -> bool {
+    let Some(json) = &origin.constant else { return false };
+    let constant = json.trim_matches('"');
+
+    let is_flag = |text: &str| ["true", "false", "null"].contains(&text);
+    let is_stray_flag = is_flag(constant) && !is_flag(old) && !is_flag(new);
+    is_stray_flag || (has_words(old, constant) && has_words(new, constant))
+}
+
+/// Guesses the module inputs behind an edit when no traced origin has its new value. Empty if there is no good guess.
+/// Plans omit local values and dynamic blocks, which are often computed from the inputs of their module.
 fn hidden_origins<'c>(
     written: &'c WrittenResource,
     edit: &OwnEdit,
     origins: &[&TracedOrigin],
-    is_open: bool,
+    has_hidden_inputs: bool,
 ) -> Vec<&'c TracedOrigin> {
-    let has_local = |module: &str| {
-        let mut values = origins.iter().filter_map(|origin| origin.value.as_ref());
-        is_open || values.any(|value| value.block == module && value.name.starts_with("local."))
-    };
-    let enclosing = written.inputs.iter().map(Rc::as_ref).filter(|inputs| has_local(&inputs.module));
-    let suppliers = suppliers(written, edit, is_open);
-    if let Some(only) =
-        only_input(enclosing.chain(suppliers.iter().copied()), &|json| has_new_value(json, edit))
-    {
-        return vec![only];
+    let suppliers = suppliers(written, edit, has_hidden_inputs);
+    let may_hide_reference = |module: &str| has_hidden_inputs || uses_local_value(origins, module);
+    let enclosing = written.inputs.iter().map(Rc::as_ref).filter(|inputs| may_hide_reference(&inputs.module));
+    let modules = enclosing.chain(suppliers.iter().copied());
+    if let Some(input) = only_input(modules, &|json| has_new_value(json, edit)) {
+        return vec![input];
     }
 
-    if !origins.is_empty() || !is_open {
+    // The remaining guesses are weaker, and apply only if tracing found nothing.
+    let is_trace_lost = origins.is_empty() && has_hidden_inputs;
+    if !is_trace_lost {
         return Vec::new();
     }
-    if edit.words.is_some() && written.trace(&edit.path.0).is_some_and(|trace| !trace.suppliers.is_empty()) {
+
+    let reads_module_output = || written.trace(&edit.path.0).is_some_and(|trace| !trace.suppliers.is_empty());
+    if edit.words.is_some() && reads_module_output() {
         return suppliers.iter().flat_map(|supplier| &supplier.call).collect();
     }
+    inputs_named_after_attribute(written, edit)
+}
 
+/// Whether one of the origins is a local value of `module`.
+fn uses_local_value(origins: &[&TracedOrigin], module: &str) -> bool {
+    let mut values = origins.iter().filter_map(|origin| origin.value.as_ref());
+    values.any(|value| value.block == module && value.name.starts_with("local."))
+}
+
+/// The inputs of the resource's module that have the edited attribute's name, except literals that are an unchanged part of its value.
+fn inputs_named_after_attribute<'c>(written: &'c WrittenResource, edit: &OwnEdit) -> Vec<&'c TracedOrigin> {
     let Some(innermost) = written.inputs.last().filter(|inputs| !inputs.module.is_empty()) else {
         return Vec::new();
     };
@@ -122,10 +144,14 @@ fn hidden_origins<'c>(
 }
 
 /// The modules whose outputs may reach an attribute, as those of a naming module do, directly or through other modules.
-fn suppliers<'c>(written: &'c WrittenResource, edit: &OwnEdit, is_open: bool) -> Vec<&'c ModuleInputs> {
+fn suppliers<'c>(
+    written: &'c WrittenResource,
+    edit: &OwnEdit,
+    has_hidden_inputs: bool,
+) -> Vec<&'c ModuleInputs> {
     let mut open: Vec<&String> =
         written.trace(&edit.path.0).into_iter().flat_map(|trace| &trace.suppliers).collect();
-    if open.is_empty() && is_open {
+    if open.is_empty() && has_hidden_inputs {
         open.extend(written.inputs.iter().flat_map(|inputs| &inputs.suppliers));
     }
     let mut found: Vec<&ModuleInputs> = Vec::new();

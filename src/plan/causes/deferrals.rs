@@ -31,6 +31,7 @@ pub struct Deferrals {
 }
 
 impl Deferrals {
+    /// Groups a stack's deferred data sources by the reason for their deferral.
     pub fn new(stack: &StackChanges) -> Deferrals {
         let mut deferrals = Deferrals::default();
         let reads: Vec<StackPosition> = stack.with_action(Action::Read).collect();

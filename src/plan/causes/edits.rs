@@ -54,6 +54,7 @@ impl OwnEdit {
         edits
     }
 
+    /// Reads a changed attribute's old and new values. `None` if neither document has its path.
     pub fn new(
         resource: StackPosition,
         documents: &Documents,

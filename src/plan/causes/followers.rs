@@ -11,7 +11,8 @@ use std::collections::BTreeMap;
 
 type CausesByWords = BTreeMap<[String; 2], Vec<CauseNumber>>;
 
-/// For each resource, the cause that it follows in this way, if any.
+/// For each updated resource, the cause whose substitution it repeats, if any.
+/// Skips those marked in `is_forcing`, which are replaced or cause a replacement.
 pub fn find(
     stack: &StackChanges,
     causes: &[PlanCause],

@@ -23,6 +23,7 @@ pub struct Links {
 }
 
 impl Links {
+    /// Classifies each reason for the change at `at`: a parent, a deferred read, an index shift or a reason of its own.
     pub fn new(stack: &StackChanges, deferrals: &Deferrals, at: StackPosition) -> Links {
         let mut links = Links::default();
         if !is_change(stack.action(at)) {

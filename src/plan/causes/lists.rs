@@ -11,6 +11,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The attributes of one resource that are tried as the list's elements.
 const MAX_PATHS: usize = 10;
 
+/// Indexes into the `[old, new]` pairs of this module.
+const OLD: usize = 0;
+const NEW: usize = 1;
+
 /// The instances of one resource that a list's edit changes.
 pub struct List<'e> {
     pub kind: PlanCauseKind,
@@ -42,20 +46,29 @@ pub fn find<'e>(stack: &StackChanges, edits: &'e [OwnEdit], links: &mut [Links])
             lists.push(list);
         }
     }
-    if lists.is_empty() {
-        return lists;
-    }
 
+    if !lists.is_empty() {
+        link_deleted_dependents(stack, &instances, &is_member, links);
+    }
+    lists
+}
+
+/// Makes each deleted instance outside the lists a dependent of the deleted list members that it used.
+fn link_deleted_dependents(
+    stack: &StackChanges,
+    instances: &PositionIndex,
+    is_member: &[bool],
+    links: &mut [Links],
+) {
     for at in instances.values().flatten().copied() {
         if stack.action(at) != Action::Delete || is_member[at] {
             continue;
         }
-        let parents = deleted_members_used_by(stack, at, &is_member);
+        let parents = deleted_members_used_by(stack, at, is_member);
         if !parents.is_empty() && !super::renames::is_renamed(stack, at) {
             links[at] = Links { parents, ..Links::default() };
         }
     }
-    lists
 }
 
 /// The changing instances of each resource that may be created from a list.
@@ -115,11 +128,11 @@ fn list<'e>(
         return None;
     }
 
-    // `side` has the inserted or removed element: 0 is the old side, and 1 the new.
+    // `side` has the inserted or removed element.
     let (kind, side) = match created.len().cmp(&deleted.len()) {
-        std::cmp::Ordering::Greater => (PlanCauseKind::Insertion, Some(1)),
-        std::cmp::Ordering::Less => (PlanCauseKind::Removal, Some(0)),
-        std::cmp::Ordering::Equal if best.as_ref().is_none_or(|shift| !shift.only[0].is_empty()) => {
+        std::cmp::Ordering::Greater => (PlanCauseKind::Insertion, Some(NEW)),
+        std::cmp::Ordering::Less => (PlanCauseKind::Removal, Some(OLD)),
+        std::cmp::Ordering::Equal if best.as_ref().is_none_or(|shift| !shift.only[OLD].is_empty()) => {
             (PlanCauseKind::Shift, None)
         }
         std::cmp::Ordering::Equal => (PlanCauseKind::Reorder, None),
@@ -187,11 +200,11 @@ impl<'e> Shift<'e> {
     /// `ends` are the deleted and the created instances. They must account for every value that leaves or arrives.
     fn new(stack: &StackChanges, edits: Vec<&'e OwnEdit>, ends: [&[StackPosition]; 2]) -> Option<Shift<'e>> {
         let path = &edits[0].path;
-        let [old, new] = [0, 1].map(|side| {
+        let [old, new] = [OLD, NEW].map(|side| {
             let mut values: BTreeSet<String> = BTreeSet::new();
             for at in ends[side] {
                 let Some(documents) = stack.plan.documents(stack.order[*at]) else { continue };
-                let document = if side == 0 { documents.old } else { documents.new };
+                let document = if side == OLD { documents.old } else { documents.new };
                 values.extend(path.find(&document).map(|node| document.raw(node).to_owned()));
             }
             values.extend(edits.iter().map(|edit| edit.values[side].clone()));

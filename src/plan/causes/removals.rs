@@ -23,6 +23,7 @@ pub fn claims(stack: &StackChanges, links: &[Links], others: &[Claim]) -> Vec<Cl
         return Vec::new();
     }
 
+    // The root module, whose address is empty, always remains.
     let mut remaining = BTreeSet::from([String::new()]);
     for at in stack.positions().filter(|at| !is_removed[*at]) {
         remaining.extend(modules(&stack.change(at).address));

@@ -54,6 +54,7 @@ impl RemainingModules {
     }
 }
 
+/// The claim that the resource at `at` is renamed to `created`, described by the parts of their addresses that differ.
 fn claim(
     stack: &StackChanges,
     at: StackPosition,

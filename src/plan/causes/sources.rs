@@ -5,6 +5,7 @@
 
 use super::candidates::Candidates;
 use super::edits::OwnEdit;
+use super::lists::List;
 use super::stack::{StackChanges, StackPosition};
 use crate::model::{ResourceChange, TracedOrigin};
 use crate::schema::{Action, EditSource, EditSourceKind};
@@ -16,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_CANDIDATES: usize = 2;
 
 /// The expression in which an origin's value is used: a module argument, or else the attribute.
-fn site(origin: &TracedOrigin, change: &ResourceChange, property: &str) -> EditSource {
+fn usage_of(origin: &TracedOrigin, change: &ResourceChange, property: &str) -> EditSource {
     origin
         .argument
         .clone()
@@ -26,13 +27,13 @@ fn site(origin: &TracedOrigin, change: &ResourceChange, property: &str) -> EditS
 /// The evidence about one value from the edits of a stack.
 #[derive(Default)]
 struct ValueEvidence {
-    /// The sites of the edits that it may explain.
-    sites: BTreeSet<EditSource>,
-    /// Whether it is the only candidate for one of them.
-    is_needed: bool,
-    /// For the edits that it alone may explain, each site's substitution, and those that several sites share.
+    /// The usages of the edits that it may explain.
+    usages: BTreeSet<EditSource>,
+    /// Whether it has the new value of one of those edits, or is its only candidate.
+    is_implicated: bool,
+    /// For the edits that it alone may explain, each usage's substitution, and those that several usages share.
     substitutions: Vec<(EditSource, [String; 2])>,
-    /// The sites that use nothing else, and whether each changes any attribute.
+    /// The usages that refer to nothing else, and whether each changes any attribute.
     changed: BTreeSet<EditSource>,
     unchanged: BTreeSet<EditSource>,
 }
@@ -42,15 +43,15 @@ const MAX_SUBSTITUTIONS: usize = 20;
 
 impl ValueEvidence {
     fn is_changed(&self) -> bool {
-        let unchanged = self.unchanged.iter().filter(|site| !self.changed.contains(*site)).count();
+        let unchanged = self.unchanged.iter().filter(|usage| !self.changed.contains(*usage)).count();
         let all = &self.substitutions;
-        let is_shared = |(site, words): &(EditSource, [String; 2])| {
-            all.iter().any(|(other, same)| other != site && same == words)
+        let is_shared = |(usage, words): &(EditSource, [String; 2])| {
+            all.iter().any(|(other, same)| other != usage && same == words)
         };
-        let is_consistent = all.iter().all(|(site, _)| *site == all[0].0) || all.iter().any(is_shared);
+        let is_consistent = all.iter().all(|(usage, _)| *usage == all[0].0) || all.iter().any(is_shared);
         // An argument can be unused, or its attribute ignored, so several changed ones outweigh it.
-        (self.is_needed || self.sites.len() > 1)
-            && (unchanged == 0 || self.sites.len() > unchanged.max(1))
+        (self.is_implicated || self.usages.len() > 1)
+            && (unchanged == 0 || self.usages.len() > unchanged.max(1))
             && is_consistent
     }
 }
@@ -71,38 +72,14 @@ pub struct Traced {
 pub struct ChangedValues(BTreeMap<EditSource, ValueEvidence>);
 
 impl ChangedValues {
-    /// The last `lists` edits are those of changed lists.
-    pub fn new(stack: &StackChanges, edits: &[&OwnEdit], lists: usize) -> ChangedValues {
-        let mut all: BTreeMap<EditSource, ValueEvidence> = BTreeMap::new();
-        for (position, edit) in edits.iter().enumerate() {
-            let change = stack.change(edit.resource);
-            let Some(Candidates { origins, is_confirmed, .. }) = Candidates::new(change, edit) else {
-                continue;
-            };
-
-            // Arguments that only pass on other resources' attributes do not hold the list.
-            let holders = origins.iter().filter(|origin| origin.value.is_some() || origin.constant.is_some());
-            let is_list = position + lists >= edits.len();
-            let is_only_list = is_list && holders.count() == 1;
-
-            for origin in &origins {
-                let Some(value) = &origin.value else { continue };
-                let evidence = all.entry(value.clone()).or_default();
-                let site = site(origin, change, &edit.path.first_name());
-                let is_alone = origins.len() == 1;
-                evidence.is_needed |= is_confirmed || is_only_list || (is_alone && origin.is_sole);
-
-                let is_compared = (is_alone || value.kind == EditSourceKind::Module)
-                    && !is_confirmed
-                    && evidence.substitutions.len() < MAX_SUBSTITUTIONS;
-                let is_new_site = evidence.sites.insert(site.clone());
-                if is_new_site
-                    && is_compared
-                    && let Some(words) = &edit.words
-                {
-                    evidence.substitutions.push((site, words.clone()));
-                }
-            }
+    /// Collects evidence about each value that the edits refer to, and keeps the values that it shows to have changed.
+    pub fn new(stack: &StackChanges, edits: &[&OwnEdit], lists: &[List]) -> ChangedValues {
+        let mut all = BTreeMap::new();
+        for edit in edits {
+            add_evidence(stack, edit, EditOf::Attribute, &mut all);
+        }
+        for edit in lists.iter().filter_map(|list| list.edit) {
+            add_evidence(stack, edit, EditOf::List, &mut all);
         }
 
         if !all.is_empty() {
@@ -119,9 +96,10 @@ impl ChangedValues {
         let evidence = |origin: &TracedOrigin| self.0.get(origin.value.as_ref()?);
         let mut changed: Vec<&TracedOrigin> =
             candidates.origins.iter().copied().filter(|origin| evidence(origin).is_some()).collect();
-        let is_needed = |origin: &&TracedOrigin| evidence(origin).is_some_and(|value| value.is_needed);
-        if changed.iter().any(is_needed) {
-            changed.retain(is_needed);
+        let is_implicated =
+            |origin: &&TracedOrigin| evidence(origin).is_some_and(|value| value.is_implicated);
+        if changed.iter().any(is_implicated) {
+            changed.retain(is_implicated);
         }
 
         let values = changed.iter().filter_map(|origin| origin.value.as_ref());
@@ -137,9 +115,9 @@ impl ChangedValues {
             return Traced::default();
         }
 
-        let is_lone = |origin: &&TracedOrigin| evidence(origin).is_some_and(|value| value.sites.len() <= 1);
+        let is_lone = |origin: &&TracedOrigin| evidence(origin).is_some_and(|value| value.usages.len() <= 1);
         let lone = changed.first().filter(|origin| is_lone(origin));
-        let has_weak_evidence = !candidates.is_confirmed && (candidates.is_open || lone.is_some());
+        let has_weak_evidence = !candidates.is_confirmed && (candidates.has_hidden_inputs || lone.is_some());
         Traced {
             is_probable: sources.len() > 1 || candidates.is_inferred || has_weak_evidence,
             is_per_instance: candidates.origins.iter().any(|origin| {
@@ -152,7 +130,49 @@ impl ChangedValues {
     }
 }
 
-/// Records which of the sites that use only one value change an attribute of this resource, and which leave one as it is.
+/// Whether an edit is a change to a single attribute, or represents a changed list of instances.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum EditOf {
+    Attribute,
+    List,
+}
+
+/// Records an edit as evidence for each value that may have supplied it.
+fn add_evidence(
+    stack: &StackChanges,
+    edit: &OwnEdit,
+    edit_of: EditOf,
+    all: &mut BTreeMap<EditSource, ValueEvidence>,
+) {
+    let change = stack.change(edit.resource);
+    let Some(Candidates { origins, is_confirmed, .. }) = Candidates::new(change, edit) else { return };
+
+    // Arguments that only pass on other resources' attributes do not hold the list.
+    let holders = origins.iter().filter(|origin| origin.value.is_some() || origin.constant.is_some());
+    let is_only_list_holder = edit_of == EditOf::List && holders.count() == 1;
+    let is_only_origin = origins.len() == 1;
+
+    for origin in &origins {
+        let Some(value) = &origin.value else { continue };
+        let evidence = all.entry(value.clone()).or_default();
+        evidence.is_implicated |= is_confirmed || is_only_list_holder || (is_only_origin && origin.is_sole);
+
+        let usage = usage_of(origin, change, &edit.path.first_name());
+        let is_new_usage = evidence.usages.insert(usage.clone());
+
+        // `is_changed` checks that the usages of an unconfirmed value replace the same words.
+        let needs_check = !is_confirmed && (is_only_origin || value.kind == EditSourceKind::Module);
+        if is_new_usage
+            && needs_check
+            && evidence.substitutions.len() < MAX_SUBSTITUTIONS
+            && let Some(words) = &edit.words
+        {
+            evidence.substitutions.push((usage, words.clone()));
+        }
+    }
+}
+
+/// Records which of the expressions that use only one value change an attribute of this resource, and which leave one as it is.
 fn observe(stack: &StackChanges, at: StackPosition, all: &mut BTreeMap<EditSource, ValueEvidence>) {
     let change = stack.change(at);
     let action = stack.action(at);
@@ -168,9 +188,9 @@ fn observe(stack: &StackChanges, at: StackPosition, all: &mut BTreeMap<EditSourc
                 continue;
             };
             let property = trace.attribute.split('.').next().unwrap_or_default();
-            let site = site(origin, change, property);
-            if evidence.changed.contains(&site)
-                || (action == Action::NoOp && evidence.unchanged.contains(&site))
+            let usage = usage_of(origin, change, property);
+            if evidence.changed.contains(&usage)
+                || (action == Action::NoOp && evidence.unchanged.contains(&usage))
             {
                 continue;
             }
@@ -183,9 +203,9 @@ fn observe(stack: &StackChanges, at: StackPosition, all: &mut BTreeMap<EditSourc
             });
             let (Some(old), Some(new)) = (old, new) else { continue };
             if old == new || action == Action::NoOp {
-                evidence.unchanged.insert(site);
+                evidence.unchanged.insert(usage);
             } else {
-                evidence.changed.insert(site);
+                evidence.changed.insert(usage);
             }
         }
     }

@@ -17,13 +17,15 @@ pub fn replaced_words(cause: &PlanCause) -> Option<[String; 2]> {
     words.iter().all(|text| !text.contains('\\')).then(|| words.map(|text| format!("\"{text}\"")))
 }
 
-/// The replaced text and its replacement. Neither is empty, a Boolean or a bare number.
+/// Finds the words that differ: `app-dev-db` and `app-prod-db` give `["dev", "prod"]`.
+/// Neither is empty, a Boolean or a bare number.
 pub fn substitution(old: &str, new: &str) -> Option<[String; 2]> {
     if old == new || old.len().max(new.len()) > MAX_LENGTH {
         return None;
     }
 
     let [old, new] = [old, new].map(tokens);
+    // `start` and `end` count the tokens left out at each end, so lowering either widens the result.
     let (mut start, mut end) = tokens_around_change(&old, &new);
     let middle = |start: usize, end: usize| [&old, &new].map(|all| all[start..all.len() - end].concat());
 

@@ -37,7 +37,7 @@ impl<'e> TracedEdit<'e> {
         let reach = match traced.sources.first() {
             Some(source) if source.kind == EditSourceKind::Argument => Reach::Module,
             Some(source) if source.name.starts_with("var.") => Reach::Derived,
-            None if candidates.is_some_and(|candidates| !candidates.is_open) => Reach::Resource,
+            None if candidates.is_some_and(|candidates| !candidates.has_hidden_inputs) => Reach::Resource,
             _ => Reach::Stack,
         };
         TracedEdit { edit, traced, reach }
@@ -61,8 +61,7 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
     }
     let edits: Vec<&OwnEdit> =
         edits.iter().filter(|edit| edit.is_edited && !is_listed[edit.resource]).collect();
-    let all: Vec<&OwnEdit> = edits.iter().copied().chain(lists.iter().filter_map(|list| list.edit)).collect();
-    let changed = ChangedValues::new(stack, &all, all.len() - edits.len());
+    let changed = ChangedValues::new(stack, &edits, lists);
 
     let mut by_resource = stack.table::<Vec<Claim>>();
     for list in lists {

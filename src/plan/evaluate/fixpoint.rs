@@ -88,6 +88,7 @@ impl PlanInputs {
     }
 
     /// Reevaluates each resource whose dependency effects changed, until none do.
+    /// `open_unknowns` lists the resources whose unknown values may come from other changing resources.
     fn fixpoint(
         &self,
         mut resources: Vec<ResourceOutcome>,

@@ -72,12 +72,12 @@ fn baseline<'d>(values: [Option<SideValue<'d>>; 3], listed: &[Listed], depth: u3
             return before.map(Cow::Borrowed);
         }
     }
-    let is_open = depth < MAX_DEPTH && listed.iter().all(|(steps, _)| !steps.is_empty());
-    let is_old_open = old.is_none_or(|old| old.is(NodeKind::Map) || old.is(NodeKind::List));
-    if is_open && is_old_open && are(NodeKind::Map) {
+    let can_descend = depth < MAX_DEPTH && listed.iter().all(|(steps, _)| !steps.is_empty());
+    let can_descend_old = old.is_none_or(|old| old.is(NodeKind::Map) || old.is(NodeKind::List));
+    if can_descend && can_descend_old && are(NodeKind::Map) {
         return of_maps(values, listed, depth);
     }
-    let is_by_element = is_open && is_old_open && are(NodeKind::List) && !listed.is_empty();
+    let is_by_element = can_descend && can_descend_old && are(NodeKind::List) && !listed.is_empty();
     // The state may hold a secret input in plain text.
     let was_marked =
         before != after && old.is_some_and(|old| !old.document.marks_within(old.node).is_empty());

@@ -224,7 +224,7 @@ pub fn documents(plan: &Plan, change: &ResourceChange, limits: Limits) -> Result
     let inputs = if sides.state_diff.is_some() { read(inputs_span)? } else { None };
 
     // The provider may have compared some paths with the state, and others with the old inputs.
-    let resolved = || with_state_values([old.as_ref()?, new.as_ref()?, state.as_ref()?], sides, limits);
+    let resolved = || with_state_values(old.as_ref()?, new.as_ref()?, state.as_ref()?, sides, limits);
     let listed =
         || listed_state([old.as_ref()?, inputs.as_ref()?, new.as_ref()?], sides.state_diff.as_ref()?, limits);
     let old = resolved().or_else(listed).or(old);
@@ -327,12 +327,12 @@ fn certainty(plan: &Plan, change: &ResourceChange, action: Action, resource: &Re
         return certainty;
     }
     let Counts { real, spurious, masked, unknown, .. } = resource.counts;
-    let is_open = if change.tool.diffs_on_apply {
+    let may_be_skipped = if change.tool.diffs_on_apply {
         matches!(action, Action::Update | Action::Replace)
     } else {
         action == Action::Update && real + spurious + masked == 0 && !change.has_unseen_changes()
     };
-    if is_open && unknown > 0 { Certainty::Possible } else { Certainty::Definite }
+    if may_be_skipped && unknown > 0 { Certainty::Possible } else { Certainty::Definite }
 }
 
 /// The fallback for a resource with unreadable values.

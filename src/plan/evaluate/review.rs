@@ -34,6 +34,7 @@ impl ReviewedPlan {
         ReviewedPlan::with_graph(Rc::clone(plan), Rc::clone(graph), rules, options)
     }
 
+    /// Evaluates every resource, first in isolation and then with its dependencies, and finds the root of each cascade.
     fn with_graph(
         plan: Rc<Plan>,
         graph: Rc<DependencyGraph>,

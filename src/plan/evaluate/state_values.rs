@@ -12,8 +12,13 @@ use json_diff::sort::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// `old` with the state's values at `state_paths`, or `None` if that changes nothing. The result has no source positions.
-pub fn with_state_values(documents: [&Document; 3], sides: &SideSpans, limits: Limits) -> Option<Document> {
-    let [old, new, state] = documents;
+pub fn with_state_values(
+    old: &Document,
+    new: &Document,
+    state: &Document,
+    sides: &SideSpans,
+    limits: Limits,
+) -> Option<Document> {
     let finder = |document| PathFinder { document, children: BTreeMap::new() };
     let mut in_old = finder(old);
     let mut in_new = finder(new);
@@ -43,6 +48,7 @@ pub fn with_state_values(documents: [&Document; 3], sides: &SideSpans, limits: L
             && old.kind(parent) == NodeKind::Map
             && !pulumi_value::is_special(old, parent)
         {
+            // The old inputs lack the key, so insert it before the closing brace.
             let end = old.span(parent).end - 1;
             let is_first_addition = extended.insert(parent);
             let comma = if is_first_addition && old.len(parent) == 0 { "" } else { "," };

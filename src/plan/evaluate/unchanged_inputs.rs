@@ -12,7 +12,7 @@ use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 
 /// The minimum length of a substring match, in bytes.
-const PART: usize = 4;
+const MIN_PART_LENGTH: usize = 4;
 
 /// Whether every unknown part of a property came from one of these dependencies.
 pub fn keeps_value<'e>(
@@ -41,7 +41,7 @@ pub fn keeps_value<'e>(
 
     let was_exported = |text: &Vec<u8>| {
         let is_part = |part: &Vec<u8>| {
-            part.len() >= PART && text.windows(part.len()).any(|window| window == part.as_slice())
+            part.len() >= MIN_PART_LENGTH && text.windows(part.len()).any(|window| window == part.as_slice())
         };
         exported.iter().any(|part| part == text || is_part(part))
     };
@@ -72,7 +72,7 @@ pub fn gives_value(
         // Pulumi does not name the attribute, so look for any value that changes in both, such as a config map's name.
         let texts = |document: &Document| -> BTreeSet<Vec<u8>> {
             let all = document.descendants(document.root()).filter_map(|node| scalar(document, node));
-            all.filter(|text| text.len() >= PART).gather()
+            all.filter(|text| text.len() >= MIN_PART_LENGTH).gather()
         };
         let [before, after] = [&given.old, &given.new].map(|document| texts(document));
         let follows = |texts: &BTreeSet<Vec<u8>>, others: &BTreeSet<Vec<u8>>, document: &Document| {
@@ -91,8 +91,8 @@ pub fn gives_value(
 /// The old scalars at every unknown position, or `None` if one of them had no value.
 fn old_texts(old: &Document, old_node: Option<NodeId>, new: &Document, node: NodeId) -> Option<Vec<Vec<u8>>> {
     let mut texts = Vec::new();
-    let mut open = vec![(old_node, node)];
-    while let Some((old_node, node)) = open.pop() {
+    let mut pending = vec![(old_node, node)];
+    while let Some((old_node, node)) = pending.pop() {
         if new.marks_within(node).is_empty() {
             continue;
         }
@@ -110,11 +110,11 @@ fn old_texts(old: &Document, old_node: Option<NodeId>, new: &Document, node: Nod
         match (old.kind(old_node), new.kind(node)) {
             (NodeKind::Map, NodeKind::Map) => {
                 let pair = |value, key| (old.member(old_node, &new.text(key)), value);
-                open.extend(new.members(node).map(|member| pair(member.value, member.key)));
+                pending.extend(new.members(node).map(|member| pair(member.value, member.key)));
             }
             (NodeKind::List, NodeKind::List) => {
                 let mut elements = old.elements(old_node);
-                open.extend(new.elements(node).map(|element| (elements.next(), element)));
+                pending.extend(new.elements(node).map(|element| (elements.next(), element)));
             }
             _ if pulumi_value::has_opaque(new, node) => return None,
             _ => {}

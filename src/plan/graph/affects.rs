@@ -129,7 +129,7 @@ impl DependencyGraph {
         let mut is_seen = vec![false; outcomes.resources.len()];
         is_seen[index] = true;
 
-        // `found` is also the queue.
+        // `found` is also the queue. `next` is the position in it to expand, or `None` for the starting resource.
         let mut next = None;
         let mut followed = 0;
         while next < Some(found.len()) {

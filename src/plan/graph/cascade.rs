@@ -287,7 +287,7 @@ impl DependencyGraph {
 
     /// The resource that supplies a property's new value.
     pub fn source_of(&self, index: usize, property: &str, outcomes: &PlanOutcomes) -> Option<usize> {
-        self.source(index, &|name| name == property, outcomes)
+        self.nearest_source(index, &|name| name == property, outcomes)
     }
 
     /// The nearest changing instance behind each reference in the wanted properties.
@@ -312,7 +312,9 @@ impl DependencyGraph {
         nearest.filter_map(|edge| self.used_instance(index, edge, outcomes)).collect()
     }
 
-    fn source(
+    /// The changing resource that most likely supplies a new value to the resource at `index`, in a property that `is_wanted` accepts.
+    /// For a subnet whose `vpc_id` is known after apply, that is the replaced VPC.
+    fn nearest_source(
         &self,
         index: usize,
         is_wanted: &dyn Fn(&str) -> bool,
@@ -320,11 +322,13 @@ impl DependencyGraph {
     ) -> Option<usize> {
         let change = outcomes.change(index);
         if change.tool.references == ReferenceDetail::Resource {
+            // The input lists dependencies per resource, without the properties that use them.
             let property = change.unknown.iter().find(|property| is_wanted(property))?;
             return self.declared_source(index, property, outcomes);
         }
 
         let dependency = |edge: &DependencyEdge| &change.dependencies[edge.dependency];
+        // The property must become unknown, or change along with the value that it refers to.
         let supplies_value = |edge: &&DependencyEdge| {
             let property = dependency(edge).property.as_ref().filter(|property| is_wanted(property));
             outcomes.may_change(edge.to)
@@ -402,7 +406,7 @@ impl DependencyGraph {
             let is_cause = |property: &str| {
                 has_unknowns && (*action == Action::Update || replaces.iter().any(|name| name == property))
             };
-            return self.source(index, &is_cause, outcomes);
+            return self.nearest_source(index, &is_cause, outcomes);
         }
 
         let action = outcomes.stated(index)?;
@@ -421,16 +425,25 @@ impl DependencyGraph {
 
         let is_unexplained_replacement = action == Action::Replace && change.replace_paths.is_empty();
         if follows || is_unexplained_replacement {
-            let is_replaced = |edge: &&DependencyEdge| outcomes.stated(edge.to) == Some(Action::Replace);
-            let order = |edge: &&DependencyEdge| {
-                let is_whole = change.dependencies[edge.dependency].property.is_none();
-                (is_whole, self.nearness(index, edge, outcomes))
-            };
-            return self.uses[index].iter().filter(is_replaced).min_by_key(order).map(|edge| edge.to);
+            return self.nearest_replaced(index, outcomes);
         }
 
         let forced: BTreeSet<String> = change.replace_paths.iter().map(Path::first_name).collect();
-        self.source(index, &|property| action != Action::Replace || forced.contains(property), outcomes)
+        self.nearest_source(
+            index,
+            &|property| action != Action::Replace || forced.contains(property),
+            outcomes,
+        )
+    }
+
+    /// The nearest dependency that the plan replaces. One that a property refers to is preferred.
+    fn nearest_replaced(&self, index: usize, outcomes: &PlanOutcomes) -> Option<usize> {
+        let is_replaced = |edge: &&DependencyEdge| outcomes.stated(edge.to) == Some(Action::Replace);
+        let order = |edge: &&DependencyEdge| {
+            let lacks_property = outcomes.change(index).dependencies[edge.dependency].property.is_none();
+            (lacks_property, self.nearness(index, edge, outcomes))
+        };
+        self.uses[index].iter().filter(is_replaced).min_by_key(order).map(|edge| edge.to)
     }
 }
 

@@ -52,6 +52,7 @@ impl OldIds {
     }
 }
 
+/// Maps each ID, prefixed with its stack, to the changes that destroy an object with that ID.
 fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<usize>> {
     let mut owners: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (index, change) in plan.changes.iter().enumerate() {
@@ -81,7 +82,7 @@ fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<usize>> {
     owners
 }
 
-/// The prior strings in some properties, each prefixed with the stack.
+/// The prior strings in the wanted properties, each with its property and prefixed with the stack: `("vpc_id", "0 vpc-1a2b")`.
 fn old_strings(
     change: &ResourceChange,
     plan: &Plan,

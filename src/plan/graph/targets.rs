@@ -10,6 +10,7 @@ impl ReviewedPlan {
         self.waits_for_destruction.get_or_init(|| self.find_waiting())[index]
     }
 
+    /// Computes `waits_for_destruction` for every change, by following the dependents of each destroyed resource.
     fn find_waiting(&self) -> Vec<bool> {
         let changes = self.changes();
         let is_destroyed = |index: &usize| {
@@ -17,6 +18,7 @@ impl ReviewedPlan {
                 && matches!(self.happens(*index), Action::Replace | Action::Delete)
         };
         let mut pending: Vec<usize> = (0..changes.len()).filter(is_destroyed).collect();
+        // Two are enough to find one other than any given resource.
         let certain: Vec<usize> =
             pending.iter().copied().filter(|index| !self.has_only_unknown_causes(*index)).take(2).collect();
 

@@ -131,7 +131,8 @@ impl<'o> Blocks<'o> {
         None
     }
 
-    /// The objects under `from`, if all of them go to the same relative address under `to`, and nothing else does.
+    /// The objects under `from`, if all of them go to the same relative address under `to`, and nothing else does. Otherwise empty.
+    /// `beside` is any change in the same stack.
     fn covered(
         &self,
         matching: &Matching,

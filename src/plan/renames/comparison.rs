@@ -43,6 +43,7 @@ pub struct SlotComparison {
 }
 
 impl SlotComparison {
+    /// Compares an object's old values with a slot's planned ones. If the type changes, renamed properties are matched up.
     pub fn new(object: &Object, slot: &Object) -> SlotComparison {
         let (old, new) = (&object.documents.old, &slot.documents.new);
         let successor = ATTRIBUTES.successor(&object.change.r#type, &slot.change.r#type);
@@ -137,7 +138,7 @@ impl SlotWalk<'_> {
             return true;
         }
 
-        let is_removed = is_unset && !value.is_some_and(|value| value.is_open);
+        let is_removed = is_unset && !value.is_some_and(|value| value.has_unknown);
         // Providers often suppress the removal of other values, which the service has reported.
         let is_tracked = self.forcing(&path) == Forcing::Always
             || ATTRIBUTES.is_descriptive(name)
@@ -230,7 +231,7 @@ impl SlotWalk<'_> {
         if new.texts.iter().any(|text| text.eq_ignore_ascii_case(parent)) {
             return;
         }
-        let all = if new.is_open { &mut self.found.unknown } else { &mut self.found.known };
+        let all = if new.has_unknown { &mut self.found.unknown } else { &mut self.found.known };
         all.push(SlotDifference {
             property: property.to_owned(),
             forcing: Forcing::Always,
@@ -274,11 +275,17 @@ impl SlotWalk<'_> {
         }
     }
 
+    /// Whether a value is a single scalar that the provider facts list as the default at `path`.
+    fn is_default(&self, path: &Path, value: &KnownValue) -> bool {
+        let ([text], Some(facts)) = (&value.texts[..], &self.slot.facts) else { return false };
+        facts.is_default(path, text) || facts.is_default(path, &format!("\"{text}\""))
+    }
+
     /// Records a difference as known or unknown, unless the values are equivalent or the provider supplies one.
     fn record(&mut self, value: &SiteContext, path: &Path) {
         let [old, new] = known_values(value);
-        let is_equal = new.fits(Some(&old));
-        if is_equal && !new.is_open {
+        let known_parts_match = new.fits(Some(&old));
+        if known_parts_match && !new.has_unknown {
             if !self.is_equivalent(value, path) {
                 // The objects are still alike, so the move remains a candidate.
                 self.add_subtle(path.first_name(), self.forcing(path).min(Forcing::Maybe));
@@ -288,22 +295,16 @@ impl SlotWalk<'_> {
 
         let facts = self.slot.facts.as_ref();
         let is_computed = facts.is_some_and(|facts| facts.is_computed(path));
-        let is_default = |value: &KnownValue| match (&value.texts[..], facts) {
-            ([text], Some(facts)) => {
-                facts.is_default(path, text) || facts.is_default(path, &format!("\"{text}\""))
-            }
-            _ => false,
-        };
-
-        let is_unset = new.texts.is_empty() && !new.is_open;
+        let is_unset = new.texts.is_empty() && !new.has_unknown;
         // Unlike `null`, a written `false` or `0` overrides a default.
         let is_omitted = is_unset
             && value.new.is_none_or(|node| {
                 !matches!(value.documents.new.kind(node), NodeKind::False | NodeKind::Number)
             });
         let was_omitted = value.old.is_none_or(|node| value.documents.old.kind(node) == NodeKind::Null);
-        let keeps_old_value = is_omitted && (is_computed || is_default(&old));
-        let is_supplied = keeps_old_value || (was_omitted && is_default(&new));
+
+        let keeps_old_value = is_omitted && (is_computed || self.is_default(path, &old));
+        let is_supplied = keeps_old_value || (was_omitted && self.is_default(path, &new));
         let forcing = self.forcing(path);
         // For an object that stays, the plan has already said what forces its replacement.
         if is_supplied && (self.is_moved() || forcing == Forcing::Never) {
@@ -312,7 +313,8 @@ impl SlotWalk<'_> {
 
         let mut old = old.texts;
         let is_distinguishing = !old.is_empty() && (!is_unset || path.0.len() > 1);
-        let differences = if is_equal {
+        let differences = if known_parts_match {
+            // Keep the old strings that the unknown parts must supply.
             old.retain(|text| !new.has(text));
             &mut self.found.unknown
         } else {

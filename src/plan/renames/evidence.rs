@@ -10,7 +10,7 @@ use crate::providers::facts::Forcing;
 use crate::schema::{Action, Grade, MoveDoubt};
 
 /// The maximum weight of a value.
-const COUNTED: usize = 12;
+const MAX_WEIGHT: usize = 12;
 
 /// The matching length that suffices without other evidence. Shorter strings are not names.
 pub const MIN_NAME_LENGTH: usize = 5;
@@ -56,7 +56,8 @@ pub struct Surroundings {
 }
 
 impl MoveEvidence {
-    /// `None` if the two are in different places.
+    /// Weighs the values that an object and a slot share. `None` if the two are in different locations.
+    /// `is_distinct` tests whether a value is unique to this pair.
     pub fn new(object: &Object, slot: &Object, is_distinct: &dyn Fn(&str) -> bool) -> Option<MoveEvidence> {
         if is_elsewhere(object, slot) {
             return None;
@@ -75,7 +76,7 @@ impl MoveEvidence {
             let is_telling =
                 |text: &&String| !ATTRIBUTES.common_values.contains(text) && object.old.has(text);
             for text in value.texts.iter().filter(is_telling) {
-                let weight = text.len().min(COUNTED);
+                let weight = text.len().min(MAX_WEIGHT);
                 evidence.weight += weight;
                 evidence.distinct += if is_distinct(text) { weight } else { 0 };
             }

@@ -36,7 +36,8 @@ pub struct Needs {
 }
 
 impl Placement<'_, '_> {
-    pub fn needs(&self, unknown: &SlotDifference) -> Needs {
+    /// For each old string that refers to a parent, the slots of those parents that the property still selects after the moves.
+    fn slots_of_held_parents(&self, unknown: &SlotDifference) -> Vec<Vec<usize>> {
         let mut slots = Vec::new();
         for text in &unknown.old {
             let held = self.objects.held(self.object, text);
@@ -47,7 +48,12 @@ impl Placement<'_, '_> {
                 slots.push(selected.filter_map(|parent| self.matching.slot_of(parent)).collect::<Vec<_>>());
             }
         }
+        slots
+    }
 
+    /// The parents that must keep their objects for an unknown value to resolve to its old value.
+    pub fn needs(&self, unknown: &SlotDifference) -> Needs {
+        let mut slots = self.slots_of_held_parents(unknown);
         let mut is_traced = !slots.is_empty();
         let is_moved = self.object.index != self.slot.index;
         let is_forced = !is_moved
@@ -131,13 +137,13 @@ impl Placement<'_, '_> {
         });
 
         // A local value or a data source hides the references behind it.
-        let is_open = change.open_references.contains(property)
+        let has_hidden_references = change.open_references.contains(property)
             || references().next().is_none()
             || self
                 .changing_sources(property)
                 .iter()
                 .any(|(_, sources)| self.objects.action(sources[0]) == Some(Action::Read));
-        if reference.is_none() && !is_open {
+        if reference.is_none() && !has_hidden_references {
             return ParentChoice::Other;
         }
 
@@ -156,7 +162,8 @@ impl Placement<'_, '_> {
         if is_exact || choices.nth(1).is_none() { by_keys.max(ParentChoice::Plausible) } else { by_keys }
     }
 
-    /// Plans do not show the expression that selects an instance, so this goes by the instance keys.
+    /// Whether the slot still selects `parent` once that is in `target`.
+    /// Plans do not show the expression that selects an instance, so this compares the instance keys.
     fn by_keys(&self, parent: &Object, target: &Object) -> ParentChoice {
         let dependent_keys = changed_key(self.object, self.slot);
         let Some((old, new)) = changed_key(parent, target) else {

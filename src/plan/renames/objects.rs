@@ -97,6 +97,7 @@ impl<'p> Objects<'p> {
         self.parsed[index].get_or_init(|| self.parse(index).map(Box::new)).as_deref()
     }
 
+    /// Extracts the values, identifiers and address parts by which a change is matched.
     fn parse(&self, index: usize) -> Option<Object<'p>> {
         let plan = &self.inputs.plan;
         let limits = limits(self.inputs.options.limits);

@@ -17,6 +17,7 @@ impl ReviewedPlan {
     }
 }
 
+/// Returns the identifying attribute, and a move such as `user[1]` to `user["bob"]` for each surviving instance.
 fn keyed_moves(plan: &ReviewedPlan, set: &MoveSet) -> Option<(String, Vec<AddressMove>)> {
     let mut lists: Vec<&[usize]> = Vec::new();
     for index in set.members.iter().copied() {

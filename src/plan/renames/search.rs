@@ -18,10 +18,10 @@ use json_diff::sort::Order;
 use std::cmp::Reverse;
 
 /// Up to this many pairs of one type, every deletion is compared with every creation.
-const COMPARED: usize = 1_000;
+const MAX_EXHAUSTIVE_PAIRS: usize = 1_000;
 const MAX_ROUNDS: usize = 10;
 /// The rounds in which a dependent waits for its parent before addresses break its ties.
-const PATIENT_ROUNDS: usize = 6;
+const WAITING_ROUNDS: usize = 6;
 
 /// The quality of a pair. Fields compare in order, and greater is better.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -89,17 +89,51 @@ struct Graded {
     object: usize,
     slot: Counterpart,
     rank: Rank,
+    /// Whether a parent is deleted, and may still be matched.
     is_waiting: bool,
     /// It is replaced anyway, and moves only as a part of its module.
     is_conflict: bool,
+}
+
+/// When addresses may decide between pairs whose values fit equally well.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum AddressTieBreak {
+    UnlessWaitingForParent,
+    Always,
+}
+
+/// The two highest ranks among the pairs that compete for one object or slot. They are equal in a tie.
+#[derive(Clone, Copy, Default)]
+struct TopRanks<'r> {
+    best: Option<&'r Rank>,
+    runner_up: Option<&'r Rank>,
+}
+
+impl<'r> TopRanks<'r> {
+    fn add(&mut self, rank: &'r Rank) {
+        self.runner_up = self.runner_up.max(self.best.min(Some(rank)));
+        self.best = self.best.max(Some(rank));
+    }
+
+    /// Whether one of the competing pairs outranks all the others.
+    fn is_won_by(self, pair: &Graded, tie_break: AddressTieBreak) -> bool {
+        let Some(runner_up) = self.runner_up else { return true };
+        if tie_break == AddressTieBreak::UnlessWaitingForParent && pair.is_waiting {
+            runner_up.by_values < pair.rank.by_values
+        } else {
+            *runner_up < pair.rank
+        }
+    }
 }
 
 struct MoveSearch<'o> {
     objects: &'o Objects<'o>,
     /// The changes that can take part in a move.
     involved: Vec<&'o Object<'o>>,
-    /// By type and value or address part: the objects that have it, and the slots.
-    owners: [Index; 2],
+    /// By type and value or address part: the objects that have it.
+    objects_by_key: Index,
+    /// By type and value: the slots that have it.
+    slots_by_key: Index,
     pairs: Vec<Pair<'o>>,
     /// By object, the slots that it was compared with.
     compared: Vec<Vec<usize>>,
@@ -108,6 +142,7 @@ struct MoveSearch<'o> {
     matching: Matching,
 }
 
+/// Pairs objects with slots, starting from the renames that the plan's reader found.
 pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
     let mut matching = Matching::new(objects.changes().len());
     for (index, change) in objects.changes().iter().enumerate() {
@@ -126,11 +161,11 @@ pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
     for round in 0..MAX_ROUNDS {
         let graded = search.graded();
         let mut has_accepted = false;
-        if round < PATIENT_ROUNDS {
-            has_accepted = search.accept(&graded, true);
+        if round < WAITING_ROUNDS {
+            has_accepted = search.accept(&graded, AddressTieBreak::UnlessWaitingForParent);
         }
         if !has_accepted {
-            has_accepted = search.accept(&graded, false);
+            has_accepted = search.accept(&graded, AddressTieBreak::Always);
         }
         if !has_accepted {
             break;
@@ -144,16 +179,17 @@ pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
 impl<'o> MoveSearch<'o> {
     fn new(objects: &'o Objects<'o>, matching: Matching) -> MoveSearch<'o> {
         let involved = involved(objects);
-        let mut owners = [Index::default(), Index::default()];
+        let mut objects_by_key = Index::default();
+        let mut slots_by_key = Index::default();
         for each in &involved {
-            for (index, values) in owners.iter_mut().zip([&each.old, &each.new]) {
+            for (index, values) in [(&mut objects_by_key, &each.old), (&mut slots_by_key, &each.new)] {
                 for text in values.iter().flat_map(|(_, value)| &value.texts) {
                     add(index, key_of(each, text), each.index);
                 }
             }
             if each.action == Action::Delete {
                 for part in address_keys(each) {
-                    add(&mut owners[0], part, each.index);
+                    add(&mut objects_by_key, part, each.index);
                 }
             }
         }
@@ -162,7 +198,8 @@ impl<'o> MoveSearch<'o> {
         MoveSearch {
             objects,
             involved,
-            owners,
+            objects_by_key,
+            slots_by_key,
             pairs: Vec::new(),
             compared,
             votes: Default::default(),
@@ -178,14 +215,14 @@ impl<'o> MoveSearch<'o> {
         }
 
         for slot in self.involved.clone() {
-            let owners = |key: &String| self.owners[0].get(key).map_or(&[][..], Vec::as_slice);
+            let owners = |key: &String| self.objects_by_key.get(key).map_or(&[][..], Vec::as_slice);
             let gained =
                 slot.new.iter().flat_map(|(_, value)| &value.texts).filter(|text| !slot.old.has(text));
             let mut keys: Vec<String> = gained.map(|text| key_of(slot, text)).collect();
             let mut found = Vec::new();
             if slot.action == Action::Create {
                 let [of_type, by_address @ ..] = address_keys(slot);
-                if owners(&of_type).len() * created[&key_of(slot, "")].len() <= COMPARED {
+                if owners(&of_type).len() * created[&key_of(slot, "")].len() <= MAX_EXHAUSTIVE_PAIRS {
                     found.extend(owners(&of_type));
                 }
                 keys.extend(by_address);
@@ -244,7 +281,7 @@ impl<'o> MoveSearch<'o> {
         }
         self.compared[object.index].push(slot.index);
         let is_distinct = |text: &str| {
-            self.owners
+            [&self.objects_by_key, &self.slots_by_key]
                 .iter()
                 .all(|index| index.get(&key_of(object, text)).is_some_and(|owners| owners.len() == 1))
         };
@@ -277,6 +314,7 @@ impl<'o> MoveSearch<'o> {
         (0..self.pairs.len()).filter_map(|number| self.grade(number)).collect()
     }
 
+    /// Grades `pairs[number]` against the matching so far. `None` if either side is taken, or the evidence does not support a move.
     fn grade(&self, number: usize) -> Option<Graded> {
         let Pair { object, slot, ref evidence } = self.pairs[number];
         if !self.matching.is_free(object.index, slot.index) {
@@ -320,27 +358,21 @@ impl<'o> MoveSearch<'o> {
         })
     }
 
-    /// Accepts the pairs without an equal rival. Returns whether there was one.
-    fn accept(&mut self, graded: &[Graded], is_patient: bool) -> bool {
+    /// Accepts each pair that outranks all rivals for both its object and its slot. Returns whether any was accepted.
+    fn accept(&mut self, graded: &[Graded], tie_break: AddressTieBreak) -> bool {
         let count = self.matching.later.len();
-        // Per object and per slot, the two best ranks.
-        let mut best = [vec![[None::<&Rank>; 2]; count], vec![[None; 2]; count]];
+        let mut by_object = vec![TopRanks::default(); count];
+        let mut by_slot = vec![TopRanks::default(); count];
         for pair in graded.iter().filter(|pair| !pair.is_conflict) {
-            for (side, change) in best.iter_mut().zip([pair.object, pair.slot.change]) {
-                let [first, second] = side[change];
-                let rank = Some(&pair.rank);
-                side[change] = [first.max(rank), second.max(first.min(rank))];
-            }
+            by_object[pair.object].add(&pair.rank);
+            by_slot[pair.slot.change].add(&pair.rank);
         }
 
         let mut has_accepted = false;
         for pair in graded.iter().filter(|pair| !pair.is_conflict && pair.slot.grade != Grade::Ask) {
-            let is_best = |[_, second]: [Option<&Rank>; 2]| match second {
-                Some(second) if is_patient && pair.is_waiting => second.by_values < pair.rank.by_values,
-                Some(second) => *second < pair.rank,
-                None => true,
-            };
-            if is_best(best[0][pair.object]) && is_best(best[1][pair.slot.change]) {
+            if by_object[pair.object].is_won_by(pair, tie_break)
+                && by_slot[pair.slot.change].is_won_by(pair, tie_break)
+            {
                 self.matching.pair(pair.object, pair.slot);
                 has_accepted = true;
             }
@@ -434,6 +466,7 @@ fn can_move(objects: &Objects, object: &Object, slot: &Object) -> bool {
     }
 }
 
+/// A lookup key for `text` within the object's stack and type family. An empty text gives the key of the type itself.
 fn key_of(object: &Object, text: &str) -> String {
     in_stack(object.change, &format!("{}\n{text}", ATTRIBUTES.type_family(&object.change.r#type)))
 }

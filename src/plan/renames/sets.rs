@@ -33,16 +33,16 @@ pub fn decide<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
 
     let wholes = vec![None; matching.later.len()];
     let mut decider = Decider { objects, blocks: Blocks::new(objects), matching, wholes };
-    let hoped = simulate(objects, &decider.matching, Assume::Best);
-    decider.add_doubts(&hoped);
+    let best_case = simulate(objects, &decider.matching, Assume::Best);
+    decider.add_doubts(&best_case);
 
     let mut recommended = decider.matching.clone();
     for (object, _) in decider.matching.pairs().into_iter().filter(|(_, slot)| slot.doubt.is_some()) {
         recommended.remove(object);
     }
     let predicted = simulate(objects, &recommended, Assume::Worst);
-    decider.settle(&recommended, &hoped, &predicted);
-    decider.into_moves(&recommended, &hoped, &predicted)
+    decider.settle(&recommended, &best_case, &predicted);
+    decider.into_moves(&recommended, &best_case, &predicted)
 }
 
 impl Decider<'_> {
@@ -57,14 +57,15 @@ impl Decider<'_> {
     }
 
     /// Marks the pairs that the tool would reject. The moves within a list depend on each other, so they share a doubt.
-    fn add_doubts(&mut self, hoped: &NextPlan) {
+    fn add_doubts(&mut self, best_case: &NextPlan) {
+        // A list is identified by its first instance.
         let mut list_doubts = vec![None; self.wholes.len()];
         let list = |object: usize| self.objects.instances(object).next().unwrap_or(object);
         let saving_lists = self.saving_lists(&list);
 
         for (object, slot) in self.matching.pairs() {
             let is_shift = self.kind(object, slot.change) == MoveKind::Shift;
-            if is_shift && hoped.kept[slot.change].is_none() {
+            if is_shift && best_case.kept[slot.change].is_none() {
                 self.matching.remove(object);
                 continue;
             }
@@ -109,28 +110,29 @@ impl Decider<'_> {
     }
 
     /// Widens the moves that keep their object. Any other pair moves along with its module, becomes a candidate or is dropped.
-    fn settle(&mut self, recommended: &Matching, hoped: &NextPlan, predicted: &NextPlan) {
+    /// `best_case` simulates all pairs optimistically, and `predicted` only the `recommended` ones, pessimistically.
+    fn settle(&mut self, recommended: &Matching, best_case: &NextPlan, predicted: &NextPlan) {
         let is_kept = |object: usize| {
             recommended.later[object].is_some_and(|slot| predicted.kept[slot.change].is_some())
         };
         for (object, slot) in recommended.pairs() {
-            let is_open = is_kept(object)
+            let can_widen = is_kept(object)
                 && self.wholes[object].is_none()
                 && self.kind(object, slot.change) == MoveKind::Rename;
-            if is_open {
+            if can_widen {
                 self.widen(object, slot.change);
             }
         }
 
         for (object, slot) in self.matching.pairs().into_iter().filter(|(object, _)| !is_kept(*object)) {
             let is_shift = self.kind(object, slot.change) == MoveKind::Shift;
-            let mut parents = hoped.kept[slot.change].iter().flat_map(|kept| &kept.parents);
+            let mut parents = best_case.kept[slot.change].iter().flat_map(|kept| &kept.parents);
             let is_waiting = parents.any(|(_, parent)| predicted.kept[*parent].is_none());
             let doubt = if is_waiting { MoveDoubt::ParentInDoubt } else { MoveDoubt::MayReplace };
             if self.wholes[object].is_some() {
                 self.matching
                     .pair(object, Counterpart { doubt: None, grade: slot.grade.min(Grade::Likely), ..slot });
-            } else if hoped.kept[slot.change].is_none() || (is_shift && slot.doubt.is_none()) {
+            } else if best_case.kept[slot.change].is_none() || (is_shift && slot.doubt.is_none()) {
                 self.matching.remove(object);
             } else {
                 self.matching.pair(object, Counterpart { doubt: slot.doubt.or(Some(doubt)), ..slot });
@@ -173,6 +175,7 @@ impl Decider<'_> {
     }
 
     /// Whether an object's address changes in the same way as its parent's: both get other keys, or both the same new name.
+    /// `None` if either does not move or cannot be read.
     fn follows(&self, object: usize, parent: usize) -> Option<bool> {
         let ends = |object: usize| {
             self.objects.get(object).zip(self.objects.get(self.matching.later[object]?.change))
@@ -207,7 +210,7 @@ impl Decider<'_> {
             .collect()
     }
 
-    /// The members of each set.
+    /// The members of each set: the objects that one edit moves, along with those that only follow them.
     fn groups(&self, predicted: &NextPlan) -> Vec<Vec<usize>> {
         let mut pairs = self.matching.pairs();
         pairs.order_by_key(|(object, _)| (&self.objects.changes()[*object].address, *object));
@@ -218,6 +221,7 @@ impl Decider<'_> {
             edit_of[*object] = edits.insert_full(self.edit_of(*object, *slot)).0;
         }
 
+        // For each edit, the parent's edit that it follows.
         let mut leaders = vec![None; edits.len()];
         for (object, slot) in pairs.iter().filter(|(_, slot)| slot.doubt.is_none()) {
             let parents = predicted.kept[slot.change].iter().flat_map(|kept| &kept.parents);
@@ -239,15 +243,17 @@ impl Decider<'_> {
         groups
     }
 
-    fn into_moves(self, recommended: &Matching, hoped: &NextPlan, predicted: &NextPlan) -> Moves {
+    fn into_moves(self, recommended: &Matching, best_case: &NextPlan, predicted: &NextPlan) -> Moves {
         let mut effects: Vec<Option<MoveEffect>> = self.wholes.iter().map(|_| None).collect();
         let groups = self.groups(predicted).into_iter().enumerate();
         let mut sets: Vec<MoveSet> =
-            groups.filter_map(|(number, members)| self.set(number, members, &mut effects)).collect();
+            groups.filter_map(|(number, members)| self.build_set(number, members, &mut effects)).collect();
 
         for set in sets.iter_mut().filter(|set| set.doubt.is_some()) {
             for object in set.members.clone() {
-                if let Some(kept) = self.matching.slot_of(object).and_then(|slot| hoped.kept[slot].as_ref()) {
+                if let Some(kept) =
+                    self.matching.slot_of(object).and_then(|slot| best_case.kept[slot].as_ref())
+                {
                     add_remaining(set, kept);
                 }
             }
@@ -305,7 +311,12 @@ impl Decider<'_> {
     }
 
     /// Builds a set without its counts, and records it for both ends of each move.
-    fn set(&self, number: usize, members: Vec<usize>, effects: &mut [Option<MoveEffect>]) -> Option<MoveSet> {
+    fn build_set(
+        &self,
+        number: usize,
+        members: Vec<usize>,
+        effects: &mut [Option<MoveEffect>],
+    ) -> Option<MoveSet> {
         let changes = self.objects.changes();
         let first = self.matching.later[members[0]]?;
         let kind = self.kind(members[0], first.change);

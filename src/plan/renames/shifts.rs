@@ -6,7 +6,8 @@ use super::objects::{Index, Objects};
 use crate::schema::{Action, AddressMove};
 use std::collections::BTreeSet;
 
-/// `members` are all the objects of their lists that move. Also returns the addresses of the objects that make room for them.
+/// Returns the moves in the order to apply them, and the addresses of the objects that are moved aside to make room.
+/// `members` must include every object of their lists that moves.
 pub fn ordered_moves(
     objects: &Objects,
     matching: &Matching,

@@ -33,6 +33,9 @@ pub struct NextPlan {
     pub order: Vec<usize>,
 }
 
+/// A condition that is never met, because it lists no slot that could be kept.
+const UNSATISFIABLE: Vec<usize> = Vec::new();
+
 /// The requirements for a slot to keep its object.
 #[derive(Default)]
 struct Conditions {
@@ -42,6 +45,7 @@ struct Conditions {
     optional: Vec<(String, Vec<usize>)>,
 }
 
+/// Predicts which slots keep their objects once the moves in `matching` are applied.
 pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextPlan {
     let count = matching.later.len();
     let conditions: Vec<_> = (0..count).map(|slot| conditions(objects, matching, slot, assume)).collect();
@@ -53,8 +57,8 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
     }
 
     let mut prediction = NextPlan { kept: (0..count).map(|_| None).collect(), order: Vec::new() };
-    let mut open: Vec<usize> = (0..count).collect();
-    while let Some(slot) = open.pop() {
+    let mut pending: Vec<usize> = (0..count).collect();
+    while let Some(slot) = pending.pop() {
         let Some(Conditions { required, .. }) = &conditions[slot] else { continue };
         let kept = &prediction.kept;
         let parent = |(property, slots): &(String, Vec<usize>)| {
@@ -65,7 +69,7 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
         {
             prediction.kept[slot] = Some(Kept { parents, remaining: Vec::new() });
             prediction.order.push(slot);
-            open.extend(&users[slot]);
+            pending.extend(&users[slot]);
         }
     }
 
@@ -80,7 +84,7 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
     prediction
 }
 
-/// `None` if the slot gets a new object whatever happens to its parents.
+/// The conditions under which a slot keeps its object. `None` if it gets a new one whatever happens to its parents.
 fn conditions(objects: &Objects, matching: &Matching, slot: usize, assume: Assume) -> Option<Conditions> {
     let object = matching.occupant(slot)?;
     let change = &objects.changes()[slot];
@@ -122,7 +126,9 @@ fn conditions(objects: &Objects, matching: &Matching, slot: usize, assume: Assum
 fn value_conditions(placement: &Placement, assume: Assume) -> Option<Conditions> {
     let is_moved = placement.object.index != placement.slot.index;
     let SlotComparison { known, unknown, .. } = SlotComparison::new(placement.object, placement.slot);
-    let is_required = |forcing| match forcing {
+    // Whether the slot counts as kept only if such a difference disappears.
+    let must_disappear = |forcing| match forcing {
+        // An update that does not move is kept only if nothing is left to update.
         Forcing::Never => placement.slot.action == Action::Update && !is_moved,
         Forcing::Maybe => assume == Assume::Worst,
         Forcing::Always => true,
@@ -131,22 +137,27 @@ fn value_conditions(placement: &Placement, assume: Assume) -> Option<Conditions>
     let mut conditions = Conditions::default();
     // A candidate names only the differences that put it in doubt, if there are any.
     let is_doubtful = known.iter().any(|difference| difference.forcing > Forcing::Never);
-    for difference in
-        known.into_iter().filter(|difference| !is_doubtful || difference.forcing > Forcing::Never)
-    {
-        if is_required(difference.forcing) {
+    for difference in known {
+        if is_doubtful && difference.forcing == Forcing::Never {
+            continue;
+        }
+        // No parent can make a known difference disappear.
+        if must_disappear(difference.forcing) {
             return None;
         }
-        conditions.optional.push((difference.property, Vec::new()));
+        conditions.optional.push((difference.property, UNSATISFIABLE));
     }
 
+    // An unknown value keeps its old value if the parents that supply it are kept.
     for difference in unknown {
         let Needs { mut slots, is_untraced } = placement.needs(&difference);
-        if is_untraced && (assume == Assume::Worst || !is_moved) {
-            slots.push(Vec::new());
+        let changes_anyway = is_untraced && (assume == Assume::Worst || !is_moved);
+        if changes_anyway {
+            slots.push(UNSATISFIABLE);
         }
+
         // Even as a candidate, a dependent does not move without its parent.
-        let is_required = difference.forcing == Forcing::Maybe || is_required(difference.forcing);
+        let is_required = difference.forcing == Forcing::Maybe || must_disappear(difference.forcing);
         let all = if is_required { &mut conditions.required } else { &mut conditions.optional };
         all.extend(slots.into_iter().map(|slots| (difference.property.clone(), slots)));
     }

@@ -88,7 +88,7 @@ pub struct KnownValue {
     /// Its nonempty scalars, sorted so that list order does not matter.
     pub texts: Vec<String>,
     /// Whether any part is unknown.
-    pub is_open: bool,
+    pub has_unknown: bool,
 }
 
 impl KnownValue {
@@ -96,15 +96,15 @@ impl KnownValue {
         let mut texts = Vec::new();
         collect(document, node, EMBEDDED, &mut texts);
         texts.order();
-        let is_open = document.descendants(node).any(|inner| pulumi_value::is_unknown(document, inner));
-        KnownValue { texts, is_open }
+        let has_unknown = document.descendants(node).any(|inner| pulumi_value::is_unknown(document, inner));
+        KnownValue { texts, has_unknown }
     }
 
     /// Whether it may equal `other`.
     pub fn fits(&self, other: Option<&KnownValue>) -> bool {
         let none = KnownValue::default();
         let other = other.unwrap_or(&none);
-        if self.is_open {
+        if self.has_unknown {
             self.texts.iter().all(|text| other.texts.contains(text))
         } else {
             self.texts == other.texts

@@ -1,9 +1,9 @@
 //! Distinguishes the unknown values that a provider computes from those that the configuration supplies.
 
-use crate::model::{ATTRIBUTES, ResourceChange, is_zero};
+use crate::model::{ATTRIBUTES, ResourceChange, WrittenResource, is_zero};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::Action;
-use json_diff::path::Step;
+use json_diff::path::{Path, Step};
 
 /// Whether an unknown value comes from the provider rather than from the configuration.
 pub fn is_computed(
@@ -11,7 +11,7 @@ pub fn is_computed(
     reviewed: &ReviewedResource,
     difference: &AssessedDifference,
 ) -> bool {
-    let (path, facts) = (&difference.path, reviewed.type_facts.as_ref());
+    let path = &difference.path;
     if difference.forces_replace && difference.consequence.is_none() {
         return false;
     }
@@ -20,28 +20,42 @@ pub fn is_computed(
         return difference.consequence.is_some();
     }
 
-    let is_supplied =
-        facts.filter(|facts| facts.can_force(path).is_some()).map(|facts| facts.is_computed(path));
-    if is_supplied == Some(false) {
-        return false;
+    // Use the best evidence available: provider facts, then the configuration, then a guess.
+    let facts_for_path = reviewed.type_facts.as_ref().filter(|facts| facts.can_force(path).is_some());
+    if let Some(facts) = facts_for_path {
+        if !facts.is_computed(path) {
+            return false;
+        }
+        if is_left_to_provider(change, reviewed, difference) {
+            return true;
+        }
     }
-    if is_supplied == Some(true) && is_left_to_provider(change, reviewed, difference) {
-        return true;
-    }
+
+    let lacks_facts = facts_for_path.is_none();
     if let Some(written) = &change.written {
-        let keys = path.0.iter().rposition(|step| matches!(step, Step::Key(_))).map_or(0, |last| last + 1);
-        let is_inside_argument =
-            is_supplied.is_none() && (1..keys).any(|length| written.has_attribute(&path.0[..length]));
-        return difference.consequence.is_some() || !(written.has_attribute(&path.0) || is_inside_argument);
+        let is_configured =
+            || written.has_attribute(&path.0) || (lacks_facts && is_inside_argument(written, path));
+        return difference.consequence.is_some() || !is_configured();
     }
 
     let is_in_security_rule =
-        is_supplied.is_none() && path.0.len() > 2 && reviewed.knowledge().security_sensitive(path).is_some();
-    (change.stated_action() != Some(Action::Update) && !is_in_security_rule)
-        || difference.is_property_in(&ATTRIBUTES.identities)
+        lacks_facts && path.0.len() > 2 && reviewed.knowledge().security_sensitive(path).is_some();
+    let is_presumed_computed = change.stated_action() != Some(Action::Update) && !is_in_security_rule;
+    is_presumed_computed || is_output_only(reviewed, difference)
+}
+
+/// Whether the configuration sets a value that encloses the path's last key, such as `tags` for `tags.Name`.
+fn is_inside_argument(written: &WrittenResource, path: &Path) -> bool {
+    let last_key = path.0.iter().rposition(|step| matches!(step, Step::Key(_))).unwrap_or(0);
+    (1..=last_key).any(|length| written.has_attribute(&path.0[..length]))
+}
+
+/// Whether the attribute is an identifier, is derived from another attribute, or is read-only.
+fn is_output_only(reviewed: &ReviewedResource, difference: &AssessedDifference) -> bool {
+    difference.is_property_in(&ATTRIBUTES.identities)
         || ATTRIBUTES.derived.contains_key(&difference.property())
-        || facts.is_some_and(|facts| facts.is_read_only(path))
-        || reviewed.knowledge().read_only(path).is_some()
+        || reviewed.type_facts.as_ref().is_some_and(|facts| facts.is_read_only(&difference.path))
+        || reviewed.knowledge().read_only(&difference.path).is_some()
 }
 
 /// Whether a replacement's argument refers to nothing that could make it unknown. It is then null, as a module's unset variable is.

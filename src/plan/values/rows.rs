@@ -56,12 +56,7 @@ impl ReviewedPlan {
 fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
     let fold = |name: &str| name.replace('_', "").to_ascii_lowercase();
     let r#type = fold(r#type);
-    let is_name = |value: Cursor| {
-        !value.is_opaque()
-            && value.str().is_some_and(|text| {
-                (1..=MAX_NAME_LENGTH).contains(&text.len()) && !text.contains(['{', '\n'])
-            })
-    };
+    // Lower is better: an identifier or a bucket, then a name.
     let rank = |key: &str| {
         let key = fold(key);
         let is_own = |suffix: &&str| key.strip_suffix(suffix).is_some_and(|stem| r#type.ends_with(stem));
@@ -76,7 +71,11 @@ fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
         return Some(Path(vec![Step::Key(key)]));
     }
 
-    // Kubernetes objects have their name in `metadata`, which is a block in Terraform.
+    if r#type.starts_with("kubernetes") { kubernetes_name_path(resource) } else { None }
+}
+
+/// Kubernetes objects have their name in `metadata`, which is a block in Terraform.
+fn kubernetes_name_path(resource: Cursor) -> Option<Path> {
     let mut steps = vec![Step::Key("metadata".to_owned())];
     let mut metadata = resource.get("metadata")?;
     if let Some(block) = metadata.elements().next() {
@@ -84,5 +83,13 @@ fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
         metadata = block;
     }
     steps.push(Step::Key("name".to_owned()));
-    (r#type.starts_with("kubernetes") && is_name(metadata.get("name")?)).then_some(Path(steps))
+    is_name(metadata.get("name")?).then_some(Path(steps))
+}
+
+/// Whether a value is a short, visible string that can be shown as a name.
+fn is_name(value: Cursor) -> bool {
+    !value.is_opaque()
+        && value
+            .str()
+            .is_some_and(|text| (1..=MAX_NAME_LENGTH).contains(&text.len()) && !text.contains(['{', '\n']))
 }

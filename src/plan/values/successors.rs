@@ -8,6 +8,7 @@ use crate::schema::{Action, ChangeKind, DiffRow, PlanCauseKind, Stated};
 use std::collections::BTreeMap;
 
 impl ReviewedPlan {
+    /// The diff between a resource's old values and those planned for its successor, if it has one.
     pub fn successor_rows(&self, id: u32) -> Option<Vec<DiffRow>> {
         let successor = *self.successors.get_or_init(|| self.find_successors()).get(&id)?;
         let (old, new) = (&self.changes()[id as usize], &self.changes()[successor as usize]);
