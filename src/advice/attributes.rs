@@ -133,7 +133,7 @@ impl<'p> ChangedAttributes<'p> {
         }) else {
             return false;
         };
-        !new.is_open
+        !new.has_unknown
             && new.texts.len() < old.texts.len()
             && new.texts.iter().all(|text| old.texts.binary_search(text).is_ok())
     }
@@ -293,6 +293,8 @@ fn is_dropped_encryption(attribute: &CausalAttribute) -> bool {
         && !["disable", "unencrypt"].iter().any(|negation| path.contains(negation))
 }
 
+/// The changed inputs that the resource does not inherit from another, without incidental and computed values.
+/// Returns at most one more than `MAX_PROPERTIES`, so that the caller can detect an excess.
 fn own_attributes<'p>(
     plan: &'p ReviewedPlan,
     index: usize,

@@ -20,6 +20,7 @@ const SHA256_DIGITS: usize = 64;
 const MAX_INSTANCES: usize = 100;
 const MAX_OTHER_CHANGES: usize = 20;
 
+/// Builds the edit that sets the selected attributes back to their current values.
 pub fn restore(selected: &Selection) -> Edit {
     let Selection { changed, attributes, .. } = selected;
     let (change, reviewed) = (changed.change, &*changed.reviewed);
@@ -187,6 +188,7 @@ fn assignment(
     let reviewed = &*changed.reviewed;
 
     let key_count = path.0.iter().take_while(|step| matches!(step, Step::Key(_))).count();
+    // `length` is the number of leading path steps that name the assignable value.
     let (length, form) = match change.tool.syntax {
         ConfigSyntax::Blocks => block_assignment(change, reviewed, path),
         ConfigSyntax::Program if key_count == path.0.len() => {
@@ -197,6 +199,7 @@ fn assignment(
     };
     let whole = Path(path.0.iter().take(length.max(1)).cloned().collect());
 
+    // An update that adds one map entry is undone by editing only that entry.
     let is_new_key =
         matches!(path.0.last(), Some(Step::Key(_))) && path.find(&reviewed.documents.old).is_none();
     let is_map_entry = change.tool.syntax == ConfigSyntax::Blocks
@@ -295,6 +298,7 @@ fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path: &Pa
 fn locate(Selection { changed, attributes, .. }: &Selection, paths: &[Path], edit: &mut Edit) {
     let change = changed.change;
     let new = &changed.reviewed.documents.new;
+    // Whether the definition may also apply to instances that need other values.
     let mut is_shared = !has_same_values(changed.plan, changed.index, paths);
 
     if let Some(written) = &change.written {

@@ -6,6 +6,7 @@ use crate::schema::{FixedProperty, PropertyForm};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 
+/// The longest prefix of `path` that the tool's ignore list can express.
 /// The form is `Block` if the path was shortened to a block that is known to be a set.
 pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> FixedProperty {
     let has_blocks = change.tool.syntax == ConfigSyntax::Blocks;

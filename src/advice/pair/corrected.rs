@@ -25,7 +25,7 @@ pub fn apply(documents: &Documents, edits: &PathEdits) -> Option<String> {
         return None;
     }
     let (root, source) = (Cursor::root(&documents.new), documents.new.source());
-    let json = JsonEditor { text: source.text(), edits }.value(root, &[]);
+    let json = JsonEditor { text: source.text(), edits }.edited_json(root, &[]);
     let Some(input) = source.original() else {
         return Some(edited(source.text(), &[(root.range(), json)]).0);
     };
@@ -42,7 +42,8 @@ struct JsonEditor<'e> {
 }
 
 impl JsonEditor<'_> {
-    fn value(&self, value: Cursor, steps: &[Step]) -> String {
+    /// The JSON text of `value`, which is at the path `steps`, with the edits at or below that path applied.
+    fn edited_json(&self, value: Cursor, steps: &[Step]) -> String {
         let path = Path(steps.to_vec());
         if let Some(Some(json)) = self.edits.get(&path) {
             return json.clone();
@@ -57,18 +58,19 @@ impl JsonEditor<'_> {
         let below = |step| [steps, &[step]].concat();
         let elements = (0..).zip(value.elements());
         let mut parts: Vec<String> =
-            elements.map(|(index, each)| self.value(each, &below(Step::Index(index)))).collect();
+            elements.map(|(index, each)| self.edited_json(each, &below(Step::Index(index)))).collect();
         for (key, member) in value.entries() {
             let steps = below(Step::Key(key.text().unwrap_or_default()));
             if self.edits.get(&Path(steps.clone())) != Some(&None) {
                 parts.push(format!(
                     "{}{}",
                     &self.text[key.range().start..member.range().start],
-                    self.value(member, &steps)
+                    self.edited_json(member, &steps)
                 ));
             }
         }
 
+        // Append the members that the edits add.
         let keys: BTreeSet<String> = value.members().map(|(key, _)| key).collect();
         parts.extend(inside.filter_map(|(path, json)| match &path.0[steps.len()..] {
             [Step::Key(key)] if !keys.contains(key) => Some(format!("{}: {}", quoted(key), json.as_ref()?)),

@@ -114,6 +114,7 @@ pub fn corrected_new(pair: &ReviewedPair) -> Option<String> {
     corrected::apply(pair.documents(), &edits.gather())
 }
 
+/// Chooses the old values to restore and the mistyped values to convert. `None` if editing the new document is no fix.
 fn choose(differences: &PairDifferences) -> Option<ChosenFix> {
     // No edit to the new document alone reconciles it with both the state and the live resource.
     let is_local = differences.all.iter().all(|each| each.assessed.side == ChangedBy::Local);
@@ -207,6 +208,7 @@ impl EditedValue<'_, '_> {
             && self.context.resolved().scope(Scope::Computed).is_some()
     }
 
+    /// The edit that restores the old value at `path`, or removes the key if there is none to restore.
     fn edit(&self, differences: &PairDifferences, path: &Path, when: FixWhen) -> DocumentEdit {
         let SiteContext { documents, old, new, .. } = self.context;
         let old = if self.is_blank_computed() { None } else { old };
@@ -254,7 +256,7 @@ fn is_noise(differences: &PairDifferences, difference: &PairDifference) -> bool 
     }
 
     let Some(context) = difference.context else { return true };
-    let SiteContext { documents, old: Some(old), new: Some(new), .. } = context else { return false };
+    let SiteContext { documents, old: Some(old), new: Some(_), .. } = context else { return false };
     let mistyped = differences.mistyped.iter().find(|wrong| wrong.path == difference.assessed.path);
     if mistyped.is_some_and(|wrong| wrong.converted.as_deref() == Some(documents.old.raw(old))) {
         return true;
@@ -262,6 +264,18 @@ fn is_noise(differences: &PairDifferences, difference: &PairDifference) -> bool 
     if difference.assessed.class != Classification::Different || difference.assessed.cause == Cause::Unknown {
         return false;
     }
+
+    is_accidental_conversion(differences, difference, &context)
+}
+
+/// Whether the values differ in type, and the new one looks like an unintended conversion of the old one.
+fn is_accidental_conversion(
+    differences: &PairDifferences,
+    difference: &PairDifference,
+    context: &SiteContext,
+) -> bool {
+    let SiteContext { documents, old: Some(old), new: Some(new), .. } = *context else { return false };
+    let really_changes = difference.assessed.really_changes();
 
     let types = [pulumi_value::type_of(documents.old, old), pulumi_value::type_of(documents.new, new)];
     let is_data = |each: &ValueType| {
@@ -292,7 +306,7 @@ fn is_noise(differences: &PairDifferences, difference: &PairDifference) -> bool 
         return false;
     }
 
-    really_changes == ReallyChanges::Unknown || (is_same_number && !is_masked(differences, &context))
+    really_changes == ReallyChanges::Unknown || (is_same_number && !is_masked(differences, context))
 }
 
 fn as_number(json: &str) -> Option<f64> {

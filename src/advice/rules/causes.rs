@@ -105,7 +105,9 @@ fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
         _ => None,
     };
 
+    // The old and the new words, or empty.
     let words = replaced_words(cause).map(Vec::from).unwrap_or_default();
+    // The path and its old value, unless `words` already has that whole value.
     let restored = match (&cause.path, &cause.old) {
         (Some(path), Some(old)) if words.first() != Some(old) => vec![path.clone(), old.clone()],
         _ => Vec::new(),
