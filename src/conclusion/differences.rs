@@ -125,6 +125,7 @@ impl<'r> PairDifferences<'r> {
     }
 }
 
+/// Annotates each difference that is not ignored with its coverage by rules and provider facts.
 fn pair_differences<'r>(
     reviewed: &'r ReviewedResource,
     resource: &Resource,

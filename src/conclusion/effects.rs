@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 type ByPath<'d, 'r> = BTreeMap<String, &'d PairDifference<'r>>;
 
-/// Ignored rows get none, and neither do documents without a verdict on their keys.
+/// Sets each row's predicted effect. Skips ignored rows, and documents without a verdict on their keys.
 pub fn add_effects(rows: &mut [DiffRow], differences: &PairDifferences, expected: &Prediction) {
     if differences.is_unaligned || !matches!(expected.action, Action::NoOp | Action::Update | Action::Replace)
     {

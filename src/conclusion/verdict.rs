@@ -21,13 +21,13 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     let unresolved: DifferenceList =
         effective.iter().copied().filter(|each| !each.assessed.class.is_same()).collect();
     let with_rules = Outcome::from(&differences.resource.verdict);
-    let mut expected = prediction(differences, &expected_outcome(differences, &effective), &effective, true);
+
+    let as_written = expected_outcome(differences, &effective);
+    let mut expected = prediction(differences, &as_written, &effective, EqualityRules::Disregarded);
     let mut normalized = normalized(differences, &effective, &unresolved);
-    // Pulumi's bridge has converted differently over its versions, and a provider can override it.
-    let is_bridged = differences.facts.is_some_and(|applied| applied.facts.is_bridged);
+
     let is_partly_compared = differences.is_wrapper_skipped && normalized.action == Action::NoOp;
-    let relies_on_bridge = is_bridged && differences.all.iter().any(|each| conversion(each).is_some());
-    if is_partly_compared || relies_on_bridge {
+    if is_partly_compared || relies_on_bridge(differences) {
         assume(&mut expected);
         assume(&mut normalized);
     }
@@ -35,10 +35,12 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
         expected.verdict = PredictedVerdict::Rejected;
         expected.paths = differences.mistyped.iter().map(|value| value.path.to_string()).collect();
     }
+
     let documents = &differences.reviewed.documents;
     let of_manifest = || manifest_type([&documents.old, &documents.new]).map(|_| PairTool::Kubernetes);
     let is_raised = unresolved.iter().any(|each| each.is_assumed_to_force);
     let differs_with_rules = !is_raised && ![expected.action, normalized.action].contains(&with_rules.action);
+
     let mut reasons = reasons(differences);
     reasons.extend(effective.iter().flat_map(|each| embedded_mismatches(differences, each)));
     if expected.action == Action::Create && documents.old.kind(documents.old.root()) != NodeKind::Null {
@@ -47,7 +49,8 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
 
     let mut conclusion = Conclusion {
         tool: differences.facts.map(|applied| applied.facts.tool).or_else(of_manifest),
-        with_rules: differs_with_rules.then(|| prediction(differences, &with_rules, &unresolved, false)),
+        with_rules: differs_with_rules
+            .then(|| prediction(differences, &with_rules, &unresolved, EqualityRules::Applied)),
         expected,
         normalized,
         reasons,
@@ -81,6 +84,12 @@ fn expected_outcome(differences: &PairDifferences, effective: &DifferenceList) -
     raised(&Outcome::from(&resource.verdict), floor, &resource.plain)
 }
 
+/// Whether Pulumi's bridge has to convert a value. It has converted differently over its versions, and a provider can override it.
+fn relies_on_bridge(differences: &PairDifferences) -> bool {
+    let is_bridged = differences.facts.is_some_and(|applied| applied.facts.is_bridged);
+    is_bridged && differences.all.iter().any(|each| conversion(each).is_some())
+}
+
 /// The outcome once the differences with evidence of equivalence and a suggested rule are resolved.
 fn normalized(
     differences: &PairDifferences,
@@ -103,7 +112,7 @@ fn normalized(
         outcome = raised(&differences.reviewed.suggested().likely, floor, &outcome);
     }
 
-    let mut prediction = prediction(differences, &outcome, &remaining, false);
+    let mut prediction = prediction(differences, &outcome, &remaining, EqualityRules::Applied);
     let mut resolved = effective.iter().filter(|each| each.assessed.class.is_same() || is_resolvable(each));
     if resolved.any(|each| each.assessed.really_changes() != ReallyChanges::No) {
         assume(&mut prediction);
@@ -130,15 +139,22 @@ fn raised(outcome: &Outcome, floor: Action, limit: &Outcome) -> Outcome {
     Outcome { action, at_least, certainty, replaces: Vec::new() }
 }
 
-/// `is_as_written` says whether the outcome disregards the user's equality rules.
+/// Whether an outcome takes the user's equality rules into account.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum EqualityRules {
+    Applied,
+    Disregarded,
+}
+
+/// Describes an outcome as a verdict, with the paths of those `causes` that lead to its action.
 fn prediction(
     differences: &PairDifferences,
     outcome: &Outcome,
     causes: &DifferenceList,
-    is_as_written: bool,
+    equality_rules: EqualityRules,
 ) -> Prediction {
     let forces = |each: &PairDifference| {
-        if is_as_written {
+        if equality_rules == EqualityRules::Disregarded {
             each.forces_as_written
         } else {
             each.assessed.forces_replace || each.is_assumed_to_force
@@ -203,6 +219,7 @@ fn conversion(difference: &PairDifference) -> Option<&'static str> {
     Some(converted_type(rule)?.as_str())
 }
 
+/// The notes from provider facts that qualify the verdict on each key, such as a wrong type or a condition.
 fn reasons(differences: &PairDifferences) -> Vec<KeyReason> {
     let Some(facts) = differences.facts else { return Vec::new() };
     let reason = |path: String, kind, detail: &str| KeyReason { path, kind, detail: detail.to_owned() };
