@@ -53,6 +53,8 @@ impl Differ<'_> {
         _ => Chance::No,
     });
 
+    /// Whether two expressions have different values at deployment. The wrapped function answers for symbols,
+    /// such as parameters and references.
     pub fn differs(self, old: &Expr, new: &Expr) -> Chance {
         use Expr::{Absent, Call, List, Literal, Map, Parameter, Reference, Text, Typed, Unknown};
         match (old, new) {

@@ -6,6 +6,7 @@ use super::transition::Definition;
 use super::value::Expr;
 use crate::model::Settings;
 
+/// Returns the `delete_on_termination` settings of the data disks and of the root volume.
 pub fn settings(instance: &Definition) -> Settings {
     let roots = instance.behavior().root_devices();
     let mappings = instance.properties.get("BlockDeviceMappings");

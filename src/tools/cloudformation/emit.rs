@@ -104,6 +104,8 @@ impl StackEmitter<'_> {
         change.open_references = Rc::clone(&change.unknown);
     }
 
+    /// Sets the old and new values of `change`, and records the changed properties whose values the input
+    /// omits.
     fn add_resource_values(
         &self,
         builder: &mut PlanBuilder,

@@ -90,6 +90,8 @@ impl<'t> Evaluator<'t> {
         }
     }
 
+    /// Evaluates a template value as far as possible. Returns `Expr::Unknown` once the depth limit or the
+    /// size budget is exceeded.
     pub fn evaluate(&self, node: Cursor) -> Expr {
         if self.depth.get() == MAX_DEPTH {
             self.budget.set(None);
@@ -147,6 +149,8 @@ impl<'t> Evaluator<'t> {
         if self.is_exhausted() || self.spend(value.size()).is_none() { Expr::Unknown } else { value.clone() }
     }
 
+    /// Evaluates an object, which is a function call (`{"Ref": "Bucket"}`), a use of a condition, or a plain
+    /// map.
     fn object(&self, node: Cursor) -> Expr {
         let members = node.members();
         if members.as_slice().iter().any(|(key, _)| key == "Fn::Transform") {

@@ -6,6 +6,7 @@ use super::parameters::StackParameters;
 use super::producers::{Location, Producers, StackOutput};
 use super::ssm;
 use super::value::Expr;
+use super::{NEW, OLD};
 use crate::diagnostics::listed;
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem};
@@ -168,13 +169,14 @@ fn resolve_ssm_parameter(name: &Expr, consumer: &Location, producers: &Producers
     Resolution::MayChange(Some(reason))
 }
 
+/// Decides whether a value from another stack changes. `calls` are the old and the new call that read it.
 fn resolve_output(
     calls: &[Expr; 2],
     is_same_call: bool,
     consumer: &Location,
     producers: &Producers,
 ) -> Resolution {
-    let [old, new] = [0, 1].map(|side| producers.outputs(&calls[side], side, consumer));
+    let [old, new] = [OLD, NEW].map(|side| producers.outputs(&calls[side], side, consumer));
     let is_exact = |outputs: &[StackOutput]| outputs.first().is_some_and(|output| output.is_exact);
     let are_both_exact = is_exact(&old) && is_exact(&new);
     if !is_same_call && !are_both_exact {
@@ -191,7 +193,7 @@ fn resolve_output(
     }
 
     // An export cannot change while a stack imports it.
-    if let Expr::Call(function, argument, _) = &calls[1]
+    if let Expr::Call(function, argument, _) = &calls[NEW]
         && function != "Fn::ImportValue"
         && !is_exact(&new)
     {

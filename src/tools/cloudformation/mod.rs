@@ -34,3 +34,7 @@ mod transition;
 mod update;
 mod value;
 mod warnings;
+
+/// Indexes into `[old, new]` pairs.
+const OLD: usize = 0;
+const NEW: usize = 1;

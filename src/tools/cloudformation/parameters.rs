@@ -6,6 +6,7 @@
 use super::difference::{Chance, Differ};
 use super::ssm;
 use super::value::{Expr, Fields};
+use super::{NEW, OLD};
 use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
 use std::collections::{BTreeMap, BTreeSet};
@@ -63,19 +64,21 @@ impl StackParameters {
         }
         for (bindings, values) in parameters.bindings.iter_mut().zip(&arguments.values) {
             let pseudo =
-                arguments.values[0].iter().chain(values).filter(|(name, _)| name.starts_with("AWS::"));
+                arguments.values[OLD].iter().chain(values).filter(|(name, _)| name.starts_with("AWS::"));
             bindings.values.extend(pseudo.map(|(name, value)| (name.clone(), value.clone())));
         }
         parameters
     }
 
+    /// Records a parameter's value on each side, and whether it changes. All pairs are `[old, new]`.
     fn bind(&mut self, name: &str, declarations: [&Expr; 2], arguments: &StackArguments) {
         let [old, new] = declarations;
         let inherited = arguments.changes.get(name).copied();
         let is_redeclared = is_redeclared(old, new);
         let mut supplied = arguments.values.each_ref().map(|values| values.get(name));
         if inherited.is_none() && !is_redeclared && !is_from_ssm(new) {
-            supplied[1] = supplied[1].or(supplied[0]);
+            // Without a new value, the parameter keeps the deployed one.
+            supplied[NEW] = supplied[NEW].or(supplied[OLD]);
         }
 
         let is_secret = declarations.into_iter().any(is_no_echo);
@@ -87,7 +90,7 @@ impl StackParameters {
         }
 
         let texts = supplied.map(|value| value?.scalar());
-        let values = [0, 1].map(|side| typed(declarations[side], texts[side]?, inherited.is_some()));
+        let values = [OLD, NEW].map(|side| typed(declarations[side], texts[side]?, inherited.is_some()));
         let change = if let [Some(old), Some(new)] = &values {
             let dynamic = if inherited == Some(Chance::Maybe) { Chance::Maybe } else { Chance::No };
             Differ::STATIC.differs(old, new).max(dynamic)
@@ -99,11 +102,22 @@ impl StackParameters {
 
         if values.contains(&None) {
             let declaration = if new.is_absent() { old } else { new };
-            self.find_sources(name, declaration, supplied[1], arguments);
+            self.find_sources(name, declaration, supplied[NEW], arguments);
         }
         self.allowed.extend(allowed_values(declarations).map(|values| (name.to_owned(), values)));
         self.changes.insert(name.to_owned(), change);
 
+        self.store_values(name, declarations, values, is_secret);
+    }
+
+    /// Binds a parameter in each template that declares it. An unknown (`None`) or secret value stays symbolic.
+    fn store_values(
+        &mut self,
+        name: &str,
+        declarations: [&Expr; 2],
+        values: [Option<Expr>; 2],
+        is_secret: bool,
+    ) {
         for ((bindings, declaration), mut value) in self.bindings.iter_mut().zip(declarations).zip(values) {
             if is_secret && let Some(secret) = value.take() {
                 bindings.hidden.insert(name.to_owned(), secret);
@@ -183,7 +197,7 @@ fn symbolic_change(
     }
 
     let [old_name, new_name] =
-        [0, 1].map(|side| supplied[side].or(declarations[side].get("Default").scalar()));
+        [OLD, NEW].map(|side| supplied[side].or(declarations[side].get("Default").scalar()));
     let reads_other_ssm_parameter = is_ssm && old_name != new_name;
     let may_follow_declaration = is_redeclared && supplied.contains(&None);
     if reads_other_ssm_parameter || may_follow_declaration { Chance::Maybe } else { Chance::No }

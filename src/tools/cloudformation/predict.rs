@@ -19,6 +19,8 @@ pub struct StackScope<'p, 's> {
     pub may_be_removed: bool,
 }
 
+/// Predicts the action for a resource from its two definitions. One whose condition is false counts as
+/// absent.
 pub fn predict<'s>(resource: &Transition, scope: &StackScope<'_, 's>) -> Transition<'s> {
     let StackScope { schemas, differ, allowed, may_be_removed } = *scope;
     let mut result = Transition::new(resource.id.clone(), [resource.old.clone(), resource.new.clone()]);
@@ -64,6 +66,8 @@ fn exists(resource: &Definition) -> Chance {
     resource.condition.truth().map_or(Chance::Maybe, Chance::from)
 }
 
+/// Records the changed properties of a resource that exists on both sides, and whether it is updated or
+/// replaced.
 fn modify(result: &mut Transition, [old, new]: [&Definition; 2], schemas: &SchemaTable, differ: Differ) {
     let mut updated = differ.differs(&old.attributes, &new.attributes);
     for name in old.properties.keys_with(&new.properties) {
@@ -185,6 +189,7 @@ pub fn reference_change(target: &Transition, attribute: &str) -> Chance {
 /// Orders resources after those that they reference (Kahn's algorithm, linear). Resources in or behind a cycle are returned second.
 pub fn dependency_order(resources: &Transitions) -> (Vec<usize>, Vec<usize>) {
     let count = resources.all.len();
+    // For each resource, the number of its references to resources that are not ordered yet.
     let mut waiting = vec![0_usize; count];
     let mut users = vec![Vec::new(); count];
     for (user, resource) in resources.all.iter().enumerate() {

@@ -15,6 +15,7 @@ use super::template::Template;
 use super::transition::{Definition, Transition, Transitions};
 use super::update::{OutputChanges, StackUpdate};
 use super::value::Expr;
+use super::{NEW, OLD};
 use crate::diagnostics::listed;
 use crate::model::Plan;
 use crate::schema::{Action, Format};
@@ -81,6 +82,8 @@ pub fn predict_stack(input: &StackInput, resolver: Resolver) -> (PredictedStack,
     (PredictedStack { plan, lookups: resolver.finish(), destroyed, causes }, producers)
 }
 
+/// Returns the root stack's parameter values. A value that is supplied only for the new side is assumed to be
+/// deployed already, and that assumption is reported.
 fn supplied_arguments(
     StackInput { templates, context, .. }: &StackInput,
     problems: &mut Vec<Problem>,
@@ -91,7 +94,7 @@ fn supplied_arguments(
     let redeclared = redeclared(templates.each_ref().map(Template::root));
     let mut kept = parameters.clone();
     kept.retain(|name, _| !redeclared.contains(name));
-    for (side, values) in [(0, &kept), (0, old_parameters), (1, parameters)] {
+    for (side, values) in [(OLD, &kept), (OLD, old_parameters), (NEW, parameters)] {
         arguments.values[side]
             .extend(values.iter().map(|(name, text)| (name.clone(), Expr::Text(text.clone()))));
     }
@@ -109,6 +112,7 @@ fn supplied_arguments(
 }
 
 impl<'p> StackPredictor<'p> {
+    /// Adds the predicted changes of a stack to the plan, and returns whether each of its outputs changes.
     /// `parent` is the resource that declares a nested stack.
     fn stack(
         &mut self,
@@ -120,14 +124,14 @@ impl<'p> StackPredictor<'p> {
         let stack = self.builder.stack(name, &PROFILE);
 
         let annotated = Template::annotate_conflicts(templates, self.builder.limits);
-        let roots = [0, 1].map(|side| annotated[side].as_ref().unwrap_or(&templates[side]).root());
+        let roots = [OLD, NEW].map(|side| annotated[side].as_ref().unwrap_or(&templates[side]).root());
         let parameters = StackParameters::new(roots, arguments);
         let mut update = StackUpdate::new(
             roots,
             parameters,
             self.location(arguments),
             self.resolver,
-            &templates[0],
+            &templates[OLD],
             &mut self.builder.problems,
         );
 
@@ -240,7 +244,8 @@ impl<'p> StackPredictor<'p> {
         builder.problems.extend(update.export_warnings().into_iter().chain(update.open_parameters()));
     }
 
-    /// Returns `None` if the nested stack was not read.
+    /// Predicts a nested stack, and returns whether each of its outputs changes. Returns `None` if the nested
+    /// stack was not read.
     fn nested_stack(&mut self, resource: &Transition, arguments: &StackArguments) -> Option<OutputChanges> {
         let is_disabled = resource.sides().all(|side| side.condition.truth() == Some(false));
         let is_retained = resource.action == Action::Forget && resource.chance == Chance::Yes;
@@ -249,8 +254,8 @@ impl<'p> StackPredictor<'p> {
         }
 
         let is_destroyed = resource.if_kept().is_some_and(Transition::destroys);
-        let old = self.nested_template(0, resource.old.as_deref());
-        let new = self.nested_template(1, if is_destroyed { None } else { resource.new.as_deref() });
+        let old = self.nested_template(OLD, resource.old.as_deref());
+        let new = self.nested_template(NEW, if is_destroyed { None } else { resource.new.as_deref() });
         if let (Some(old), Some(new)) = (old, new) {
             self.path.push(resource.id.clone());
             let outputs = self.stack(&[old, new], arguments, Some(resource));

@@ -56,7 +56,8 @@ impl StackOutput<'_> {
 pub struct Producers(pub Vec<Vec<Producer>>);
 
 impl Producers {
-    /// The old or new outputs that `Fn::ImportValue` or `Fn::GetStackOutput` may read.
+    /// The outputs on the `OLD` or `NEW` side that `Fn::ImportValue` or `Fn::GetStackOutput` may read.
+    /// An exact match excludes the merely possible ones.
     pub fn outputs(&self, call: &Expr, side: usize, consumer: &Location) -> Vec<StackOutput<'_>> {
         let Expr::Call(function, argument, _) = call else { return Vec::new() };
         let is_import = function == "Fn::ImportValue";

@@ -22,6 +22,9 @@ type Clue = fn(&RenameSearch, &Transition) -> Option<String>;
 
 const SAME_CONTENT: Clue = |search, resource| search.content(resource);
 
+/// Gives all resources one key, so that only their type groups them.
+const SAME_TYPE: Clue = |_, _| Some(String::new());
+
 /// The strongest evidence comes first.
 const CLUES: [(Clue, Grade); 7] = [
     (|_, resource| resource.custom_name(), Grade::Certain),
@@ -53,20 +56,24 @@ struct RenameSearch<'t> {
     users: BTreeMap<String, String>,
 }
 
-/// Returns one entry per resource. `Rename::to` is an index into `resources`.
+/// Finds the removed resources that were renamed. Returns one entry per resource. `Rename::to` is an index
+/// into `resources`.
 pub fn find(resources: &Transitions, problems: &mut Vec<Problem>) -> Vec<Option<Rename>> {
     let mut search = RenameSearch::new(resources);
     for _ in 0..MAX_ROUNDS {
         let before = search.unpaired.len();
+        let is_stalled = |search: &RenameSearch| search.unpaired.len() == before;
+
+        // A guess (`Grade::Ask`) is made only if the stronger clues paired nothing in this round.
         for (clue, grade) in CLUES {
-            if grade != Grade::Ask || search.unpaired.len() == before {
+            if grade != Grade::Ask || is_stalled(&search) {
                 search.pair_by(clue, grade);
             }
         }
-        if search.unpaired.len() == before {
-            search.pair_by(|_, _| Some(String::new()), Grade::Ask);
+        if is_stalled(&search) {
+            search.pair_by(SAME_TYPE, Grade::Ask);
         }
-        if search.unpaired.len() == before {
+        if is_stalled(&search) {
             break;
         }
     }

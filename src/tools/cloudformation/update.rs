@@ -11,6 +11,7 @@ use super::producers::{Location, Producer};
 use super::template::{Template, entries};
 use super::transition::{Definition, Transition, Transitions};
 use super::value::{Expr, split_reference};
+use super::{NEW, OLD};
 use crate::diagnostics::listed;
 use crate::schema::Action;
 use crate::syntax::cursor::Cursor;
@@ -36,6 +37,7 @@ pub struct StackUpdate<'s> {
 }
 
 impl<'s> StackUpdate<'s> {
+    /// Evaluates the old and the new template. Actions are predicted later.
     pub fn new(
         templates: [Cursor; 2],
         parameters: StackParameters,
@@ -46,15 +48,16 @@ impl<'s> StackUpdate<'s> {
     ) -> StackUpdate<'s> {
         let edits = edits::find(templates, &parameters);
         let evaluators =
-            [0, 1].map(|side| Evaluator::new(templates[side], &parameters.bindings[side], &edits));
+            [OLD, NEW].map(|side| Evaluator::new(templates[side], &parameters.bindings[side], &edits));
         let is_same = |section| {
-            templates[0].get(section).map(Cursor::json) == templates[1].get(section).map(Cursor::json)
+            templates[OLD].get(section).map(Cursor::json) == templates[NEW].get(section).map(Cursor::json)
         };
-        let has_same_scope =
-            parameters.bindings[0] == parameters.bindings[1] && is_same("Conditions") && is_same("Mappings");
+        let has_same_scope = parameters.bindings[OLD] == parameters.bindings[NEW]
+            && is_same("Conditions")
+            && is_same("Mappings");
 
         let resources = resources(templates, &evaluators, has_same_scope);
-        let outputs = [0, 1].map(|side| outputs(templates[side], &evaluators[side]));
+        let outputs = [OLD, NEW].map(|side| outputs(templates[side], &evaluators[side]));
         report_evaluation(&resources, &evaluators, problems);
         drop(evaluators);
 
@@ -227,9 +230,9 @@ fn resources<'s>(
     has_same_scope: bool,
 ) -> Transitions<'s> {
     let mut remaining = IndexMap::new();
-    remaining.extend(entries(templates[0], "Resources"));
+    remaining.extend(entries(templates[OLD], "Resources"));
     let mut all = Vec::new();
-    for (id, node) in entries(templates[1], "Resources") {
+    for (id, node) in entries(templates[NEW], "Resources") {
         let new = definition(node, &evaluators[1]);
         let old = remaining.swap_remove(&id).map(|old| {
             let is_same = has_same_scope && are_same(old.json().as_bytes(), node.json().as_bytes());

@@ -102,6 +102,7 @@ fn is_short_part(bytes: &[u8]) -> bool {
 fn has_ascii_bytes(units: impl Iterator<Item = u16>, order: ByteOrder) -> bool {
     let mut letters = 0;
     let mut previous_high = 0;
+    // The number of bytes that the current UTF-8 sequence still needs.
     let mut continuations = 0;
 
     for unit in units {

@@ -75,10 +75,13 @@ struct SkippedLines {
 }
 
 impl ExtractedDocuments {
+    /// Tries to parse a document at each `{` or `[`, and reports the text between documents. `first_keys` are
+    /// the keys with which a plan can start.
     fn read_documents(&mut self, within: Span, limits: Limits, first_keys: &[&str]) {
         let source = self.source.clone();
         let text = source.slice(within);
         let mut at = 0;
+        // The syntax error of the first document that was cut off within its first member.
         let mut truncated = None;
         let mut skipped = SkippedLines::default();
 
@@ -87,6 +90,7 @@ impl ExtractedDocuments {
             let skimmed = json::skim_validating(&source, rest, limits, is_skipped);
             let end = (skimmed.end - within.start) as usize;
 
+            // Only a value with content is a document. If the content is nested, the search resumes there.
             let is_hcl = skimmed.problem.is_some() && is_hcl_list(text, start..end);
             let filled = if is_hcl { None } else { skimmed.document.as_ref().and_then(first_filled) };
             let filled_start =

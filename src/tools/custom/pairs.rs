@@ -26,6 +26,7 @@ pub fn read(builder: &mut PlanBuilder, pairs: &[Cursor]) {
     });
 }
 
+/// Adds the change for one element such as `{"type": "job", "old": {…}, "new": {…}}`.
 fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
     if !builder.is_whole(pair, format_args!("an element")) {
         return;

@@ -40,7 +40,7 @@ impl PrintedDiff {
 
 /// Extracts both sides of one resource from a log, if present.
 pub fn find(text: &str) -> Option<PrintedDiff> {
-    let found = lines(text).or_else(|| {
+    let found = diff_lines(text).or_else(|| {
         let (old, new) = dictionaries(text)?;
         let syntax = old.syntax.max(new.syntax);
         Some(PrintedSides { old: old.writer.json, new: new.writer.json, syntax, ..PrintedSides::default() })
@@ -82,9 +82,10 @@ struct PrintedSides {
 }
 
 /// Parses one line per key: `DIFF key: old='3' (str) new=3 (int)`.
-fn lines(text: &str) -> Option<PrintedSides> {
+fn diff_lines(text: &str) -> Option<PrintedSides> {
     let (mut old, mut new) = (Vec::new(), Vec::new());
     let mut unread = 0;
+    // The old values count as state only if every line also prints a new value.
     let mut is_state = true;
 
     for line in text.lines() {

@@ -27,13 +27,15 @@ pub fn item_comments<'t>(yaml: &'t str, category: &str) -> BTreeMap<&'t str, Vec
         }
 
         let is_item = content.starts_with('-');
+        // A list item may be aligned with its key, so its dash counts as indentation.
         let indent = line.len() - content.len() + usize::from(is_item);
         let (content, inline) = content.split_once(" #").unwrap_or((content, ""));
         let leading = std::mem::take(&mut comment_lines).join(" ");
         let line_comment = format!("{leading} {}", inline.trim()).trim().to_owned();
 
         while keys.pop_if(|(outer, _)| *outer >= indent).is_some() {}
-        if keys.last().is_none_or(|(_, key)| *key != category) {
+        let is_in_category = keys.last().is_some_and(|(_, key)| *key == category);
+        if !is_in_category {
             keys.push((indent, content.trim_end().trim_end_matches(':').trim_matches(['"', '\''])));
             category_comment.clone_from(&line_comment);
             group_comment = line_comment;

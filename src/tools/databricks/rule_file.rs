@@ -64,6 +64,8 @@ pub fn read(reader: &mut RuleFileReader, text: &str) {
     }
 }
 
+/// Reads the rules for one resource type, which are lists of fields by category. `comments` has one entry for
+/// each item of the `NEEDS_REASON` category.
 fn resource(reader: &mut RuleFileReader, r#type: &str, rules: NodeId, comments: &[String]) {
     let document = reader.document;
     if document.kind(rules) == NodeKind::Null {
@@ -241,19 +243,20 @@ fn pattern(text: &str) -> Result<Path, &'static str> {
     let mut steps = Vec::new();
     let mut rest = text;
     while !rest.is_empty() {
-        let dotted = if steps.is_empty() { rest } else { rest.strip_prefix('.').unwrap_or(rest) };
-        if let Some(inner) = dotted.strip_prefix('[') {
+        let segment = if steps.is_empty() { rest } else { rest.strip_prefix('.').unwrap_or(rest) };
+        if let Some(inner) = segment.strip_prefix('[') {
             let (step, after) = bracket(inner)?;
             steps.push(step);
             rest = after;
             continue;
         }
 
-        if !steps.is_empty() && dotted.len() == rest.len() {
+        let has_dot = segment.len() < rest.len();
+        if !steps.is_empty() && !has_dot {
             return Err("expected a dot after the bracket");
         }
-        let end = dotted.find(['.', '[']).unwrap_or(dotted.len());
-        let (field, after) = dotted.split_at(end);
+        let end = segment.find(['.', '[']).unwrap_or(segment.len());
+        let (field, after) = segment.split_at(end);
         if field.is_empty() || field.contains([',', '"', '`', ']', '\'', ' ', '{', '}']) {
             return Err("invalid path");
         }

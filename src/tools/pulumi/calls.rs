@@ -31,7 +31,7 @@ pub struct ResourceCalls<'d> {
 }
 
 impl<'d> ResourceCalls<'d> {
-    /// Groups a log's calls.
+    /// Groups a log's provider calls by resource, in order of first appearance, and collects their secrets.
     pub fn all(builder: &mut PlanBuilder, roots: &[Cursor<'d>]) -> Vec<ResourceCalls<'d>> {
         let mut resources: Vec<ResourceCalls> = Vec::new();
         let mut by_urn: IndexMap<String, usize> = IndexMap::new();

@@ -8,6 +8,7 @@ use json_diff::diagnostic::Code;
 use json_diff::json::NodeKind;
 use std::collections::BTreeMap;
 
+/// Adds the steps of an engine event stream to the plan, and reports a failed or incomplete run.
 pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let mut steps = Steps::default();
     let events = || documents(roots).into_iter().flat_map(events_in);

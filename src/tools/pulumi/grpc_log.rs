@@ -97,6 +97,8 @@ struct DiffExchange {
 }
 
 impl DiffExchange {
+    /// Reads a `Diff` call, and infers whether the provider compared the new inputs with the old ones or with the
+    /// state.
     fn read(builder: &mut PlanBuilder, diff: Call, r#type: &str) -> DiffExchange {
         let answer = diff.answer().and_then(|response| diff_result(builder, response));
         let [old, new, state] = ["oldInputs", "news", "olds"].map(|name| diff.asked(name).map(Cursor::span));

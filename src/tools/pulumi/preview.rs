@@ -6,6 +6,7 @@ use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Code;
 use std::collections::BTreeSet;
 
+/// Adds the steps of `pulumi preview --json` to the plan, as planned changes or as drift.
 pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let mut steps = Steps::default();
     let mut errors = 0;

@@ -33,6 +33,7 @@ const MARKS: [SchemaMark; 3] = [
     SchemaMark { name: "secret", section: "inputProperties", word: "secret" },
 ];
 
+/// Adds a rule for each resource property that has one of the `MARKS`.
 pub fn read(reader: &mut RuleFileReader) {
     let document = reader.document;
     let Some(resources) = map_member(document, document.root(), "resources") else {

@@ -21,7 +21,8 @@ const HEAD: usize = 2_000;
 /// The supported export versions.
 const VERSIONS: [&str; 2] = ["3", "4"];
 
-/// Returns `None` unless both inputs are exports.
+/// Compares two outputs of `pulumi stack export`, and returns the changes between them as a plan. Returns
+/// `None` unless both inputs are exports.
 pub fn exports(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
     let is_candidate = |text: &[u8]| may_be_export(text) && text.len() <= limits.bytes as usize;
     if !is_candidate(&old) || !is_candidate(&new) {
@@ -175,6 +176,8 @@ fn inferred_action(
     }
 }
 
+/// Adds the change between two states of a resource, and any drift or stack outputs. `is_malformed` means
+/// that either export has a syntax error.
 fn push_changes(
     builder: &mut PlanBuilder,
     old: Option<&ResourceState>,

@@ -15,8 +15,8 @@ pub fn stack_of(builder: &mut PlanBuilder, urn: &str) -> usize {
     builder.stack(name.unwrap_or_else(|| DEFAULT_STACK.to_owned()), &PROFILE)
 }
 
-/// Also recognizes `pulumi destroy`, which deletes the root resource. Outputs have no URN, and get their stack when
-/// they are read.
+/// Assigns each resource to the stack that its URN names. Also recognizes `pulumi destroy`, which deletes the
+/// root resource. Outputs have no URN, and get their stack when they are read.
 pub fn assign_stacks(builder: &mut PlanBuilder) {
     let mut changes = std::mem::take(&mut builder.changes);
     let mut previous: Option<(String, usize)> = None;

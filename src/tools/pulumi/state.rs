@@ -86,7 +86,7 @@ impl ResourceState {
         self.marks.contains(&mark)
     }
 
-    /// `urn` is the fallback if the state has none.
+    /// Reads the state of a resource, and collects its secrets. `urn` is the fallback if the state has none.
     pub fn read(builder: &mut PlanBuilder, state: Cursor, urn: &str) -> ResourceState {
         let mut read = ResourceState {
             urn: state.text_of("urn").unwrap_or_else(|| urn.to_owned()),

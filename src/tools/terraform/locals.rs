@@ -21,13 +21,24 @@ type Sources = IndexMap<String, Option<Dependency>>;
 
 /// Adds dependencies that pass through unresolvable references. `top` lists the relevant attributes.
 pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
-    let is_open =
+    let has_untraced_unknown =
         |change: &ResourceChange| change.open_references.iter().any(|name| change.unknown.contains(name));
-    let open = positions(builder, is_open);
-    if open.is_empty() {
+    let untraced = positions(builder, has_untraced_unknown);
+    if untraced.is_empty() {
         return;
     }
 
+    let sources = find_sources(builder, top);
+    for index in untraced {
+        let Some(old) = old_values(builder, index) else { continue };
+        let change = &builder.changes[index];
+        let found = inferred_dependencies(change, &old, &sources);
+        builder.changes[index].dependencies.extend(found);
+    }
+}
+
+/// Indexes the old values of the plan's `relevant_attributes` that are now unknown.
+fn find_sources(builder: &mut PlanBuilder, top: Cursor) -> Sources {
     let relevant = top.elements_of("relevant_attributes").filter_map(|each| {
         let attribute = each.texts("attribute").into_iter().next().unwrap_or_default();
         Some((without_instances(&each.text_of("resource")?), attribute))
@@ -37,16 +48,11 @@ pub fn follow(builder: &mut PlanBuilder, top: Cursor) {
 
     let mut sources = Sources::default();
     for index in positions(builder, |change| names.contains(&&change.name) && !change.unknown.is_empty()) {
-        let Some(old) = old(builder, index) else { continue };
+        let Some(old) = old_values(builder, index) else { continue };
         add_sources(&mut sources, &builder.changes[index], &old, &relevant);
     }
 
-    for index in open {
-        let Some(old) = old(builder, index) else { continue };
-        let change = &builder.changes[index];
-        let found = inferred_dependencies(change, &old, &sources);
-        builder.changes[index].dependencies.extend(found);
-    }
+    sources
 }
 
 fn positions(builder: &PlanBuilder, holds: impl Fn(&ResourceChange) -> bool) -> Vec<usize> {
@@ -54,7 +60,7 @@ fn positions(builder: &PlanBuilder, holds: impl Fn(&ResourceChange) -> bool) -> 
     changes.filter(|(_, change)| holds(change)).map(|(index, _)| index).collect()
 }
 
-fn old(builder: &mut PlanBuilder, index: usize) -> Option<Document> {
+fn old_values(builder: &mut PlanBuilder, index: usize) -> Option<Document> {
     let ChangeValues::Pair(sides) = &builder.changes[index].values else { return None };
     builder.read_part(sides.old?)
 }

@@ -55,6 +55,7 @@ pub fn read(builder: &mut PlanBuilder, plans: &[Cursor]) {
     builder.report_plan_count(plans.len());
 }
 
+/// Reads one JSON plan, whose root is `top`, into the stack with the given index.
 fn read_stack(builder: &mut PlanBuilder, top: Cursor, stack: usize) {
     let stack = &mut builder.stacks[stack];
     stack.version = top.text_of("terraform_version");
@@ -218,6 +219,7 @@ fn report_limitations(builder: &mut PlanBuilder, top: Cursor) {
     }
 }
 
+/// Reads one entry of a list such as `resource_changes`. Reports and skips an invalid entry.
 pub(super) fn resource(
     builder: &mut PlanBuilder,
     resource: Cursor,
@@ -278,7 +280,7 @@ fn add_action_reason(entry: &mut ResourceChange, reason: Option<String>) {
     }
 }
 
-/// Reads a `change` object.
+/// Completes `entry` with the action, values, secrets and replace paths of a `change` object.
 pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: Cursor) -> ResourceChange {
     let actions: Vec<_> =
         change.elements_of("actions").map(|action| action.str().unwrap_or_default()).collect();
@@ -291,7 +293,7 @@ pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: C
     let is_forgotten = known.is_some_and(|(names, ..)| names.contains(&"forget"));
     let stated = known.map(|&(_, action, order)| stated_action(change, action, order, is_forgotten));
 
-    let secrets =
+    let [old_secrets, new_secrets] =
         ["before_sensitive", "after_sensitive"].map(|name| sensitive(builder, change.span_of(name)));
     let paths: Vec<Option<Path>> = change.elements_of("replace_paths").map(path).collect();
     let has_unreadable_reason = paths.contains(&None) || change.is_no_list("replace_paths");
@@ -310,8 +312,8 @@ pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: C
     ResourceChange {
         stated,
         old_object: if is_forgotten { OldObject::Survives } else { OldObject::Managed },
-        changes_secrecy: is_update && secrets[0] != secrets[1],
-        secrets: secrets.into_iter().flatten().collect(),
+        changes_secrecy: is_update && old_secrets != new_secrets,
+        secrets: [old_secrets, new_secrets].into_iter().flatten().collect(),
         unknown_is_computed: true,
         unknown: builder.shared_unknown(unknown),
         replace_paths: paths.into_iter().flatten().collect(),

@@ -68,7 +68,8 @@ impl Configuration {
             + usize::from(self.of(name).is_some()))
     }
 
-    /// Adds the resources of a module and of its descendants. `is_shared` means that several calls use its source.
+    /// Adds the resources of a module and of its descendants, down to `depth` more levels. `outer` has the
+    /// inputs of the enclosing modules. `is_shared` means that several calls use the module's source.
     fn add_module(
         &mut self,
         module: &Module,
@@ -137,7 +138,7 @@ fn repeated_sources(module: &Module) -> BTreeSet<String> {
 struct Referenced {
     uses: Vec<Dependency>,
     /// Whether any are unresolvable.
-    is_open: bool,
+    has_unresolved: bool,
     /// The visited references, each with its module and instance keys.
     followed: IndexSet<(String, Vec<WantedInstance>, String)>,
 }
@@ -171,7 +172,7 @@ fn configured(module: &Module, resource: Cursor) -> (ConfiguredResource, Vec<Str
             }
         }
 
-        if referenced.is_open {
+        if referenced.has_unresolved {
             open_references.insert(property.clone());
         }
         configured.insert(property);
@@ -216,7 +217,7 @@ fn referenced(module: &Module, references: &[String], kind: LinkKind) -> Referen
 /// Resolves a reference to resources, following variables to module arguments and outputs to their expressions.
 fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: LinkKind, depth: u32) {
     if depth == 0 || referenced.followed.len() >= MAX_FOLLOWED {
-        referenced.is_open = true;
+        referenced.has_unresolved = true;
         return;
     }
     if !referenced.followed.insert((module.prefix.clone(), module.instances.clone(), reference.to_owned())) {
@@ -236,7 +237,7 @@ fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: L
         (Some("module"), Some(name), output) => {
             let call = module.cursor.get("module_calls").and_then(|calls| calls.get(name));
             let Some((call, cursor)) = call.and_then(|call| Some((call, call.get("module")?))) else {
-                referenced.is_open = true;
+                referenced.has_unresolved = true;
                 return;
             };
             let inner = module.inner(name, wanted(parts.get(1)), call, cursor);
@@ -244,7 +245,9 @@ fn follow(referenced: &mut Referenced, module: &Module, reference: &str, kind: L
         }
         // `each.value` is resolved elsewhere; the others are known.
         (Some("each" | "count" | "path" | "terraform" | "self"), ..) => {}
-        (Some("local" | "ephemeral" | "action") | None, ..) | (_, None, _) => referenced.is_open = true,
+        (Some("local" | "ephemeral" | "action") | None, ..) | (_, None, _) => {
+            referenced.has_unresolved = true;
+        }
         (Some(_), Some(_), _) => referenced.uses.push(resource_dependency(module, &parts, kind)),
     }
 }
@@ -259,7 +262,7 @@ fn follow_outputs(
 ) {
     let outputs = module.cursor.get("outputs");
     if let Some(name) = selected {
-        referenced.is_open |= outputs.and_then(|outputs| outputs.get(name)).is_none();
+        referenced.has_unresolved |= outputs.and_then(|outputs| outputs.get(name)).is_none();
     }
 
     for (name, output) in outputs.into_iter().flat_map(Cursor::members) {

@@ -31,6 +31,8 @@ fn child_path(path: &Path, key: &str, inside: Option<Step>) -> Path {
     Path(path.0.iter().cloned().chain([Step::Key(key.to_owned())]).chain(inside).collect())
 }
 
+/// Adds the rules for the attributes and nested blocks of a schema block. `depth` is the number of levels
+/// that remain.
 fn block(reader: &mut RuleFileReader, r#type: &str, parent: &Path, block: NodeId, depth: u32) {
     let document = reader.document;
     let Some(depth) = depth.checked_sub(1) else {

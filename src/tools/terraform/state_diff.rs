@@ -26,7 +26,7 @@ pub fn may_be_state(text: &[u8]) -> bool {
     has("\"lineage\"") || (has("\"format_version\"") && !has("\"planned_values\""))
 }
 
-/// Returns `None` unless both inputs are states.
+/// Returns the changes between two Terraform states as a plan. Returns `None` unless both inputs are states.
 pub fn compare_states(old: Vec<u8>, new: Vec<u8>, limits: Limits) -> Option<Plan> {
     let [old, new] = [old, new]
         .map(|text| if text.len() <= limits.bytes as usize { Source::read(text).ok() } else { None });
@@ -65,6 +65,7 @@ fn attribute_to_side(problem: &mut Problem, old: Span) {
     }
 }
 
+/// Adds the stack, and reports the limits of comparing these `[old, new]` states.
 fn describe_stack(builder: &mut PlanBuilder, states: [Cursor; 2]) {
     let stack = builder.stack(DEFAULT_STACK.to_owned(), &PROFILE);
     builder.stacks[stack].version = states[1].text_of("terraform_version");

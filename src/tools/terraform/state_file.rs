@@ -57,6 +57,8 @@ pub fn objects<'d>(builder: &mut PlanBuilder, state: Cursor<'d>) -> StateObjects
     objects
 }
 
+/// Reads one resource instance from a state file or from `terraform show -json`. Returns `None` if it lacks a
+/// type, an address or attributes.
 fn object<'d>(resource: Cursor, instance: Cursor<'d>) -> Option<StateObject<'d>> {
     let r#type = resource.text_of("type")?;
     let is_data_source = resource.text_of("mode").as_deref() == Some("data");

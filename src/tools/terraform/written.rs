@@ -72,6 +72,8 @@ fn presence() -> (String, String) {
     ("provider".to_owned(), "true".to_owned())
 }
 
+/// Flattens a provider's configuration to JSON values with keys such as `provider.region`. An unknown value
+/// is empty inside a block, and otherwise omitted.
 fn settings(provider: Cursor, variables: Option<Cursor>) -> Settings {
     let mut settings = vec![presence()];
     let mut pending = provider.get("expressions").map_or(Vec::new(), |all| members(&[], all));

@@ -43,6 +43,7 @@ fn is_forcing(line: &LogLine) -> bool {
     Branch::parse(&line.text).and_then(Branch::property).is_some_and(|(.., chance)| chance > Chance::No)
 }
 
+/// Adds the stacks in `cdk diff` output to the plan.
 pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
     // `cdk drift` prints what already happened in the same notation. Without a stack, the input is refused.
     if streams.iter().flat_map(|stream| &stream.lines).any(|line| is_about_drift(&line.text)) {
@@ -150,6 +151,7 @@ impl<'t> DiffReader<'_, 't> {
         }
     }
 
+    /// Reads one recognized line, and the `body` lines that follow it.
     fn block(&mut self, kind: DiffLine<'t>, body: &'t [LogLine<'t>], span: Span) {
         let is_entry = matches!(kind, DiffLine::Resource(_) | DiffLine::Declaration(_));
         if self.run.awaits_resource && !is_entry {

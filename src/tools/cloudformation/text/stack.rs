@@ -70,6 +70,7 @@ impl<'t> PrintedStack<'t> {
         Some(())
     }
 
+    /// Adds the stack's resources and outputs to the plan, and records in `gaps` what the text omits.
     pub fn emit(mut self, builder: &mut PlanBuilder, facts: Option<&FactLookup>, gaps: &mut TextGaps) {
         link_unknowns(&mut self.resources);
         let all = self.resources.iter().map(|(header, tree)| transition(self.name, header, tree, facts));
@@ -162,6 +163,8 @@ fn definition(stack: Option<&str>, header: &DiffHeader, tree: &PropertyTree, sid
     definition
 }
 
+/// Records which properties change and which force replacement, and makes the action a replacement if any
+/// may.
 fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&FactLookup>) {
     // The CDK shows an update for any custom resource, but its handler decides.
     let r#type = resource.latest().r#type.clone();
@@ -180,13 +183,7 @@ fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&Fa
         && !is_custom
         && !r#type.is_empty()
     {
-        let line = line_in(facts, &r#type).unwrap_or_default();
-        for (path, chance) in forcing_paths(resource, tree, SchemaTable::new(&line).get(&r#type)) {
-            let property = path.split('/').next().unwrap_or_default();
-            if !resource.forced_by.iter().any(|(name, stated)| name == property && *stated >= chance) {
-                resource.forced_by.push((path, chance));
-            }
-        }
+        add_schema_causes(resource, tree, facts, &r#type);
     }
 
     // The header omits replacements that the CDK cannot predict, and its end may be cut off.
@@ -198,5 +195,16 @@ fn read_causes(resource: &mut Transition, tree: &PropertyTree, facts: Option<&Fa
     if resource.action == Action::Replace {
         resource.retention = resource.worst_retention(REPLACE_POLICY);
         resource.is_accounted_for = resource.keeps_physical_id();
+    }
+}
+
+/// Adds the paths that force replacement according to the type's schema, unless the text already says as much.
+fn add_schema_causes(resource: &mut Transition, tree: &PropertyTree, facts: &FactLookup, r#type: &str) {
+    let line = line_in(facts, r#type).unwrap_or_default();
+    for (path, chance) in forcing_paths(resource, tree, SchemaTable::new(&line).get(r#type)) {
+        let property = path.split('/').next().unwrap_or_default();
+        if !resource.forced_by.iter().any(|(name, stated)| name == property && *stated >= chance) {
+            resource.forced_by.push((path, chance));
+        }
     }
 }

@@ -71,11 +71,13 @@ pub struct TreeParser<'t> {
 }
 
 impl<'t> TreeParser<'t> {
-    /// `lines` end before the next resource or section. `position` is that of the header.
+    /// Parses the tree of changed properties below a resource header. `lines` end before the next resource or
+    /// section. `position` is that of the header.
     pub fn parse(lines: &'t [LogLine<'t>], position: Span) -> PropertyTree<'t> {
         let tree = PropertyTree::default();
         let mut parser = TreeParser { lines, position, keys: Vec::new(), is_padded: false, tree };
 
+        // False while the latest property's branch (`├─`) promises another property.
         let mut is_closed = true;
         let mut is_after_blank = false;
         while let Some(line) = parser.lines.first() {
@@ -100,6 +102,7 @@ impl<'t> TreeParser<'t> {
         parser.tree
     }
 
+    /// Records damage at the current position unless the condition holds.
     fn expect(&mut self, holds: bool) {
         if !holds {
             self.tree.damage.get_or_insert(self.position);
@@ -238,6 +241,7 @@ impl<'t> TreeParser<'t> {
         if self.is_padded { line.trim_end() } else { line }
     }
 
+    /// Reads sibling keys, such as `[~] .Name:`, up to the last branch. Returns the old and the new object.
     fn members(&mut self) -> Sides {
         let mut sides = [Fields::new(), Fields::new()];
         loop {
@@ -265,7 +269,8 @@ impl<'t> TreeParser<'t> {
         sides.map(Expr::Map)
     }
 
-    /// Returns the values if one hunk covers them, and otherwise the printed lines as text.
+    /// Reads a unified diff whose first header, such as `@@ -1,3 +1,4 @@`, is `first`. Returns the values if
+    /// one hunk covers them, and otherwise the printed lines as text.
     fn hunks(&mut self, first: &'t str) -> Sides {
         let mut texts = [String::new(), String::new()];
         let mut header = Some(first);

@@ -10,6 +10,7 @@ const WIDTHS: RangeInclusive<usize> = 40..=400;
 /// Words of plan text that can follow a break but never start a line.
 const OPERATORS: [&str; 6] = ["-> ", "=> ", "= ", "> \"", "> (", "# forces "];
 
+/// Returns the edits that remove the line breaks that a terminal inserted.
 pub fn edits(text: &str) -> Vec<TextEdit> {
     let Some(width) = terminal_width(text) else { return Vec::new() };
     let is_full = |line: &str| line.len() >= width && content(line).chars().count() == width;

@@ -100,6 +100,8 @@ fn reset_key(key: &str, rest: &[Step], old: &Property, new: &mut Property, secre
     }
 }
 
+/// Handles a wildcard step: copies the old value at `rest` into each child of `new`. Returns whether the path
+/// is valid for these values.
 fn reset_all(rest: &[Step], old: &Property, new: &mut Property, secrecy: Secrecy) -> bool {
     match (old, new) {
         (Property::Map(old), Property::Map(new)) if rest.is_empty() => {

@@ -60,6 +60,7 @@ struct RunConverter<'p> {
 }
 
 impl RunConverter<'_> {
+    /// Adds the drift and the change that the steps of one object describe.
     fn push_resource(&mut self, group: &StepGroup) {
         let main = group.main();
         let address = self.address(group);
@@ -89,15 +90,23 @@ impl RunConverter<'_> {
         }
 
         let properties = self.properties(group, &mut change);
-        let [old, new] = object_sides(&properties, &mut change);
-        change.values = match main.action() {
+        self.set_values(group, &properties, &mut change);
+
+        self.steps.push(LinkedStep::new(self.plan.changes.len(), group, &properties));
+        self.plan.changes.push(change);
+    }
+
+    /// Sets the old and new values that the action calls for, and records the changes that have no printed value.
+    fn set_values(&mut self, group: &StepGroup, properties: &[PrintedProperty], change: &mut ResourceChange) {
+        let [old, new] = object_sides(properties, change);
+        change.values = match group.main().action() {
             Some(Action::Create) => self.plan.values(None, Some(&new)),
             Some(Action::Delete | Action::Forget) => self.plan.values(Some(&old), None),
             Some(Action::NoOp) => self.plan.values(Some("{}"), Some("{}")),
-            _ => {
-                add_hidden_causes(group, &properties, &mut change);
+            action => {
+                add_hidden_causes(group, properties, change);
                 // Any property may change, including one that deletes data.
-                let is_unknown = main.action() == Some(Action::Update)
+                let is_unknown = action == Some(Action::Update)
                     && group.0.iter().all(|step| step.omits_keys || step.role() == StepRole::Refresh);
                 if is_unknown {
                     self.plan.values(None, None)
@@ -106,9 +115,6 @@ impl RunConverter<'_> {
                 }
             }
         };
-
-        self.steps.push(LinkedStep::new(self.plan.changes.len(), group, &properties));
-        self.plan.changes.push(change);
     }
 
     fn is_refresh(&self, step: &TextStep) -> bool {
@@ -173,9 +179,9 @@ impl RunConverter<'_> {
 
         let mut keys = BTreeSet::new();
         keys.extend(shown.iter().map(|property| property.key));
-        let is_complete = main.role() == StepRole::Old;
+        let is_main_step_old = main.role() == StepRole::Old;
         for property in old_inputs {
-            let is_usable = is_complete || property.marker.is_empty();
+            let is_usable = is_main_step_old || property.marker.is_empty();
             if is_usable && keys.insert(property.key) {
                 shown.push(property);
             }

@@ -57,9 +57,9 @@ pub fn group_steps<'r, 't>(run: &'r TextRun<'t>) -> Vec<StepGroup<'r, 't>> {
     groups
 }
 
-/// Moves properties without a header to the only row that lists their first changed key.
-fn attach_details(groups: &mut Vec<StepGroup>) {
-    let mut owners: IndexMap<&str, Option<usize>> = IndexMap::new();
+/// Maps each changed key to the group that lists it without values, or to `None` if several do.
+fn rows_by_changed_key<'t>(groups: &[StepGroup<'_, 't>]) -> IndexMap<&'t str, Option<usize>> {
+    let mut owners = IndexMap::new();
     for (index, group) in groups.iter().enumerate() {
         let has_values = group.0.iter().any(|step| !step.body.is_empty());
         if has_values {
@@ -70,6 +70,12 @@ fn attach_details(groups: &mut Vec<StepGroup>) {
             *owner = owner.filter(|owner| *owner == index);
         }
     }
+    owners
+}
+
+/// Moves properties without a header to the only row that lists their first changed key.
+fn attach_details(groups: &mut Vec<StepGroup>) {
+    let owners = rows_by_changed_key(groups);
 
     let mut attached = BTreeSet::new();
     for index in 0..groups.len() {
@@ -95,7 +101,8 @@ struct GroupKey<'t> {
     ordinal: usize,
 }
 
-/// A deletion that is not part of a replacement is its own object, even if it shares a URN.
+/// Groups blocks by the object that they describe. A deletion that is not part of a replacement is its own
+/// object, even if it shares a URN.
 fn group_blocks<'r, 't>(blocks: &'r [TextStep<'t>]) -> Vec<StepGroup<'r, 't>> {
     let mut replaced = BTreeSet::new();
     replaced.extend(

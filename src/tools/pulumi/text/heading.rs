@@ -69,6 +69,7 @@ pub struct TextStep<'t> {
 }
 
 impl<'t> TextStep<'t> {
+    /// Parses the header of a block, such as `~ aws:s3/bucket:Bucket: (update)`.
     pub fn from_header(line: MarkedLine<'t>) -> Option<Self> {
         // Early versions print no colon.
         let without_colon = || {
@@ -101,6 +102,7 @@ impl<'t> TextStep<'t> {
         Some(step)
     }
 
+    /// Parses a table or progress row, such as `~ aws:s3:Bucket logs update [diff: ~tags]`.
     pub fn from_row(line: MarkedLine<'t>, layout: RowLayout) -> Option<Self> {
         let content = line.content.trim_start_matches(is_tree_prefix);
         let is_table_row = layout == RowLayout::Table || content.len() < line.content.len();

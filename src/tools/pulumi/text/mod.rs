@@ -60,6 +60,7 @@ pub fn line_prefix(line: &str) -> Option<&str> {
     banner(rest).map(|_| prefix)
 }
 
+/// Adds every run in Pulumi's text output to the plan.
 pub fn read(plan: &mut TextPlan, streams: &[LogStream]) {
     let mut has_preview = false;
     let mut has_values = false;

@@ -95,6 +95,8 @@ impl<'t> PropertyParser<'_, 't> {
         self.first_damage = self.first_damage.or(self.current.map(LogLine::span));
     }
 
+    /// Parses the members or items of a value, up to its closing bracket. `parent_column` is `None` at the
+    /// top level, which has no brackets.
     fn children(&mut self, parent_column: Option<usize>, is_list: bool) -> Vec<PrintedProperty<'t>> {
         // Columns up to 2 are log noise or lost indentation.
         let is_inside = |line: MarkedLine| {

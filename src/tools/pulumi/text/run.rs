@@ -132,6 +132,7 @@ impl<'t> RunScanner<'t> {
             && self.run.blocks.last().is_some_and(|block| line.column > block.column)
     }
 
+    /// Starts a section or a run if the line is a heading, such as `Resources:`. Returns whether it is one.
     fn read_heading(&mut self, line: MarkedLine<'t>) -> bool {
         self.section = match line.content {
             "outputs:--" => self.outputs_section(line),
@@ -182,6 +183,8 @@ impl<'t> RunScanner<'t> {
         true
     }
 
+    /// Reads a block header, a metadata line such as `[urn=…]`, or a row. Returns whether the line is one of
+    /// these.
     fn read_step(&mut self, line: MarkedLine<'t>, span: Span) -> bool {
         if let Some(block) = TextStep::from_header(line) {
             if block.action().is_none() {
@@ -265,6 +268,8 @@ impl<'t> RunScanner<'t> {
         }
     }
 
+    /// Records an error line, or adds any other line to the current section. A changed property outside a
+    /// block starts a block without a header.
     fn read_content(&mut self, line: &'t LogLine<'t>, marked: MarkedLine) {
         let is_error = marked.content.starts_with("error: ") && !marked.content.starts_with("error: \"");
         if !self.is_nested(marked) && (is_error || self.failures.is_abort(&line.text)) {

@@ -67,6 +67,8 @@ impl SideBuilder<'_> {
         Path(self.steps[..self.decoded_depth.unwrap_or(self.steps.len())].to_vec())
     }
 
+    /// Returns the old and new JSON of a list or object. `inherited` is the marker of a value that is added
+    /// or removed as a whole, and otherwise empty.
     fn container(&mut self, children: &[PrintedProperty], is_list: bool, inherited: &str) -> [String; 2] {
         let mut sides = [Vec::new(), Vec::new()];
         let mut next_index: u32 = 0;
@@ -85,7 +87,8 @@ impl SideBuilder<'_> {
 
             let mut values = self.member(entries, inherited);
             if is_list && children.len() > 1 && inherited.is_empty() && may_hide_members(&entries[0]) {
-                values.iter_mut().flatten().for_each(|json| add_hidden_members(json, sides[0].len()));
+                let [old_items, _] = &sides;
+                values.iter_mut().flatten().for_each(|json| add_hidden_members(json, old_items.len()));
             }
             self.steps.pop();
 
@@ -178,6 +181,8 @@ impl SideBuilder<'_> {
         [(marker != "+").then_some(old), (marker != "-").then_some(new)]
     }
 
+    /// Returns the old and new JSON of a nested value, and records what its text may omit. `encoding` is set
+    /// if Pulumi decoded the value from a string, as in `(json) {`.
     fn nested(
         &mut self,
         children: &[PrintedProperty],

@@ -16,6 +16,9 @@ use json_diff::diagnostic::Span;
 /// GitHub Actions masks every brace if a multiline secret has one on a line of its own.
 const MASK: &str = "***";
 
+/// The number of columns by which Terraform indents each level of a value.
+const INDENT_WIDTH: usize = 4;
+
 /// The name for list elements whose attribute is not in the fragment.
 const UNKNOWN_ATTRIBUTE: &str = "unknown_attribute";
 
@@ -69,6 +72,8 @@ struct BodyParser<'t> {
 }
 
 impl<'t> BodyParser<'t> {
+    /// Parses the outermost entries of a body. A closing bracket that does not end the resource counts as
+    /// damage.
     fn top_level(&mut self, kind: BodyKind) -> Vec<DiffEntry<'t>> {
         let mut entries = Vec::new();
         let mut first_column = None;
@@ -76,6 +81,7 @@ impl<'t> BodyParser<'t> {
 
         while self.advance() {
             if kind == BodyKind::Outputs && !self.is_output() {
+                // Leave this line to the caller.
                 self.body.length -= 1;
                 break;
             }
@@ -85,7 +91,7 @@ impl<'t> BodyParser<'t> {
                 continue;
             };
 
-            let is_nested = first_column.is_some_and(|first| first > 4 && self.column() >= first);
+            let is_nested = first_column.is_some_and(|first| first > INDENT_WIDTH && self.column() >= first);
             self.eat(closer);
             let is_final_brace = matches!(closer, "}" | MASK) && !is_nested && self.rest.is_empty();
             if kind == BodyKind::Resource && is_final_brace {
@@ -220,7 +226,7 @@ impl<'t> BodyParser<'t> {
             }
 
             let has_left_parent = self.indent <= column
-                && first_child.is_some_and(|child| column_of(child) == column + 4)
+                && first_child.is_some_and(|child| column_of(child) == column + INDENT_WIDTH)
                 && self.body.length > opening_line
                 && self.column() <= column
                 && is_diff_line(self.rest);
@@ -368,6 +374,8 @@ impl<'t> BodyParser<'t> {
         }
     }
 
+    /// Reads a comment line. Returns an entry if the comment replaces values, as
+    /// `# (2 unchanged attributes hidden)` does. An unrecognized comment counts as damage.
     fn comment(&mut self) -> Option<DiffEntry<'t>> {
         let comment = std::mem::take(&mut self.rest).trim_start_matches(['#', ' ']);
         let starts = |prefix| comment.starts_with(prefix);
@@ -378,7 +386,7 @@ impl<'t> BodyParser<'t> {
             let count = split_name(hidden).0.parse().unwrap_or(0);
             entry = Some(DiffEntry { hides_blocks: hidden.contains("block"), ..DiffEntry::hidden(count) });
             if self.depth == 0 {
-                self.body.hides_blocks = self.body.hides_blocks.max(Some(!hidden.contains("attribute")));
+                *self.body.hides_blocks.get_or_insert(false) |= !hidden.contains("attribute");
             }
         } else if starts("At least one attribute in this block") {
             entry = Some(DiffEntry { value: DiffValue::Sensitive, ..DiffEntry::default() });
@@ -433,6 +441,8 @@ impl<'t> BodyParser<'t> {
         }
     }
 
+    /// Parses a list, an object or a `jsonencode(…)` call. Returns `None`, and consumes nothing, for any
+    /// other value.
     fn collection(&mut self, entry: &mut DiffEntry) -> Option<DiffValue<'t>> {
         // `[redacted]`, `{ ... }`
         let inner = self.rest.strip_prefix(['[', '{']).unwrap_or_default().trim_ascii_start();

@@ -37,6 +37,8 @@ pub fn from_header(plan: &mut TextPlan, header: &ResourceHeader, action: Action)
     }
 }
 
+/// Converts a parsed resource to the plan model. If the header has no action, the replacement markers decide
+/// it.
 pub fn resource(
     plan: &mut TextPlan,
     writer: &mut SideWriter,

@@ -29,6 +29,7 @@ pub fn split_row(line: &str) -> Option<(&str, &str)> {
         .then_some((key, values))
 }
 
+/// Parses rows such as `tags.Name: "a" => "b"`, and nests them by their dotted keys.
 pub fn parse<'t>(lines: &'t [LogLine<'t>]) -> ResourceBody<'t> {
     let mut body = ResourceBody::default();
     let mut rows = Vec::new();

@@ -186,7 +186,8 @@ fn has_plan_notation(text: &str) -> bool {
     NOTATIONS.iter().any(|notation| text.contains(notation)) || has_unquoted_arrow()
 }
 
-/// The text that an unknown logger put before a line of the plan.
+/// The text that an unknown logger put before a line of the plan. It is empty for a plan line without a
+/// prefix, and `None` if the line gives no evidence either way.
 pub fn line_prefix(line: &str) -> Option<&str> {
     const MAX_LENGTH: usize = 200;
     if line.trim_ascii_start().starts_with(['{', '"', ':']) {
@@ -200,7 +201,7 @@ pub fn line_prefix(line: &str) -> Option<&str> {
         return Some("");
     }
 
-    // Try each position where a sentence, a header or a change symbol may start.
+    // Try each position where a sentence (by its initial, as in "Terraform"), a header or a change symbol may start.
     let candidates = line.bytes().take(MAX_LENGTH).take_while(|byte| *byte != b'"').enumerate();
     let mut starts =
         candidates.filter(|(_, byte)| b"TONA#~-+".contains(byte)).map(|(start, _)| line.split_at(start));

@@ -327,7 +327,8 @@ impl<'p> RunTracker<'p> {
         }
     }
 
-    /// `missing` names the information that a JSON plan would add.
+    /// Ends the last run, and reports plans that the log announces but lacks. `missing` names the information
+    /// that a JSON plan would add.
     pub fn finish(mut self, streams: &[LogStream], missing: &str) {
         self.end_stream();
         self.announced = self.announced.max(self.units.len());

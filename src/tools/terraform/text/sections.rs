@@ -71,6 +71,7 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         self.lines = rest;
     }
 
+    /// Handles a recognized line, and consumes the lines that belong to it.
     fn landmark(&mut self, landmark: Landmark<'t>, line: &'t LogLine) {
         let span = line.span();
         match landmark {
@@ -254,6 +255,8 @@ impl<'r, 'p, 't> SectionReader<'r, 'p, 't> {
         body
     }
 
+    /// Reads the body of a resource, and adds its change. `header` is the `# … will be created` line, and
+    /// `opening` the `+ resource "type" "name" {` line. Either may be missing: the header is then empty.
     fn resource(&mut self, header: ResourceHeader, opening: Option<ResourceLine>, span: Span) {
         let mut body = self.body(opening);
         self.runs.plan.report_too_deep(body.too_deep);

@@ -130,6 +130,8 @@ fn omits_forgotten(run: &PlanRun) -> bool {
     !run.is_opentofu && numbers.map(|number| number.parse().unwrap_or(0_u32)).ge([1, 16])
 }
 
+/// Adds the change in a `planned_change` or `resource_drift` message. Returns `None` if it has no known
+/// action or no address.
 fn change(runs: &mut RunTracker, change: Cursor, is_drift: bool, span: Span) -> Option<()> {
     let action = match change.text_of("action")?.as_str() {
         "noop" | "move" | "open" => Action::NoOp,

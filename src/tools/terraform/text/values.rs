@@ -19,9 +19,15 @@ const MAX_PADDING: usize = 100_000;
 const UNCHANGED: &str = "\"(unchanged)\"";
 const OMITTED: &str = "\"...\"";
 
+/// Indexes into `[old, new]` pairs.
+const OLD: usize = 0;
+const NEW: usize = 1;
+
 /// Whether to write to the old and to the new side.
 type SideMask = [bool; 2];
 const BOTH: SideMask = [true, true];
+/// Records the facts about a value without writing it.
+const NEITHER: SideMask = [false, false];
 
 #[derive(Default)]
 pub struct DiffFacts {
@@ -94,11 +100,11 @@ impl SideWriter {
     }
 
     fn for_sides(&mut self, mask: SideMask, write: impl Fn(&mut String)) {
-        if mask[0] {
-            write(&mut self.json[0]);
+        if mask[OLD] {
+            write(&mut self.json[OLD]);
         }
-        if mask[1] {
-            write(&mut self.json[1]);
+        if mask[NEW] {
+            write(&mut self.json[NEW]);
         }
     }
 
@@ -115,11 +121,11 @@ impl SideWriter {
     }
 
     fn lengths(&self) -> [usize; 2] {
-        [self.json[0].len(), self.json[1].len()]
+        [self.json[OLD].len(), self.json[NEW].len()]
     }
 
     fn since(&self, starts: [usize; 2]) -> [&str; 2] {
-        [&self.json[0][starts[0]..], &self.json[1][starts[1]..]]
+        [&self.json[OLD][starts[OLD]..], &self.json[NEW][starts[NEW]..]]
     }
 
     fn entry(&mut self, entry: &DiffEntry, mask: SideMask, trail: &Trail) {
@@ -131,8 +137,8 @@ impl SideWriter {
             trail.add_to(&mut self.facts.inexact_paths);
         }
         if let Some(new) = &entry.new {
-            self.value(entry, &entry.value, [mask[0], false], trail);
-            self.value(entry, new, [false, mask[1]], trail);
+            self.value(entry, &entry.value, [mask[OLD], false], trail);
+            self.value(entry, new, [false, mask[NEW]], trail);
         } else {
             self.value(entry, &entry.value, mask, trail);
         }
@@ -146,7 +152,7 @@ impl SideWriter {
         trail: &Trail,
         write: &dyn Fn(&mut Self),
     ) {
-        if !mask[0] || !mask[1] {
+        if !mask[OLD] || !mask[NEW] {
             return write(self);
         }
 
@@ -163,6 +169,8 @@ impl SideWriter {
         }
     }
 
+    /// Writes the old or new `value` of an entry as JSON to the sides in `mask`, and records any inexact or
+    /// sensitive path.
     fn value(&mut self, entry: &DiffEntry, value: &DiffValue, mask: SideMask, trail: &Trail) {
         match value {
             DiffValue::Literal(literal) => self.push(mask, literal),
@@ -207,8 +215,11 @@ impl SideWriter {
     }
 
     fn unknown(&mut self, entry: &DiffEntry, mask: SideMask, trail: &Trail) {
-        self.push([mask[0], false], if entry.is_block { "{}" } else { "null" });
-        self.push([false, mask[1]], if trail.json_depth == 0 { UNKNOWN } else { "\"(known after apply)\"" });
+        self.push([mask[OLD], false], if entry.is_block { "{}" } else { "null" });
+        self.push(
+            [false, mask[NEW]],
+            if trail.json_depth == 0 { UNKNOWN } else { "\"(known after apply)\"" },
+        );
         let Some(name) = trail.ancestors().last().and_then(|top| top.key) else { return };
         self.facts.unknown.insert(name.to_owned());
         if trail.is_sealed || trail.ancestors().count() > 1 {
@@ -216,7 +227,8 @@ impl SideWriter {
         }
     }
 
-    /// As in JSON plans, the unset attributes of a block are null, and the removed keys of a map are absent.
+    /// Writes a block or a map. As in JSON plans, the unset attributes of a block are null, and the removed
+    /// keys of a map are absent.
     fn object(&mut self, entries: &[DiffEntry], is_block: bool, mask: SideMask, trail: &Trail) {
         let hides_blocks = !trail.is_sealed && entries.iter().any(|entry| entry.hides_blocks);
         self.push(mask, "{");
@@ -232,14 +244,14 @@ impl SideWriter {
             if (first.is_hidden() || is_unchanged_secret) && !first.forces_replacement {
                 trail.add_to(&mut self.facts.inexact_paths);
                 if is_unchanged_secret {
-                    self.value(first, &first.value, [false; 2], &child);
+                    self.value(first, &first.value, NEITHER, &child);
                 }
             } else {
                 self.member(group, is_block, mask, &child);
             }
         }
         // A document is shown whole, so an object whose visible members are all added or removed must not look empty.
-        let is_one_side_empty = self.json[0].ends_with('{') != self.json[1].ends_with('{');
+        let is_one_side_empty = self.json[OLD].ends_with('{') != self.json[NEW].ends_with('{');
         if trail.json_depth > 0
             && mask == BOTH
             && is_one_side_empty
@@ -250,7 +262,7 @@ impl SideWriter {
         self.push(mask, "}");
     }
 
-    /// Writes all entries that share a key.
+    /// Writes all entries that share a key. With `fills_null`, a side that lacks the key gets it as null.
     fn member(&mut self, group: &[DiffEntry], fills_null: bool, mask: SideMask, trail: &Trail) {
         let (mut old_count, mut new_count) = (0, 0);
         for entry in group {
@@ -258,8 +270,11 @@ impl SideWriter {
             new_count += usize::from(entry.mark != DiffMark::Remove);
         }
         let is_list = group[0].is_block || old_count > 1 || new_count > 1;
-        let mask =
-            if fills_null || is_list { mask } else { [mask[0] && old_count > 0, mask[1] && new_count > 0] };
+        let mask = if fills_null || is_list {
+            mask
+        } else {
+            [mask[OLD] && old_count > 0, mask[NEW] && new_count > 0]
+        };
 
         self.separate(mask);
         self.for_sides(mask, |json| {
@@ -269,12 +284,12 @@ impl SideWriter {
 
         self.expect_difference(group, mask, trail, &|writer| {
             if let Some(unknown) = group.iter().find(|entry| is_unknown_block(entry)) {
-                writer.list(group, false, [mask[0], false], trail);
-                writer.entry(unknown, [false, mask[1]], trail);
+                writer.list(group, false, [mask[OLD], false], trail);
+                writer.entry(unknown, [false, mask[NEW]], trail);
             } else if is_list {
                 writer.list(group, false, mask, trail);
             } else {
-                writer.push([mask[0] && old_count == 0, mask[1] && new_count == 0], "null");
+                writer.push([mask[OLD] && old_count == 0, mask[NEW] && new_count == 0], "null");
                 for entry in group {
                     writer.entry(entry, mask, trail);
                 }
@@ -282,6 +297,7 @@ impl SideWriter {
         });
     }
 
+    /// Writes a list. Hidden elements become filler, so that later elements keep their indexes.
     fn list(&mut self, entries: &[DiffEntry], is_truncated: bool, mask: SideMask, trail: &Trail) {
         self.push(mask, "[");
         // The index of the next element on the old and on the new side.
@@ -298,9 +314,9 @@ impl SideWriter {
             }
 
             let sides = sides_of(entry, mask);
-            let has_index = sides == mask && (mask != BOTH || indexes[0] == indexes[1]);
+            let has_index = sides == mask && (mask != BOTH || indexes[OLD] == indexes[NEW]);
             let child = if has_index {
-                trail.child(None, indexes[0].max(indexes[1]))
+                trail.child(None, indexes[OLD].max(indexes[NEW]))
             } else {
                 Trail { is_sealed: true, ..*trail }
             };
@@ -314,11 +330,11 @@ impl SideWriter {
                 // A list has no member to add.
                 self.facts.is_redacted |= matches!(entry.value, DiffValue::List(_));
             }
-            indexes = [indexes[0] + usize::from(sides[0]), indexes[1] + usize::from(sides[1])];
+            indexes = [indexes[OLD] + usize::from(sides[OLD]), indexes[NEW] + usize::from(sides[NEW])];
         }
 
         // A document is shown whole, so a list whose visible elements are all added or removed must not look empty.
-        if trail.json_depth > 0 && mask == BOTH && (indexes[0] == 0) != (indexes[1] == 0) {
+        if trail.json_depth > 0 && mask == BOTH && (indexes[OLD] == 0) != (indexes[NEW] == 0) {
             if entries.iter().any(|entry| matches!(entry.value, DiffValue::Hidden(1..))) {
                 self.element(mask, UNCHANGED);
             } else if is_truncated || entries.iter().any(DiffEntry::is_hidden) {
@@ -358,7 +374,7 @@ impl SideWriter {
 
 fn sides_of(entry: &DiffEntry, mask: SideMask) -> SideMask {
     let [old, new] = entry.mark.sides();
-    [mask[0] && old, mask[1] && new]
+    [mask[OLD] && old, mask[NEW] && new]
 }
 
 /// `~ disk (known after apply)` stands for all blocks of its type.

@@ -49,6 +49,8 @@ pub fn claim_originals(originals: &[LogStream], repaired: &[LogStream]) {
     }
 }
 
+/// Restores Terraform's notation in pasted lines: removes prefixes, escapes and markup, and splits joined
+/// lines. Heredocs keep their markup.
 fn repair_lines(lines: &[LogLine]) -> Vec<LogLine<'static>> {
     let unquoted: Vec<&str> =
         lines.iter().map(|line| without_stamp(markup::without_blockquote(&line.text))).collect();

@@ -127,22 +127,26 @@ pub fn restore_across_lines(lines: &mut [LogLine]) {
             line.text = format!("{} {MARKER}", line.text).into();
         }
 
-        let (margin, text) = line.text.split_at(indentation(&line.text));
-        let restored = match (text.strip_prefix(BULLET).filter(|rest| is_opener(rest)), next_mark) {
-            (Some(opener), DiffMark::Add) => format!("{margin}+ {opener}"),
-            (Some(opener), DiffMark::Remove) => format!("{margin}- {opener}"),
-            (Some(opener), _) => format!("{margin}~ {opener}"),
-            (None, mark) if mark != DiffMark::Same && is_opener(text) => {
-                format!("{}~ {text}", margin.strip_suffix("  ").unwrap_or(margin))
-            }
-            _ => line.text.to_string(),
-        };
-
+        let restored = with_opener_symbol(&line.text, next_mark);
         next_mark = match DiffMark::split(restored.trim_start()).0 {
             _ if !is_diff_line(&restored) && !is_changed_element(&restored) => DiffMark::Same,
             DiffMark::Same => DiffMark::Change,
             mark => mark,
         };
         line.text = restored.into();
+    }
+}
+
+/// If the line opens a block and has lost its change symbol, infers one from the mark of the next line.
+fn with_opener_symbol(line: &str, next_mark: DiffMark) -> String {
+    let (margin, text) = line.split_at(indentation(line));
+    match (text.strip_prefix(BULLET).filter(|rest| is_opener(rest)), next_mark) {
+        (Some(opener), DiffMark::Add) => format!("{margin}+ {opener}"),
+        (Some(opener), DiffMark::Remove) => format!("{margin}- {opener}"),
+        (Some(opener), _) => format!("{margin}~ {opener}"),
+        (None, mark) if mark != DiffMark::Same && is_opener(text) => {
+            format!("{}~ {text}", margin.strip_suffix("  ").unwrap_or(margin))
+        }
+        _ => line.to_owned(),
     }
 }
