@@ -58,7 +58,8 @@ impl AlignedPair {
         }
     }
 
-    /// Aligns the documents if `may_edit` allows it, and returns the facts for their type.
+    /// Aligns the documents if `may_edit` allows it, and returns the facts for their type. `given` is the
+    /// type that the caller names, as opposed to the one that the documents state.
     pub fn align(
         &mut self,
         lookup: &FactLookup,

@@ -47,7 +47,8 @@ struct Renames {
 type Occurrences<'d> = Vec<(Cursor<'d>, Cursor<'d>)>;
 
 impl Renames {
-    /// `sides` has all old and all new occurrences of a block.
+    /// Records a rename for each attribute of a block that the sides spell differently, and recurses. `sides`
+    /// has all old and all new occurrences of a block.
     fn block(&mut self, block: &Attribute, steps: &[Step], sides: &[Vec<Cursor>; 2], is_nested: bool) {
         let accepts_unlisted_keys = is_nested && self.has_plain_leaves;
         let mut attributes: BTreeMap<String, (Option<&Attribute>, [Occurrences; 2])> = BTreeMap::new();

@@ -9,7 +9,8 @@ use json_diff::path::{Path, Step};
 use std::collections::BTreeSet;
 
 /// Where an Azure resource and a Databricks job keep most attributes. Their CLIs and providers also use a flat form.
-const NESTED: [&str; 2] = ["properties", "settings"];
+const NESTED: [&str; 2] = [AZURE_NESTED, "settings"];
+const AZURE_NESTED: &str = "properties";
 
 /// The keys that Azure keeps outside `properties`.
 const AZURE_KEYS: [&str; 8] = ["name", "location", "tags", "sku", "kind", "identity", "zones", "plan"];
@@ -70,7 +71,8 @@ fn find_nested<'d>(roots: [Cursor<'d>; 2], applied: Option<&AppliedFacts>) -> Op
 }
 
 impl AlignedPair {
-    /// Replaces a wrapper with its attributes, unless the other document is wrapped alike.
+    /// Replaces a wrapper with its attributes, unless the other document is wrapped alike. Returns `None` if
+    /// it gives up.
     pub(super) fn unwrap(&mut self) -> Option<()> {
         let roots = self.roots();
         let wrappers = roots.map(Wrapper::read);
@@ -136,7 +138,8 @@ impl AlignedPair {
         }
     }
 
-    /// Merges a nested object into the top level, if that is where the other document has its keys.
+    /// Merges a nested object into the top level, if that is where the other document has its keys:
+    /// `{"properties": {"a": 1}}` becomes `{"a": 1}`. Returns `None` if nothing was merged.
     pub(super) fn merge_nested(&mut self, applied: Option<&AppliedFacts>) -> Option<()> {
         let is_wrapped = !self.moves.is_empty() || self.stated.is_some();
         if is_wrapped {
@@ -146,7 +149,7 @@ impl AlignedPair {
         let NestedAttributes { name, side, key, inner } = find_nested(roots, applied)?;
 
         let own_keys = roots[side].members().map(|(key, _)| key).filter(|key| key != name);
-        let azure_keys = AZURE_KEYS.into_iter().filter(|key| name == NESTED[0] && !inner.has(key));
+        let azure_keys = AZURE_KEYS.into_iter().filter(|key| name == AZURE_NESTED && !inner.has(key));
         let outer_keys = own_keys.chain(azure_keys.map(str::to_owned)).collect();
 
         let opening = key.range().start..inner.range().start + 1;

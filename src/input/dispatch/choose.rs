@@ -51,7 +51,8 @@ impl Candidate<'_> {
     }
 }
 
-/// Returns `None` if no document has a supported format.
+/// Picks the format of the first plan, preferring one that is not a log line, and collects all documents in
+/// that format. Returns `None` if no document has a supported format.
 pub fn choose<'d>(source: &Source, documents: &'d [Document]) -> Option<ChosenPlan<'d>> {
     let mut candidates = Vec::new();
     for root in documents.iter().map(Cursor::root) {

@@ -52,6 +52,7 @@ pub fn read(bytes: Vec<u8>, options: ReadOptions) -> Result<Plan, ParseFailure> 
     result
 }
 
+/// Reads a plan from decoded text, after any copy-and-paste damage has been undone.
 fn read_restored(input: String, options: ReadOptions) -> Result<Plan, ParseFailure> {
     if let Some(plan) = read_obvious_text(&input, options) {
         return Ok(plan.finish(input));

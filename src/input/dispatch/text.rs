@@ -50,18 +50,30 @@ pub fn read(
         plan.incomplete("incomplete log: a parallel build step starts but does not finish", step);
     }
 
-    for stream in &mut streams {
+    let unread = find_unread(&mut streams, tool, &plan.changes, limits)?;
+    plan.problems.extend(unread);
+    (!plan.stacks.is_empty()).then_some(plan)
+}
+
+/// Drops the lines that the reader of `tool` consumed, and reports other plans in the rest. Only an echo may
+/// repeat the `known` changes. Returns `None` if the rest contains a JSON plan.
+fn find_unread(
+    streams: &mut [LogStream],
+    tool: &ToolFormats,
+    known: &[ResourceChange],
+    limits: Limits,
+) -> Option<Vec<Problem>> {
+    for stream in &mut *streams {
         stream.lines.retain(|line| (!line.is_claimed() || hides_lines(line)) && !line.text.is_empty());
     }
     let (echoes, others): (Vec<_>, Vec<_>) =
         streams.iter().flat_map(|stream| &stream.lines).partition(|line| may_be_echo(line));
     let mut unread = scan(&others, &[], limits)?;
-    unread.extend(scan(&echoes, &plan.changes, limits)?);
+    unread.extend(scan(&echoes, known, limits)?);
     if unread.is_empty() {
-        unread.extend(other_tool(tool, &streams));
+        unread.extend(other_tool(tool, streams));
     }
-    plan.problems.extend(unread);
-    (!plan.stacks.is_empty()).then_some(plan)
+    Some(unread)
 }
 
 /// Scans backward, because the next line of real output helps to recognize a state lock message.

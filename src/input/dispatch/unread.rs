@@ -84,45 +84,43 @@ impl UnreadKind {
     }
 }
 
-/// Classifies every segment of the input, and returns one error for each kind of unread plan.
+/// Splits the input into segments that are read, unread or ignored, and returns them with one error for each
+/// kind of unread plan. `chosen` is the JSON plan that was read, if any, and `changes` are the known changes.
 pub fn scan(
     extracted: &ExtractedDocuments,
     chosen: Option<&ChosenPlan>,
     changes: &[ResourceChange],
 ) -> (Vec<Segment>, Vec<Problem>) {
-    let read = chosen.iter().flat_map(|chosen| &chosen.documents).map(|document| document.span());
-    let others = chosen.iter().flat_map(|chosen| &chosen.others);
-    let mut handled: Vec<Span> = read.clone().chain(others.clone().map(|other| other.span)).collect();
+    let read_spans = chosen.iter().flat_map(|chosen| &chosen.documents).map(|document| document.span());
+    let other_formats = chosen.iter().flat_map(|chosen| &chosen.others);
+    let mut handled: Vec<Span> =
+        read_spans.clone().chain(other_formats.clone().map(|other| other.span)).collect();
     handled.order_by_key(|span| span.start);
 
-    let mut scanner = UnreadScanner {
-        changes,
-        index: OnceCell::new(),
-        handled: &handled,
-        source: &extracted.source,
-        handled_text: OnceCell::new(),
-        awaiting_summary: BTreeMap::new(),
-        failures: FailureDetector::default(),
-        warning: WarningState::default(),
-        unread: Vec::new(),
-    };
-    let mut segments = scanner.input(extracted);
-    for span in read {
+    let mut scanner = UnreadScanner::new(&extracted.source, &handled, changes);
+    let mut segments = scanner.scan_input(extracted);
+    let findings = scanner.into_findings();
+
+    for span in read_spans {
         mark_segment(&mut segments, span.start, SegmentStatus::Read);
     }
 
-    // The first occurrence of each kind comes last, so that it is the one reported.
-    let unread: Vec<_> =
-        scanner.awaiting_summary.into_iter().chain(scanner.unread.into_iter().rev()).collect();
-    let unread_starts = unread.iter().map(|(_, span)| span.start);
-    let other_plans = others.filter(|other| !other.is_log_line).map(|other| other.span.start);
-    for offset in unread_starts.chain(other_plans).chain(extracted.cuts.iter().copied()) {
+    // `Unread` overrides `Read`, so it is set last.
+    let finding_starts = findings.iter().map(|(_, span)| span.start);
+    let other_plan_starts = other_formats.filter(|other| !other.is_log_line).map(|other| other.span.start);
+    let malformed_document_ends = extracted.cuts.iter().copied();
+    for offset in finding_starts.chain(other_plan_starts).chain(malformed_document_ends) {
         mark_segment(&mut segments, offset, SegmentStatus::Unread);
     }
 
+    (segments, one_problem_per_kind(findings))
+}
+
+/// Converts the last finding of each kind to an error.
+fn one_problem_per_kind(findings: Vec<(UnreadKind, Span)>) -> Vec<Problem> {
     let mut by_kind = BTreeMap::new();
-    by_kind.extend(unread);
-    (segments, by_kind.into_iter().map(|(kind, span)| kind.problem(span)).collect())
+    by_kind.extend(findings);
+    by_kind.into_iter().map(|(kind, span)| kind.problem(span)).collect()
 }
 
 /// Sets the status of the segment at an offset.
@@ -181,9 +179,11 @@ struct UnreadScanner<'p> {
     changes: &'p [ResourceChange],
     /// Built on first use: most inputs contain nothing but the plan.
     index: OnceCell<ActionIndex<'p>>,
+    /// The documents that a reader recognized, in input order. They are not scanned.
     handled: &'p [Span],
     source: &'p Source,
     handled_text: OnceCell<BTreeSet<&'p str>>,
+    /// The start of each kind of output whose closing summary has not been seen yet.
     awaiting_summary: BTreeMap<UnreadKind, Span>,
     failures: FailureDetector,
     warning: WarningState,
@@ -191,6 +191,26 @@ struct UnreadScanner<'p> {
 }
 
 impl<'p> UnreadScanner<'p> {
+    fn new(source: &'p Source, handled: &'p [Span], changes: &'p [ResourceChange]) -> Self {
+        UnreadScanner {
+            changes,
+            index: OnceCell::new(),
+            handled,
+            source,
+            handled_text: OnceCell::new(),
+            awaiting_summary: BTreeMap::new(),
+            failures: FailureDetector::default(),
+            warning: WarningState::default(),
+            unread: Vec::new(),
+        }
+    }
+
+    /// Returns the output that never reached its summary, then the other signs of an unread plan.
+    /// The first occurrence of each kind comes last, so that it is the one reported.
+    fn into_findings(self) -> Vec<(UnreadKind, Span)> {
+        self.awaiting_summary.into_iter().chain(self.unread.into_iter().rev()).collect()
+    }
+
     fn index(&self) -> &ActionIndex<'p> {
         self.index.get_or_init(|| ActionIndex::new(self.changes))
     }
@@ -219,7 +239,7 @@ impl<'p> UnreadScanner<'p> {
     }
 
     /// Scans the documents and the gaps around them, and returns each as an ignored segment.
-    fn input(&mut self, extracted: &ExtractedDocuments) -> Vec<Segment> {
+    fn scan_input(&mut self, extracted: &ExtractedDocuments) -> Vec<Segment> {
         let mut spans = Vec::new();
         let mut start = extracted.searched.start;
         for root in extracted.documents.iter().map(Cursor::root) {
@@ -411,7 +431,7 @@ impl<'p> UnreadScanner<'p> {
         }
     }
 
-    /// Pulumi's rows (`-  aws:s3:Bucket logs delete`, `- aws:s3/bucket:Bucket: (delete)`) and counts (`+-1 to replace`).
+    /// Checks a line as Pulumi preview text, in which a banner must be followed by a summary.
     fn preview_line(&mut self, line: &str, span: Span) {
         let kind = UnreadKind::PreviewText;
         if line.contains("Previewing update") || line.contains("Previewing destroy") {
@@ -428,6 +448,13 @@ impl<'p> UnreadScanner<'p> {
             self.summary(&totals.replace("+-", ""), kind, span);
         }
 
+        self.preview_row(line, span);
+    }
+
+    /// Checks Pulumi's rows (`-  aws:s3:Bucket logs delete`, `- aws:s3/bucket:Bucket: (delete)`) and counts
+    /// (`+-1 to replace`).
+    fn preview_row(&mut self, line: &str, span: Span) {
+        let kind = UnreadKind::PreviewText;
         let symbols = ['+', '-', '~'];
         let words = line.split_whitespace().skip_while(|word| !word.starts_with(symbols));
         let words = words.map(|word| word.trim_matches(|character: char| !character.is_alphanumeric()));
