@@ -13,9 +13,11 @@ const PROGRAMS: [&str; 15] = [
 
 const SYSTEM_ERRORS: [&str; 3] = ["command not found", "no such file or directory", "permission denied"];
 
+/// Recognizes a command's error message, such as `Error: access denied`, which would otherwise parse as YAML.
 /// The problem does not quote the message, which may contain a secret.
 pub fn find(text: &str) -> Option<Problem> {
     let mut offset = 0;
+    // Whether a list item or a key other than `warning` has been seen, which suggests real YAML.
     let mut has_data = false;
     for line in text.split_inclusive('\n') {
         if line.starts_with("---") && !has_data {

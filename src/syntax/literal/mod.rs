@@ -70,6 +70,7 @@ impl<'t> LiteralParser<'t> {
         }
     }
 
+    /// Converts the next value to JSON. A JavaScript label may precede it, as in `Set(2) { 1, 2 }`.
     fn value(&mut self) -> Result<(), Problem> {
         let is_set = self.peek().starts_with("Set(");
         self.out.mark(self.offset);
@@ -115,6 +116,7 @@ impl<'t> LiteralParser<'t> {
         }
     }
 
+    /// Converts everything from the opening bracket to `close` to a JSON object or list.
     fn container(&mut self, is_map: bool, close: &str) -> Result<(), Problem> {
         if self.depth == MAX_DEPTH {
             let message = format!("nesting exceeds {MAX_DEPTH} levels; use JSON for deeper documents");
@@ -148,6 +150,7 @@ impl<'t> LiteralParser<'t> {
         Ok(())
     }
 
+    /// Converts one member of an object: `key: value`, `key => value`, or an ellipsis for omitted members.
     fn member(&mut self) -> Result<(), Problem> {
         if tokens::ellipsis_length(self.peek()).is_some() {
             self.out.separate();

@@ -62,6 +62,7 @@ struct OpenCollection {
 }
 
 impl YamlConverter<'_> {
+    /// Converts YAML text to JSON, one parser event at a time.
     pub fn convert(text: &str, mode: YamlMode) -> Result<JsonWriter, Problem> {
         // The parser would stop there without an error.
         if let Some(offset) = text.find('\0') {
@@ -121,6 +122,8 @@ impl YamlConverter<'_> {
         self.out
     }
 
+    /// Writes a scalar key or value. `is_plain` means that it is neither quoted nor a block scalar, and
+    /// `anchor` is zero if it has none.
     fn scalar(
         &mut self,
         content: &str,

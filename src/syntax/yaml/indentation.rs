@@ -103,6 +103,8 @@ impl LineLexer {
         self.quote.is_some() || self.flow_depth > 0
     }
 
+    /// Scans a line in block style, such as `- key: "text`. Records the column of its last key or `-`, and
+    /// whether its value may continue on the next line.
     fn scan_block(&mut self, line: &[u8]) {
         let mut at = 0;
         // A key starts at its tag or anchor.

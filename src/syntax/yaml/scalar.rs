@@ -45,6 +45,8 @@ fn is_legacy_integer(content: &str) -> bool {
         && places.all(|place| place.parse::<u8>().is_ok_and(|value| value < 60))
 }
 
+/// Converts a YAML number to JSON notation, such as `+.5` to `0.5`. Returns `None` if the text is not a
+/// number.
 fn number(content: &str) -> Option<PlainScalar> {
     let unsigned = content.strip_prefix(['-', '+']).unwrap_or(content);
     if matches!(unsigned, ".inf" | ".Inf" | ".INF") {
