@@ -89,7 +89,8 @@ impl RuleWriter<'_> {
             }
         }
 
-        if self.facts.is_partial || !std::ptr::eq(block, &raw const self.facts.root) {
+        let is_root = std::ptr::eq(block, &raw const self.facts.root);
+        if self.facts.is_partial || !is_root {
             for (key, values) in members.iter().filter(|(key, _)| block.child(key).is_none()) {
                 self.unlisted(key, steps, values);
             }
@@ -225,6 +226,11 @@ impl RuleWriter<'_> {
             return false;
         }
 
+        self.is_in_forcing_set(steps)
+    }
+
+    /// Whether the attribute at `steps` is inside a set in which a change can force replacement.
+    fn is_in_forcing_set(&self, steps: &[Step]) -> bool {
         let parent = Path(steps[self.depth..steps.len() - 1].to_vec());
         let mut can_force = false;
         for block in self.facts.root.along(&parent).flatten() {

@@ -26,6 +26,8 @@ impl TypeFacts {
     }
 }
 
+/// Adds the patterns of the nonempty sensitive values in `node`, which is the value of `attribute` at
+/// `steps`.
 fn collect(
     attribute: &Attribute,
     document: &Document,

@@ -112,6 +112,7 @@ impl TypeFacts {
             add_condition(&mut attributes, path, condition);
         }
 
+        // Compare `aws_s3_bucket`, `aws:s3:Bucket` and `AWS::S3::Bucket`.
         let tool = match key.matches(':').count() {
             _ if is_manifest => PairTool::Kubernetes,
             0 => PairTool::Terraform,

@@ -10,6 +10,7 @@ const SCALE_UP: &str =
 const SCALE_DOWN: &str = r#"[{"type":"Percent","value":100,"periodSeconds":15}]"#;
 const TOKEN_VOLUME_PREFIX: &str = "kube-api-access-";
 
+/// Records the values that the cluster derives for an object of the given kind.
 pub fn add_defaults(added: &mut AddedValues, kind: &str, object: Field) {
     let spec = object.key("spec");
     for path in ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"] {
@@ -132,6 +133,7 @@ fn limit_range(added: &mut AddedValues, spec: Field) {
     }
 }
 
+/// Records the values that the scheduler, the API server and the admission plugins add to a Pod.
 fn pod(added: &mut AddedValues, object: Field) {
     let spec = object.key("spec");
     let is_scheduled = object.live.is_some_and(is_live_object) && added.was_applied("nodeName") != Some(true);
