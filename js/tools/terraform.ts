@@ -57,6 +57,10 @@ export const TERRAFORM: ToolAdvice = {
   planAgain: ({ cli }) => shell(`${cli} plan`),
 };
 
+/**
+ * Advises on the attributes `names`, whose value is known only after apply, depending on where that value comes
+ * from.
+ */
 function unknownAdvice(
   { module }: AdviceTarget,
   names: string,
@@ -78,6 +82,7 @@ function unknownAdvice(
     if (!mayBeDeferred) return { reading, text: `${applyFirst}, to see whether the value really changes.` };
     return { reading, text: `If it comes from a data source, ${undefer}.`, more: `${applyFirst}.` };
   }
+
   const name = code(source.address);
   if (!source.isDataSource)
     return {

@@ -21,12 +21,13 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     let unresolved: DifferenceList =
         effective.iter().copied().filter(|each| !each.assessed.class.is_same()).collect();
     let with_rules = Outcome::from(&differences.resource.verdict);
-    let mut expected = prediction(differences, &expected_outcome(differences, &effective), &effective, true);
+
+    let as_written = expected_outcome(differences, &effective);
+    let mut expected = prediction(differences, &as_written, &effective, EqualityRules::Disregarded);
     let mut normalized = normalized(differences, &effective, &unresolved);
-    // Pulumi's bridge has converted differently over its versions, and a provider can override it.
-    let is_bridged = differences.facts.is_some_and(|applied| applied.facts.is_bridged);
+
     let is_partly_compared = differences.is_wrapper_skipped && normalized.action == Action::NoOp;
-    if is_partly_compared || is_bridged && differences.all.iter().any(|each| conversion(each).is_some()) {
+    if is_partly_compared || relies_on_bridge(differences) {
         assume(&mut expected);
         assume(&mut normalized);
     }
@@ -34,10 +35,12 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
         expected.verdict = PredictedVerdict::Rejected;
         expected.paths = differences.mistyped.iter().map(|value| value.path.to_string()).collect();
     }
+
     let documents = &differences.reviewed.documents;
     let of_manifest = || manifest_type([&documents.old, &documents.new]).map(|_| PairTool::Kubernetes);
     let is_raised = unresolved.iter().any(|each| each.is_assumed_to_force);
-    let is_third = !is_raised && ![expected.action, normalized.action].contains(&with_rules.action);
+    let differs_with_rules = !is_raised && ![expected.action, normalized.action].contains(&with_rules.action);
+
     let mut reasons = reasons(differences);
     reasons.extend(effective.iter().flat_map(|each| embedded_mismatches(differences, each)));
     if expected.action == Action::Create && documents.old.kind(documents.old.root()) != NodeKind::Null {
@@ -46,7 +49,8 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
 
     let mut conclusion = Conclusion {
         tool: differences.facts.map(|applied| applied.facts.tool).or_else(of_manifest),
-        with_rules: is_third.then(|| prediction(differences, &with_rules, &unresolved, false)),
+        with_rules: differs_with_rules
+            .then(|| prediction(differences, &with_rules, &unresolved, EqualityRules::Applied)),
         expected,
         normalized,
         reasons,
@@ -80,6 +84,12 @@ fn expected_outcome(differences: &PairDifferences, effective: &DifferenceList) -
     raised(&Outcome::from(&resource.verdict), floor, &resource.plain)
 }
 
+/// Whether Pulumi's bridge has to convert a value. It has converted differently over its versions, and a provider can override it.
+fn relies_on_bridge(differences: &PairDifferences) -> bool {
+    let is_bridged = differences.facts.is_some_and(|applied| applied.facts.is_bridged);
+    is_bridged && differences.all.iter().any(|each| conversion(each).is_some())
+}
+
 /// The outcome once the differences with evidence of equivalence and a suggested rule are resolved.
 fn normalized(
     differences: &PairDifferences,
@@ -90,6 +100,7 @@ fn normalized(
     let is_resolvable =
         |each: &PairDifference| has_rule(each) && each.assessed.really_changes().is_spurious();
     let remaining: DifferenceList = unresolved.iter().copied().filter(|each| !is_resolvable(each)).collect();
+
     let mut outcome = Outcome::from(&differences.resource.verdict);
     if remaining.len() < unresolved.len() {
         // `suggested` also accepts the rules without evidence, so their differences are added back.
@@ -100,7 +111,8 @@ fn normalized(
         let floor = kept.map(|each| action_of(each.assessed.forces_replace)).max().unwrap_or(Action::NoOp);
         outcome = raised(&differences.reviewed.suggested().likely, floor, &outcome);
     }
-    let mut prediction = prediction(differences, &outcome, &remaining, false);
+
+    let mut prediction = prediction(differences, &outcome, &remaining, EqualityRules::Applied);
     let mut resolved = effective.iter().filter(|each| each.assessed.class.is_same() || is_resolvable(each));
     if resolved.any(|each| each.assessed.really_changes() != ReallyChanges::No) {
         assume(&mut prediction);
@@ -127,15 +139,22 @@ fn raised(outcome: &Outcome, floor: Action, limit: &Outcome) -> Outcome {
     Outcome { action, at_least, certainty, replaces: Vec::new() }
 }
 
-/// `is_as_written` says whether the outcome disregards the user's equality rules.
+/// Whether an outcome takes the user's equality rules into account.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum EqualityRules {
+    Applied,
+    Disregarded,
+}
+
+/// Describes an outcome as a verdict, with the paths of those `causes` that lead to its action.
 fn prediction(
     differences: &PairDifferences,
     outcome: &Outcome,
     causes: &DifferenceList,
-    is_as_written: bool,
+    equality_rules: EqualityRules,
 ) -> Prediction {
     let forces = |each: &PairDifference| {
-        if is_as_written {
+        if equality_rules == EqualityRules::Disregarded {
             each.forces_as_written
         } else {
             each.assessed.forces_replace || each.is_assumed_to_force
@@ -147,6 +166,7 @@ fn prediction(
         action => action == Action::Update,
     };
     let causes: DifferenceList = causes.iter().copied().filter(is_cause).collect();
+
     let verdict = match outcome.action {
         Action::Replace if !causes.is_empty() && causes.iter().all(|each| each.is_doubted()) => {
             PredictedVerdict::LikelyReplace
@@ -157,6 +177,7 @@ fn prediction(
         Action::Delete => PredictedVerdict::Delete,
         _ => PredictedVerdict::NoChange,
     };
+
     let Outcome { action, at_least, certainty, .. } = *outcome;
     let paths = causes.iter().map(|each| each.assessed.path.to_string()).collect();
     Prediction { verdict, action, at_least, certainty, paths, is_assumed: false }
@@ -192,36 +213,46 @@ pub(super) fn update_verdict(differences: &PairDifferences, causes: &[&PairDiffe
 fn conversion(difference: &PairDifference) -> Option<&'static str> {
     let rule = difference.context?.resolved().equality.as_ref()?;
     let is_converted = difference.is_settled_by_facts && difference.assessed.cause == Cause::Type;
-    Some(converted_type(rule).filter(|_| is_converted)?.as_str())
+    if !is_converted {
+        return None;
+    }
+    Some(converted_type(rule)?.as_str())
 }
 
+/// The notes from provider facts that qualify the verdict on each key, such as a wrong type or a condition.
 fn reasons(differences: &PairDifferences) -> Vec<KeyReason> {
     let Some(facts) = differences.facts else { return Vec::new() };
     let reason = |path: String, kind, detail: &str| KeyReason { path, kind, detail: detail.to_owned() };
+
     let mistyped = differences.mistyped.iter();
     let mut reasons: Vec<KeyReason> = mistyped
         .map(|value| reason(value.path.to_string(), KeyReasonKind::Mistyped, value.wanted.as_str()))
         .collect();
+
     for each in &differences.all {
         let path = &each.assessed.path;
         let is_by_facts =
             each.assessed.class.has_effect() && !each.context.is_some_and(|context| context.has_users_cost());
-        reasons.extend(each.doubt.filter(|_| is_by_facts).map(|kind| reason(path.to_string(), kind, "")));
-        let found = [
-            (KeyReasonKind::Converted, conversion(each)),
-            (
-                KeyReasonKind::Conditional,
-                facts.condition_at(path).filter(|_| is_by_facts && !each.is_unmatched),
-            ),
-            (KeyReasonKind::Unmatched, (each.is_unmatched && !each.is_unlisted).then_some("")),
-            (
-                KeyReasonKind::OmittedFromSet,
-                (each.is_undecided && facts.is_omitted_from_set(path)).then_some(""),
-            ),
-        ];
-        reasons.extend(
-            found.into_iter().filter_map(|(kind, detail)| Some(reason(path.to_string(), kind, detail?))),
-        );
+        let mut add = |kind, detail: &str| reasons.push(reason(path.to_string(), kind, detail));
+
+        if is_by_facts && let Some(kind) = each.doubt {
+            add(kind, "");
+        }
+        if let Some(converted_type) = conversion(each) {
+            add(KeyReasonKind::Converted, converted_type);
+        }
+        if is_by_facts
+            && !each.is_unmatched
+            && let Some(condition) = facts.condition_at(path)
+        {
+            add(KeyReasonKind::Conditional, condition);
+        }
+        if each.is_unmatched && !each.is_unlisted {
+            add(KeyReasonKind::Unmatched, "");
+        }
+        if each.is_undecided && facts.is_omitted_from_set(path) {
+            add(KeyReasonKind::OmittedFromSet, "");
+        }
     }
     reasons
 }

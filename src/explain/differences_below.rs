@@ -13,33 +13,53 @@ pub struct DifferencesBelow {
     first: Vec<Option<usize>>,
     /// Per path, its end in `counting`.
     end: Vec<usize>,
-    /// Per path, whether a direct child was removed, and whether one was added.
-    lacks: Vec<[bool; 2]>,
+    /// Per path, the changes to its direct children.
+    children: Vec<ChildChanges>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct ChildChanges {
+    has_removal: bool,
+    has_addition: bool,
 }
 
 impl DifferencesBelow {
+    /// Selects the differences for whose index `counts` holds.
     pub fn new(differences: &Differences, counts: impl Fn(usize) -> bool) -> DifferencesBelow {
         let paths = differences.paths.count();
         let mut below = DifferencesBelow {
             counting: (0..differences.all.len()).filter(|index| counts(*index)).collect(),
             first: vec![None; paths],
             end: vec![0; paths],
-            lacks: vec![[false; 2]; paths],
+            children: vec![ChildChanges::default(); paths],
         };
         let site = |index: usize| differences.all[index].site;
+
+        // Each walk stops at the first ancestor that is already set, so both passes take linear time.
         for (number, index) in below.counting.iter().enumerate() {
             differences.paths.up(site(*index).path, |path| {
                 let first = &mut below.first[path.index()];
-                first.is_none() && first.replace(number).is_none()
+                if first.is_some() {
+                    return false;
+                }
+                *first = Some(number);
+                true
             });
-            let lacks = &mut below.lacks[differences.paths.parent(site(*index).path).index()];
-            lacks[0] |= site(*index).kind == ChangeKind::Delete;
-            lacks[1] |= site(*index).kind == ChangeKind::Add;
+
+            let siblings = &mut below.children[differences.paths.parent(site(*index).path).index()];
+            siblings.has_removal |= site(*index).kind == ChangeKind::Delete;
+            siblings.has_addition |= site(*index).kind == ChangeKind::Add;
         }
+
         for (number, index) in below.counting.iter().enumerate().rev() {
             differences.paths.up(site(*index).path, |path| {
                 let end = &mut below.end[path.index()];
-                *end == 0 && std::mem::replace(end, number + 1) == 0
+                let is_set = *end != 0;
+                if is_set {
+                    return false;
+                }
+                *end = number + 1;
+                true
             });
         }
         below
@@ -52,11 +72,12 @@ impl DifferencesBelow {
 
     /// Whether a path has both added and removed direct children.
     pub fn is_exchanged(&self, path: PathId) -> bool {
-        self.lacks[path.index()] == [true; 2]
+        let children = self.children[path.index()];
+        children.has_removal && children.has_addition
     }
 
     /// Whether a path has an added direct child.
     pub fn has_addition(&self, path: PathId) -> bool {
-        self.lacks[path.index()][1]
+        self.children[path.index()].has_addition
     }
 }

@@ -1,35 +1,55 @@
 // Access to real plans: those committed in tests/corpus, and an optional external corpus of third-party plans.
 
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
 
 const COMMITTED = join(import.meta.dirname, "..", "corpus");
-const EXTERNAL = join(import.meta.dirname, "..", "..", "..", "shared", "corpus");
+
+/** The folder of third-party data. Tests that read it are registered only if it is set. */
+export const EXTERNAL_CORPUS = externalCorpus();
+
+function externalCorpus(): string | undefined {
+  const { WHYREPLACE_CORPUS } = process.env;
+  if (!WHYREPLACE_CORPUS) return undefined;
+
+  const folder = resolve(import.meta.dirname, "..", "..", WHYREPLACE_CORPUS);
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    throw new Error(`WHYREPLACE_CORPUS: no such folder: ${folder}`);
+  return folder;
+}
+
+export function externalPath(name: string): string {
+  if (EXTERNAL_CORPUS === undefined)
+    throw new Error(`${name} is not in tests/corpus, and WHYREPLACE_CORPUS is not set`);
+  return join(EXTERNAL_CORPUS, name);
+}
 
 const committedPath = (name: string): string => join(COMMITTED, `${name}.gz`);
 
 export function isAvailable(name: string): boolean {
-  return existsSync(committedPath(name)) || existsSync(EXTERNAL);
+  return existsSync(committedPath(name)) || EXTERNAL_CORPUS !== undefined;
 }
 
 export function readPlan(name: string): Buffer {
-  const path = existsSync(committedPath(name)) ? committedPath(name) : join(EXTERNAL, name);
+  const path = existsSync(committedPath(name)) ? committedPath(name) : externalPath(name);
   return path.endsWith(".gz") ? gunzipSync(readFileSync(path)) : readFileSync(path);
 }
 
 /** The JSON plans in a folder of either corpus, by their names for `readPlan`. */
 export function plansIn(folder: string): string[] {
-  const directories = [COMMITTED, EXTERNAL].map((corpus) => join(corpus, folder)).filter(existsSync);
+  const directories = [COMMITTED, EXTERNAL_CORPUS].flatMap((corpus) => (corpus ? join(corpus, folder) : [])).filter(existsSync);
   const files = directories.flatMap((directory) => readdirSync(directory));
 
   const names = files.map((file) => `${folder}/${file.replace(/\.gz$/, "")}`);
   return [...new Set(names)].filter((name) => name.endsWith(".json") && !name.endsWith("/expectations.json"));
 }
 
-/** The recorded Pulumi previews of the external corpus, if it is present. */
+/** The recorded Pulumi previews of the external corpus, if there is one. */
 export function externalPreviews(): string[] {
-  const directories = ["pulumi", "pulumi-text", "pulumi-text-only"].map((name) => join(EXTERNAL, name));
+  if (EXTERNAL_CORPUS === undefined) return [];
+
+  const directories = ["pulumi", "pulumi-text", "pulumi-text-only"].map(externalPath);
   return directories.filter(existsSync).flatMap((directory) =>
     readdirSync(directory)
       .filter((name) => /\.(diff\.txt|preview\.json|ndjson)$/.test(name))

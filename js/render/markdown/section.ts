@@ -19,17 +19,22 @@ export interface CommentPart {
   resources: readonly number[];
 }
 
-/** `place` names the stacks, and may be empty. */
+/**
+ * Splits a section into parts of a comment: the changes that get a heading, the other changes, and drift with
+ * traces. `place` names the stacks, and may be empty.
+ */
 export function sectionParts(section: SectionView, place: RichText): CommentPart[] {
   const destructive = new Set(section.destructive.items);
   const isCause = (change: ChangeView) => destructive.has(change) || needsHeading(change);
   const causes = changesOf(section).filter(isCause);
   const others = changesOf(section).filter((change) => !isCause(change));
+
   const heading = (title: string) => `### ${inline(joinRich([place, [title]], ": "))}`;
   const traces = section.traces.items.map(
     ({ name, calls }) => `${inline(code(name))}\n\n${calls.map(listItem).join("")}\n`,
   );
   const drift = diffBlock("routine change", section.drift.items.flatMap(changeHunks));
+
   return [
     ...causeParts(causes, place),
     {

@@ -46,6 +46,7 @@ export function valueView(value: ShownValue | null, options: ViewOptions): Value
   return { type: value.type, placeholder: text === null, spans };
 }
 
+/** Formats two values with their differences highlighted, and as a line diff where one applies. */
 export function valueDiff(
   old: ShownValue | null,
   now: ShownValue | null,
@@ -53,6 +54,7 @@ export function valueDiff(
 ): Pick<AttributeView, "old" | "new" | "lines"> {
   const [before, after] = [valueView(old, options), valueView(now, options)];
   const [oldText, newText] = [visibleText(old), visibleText(now)];
+
   if (before && after && oldText !== null && newText !== null) {
     [before.spans, after.spans] = diffSpans(singleLine(oldText), singleLine(newText), options);
   } else if (before && now?.type === "unknown" && isJsonDocument(oldText) && !options.verbose) {
@@ -65,6 +67,7 @@ export function valueDiff(
     // There is no new value to compare the old one with.
     before.spans = limitedSpans(elide(singleLine(oldText), 40), options);
   }
+
   const isVisible = !before?.placeholder && !after?.placeholder;
   const types = new Set([old, now].flatMap((value) => (value && value.type !== "null" ? value.type : [])));
   return {

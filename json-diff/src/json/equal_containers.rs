@@ -30,46 +30,57 @@ pub const WORTHWHILE: usize = if cfg!(any(test, debug_assertions)) { 64 } else {
 /// Only differences before this one trigger a check for whether the rest of the input merely shifted.
 const SHIFT_TRIES: u32 = 8;
 
-/// Finds the outermost ones without marks, in order.
+/// Finds the outermost equal containers without marks, in order.
+///
+/// Alternates between two steps: parse the bytes that both inputs share, which records the containers in them, and
+/// skip the member or element in which they differ. Only `old` is parsed.
 pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec<EqualContainer> {
     let mut parser = Parser::new(EqualFinder::default(), depth, marks);
     let mut next = NextChild { starts: [0, 0], resume: Resume::AtChild };
-    let (mut allowance, mut tries) = (WORTHWHILE, SHIFT_TRIES);
+    // How many more differing bytes may be skipped. Equal bytes add to it.
+    let mut allowance = WORTHWHILE;
+    let mut shift_tries = SHIFT_TRIES;
+
     loop {
+        // Parse up to the next difference.
         let [old_at, new_at] = next.starts;
         let same = common_prefix(&old[old_at..], &new[new_at..]);
         let differs_at = old_at + same;
         parser.sink.shift = new_at.wrapping_sub(old_at);
-        let end = parser.read(&old[..differs_at], old_at, next.resume);
-        let EqualFinder { child, shift, .. } = parser.sink;
+        let document_end = parser.read(&old[..differs_at], old_at, next.resume);
+        let old_child = parser.sink.child;
         // No container is open: the document has ended.
-        if end.is_some() || child > differs_at {
+        if document_end.is_some() || old_child > differs_at {
             break;
         }
-        let starts = [child, child.wrapping_add(shift)];
+
+        // Skip the child that differs, looking no further than the allowance.
+        let new_child = old_child.wrapping_add(parser.sink.shift);
         allowance += same;
-        let near = [(old, starts[0]), (new, starts[1])]
+        let windows = [(old, old_child), (new, new_child)]
             .map(|(text, start)| &text[..text.len().min(start + allowance)]);
-        // Stop if either side is invalid JSON.
-        let Some(found) = next_child(near, starts, differs_at - child).filter(|found| *found != next) else {
-            break;
-        };
-        next = found;
-        parser.sink.unequal = next.starts[0];
-        tries = tries.saturating_sub(1);
-        let rest = &old[next.starts[0]..];
-        if tries > 0 && rest.len() > WORTHWHILE && ends_with(&new[next.starts[1]..], rest) {
-            // After an insertion, the rest is only shifted.
+        match next_child(windows, [old_child, new_child], differs_at - old_child) {
+            Some(found) if found != next => next = found,
+            // The child exceeds the allowance, or either side is invalid JSON.
+            _ => break,
+        }
+        let [old_next, new_next] = next.starts;
+        parser.sink.equal_from = old_next;
+
+        // After an insertion, the rest may be only shifted. One more parse then finishes the search.
+        shift_tries = shift_tries.saturating_sub(1);
+        let rest = &old[old_next..];
+        if shift_tries > 0 && rest.len() > WORTHWHILE && ends_with(&new[new_next..], rest) {
             parser.sink.shift = new.len().wrapping_sub(old.len());
-            parser.read(old, next.starts[0], next.resume);
+            parser.read(old, old_next, next.resume);
             break;
         }
-        let Some(left) = allowance.checked_sub(next.starts[0] - starts[0] + next.starts[1] - starts[1])
-        else {
-            break;
-        };
-        allowance = left;
+
+        let skipped = old_next - old_child + new_next - new_child;
+        let Some(remaining) = allowance.checked_sub(skipped) else { break };
+        allowance = remaining;
     }
+
     parser.sink.equal
 }
 
@@ -78,7 +89,7 @@ pub fn equal_containers([old, new]: [&[u8]; 2], depth: u32, marks: Marks) -> Vec
 struct EqualFinder {
     equal: Vec<EqualContainer>,
     /// Containers that start before this differ or contain a mark.
-    unequal: usize,
+    equal_from: usize,
     /// The delta from an old offset to the new one.
     shift: usize,
     /// The start of the current member or element.
@@ -91,7 +102,7 @@ impl Sink for EqualFinder {
     }
 
     fn mark(&mut self, span: Span) {
-        self.unequal = span.end as usize;
+        self.equal_from = span.end as usize;
     }
 
     fn lone_surrogate(&mut self, span: Span) {
@@ -111,7 +122,7 @@ impl Sink for EqualFinder {
         self.child = end;
         let length = end as u32 - start;
         // The root is always read, so never fold it.
-        if start as usize >= self.unequal && length >= SHORTEST && !is_root {
+        if start as usize >= self.equal_from && length >= SHORTEST && !is_root {
             self.equal.truncate(index as usize);
             self.equal
                 .push(EqualContainer { starts: [start, start.wrapping_add(self.shift as u32)], length });
@@ -122,36 +133,58 @@ impl Sink for EqualFinder {
 /// Where the inputs match again.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct NextChild {
+    /// The offsets in the old and the new input.
     starts: [usize; 2],
     resume: Resume,
 }
 
 /// Resynchronizes after differing children: right after them, or at a later member that matches the other side's.
+/// The children begin at `starts` (old, then new) and share their first `same` bytes.
 fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<NextChild> {
-    let byte = |side: usize, at: usize| texts[side].get(at).copied();
-    let mut ends = [0, 1].map(|side| child_end(texts[side], starts[side]));
+    let ends = [0, 1].map(|side| child_end(texts[side], starts[side]));
+    later_matching_member(texts, starts, ends, same).or_else(|| behind_children(texts, ends))
+}
+
+/// Looks past added or removed members for the one that shares the longest prefix with the other side's child. The
+/// prefix must be longer than `same`.
+fn later_matching_member(
+    texts: [&[u8]; 2],
+    starts: [usize; 2],
+    ends: [usize; 2],
+    same: usize,
+) -> Option<NextChild> {
     // Only members, which match by key, need lookahead. An insertion shifts a list, and lists are compared by index.
     let common = &texts[0][starts[0]..starts[0] + same];
-    let ahead = if common.starts_with(b"\"") && !common.contains(&b':') { AHEAD } else { 0 };
-    let (mut longest, mut best) = (same, None);
+    let differs_in_key = common.starts_with(b"\"") && !common.contains(&b':');
+    if !differs_in_key {
+        return None;
+    }
+
+    let mut longest = same;
+    let mut best = None;
     for side in [0, 1] {
         let mut end = ends[side];
-        for _ in 0..ahead {
-            if byte(side, end) != Some(b',') {
+        for _ in 0..AHEAD {
+            if texts[side].get(end) != Some(&b',') {
                 break;
             }
             let common = common_prefix(&texts[side][end + 1..], &texts[1 - side][starts[1 - side]..]);
             if common > longest {
                 let mut starts = starts;
                 starts[side] = end + 1;
-                (longest, best) = (common, Some(NextChild { starts, resume: Resume::AtChild }));
+                longest = common;
+                best = Some(NextChild { starts, resume: Resume::AtChild });
             }
             end = child_end(texts[side], end + 1);
         }
     }
-    if best.is_some() {
-        return best;
-    }
+    best
+}
+
+/// Resumes behind two children, or at the end of both containers if only one has more children.
+fn behind_children(texts: [&[u8]; 2], mut ends: [usize; 2]) -> Option<NextChild> {
+    let byte = |side: usize, at: usize| texts[side].get(at).copied();
+
     // Skip the rest of the longer container.
     if byte(0, ends[0]) != byte(1, ends[1]) {
         for side in [0, 1] {
@@ -160,8 +193,9 @@ fn next_child(texts: [&[u8]; 2], starts: [usize; 2], same: usize) -> Option<Next
             }
         }
     }
-    (byte(0, ends[0])? == byte(1, ends[1])?)
-        .then_some(NextChild { starts: ends, resume: Resume::BehindChild })
+
+    let end_alike = byte(0, ends[0])? == byte(1, ends[1])?;
+    end_alike.then_some(NextChild { starts: ends, resume: Resume::BehindChild })
 }
 
 #[cfg(test)]
@@ -219,13 +253,15 @@ mod tests {
     const MARKS: Marks = Marks { lengths: 1 << 1, is_mark: |content| content == b"m" };
 
     /// Dumps a node recursively, unfolding folded containers.
-    fn told(document: &Document, node: NodeId) -> String {
+    fn flattened(document: &Document, node: NodeId) -> String {
         let is_marked = document.marks_within(node).contains(&node);
         let inside: Vec<String> = match document.kind(node) {
-            NodeKind::List => document.elements(node).map(|inner| told(document, inner)).collect(),
+            NodeKind::List => document.elements(node).map(|inner| flattened(document, inner)).collect(),
             NodeKind::Map => {
                 let members = document.members(node);
-                members.map(|member| told(document, member.key) + &told(document, member.value)).collect()
+                members
+                    .map(|member| flattened(document, member.key) + &flattened(document, member.value))
+                    .collect()
             }
             _ => Vec::new(),
         };
@@ -238,7 +274,11 @@ mod tests {
         for (text, beside) in texts.into_iter().zip(both) {
             match (read_marked(text.as_bytes().to_vec(), Limits::default(), MARKS), beside) {
                 (Ok(alone), Ok(beside)) => {
-                    assert_eq!(told(&beside, beside.root()), told(&alone, alone.root()), "{texts:?}");
+                    assert_eq!(
+                        flattened(&beside, beside.root()),
+                        flattened(&alone, alone.root()),
+                        "{texts:?}"
+                    );
                     assert_eq!(beside.problems(), alone.problems());
                 }
                 (Err(alone), Err(beside)) => assert_eq!(beside.problem, alone.problem),

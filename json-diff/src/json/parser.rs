@@ -138,6 +138,7 @@ impl<S: Sink> Parser<S> {
     pub fn read(&mut self, text: &[u8], mut offset: usize, resume: Resume) -> Option<usize> {
         let mut is_at_child = resume == Resume::AtChild;
         self.sink.child(offset);
+
         loop {
             if is_at_child {
                 let mut byte = self.next_byte(text, &mut offset);
@@ -146,6 +147,7 @@ impl<S: Sink> Parser<S> {
                     offset = self.key(text, offset, byte)?;
                     byte = self.next_byte(text, &mut offset);
                 }
+
                 if byte == b'"' {
                     offset = self.string(text, offset)?;
                 } else if matches!(byte, b'[' | b'{') {
@@ -157,9 +159,13 @@ impl<S: Sink> Parser<S> {
                     offset = self.literal(text, offset)?;
                 }
             }
-            if self.innermost.closer == 0 {
+
+            // A value has ended. Unless it is the root, a comma or a closing bracket follows.
+            let is_root = self.innermost.closer == 0;
+            if is_root {
                 return Some(offset);
             }
+
             self.innermost.len += 1;
             let byte = self.next_byte(text, &mut offset);
             is_at_child = byte == b',';
@@ -242,7 +248,8 @@ impl<S: Sink> Parser<S> {
         }
     }
 
-    /// The slow path for strings that may be escaped, marks or invalid.
+    /// The slow path for strings that may be escaped, marks or invalid. Continues at `offset` in the string that
+    /// opens at `start`, and returns its end.
     #[inline(never)]
     fn rest_of_string(&mut self, text: &[u8], start: usize, mut offset: usize) -> Option<usize> {
         // Escape bytes beyond the first of each.
@@ -259,6 +266,7 @@ impl<S: Sink> Parser<S> {
             escapes += length - 1;
             offset = self.plain_text_end(text, offset + length);
         }
+
         let inner = &text[start + 1..offset];
         let is_mark = match escapes {
             0 => self.marks.has(inner),

@@ -119,6 +119,7 @@ fn is_relative_name(short: &str, long: &str) -> bool {
 }
 
 /// Whether the old JSON text is the new one with trimmed strings or generated fields. Blank fields may accompany these.
+/// `None` also means no: a side is not JSON, or something else differs.
 fn looks_normalized([old, new]: &[NormalValue; 2]) -> Option<bool> {
     let (NormalValue::Container(old, _), NormalValue::Container(new, _)) =
         (parsed_json(old)?, parsed_json(new)?)
@@ -143,6 +144,9 @@ fn looks_normalized([old, new]: &[NormalValue; 2]) -> Option<bool> {
 fn is_blank(document: &Document, node: NodeId) -> bool {
     let is_empty =
         |node| ["null", "\"\"", "[]", "{}"].contains(&normalize::one_layout(document, node).as_str());
-    is_empty(node)
-        || document.kind(node) == NodeKind::Map && document.members(node).all(|member| is_empty(member.value))
+    if is_empty(node) {
+        return true;
+    }
+
+    document.kind(node) == NodeKind::Map && document.members(node).all(|member| is_empty(member.value))
 }

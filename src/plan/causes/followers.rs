@@ -11,7 +11,8 @@ use std::collections::BTreeMap;
 
 type CausesByWords = BTreeMap<[String; 2], Vec<CauseNumber>>;
 
-/// For each resource, the cause that it follows in this way, if any.
+/// For each updated resource, the cause whose substitution it repeats, if any.
+/// Skips those marked in `is_forcing`, which are replaced or cause a replacement.
 pub fn find(
     stack: &StackChanges,
     causes: &[PlanCause],
@@ -26,10 +27,12 @@ pub fn find(
             by_words.entry(words).or_default().push(CauseNumber(number));
         }
     }
+
     let mut followed = stack.table::<Vec<CauseNumber>>();
     if by_words.is_empty() {
         return followed;
     }
+
     for at in stack.with_action(Action::Update) {
         let change = stack.change(at);
         let is_plain = !change.has_unseen_changes() && change.previous_address.is_none();

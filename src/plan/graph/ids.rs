@@ -52,6 +52,7 @@ impl OldIds {
     }
 }
 
+/// Maps each ID, prefixed with its stack, to the changes that destroy an object with that ID.
 fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<usize>> {
     let mut owners: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (index, change) in plan.changes.iter().enumerate() {
@@ -60,6 +61,7 @@ fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<usize>> {
         {
             continue;
         }
+
         // A bucket's versioning has the ID of the bucket that it refers to.
         let is_reference = |name: &String| {
             change.unknown.contains(name)
@@ -67,30 +69,36 @@ fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<usize>> {
         };
         let is_identity = |name: &String| ATTRIBUTES.identities.contains(name);
         let strings = old_strings(change, plan, limits, &|name| is_identity(name) || is_reference(name));
+
         for (_, key) in strings.iter().filter(|(name, _)| is_identity(name)) {
             if strings.iter().all(|(name, other)| other != key || is_identity(name)) {
                 let all = owners.entry(key.clone()).or_default();
-                all.extend((all.last() != Some(&index)).then_some(index));
+                if all.last() != Some(&index) {
+                    all.push(index);
+                }
             }
         }
     }
     owners
 }
 
-/// The prior strings in some properties, each prefixed with the stack.
+/// The prior strings in the wanted properties, each with its property and prefixed with the stack: `("vpc_id", "0 vpc-1a2b")`.
 fn old_strings(
     change: &ResourceChange,
     plan: &Plan,
     limits: Limits,
     is_wanted: &dyn Fn(&String) -> bool,
 ) -> Vec<(String, String)> {
-    let mut found = Vec::new();
     // Other tools compare inputs, which have no ID.
-    let sides = change.tool.plans_state.then(|| documents(plan, change, limits).ok());
-    let Some(old) = sides.flatten().map(|sides| sides.old) else { return found };
-    if old.kind(old.root()) != NodeKind::Map {
-        return found;
+    if !change.tool.plans_state {
+        return Vec::new();
     }
+    let Ok(old) = documents(plan, change, limits).map(|sides| sides.old) else { return Vec::new() };
+    if old.kind(old.root()) != NodeKind::Map {
+        return Vec::new();
+    }
+
+    let mut found = Vec::new();
     for member in old.members(old.root()) {
         let name = old.text(member.key);
         if !is_wanted(&name) {

@@ -1,10 +1,10 @@
 //! Pairs objects with slots.
 //!
 //! Each round accepts the pairs that are strictly the best for both sides, and these are evidence for their parents and dependents
-//! in the next. What is left at the end is only a candidate, so the last pair of a tie is never accepted for lack of a rival.
+//! in the next. Any pair left at the end is only a candidate, so the last pair of a tie is never accepted for lack of a rival.
 
 use super::blocks::differing_modules;
-use super::evidence::{MoveEvidence, Siblings, Surroundings};
+use super::evidence::{MoveEvidence, Siblings, Surroundings, Vote};
 use super::lineage::{ParentChoice, Placement};
 use super::matching::{Counterpart, Matching};
 use super::objects::{
@@ -18,10 +18,10 @@ use json_diff::sort::Order;
 use std::cmp::Reverse;
 
 /// Up to this many pairs of one type, every deletion is compared with every creation.
-const COMPARED: usize = 1_000;
+const MAX_EXHAUSTIVE_PAIRS: usize = 1_000;
 const MAX_ROUNDS: usize = 10;
 /// The rounds in which a dependent waits for its parent before addresses break its ties.
-const PATIENT_ROUNDS: usize = 6;
+const WAITING_ROUNDS: usize = 6;
 
 /// The quality of a pair. Fields compare in order, and greater is better.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,22 +59,81 @@ struct Pair<'o> {
     evidence: MoveEvidence,
 }
 
+impl Pair<'_> {
+    fn rank(&self, around: &Surroundings) -> Rank {
+        let Pair { object, slot, evidence } = self;
+        Rank {
+            by_values: ValueRank {
+                is_possible: true,
+                has_same_identity: evidence.is_same_identity == Some(true),
+                forces_nothing: evidence.comparison.forcing() == Forcing::Never,
+                moves_with_parent: around.parent == Some(ParentChoice::Confirmed),
+                is_followed: around.is_followed,
+                has_siblings: around.siblings == Siblings::Agree,
+                differences: Reverse(evidence.comparison.known.len()),
+                weight: evidence.weight,
+            },
+            by_address: AddressRank {
+                has_same_module: object.place.module == slot.place.module,
+                has_same_name: object.place.name == slot.place.name,
+                has_same_keys: object.keys == slot.keys,
+                is_keyed_by_value: changed_key(object, slot)
+                    .is_some_and(|(_, new)| is_text(new) && object.old.has(bare(new))),
+            },
+        }
+    }
+}
+
 /// A pair that is possible in this round.
 struct Graded {
     object: usize,
     slot: Counterpart,
     rank: Rank,
+    /// Whether a parent is deleted, and may still be matched.
     is_waiting: bool,
     /// It is replaced anyway, and moves only as a part of its module.
     is_conflict: bool,
+}
+
+/// When addresses may decide between pairs whose values fit equally well.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum AddressTieBreak {
+    UnlessWaitingForParent,
+    Always,
+}
+
+/// The two highest ranks among the pairs that compete for one object or slot. They are equal in a tie.
+#[derive(Clone, Copy, Default)]
+struct TopRanks<'r> {
+    best: Option<&'r Rank>,
+    runner_up: Option<&'r Rank>,
+}
+
+impl<'r> TopRanks<'r> {
+    fn add(&mut self, rank: &'r Rank) {
+        self.runner_up = self.runner_up.max(self.best.min(Some(rank)));
+        self.best = self.best.max(Some(rank));
+    }
+
+    /// Whether one of the competing pairs outranks all the others.
+    fn is_won_by(self, pair: &Graded, tie_break: AddressTieBreak) -> bool {
+        let Some(runner_up) = self.runner_up else { return true };
+        if tie_break == AddressTieBreak::UnlessWaitingForParent && pair.is_waiting {
+            runner_up.by_values < pair.rank.by_values
+        } else {
+            *runner_up < pair.rank
+        }
+    }
 }
 
 struct MoveSearch<'o> {
     objects: &'o Objects<'o>,
     /// The changes that can take part in a move.
     involved: Vec<&'o Object<'o>>,
-    /// By type and value or address part: the objects that have it, and the slots.
-    owners: [Index; 2],
+    /// By type and value or address part: the objects that have it.
+    objects_by_key: Index,
+    /// By type and value: the slots that have it.
+    slots_by_key: Index,
     pairs: Vec<Pair<'o>>,
     /// By object, the slots that it was compared with.
     compared: Vec<Vec<usize>>,
@@ -83,6 +142,7 @@ struct MoveSearch<'o> {
     matching: Matching,
 }
 
+/// Pairs objects with slots, starting from the renames that the plan's reader found.
 pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
     let mut matching = Matching::new(objects.changes().len());
     for (index, change) in objects.changes().iter().enumerate() {
@@ -94,12 +154,20 @@ pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
             );
         }
     }
+
     let mut search = MoveSearch::new(objects, matching);
     search.add_pairs();
     search.add_votes();
     for round in 0..MAX_ROUNDS {
         let graded = search.graded();
-        if !(round < PATIENT_ROUNDS && search.accept(&graded, true) || search.accept(&graded, false)) {
+        let mut has_accepted = false;
+        if round < WAITING_ROUNDS {
+            has_accepted = search.accept(&graded, AddressTieBreak::UnlessWaitingForParent);
+        }
+        if !has_accepted {
+            has_accepted = search.accept(&graded, AddressTieBreak::Always);
+        }
+        if !has_accepted {
             break;
         }
         search.add_followers();
@@ -111,24 +179,27 @@ pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
 impl<'o> MoveSearch<'o> {
     fn new(objects: &'o Objects<'o>, matching: Matching) -> MoveSearch<'o> {
         let involved = involved(objects);
-        let mut owners = [Index::default(), Index::default()];
+        let mut objects_by_key = Index::default();
+        let mut slots_by_key = Index::default();
         for each in &involved {
-            for (index, values) in owners.iter_mut().zip([&each.old, &each.new]) {
+            for (index, values) in [(&mut objects_by_key, &each.old), (&mut slots_by_key, &each.new)] {
                 for text in values.iter().flat_map(|(_, value)| &value.texts) {
                     add(index, key_of(each, text), each.index);
                 }
             }
             if each.action == Action::Delete {
                 for part in address_keys(each) {
-                    add(&mut owners[0], part, each.index);
+                    add(&mut objects_by_key, part, each.index);
                 }
             }
         }
+
         let compared = vec![Vec::new(); matching.later.len()];
         MoveSearch {
             objects,
             involved,
-            owners,
+            objects_by_key,
+            slots_by_key,
             pairs: Vec::new(),
             compared,
             votes: Default::default(),
@@ -142,15 +213,16 @@ impl<'o> MoveSearch<'o> {
         for slot in self.involved.iter().filter(|slot| slot.action == Action::Create) {
             add(&mut created, key_of(slot, ""), slot.index);
         }
+
         for slot in self.involved.clone() {
-            let owners = |key: &String| self.owners[0].get(key).map_or(&[][..], Vec::as_slice);
+            let owners = |key: &String| self.objects_by_key.get(key).map_or(&[][..], Vec::as_slice);
             let gained =
                 slot.new.iter().flat_map(|(_, value)| &value.texts).filter(|text| !slot.old.has(text));
             let mut keys: Vec<String> = gained.map(|text| key_of(slot, text)).collect();
             let mut found = Vec::new();
             if slot.action == Action::Create {
                 let [of_type, by_address @ ..] = address_keys(slot);
-                if owners(&of_type).len() * created[&key_of(slot, "")].len() <= COMPARED {
+                if owners(&of_type).len() * created[&key_of(slot, "")].len() <= MAX_EXHAUSTIVE_PAIRS {
                     found.extend(owners(&of_type));
                 }
                 keys.extend(by_address);
@@ -183,17 +255,18 @@ impl<'o> MoveSearch<'o> {
             {
                 continue;
             }
+
             let texts = object.old.iter().flat_map(|(_, value)| &value.texts);
             for parent in texts.flat_map(|text| objects.held(object, text)) {
                 let target = self.matching.later[parent].and_then(|slot| objects.get(slot.change));
                 let keys =
                     objects.get(parent).zip(target).and_then(|(parent, target)| changed_key(parent, target));
                 let Some((old, new)) = keys.filter(|(old, _)| !old.is_empty()) else { continue };
+
                 let address = &object.change.address;
                 for (at, _) in address.match_indices(old) {
-                    for slot in
-                        objects.at(object.change, &[&address[..at], new, &address[at + old.len()..]].concat())
-                    {
+                    let rekeyed = [&address[..at], new, &address[at + old.len()..]].concat();
+                    for slot in objects.at(object.change, &rekeyed) {
                         self.add_pair(object.index, *slot);
                     }
                 }
@@ -208,22 +281,24 @@ impl<'o> MoveSearch<'o> {
         }
         self.compared[object.index].push(slot.index);
         let is_distinct = |text: &str| {
-            self.owners
+            [&self.objects_by_key, &self.slots_by_key]
                 .iter()
                 .all(|index| index.get(&key_of(object, text)).is_some_and(|owners| owners.len() == 1))
         };
-        self.pairs.extend(MoveEvidence::new(object, slot, &is_distinct).map(|evidence| Pair {
-            object,
-            slot,
-            evidence,
-        }));
+        if let Some(evidence) = MoveEvidence::new(object, slot, &is_distinct) {
+            self.pairs.push(Pair { object, slot, evidence });
+        }
     }
 
     fn siblings(&self, number: usize) -> Siblings {
         let Pair { object, slot, .. } = self.pairs[number];
         let Some(key) = module_key(object, slot) else { return Siblings::Silent };
-        let [proving, agreeing, differing, conflicting] =
-            self.votes.each_ref().map(|index| index.get(&key).map_or(&[][..], Vec::as_slice));
+        let votes = |vote: Vote| self.votes[vote as usize].get(&key).map_or(&[][..], Vec::as_slice);
+        let proving = votes(Vote::Proves);
+        let agreeing = votes(Vote::Agrees);
+        let differing = votes(Vote::Differs);
+        let conflicting = votes(Vote::Conflicts);
+
         let against = conflicting.len() + if proving.is_empty() { differing.len() } else { 0 };
         // Instances of one module resemble each other, so any difference tells two of them apart.
         if against > 0 && (has_other_key(object, slot) || against >= proving.len() + agreeing.len()) {
@@ -239,27 +314,29 @@ impl<'o> MoveSearch<'o> {
         (0..self.pairs.len()).filter_map(|number| self.grade(number)).collect()
     }
 
+    /// Grades `pairs[number]` against the matching so far. `None` if either side is taken, or the evidence does not support a move.
     fn grade(&self, number: usize) -> Option<Graded> {
         let Pair { object, slot, ref evidence } = self.pairs[number];
         if !self.matching.is_free(object.index, slot.index) {
             return None;
         }
+
         let siblings = self.siblings(number);
         let has_siblings = siblings == Siblings::Agree;
-        let counterpart = |(grade, doubt)| Counterpart { change: slot.index, grade, doubt, has_siblings };
+        let counterpart = |grade, doubt| Counterpart { change: slot.index, grade, doubt, has_siblings };
         let placement = Placement { objects: self.objects, matching: &self.matching, object, slot };
         let around =
-            (!evidence.is_conflict()).then(|| Surroundings::new(&placement, evidence, siblings)).flatten();
+            if evidence.is_conflict() { None } else { Surroundings::new(&placement, evidence, siblings) };
         let Some(around) = around else {
-            let slot = counterpart((Grade::Likely, None));
             return has_siblings.then_some(Graded {
                 object: object.index,
-                slot,
+                slot: counterpart(Grade::Likely, None),
                 rank: Rank::default(),
                 is_waiting: false,
                 is_conflict: true,
             });
         };
+
         let (grade, mut doubt) = evidence.grade(&placement, &around)?;
         if object.action == Action::Update || slot.action == Action::Update {
             // Two sizes or weights that trade places are ordinary updates.
@@ -271,54 +348,31 @@ impl<'o> MoveSearch<'o> {
             }
             doubt = Some(MoveDoubt::DestroysOther);
         }
-        let (old, new) = (&object.place, &slot.place);
-        let rank = Rank {
-            by_values: ValueRank {
-                is_possible: true,
-                has_same_identity: evidence.is_same_identity == Some(true),
-                forces_nothing: evidence.comparison.forcing() == Forcing::Never,
-                moves_with_parent: around.parent == Some(ParentChoice::Confirmed),
-                is_followed: around.is_followed,
-                has_siblings,
-                differences: Reverse(evidence.comparison.known.len()),
-                weight: evidence.weight,
-            },
-            by_address: AddressRank {
-                has_same_module: old.module == new.module,
-                has_same_name: old.name == new.name,
-                has_same_keys: object.keys == slot.keys,
-                is_keyed_by_value: changed_key(object, slot)
-                    .is_some_and(|(_, new)| is_text(new) && object.old.has(bare(new))),
-            },
-        };
+
         Some(Graded {
             object: object.index,
-            slot: counterpart((grade, doubt)),
-            rank,
+            slot: counterpart(grade, doubt),
+            rank: self.pairs[number].rank(&around),
             is_waiting: around.is_waiting,
             is_conflict: false,
         })
     }
 
-    /// Accepts the pairs without an equal rival. Returns whether there was one.
-    fn accept(&mut self, graded: &[Graded], is_patient: bool) -> bool {
+    /// Accepts each pair that outranks all rivals for both its object and its slot. Returns whether any was accepted.
+    fn accept(&mut self, graded: &[Graded], tie_break: AddressTieBreak) -> bool {
         let count = self.matching.later.len();
-        // Per object and per slot, the two best ranks.
-        let mut best = [vec![[None::<&Rank>; 2]; count], vec![[None; 2]; count]];
+        let mut by_object = vec![TopRanks::default(); count];
+        let mut by_slot = vec![TopRanks::default(); count];
         for pair in graded.iter().filter(|pair| !pair.is_conflict) {
-            for (side, change) in best.iter_mut().zip([pair.object, pair.slot.change]) {
-                let ([first, second], rank) = (side[change], Some(&pair.rank));
-                side[change] = [first.max(rank), second.max(first.min(rank))];
-            }
+            by_object[pair.object].add(&pair.rank);
+            by_slot[pair.slot.change].add(&pair.rank);
         }
+
         let mut has_accepted = false;
         for pair in graded.iter().filter(|pair| !pair.is_conflict && pair.slot.grade != Grade::Ask) {
-            let is_best = |[_, second]: [Option<&Rank>; 2]| match second {
-                Some(second) if is_patient && pair.is_waiting => second.by_values < pair.rank.by_values,
-                Some(second) => *second < pair.rank,
-                None => true,
-            };
-            if is_best(best[0][pair.object]) && is_best(best[1][pair.slot.change]) {
+            if by_object[pair.object].is_won_by(pair, tie_break)
+                && by_slot[pair.slot.change].is_won_by(pair, tie_break)
+            {
                 self.matching.pair(pair.object, pair.slot);
                 has_accepted = true;
             }
@@ -351,16 +405,15 @@ impl<'o> MoveSearch<'o> {
 
 /// The changes of each type that has both a deletion and a creation, and of each list with several changed instances.
 fn involved<'o>(objects: &'o Objects<'o>) -> Vec<&'o Object<'o>> {
-    let (mut by_type, mut by_list) = (Index::default(), Index::default());
-    for (index, change) in
-        objects.changes().iter().enumerate().filter(|(_, change)| !change.tool.pins_addresses)
-    {
-        let Some(action) = objects
-            .action(index)
-            .filter(|action| crate::plan::is_change(*action) || *action == Action::Create)
-        else {
+    let mut by_type = Index::default();
+    let mut by_list = Index::default();
+    for (index, change) in objects.changes().iter().enumerate() {
+        let Some(action) = objects.action(index) else { continue };
+        let is_changing = crate::plan::is_change(action) || action == Action::Create;
+        if change.tool.pins_addresses || !is_changing {
             continue;
-        };
+        }
+
         if matches!(action, Action::Create | Action::Delete) {
             add(&mut by_type, in_stack(change, ATTRIBUTES.type_family(&change.r#type)), index);
         }
@@ -368,13 +421,16 @@ fn involved<'o>(objects: &'o Objects<'o>) -> Vec<&'o Object<'o>> {
             add(&mut by_list, in_stack(change, &change.name), index);
         }
     }
+
     let has = |changes: &[usize], action| changes.iter().any(|index| objects.action(*index) == Some(action));
     let types =
         by_type.values().filter(|changes| has(changes, Action::Delete) && has(changes, Action::Create));
     let lists = by_list.values().filter(|changes| {
         let is_resized = has(changes, Action::Create) || has(changes, Action::Delete);
-        changes.len() > 1 && (has(changes, Action::Replace) || is_resized && has(changes, Action::Update))
+        let may_shift = has(changes, Action::Replace) || (is_resized && has(changes, Action::Update));
+        changes.len() > 1 && may_shift
     });
+
     let mut is_involved = vec![false; objects.changes().len()];
     for index in types.chain(lists).flatten() {
         is_involved[*index] = true;
@@ -410,6 +466,7 @@ fn can_move(objects: &Objects, object: &Object, slot: &Object) -> bool {
     }
 }
 
+/// A lookup key for `text` within the object's stack and type family. An empty text gives the key of the type itself.
 fn key_of(object: &Object, text: &str) -> String {
     in_stack(object.change, &format!("{}\n{text}", ATTRIBUTES.type_family(&object.change.r#type)))
 }

@@ -33,6 +33,9 @@ pub struct NextPlan {
     pub order: Vec<usize>,
 }
 
+/// A condition that is never met, because it lists no slot that could be kept.
+const UNSATISFIABLE: Vec<usize> = Vec::new();
+
 /// The requirements for a slot to keep its object.
 #[derive(Default)]
 struct Conditions {
@@ -42,6 +45,7 @@ struct Conditions {
     optional: Vec<(String, Vec<usize>)>,
 }
 
+/// Predicts which slots keep their objects once the moves in `matching` are applied.
 pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextPlan {
     let count = matching.later.len();
     let conditions: Vec<_> = (0..count).map(|slot| conditions(objects, matching, slot, assume)).collect();
@@ -51,9 +55,10 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
             users[*parent].push(slot);
         }
     }
+
     let mut prediction = NextPlan { kept: (0..count).map(|_| None).collect(), order: Vec::new() };
-    let mut open: Vec<usize> = (0..count).collect();
-    while let Some(slot) = open.pop() {
+    let mut pending: Vec<usize> = (0..count).collect();
+    while let Some(slot) = pending.pop() {
         let Some(Conditions { required, .. }) = &conditions[slot] else { continue };
         let kept = &prediction.kept;
         let parent = |(property, slots): &(String, Vec<usize>)| {
@@ -64,9 +69,10 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
         {
             prediction.kept[slot] = Some(Kept { parents, remaining: Vec::new() });
             prediction.order.push(slot);
-            open.extend(&users[slot]);
+            pending.extend(&users[slot]);
         }
     }
+
     for slot in &prediction.order {
         let optional = conditions[*slot].iter().flat_map(|each| &each.optional);
         let unmet = optional.filter(|(_, slots)| slots.iter().all(|slot| prediction.kept[*slot].is_none()));
@@ -78,19 +84,21 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
     prediction
 }
 
-/// `None` if the slot gets a new object whatever happens to its parents.
+/// The conditions under which a slot keeps its object. `None` if it gets a new one whatever happens to its parents.
 fn conditions(objects: &Objects, matching: &Matching, slot: usize, assume: Assume) -> Option<Conditions> {
-    let (object, change) = (matching.occupant(slot)?, &objects.changes()[slot]);
+    let object = matching.occupant(slot)?;
+    let change = &objects.changes()[slot];
     let is_moved = object != slot;
     let action = objects.action(slot)?;
     if objects.changes()[object].is_tainted {
         return None;
     }
-    if let Some(rename) = objects.changes()[object].rename.as_ref().filter(|_| is_moved) {
+    if is_moved && let Some(rename) = &objects.changes()[object].rename {
         // The reader has compared them. The fix also pins the values that derive from the address.
         let is_replaced = rename.forcing.iter().any(|(_, is_derived)| !is_derived);
         return (assume == Assume::Best || !is_replaced).then(Conditions::default);
     }
+
     let may_follow = match action {
         Action::Read => return deferred_read(objects, slot),
         Action::Replace => change.other_reasons.is_empty() && !change.replace_paths.is_empty(),
@@ -100,38 +108,60 @@ fn conditions(objects: &Objects, matching: &Matching, slot: usize, assume: Assum
     if !is_moved && (!may_follow || change.unknown.is_empty() || change.has_unseen_changes()) {
         return None;
     }
+
     let placement = Placement { objects, matching, object: objects.get(object)?, slot: objects.get(slot)? };
+    let conditions = value_conditions(&placement, assume)?;
+    if is_moved {
+        return Some(conditions);
+    }
+
+    let is_explained =
+        |path: &Path| conditions.required.iter().any(|(property, _)| *property == path.first_name());
+    let only_follows_parents =
+        !conditions.required.is_empty() && change.replace_paths.iter().all(is_explained);
+    only_follows_parents.then_some(conditions)
+}
+
+/// The conditions that the differences between an object and its slot impose. `None` if a known value rules it out.
+fn value_conditions(placement: &Placement, assume: Assume) -> Option<Conditions> {
+    let is_moved = placement.object.index != placement.slot.index;
     let SlotComparison { known, unknown, .. } = SlotComparison::new(placement.object, placement.slot);
-    let is_required = |forcing| match forcing {
-        Forcing::Never => action == Action::Update && !is_moved,
+    // Whether the slot counts as kept only if such a difference disappears.
+    let must_disappear = |forcing| match forcing {
+        // An update that does not move is kept only if nothing is left to update.
+        Forcing::Never => placement.slot.action == Action::Update && !is_moved,
         Forcing::Maybe => assume == Assume::Worst,
         Forcing::Always => true,
     };
+
     let mut conditions = Conditions::default();
     // A candidate names only the differences that put it in doubt, if there are any.
     let is_doubtful = known.iter().any(|difference| difference.forcing > Forcing::Never);
-    for difference in
-        known.into_iter().filter(|difference| !is_doubtful || difference.forcing > Forcing::Never)
-    {
-        if is_required(difference.forcing) {
+    for difference in known {
+        if is_doubtful && difference.forcing == Forcing::Never {
+            continue;
+        }
+        // No parent can make a known difference disappear.
+        if must_disappear(difference.forcing) {
             return None;
         }
-        conditions.optional.push((difference.property, Vec::new()));
+        conditions.optional.push((difference.property, UNSATISFIABLE));
     }
+
+    // An unknown value keeps its old value if the parents that supply it are kept.
     for difference in unknown {
         let Needs { mut slots, is_untraced } = placement.needs(&difference);
-        if is_untraced && (assume == Assume::Worst || !is_moved) {
-            slots.push(Vec::new());
+        let changes_anyway = is_untraced && (assume == Assume::Worst || !is_moved);
+        if changes_anyway {
+            slots.push(UNSATISFIABLE);
         }
+
         // Even as a candidate, a dependent does not move without its parent.
-        let is_required = difference.forcing == Forcing::Maybe || is_required(difference.forcing);
+        let is_required = difference.forcing == Forcing::Maybe || must_disappear(difference.forcing);
         let all = if is_required { &mut conditions.required } else { &mut conditions.optional };
         all.extend(slots.into_iter().map(|slots| (difference.property.clone(), slots)));
     }
-    let is_explained =
-        |path: &Path| conditions.required.iter().any(|(property, _)| *property == path.first_name());
-    (is_moved || !conditions.required.is_empty() && change.replace_paths.iter().all(is_explained))
-        .then_some(conditions)
+    Some(conditions)
 }
 
 /// A data source is read during planning once nothing that it depends on changes.

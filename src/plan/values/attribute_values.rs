@@ -80,6 +80,7 @@ impl ValueLister<'_> {
         if children.is_empty() {
             return self.push(node, path, kind);
         }
+
         let start = self.values.len();
         for (step, child) in children {
             let kind = match &step {
@@ -90,6 +91,7 @@ impl ValueLister<'_> {
             self.visit(child, path, kind);
             path.0.pop();
         }
+
         // A block without arguments, such as a firewall's `allow {}`, is a setting too.
         let inside = &mut self.values[start..];
         if self.is_created
@@ -132,8 +134,9 @@ impl ValueLister<'_> {
         if !self.change.tool.plans_state && path.0.iter().any(is_engine_key) {
             return;
         }
-        let (masking, rules) =
-            (&self.reviewed.explained.masking, self.reviewed.decision().differences.rules());
+
+        let masking = &self.reviewed.explained.masking;
+        let rules = self.reviewed.decision().differences.rules();
         let value = if self.copies_secret(path) {
             shown_value(self.document, node, false, Some(MaskReason::Declared))
         } else {
@@ -143,7 +146,7 @@ impl ValueLister<'_> {
             )
         };
         let origin = match value.r#type {
-            ValueType::Unknown if self.is_referenced_security_setting(path) => AttributeOrigin::Set,
+            ValueType::Unknown if self.is_referenced_policy(path) => AttributeOrigin::Set,
             ValueType::Unknown => AttributeOrigin::Computed,
             // Any other origin would reveal something about the value.
             _ if value.masked == Some(MaskReason::Declared) => AttributeOrigin::Set,
@@ -152,18 +155,20 @@ impl ValueLister<'_> {
         self.values.push(AttributeValue { path: path.to_string(), value, origin });
     }
 
-    /// Whether the configuration builds a security setting, such as a policy, from another resource. A reviewer cannot read it.
-    fn is_referenced_security_setting(&self, path: &Path) -> bool {
+    /// Whether the configuration builds an access policy from another resource. A reviewer cannot read it.
+    fn is_referenced_policy(&self, path: &Path) -> bool {
         let [Step::Key(name)] = &path.0[..] else { return false };
         let has_reference = self.change.dependencies.iter().any(|used| used.property.as_ref() == Some(name));
-        has_reference && self.reviewed.knowledge().security_sensitive(path).is_some()
+        has_reference
+            && name.contains("policy")
+            && self.reviewed.knowledge().security_sensitive(path).is_some()
     }
 
     /// Whether the provider copies a sensitive attribute to this one without its mark, as from `input` to `output`.
     fn copies_secret(&self, path: &Path) -> bool {
         let source =
             path.name().and_then(|name| ATTRIBUTES.copied.get(name).or(ATTRIBUTES.derived.get(name)));
-        let secrets = &self.reviewed.decision().plan_facts.secrets;
+        let secrets = &self.reviewed.decision().plan_metadata.secrets;
         source.is_some_and(|source| secrets.meet(&Path(vec![Step::Key(source.clone())])))
     }
 
@@ -176,8 +181,10 @@ impl ValueLister<'_> {
         if !self.change.tool.plans_state {
             return AttributeOrigin::Set;
         }
-        let (document, facts, name) = (self.document, self.reviewed.type_facts.as_ref(), path.first_name());
-        if is_empty(document, node) {
+
+        let facts = self.reviewed.type_facts.as_ref();
+        let name = path.first_name();
+        if is_empty(self.document, node) {
             return if is_element(path) && self.is_created {
                 AttributeOrigin::Set
             } else {
@@ -188,16 +195,17 @@ impl ValueLister<'_> {
         if name != "id" && (is_derived(&name) || facts.is_some_and(|facts| facts.is_read_only(path))) {
             return AttributeOrigin::Computed;
         }
+
         // The configuration in a plan omits dynamic blocks, so it decides only for top-level attributes.
-        let written = self.change.written.as_ref().filter(|_| self.is_created && path.0.len() == 1);
-        let is_default = match written {
-            Some(written) => !written.properties.contains(&name),
+        let is_default = match &self.change.written {
+            Some(written) if self.is_created && path.0.len() == 1 => !written.properties.contains(&name),
             // The default of a security setting may have been written out to turn a safeguard off.
-            None if self.is_created && self.is_security_setting(path) => false,
-            None => facts.is_some_and(|facts| {
-                let json = document.raw(node);
+            _ if self.is_created && self.is_security_setting(path) => false,
+            _ => facts.is_some_and(|facts| {
+                let json = self.document.raw(node);
                 // State records an unset attribute as a zero value.
-                facts.is_default(path, json) || !self.is_created && facts.has_zero_values && json == "false"
+                let is_unset = !self.is_created && facts.has_zero_values && json == "false";
+                facts.is_default(path, json) || is_unset
             }),
         };
         if is_default { AttributeOrigin::Default } else { AttributeOrigin::Set }

@@ -1,13 +1,15 @@
 //! The diff and the name of a plan's resource.
 
 use super::computed::is_computed;
-use crate::diff::decide::limits;
-use crate::model::Section;
+use crate::diff::decide::{limits, visible_part};
+use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
-use crate::report::RowFacts;
-use crate::schema::{Action, DiffRow};
+use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
+use crate::schema::{Action, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges};
 use crate::syntax::cursor::Cursor;
+use indexmap::IndexSet;
 use json_diff::path::{Path, Step};
+use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value;
 
 const MAX_NAME_LENGTH: usize = 100;
@@ -31,7 +33,10 @@ impl ReviewedPlan {
             is_computed: &|difference| is_computed(change, &reviewed, difference),
             states: states.as_ref().map(<[_; 2]>::each_ref),
         };
-        reviewed.rows(&self.analysis(id as usize).differences, facts)
+        let differences = &self.analysis(id as usize).differences;
+        let mut rows = reviewed.rows(differences, facts);
+        rows.extend(valueless_rows(change, &reviewed, differences));
+        rows
     }
 
     /// The object's name attribute, unless it is masked. An ID is never used, because it can be a secret.
@@ -52,16 +57,51 @@ impl ReviewedPlan {
     }
 }
 
+/// A row for each attribute that the input names as changed without its values, as a change set does by default.
+fn valueless_rows(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    differences: &[AssessedDifference],
+) -> Vec<DiffRow> {
+    if change.hidden_changes.is_empty() {
+        return Vec::new();
+    }
+
+    let with_row: PatternSet = differences.iter().map(|difference| difference.path.clone()).collect();
+    let paths: IndexSet<String> = change
+        .hidden_changes
+        .iter()
+        .filter(|(path, event)| *event == Event::ValueHidden && !with_row.meet(path))
+        .map(|(path, _)| visible_part(path, &reviewed.decision().plan_metadata).to_string())
+        .collect();
+    paths.into_iter().map(valueless_row).collect()
+}
+
+fn valueless_row(path: String) -> DiffRow {
+    DiffRow {
+        label: path.clone(),
+        path,
+        within: None,
+        kind: ChangeKind::Update,
+        old: None,
+        new: None,
+        class: Classification::Unknown,
+        cause: Cause::WriteOnly,
+        really_changes: ReallyChanges::Unknown,
+        evidence: None,
+        forces_replace: false,
+        computed: false,
+        context: None,
+        moves: None,
+        effect: None,
+    }
+}
+
 /// Finds `identifier`, `name`, or an attribute that is named after the type, such as `function_name` or `bucket`.
 fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
     let fold = |name: &str| name.replace('_', "").to_ascii_lowercase();
     let r#type = fold(r#type);
-    let is_name = |value: Cursor| {
-        !value.is_opaque()
-            && value.str().is_some_and(|text| {
-                (1..=MAX_NAME_LENGTH).contains(&text.len()) && !text.contains(['{', '\n'])
-            })
-    };
+    // Lower is better: an identifier or a bucket, then a name.
     let rank = |key: &str| {
         let key = fold(key);
         let is_own = |suffix: &&str| key.strip_suffix(suffix).is_some_and(|stem| r#type.ends_with(stem));
@@ -76,7 +116,11 @@ fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
         return Some(Path(vec![Step::Key(key)]));
     }
 
-    // Kubernetes objects have their name in `metadata`, which is a block in Terraform.
+    if r#type.starts_with("kubernetes") { kubernetes_name_path(resource) } else { None }
+}
+
+/// Kubernetes objects have their name in `metadata`, which is a block in Terraform.
+fn kubernetes_name_path(resource: Cursor) -> Option<Path> {
     let mut steps = vec![Step::Key("metadata".to_owned())];
     let mut metadata = resource.get("metadata")?;
     if let Some(block) = metadata.elements().next() {
@@ -84,5 +128,13 @@ fn name_path(resource: Cursor, r#type: &str) -> Option<Path> {
         metadata = block;
     }
     steps.push(Step::Key("name".to_owned()));
-    (r#type.starts_with("kubernetes") && is_name(metadata.get("name")?)).then_some(Path(steps))
+    is_name(metadata.get("name")?).then_some(Path(steps))
+}
+
+/// Whether a value is a short, visible string that can be shown as a name.
+fn is_name(value: Cursor) -> bool {
+    !value.is_opaque()
+        && value
+            .str()
+            .is_some_and(|text| (1..=MAX_NAME_LENGTH).contains(&text.len()) && !text.contains(['{', '\n']))
 }

@@ -17,7 +17,7 @@ pub fn count(decision: &ResourceDecision) -> u32 {
 pub fn assess_differences(decision: &ResourceDecision, documents: &Documents) -> Vec<AssessedDifference> {
     let PlanMismatch { unseen_replace_paths, unseen_changed_paths, .. } = &decision.mismatch;
     let assess = |path: &Path, forces_replace| {
-        let is_secret = decision.plan_facts.secrets.meet(path);
+        let is_secret = decision.plan_metadata.secrets.meet(path);
         let sides = sides(documents, path);
         let holds_secret =
             |(document, node): &ValueAt| node.is_some_and(|node| explain::holds_secret(document, node));
@@ -44,30 +44,38 @@ fn sides<'d>(documents: &'d Documents, path: &Path) -> [ValueAt<'d>; 2] {
     [&*documents.old, &*documents.new].map(|document| (document, decide::node_at(document, path)))
 }
 
+/// Builds the finding for a path that the plan marks as changed, although the values show no difference.
 pub fn finding(
     explained: &ExplainedDecision,
     documents: &Documents,
     assessed: &AssessedDifference,
 ) -> Finding {
     let AssessedDifference { path, cause, forces_replace, .. } = assessed;
-    let (decision, sides) = (&explained.decision, sides(documents, path));
+    let decision = &explained.decision;
+
+    let sides = sides(documents, path);
     let reasons =
         sides.map(|(document, _)| explained.masking.reason_at(decision.differences.rules(), document, path));
     let masked = [MaskReason::Declared, MaskReason::Guessed]
         .into_iter()
         .find(|reason| reasons.contains(&Some(*reason)));
     let [old, new] = sides.map(|(document, node)| node.map(|node| shown(document, node, masked)));
+
     let name = path.to_string();
-    let price = if *forces_replace { " Forces replacement." } else { "" };
+    let replacement_note = if *forces_replace { " Forces replacement." } else { "" };
     let message = match cause {
-        Cause::WriteOnly => format!("`{name}` is marked as changed, but the plan omits its value.{price}"),
-        Cause::Masked => format!("`{name}` changes (sensitive value).{price}"),
-        _ if decision.plan_facts.is_printed => {
-            format!("`{name}` is marked as changed, but the text does not show the difference.{price}")
+        Cause::WriteOnly => {
+            format!("`{name}` is marked as changed, but the plan omits its value.{replacement_note}")
+        }
+        Cause::Masked => format!("`{name}` changes (sensitive value).{replacement_note}"),
+        _ if decision.plan_metadata.is_printed => {
+            format!(
+                "`{name}` is marked as changed, but the text does not show the difference.{replacement_note}"
+            )
         }
         _ => format!(
             "`{name}` is marked as changed, but both values look identical. The difference may be one that \
-             the plan does not record, such as list versus set.{price}"
+             the plan does not record, such as list versus set.{replacement_note}"
         ),
     };
     Finding { old, new, ..assessed.finding(message) }
@@ -82,5 +90,5 @@ fn shown(document: &Document, node: NodeId, masked: Option<MaskReason>) -> Shown
     let is_null = shown.r#type == ValueType::Null;
     let span = document.span(node);
     let range = document.source().has(span).then(|| range(&LineIndex::new(document.source()), span));
-    ShownValue { range, masked: shown.masked.filter(|_| !is_null), ..shown }
+    ShownValue { range, masked: if is_null { None } else { shown.masked }, ..shown }
 }

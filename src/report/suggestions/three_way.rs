@@ -40,9 +40,9 @@ impl<'s> SidesTrial<'s> {
             return;
         }
         self.accepted.push(suggestion);
-        self.outcome = match alone.filter(|_| self.accepted.len() == 1) {
-            Some(alone) => alone.clone(),
-            None => outcome_with(self.sides, &self.accepted),
+        self.outcome = match alone {
+            Some(alone) if self.accepted.len() == 1 => alone.clone(),
+            _ => outcome_with(self.sides, &self.accepted),
         };
     }
 }
@@ -77,9 +77,11 @@ fn candidates(three_way: &ThreeWay, display: &DisplayContext) -> Vec<(usize, Rul
         let fields = three_way.fields.iter().enumerate();
         fields.filter(|(_, field)| field.decision.action != FieldAction::Skip)
     };
-    let Some(drift) = three_way.drift.as_ref().filter(|_| wanted().next().is_some()) else {
+    let Some(drift) = &three_way.drift else { return Vec::new() };
+    if wanted().next().is_none() {
         return Vec::new();
-    };
+    }
+
     let drift = ExplainedDecision::new(Rc::clone(drift), display.clone());
     let Explanation { sites, suggestions, .. } = drift.explanation();
     let differences = &drift.decision.differences;
@@ -91,11 +93,14 @@ fn candidates(three_way: &ThreeWay, display: &DisplayContext) -> Vec<(usize, Rul
         });
         is_below
     };
+
     let suggestion = |(index, field): (usize, &FieldDecision)| {
-        let (container, _) = field.difference.found[1]?;
+        let [_, found_in_drift] = field.difference.found;
+        let (container, _) = found_in_drift?;
         let mut explained = differences.all.iter().zip(sites);
         let suggestion = explained.find_map(|(difference, site)| {
-            site.suggestion.filter(|_| is_below(difference.site.path, container))
+            let suggestion = site.suggestion?;
+            is_below(difference.site.path, container).then_some(suggestion)
         })?;
         Some((index, suggestions[suggestion].clone()))
     };
@@ -157,8 +162,8 @@ fn outcome_with(sides: &ThreeSides, accepted: &[&RuleSuggestion]) -> Outcome {
 /// Reevaluates with suggestions accepted.
 fn accepting<'s>(sides: &ThreeSides, accepted: impl Iterator<Item = &'s RuleSuggestion>) -> ThreeWay {
     let rules = Rc::new(sides.local.differences.rules().behind(rules_of(accepted)));
-    let ResourceDecision { options, plan_facts, .. } = &**sides.local;
-    let local = ResourceDecision::new(sides.documents, rules, options.clone(), Rc::clone(plan_facts));
+    let ResourceDecision { options, plan_metadata, .. } = &**sides.local;
+    let local = ResourceDecision::new(sides.documents, rules, options.clone(), Rc::clone(plan_metadata));
     sides.three_way.decide_again(sides.documents, &Rc::new(local))
 }
 

@@ -70,14 +70,17 @@ impl<'t> LiteralParser<'t> {
         }
     }
 
+    /// Converts the next value to JSON. A JavaScript label may precede it, as in `Set(2) { 1, 2 }`.
     fn value(&mut self) -> Result<(), Problem> {
         let is_set = self.peek().starts_with("Set(");
         self.out.mark(self.offset);
+
         let mut class = None;
         if let Some(length) = tokens::label_length(self.rest()) {
             class = self.rest()[..length].split([' ', '(']).find(|word| word.starts_with(char::is_uppercase));
             self.advance(length, Syntax::JavaScript);
         }
+
         let rest = self.rest();
         if let Some(length) = tokens::ellipsis_length(rest).or_else(|| tokens::placeholder_length(rest)) {
             self.omit(length);
@@ -93,6 +96,7 @@ impl<'t> LiteralParser<'t> {
                 _ => self.word()?,
             }
         }
+
         if let Some(class) = class {
             self.annotate_class(class);
         }
@@ -112,14 +116,17 @@ impl<'t> LiteralParser<'t> {
         }
     }
 
+    /// Converts everything from the opening bracket to `close` to a JSON object or list.
     fn container(&mut self, is_map: bool, close: &str) -> Result<(), Problem> {
         if self.depth == MAX_DEPTH {
             let message = format!("nesting exceeds {MAX_DEPTH} levels; use JSON for deeper documents");
             return Err(Problem::new(Code::TooDeep, message, point(self.offset)));
         }
+
         self.depth += 1;
         self.offset += 1;
         self.out.json.push(if is_map { '{' } else { '[' });
+
         while !self.eat(close) {
             if is_map {
                 self.member()?;
@@ -127,35 +134,45 @@ impl<'t> LiteralParser<'t> {
                 self.out.separate();
                 self.value()?;
             }
-            match (self.eat(","), self.peek().starts_with(close)) {
-                (true, true) => self.advance(0, Syntax::Jsonc),
-                (false, false) => return Err(self.expected(&format!("',' or '{close}'"))),
-                _ => {}
+
+            let has_comma = self.eat(",");
+            let is_last = self.peek().starts_with(close);
+            if has_comma && is_last {
+                // JSON has no trailing commas.
+                self.advance(0, Syntax::Jsonc);
+            } else if !has_comma && !is_last {
+                return Err(self.expected(&format!("',' or '{close}'")));
             }
         }
+
         self.out.json.push(if is_map { '}' } else { ']' });
         self.depth -= 1;
         Ok(())
     }
 
+    /// Converts one member of an object: `key: value`, `key => value`, or an ellipsis for omitted members.
     fn member(&mut self) -> Result<(), Problem> {
         if tokens::ellipsis_length(self.peek()).is_some() {
             self.out.separate();
             self.out.json.push_str("\"...\":");
             return self.value();
         }
+
         let start = self.offset;
         let (key, syntax) = self.key()?;
         let end = self.offset;
-        if !(self.eat(":") || self.syntax == Syntax::JavaScript && self.eat("=>")) {
+        let has_separator = self.eat(":") || (self.syntax == Syntax::JavaScript && self.eat("=>"));
+        if !has_separator {
             return Err(self.expected("':' after the key"));
         }
         self.advance(0, syntax);
+
         // Like `JSON.stringify`, drop undefined members.
         if tokens::word(self.peek()) == "undefined" {
             self.advance("undefined".len(), Syntax::JavaScript);
             return Ok(());
         }
+
         self.out.separate();
         self.out.mark(start);
         push_quoted(&mut self.out.json, &key);
@@ -238,7 +255,10 @@ impl<'t> LiteralParser<'t> {
 
     /// Dates, bytes, calls and non-finite numbers. These are accepted only after other evidence that the text is not JSON.
     fn non_json_value(&mut self, word: &str) -> Option<()> {
-        (self.syntax >= Syntax::Python).then_some(())?;
+        if self.syntax < Syntax::Python {
+            return None;
+        }
+
         let rest = self.rest();
         let after = &rest[word.len()..];
         let (length, is_comparable) = match word.trim_start_matches('-') {
@@ -249,6 +269,7 @@ impl<'t> LiteralParser<'t> {
             }
             _ => (tokens::date(rest)?.len(), true),
         };
+
         if is_comparable && !rest[..length].contains("...") {
             push_quoted(&mut self.out.json, &rest[..length]);
             self.offset += length;

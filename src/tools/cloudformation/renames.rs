@@ -22,6 +22,9 @@ type Clue = fn(&RenameSearch, &Transition) -> Option<String>;
 
 const SAME_CONTENT: Clue = |search, resource| search.content(resource);
 
+/// Gives all resources one key, so that only their type groups them.
+const SAME_TYPE: Clue = |_, _| Some(String::new());
+
 /// The strongest evidence comes first.
 const CLUES: [(Clue, Grade); 7] = [
     (|_, resource| resource.custom_name(), Grade::Certain),
@@ -29,7 +32,8 @@ const CLUES: [(Clue, Grade); 7] = [
     // Equal settings say nothing about a generated value.
     (
         |search, resource| {
-            search.content(resource).filter(|_| !ATTRIBUTES.is_generated(&resource.latest().r#type))
+            let is_generated = ATTRIBUTES.is_generated(&resource.latest().r#type);
+            if is_generated { None } else { search.content(resource) }
         },
         Grade::Likely,
     ),
@@ -52,23 +56,28 @@ struct RenameSearch<'t> {
     users: BTreeMap<String, String>,
 }
 
-/// Returns one entry per resource. `Rename::to` is an index into `resources`.
+/// Finds the removed resources that were renamed. Returns one entry per resource. `Rename::to` is an index
+/// into `resources`.
 pub fn find(resources: &Transitions, problems: &mut Vec<Problem>) -> Vec<Option<Rename>> {
     let mut search = RenameSearch::new(resources);
     for _ in 0..MAX_ROUNDS {
         let before = search.unpaired.len();
+        let is_stalled = |search: &RenameSearch| search.unpaired.len() == before;
+
+        // A guess (`Grade::Ask`) is made only if the stronger clues paired nothing in this round.
         for (clue, grade) in CLUES {
-            if grade != Grade::Ask || search.unpaired.len() == before {
+            if grade != Grade::Ask || is_stalled(&search) {
                 search.pair_by(clue, grade);
             }
         }
-        if search.unpaired.len() == before {
-            search.pair_by(|_, _| Some(String::new()), Grade::Ask);
+        if is_stalled(&search) {
+            search.pair_by(SAME_TYPE, Grade::Ask);
         }
-        if search.unpaired.len() == before {
+        if is_stalled(&search) {
             break;
         }
     }
+
     problems.extend(search.groups(SAME_CONTENT).map(|group| search.ambiguity(&group)));
     search
         .pairs
@@ -207,6 +216,7 @@ impl<'t> RenameSearch<'t> {
         let pinned = old.properties.rewrite(&|value| self.retarget(value));
         let (_, forced_by) =
             replacement(created.schema, new.behavior(), &pinned, &new.properties, Differ::STATIC);
+
         let property = |name: String| {
             let is_derived = mentions_scope(old, new, &name) || mentions_scope(new, old, &name);
             (name, is_derived)
@@ -225,8 +235,8 @@ impl<'t> RenameSearch<'t> {
             .each_ref()
             .map(|side| listed(side.iter().map(|index| self.resources.all[*index].id.as_str()), ", "));
         let message = format!("{removed} may have been renamed to {created}, but the pairing is ambiguous");
-        Problem::new(Code::DeploymentRisk, message, None)
-            .with_note("To keep a resource, restore its logical ID. In the CDK, call `renameLogicalId(NEW, OLD)` on the stack.")
+        let note = "To keep a resource, restore its logical ID. In the CDK, call `renameLogicalId(NEW, OLD)` on the stack.";
+        Problem::new(Code::DeploymentRisk, message, None).with_note(note)
     }
 }
 
@@ -238,7 +248,9 @@ fn candidates(all: &[Transition]) -> Vec<usize> {
             .filter_map(|each| each.latest().construct_path())
             .collect()
     };
-    let (removed, created) = (paths(&[Action::Delete, Action::Forget]), paths(&[Action::Create]));
+    let removed = paths(&[Action::Delete, Action::Forget]);
+    let created = paths(&[Action::Create]);
+
     let is_candidate = |resource: &Transition| {
         (resource.is_removal() || resource.action == Action::Create)
             && !resource.follows_condition()

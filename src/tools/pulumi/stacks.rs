@@ -15,12 +15,13 @@ pub fn stack_of(builder: &mut PlanBuilder, urn: &str) -> usize {
     builder.stack(name.unwrap_or_else(|| DEFAULT_STACK.to_owned()), &PROFILE)
 }
 
-/// Also recognizes `pulumi destroy`, which deletes the root resource. Outputs have no URN, and get their stack when
-/// they are read.
+/// Assigns each resource to the stack that its URN names. Also recognizes `pulumi destroy`, which deletes the
+/// root resource. Outputs have no URN, and get their stack when they are read.
 pub fn assign_stacks(builder: &mut PlanBuilder) {
     let mut changes = std::mem::take(&mut builder.changes);
     let mut previous: Option<(String, usize)> = None;
     let mut destroyed = BTreeSet::new();
+
     for change in changes.iter_mut().filter(|change| change.section != Section::Output) {
         // Adjacent resources almost always belong to one stack.
         change.stack = match &previous {
@@ -35,9 +36,11 @@ pub fn assign_stacks(builder: &mut PlanBuilder) {
             destroyed.insert(change.stack);
         }
     }
+
     for change in changes.iter_mut().filter(|change| destroyed.contains(&change.stack)) {
         change.delete_event = Some(Event::Destroy);
     }
+
     if changes.is_empty() {
         builder.stack(DEFAULT_STACK.to_owned(), &PROFILE);
     }
