@@ -24,7 +24,7 @@ import type { AttributeView, ChangeView, ResourceHeading, RichText } from "../ty
 import { isPossibleCause } from "../values/attribute.js";
 import { hiddenCount, totalHidden } from "../values/hidden.js";
 import { displayPath } from "../values/json-format.js";
-import type { TreePosition } from "./tree.js";
+import type { RowPosition } from "./tree.js";
 import { treeOrder } from "./tree.js";
 import type { LinkView, RowChanges, RowSlot, RowView } from "./types.js";
 
@@ -55,7 +55,7 @@ export function groupSlots(
   }));
 }
 
-function isRoutine({ resource, hasDependents }: TreePosition): boolean {
+function isRoutine({ resource, hasDependents }: RowPosition): boolean {
   if (hasDependents || isLost(resource) || mayWeaken(resource)) return false;
   return ["update", "create"].includes(happensTo(resource).action);
 }
@@ -111,7 +111,7 @@ function plainRow(heading: ResourceHeading, { attributes, hidden, notes, links =
 }
 
 /** Changes over the limit may differ although the rows are equal. */
-function foldKeyOf(row: RowView, position: TreePosition, foldKeys: Map<string, number>): number | null {
+function foldKeyOf(row: RowView, position: RowPosition, foldKeys: Map<string, number>): number | null {
   if (position.hasDependents || row.hidden.some(({ reason }) => reason === "overflow")) return null;
 
   const { id: _id, name: _name, objectName: _objectName, hidden: _hidden, ...content } = row;

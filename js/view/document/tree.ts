@@ -5,7 +5,7 @@ import { groupBy } from "../../text/collections.js";
 import { throughReads } from "../plan/cascade.js";
 import type { ChangeGroup } from "../plan/outline.js";
 
-export interface TreePosition {
+export interface RowPosition {
   resource: Resource;
   depth: number;
   source: Resource | undefined;
@@ -13,7 +13,7 @@ export interface TreePosition {
 }
 
 /** `resources` are those of the group that have their row in the card. A dependent without a source among them is not indented. */
-export function treeOrder(resources: readonly Resource[], group: ChangeGroup): TreePosition[] {
+export function treeOrder(resources: readonly Resource[], group: ChangeGroup): RowPosition[] {
   const inCard = new Set(resources);
   const dependents = new Set(group.dependents);
   const bySource = groupBy(resources, (resource) => {
@@ -22,8 +22,8 @@ export function treeOrder(resources: readonly Resource[], group: ChangeGroup): T
   });
 
   // The walk has a stack of its own, because a chain can have thousands of links. Cycles come last.
-  const positions = new Map<Resource, TreePosition>();
-  const pending: { resource: Resource; above?: TreePosition }[] = [
+  const positions = new Map<Resource, RowPosition>();
+  const pending: { resource: Resource; above?: RowPosition }[] = [
     ...(bySource.get(undefined) ?? []),
     ...resources,
   ]

@@ -21,6 +21,7 @@ export function shortcutsOf(app: App): Shortcut[] {
     input.stopTyping();
     analysis.schedule();
   };
+
   return [
     ["Next / previous difference", { j: () => stepDifference(app, 1), k: () => stepDifference(app, -1) }],
     [

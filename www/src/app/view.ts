@@ -49,6 +49,7 @@ function toolbar(app: App, examples: View): View {
   const { host, analysis, input, navigation } = app;
   const hasResult = analysis.isCurrent && !input.awaitsPlan;
   const isPlanTab = input.awaitsPlan || input.isPlan || (analysis.isSaved && Boolean(analysis.result?.plan));
+
   const tab = (name: string, isPlan: boolean) =>
     html`<button aria-current=${isPlan === isPlanTab} @click=${() => isPlan !== isPlanTab && input.showTab(isPlan)}>${name}</button>`;
   const skip = button(
@@ -57,6 +58,7 @@ function toolbar(app: App, examples: View): View {
     "skip",
   );
   const share = html`<button ?disabled=${!hasResult} @click=${() => app.plan.shareLink()}>Share</button>`;
+
   return html`<div class="bar toolbar">
     ${showIf(hasResult, skip)} <slot name="brand"></slot>
     <div class="tabs gap">${tab("Old and new", false)} ${tab("Plan", true)}</div>

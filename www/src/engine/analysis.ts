@@ -6,7 +6,7 @@ import { DisplayError } from "../report/errors.js";
 import type { ResourceDetail } from "../report/types.js";
 import { NO_SELECTION, type Problem, type Result, type Selection, SIDES } from "../report/types.js";
 import { type Args, Canceled, type Method, type Returned, Superseded, WorkerClient } from "./client.js";
-import { hasInput, type Inputs, NO_RULES, settingsOf } from "./inputs.js";
+import { hasInput, type Inputs, NO_RULES, type Settings, settingsOf } from "./inputs.js";
 import { confirms, describes, openPrecomputed, type Precomputed } from "./precomputed.js";
 import type { ParsedRules } from "./rule-edits.js";
 import { openSavedReport, type Queries, savedReportIn } from "./saved-report.js";
@@ -228,16 +228,19 @@ export class Analysis implements ReactiveController, TableState {
     const { version, selection } = this;
     const isLatest = () => run === this.#run && version === this.version;
     if (!isLatest()) return;
+
     // The run continues without documents, to validate the rules.
     if (!hasInput(this.host)) this.clear();
     const shown = this.#showPrecomputed();
     if (shown && !this.#isActive) return;
+
     try {
       const work = this.#analyze(isLatest);
       const outcome = await (shown
         ? work
         : this.#track("Analyzing…", work, () => (this.isStale ||= isLatest())));
       if (!isLatest()) return;
+
       const wasReselected = selection !== this.selection;
       const isConfirmed = shown && describes(shown, this.host) && confirms(shown, outcome);
       this.#precomputed = undefined;
@@ -248,6 +251,7 @@ export class Analysis implements ReactiveController, TableState {
       this.isStale = true;
       this.failure = failureMessage(error);
     }
+
     this.hasRun = true;
     this.host.requestUpdate();
   }
@@ -264,58 +268,77 @@ export class Analysis implements ReactiveController, TableState {
 
   async #analyze(isLatest: () => boolean): Promise<AnalysisReply> {
     const { host, version, selection } = this;
-    const settings = {
-      ...settingsOf(host),
-      reveal: this.revealed,
-      infersType: host.infersType,
-    };
+    const settings = { ...settingsOf(host), reveal: this.revealed, infersType: host.infersType };
+
     const opened = await savedReportIn(host.plan);
     if (!isLatest()) throw new Superseded();
     this.#savedPlan = opened === undefined ? undefined : host.plan;
     this.#saved = this.isSaved ? openSavedReport(host.report ?? opened) : undefined;
     if (this.#saved !== undefined) return this.#saved.result(selection);
+
     // An empty element may yet get a saved report, under a policy that allows no worker.
     await this.#worker.start(hasInput(host));
     const isIdle = await this.#worker.becomesIdle();
     if (!isLatest()) throw new Superseded();
     if (!isIdle) this.#worker.stop(new Superseded());
-    const withFacts = async (call: () => Promise<AnalysisReply | null>): Promise<AnalysisReply> => {
-      const reply = await call();
-      if (reply !== null) return reply;
-      await this.#worker.call("setFacts", await loadFacts());
-      if (!isLatest()) throw new Superseded();
-      return withFacts(call);
-    };
-    if (this.#workerVersion === version) {
+
+    const workerHasDocuments = this.#workerVersion === version;
+    if (workerHasDocuments) {
       try {
-        return await withFacts(() => this.#worker.call("decide", settings, selection));
+        return await this.#withFacts(isLatest, () => this.#worker.call("decide", settings, selection));
       } catch (error) {
         // After any other error, such as a restart of the worker, the documents are read again.
         if (error instanceof Canceled) throw error;
       }
     }
+
+    const outcome = await this.#readAndAnalyze(settings, selection, isLatest);
+    if (isLatest()) this.isRestored = false;
+    this.#workerVersion = version;
+    return outcome;
+  }
+
+  async #readAndAnalyze(
+    settings: Settings,
+    selection: Selection,
+    isLatest: () => boolean,
+  ): Promise<AnalysisReply> {
+    const { host } = this;
     const sources = {
       old: host.old,
       new: host.new,
       plan: host.plan instanceof StackFiles ? host.plan.files : host.plan,
     };
+
     this.#workerVersion = -1;
     // An edited plan is compared with the previous one, which the worker has not seen if it was precomputed.
     const previous = this.#precomputed?.inputs;
     if (previous && previous.plan !== host.plan && ![previous.plan, host.plan].some(isEmpty)) {
       await this.#worker.call("read", previous);
-      await withFacts(() => this.#worker.call("analyze", settings, NO_SELECTION, false));
+      await this.#withFacts(isLatest, () => this.#worker.call("analyze", settings, NO_SELECTION, false));
       if (!isLatest()) throw new Superseded();
     }
+
     const { needsSchemas } = await this.#worker.call("read", sources);
     const schemas = needsSchemas ? await loadSchemas() : undefined;
     if (!isLatest()) throw new Superseded();
-    const outcome = await withFacts(() =>
+
+    return this.#withFacts(isLatest, () =>
       this.#worker.call("analyze", settings, selection, this.isRestored, schemas),
     );
-    if (isLatest()) this.isRestored = false;
-    this.#workerVersion = version;
-    return outcome;
+  }
+
+  /** The worker answers null if it needs the provider facts. They are then loaded, and the call is repeated. */
+  async #withFacts(
+    isLatest: () => boolean,
+    call: () => Promise<AnalysisReply | null>,
+  ): Promise<AnalysisReply> {
+    const reply = await call();
+    if (reply !== null) return reply;
+
+    await this.#worker.call("setFacts", await loadFacts());
+    if (!isLatest()) throw new Superseded();
+    return this.#withFacts(isLatest, call);
   }
 
   #accept({ rules, ...result }: AnalysisReply, isNew: boolean): void {

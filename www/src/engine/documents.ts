@@ -75,6 +75,7 @@ export function analyze(
 ): Analyzed {
   const options = planOptions(settings);
   if ("stacks" in documents) return { report: reviewStacks(documents.stacks, options) };
+
   if ("plan" in documents) {
     const report = withKeptSecrets(review(documents.plan, options));
     if (!previous || !isPlan(previous) || previous.resources.length > MAX_PREVIOUS_RESOURCES)
@@ -83,11 +84,14 @@ export function analyze(
     keepSecrets(report, previous);
     return compareWithPrevious(report, previous);
   }
+
   const { old, new: now } = documents;
   if (schemas !== undefined) return { report: reviewTemplates(old, now, { ...options, schemas }) };
+
   const states = reviewExports(old, now, options);
   if (states.format !== "refused") return { report: states };
   states.dispose();
+
   const arePlans = [old, now].sort((a, b) => a.length - b.length).every(isPlanInput);
   return (
     (arePlans && analyzePlans(review(old, options), review(now, options))) || {
@@ -99,11 +103,10 @@ export function analyze(
 /** Takes ownership of both plans. Returns nothing if neither comes from a tool. */
 function analyzePlans(old: Plan, now: Plan): Analyzed | undefined {
   const refused = [old, now].find(({ format }) => format === "refused");
-  const analyzed = refused
-    ? { report: refused }
-    : [old, now].some(isOfTool)
-      ? compareWithPrevious(now, old)
-      : undefined;
+  let analyzed: Analyzed | undefined;
+  if (refused) analyzed = { report: refused };
+  else if ([old, now].some(isOfTool)) analyzed = compareWithPrevious(now, old);
+
   for (const plan of [old, now]) if (plan !== analyzed?.report) plan.dispose();
   return analyzed;
 }

@@ -19,6 +19,7 @@ export function exportDialog(
   { kind, withSuggestions, preview, status }: Dialog,
 ): View {
   const { name, file, hint } = EXPORTS[kind];
+
   const tab = (each: ExportKind) => html`<button role="tab" id="tab-${each}" aria-selected=${each === kind}
     aria-controls="exported" tabindex=${each === kind ? 0 : -1} @click=${() => exports.show(each)}>${EXPORTS[each].name}</button>`;
   const onKey = (event: KeyboardEvent) => {
@@ -26,6 +27,7 @@ export function exportDialog(
     const next = step && exports.kinds.at((exports.kinds.indexOf(kind) + step) % exports.kinds.length);
     if (next) void exports.show(next);
   };
+
   const suggestions = checkbox(
     "suggestions",
     "Include suggestions that have evidence",
@@ -36,6 +38,7 @@ export function exportDialog(
     preview &&
     html`<pre class="preview" tabindex="0" aria-label=${name}>${userText(preview.text)}</pre>
     ${omitted(preview.more, "character")}`;
+
   return html`<dialog id="export" aria-label="Export" @close=${() => exports.close()}>
     <div class="tabs" role="tablist" aria-label="Format" @keydown=${onKey}>${exports.kinds.map(tab)}</div>
     <form class="bar" method="dialog">

@@ -18,18 +18,21 @@ export function fixView(input: InputController, exports: ExportController, pair:
     input.step("undo");
     void navigation.to(".verdict");
   };
+
   const isWorkaround = pair.fix.some((section) => section.isWorkaround);
   const style = isWorkaround ? "" : "primary";
   const correct =
     host.readonly || !isEditable(host.new)
       ? button("Copy corrected New", () => exports.copyCorrected(), style)
       : button(isWorkaround ? "Try the workaround" : "Try the fix", () => input.applyFix(), style);
+
   // A `diff()` helps only those who write the provider. The Export menu always has it.
   const generate = button("Generate diff()", () => exports.show("typescript"), isWorkaround ? "primary" : "");
   const actions = html`<p class="remedy-actions">
     ${input.isFixApplied ? button("Undo the fix", undo, "") : showIf(pair.canCorrect, correct)}
     ${showIf(pair.isCustom && !input.isFixApplied, generate)}
   </p>`;
+
   return showIf(
     pair.fix.length > 0 || input.isFixApplied,
     html`<div class="remedy">

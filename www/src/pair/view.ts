@@ -31,6 +31,7 @@ export function pairView(
 ): View {
   const { rules, context } = input;
   const { stables } = detail.resource.verdict;
+
   const replaces = detail.rows.items.flatMap((row) => (row.forcesReplace ? row.path : []));
   const [tone, symbol] = signOf(pair.outcomes[0]);
   const reason = pair.reason.map((part) =>
@@ -42,6 +43,7 @@ export function pairView(
     <h2 data-actions=${pair.outcomes.map(({ action }) => action).join(" ")}>${pair.name}</h2>
     ${showIf(reason.length > 0, html`<p class="explanation">${reason}</p>`)}
     ${showIf(!context.host.compact && !context.host.readonly, stagesView(pair.stages))}`;
+
   const options = context.analysis.isSaved ? [] : optionsInForce(context.host);
   return html`<div class="detail pair">
     ${region("Verdict", `verdict ${tone}`, verdict, "verdict")} ${fixView(input, exports, pair)}

@@ -37,6 +37,7 @@ function layoutOf(nodes: readonly LabeledNode[], isDown: boolean): Layout {
     marginx: 4,
     marginy: 6,
   });
+
   for (const [to, { symbol, text, caption, edges }] of nodes.entries()) {
     graph.setNode(`${to}`, {
       width:
@@ -56,6 +57,7 @@ function layoutOf(nodes: readonly LabeledNode[], isDown: boolean): Layout {
     }
   }
   layout(graph);
+
   const border = ({ x, y, width, height }: Point & { width: number; height: number }, side: number) =>
     isDown ? { x, y: y + (side * height) / 2 } : { x: x + (side * width) / 2, y };
   const edges = graph.edges().map((edge) => {
@@ -72,6 +74,7 @@ function layoutOf(nodes: readonly LabeledNode[], isDown: boolean): Layout {
     const arrow = `M${end.x} ${end.y}${isDown ? "l-4-7h8z" : "l-7-4v8z"}`;
     return { path, arrow, text, isDirect, x, y: y + (isDown ? 3 : -5) };
   });
+
   const { width = 0, height = 0 } = graph.graph();
   return { width, height, edges, boxes: nodes.map((_, index) => graph.node(`${index}`)) };
 }

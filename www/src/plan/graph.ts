@@ -24,11 +24,13 @@ export function graphView(plan: PlanController, cascade: CascadeView): View {
     text: `${names[index]?.name}${node.count > 1 ? ` ×${node.count}` : ""}`,
   }));
   const { width, height, boxes, edges } = graphLayout(labels);
+
   const arrows = edges.map(
     ({ path, arrow, text, isDirect, x, y }) =>
       svg`<path d=${path} class=${isDirect ? "" : "indirect"} /><path d=${arrow} class="arrow" />
       ${text && svg`<text x=${x} y=${y}>${text}</text>`}`,
   );
+
   const items = labels.map(({ caption, text, ...node }, index) => {
     const { x, y, width } = boxes[index] ?? {};
     const edges = node.isExternal ? ["changes for another cause"] : edgesCaption(node, cascade, true);
@@ -39,6 +41,7 @@ export function graphView(plan: PlanController, cascade: CascadeView): View {
       <small class="visually-hidden">${actionCaption(node)}${edges.length > 0 ? ", " : ""}${richText(edges)}</small>
     </li>`;
   });
+
   return html`<section role="group" class="cascade" aria-label="Affected resources" .style="--graph-width: ${width}">
     <div class="graph"><svg aria-hidden="true" viewBox="0 0 ${width} ${height}">${arrows}</svg><ul>${items}</ul></div>
   </section>`;

@@ -13,13 +13,14 @@ export const changedLines = (lines: readonly AttributeView[]): View =>
 
 function changedLine(line: AttributeView, next: AttributeView | undefined): View {
   const { path, symbol, note, forcesReplacement } = line;
+  const isValueless = !(line.old ?? line.new ?? line.lines ?? line.summary);
   const diagnosis = diagnosisCaption(line).replace("->", "→");
   const marks = [
     forcingMark(line),
     diagnosis && html` <span class="badge diagnosis" part="badge">${diagnosis}</span>`,
   ];
 
-  return html`<div class="line" part="row" data-symbol=${symbol} ?data-forces=${forcesReplacement}>
+  return html`<div class="line" part="row" data-symbol=${symbol} ?data-valueless=${isValueless} ?data-forces=${forcesReplacement}>
     <code class="line-path" dir="auto">${symbol} ${userText(path || "(entire value)")}</code>
     ${line.lines ? html`${marks}<div class="block">${valueText(line)}</div>` : [valueText(line), marks]}
     ${note.length > 0 ? html`<small class="context">${richText(note)}</small>` : null}

@@ -166,10 +166,12 @@ export class Presenter {
   #rows(opened: OpenEntry, selection: Selection): ResourceDetail["rows"] {
     const { openGroups, openRows, rowLimit, valueLimits } = selection;
     const { resource, planned, differences, change } = opened;
+
     const inPlan = planned === resource ? [] : [...planned.findings, ...planned.groups];
     const forces = new Map(inPlan.map(({ path, forcesReplace }) => [path, forcesReplace]));
     const shown = new Set(change ? foldedRows(resource, {}, { limit: Infinity }).shown : []);
     const diffRows = (difference: Difference) => opened.rows.get(difference) ?? [];
+
     const computed = (this.live?.computed ?? []).map(({ finding }) =>
       differenceOf({ ...finding, class: "ignored", forcesReplace: false }),
     );
@@ -182,11 +184,13 @@ export class Presenter {
       const members = difference.group && openGroups.includes(difference.path) ? difference.findings : [];
       return [undefined, ...members].map((member) => ({ difference, member }));
     });
+
     const items = all.slice(0, rowLimit).map(({ difference, member }): Row => {
       const row = member ? findingRow(member, valueLimits) : differenceRow(difference, selection);
       const answer = difference.class === "ignored" ? "computed" : "removed";
       if (onlyInOld.has(difference) && answer === "computed")
         return { ...row, onlyInOld: answer, effect: NOT_COMPARED };
+
       return {
         ...row,
         onlyInOld: onlyInOld.has(difference) ? answer : undefined,

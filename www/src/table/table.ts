@@ -62,6 +62,7 @@ export function differencesView(
   const ids: readonly Column[] = detail.isThreeWay ? [...SIDES, "remote"] : SIDES;
   const columns = ids.map((id) => ({ id, name: names[id] }));
   const table = { rules, detail, columns, isInteractive: detail.change === null && !analysis.isSaved };
+
   const visible = items.filter((row) => !row.collapsed);
   const collapsed = items.filter((row) => row.collapsed);
   const reasons = detail.change?.hidden.flatMap(({ reason, text }) => (reason === "overflow" ? [] : text));
@@ -69,9 +70,11 @@ export function differencesView(
     <summary>${detail.change ? "Other attributes" : "Fields set by Kubernetes"}: ${reasons?.join(", ") || number(collapsed.length)}</summary>
     ${tableView(table, "Other attributes", collapsed, [])}
   </details>`;
+
   const more = html`<button class="more-rows" @click=${() => showMoreRows(rules.context, items.length)}>
     Show ${number(Math.min(omitted, PAGE_SIZE))} more (${number(omitted)} left)
   </button>`;
+
   const unchanged = detail.isThreeWay ? [] : unchangedKeys(rules.context);
   const content = [
     tableView(table, "Differences", visible, spellings, unchanged),
@@ -92,6 +95,7 @@ function tableView(
   unchanged: readonly TopLevelKey[] = [],
 ): View {
   if (rows.length + spellings.length + unchanged.length === 0) return null;
+
   const headings = [
     table.detail.change ? "Attribute" : "Key",
     ...table.columns.map(({ name }) => name),
@@ -100,6 +104,7 @@ function tableView(
   if (table.detail.change === null)
     headings.push(table.rules.context.host.compact ? "Effect" : "Effect as written");
   if (table.isInteractive) headings.push("Mutability");
+
   const firstOnlyInOld = rows.find((row) => row.onlyInOld);
   const unchangedView = unchangedRows(
     table.rules,
@@ -109,6 +114,7 @@ function tableView(
   const question = html`${unchangedView}<tbody class="question"><tr>
     <td colspan=${headings.length}>${onlyInOldQuestion(table.rules, table.detail.onlyInOld)}</td>
   </tr></tbody>`;
+
   // The question has a key of its own, so that it keeps the focus when its rows change.
   const items = rows.flatMap((row) => (row === firstOnlyInOld ? [undefined, row] : row));
   const render = (row?: Row) => (row ? rowView(table, row, headings.length) : question);
@@ -136,6 +142,7 @@ function rowView(table: Table, row: Row, width: number): View {
   // Drift has already happened.
   const isFlagged = row.forcesReplace && detail.change !== null && detail.section !== "drift";
   const flag = forcingCaption({ isPossible: isPossibleCause(detail.resource, row.path) });
+
   const states = {
     forces: row.forcesReplace,
     part: row.group !== null,
@@ -143,12 +150,14 @@ function rowView(table: Table, row: Row, width: number): View {
     linked: row.path === navigation.linkedPath,
   };
   const classes = Object.entries(states).flatMap(([name, isOn]) => (isOn ? name : []));
+
   // Alt+Enter does this from the keyboard, so the key is no tab stop.
   const key = html`<button class="key" tabindex="-1" title="Show in the editor"
     @click=${() => showInEditor(rules.context, row)}>${pathView(row.label ?? row.path)}</button>`;
   const hasEditor = isInteractive && !rules.context.host.readonly;
   const hasOnlyFlags = hasEditor && !rules.context.host.compact && row.onlyInOld === "computed";
   const label = diagnosis(rules.context, row);
+
   return html`<tbody class="row ${toneOf(row)} ${symbolOf(row)} ${classes.join(" ")}" data-path=${row.path} data-class=${row.class} part="row"
     @focusin=${() => hasEditor && navigation.link(row.path)} @focusout=${() => navigation.link(undefined)}>
     <tr tabindex="-1">
