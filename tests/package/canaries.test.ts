@@ -5,9 +5,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Comparison, Finding, Plan, UnlistedKind } from "whyreplace";
-import { Listing } from "../../www/src/report/listing.js";
+import { PlanDocument } from "../../www/src/report/document.js";
 import { PLANS, pair, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
 import { packed } from "../support/packed.js";
+import { entriesOf } from "../support/plan-document.js";
 import { runCliIn } from "../support/run-cli.js";
 
 const { folder, load } = packed();
@@ -53,9 +54,9 @@ test.each(Object.entries(PLANS))("no output for a plan shows a secret: %s", asyn
     all.flatMap(({ findings }) => findings),
     { rules: SECRET_BY_RULE },
   );
-  const listing = new Listing(plan);
-  const page = listing.page({ query: "" });
-  expect(listing.page({ query: "canary" }).total).toBe(0);
+  const document = new PlanDocument(plan);
+  const page = [document.overview(), document.rows(entriesOf(document).map(({ id }) => id))];
+  expect(document.search("canary").size).toBe(0);
   expect(
     leaks({
       ...said,

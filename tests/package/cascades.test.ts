@@ -3,9 +3,10 @@
 import { describe, expect, test } from "vitest";
 import { review, toMarkdown, toText } from "whyreplace";
 import { planView } from "#package/view/report.js";
-import { Listing } from "../../www/src/report/listing.js";
+import { PlanDocument } from "../../www/src/report/document.js";
 import { cascadePlan, configurationOf, follower, root, wordOf } from "../support/cascades.js";
 import { expectHarmless, HOSTILE } from "../support/harmless.js";
+import { entriesOf } from "../support/plan-document.js";
 import { planOf, REPLACE, replaced, updated } from "../support/plans.js";
 
 const causesOf = (plan: string) => planView(review(plan)).sections[0]?.destructive.items ?? [];
@@ -116,7 +117,10 @@ describe("the graph", () => {
       names.slice(1).map((address, index) => [address, [names[index] as string]]),
     );
     const report = review(cascadePlan([root("t.root")], parents));
-    const { cascade } = new Listing(report).page({ query: "" }).group ?? {};
+    expect(entriesOf(new PlanDocument(report)).map(({ row }) => row?.depth)).toEqual(
+      names.map((_, depth) => depth),
+    );
+    const cascade = planView(report).sections[0]?.destructive.items[0]?.cascade;
     expect(cascade).toMatchObject({ total: 1000, omitted: 961 });
     expect(cascade?.nodes.at(-1)).toMatchObject({ dataLoss: "yes", edges: [{ isDirect: false }] });
     const [text, comment] = [toText(report), toMarkdown(report)];

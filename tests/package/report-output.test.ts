@@ -6,17 +6,18 @@ import type { PlainPlan } from "whyreplace";
 import { review, reviewTemplates, toMarkdown, toText } from "whyreplace";
 import { schemas } from "#package/generated/cloudformation-schemas.js";
 import { lacksImpactFacts } from "#package/model/impact.js";
-import { sumBy } from "#package/text/collections.js";
+import { countBy, sumBy } from "#package/text/collections.js";
 import { membersOf, stackOutlines } from "#package/view/plan/outline.js";
 import { planSummary } from "#package/view/plan/summary.js";
 import { planView } from "#package/view/report.js";
-import { Listing } from "../../www/src/report/listing.js";
+import { PlanDocument } from "../../www/src/report/document.js";
 import { Presenter } from "../../www/src/report/presenter.js";
 import { NO_SELECTION } from "../../www/src/report/types.js";
 import corpus from "../corpus-counts.json";
 import { templatePair } from "../support/cloudformation.js";
 import { isAvailable, readPlan } from "../support/corpus.js";
 import { expectHarmless } from "../support/harmless.js";
+import { entriesOf } from "../support/plan-document.js";
 import { planOf, replaced, updated } from "../support/plans.js";
 
 test.each([
@@ -141,11 +142,8 @@ function expectEveryChangeCounted(report: PlainPlan) {
     const drawn = cascade?.nodes.filter(({ depth }) => depth > 0) ?? [];
     expect(sumBy(drawn, (each) => each.count) + (cascade?.omitted ?? 0)).toBe(cascade?.total ?? 0);
   }
-  const page = new Listing(report).page({ filter: "changes", query: "" });
-  expect([page.total, page.counts.changes ?? 0]).toEqual([groups.length, changes.length]);
-  expect(page.rows.map(({ title }) => title)).toEqual(
-    rows.slice(0, page.rows.length).map(({ title, cause, edit }) => (edit ? cause : title)),
-  );
+  const onPage = countBy(entriesOf(new PlanDocument(report)).map(({ id }) => `${id}`));
+  expect(changes.map(({ id }) => onPage.get(`${id}`))).toEqual(changes.map(() => 1));
 }
 
 describe("all outputs agree on totals, data loss and order", () => {

@@ -220,7 +220,7 @@ describe("the site", () => {
     const [field, reset] = [example.locator("textarea"), example.getByRole("button", { name: "Reset" })];
     const report = () => example.locator(".plan-summary, #list, .detail").allInnerTexts();
     await example.scrollIntoViewIfNeeded();
-    await example.locator("#list li").first().waitFor();
+    await example.locator("#list[aria-busy=false] .resource").first().waitFor();
     const [text, first] = [await field.inputValue(), await report()];
     expect(await reset.count()).toBe(0);
     await field.fill(text.replace("shop-orders", "shop-archive"));

@@ -38,7 +38,9 @@ export function readPlan(name: string): Buffer {
 
 /** The JSON plans in a folder of either corpus, by their names for `readPlan`. */
 export function plansIn(folder: string): string[] {
-  const directories = [COMMITTED, EXTERNAL_CORPUS].flatMap((corpus) => (corpus ? join(corpus, folder) : [])).filter(existsSync);
+  const directories = [COMMITTED, EXTERNAL_CORPUS]
+    .flatMap((corpus) => (corpus ? join(corpus, folder) : []))
+    .filter(existsSync);
   const files = directories.flatMap((directory) => readdirSync(directory));
 
   const names = files.map((file) => `${folder}/${file.replace(/\.gz$/, "")}`);
