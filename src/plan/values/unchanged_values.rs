@@ -92,7 +92,7 @@ fn is_stated(
     if attribute.value.r#type == ValueType::Unknown {
         return false;
     }
-    if !reviewed.decision().plan_facts.is_printed {
+    if !reviewed.decision().plan_metadata.is_printed {
         return true;
     }
 
