@@ -6,7 +6,7 @@ import type { LinkView } from "#package/view/document/types.js";
 import type { AttributeView } from "#package/view/types.js";
 import { contextView, valueText } from "../table/value.js";
 import type { View } from "../ui/text.js";
-import { code, richText, userText } from "../ui/text.js";
+import { breakableAtDots, code, richText, userText } from "../ui/text.js";
 
 export const changedLines = (lines: readonly AttributeView[]): View =>
   lines.map((line, index) => changedLine(line, lines[index + 1]));
@@ -21,7 +21,7 @@ function changedLine(line: AttributeView, next: AttributeView | undefined): View
   ];
 
   return html`<div class="line" part="row" data-symbol=${symbol} ?data-valueless=${isValueless} ?data-forces=${forcesReplacement}>
-    <code class="line-path" dir="auto">${symbol} ${userText(path || "(entire value)")}</code>
+    <code class="line-path" dir="auto">${symbol} ${breakableAtDots(path || "(entire value)")}</code>
     ${line.lines ? html`${marks}<div class="block">${valueText(line)}</div>` : [valueText(line), marks]}
     ${note.length > 0 ? html`<small class="context">${richText(note)}</small>` : null}
     ${contextCaptions(line, next).map(contextView)}

@@ -10,7 +10,7 @@ import { capitalize } from "#package/text/strings.js";
 import { dataLossCaption } from "#package/view/captions.js";
 import type { RowView } from "#package/view/document/types.js";
 import type { View } from "../ui/text.js";
-import { code, count, paragraph, richText, showIf, userText } from "../ui/text.js";
+import { breakableAtDots, code, count, paragraph, richText, showIf, userText } from "../ui/text.js";
 import { TONE } from "../ui/tone.js";
 import type { PlanController } from "./controller.js";
 import { detailView } from "./detail.js";
@@ -92,9 +92,6 @@ function nameView({ name, objectName }: RowView): View {
   return html`<code class="address" dir="auto"><span class="module">${breakableAtDots(prefix)}</span>${breakableAtDots(name.slice(prefix.length))}</code>
     ${objectName && html`<p class="note object-name" dir="auto">${userText(objectName)}</p>`}`;
 }
-
-const breakableAtDots = (address: string): View =>
-  address.split(/(?<=\.)/).map((part) => html`${userText(part)}<wbr>`);
 
 function riskView(row: RowView): View {
   const loss = dataLossCaption(row);

@@ -40,6 +40,10 @@ export const paragraph = (className: string, text: RichText): View =>
 export const breakable = (text: string): View =>
   text.split(/(?<=[._/-])|(?=\[)/).map((part) => html`${userText(part)}<wbr>`);
 
+/** The same with fewer nodes, for the many rows of a plan. */
+export const breakableAtDots = (text: string): View =>
+  text.split(/(?<=\.)/).map((part) => html`${userText(part)}<wbr>`);
+
 export const breakableText = (text: RichText): View =>
   text.map((part) =>
     typeof part === "string" ? userText(part) : html`<code dir="auto">${breakable(part.code)}</code>`,
