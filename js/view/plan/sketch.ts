@@ -2,9 +2,9 @@
 
 import type { ValueSketch } from "../../bridge/rows.js";
 import { groupingKeys } from "../../bridge/source.js";
-import type { ShownValue } from "../../generated/types.js";
 import type { Resource } from "../../model/report.js";
 import { countBy, groupBy } from "../../text/collections.js";
+import { textOrEmpty } from "../values/display.js";
 import { commonEnds } from "../values/text-diff.js";
 import { unusualFirst } from "../values/unusual.js";
 
@@ -66,10 +66,10 @@ function sketchesOf(resource: Resource): ValueSketch[] {
   return (
     groupingKeys(resource)?.values ?? [
       ...resource.values.flatMap(({ path, value, origin }) =>
-        origin === "set" ? sketch(path, "", textOf(value), textOf(value)) : [],
+        origin === "set" ? sketch(path, "", textOrEmpty(value), textOrEmpty(value)) : [],
       ),
       ...resource.findings.flatMap((each) => {
-        const [old, now] = [textOf(each.old), textOf(each.new)];
+        const [old, now] = [textOrEmpty(each.old), textOrEmpty(each.new)];
         return each.class === "unknown" ? [] : sketch(each.path, old, now, changedPart(old, now));
       }),
     ]
@@ -81,5 +81,3 @@ function changedPart(old: string, now: string): string {
   const rest = (now || old).slice(common < SKETCH_LENGTH / 2 ? 0 : common);
   return [...rest.slice(0, 2 * SKETCH_LENGTH)].slice(0, SKETCH_LENGTH).join("");
 }
-
-const textOf = (value: ShownValue | null): string => value?.text ?? value?.redactedText ?? "";

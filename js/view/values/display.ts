@@ -103,3 +103,6 @@ function decode(json: string): string {
 /** Splits text into lines, making tabs, carriage returns and a trailing space visible. */
 const textLines = (text: string): string[] =>
   text.split("\n").map((line) => line.replaceAll("\t", "⇥ ").replaceAll("\r", "␍").replace(/ $/, "␣"));
+
+/** A value's text with its secrets redacted. Empty if it is absent or wholly masked. */
+export const textOrEmpty = (value: ShownValue | null): string => value?.text ?? value?.redactedText ?? "";

@@ -1,11 +1,11 @@
 // Searches the names, attributes and values of a plan's resources. A masked value has no text, so it never matches.
 
 import { unchangedValuesOf } from "#package/bridge/source.js";
-import type { ShownValue } from "#package/generated/types.js";
 import { hasAction } from "#package/model/actions.js";
 import type { PlainPlan, Resource } from "#package/model/report.js";
 import { rowsOf } from "#package/model/rows.js";
 import { qualifiedName } from "#package/model/stacks.js";
+import { textOrEmpty } from "#package/view/values/display.js";
 import { displayPath } from "#package/view/values/json-format.js";
 import type { SearchMatches } from "./document-types.js";
 
@@ -48,14 +48,14 @@ export class PlanSearch {
 function fieldsOf(resource: Resource, plan: PlainPlan): SearchedField[] {
   const changed = rowsOf(resource).map((row) => {
     const context = row.context?.flatMap(({ values }) => values.map(({ text }) => text)) ?? [];
-    return field(row.label, [textOf(row.old), textOf(row.new), ...context]);
+    return field(row.label, [textOrEmpty(row.old), textOrEmpty(row.new), ...context]);
   });
 
   const values = [...resource.values, ...(hasAction(resource) ? unchangedValuesOf(plan, resource) : [])];
   return [
     ...changed,
     field("", [resource.objectName ?? ""]),
-    ...values.map(({ path, value }) => field(path, [textOf(value)])),
+    ...values.map(({ path, value }) => field(path, [textOrEmpty(value)])),
   ];
 }
 
@@ -63,5 +63,3 @@ const field = (path: string, texts: readonly string[]): SearchedField => ({
   path: displayPath(path),
   text: [path, ...texts].join(" ").toLowerCase(),
 });
-
-const textOf = (value: ShownValue | null): string => value?.text ?? value?.redactedText ?? "";
