@@ -10,6 +10,7 @@ use json_diff::path::{Path, Step};
 
 const TYPE_KEY: &str = "\"type\"";
 const SECRET_KEY: &str = "\"secret\"";
+const OUTPUTS_KEY_END: &str = "utputs\"";
 const ESCAPE: &str = "\\u00";
 
 /// Text that accompanies every secret: part of each mark's key, the start of the kinds `Secret` and `SecretList`, a parameter's flag,
@@ -21,7 +22,7 @@ const HINTS: Needles = Needles::new(&[
     ("NoEcho", 0),
     (TYPE_KEY, 2),
     (SECRET_KEY, 4),
-    ("utputs\"", 0),
+    (OUTPUTS_KEY_END, 0),
     (ESCAPE, 0),
 ]);
 
@@ -47,9 +48,13 @@ pub struct StateSecret {
 
 pub fn may_have_state_secrets(document: &Document) -> bool {
     let text = document.raw(document.root());
+    let has_special_values = !document.marks_within(document.root()).is_empty();
+
     HINTS.any(text.as_bytes(), &mut |hint, end| match hint {
         TYPE_KEY => member_value(&text[end..]).is_some_and(names_secret_type),
         SECRET_KEY => member_value(&text[end..]).is_some_and(|value| value.starts_with("true")),
+        // An output is secret only if it holds one of Pulumi's special values, or if this list names it.
+        OUTPUTS_KEY_END => has_special_values || text[..end].ends_with("\"additionalSecretOutputs\""),
         // The escapes of ASCII letters. Go writes others, such as `\u003c`, in ordinary documents.
         ESCAPE => text[end..].starts_with(['4', '5', '6', '7']),
         _ => true,
@@ -283,4 +288,29 @@ fn without_type(document: &Document, node: NodeId) -> NodeId {
 
 fn elements(document: &Document, node: NodeId) -> impl Iterator<Item = NodeId> {
     (document.kind(node) == NodeKind::List).then(|| document.elements(node)).into_iter().flatten()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use json_diff::json::Limits;
+    use json_diff::pulumi_value;
+
+    #[test]
+    fn outputs_are_searched_only_if_one_can_be_secret() {
+        let cases = [
+            (r#""outputs": {"a": "x"}"#, false),
+            (r#""outputs": {"a": "[secret]"}"#, true),
+            (r#""outputs": {"a": "x"}, "additionalSecretOutputs": ["a"]"#, true),
+            (r#""outputs": {"a": "x"}, "additional\u0053ecretOutputs": ["a"]"#, true),
+        ];
+
+        for (members, is_secret) in cases {
+            let text = format!(r#"{{"inputs": {{"a": "x"}}, {members}}}"#);
+            let document = pulumi_value::read(text.into(), Limits::default()).unwrap();
+
+            assert_eq!(may_have_state_secrets(&document), is_secret, "{members}");
+            assert_eq!(!state_secrets(&document).is_empty(), is_secret, "{members}");
+        }
+    }
 }
