@@ -198,6 +198,7 @@ export function omissionCounts(sections: readonly SectionView[]): string[] {
     "destructive or dependent change": sumBy(sections, ({ destructive }) => destructive.omitted),
     update: sumBy(sections, ({ updates }) => updates.omitted),
     "other change": sumBy(sections, ({ others }) => others.omitted),
+    "deferred policy data source": sumBy(sections, ({ omittedDocuments }) => omittedDocuments),
     "changed output": sumBy(sections, ({ outputs }) => outputs.omitted),
     "drifted resource": sumBy(sections, ({ drift }) => drift.omitted),
     "provider trace": sumBy(sections, ({ traces }) => traces.omitted),

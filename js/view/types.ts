@@ -354,6 +354,8 @@ export interface SectionView {
   drift: Truncated<ChangeView>;
   outputs: Truncated<AttributeView>;
   traces: Truncated<TraceView>;
+  /** The number of deferred policy documents that only the verbose report shows. */
+  omittedDocuments: number;
   unchanged: number;
 }
 

@@ -79,6 +79,7 @@ test.each([
   const address = "aws_iam_policy_document.main";
   const plan = planOf([{ address, actions: ["read"], after: JSON.stringify({ statement: [statement] }) }]);
   expect(address in printedPaths(plan)).toBe(isShown);
+  expect(planView(review(plan)).sections[0]?.omittedDocuments).toBe(isShown ? 0 : 1);
 });
 
 test("a created resource shows its unknown policy, but not the values that the provider computes", () => {

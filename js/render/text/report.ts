@@ -98,8 +98,8 @@ function isCollapsed(view: ReportView): boolean {
   const hidesDetails = ({ hidden, count, cascade, edit }: ChangeView) =>
     edit !== null || hidden.length > 0 || count > 1 || cascade !== null;
   return view.sections.some(
-    ({ destructive, updates, others, drift, outputs, traces }) =>
-      outputs.omitted + traces.omitted > 0 ||
+    ({ destructive, updates, others, drift, outputs, traces, omittedDocuments }) =>
+      outputs.omitted + traces.omitted + omittedDocuments > 0 ||
       [destructive, updates, others, drift].some(
         ({ items, omitted }) => omitted > 0 || items.some(hidesDetails),
       ),

@@ -28,18 +28,18 @@ export function sectionRows(
   const hasRow = new Set([...outline.destructive, ...outline.updates].flatMap(({ roots }) => roots));
   const places = { hasRow, counted: new Set<Resource>(), shown: new Set<Resource>() };
 
+  // Most deferred documents were not edited, so by default a report shows only those that a reviewer must not miss.
+  const documents = outline.unchanged.filter(isDeferredDocument);
+  const shownDocuments = options.verbose ? documents : documents.filter(allowsEveryAction);
+
   return {
     destructive: explain(outline.destructive, limitOf("changes", options), places, options),
     updates: explain(outline.updates, limitOf("changes", options), places, options),
-    others: explain(
-      [...outline.others, ...shownDocuments(outline, options).map(groupOf)],
-      listed,
-      places,
-      options,
-    ),
+    others: explain([...outline.others, ...shownDocuments.map(groupOf)], listed, places, options),
     drift: driftRows({ drift, resources }, options),
     outputs: { ...outputRows, items: outputRows.items.flat() },
     traces: traceViews(resources, options),
+    omittedDocuments: documents.length - shownDocuments.length,
     unchanged: options.tool?.countsUnchanged
       ? outline.unchanged.filter((each) => happensTo(each).action === "no-op").length
       : 0,
@@ -60,11 +60,6 @@ export function traceViews(resources: readonly Resource[], options: ChangeOption
 /** Whether a policy document is read during apply. Its known statements are all that a plan shows of the new policy. */
 export const isDeferredDocument = (resource: Resource): boolean =>
   happensTo(resource).action === "read" && resource.values.length > 0;
-
-/** Most deferred documents were not edited, so by default a report shows only those that a reviewer must not miss. */
-function shownDocuments({ unchanged }: Outline, { verbose }: ChangeOptions): Resource[] {
-  return unchanged.filter((each) => isDeferredDocument(each) && (verbose || allowsEveryAction(each)));
-}
 
 /** Whether a statement allows `*`, or all actions of a service, as in `iam:*`. */
 function allowsEveryAction({ values }: Resource): boolean {

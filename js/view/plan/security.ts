@@ -1,4 +1,4 @@
-// Ranks changes by their effect on security, so that no limit hides one that weakens it.
+// Ranks changes by their effect on security, so that those that weaken it are shown first.
 
 import type { Resource } from "../../model/report.js";
 
