@@ -152,10 +152,37 @@ fn of_values(context: &SiteContext) -> Cause {
     let (old, new) = (context.documents.old, context.documents.new);
     match (context.site.kind, context.old, context.new) {
         (ChangeKind::Update | ChangeKind::Move, Some(a), Some(b)) => of_two(context, a, b),
+        _ if switches_block(context) => Cause::Real,
         (ChangeKind::Add, _, Some(added)) => of_one(new, added),
         (ChangeKind::Delete, Some(deleted), _) => of_one(old, deleted),
         _ => Cause::Real,
     }
+}
+
+/// Whether an empty block is exchanged with another as an attribute's only member, as from `{"Block": {}}` to `{"Allow": {}}`. Its key
+/// is then the setting, so it is not the same as a missing block.
+pub(super) fn switches_block(context: &SiteContext) -> bool {
+    let SiteContext { differences, site, documents, old, new, .. } = *context;
+    let paths = &differences.paths;
+    let is_empty_on_one_side = match site.kind {
+        ChangeKind::Add => new.is_some_and(|node| normalize::is_empty(documents.new, node)),
+        ChangeKind::Delete => old.is_some_and(|node| normalize::is_empty(documents.old, node)),
+        ChangeKind::Update | ChangeKind::Move => false,
+    };
+    let is_nested_key = || paths.ends_with_key(site.path) && paths.depth(site.path) > 1;
+    if !is_empty_on_one_side || !is_nested_key() {
+        return false;
+    }
+
+    let parent = paths.values(paths.parent(site.path));
+    parent.old.is_some_and(|node| has_single_block(documents.old, node))
+        && parent.new.is_some_and(|node| has_single_block(documents.new, node))
+}
+
+fn has_single_block(document: &Document, node: NodeId) -> bool {
+    document.kind(node) == NodeKind::Map
+        && document.len(node) == 1
+        && document.members(node).all(|member| document.kind(member.value) == NodeKind::Map)
 }
 
 fn of_one(document: &Document, node: NodeId) -> Cause {

@@ -1,5 +1,6 @@
 //! Finds the least permissive rule for each difference, and groups differences that share a cause.
 
+use super::cause::switches_block;
 use super::explanation::{Explanation, RuleSuggestion, SiteExplanation};
 use crate::diff::compare::Differences;
 use crate::diff::decide::{PlanMetadata, ResourceDecision, SiteContext};
@@ -96,6 +97,7 @@ impl<'m> Explainer<'m> {
             let found = match context.classify(differences.all[index].classification) {
                 // A rule for the element would force a positional list comparison.
                 _ if context.shifts_others() => continue,
+                Classification::Different if switches_block(&context) => continue,
                 Classification::Different => self.suggest_for_different(&context),
                 Classification::Unknown => self.suggest_for_unknown(&context),
                 _ => continue,

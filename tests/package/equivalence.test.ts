@@ -171,6 +171,25 @@ test.each(["iam-wildcard", "empty-waf", "order-command", "same-cidr-order"])(
   },
 );
 
+test.each([
+  [{ Block: {} }, { Allow: {} }],
+  [{ Count: {} }, { Block: { CustomResponse: { ResponseCode: 403 } } }],
+  [[{ none: {} }], [{ count: {} }]],
+])("switching from %j to %j is a real change, and no rule is offered to hide it", (old, now) => {
+  const { findings } = compare({ name: "acl", action: old }, { name: "acl", action: now });
+
+  expect(findings).toMatchObject([
+    { cause: "real", reallyChanges: "yes", suggestion: null },
+    { cause: "real", reallyChanges: "yes", suggestion: null },
+  ]);
+});
+
+test("an empty block that nothing replaces may equal a missing one", () => {
+  const { findings } = compare({ metadata: { labels: {} } }, { metadata: {} });
+
+  expect(findings).toMatchObject([{ cause: "empty", reallyChanges: "unknown" }]);
+});
+
 test("a pair has one headline, verdict and fix", () => {
   const report = compare(
     { partitions: "6", retention_ms: "604800000", cleanup_policy: "delete" },
