@@ -493,7 +493,11 @@ addsOnly: boolean,
 /**
  * Whether the new values are empty, and the input does not show that the configuration sets them.
  */
-mayBeDefault: boolean, };
+mayBeDefault: boolean, 
+/**
+ * Whether it edits part of an attribute that accepts any type. The type of the whole may have changed too.
+ */
+isInsideUntyped: boolean, };
 
 /**
  * A place in the configuration that the user can edit.

@@ -118,10 +118,14 @@ function setCaveat(ignored: readonly FixedProperty[]): string {
   );
 }
 
-function editCaveat({ properties, input, isLiteral }: Edit): string {
+function editCaveat({ properties, input, isLiteral, isInsideUntyped }: Edit): string {
   if (properties.some(({ form, isCollection }) => form === "untyped" && isCollection)) {
     return "The plan does not show collection types: if this was a list, set or map, wrap it in `tolist`, `toset` or `tomap`.";
   }
+  if (isInsideUntyped) {
+    return "The plan does not show collection types: if you added or removed `tolist`, `toset` or `tomap`, undo that too.";
+  }
+
   const hasBlock = properties.some(
     ({ form, isCollection, isUnset }) => form === "block" && isCollection && !isUnset,
   );

@@ -66,6 +66,9 @@ pub fn restore(selected: &Selection) -> Edit {
     edit.may_be_default = change.tool.plans_state
         && change.written.is_none()
         && paths.iter().all(|path| is_zero(&reviewed.documents.new, path));
+    edit.is_inside_untyped = assigned
+        .iter()
+        .any(|path| path.0.len() > 1 && ATTRIBUTES.is_untyped(&change.r#type, &path.first_name()));
     edit
 }
 

@@ -256,6 +256,8 @@ pub struct Edit {
     pub adds_only: bool,
     /// Whether the new values are empty, and the input does not show that the configuration sets them.
     pub may_be_default: bool,
+    /// Whether it edits part of an attribute that accepts any type. The type of the whole may have changed too.
+    pub is_inside_untyped: bool,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -292,7 +294,7 @@ impl ValueSource {
 crate::report::redact_fields! {
     Advice: situation kind when recurring grade primary notable resource external_module remaining change priority is_for_questions undo;
     AdvisedResource: address r#type name module action is_external;
-    Edit: properties ignorable input source is_per_instance may_be_shifted is_literal adds_only may_be_default;
+    Edit: properties ignorable input source is_per_instance may_be_shifted is_literal adds_only may_be_default is_inside_untyped;
     EditedInput: module name;
     MoveOutcome: doubt avoids is_joint;
     ValueSource: address is_data_source;

@@ -197,3 +197,17 @@ test.each([
   ]);
   expect(review(input).resources[0]?.reallyChanges).toBe(expected);
 });
+
+test("the undo for an element of an untyped attribute also covers the type of the collection", () => {
+  const change = {
+    address: "terraform_data.main",
+    actions: REPLACE,
+    before: '{"triggers_replace": ["a", "b"]}',
+    after: '{"triggers_replace": ["a", "c"]}',
+    change: { replace_paths: '[["triggers_replace"]]' },
+  };
+  const fix = review(planOf([change])).resources[0]?.fixes[0];
+
+  expect(fix).toMatchObject({ kind: "keep", snippets: [] });
+  expect([fix?.text, fix?.cost]).toMatchSnapshot();
+});

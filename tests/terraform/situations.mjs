@@ -26,7 +26,7 @@ const setting = (value) => `resource "terraform_data" "setting" {\n  input = "${
 
 /** Terraform reads it from a file, so that only the step has to write it. */
 const HOSTILE =
-  "$\u007baws:username} %{if x} $$\u007by} %%{z} \"q\" 'a' $(id) `b` \\n \\ \n\t\u2028\b\f \u{1f600}";
+  "$\u007baws:username} %{if x} $$\u007by} %%{z} \"q\" 'a' $(id) `b` \\n \\ \t\u2028\b\f \u{1f600}\n";
 
 const KEYED = {
   "count            = length(local.items)": "for_each = toset(local.items)",
@@ -83,8 +83,18 @@ export const SITUATIONS = [
     before: trigger("123456789012345678901234567890"),
     after: trigger("123456789012345678901234567891"),
   },
-  { name: "another key", before: trigger("{ a = 1 }"), after: trigger("{ a = 1, b = 2 }") },
-  { name: "a key less", before: trigger('{ a = 1, "b c" = 2 }'), after: trigger("{ a = 1 }") },
+  {
+    name: "another key",
+    before: trigger("{ a = 1 }"),
+    after: trigger("{ a = 1, b = 2 }"),
+    manual: { advice: /Remove `triggers_replace\["b"\]`/, from: ", b = 2", to: "" },
+  },
+  {
+    name: "a key less",
+    before: trigger('{ a = 1, "b c" = 2 }'),
+    after: trigger("{ a = 1 }"),
+    manual: { advice: /Set `triggers_replace\["b c"\] = 2`/, from: "a = 1", to: 'a = 1, "b c" = 2' },
+  },
   { name: "a trigger that is new", before: trigger("null"), after: trigger('"v1"') },
   {
     name: "another value at each run",
@@ -280,7 +290,19 @@ export const SITUATIONS = [
   ...["tolist", "toset"].map((convert) => ({
     name: `a value converted with ${convert}`,
     before: trigger(`${convert}(["a", "b"])`),
-    after: trigger(`${convert}(["a", "c"])`),
+    after: trigger(`${convert}(["c", "d"])`),
     manual: { advice: new RegExp(convert), file: "step_override.tf", from: /\[.*\]/, to: `${convert}($&)` },
   })),
+  ...["tolist", "toset"].map((convert) => ({
+    name: `another element inside ${convert}`,
+    before: trigger(`${convert}(["a", "b"])`),
+    after: trigger(`${convert}(["a", "c"])`),
+    manual: { advice: /Restore the previous elements/, from: '"c"', to: '"b"' },
+  })),
+  {
+    name: "another element, and tolist removed",
+    before: trigger('tolist(["a", "b"])'),
+    after: trigger('["a", "c"]'),
+    manual: { advice: /previous elements.*removed `tolist`/, from: '["a", "c"]', to: 'tolist(["a", "b"])' },
+  },
 ];
