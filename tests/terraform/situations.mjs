@@ -79,6 +79,12 @@ export const SITUATIONS = [
     after: trigger('"plain"'),
   },
   {
+    name: "a multiline string, which the advice does not quote",
+    before: trigger('{ a = "x\\ny" }'),
+    after: trigger('"plain"'),
+    manual: { advice: /to its previous value/, from: '"plain"', to: '{ a = "x\\ny" }' },
+  },
+  {
     name: "a number with many digits",
     before: trigger("123456789012345678901234567890"),
     after: trigger("123456789012345678901234567891"),
