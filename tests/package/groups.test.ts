@@ -141,3 +141,16 @@ test("creations show many shared values once", () => {
   const rows = rowsOf([created("x"), created("y")]);
   expect(rows.map(({ count, attributes }) => [count, attributes.length])).toEqual([[2, 9]]);
 });
+
+test("resources with the same edit each count their own hidden attributes", () => {
+  const withUnknown = (address: string, unknown: string) => {
+    const resource = replaced(address, "zone", '"a"', '"b"');
+    return { ...resource, change: { ...resource.change, after_unknown: unknown } };
+  };
+
+  const rows = rowsOf([
+    withUnknown("t.a", '{"id": true}'),
+    withUnknown("t.b", '{"id": true, "arn": true, "owner": true}'),
+  ]);
+  expect(rows).toMatchObject([{ count: 2, hidden: [{ reason: "computed", count: 4 }] }]);
+});

@@ -26,6 +26,9 @@ pub fn grouping_keys(
     for difference in differences {
         let is_computed = difference.class == Classification::Unknown && !difference.forces_replace;
         if is_computed && !is_shown(difference) {
+            // A diff counts the attributes that it hides, so their paths are part of the key.
+            values.update(difference.path.to_string());
+            values.update([0]);
             continue;
         }
 
