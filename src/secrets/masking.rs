@@ -154,6 +154,10 @@ impl Masking {
         Some(format!("{{{}}}", members.join(",")))
     }
 
+    pub fn resource_type(&self) -> &str {
+        &self.r#type
+    }
+
     /// The paths that the input marks as sensitive, or that its tool does not display.
     pub fn marks(&self) -> impl Iterator<Item = &Path> {
         self.declared.list().iter().chain(self.hidden.list())

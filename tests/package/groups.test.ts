@@ -154,3 +154,40 @@ test("resources with the same edit each count their own hidden attributes", () =
   ]);
   expect(rows).toMatchObject([{ count: 2, hidden: [{ reason: "computed", count: 4 }] }]);
 });
+
+test.each([
+  ["t.plain", "t.marked"],
+  ["t.marked", "t.plain"],
+])("%s and %s do not share context that one marks as sensitive", (...addresses) => {
+  const rules = (port: number) =>
+    JSON.stringify({
+      rule: [
+        { name: "web", protocol: "tcp", port },
+        { name: "dns", protocol: "udp", port: 53 },
+      ],
+    });
+  const marks = '{"rule": [{"protocol": true}, {}]}';
+  const plan = addresses.map((address) => ({
+    ...updated(address, rules(80), rules(81)),
+    change: address === "t.marked" ? { before_sensitive: marks, after_sensitive: marks } : {},
+  }));
+
+  const showingValue = rowsOf(plan).filter(({ attributes }) => JSON.stringify(attributes).includes("tcp"));
+  expect(showingValue).toMatchObject([{ name: "t.plain", count: 1 }]);
+});
+
+test.each([
+  ["plain", "hidden"],
+  ["hidden", "plain"],
+])("%s and %s do not share values that one hides with hideDiffs", (...names) => {
+  const steps = names.map((name) => {
+    const urn = `urn:pulumi:dev::shop::acme:index:App::${name}`;
+    const hideDiffs = name === "hidden" ? ["size"] : [];
+    const state = (size: string) => ({ urn, type: "acme:index:App", inputs: { size }, hideDiffs });
+    return { op: "update", urn, oldState: state("small"), newState: state("large"), diffReasons: ["size"] };
+  });
+
+  const rows = rowsOf(Buffer.from(JSON.stringify({ steps, changeSummary: { update: 2 } })));
+  const showingValue = rows.filter(({ attributes }) => JSON.stringify(attributes).includes("large"));
+  expect(showingValue).toMatchObject([{ name: "acme:index:App::plain", count: 1 }]);
+});

@@ -3,6 +3,7 @@
 use crate::diff::decide::SiteContext;
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Classification, GroupingKeys, ValueSketch};
+use crate::secrets::Masking;
 use crate::syntax::cursor::Cursor;
 use json_diff::diff::PathId;
 use sha2::{Digest, Sha256};
@@ -52,6 +53,8 @@ pub fn grouping_keys(
         }
     }
 
+    add_masking(&reviewed.explained.masking, &sketches, &mut values);
+
     // A digest needs no redaction, which could make two paths equal.
     let edit = digest(values.chain_update(&shape));
     Some(GroupingKeys { edit, shape: digest(Sha256::new_with_prefix(shape)), values: sketches })
@@ -80,6 +83,18 @@ fn add_assessment(
         difference.really_changes().as_str(),
     ]);
     shape.extend(flags.map(|flag| if flag { '1' } else { '0' }));
+}
+
+/// Separates resources whose values are equal, but redacted differently. Rules and provider facts mask by type.
+fn add_masking(masking: &Masking, sketches: &[ValueSketch], hash: &mut Sha256) {
+    hash.update(masking.resource_type());
+    for path in masking.marks() {
+        hash.update([0]);
+        hash.update(path.to_string());
+    }
+    for sketch in sketches {
+        hash.update(&sketch.key);
+    }
 }
 
 /// Adds the values from which a row may take its selectors and context.
