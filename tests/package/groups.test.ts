@@ -155,25 +155,35 @@ test("resources with the same edit each count their own hidden attributes", () =
   expect(rows).toMatchObject([{ count: 2, hidden: [{ reason: "computed", count: 4 }] }]);
 });
 
+const firewall = (port: number) =>
+  JSON.stringify({
+    rule: [
+      { name: "web", protocol: "tcp", port },
+      { name: "dns", protocol: "udp", port: 53 },
+    ],
+  });
+
 test.each([
   ["t.plain", "t.marked"],
   ["t.marked", "t.plain"],
 ])("%s and %s do not share context that one marks as sensitive", (...addresses) => {
-  const rules = (port: number) =>
-    JSON.stringify({
-      rule: [
-        { name: "web", protocol: "tcp", port },
-        { name: "dns", protocol: "udp", port: 53 },
-      ],
-    });
   const marks = '{"rule": [{"protocol": true}, {}]}';
   const plan = addresses.map((address) => ({
-    ...updated(address, rules(80), rules(81)),
+    ...updated(address, firewall(80), firewall(81)),
     change: address === "t.marked" ? { before_sensitive: marks, after_sensitive: marks } : {},
   }));
 
   const showingValue = rowsOf(plan).filter(({ attributes }) => JSON.stringify(attributes).includes("tcp"));
   expect(showingValue).toMatchObject([{ name: "t.plain", count: 1 }]);
+});
+
+test("two types do not share context that a rule masks in one", () => {
+  const plan = planOf(["plain.a", "masked.a"].map((address) => updated(address, firewall(80), firewall(81))));
+  const report = review(plan, { rules: { masked: { "rule[*].protocol": "secret" } } });
+
+  const rows = planView(report).sections.flatMap(({ updates }) => updates.items);
+  const showingValue = rows.filter(({ attributes }) => JSON.stringify(attributes).includes("tcp"));
+  expect(showingValue).toMatchObject([{ name: "plain.a", count: 1 }]);
 });
 
 test.each([
