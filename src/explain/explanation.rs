@@ -109,6 +109,11 @@ pub struct RemainingDifference {
 const LISTED: usize = 3;
 
 impl NestedDiff {
+    /// There are none inside a value with a sensitive part.
+    pub fn has_examples(&self) -> bool {
+        !self.examples.is_empty() || !self.assumed_examples.is_empty()
+    }
+
     /// Merges another part's counts.
     pub fn add(&mut self, other: &NestedDiff) {
         self.effect = self.effect.and(other.effect);

@@ -239,7 +239,7 @@ impl<'a> MessageFacts<'a> {
     }
 
     fn real_change(&self) -> String {
-        match self.nested.filter(|nested| nested.remaining + nested.assumed > 0) {
+        match self.nested.filter(|nested| nested.has_examples()) {
             Some(nested) => format!("{} changes: {}.", self.path(), listed(nested)),
             None if self.shown.iter().all(|shown| {
                 shown.is_some_and(|shown| shown.masked.is_some() && shown.redacted_text.is_none())
@@ -493,7 +493,7 @@ pub fn group_message(facts: &GroupFacts) -> String {
         }
         Alignment::Elements(alignment) => list_sentence(group, alignment, &whole),
     };
-    let values = if group.nested.examples.len() + group.nested.assumed > 0 {
+    let values = if group.nested.has_examples() {
         format!("Differences: {}", listed(&group.nested))
     } else if sample_path == path {
         change("Values", &value_names(shown))

@@ -50,7 +50,7 @@ pub struct Differences {
     /// Whether a top-level key that only the old side has counts as removed even if that side is a state.
     pub counts_removed_keys: bool,
     path_rules: PathRules,
-    option_paths: Rc<OptionPaths>,
+    pub(super) option_paths: Rc<OptionPaths>,
     /// Whether the documents are the inputs rather than embedded documents.
     is_main: bool,
     /// Whether the old inputs have Pulumi's `__defaults`. Computed lazily.
@@ -321,7 +321,7 @@ impl Differences {
     /// Whether an option selects a list element by index or resets something inside the list.
     /// Rematching the elements would change what it refers to.
     pub fn is_named_inside(&self, container: PathId) -> bool {
-        let OptionPaths { ignore_changes, replace_on_changes } = &*self.option_paths;
+        let OptionPaths { ignore_changes, replace_on_changes, .. } = &*self.option_paths;
         let has_no_options = ignore_changes.is_empty() && replace_on_changes.is_empty();
         if has_no_options || self.paths.pair_of(container) != PairId::MAIN {
             return false;

@@ -23,8 +23,8 @@ struct KeyedLists<'n> {
     pair: DocumentPair,
     rules: Rc<Rules>,
     state: RuleState,
-    /// Whether a name suggests that the keys are secret.
-    has_secret_name: bool,
+    /// Whether the keys are marked as sensitive, or a name suggests that they are.
+    has_secret_keys: bool,
 }
 
 impl Differences {
@@ -141,14 +141,19 @@ impl Differences {
 
 impl<'n> KeyedLists<'n> {
     fn new(differences: &Differences, base: PathId, names: &'n [String]) -> KeyedLists<'n> {
+        let Differences { paths, pairs, .. } = differences;
+        let has_secret_name =
+            paths.any_key(pairs, base, &is_secret_name) || names.iter().any(|name| is_secret_name(name));
+        let list = paths.positional(pairs, base);
+        let has_hidden_key = names.iter().any(|name| differences.option_paths.hide_member(&list, name));
+
         KeyedLists {
             base,
             names,
             pair: differences.pair_at(base).clone(),
             rules: Rc::clone(differences.rules()),
             state: differences.rule_state(base).clone(),
-            has_secret_name: differences.paths.any_key(&differences.pairs, base, &is_secret_name)
-                || names.iter().any(|name| is_secret_name(name)),
+            has_secret_keys: has_secret_name || has_hidden_key,
         }
     }
 
@@ -171,7 +176,7 @@ impl<'n> KeyedLists<'n> {
         let sides = [(&self.pair.new, values.new), (&self.pair.old, values.old)];
         let mut sides = sides.into_iter().filter_map(|(document, node)| Some((document, node?)));
         let is_secret =
-            self.has_secret_name || sides.clone().any(|(document, node)| self.is_key_secret(document, node));
+            self.has_secret_keys || sides.clone().any(|(document, node)| self.is_key_secret(document, node));
         let members = match sides.next() {
             Some((document, node)) if !is_secret => key_members(document, node, self.names),
             _ => None,

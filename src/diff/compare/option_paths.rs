@@ -5,16 +5,28 @@ use json_diff::kinds::ChangeKind;
 use json_diff::path::{Path, Step};
 use json_diff::path_set::PatternSet;
 
-/// Engine paths given in options.
+/// Engine paths given in options, or by the plan.
 #[derive(Debug, Default)]
 pub struct OptionPaths {
     /// The `ignoreChanges` paths.
     pub ignore_changes: PatternSet,
     /// Where a change replaces the resource (`replaceOnChanges`).
     pub replace_on_changes: PatternSet,
+    /// The values that the tool does not display.
+    pub hidden: PatternSet,
 }
 
 impl OptionPaths {
+    /// Whether the member `key` is hidden in any element of a list.
+    pub fn hide_member(&self, list: &Path, key: &str) -> bool {
+        self.hidden.meeting(list).into_iter().any(|index| {
+            match self.hidden.list()[index].0.get(list.0.len() + 1) {
+                Some(Step::Key(hidden_key)) => hidden_key == key,
+                _ => true,
+            }
+        })
+    }
+
     /// Whether `ignoreChanges` applies. It never adds or removes a list element.
     pub fn ignore(&self, path: &Path, site: DiffSite) -> bool {
         let is_whole_element =

@@ -19,7 +19,7 @@ mod three_way;
 
 pub use documents::{Documents, limits};
 pub use effect::{ChangeEffect, OutcomeBuilder, SiteContext, SiteDecision};
-pub use hidden::visible_part;
+pub use hidden::{merge_hidden, visible_part};
 pub use plan_metadata::{NewIs, PlanMetadata, PlanMismatch, UPSTREAM_REASONS, Upstream};
 pub use resource::ResourceDecision;
 pub use rule_selection::{PairRules, PlanRules, ReadRules, type_warnings};

@@ -61,6 +61,7 @@ fn parse_option_paths(options: &Options) -> (OptionPaths, Vec<Problem>) {
     let option_paths = OptionPaths {
         ignore_changes: parsed(&options.ignore_changes, "ignoreChanges"),
         replace_on_changes: parsed(&options.replace_on_changes, "replaceOnChanges"),
+        ..OptionPaths::default()
     };
     (option_paths, option_problems)
 }
@@ -86,7 +87,8 @@ impl ResourceDecision {
     ) -> ResourceDecision {
         let pairs = DocumentPairs::new(Rc::clone(&documents.old), Rc::clone(&documents.new), options.dialect);
         let (found, paths) = diff::find(documents.pair(), options.dialect, lists);
-        let (option_paths, option_problems) = parse_option_paths(&options);
+        let (mut option_paths, option_problems) = parse_option_paths(&options);
+        option_paths.hidden = plan_metadata.hidden.clone();
 
         let mut differences = Differences::new(pairs, paths, rules, Rc::new(option_paths));
         if found.shifts.iter().any(|list| needs_positions(&differences, &plan_metadata, *list)) {

@@ -6,6 +6,7 @@ use crate::explain::explainer::Explainer;
 use crate::explain::explanation::{Explanation, NestedDiff, RemainingDifference};
 use crate::explain::quoted::value_names;
 use crate::schema::{Classification, Grade};
+use json_diff::diff::PathId;
 
 impl Explainer<'_> {
     /// The differences left after accepting suggestions up to a grade.
@@ -45,6 +46,12 @@ impl Explainer<'_> {
                     }
                 }
             }
+        }
+
+        // A path can quote a marked value, as a selector or as the key of a map.
+        if self.masking.withholds(&self.context_at(opened, PathId::ROOT)) {
+            all.examples.clear();
+            all.assumed_examples.clear();
         }
         all
     }

@@ -169,7 +169,7 @@ impl<'r> RowBuilder<'r> {
             && let Some(new) = embedded_document(row.new.as_ref())
         {
             let inner = self.compared.with_documents(site, old, new);
-            let mut rows = self.inner_rows(&inner, site.path, false);
+            let mut rows = self.inner_rows(inner, site.path, false);
             mark_empty_strings_as_real(&mut rows);
             if let Some(rows) = self.in_place_of(difference, rows) {
                 return rows;
@@ -218,7 +218,7 @@ impl<'r> RowBuilder<'r> {
             return Some(vec![DiffRow { within, ..self.row(&whole, site) }]);
         }
 
-        let mut rows = self.inner_rows(&self.compared.with_pairing(list, elements), list, true);
+        let mut rows = self.inner_rows(self.compared.with_pairing(list, elements), list, true);
         let has_edit = rows.iter().any(is_edit);
         let needs_order_row = has_move && !(is_edited_set && has_edit);
         if needs_order_row {
@@ -249,12 +249,13 @@ impl<'r> RowBuilder<'r> {
         moves.collect()
     }
 
-    fn inner_rows(&mut self, inner: &Differences, place: PathId, is_paired: bool) -> Vec<DiffRow> {
-        let differences = self.reviewed.explained.assess_inner(&self.reviewed.documents, inner, is_paired);
+    fn inner_rows(&mut self, mut inner: Differences, place: PathId, is_paired: bool) -> Vec<DiffRow> {
+        let differences =
+            self.reviewed.explained.assess_inner(&self.reviewed.documents, &mut inner, is_paired);
         let mut builder = RowBuilder {
             base: self.labeler.label(self.compared, &self.base, place),
             nesting: self.nesting + 1,
-            ..RowBuilder::new(self.reviewed, self.facts, inner)
+            ..RowBuilder::new(self.reviewed, self.facts, &inner)
         };
         builder.rows(&differences, is_paired)
     }
