@@ -712,7 +712,11 @@ label: string | null, form: PropertyForm,
 /**
  * Whether the state has no value or block, so that restoring it means removing it.
  */
-isUnset: boolean, isCollection: boolean, };
+isUnset: boolean, isCollection: boolean, 
+/**
+ * Whether the path has `[0]` for a block whose position the input does not state.
+ */
+isIndexAssumed: boolean, };
 
 /**
  * The input format.
@@ -1537,9 +1541,10 @@ caveat?: StakeCaveat, };
 /**
  * `assumed`: the input does not show that the data exists. `identifier`: an ID or an address is lost, but no stored data.
  * `only-if-empty`: the tool cannot delete an object that holds data. `rewritten`: the plan writes the same content again.
- * `with-parent`: the object is part of another that is destroyed.
+ * `with-parent`: the object is part of another that is destroyed. `edited`: its own new content forces the replacement.
+ * `reattached`: the replacement uses the retained data again.
  */
-export type StakeCaveat = "assumed" | "identifier" | "only-if-empty" | "rewritten" | "with-parent";
+export type StakeCaveat = "assumed" | "identifier" | "only-if-empty" | "rewritten" | "with-parent" | "edited" | "reattached";
 
 /**
  * The outcomes if suggestions are accepted. Without suggestions, they equal the verdict.

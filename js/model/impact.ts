@@ -1,6 +1,6 @@
 // Predicates over `resource.impact`, which the core computes, and a fallback for reports without one.
 
-import type { Impact } from "../generated/types.js";
+import type { Impact, Stake } from "../generated/types.js";
 import type { Resource } from "./report.js";
 
 export const NO_IMPACT: Impact = /* @__PURE__ */ Object.freeze({
@@ -24,6 +24,10 @@ export const isUnknownLoss = ({ impact }: Resource): boolean =>
 /** Whether the unknown type is the only reason to suspect data loss. */
 export const lacksImpactFacts = (resource: Resource): boolean =>
   resource.impact.unknownType && resource.impact.dataLoss === "possible" && resource.atStake === null;
+
+/** Whether the replacement has the data that the user wants, although the old object is destroyed. Gates do not rely on this. */
+export const keepsData = (stake: Stake | null): boolean =>
+  stake?.caveat === "edited" || stake?.caveat === "reattached";
 
 /** Whether the action deletes stored data without a backup, if it happens. */
 export const deletesData = ({ impact, atStake }: Resource): boolean =>

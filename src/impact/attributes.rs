@@ -65,6 +65,16 @@ impl<'p> ResourceSettings<'p> {
         }]
     }
 
+    /// Whether the input shows that the old object has a setting, even if it hides the value.
+    pub fn shows(&self, name: &str) -> bool {
+        if self.change.settings.contains_key(name) {
+            return true;
+        }
+
+        let has_values = self.prior_index.is_some() || self.is_hidden(self.resource_type.path_of(name));
+        has_values && !self.prior(name).is_empty()
+    }
+
     /// Whether the input shows the provider's configuration, so that a setting that it omits has its default.
     pub fn has_provider_configuration(&self) -> bool {
         self.change.settings.contains_key("provider")

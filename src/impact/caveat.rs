@@ -1,10 +1,18 @@
 //! Finds the caveat on a reported loss. Gates ignore it, and assume the worst.
 
+use super::attributes::ResourceSettings;
 use super::catalog::ResourceType;
 use super::facts::TYPES;
-use crate::model::OldObject;
+use super::spelling::is_same_name;
+use crate::model::{OldObject, is_zero};
 use crate::plan::ReviewedPlan;
 use crate::schema::{Action, Ending, Stake, StakeCaveat};
+use json_diff::path::{Path, PathSyntax, Step};
+
+const SECRET_DATA: [&str; 3] = ["data", "string_data", "binary_data"];
+
+const CLAIM_NAME_PARTS: [&str; 3] =
+    ["metadata.name", "metadata.namespace", "spec.volume_claim_template.metadata.name"];
 
 pub fn caveat(
     plan: &ReviewedPlan,
@@ -23,12 +31,54 @@ pub fn caveat(
         return Some(StakeCaveat::Rewritten);
     }
 
+    if action == Action::Replace && is_edited_secret(plan, index, resource_type) {
+        return Some(StakeCaveat::Edited);
+    }
+    if action == Action::Replace && stake.ending == Ending::Copy && reuses_claims(plan, index, resource_type)
+    {
+        return Some(StakeCaveat::Reattached);
+    }
+
     let is_managed = plan.changes()[index].old_object == OldObject::Managed;
     match stake.ending {
         Ending::Kept if is_managed && plan.destroyed_parent(index).is_some() => Some(StakeCaveat::WithParent),
         Ending::Deleted if is_deleted_only_if_empty(plan, index) => Some(StakeCaveat::OnlyIfEmpty),
         _ => stake.caveat,
     }
+}
+
+/// Whether a Kubernetes Secret is replaced because of its own data, which the plan then writes.
+fn is_edited_secret(plan: &ReviewedPlan, index: usize, resource_type: &ResourceType) -> bool {
+    if !resource_type.is_one_of("kubernetes_secret kubernetes_secret_v1") {
+        return false;
+    }
+    let Some(documents) = plan.documents(index) else { return false };
+
+    let change = &plan.changes()[index];
+    let is_written = |property: &str| {
+        let is_removed = is_zero(&documents.new, &Path(vec![Step::Key(property.to_owned())]));
+        let has_hidden_edit = change.hidden_changes.iter().any(|(path, _)| path.first_name() == property);
+        has_hidden_edit || !is_removed
+    };
+    let reasons = plan.because(index as u32);
+    let paths = reasons.iter().filter_map(|reason| Path::parse(reason.path.as_ref()?, PathSyntax::Own).ok());
+    paths
+        .map(|path| path.first_name())
+        .any(|property| SECRET_DATA.iter().any(|name| is_same_name(&property, name)) && is_written(&property))
+}
+
+/// Whether a `StatefulSet` keeps everything from which Kubernetes derives the names of its claims.
+fn reuses_claims(plan: &ReviewedPlan, index: usize, resource_type: &ResourceType) -> bool {
+    if !resource_type.is_one_of("kubernetes_stateful_set kubernetes_stateful_set_v1") {
+        return false;
+    }
+
+    let settings = ResourceSettings::new(&plan.changes()[index], resource_type, plan.resource_values(index));
+    CLAIM_NAME_PARTS.iter().all(|name| {
+        let old = settings.prior(name);
+        let is_known = !old.is_empty() && old.iter().all(|value| value.visible().is_some());
+        is_known && old == settings.planned(name)
+    })
 }
 
 /// A custom resource can empty a bucket first, so there must be none, also in a part of the stack that the input omits.

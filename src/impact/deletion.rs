@@ -3,7 +3,7 @@
 
 use super::attributes::{ResourceSettings, Setting};
 use super::catalog::ResourceType;
-use super::facts::{Category, Disposal, Guard, SettingTest};
+use super::facts::{Category, Disposal, Guard, NameReuse, SettingTest};
 use crate::model::ResourceChange;
 use crate::providers::quirks::TOOLS;
 use crate::schema::{Action, Ending, HoldsData, ReplaceOrder, Stake, StakeCaveat};
@@ -32,12 +32,12 @@ impl From<bool> for Truth {
     }
 }
 
-/// `reuses_name` tells whether a new object takes over the name in the given attribute.
+/// `reuses_name` tells whether a new object takes over the old one's name.
 pub fn deletion_stake(
     resource_type: &ResourceType,
     category: &'static Category,
     settings: &ResourceSettings,
-    reuses_name: impl Fn(&str) -> Truth,
+    reuses_name: impl Fn(&NameReuse) -> Truth,
 ) -> Stake {
     let behavior = category
         .endings
@@ -59,34 +59,35 @@ pub fn deletion_stake(
     let holds_data = worst.holds_data.unwrap_or(category.holds_data);
 
     let mut ending = worst.ending;
-    let mut note = worst.note.as_deref();
+    let mut note = worst.note.clone();
     let is_deleted_by_default = ending == Ending::Deleted && std::ptr::eq(worst, default);
     if let Some(reuse) = behavior.and_then(|behavior| behavior.same_name.as_ref())
         && (ending == Ending::Recoverable || is_deleted_by_default)
     {
         let needed = if reuse.ending > Some(ending) { Truth::Maybe } else { Truth::Yes };
-        if reuses_name(&reuse.property) >= needed {
+        if reuses_name(reuse) >= needed {
+            // Another ending makes the note on the old one false.
+            let kept_note = if reuse.ending.is_some() { None } else { note };
+            note = Some(with_sentence(kept_note, &reuse.note));
             ending = reuse.ending.unwrap_or(ending);
-            note = Some(reuse.note.as_str());
         }
     }
     if ending == Ending::Refused
         && let Some(outcome) = failed_cleanup(settings.change)
     {
         ending = Ending::Copy;
-        note = Some(outcome);
+        note = Some(outcome.to_owned());
     }
 
     let is_assumed = settings.are_partial() || (may_have_backup && note.is_none());
-    if is_assumed && ending == Ending::Deleted && holds_data == HoldsData::Surely {
-        note = Some(WORST_CASE);
-    }
     let depends_on_provider = |guard: &Guard| {
         std::ptr::eq(&raw const guard.then, worst)
             && guard.r#if.iter().any(|test| test.setting.starts_with("provider."))
     };
     if !settings.has_provider_configuration() && type_guards.iter().any(depends_on_provider) {
-        note = Some(UNSEEN_PROVIDER);
+        note = Some(with_sentence(note, UNSEEN_PROVIDER));
+    } else if is_assumed && ending == Ending::Deleted && holds_data == HoldsData::Surely {
+        note = Some(with_sentence(note, WORST_CASE));
     }
 
     let snapshot = worst.snapshot_from.as_ref().and_then(|name| settings.prior(name).pop());
@@ -102,6 +103,13 @@ pub fn deletion_stake(
     }
 }
 
+fn with_sentence(note: Option<String>, sentence: &str) -> String {
+    match note {
+        Some(note) => format!("{note}. {sentence}"),
+        None => sentence.to_owned(),
+    }
+}
+
 /// Returns the disposal of the first guard that holds, or else `default`, and the disposals of the
 /// earlier guards that may hold.
 fn match_guards(
@@ -110,20 +118,19 @@ fn match_guards(
     default: &'static Disposal,
     settings: &ResourceSettings,
 ) -> (&'static Disposal, Vec<&'static Disposal>) {
+    // A safeguard that the input does not show may belong to another type, so only the guards that end in deletion count unseen.
+    let can_apply = |guard: &&Guard| {
+        guard.then.ending == Ending::Deleted || guard.r#if.iter().any(|test| settings.shows(&test.setting))
+    };
     // Most types lack the setting of a general guard. A type's own setting is unknown if it is missing.
     let if_absent = if settings.are_partial() { Truth::Maybe } else { Truth::No };
-    let general = settings.general_guards().map(|guard| (guard, if_absent));
+    let general = settings.general_guards().filter(can_apply).map(|guard| (guard, if_absent));
     let specific = type_guards.iter().map(|guard| (guard, Truth::Maybe));
 
     let mut possible = Vec::new();
     for (guard, if_absent) in general.chain(specific) {
         match evaluate(&guard.r#if, &guard.except, resource_type, settings, if_absent) {
             Truth::No => {}
-            // A hidden safeguard may belong to another provider, and cannot cause a loss.
-            Truth::Maybe
-                if settings.are_partial()
-                    && guard.then.ending != Ending::Deleted
-                    && default.ending == Ending::Kept => {}
             Truth::Maybe => possible.push(&guard.then),
             Truth::Yes => return (&guard.then, possible),
         }
@@ -150,7 +157,7 @@ pub fn indirect_stake(resource_type: &ResourceType, settings: &ResourceSettings)
             holds_data: deletion.holds_data.unwrap_or(category.holds_data),
             lost: &deletion.lost,
             caveat: (holds == Truth::Maybe).then_some(StakeCaveat::Assumed),
-            note: (holds == Truth::Maybe).then_some(WORST_CASE),
+            note: (holds == Truth::Maybe).then(|| WORST_CASE.to_owned()),
             ..category.stake(Ending::Deleted)
         })
     });
@@ -227,7 +234,11 @@ fn evaluate_test(
 
 fn recovery_days(disposal: &Disposal, settings: &ResourceSettings) -> Option<u32> {
     let Some(name) = &disposal.days_from else { return disposal.days };
-    let Some(value) = settings.prior(name).pop() else { return disposal.days };
+    let Some(value) = settings.prior(name).pop() else {
+        // A hidden period may be shorter than the default.
+        return if settings.are_partial() { None } else { disposal.days };
+    };
+
     let unit = if name.contains("duration") { SECONDS_PER_DAY } else { 1 };
     let amount = value.visible()?.split(['.', 's']).next()?.parse::<u32>();
     amount.map(|amount| amount / unit).ok().or(disposal.days)

@@ -155,6 +155,8 @@ pub struct SettingTest {
 #[serde(deny_unknown_fields)]
 pub struct NameReuse {
     pub property: String,
+    /// The setting within which names are unique, such as the region.
+    pub within: Option<String>,
     pub ending: Option<Ending>,
     pub note: String,
 }

@@ -19,6 +19,7 @@ use crate::schema::{Action, Certainty, DataLoss, Destruction, Ending, Event, Hol
 use attributes::{ResourceSettings, Setting};
 use catalog::ResourceType;
 use deletion::{Truth, deletion_stake, gravest, indirect_stake};
+use facts::NameReuse;
 pub use migration::migration_steps;
 use stated_type::stated_type;
 use std::cell::LazyCell;
@@ -65,7 +66,7 @@ fn with_uncertain_type((impact, stake): (Impact, Option<Stake>)) -> (Impact, Opt
     let unknown_type = impact.destruction != Destruction::Never;
     let is_loss = impact.data_loss != DataLoss::No;
     let data_loss = if unknown_type || is_loss { DataLoss::Possible } else { DataLoss::No };
-    let stake = if is_loss { stake } else { None };
+    let stake = stake.filter(|stake| is_loss || stake.holds_data != HoldsData::No);
     (Impact { data_loss, unknown_type, ..impact }, stake)
 }
 
@@ -118,23 +119,18 @@ fn assess_type(
         OldObject::Survives => return Some((Impact::default(), Some(category?.stake(Ending::Kept)))),
         OldObject::Absent => return Some((Impact { destruction, ..Impact::default() }, None)),
         OldObject::Snapshot => {
-            let note = Some("A final snapshot is taken");
+            let note = Some("A final snapshot is taken".to_owned());
             let stake = category.map(|category| Stake { note, ..category.stake(Ending::Copy) });
             return Some((Impact { destruction, ..Impact::default() }, stake));
         }
         OldObject::Managed => {}
     }
 
-    let reuses_name = |property: &str| {
+    let reuses_name = |reuse: &NameReuse| {
         if action == Action::Delete {
             return plan.because(id).iter().any(|because| because.event == Some(Event::Renamed)).into();
         }
-        let (old, new) = (settings.prior(property), settings.planned(property));
-        if old.iter().chain(&new).any(|name| *name == Setting::Unknown) {
-            Truth::Maybe
-        } else {
-            (old == new).into()
-        }
+        keeps_name(reuse, &settings)
     };
 
     let indirect =
@@ -147,6 +143,25 @@ fn assess_type(
         _ => category.map(|category| deletion_stake(resource_type, category, &settings, reuses_name)),
     };
     Some((Impact { destruction, data_loss: stake.as_ref().map_or(fallback, data_loss), unknown_type }, stake))
+}
+
+/// Whether a replacement has the old object's name, in the same place.
+fn keeps_name(NameReuse { property, within, .. }: &NameReuse, settings: &ResourceSettings) -> Truth {
+    let has_same_name = compare(&settings.prior(property), &settings.planned(property));
+    let Some(place) = within else { return has_same_name };
+
+    // A side that does not state the place uses the provider's, which may be the same.
+    let (old, new) = (settings.prior(place), settings.planned(place));
+    let is_stated = |side: &[Setting]| side.iter().any(|value| value.visible() != Some("null"));
+    let has_same_place = if is_stated(&old) && is_stated(&new) { compare(&old, &new) } else { Truth::Yes };
+    has_same_name.min(has_same_place)
+}
+
+fn compare(old: &[Setting], new: &[Setting]) -> Truth {
+    if old.iter().chain(new).any(|value| *value == Setting::Unknown) {
+        return Truth::Maybe;
+    }
+    (old == new).into()
 }
 
 fn data_loss(stake: &Stake) -> DataLoss {

@@ -55,7 +55,7 @@ pub fn update_stake(
     is_loss.then(|| Stake {
         holds_data: update.holds_data.unwrap_or(category.holds_data),
         lost: update.lost.as_ref().unwrap_or(&category.lost),
-        note: is_hidden.then_some(WORST_CASE),
+        note: is_hidden.then(|| WORST_CASE.to_owned()),
         ..category.stake(Ending::Deleted)
     })
 }

@@ -132,6 +132,8 @@ pub struct FixedProperty {
     /// Whether the state has no value or block, so that restoring it means removing it.
     pub is_unset: bool,
     pub is_collection: bool,
+    /// Whether the path has `[0]` for a block whose position the input does not state.
+    pub is_index_assumed: bool,
 }
 
 impl FixedProperty {
@@ -146,7 +148,17 @@ impl FixedProperty {
         let is_unset = json == "null" || has_no_blocks;
         let is_collection = json.starts_with(['[', '{']);
         let steps = path.iter().cloned().map(PathStep).collect();
-        FixedProperty { blocks, name, recorded, steps, label: None, form, is_unset, is_collection }
+        FixedProperty {
+            blocks,
+            name,
+            recorded,
+            steps,
+            label: None,
+            form,
+            is_unset,
+            is_collection,
+            is_index_assumed: false,
+        }
     }
 
     /// Whether the recorded JSON contains a text.

@@ -79,7 +79,7 @@ pub struct Stake {
     /// The recovery period, if known.
     pub days: Option<u32>,
     /// Additional information about `ending`.
-    pub note: Option<&'static str>,
+    pub note: Option<String>,
     /// The name of the final snapshot.
     pub snapshot: Option<String>,
     /// Steps that preserve the data during an intended replacement.
@@ -92,7 +92,8 @@ pub struct Stake {
 
 /// `assumed`: the input does not show that the data exists. `identifier`: an ID or an address is lost, but no stored data.
 /// `only-if-empty`: the tool cannot delete an object that holds data. `rewritten`: the plan writes the same content again.
-/// `with-parent`: the object is part of another that is destroyed.
+/// `with-parent`: the object is part of another that is destroyed. `edited`: its own new content forces the replacement.
+/// `reattached`: the replacement uses the retained data again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 #[serde(rename_all = "kebab-case")]
@@ -102,4 +103,6 @@ pub enum StakeCaveat {
     OnlyIfEmpty,
     Rewritten,
     WithParent,
+    Edited,
+    Reattached,
 }

@@ -1,6 +1,7 @@
 // Describes and ranks the effect of a change on data.
 
 import type { Ending, Stake } from "../../generated/types.js";
+import { keepsData } from "../../model/impact.js";
 import type { Resource } from "../../model/report.js";
 import { capitalize, pluralize, withPeriod } from "../../text/strings.js";
 import { code, fromMarkup, joinRich, rich } from "../rich-text.js";
@@ -17,6 +18,7 @@ const ENDING_RANK = {
 
 /** Ranks the risk to data. It is 0 unless the resource is known to be stateful. */
 export function dataRisk({ impact, atStake }: Pick<Resource, "impact" | "atStake">): number {
+  if (keepsData(atStake)) return 0;
   if (impact.dataLoss === "yes") return ENDING_RANK.deleted + 1;
   return atStake?.holdsData === "surely" ? (ENDING_RANK[atStake.ending] ?? ENDING_RANK.deleted) : 0;
 }
@@ -42,6 +44,9 @@ export function impactText({ atStake, happens }: Pick<Resource, "atStake" | "hap
   if (atStake === null || atStake.caveat === "with-parent") return [];
   if (atStake.caveat === "only-if-empty")
     return sentences("It is deleted only if it is empty", `Emptying it deletes ${atStake.lost}`);
+  if (atStake.caveat === "edited") return sentences("It is deleted, and created again with the new data");
+  if (atStake.caveat === "reattached")
+    return sentences("Its persistent volume claims are retained, and the replacement mounts them again");
 
   const text = ENDING_TEXT[atStake.ending]?.(atStake) ?? sentences(atStake.ending);
   if (atStake.caveat === "rewritten") return rich`${text} The plan writes its current value again.`;

@@ -1,7 +1,7 @@
 // The one list of a plan's risks. The comment's title, the terminal's alerts and the page's heading all word it.
 
 import { happensTo, hasAction, hasEvent, isPast } from "../../model/actions.js";
-import { isDestroyed, isLost, lacksImpactFacts } from "../../model/impact.js";
+import { isDestroyed, isLost, keepsData, lacksImpactFacts } from "../../model/impact.js";
 import type { Resource } from "../../model/report.js";
 import { groupBy, type NonEmpty } from "../../text/collections.js";
 
@@ -45,6 +45,7 @@ export function dataRiskOf(resource: Resource): RiskKind | null {
   const { impact, atStake } = resource;
   if (isStanding(resource)) return "standing";
   if (lacksImpactFacts(resource)) return "unknown";
+  if (keepsData(atStake)) return null;
 
   const isNoStore = atStake?.caveat === "identifier" || atStake?.caveat === "with-parent";
   const losesData = impact.dataLoss !== "no" && !isNoStore && atStake?.caveat !== "only-if-empty";
