@@ -2,6 +2,10 @@
 //!
 //! It reads values before redaction, except those that the input or a rule hides, and names only the grants that a report displays.
 
+use super::permissions::{
+    PRIVILEGED, Permissions, identity_condition, is_deny_rule, is_open_range, narrows_traffic,
+    starts_with_short_prefix,
+};
 use crate::diff::decide::SiteContext;
 use crate::model::{ATTRIBUTES, Section, is_unset};
 use crate::plan::ReviewedPlan;
@@ -9,19 +13,15 @@ use crate::providers::quirks::{attribute_names, fold_name, matches_glob};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, Classification, SecurityChange, ShownValue};
 use crate::secrets::shown_values;
-use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
+use json_diff::json::{Document, NodeId, NodeKind};
 use json_diff::path::{Path, PathSyntax, Step};
-use json_diff::sort::Order;
 use std::net::IpAddr;
 
-/// The maximum numbers of changes for a resource, and of grants for a change.
+/// The maximum number of changes for a resource.
 const MAX_LISTED: usize = 20;
 
 /// Parts of the names of types and attributes in which an address range grants no access.
 const OUTBOUND_WORDS: [&str; 4] = ["destination", "egress", "outbound", "route"];
-
-/// The flag that gives a container all rights on its host.
-const PRIVILEGED: &str = "privileged";
 
 const PORT_BOUNDS: [&str; 2] = ["fromport", "toport"];
 
@@ -42,12 +42,6 @@ const OFF: [&str; 12] = [
 
 /// A longer string is no value of an enumeration.
 const MAX_WORD_LENGTH: usize = 60;
-
-/// An object with more members is no rule.
-const MAX_RULE_MEMBERS: usize = 64;
-
-/// The nesting limit for embedded documents.
-const MAX_EMBEDDED: u32 = 2;
 
 impl ReviewedPlan {
     /// Lists a resource's security changes. Those that may weaken security come first.
@@ -84,13 +78,16 @@ impl ReviewedPlan {
             let Ok(path) = Path::parse(&each.path, PathSyntax::Own) else { continue };
             let json = unredacted(reviewed, new, &path, each);
             finder.check(&path, json, &|| {
-                let mut around = (0..path.0.len()).map(|end| Path(path.0[..end].to_vec()));
-                let created = SettingSide {
+                let mut created = SettingSide {
                     json: json.map(str::to_owned),
                     shown: displayed(each.value.clone()),
-                    is_in_deny_rule: around
-                        .any(|outer| outer.find(new).is_some_and(|node| is_deny_rule(new, node))),
+                    ..SettingSide::absent()
                 };
+                for end in 0..path.0.len() {
+                    if let Some(outer) = Path(path.0[..end].to_vec()).find(new) {
+                        created.add_enclosing(new, outer);
+                    }
+                }
                 [SettingSide::absent(), created]
             });
         }
@@ -134,11 +131,26 @@ struct SettingSide {
     /// The part that a report displays.
     shown: String,
     is_in_deny_rule: bool,
+    /// The JSON of the statement around it, if that belongs to an identity policy and has a condition.
+    conditional_statement: Option<String>,
 }
 
 impl SettingSide {
     fn absent() -> SettingSide {
-        SettingSide { json: Some(String::new()), shown: String::new(), is_in_deny_rule: false }
+        SettingSide {
+            json: Some(String::new()),
+            shown: String::new(),
+            is_in_deny_rule: false,
+            conditional_statement: None,
+        }
+    }
+
+    /// Records what a value around the setting says about it.
+    fn add_enclosing(&mut self, document: &Document, outer: NodeId) {
+        self.is_in_deny_rule |= is_deny_rule(document, outer);
+        if identity_condition(document, outer).is_some() {
+            self.conditional_statement = Some(document.raw(outer).to_owned());
+        }
     }
 
     fn both(reviewed: &ReviewedResource, context: &SiteContext) -> [SettingSide; 2] {
@@ -155,8 +167,12 @@ impl SettingSide {
         paths.up(context.site.path, |outer| {
             if outer != context.site.path {
                 let (documents, nodes) = (pairs.documents(paths.pair_of(outer)), paths.values(outer));
-                sides[0].is_in_deny_rule |= nodes.old.is_some_and(|node| is_deny_rule(documents.old, node));
-                sides[1].is_in_deny_rule |= nodes.new.is_some_and(|node| is_deny_rule(documents.new, node));
+                if let Some(node) = nodes.old {
+                    sides[0].add_enclosing(documents.old, node);
+                }
+                if let Some(node) = nodes.new {
+                    sides[1].add_enclosing(documents.new, node);
+                }
             }
             true
         });
@@ -251,6 +267,13 @@ impl SecurityFinder<'_> {
         let is_denying = new.is_in_deny_rule;
         let mut grants = after.added(&before);
         grants.retain(|grant| !is_denying && self.widens_access(grant, &name, is_setting));
+        // A part of a condition does not show whether it narrows or opens its statement.
+        let is_in_condition = path.0.contains(&Step::Key("Condition".to_owned()));
+        if is_in_condition && let Some(statement) = &new.conditional_statement {
+            let old_statement = Permissions::of(old.conditional_statement.as_deref().unwrap_or_default());
+            let opened = Permissions::of(statement).added(&old_statement);
+            grants.retain(|grant| opened.contains(grant));
+        }
 
         // A replacement resets what the configuration does not set.
         let is_reset = self.action == Action::Replace
@@ -360,33 +383,6 @@ impl SecurityFinder<'_> {
     }
 }
 
-/// Whether an object states that it denies what it matches: `access = "Deny"`, or a `deny` block and no `allow` block. Beside a
-/// `default_action`, the other members are exceptions.
-fn is_deny_rule(document: &Document, node: NodeId) -> bool {
-    if document.kind(node) != NodeKind::Map {
-        return false;
-    }
-    let mut denies = false;
-    for member in document.members(node).take(MAX_RULE_MEMBERS) {
-        let name = fold_name(&document.str(member.key));
-        let has_blocks = document.kind(member.value) == NodeKind::List && document.len(member.value) > 0;
-        denies |= match name.as_str() {
-            "allow" | "allows" if has_blocks => return false,
-            "deny" | "denies" => has_blocks,
-            "access" | "action" | "effect" | "ruleaction" => {
-                document.raw(member.value).get(..5).is_some_and(|start| start.eq_ignore_ascii_case("\"deny"))
-            }
-            _ => false,
-        };
-    }
-    denies
-}
-
-/// Whether a folded name is that of a firewall rule's protocol, source port or destination. A wildcard is usual there.
-fn narrows_traffic(name: &str) -> bool {
-    name == "protocol" || name.starts_with("sourceport") || name.starts_with("destinationaddress")
-}
-
 /// Whether a flag turns another setting off, as `disable_encryption` does, but not `skip_destroy` or `insecure_skip_verify`.
 fn is_negated(name: &str) -> bool {
     let mut negated = ["disable", "skip"].into_iter().filter_map(|word| Some(name.split_once(word)?.1));
@@ -405,111 +401,4 @@ fn is_one_of(patterns: &[String], json: &str) -> bool {
 /// Whether a JSON value turns a setting on, as `true`, `7`, a block and most strings do.
 fn is_on(json: &str) -> bool {
     !OFF.iter().any(|word| json.trim_matches('"').eq_ignore_ascii_case(word))
-}
-
-/// The grants and denials in a value, including its embedded documents.
-#[derive(Default)]
-struct Permissions {
-    /// The broad grants outside of denying statements, sorted.
-    grants: Vec<String>,
-    denials: usize,
-    /// The numbers of allowing statements with and without a condition.
-    conditional: usize,
-    unconditional: usize,
-    /// The number of statements that apply to every resource.
-    unscoped: usize,
-}
-
-impl Permissions {
-    fn of(json: &str) -> Permissions {
-        let mut permissions = Permissions::default();
-        permissions.read(json, MAX_EMBEDDED);
-        permissions.grants.order();
-        permissions
-    }
-
-    fn read(&mut self, json: &str, embedded: u32) {
-        let Ok(document) = json::read(json.into(), Limits::default()) else { return };
-        let is_word = |node, word: &str| document.raw(node).trim_matches('"').eq_ignore_ascii_case(word);
-
-        let mut pending = vec![(document.root(), false)];
-        while let Some((node, is_resource)) = pending.pop() {
-            match document.kind(node) {
-                NodeKind::Map if is_deny_rule(&document, node) => self.denials += 1,
-                NodeKind::Map => {
-                    if document.members(node).any(|each| is_word(each.value, "allow")) {
-                        let has_condition = document.members(node).any(|each| is_word(each.key, "condition"));
-                        if has_condition {
-                            self.conditional += 1;
-                        } else {
-                            self.unconditional += 1;
-                        }
-                    }
-                    if document.member(node, PRIVILEGED).is_some_and(|flag| is_word(flag, "true")) {
-                        self.grants.push(PRIVILEGED.to_owned());
-                    }
-
-                    let members = document.members(node).filter(|each| {
-                        !is_word(each.value, "*") || !narrows_traffic(&fold_name(&document.str(each.key)))
-                    });
-                    pending.extend(members.map(|each| (each.value, is_word(each.key, "resource"))));
-                }
-                NodeKind::List => pending.extend(document.elements(node).map(|each| (each, is_resource))),
-                NodeKind::String => match document.text(node) {
-                    text if embedded > 0 && text.trim_ascii_start().starts_with(['{', '[']) => {
-                        self.read(&text, embedded - 1);
-                    }
-                    // Many harmless actions require `"Resource": "*"`.
-                    text if is_resource => self.unscoped += usize::from(text == "*"),
-                    text if is_broad(&text) => self.grants.push(text),
-                    text => {
-                        self.denials += usize::from(is_word(node, "deny"));
-                        self.grants.extend(open_ranges(&text).map(str::to_owned));
-                    }
-                },
-                _ => {}
-            }
-        }
-    }
-
-    /// Whether a denial is gone, or a statement has lost its condition or its scope.
-    fn lifts_restriction(&self, old: &Permissions) -> bool {
-        let has_new_statement = self.conditional + self.unconditional > old.conditional + old.unconditional;
-        let loses_condition = self.conditional < old.conditional && self.unconditional > old.unconditional;
-        let loses_scope = self.unscoped > old.unscoped && !has_new_statement;
-        self.denials < old.denials || loses_condition || loses_scope
-    }
-
-    /// The grants that it has more often than `old`.
-    fn added(&self, old: &Permissions) -> Vec<String> {
-        let count = |grant: &String| {
-            old.grants.partition_point(|each| each <= grant) - old.grants.partition_point(|each| each < grant)
-        };
-        let added = self.grants.chunk_by(|a, b| a == b).filter(|same| same.len() > count(&same[0]));
-        added.map(|same| same[0].clone()).take(MAX_LISTED).collect()
-    }
-}
-
-fn is_broad(text: &str) -> bool {
-    text == "*"
-        || text.strip_suffix(":*").is_some_and(|service| !service.contains([':', '/', '$']))
-        || ATTRIBUTES.broad_grants.iter().any(|pattern| matches_glob(pattern, text))
-}
-
-/// The open ranges in a script, a configuration file or a delimited list.
-fn open_ranges(text: &str) -> impl Iterator<Item = &str> {
-    let words = text.split(|each: char| !each.is_ascii_alphanumeric() && !".:/".contains(each));
-    words.filter(|word| is_open_range(word))
-}
-
-/// Whether a range has at least an eighth of all addresses, as `0.0.0.0/1` and IPv6's global `2000::/3` do.
-fn is_open_range(text: &str) -> bool {
-    text.split_once('/').is_some_and(|(address, length)| {
-        length.len() == 1 && starts_with_short_prefix(length) && address.parse::<IpAddr>().is_ok()
-    })
-}
-
-/// Whether the text after a slash starts with a prefix length of at most 3.
-fn starts_with_short_prefix(text: &str) -> bool {
-    matches!(text.split(|each: char| !each.is_ascii_digit()).next(), Some("0" | "1" | "2" | "3"))
 }
