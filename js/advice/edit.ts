@@ -7,7 +7,7 @@ import { type Syntax, valueIn, YAML } from "../text/literals.js";
 import { firstSegments } from "../text/path-syntax.js";
 import { code, namesIn, pathOf } from "../text/phrases.js";
 import { joined } from "../text/strings.js";
-import type { AdviceContext, Wording } from "./template.js";
+import { type AdviceContext, ignoreOptionText, type Wording } from "./template.js";
 
 const MAX_INLINE_LENGTH = 200;
 
@@ -40,13 +40,8 @@ export function editing(
     setText({ ...edit, properties }, showsCode || isComputed, isUndo, tool.syntax ?? YAML) +
     placeText(edit, externalModule);
 
-  const scope = edit.ignorable.some(({ form }) => form === "block")
-    ? " (a set can only be ignored as a whole)"
-    : "";
-  const ignore =
-    edit.ignorable.length > 0 && tool.ignoreOption
-      ? `add ${code(tool.ignoreOption(edit.ignorable))}${scope}`
-      : "";
+  const option = ignoreOptionText(edit.ignorable, tool);
+  const ignore = option && `add ${option}`;
 
   const cost = tool.editCaveat?.(target, { ...edit, properties, isLiteral: isCode });
   return {

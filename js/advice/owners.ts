@@ -3,7 +3,14 @@
 import type { FixedProperty } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
 import { code, namesIn, sentences } from "../text/phrases.js";
-import { type AdviceContext, known, type Templates, type Wording } from "./template.js";
+import {
+  type AdviceContext,
+  hasAssumedIndex,
+  ignoreOptionText,
+  known,
+  type Templates,
+  type Wording,
+} from "./template.js";
 
 const UPGRADE = "upgrade the provider or pin the previous version";
 
@@ -28,12 +35,9 @@ export const OWNERS = {
       more: hasCode && "Ignoring it here keeps both resources.",
     }));
   },
-  OtherName: ({ properties, attribute }, { when }) => ({
+  OtherName: ({ properties, attribute }) => ({
     reading: `The state has this value in ${code(attribute)}.`,
-    text:
-      when === "recommended"
-        ? `Use ${code(attribute)} instead of ${namesIn(properties)}.`
-        : `Unless you moved the value on purpose, use ${code(attribute)} instead of ${namesIn(properties)}.`,
+    text: `Use ${code(attribute)} instead of ${namesIn(properties)}.`,
   }),
   Unreturned: ({ properties }) => ({
     text: `Return ${namesIn(properties)} from the provider's \`create\` and \`update\` methods.`,
@@ -111,11 +115,14 @@ export const OWNERS = {
   }),
 } satisfies Partial<Templates>;
 
-const stopgap = (
+function stopgap(
   time: string,
   { properties, canIgnore }: { properties: FixedProperty[]; canIgnore: boolean },
   { tool }: AdviceContext,
-): string => (canIgnore && tool.ignoreOption ? `${time}, add ${code(tool.ignoreOption(properties))}.` : "");
+): string {
+  const option = canIgnore ? ignoreOptionText(properties, tool) : "";
+  return option && `${time}, add ${option}.`;
+}
 
 /** Without a snippet, the text names the option. */
 function ignoring(
@@ -125,12 +132,13 @@ function ignoring(
 ): Wording {
   const snippets = (externalModule === null && tool.ignore?.(target, properties)) || [];
   const hasCode = snippets.length > 0;
-  const option = !hasCode && tool.ignoreOption ? ` with ${code(tool.ignoreOption(properties))}` : "";
+  const option = !hasCode && tool.ignoreOption ? ` with ${ignoreOptionText(properties, tool)}` : "";
   return {
     ...prose(`changes to ${namesIn(properties)}${option}`, hasCode),
     cost: sentences(
       hasCode &&
         `Your own later edits are ignored too${target.address.endsWith("]") ? ", in every instance" : ""}.`,
+      hasCode && hasAssumedIndex(properties) && "`[0]` is right only if it is the first such block.",
       tool.ignoreCaveat?.(target, properties),
     ),
     snippets,

@@ -1,7 +1,7 @@
 // Templates for changes to credentials and security settings. They have no snippets.
 
 import { code, namesIn } from "../text/phrases.js";
-import { conflictText, type Templates, unknownWording } from "./template.js";
+import { conflictText, ignoreOptionText, type Templates, unknownWording } from "./template.js";
 
 export const REVIEWS = {
   KeyAlias: ({ properties }) => ({
@@ -38,11 +38,11 @@ export const REVIEWS = {
   }),
   SecurityUnknown: (situation, context) => unknownWording(situation.properties, situation, context),
   SecurityAdded: ({ properties, canIgnore }, { tool }) => {
-    const ignore = canIgnore && tool.ignoreOption?.(properties);
+    const ignore = canIgnore && ignoreOptionText(properties, tool);
     return {
       reading: `The state has no ${namesIn(properties)}, which may affect security.`,
       text: "If you did not add it, check whether the object already has this setting.",
-      more: `Only if it does, the provider failed to read it back: upgrade the provider${ignore ? ` or add ${code(ignore)}` : ""}.`,
+      more: `Only if it does, the provider failed to read it back: upgrade the provider${ignore ? ` or add ${ignore}` : ""}.`,
     };
   },
 } satisfies Partial<Templates>;

@@ -2,7 +2,7 @@
 
 import type { Advice, FixedProperty, Situation } from "../generated/types.js";
 import type { Prose, Snippet } from "../model/fix.js";
-import { namesIn } from "../text/phrases.js";
+import { code, namesIn } from "../text/phrases.js";
 import {
   type AdviceTarget,
   AVOID_UNKNOWN,
@@ -36,6 +36,19 @@ export const known = (text: string | null, { tool, target }: AdviceContext): str
 
 export const conflictText = (conflict: string | null, context: AdviceContext): string =>
   conflict === null ? "" : `If a separate resource manages it, the two conflict. ${known(conflict, context)}`;
+
+/** The option that ignores these properties, with its limits. Empty if the tool has none. */
+export function ignoreOptionText(properties: readonly FixedProperty[], tool: ToolAdvice): string {
+  if (properties.length === 0 || !tool.ignoreOption) return "";
+
+  const option = code(tool.ignoreOption(properties));
+  if (properties.some(({ form }) => form === "block"))
+    return `${option} (a set can only be ignored as a whole)`;
+  return hasAssumedIndex(properties) ? `${option} (if it is the first such block)` : option;
+}
+
+export const hasAssumedIndex = (properties: readonly FixedProperty[]): boolean =>
+  properties.some(({ isIndexAssumed }) => isIndexAssumed);
 
 export const unknownWording = (
   properties: readonly FixedProperty[],

@@ -1,6 +1,6 @@
 //! The changed attributes that a rule looks at, and the part of them that it advises on.
 
-use super::ignore_paths::ignored_property;
+use super::ignore_paths::{ignored_property, is_addressable};
 use super::situation::{Advice, Situation};
 use super::subject::{MAX_PROPERTIES, Subject};
 use crate::diff::decide::{SiteContext, SiteDecision};
@@ -158,6 +158,10 @@ impl<'p> ChangedAttributes<'p> {
         }
     }
 
+    pub fn is_addressable(&self, attribute: &CausalAttribute) -> bool {
+        is_addressable(self.change, &self.reviewed, &attribute.difference)
+    }
+
     /// A caller cannot add lifecycle options to a downloaded module.
     pub fn can_ignore(&self) -> bool {
         let is_external =
@@ -168,6 +172,7 @@ impl<'p> ChangedAttributes<'p> {
                 attribute.is_security_setting
                     || matches!(attribute.diagnosis, Diagnosis::ProviderSetting | Diagnosis::NotRecorded)
                     || self.is_read_only(attribute)
+                    || !self.is_addressable(attribute)
             })
         {
             return false;
@@ -311,6 +316,10 @@ fn own_attributes<'p>(
             && sides.iter().all(|side| is_zero(side, attribute.path()))
     };
     let change = &plan.changes()[index];
+    if attributes.iter().any(|attribute| attribute.is_unknown()) {
+        attributes.retain(|attribute| !may_be_masked_unknown(change, attribute));
+    }
+
     let is_computed = |attribute: &&CausalAttribute| is_probably_computed(change, attribute);
     // An unknown value with no source in the plan does not make an update of empty values incidental.
     let is_result = |attribute: &&CausalAttribute| {
@@ -338,6 +347,15 @@ fn own_attributes<'p>(
         .filter(|attribute| plan.is_own(index, attribute) && is_input(attribute))
         .take(MAX_PROPERTIES + 1)
         .collect()
+}
+
+/// Plan text prints a sensitive value that is known after apply like one that the configuration adds.
+fn may_be_masked_unknown(change: &ResourceChange, attribute: &CausalAttribute) -> bool {
+    change.has_elided_values()
+        && change.tool.plans_state
+        && attribute.is_masked
+        && attribute.diagnosis == Diagnosis::Added
+        && !attribute.difference.forces_replace
 }
 
 /// Beside a known change, unknown values that are not visibly configured are usually computed.

@@ -1,14 +1,13 @@
 //! Builds the edit that sets attributes to their current values, at the place where the user can edit them.
 
 use super::attributes::{ChangedAttributes, Selection};
+use super::related_changes::{MAX_OTHER_CHANGES, related_changes};
 use super::situation::{Edit, EditedInput, ValueSource};
 use super::subject::Subject;
 use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange, instances, is_zero};
-use crate::plan::{CausalAttribute, KnownValue, ReviewedPlan, Values, is_derived, traced_argument};
+use crate::plan::{KnownValue, ReviewedPlan, is_derived, traced_argument};
 use crate::report::{AssessedDifference, ReviewedResource};
-use crate::schema::{
-    Action, ChangeKind, Classification, EditSource, FixedProperty, PropertyForm, ReallyChanges,
-};
+use crate::schema::{Action, ChangeKind, EditSource, FixedProperty, PropertyForm};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
@@ -18,7 +17,6 @@ const MAX_VALUE_LENGTH: usize = 10_000;
 const MAX_INLINE_LENGTH: usize = 200;
 const SHA256_DIGITS: usize = 64;
 const MAX_INSTANCES: usize = 100;
-const MAX_OTHER_CHANGES: usize = 20;
 
 /// Builds the edit that sets the selected attributes back to their current values.
 pub fn restore(selected: &Selection) -> Edit {
@@ -122,63 +120,6 @@ fn is_asset_name(json: &str) -> bool {
     let name = json.trim_matches('"').rsplit('/').next().unwrap_or_default();
     name.split('.')
         .any(|part| part.len() == SHA256_DIGITS && part.bytes().all(|byte| byte.is_ascii_hexdigit()))
-}
-
-/// The changes that force nothing but belong to the attributes, such as the definition of a renamed key.
-fn related_changes(
-    reviewed: &ReviewedResource,
-    differences: &[AssessedDifference],
-    attributes: &[&CausalAttribute],
-) -> Vec<Path> {
-    let sides = [&reviewed.documents.old, &reviewed.documents.new];
-    let values = sides.map(|side| Values::lazy(side));
-    let mentions = |property: &str, attribute: &CausalAttribute| {
-        sides.iter().zip(&values).all(|(side, values)| {
-            let text = attribute
-                .path()
-                .find(side)
-                .filter(|node| side.kind(*node) == NodeKind::String)
-                .map(|node| side.text(node));
-            text.zip(values.get(property)).is_some_and(|(text, value)| value.has(&text))
-        })
-    };
-
-    // An alias can stand for several attributes, as `kv-v2` does for a type and a version.
-    let is_alias = attributes
-        .iter()
-        .all(|attribute| attribute.difference.really_changes() == ReallyChanges::ProbablyNot);
-    let differences = reviewed.independent(differences);
-    let others = differences.iter().filter(|difference| {
-        difference.class == Classification::Different
-            && !difference.forces_replace
-            && !is_derived(&difference.property())
-            && !difference.is_property_in(&ATTRIBUTES.identities)
-            && attributes.iter().all(|attribute| attribute.difference.path != difference.path)
-    });
-
-    let [old, new] = sides;
-    let mut related = Vec::new();
-    for difference in others.take(MAX_OTHER_CHANGES) {
-        let path = difference.path.clone();
-        let property = difference.property();
-        let is_in_block = matches!(path.0.get(1), Some(Step::Index(_)));
-        // A replacement drops computed blocks and scalar defaults from the plan.
-        let was_map = path.find(old).is_some_and(|node| old.kind(node) == NodeKind::Map);
-        let is_dropped = is_zero(new, &Path(vec![Step::Key(property.clone())]));
-        let is_dropped_by_replacement = is_dropped && (is_in_block || !was_map);
-        let is_noise = is_dropped_by_replacement || sides.iter().all(|side| is_zero(side, &path));
-
-        let is_defining_block = is_in_block
-            && attributes
-                .iter()
-                .any(|attribute| attribute.path().first_name() != property && mentions(&property, attribute));
-        if is_defining_block {
-            related.push(Path(path.0[..1].to_vec()));
-        } else if is_alias && !is_noise && difference.really_changes() != ReallyChanges::Yes {
-            related.push(path);
-        }
-    }
-    related
 }
 
 /// Returns the smallest assignable value around a difference, or the difference itself if that value cannot be copied whole.

@@ -1,7 +1,7 @@
 //! Finds the deepest path that a tool can ignore.
 
 use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange};
-use crate::report::ReviewedResource;
+use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{FixedProperty, PropertyForm};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
@@ -19,10 +19,6 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
 
     let is_addressable = |length: &usize| match &path.0[*length] {
         Step::Key(_) => !has_blocks || !ATTRIBUTES.is_untyped(&change.r#type, &path.first_name()),
-        Step::Index(_) if reviewed.omits_indexes(&Path(path.0[..*length].to_vec())) => {
-            // A set is cut off below, with its caveat.
-            reviewed.is_set(&Path(path.0[..*length].to_vec()))
-        }
         // A replace path stops at a set, whose elements have no index.
         Step::Index(_) => {
             !has_blocks || !change.replace_paths.iter().any(|forcing| forcing.0 == path.0[..*length])
@@ -44,7 +40,32 @@ pub fn ignored_property(change: &ResourceChange, reviewed: &ReviewedResource, pa
 
     let is_key = matches!(steps.as_slice(), [.., Step::Key(_), Step::Key(_)])
         && is_map(&reviewed.documents.old, &steps[..steps.len() - 1]);
-    FixedProperty::new(&steps, if is_key { PropertyForm::Member } else { PropertyForm::Attribute }, None)
+    let form = if is_key { PropertyForm::Member } else { PropertyForm::Attribute };
+    let is_index_assumed = unindexed_blocks(reviewed, &steps).next().is_some();
+    FixedProperty { is_index_assumed, ..FixedProperty::new(&steps, form, None) }
+}
+
+/// Whether an ignore list can name a difference. If the input omits a block's index, only `[0]` can be offered, and only for a block
+/// that has nothing else to identify it. A block with a selector is likely one of several.
+pub fn is_addressable(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    difference: &AssessedDifference,
+) -> bool {
+    let length = ignored_property(change, reviewed, &difference.path).steps.len();
+    let steps = &difference.path.0[..length.min(difference.path.0.len())];
+
+    unindexed_blocks(reviewed, steps).all(|block| {
+        let has_selector = reviewed.label_of(difference, &block).is_some_and(|label| !label.ends_with("[?]"));
+        block.0.last() == Some(&Step::Index(0)) && !has_selector
+    })
+}
+
+/// The blocks on a path whose index the input does not state.
+fn unindexed_blocks(reviewed: &ReviewedResource, steps: &[Step]) -> impl Iterator<Item = Path> {
+    let indexes = (1..steps.len()).filter(|at| matches!(steps[*at], Step::Index(_)));
+    let unstated = indexes.filter(|at| reviewed.omits_indexes(&Path(steps[..*at].to_vec())));
+    unstated.map(|at| Path(steps[..=at].to_vec()))
 }
 
 /// Counts the steps up to the first string. Any further steps address an embedded document.

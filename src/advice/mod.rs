@@ -9,6 +9,7 @@ mod ignore_paths;
 pub mod pair;
 mod plan_advice;
 mod rank;
+mod related_changes;
 mod review;
 mod rules;
 pub mod situation;

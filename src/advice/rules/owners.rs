@@ -22,13 +22,11 @@ pub fn other_owner(changed: &ChangedAttributes) -> Option<Advice> {
     Some(selected.fix(situation, true))
 }
 
-/// The state has the configured value under a related name. Only the knowledge base rules out that the user moved it.
+/// The state has the configured value in the attribute that the knowledge base says to use instead.
 pub fn other_name(changed: &ChangedAttributes) -> Option<Advice> {
     let name = changed.attributes.iter().find_map(|attribute| attribute.other_name.clone())?;
     let selected = changed.select(&|attribute| attribute.other_name.as_ref() == Some(&name))?;
-    let trap = changed.reviewed.knowledge().trap(selected.lead.path()).and_then(|fact| fact.trap.as_ref());
-    let is_known = trap.is_some_and(|trap| trap.use_instead.as_ref() == Some(&name));
-    Some(selected.fix(Situation::OtherName { properties: selected.properties(), attribute: name }, is_known))
+    Some(selected.fix(Situation::OtherName { properties: selected.properties(), attribute: name }, true))
 }
 
 /// Unchanged inputs are missing from the state, and the user is the provider's author.
@@ -83,7 +81,8 @@ pub fn known_issue(changed: &ChangedAttributes) -> Option<Advice> {
 
     let trap = fact.trap.as_ref()?;
     let (reason, remedy) = (fact.reason.clone(), trap.advice.clone());
-    let situation = if trap.ignore {
+    let is_addressable = selected.attributes.iter().all(|attribute| changed.is_addressable(attribute));
+    let situation = if trap.ignore && is_addressable {
         Situation::KnownNoise { properties: selected.properties(), reason, remedy }
     } else {
         Situation::KnownIssue { reason, remedy }
@@ -95,7 +94,7 @@ pub fn known_issue(changed: &ChangedAttributes) -> Option<Advice> {
 pub fn uncontrolled(changed: &ChangedAttributes) -> Option<Advice> {
     let is_imported = changed.is_imported();
     let selected = changed.select(&|attribute| match attribute.diagnosis {
-        _ if changed.is_read_only(attribute) => false,
+        _ if changed.is_read_only(attribute) || !changed.is_addressable(attribute) => false,
         Diagnosis::NotReadBack => true,
         _ if attribute.is_security_setting || changed.reviewed.has_three_sides() => false,
         Diagnosis::Managed => true,
@@ -138,10 +137,12 @@ pub fn uncontrolled(changed: &ChangedAttributes) -> Option<Advice> {
 /// Nothing makes it unsafe or useless to ignore the attributes. This is the last resort.
 pub fn ignorable(changed: &ChangedAttributes) -> Option<Advice> {
     let selected = changed.select(&|_| true)?;
-    if !changed.can_ignore() {
+    let properties = selected.properties();
+    // No evidence speaks for this option, so it is not worth a guess at an index.
+    if !changed.can_ignore() || properties.iter().any(|property| property.is_index_assumed) {
         return None;
     }
 
-    let advice = selected.advice(Situation::Ignorable { properties: selected.properties(), reason: None });
+    let advice = selected.advice(Situation::Ignorable { properties, reason: None });
     Some(Advice { recurring: false, ..advice })
 }

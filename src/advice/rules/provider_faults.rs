@@ -16,7 +16,7 @@ pub fn moved_value(changed: &ChangedAttributes) -> Option<Advice> {
     }))
 }
 
-/// An attribute without a value becomes unknown, and forces replacement.
+/// An attribute without a value becomes unknown, and causes the update or the replacement.
 pub fn becomes_unknown(changed: &ChangedAttributes) -> Option<Advice> {
     advise(changed, Diagnosis::BecomesUnknown, |properties| Situation::BecomesUnknown {
         properties,

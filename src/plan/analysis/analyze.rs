@@ -11,9 +11,8 @@ use crate::explain::Assessment;
 use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::fixpoint::PlanInputs;
-use crate::plan::renames::{KnownValue, MIN_NAME_LENGTH, Values, identities_in};
+use crate::plan::renames::{KnownValue, Values, identities_in};
 use crate::plan::values::computed::is_computed;
-use crate::providers::quirks::fold_name;
 use crate::report::{AssessedDifference, FindingFilter, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Finding, Group, GroupingKeys, ReallyChanges};
 use json_diff::json::Document;
@@ -26,9 +25,6 @@ use std::ops::Deref;
 /// Bounds the differences of one resource that are diagnosed, and the properties for which another owner is searched.
 const MAX_DIAGNOSED: usize = 200;
 const MAX_OWNER_SEARCHES: usize = 10;
-
-/// The first causes look up only their own property. The limit keeps the work linear, because each lookup reads the whole property.
-const MAX_LOOKUPS: usize = 4;
 
 impl ReviewedPlan {
     /// Analyzes a resource on first use. The analysis is empty if its values are unreadable.
@@ -129,7 +125,7 @@ impl ReviewedPlan {
         let prior_inputs = self.prior_inputs(index);
 
         let mut attributes = Vec::with_capacity(differences.len());
-        for (number, difference) in differences.into_iter().enumerate() {
+        for difference in differences {
             let value = |document| raw_at(document, &difference.path);
             let is_same_input = prior_inputs
                 .as_ref()
@@ -146,15 +142,9 @@ impl ReviewedPlan {
                 value(&documents.old).is_some_and(|old| old.contains(marker) && !old.contains("${"))
             });
 
-            let property = difference.property();
-            let cannot_have_other_name = number < MAX_LOOKUPS
-                && (has_value(&documents.old, &property) || !has_value(&documents.new, &property));
-            let other_name =
-                if cannot_have_other_name { None } else { other_name(change, &property, &recorded, &asked) };
-
             attributes.push(CausalAttribute {
                 reverts_drift,
-                other_name,
+                other_name: other_name(reviewed, &difference, &recorded, &asked),
                 changes_each_run: changes_each_run(change, &difference),
                 reads_latest: difference.class == Classification::Unknown && has_public_parameter,
                 may_be_unedited: false,
@@ -194,6 +184,11 @@ impl ReviewedPlan {
             let Some(nearest) = nearest.filter(|source| self.roots[*source] != index) else { continue };
             let mut sources = graph.all_sources(index, &|name| name == property, &outcomes);
             sources.retain(|source| *source != nearest && self.roots[*source] != index);
+            if moved.is_some() {
+                // The old IDs tell which instances the property uses. Its references only name the resource.
+                let is_held = |source: &usize| moved_sources.contains(&(property.clone(), *source));
+                sources.retain(|source| is_held(source) || !graph.instances_of(nearest).contains(source));
+            }
             sources.insert(0, nearest);
 
             let has_unknown = attributes.iter().any(|attribute| attribute.is_unknown());
@@ -318,42 +313,21 @@ fn is_generated_trigger(
         && is_generated(&reviewed.documents.old, attribute.path())
 }
 
-/// Whether a property has a value that is neither empty nor a provider default.
-fn has_value(document: &Document, property: &str) -> bool {
-    Values::of_property(document, property).is_some_and(|value| !value.texts.is_empty())
-}
-
-/// The property under which the cloud API returns a value that shows as added in every plan. For example, a VPC
-/// instance's `security_groups` come back as `vpc_security_group_ids`.
+/// The property under which the cloud API returns a value that shows as added in every plan, if the knowledge base names one. For
+/// example, a VPC instance's `security_groups` come back as `vpc_security_group_ids`.
 fn other_name(
-    change: &ResourceChange,
-    name: &str,
+    reviewed: &ReviewedResource,
+    difference: &AssessedDifference,
     recorded: &impl Deref<Target = Values>,
-    asked: &Values,
+    asked: &impl Deref<Target = Values>,
 ) -> Option<String> {
-    let value = asked.get(name).filter(|value| !value.has_unknown)?;
-    let is_distinctive = value.texts.iter().any(|text| text.len() >= MIN_NAME_LENGTH);
-    if !is_distinctive || recorded.get(name).is_some_and(|value| !value.texts.is_empty()) {
-        return None;
-    }
+    let other = reviewed.knowledge().trap(&difference.path)?.trap.as_ref()?.use_instead.as_ref()?;
+    let name = difference.property();
+    let value = asked.get(&name).filter(|value| !value.has_unknown && !value.texts.is_empty())?;
 
-    let is_configured = |other: &str| match &change.written {
-        Some(written) => written.properties.contains(other),
-        None => asked.get(other).is_some_and(|value| !value.has_unknown),
-    };
-    // Equal values alone are no evidence: a bucket's `Name` tag is often its ID.
-    let is_part = |other: &str| fold_name(other).contains(fold_name(name).trim_end_matches('s'));
-    let mut others = recorded.iter().filter(|(other, same)| {
-        same.texts == value.texts
-            && *other != name
-            && is_part(other)
-            && !is_configured(other)
-            && !is_derived(other)
-    });
-
-    let (other, _) = others.next()?;
-    let is_unique = others.next().is_none();
-    is_unique.then(|| other.to_owned())
+    let was_empty = recorded.get(&name).is_none_or(|old| old.texts.is_empty());
+    let is_recorded_there = recorded.get(other).is_some_and(|old| old.texts == value.texts);
+    (was_empty && is_recorded_there).then(|| other.clone())
 }
 
 pub fn is_derived(property: &str) -> bool {

@@ -85,9 +85,7 @@ impl Diagnoser<'_> {
         match difference.class {
             _ if difference.cause == Cause::Contract => Diagnosis::NoVisibleChange,
             Classification::Unknown if difference.cause == Cause::WriteOnly => Diagnosis::NotRecorded,
-            Classification::Unknown if difference.forces_replace && self.becomes_unknown(path) => {
-                Diagnosis::BecomesUnknown
-            }
+            Classification::Unknown if self.becomes_unknown(difference) => Diagnosis::BecomesUnknown,
             Classification::Unknown => Diagnosis::Unknown,
             Classification::Different
                 if difference.really_changes() == ReallyChanges::Unknown && !is_removed && !was_empty =>
@@ -177,7 +175,13 @@ impl Diagnoser<'_> {
     }
 
     /// Whether an attribute that had no value becomes unknown, and nothing shows that the configuration now sets it.
-    fn becomes_unknown(&self, path: &Path) -> bool {
+    fn becomes_unknown(&self, difference: &AssessedDifference) -> bool {
+        // In a replacement, every computed attribute becomes unknown.
+        if !difference.forces_replace && self.change.stated_action() != Some(Action::Update) {
+            return false;
+        }
+
+        let path = &difference.path;
         let may_be_configured = match &self.change.written {
             Some(written) => written.properties.contains(&path.first_name()),
             None => self.has_other_pending,

@@ -6,7 +6,9 @@ use crate::schema::{Classification, GroupingKeys, ValueSketch};
 use crate::secrets::Masking;
 use crate::syntax::cursor::Cursor;
 use json_diff::diff::PathId;
+use json_diff::path::Step;
 use sha2::{Digest, Sha256};
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 /// The characters of a value that its sketch has, after any long unchanged prefix. `js/view/plan/sketch.ts` does the same.
@@ -23,6 +25,7 @@ pub fn grouping_keys(
     let mut values = Sha256::new();
     let mut sketches = Vec::new();
     let mut visited = BTreeSet::new();
+    let mispaired_lists = LazyCell::new(|| reviewed.mispaired_paths(differences));
 
     for difference in differences {
         let is_computed = difference.class == Classification::Unknown && !difference.forces_replace;
@@ -30,6 +33,13 @@ pub fn grouping_keys(
             // A diff counts the attributes that it hides, so their paths are part of the key.
             values.update(difference.path.to_string());
             values.update([0]);
+
+            // A list that is paired again may print its old elements whole, with their computed members.
+            let is_in_list = difference.path.0.iter().any(|step| matches!(step, Step::Index(_)));
+            if is_in_list && mispaired_lists.iter().any(|list| list.contains(&difference.path)) {
+                let context = decision.context(difference.site?);
+                values.update(context.old.map_or(&[][..], |node| context.documents.old.bytes(node)));
+            }
             continue;
         }
 

@@ -24,12 +24,6 @@ impl Values {
         LazyCell::new(|| Values::of(document))
     }
 
-    /// One property of [`Values::of`], without extracting the others.
-    pub fn of_property(document: &Document, name: &str) -> Option<KnownValue> {
-        let node = document.member(document.root(), name)?;
-        (!default_test(document, document.root())(name)).then(|| KnownValue::at(document, node))
-    }
-
     /// The known values of a nested object.
     pub fn at(document: &Document, root: NodeId) -> Values {
         if document.kind(root) != NodeKind::Map {
