@@ -5,7 +5,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 /** The waits between attempts, unless the server names one. */
 const BACKOFF_MS = [1000, 2000, 4000];
-/** The total wait for one request. GitHub's secondary rate limit asks for a minute. */
+/** GitHub asks for a minute after a secondary rate limit that names no wait. */
+const RATE_LIMIT_WAIT_MS = 60_000;
+/** The total wait for one request. */
 const MAX_WAIT_MS = 90_000;
 
 export class RequestError extends Error {
@@ -35,7 +37,8 @@ export function responseError(request, { status, headers }, text) {
   const isRateLimit =
     status === 429 || (status === 403 && (waitMs !== undefined || /rate limit/i.test(text)));
   const message = `${request} returned HTTP ${status}`;
-  return new RequestError(message, isRateLimit || status >= 500, status, waitMs);
+  if (isRateLimit) return new RequestError(message, true, status, waitMs ?? RATE_LIMIT_WAIT_MS);
+  return new RequestError(message, status >= 500, status, waitMs);
 }
 
 /**

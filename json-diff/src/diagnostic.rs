@@ -240,6 +240,8 @@ codes! {
     TypeInferred "type-inferred" Note;
     /// A warning that the tool printed with its plan.
     PlanWarning "plan-warning" Warning;
+    /// Pulumi warns that a provider could not preview all resources.
+    PreviewPartial "preview-partial" Note;
     /// A partial plan that requires another run.
     PlanContinued "plan-continued" Warning;
     /// An unsupported plan version.

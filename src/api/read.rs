@@ -14,6 +14,7 @@ use crate::report::{ExtraInputs, ReviewedPair};
 use crate::schema::{DetectedFormat, Diagnostic, Format, Input, Options, Report, Resource};
 use crate::syntax;
 use crate::tools::cloudformation::{context::TemplateContext, stack};
+use crate::tools::terraform::hcl;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::{self, Document, LineIndex, ParseFailure, Source};
 use json_diff::pulumi_value;
@@ -44,8 +45,11 @@ impl Comparison {
         // Both documents are read alike, because the diff assumes that equal text has the same meaning.
         let is_live = (0..2).all(|side| are_objects[side] || texts[side] == b"null");
         let read_both = if is_live { pulumi_value::read_both_live } else { pulumi_value::read_both };
-        let [old, new] = read_both(texts, limits)
-            .map(|read| read.or_else(|failure| syntax::recover(failure, limits)).map(Rc::new));
+        let [old, new] = read_both(texts, limits).map(|read| {
+            read.or_else(|failure| syntax::recover(failure, limits))
+                .map(Rc::new)
+                .map_err(hcl::explain_failure)
+        });
         let (old, new) = match (old, new) {
             (Ok(old), Ok(new)) => (old, new),
             (old, new) => {

@@ -7,6 +7,7 @@ import { responseError, withRetries } from "../../integrations/retry.mjs";
 test.each<[status: number, headers: Record<string, string>, waits: number[]]>([
   [502, {}, [1000, 2000, 4000]],
   [429, { "retry-after": "7" }, [7000, 7000, 7000]],
+  [429, {}, [60_000]],
   [403, { "retry-after": "60" }, [60_000]],
   [429, { "retry-after": "3600" }, []],
   [503, { "retry-after": "Thu, 01 Jan 1970 00:00:00 GMT" }, [0, 0, 0]],

@@ -93,7 +93,7 @@ function notesOf({ reasons = [], exempted = [], warnings = [] }: GateOutcome, li
   );
   for (const entry of entries.items) notes.push(entry);
   if (entries.omitted > 0)
-    notes.push([`Not shown: ${pluralize(entries.omitted, "unused allow entry", "unused allow entries")}.`]);
+    notes.push([`Not shown: ${pluralize(entries.omitted, "allow entry", "allow entries")}.`]);
 
   return notes;
 }

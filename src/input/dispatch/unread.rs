@@ -434,7 +434,9 @@ impl<'p> UnreadScanner<'p> {
     /// Checks a line as Pulumi preview text, in which a banner must be followed by a summary.
     fn preview_line(&mut self, line: &str, span: Span) {
         let kind = UnreadKind::PreviewText;
-        if line.contains("Previewing update") || line.contains("Previewing destroy") {
+        let has_command = line.contains("Previewing update") || line.contains("Previewing destroy");
+        let is_progress = line.contains("@ Previewing ");
+        if has_command && !is_progress {
             // Next to Pulumi's own JSON, the banner alone is log noise.
             if self.changes.first().is_none_or(|change| change.tool.info != pulumi::profile::PROFILE.info) {
                 self.awaiting_summary.entry(kind).or_insert(span);

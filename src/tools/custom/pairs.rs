@@ -32,9 +32,14 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
         return;
     }
 
-    let number = builder.changes.len() + 1;
-    let address =
-        NAMES.iter().find_map(|name| pair.get(name)?.written()).unwrap_or_else(|| format!("#{number}"));
+    let name = NAMES.iter().find_map(|name| pair.get(name)?.written());
+    if name.is_none() && pair.has("action") {
+        let message = "skipping an element that has an `action` but no `address`. If it is one change of a Databricks plan, use \
+            the whole output of `databricks bundle plan -o json`";
+        builder.report(Code::PlanEntry, message, pair.span());
+        return;
+    }
+    let address = name.unwrap_or_else(|| format!("#{}", builder.changes.len() + 1));
 
     let side = |builder: &PlanBuilder, name| pair.span_of(name).filter(|span| !builder.is_null(*span));
     let old = side(builder, "old");

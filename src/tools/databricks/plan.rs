@@ -168,7 +168,7 @@ fn changes(builder: &mut PlanBuilder, key: &str, span: Option<Span>) -> (Vec<Sta
 
     let mut changes = Vec::new();
     for (text, change) in root.members() {
-        let path = if change.is_map() { databricks_path(&text).ok() } else { None };
+        let path = if is_change(change) { databricks_path(&text).ok() } else { None };
         let Some(path) = path else {
             let message = format!("skipping `{text}` in `{key}`: invalid path or change");
             builder.report(Code::PlanEntry, message, change.span());
@@ -186,6 +186,11 @@ fn changes(builder: &mut PlanBuilder, key: &str, span: Option<Span>) -> (Vec<Sta
     }
 
     (changes, has_unreadable)
+}
+
+/// Older plans group their changes under `local` and `remote`, which have no action of their own.
+fn is_change(change: Cursor) -> bool {
+    change.text_of("action").is_some() || ["old", "new", "remote"].iter().any(|name| change.has(name))
 }
 
 /// The resources that a string references: `${resources.jobs.a.id}`.

@@ -1,6 +1,6 @@
 //! Reads engine events, as JSON Lines or `{"events": [...]}` (upstream: `sdk/go/common/apitype/events.go`).
 
-use super::preview::{counts_more, incomplete};
+use super::preview::{PARTIAL_PREVIEW, counts_more, incomplete, warns_of_partial_preview};
 use super::step::{PreviewStep, Spelling, Steps};
 use crate::syntax::cursor::{Cursor, documents};
 use crate::tools::common::builder::PlanBuilder;
@@ -33,6 +33,10 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     } else if lacks_steps(events()) {
         let message = "the event stream is incomplete: its summary counts more changes than it contains";
         builder.report(Code::PlanIncomplete, message, None);
+    }
+
+    if events().filter_map(|event| event.get("diagnosticEvent")).any(warns_of_partial_preview) {
+        builder.report(Code::PreviewPartial, PARTIAL_PREVIEW, None);
     }
 
     // The last run decides.

@@ -6,10 +6,25 @@ use crate::tools::common::builder::PlanBuilder;
 use json_diff::diagnostic::Code;
 use std::collections::BTreeSet;
 
+/// Stands for the provider's own warning, which may hold secrets.
+pub const PARTIAL_PREVIEW: &str =
+    "Pulumi warns that the preview is incomplete, so some resources may not be listed";
+
+/// Whether a warning says that a provider could not preview everything, as for a Helm chart with unknown inputs.
+pub fn is_partial_preview_warning(message: &str) -> bool {
+    message.contains("review is incomplete")
+}
+
+pub fn warns_of_partial_preview(diagnostic: Cursor) -> bool {
+    diagnostic.text_of("severity").as_deref() == Some("warning")
+        && diagnostic.text_of("message").is_some_and(|message| is_partial_preview_warning(&message))
+}
+
 /// Adds the steps of `pulumi preview --json` to the plan, as planned changes or as drift.
 pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
     let mut steps = Steps::default();
     let mut errors = 0;
+    let mut is_partial = false;
     for digest in documents(roots) {
         builder.expect_list(digest, "steps");
         let read: Vec<_> = digest
@@ -31,6 +46,10 @@ pub fn read(builder: &mut PlanBuilder, roots: &[Cursor]) {
             .elements_of("diagnostics")
             .filter(|diagnostic| diagnostic.text_of("severity").as_deref() == Some("error"))
             .count();
+        is_partial |= digest.elements_of("diagnostics").any(warns_of_partial_preview);
+    }
+    if is_partial {
+        builder.report(Code::PreviewPartial, PARTIAL_PREVIEW, None);
     }
     incomplete(builder, errors);
     steps.push_changes(builder);

@@ -1,7 +1,7 @@
 //! Format detection, and hints for unsupported input.
 
 use super::profile::PROFILE;
-use super::{plan, text};
+use super::{hcl, plan, text};
 use crate::schema::Format;
 use crate::tools::common::reader::{
     DocumentUnit, Hint, PlanReader, TextReader, ToolFormats, has_line_starting,
@@ -82,7 +82,8 @@ fn text_hint(text: &str) -> Option<Hint> {
     } else if is_shown_state(text) {
         Some(STATE)
     } else {
-        ["resource \"", "terraform {", "provider \""].into_iter().any(starts).then_some(HCL)
+        let has_block = ["resource \"", "terraform {", "provider \""].into_iter().any(starts);
+        (has_block || hcl::starts_like_hcl(text)).then_some(HCL)
     }
 }
 

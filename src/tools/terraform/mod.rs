@@ -5,6 +5,7 @@
 //! [`locals`] infers them from values and [`triggers`] from state.
 
 pub mod formats;
+pub mod hcl;
 mod locals;
 pub mod lone_change;
 mod module;
@@ -20,6 +21,7 @@ pub mod state_diff;
 pub mod state_file;
 mod text;
 mod triggers;
-pub mod written;
+pub mod unit_list;
+mod written;
 
 pub use text::{WarningState, progress};

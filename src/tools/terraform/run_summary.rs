@@ -10,6 +10,7 @@
 //!
 //! Errors go to standard error, so in a log of standard output, this is the only trace of a unit that failed.
 
+use super::unit_list::UnitList;
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::extract::ExtractedDocuments;
 use json_diff::diagnostic::{Code, Problem, Span};
@@ -95,27 +96,57 @@ fn units_in_heading(line: &str) -> Option<usize> {
     Some(rest.split_whitespace().next().and_then(|count| count.parse().ok()).unwrap_or(0))
 }
 
-/// Checks the text between JSON plans, as `run --all show -json` prints them.
+/// Checks the text between JSON plans, as `run --all -- show -json` prints them. It may have only a list of units, and no summary.
 pub fn around_documents(
     extracted: &ExtractedDocuments,
     is_plan: &dyn Fn(&Document) -> bool,
 ) -> Option<Problem> {
-    let span_of = |document: &Document| Cursor::root(document).span();
-    let end = Span { start: extracted.searched.end, ..extracted.searched };
-    let (mut lines, mut start) = (Vec::new(), extracted.searched.start);
-    for next in extracted.documents.iter().map(span_of).chain([end]) {
-        let text = extracted.source.slice(Span { start, end: next.start.max(start) });
+    let mut summary_lines = Vec::new();
+    let mut units = UnitList::default();
+    for gap in gaps(extracted) {
+        let text = extracted.source.slice(gap);
         if json::contains(text, HEADING) {
-            for line in text.split_inclusive('\n') {
-                lines.push((line, Span { start, end: start + line.len() as u32 }));
-                start += line.len() as u32;
-            }
+            summary_lines.extend(lines_from(text, gap.start));
         }
-        start = next.end.max(start);
+        units.read_log(text);
     }
-    if lines.is_empty() {
+    if summary_lines.is_empty() && units.count() == 0 {
         return None;
     }
+
     let plans = extracted.documents.iter().filter(|document| is_plan(document));
-    check(lines.into_iter(), &plans.map(|plan| span_of(plan).start).collect::<Vec<_>>())
+    let plans: Vec<u32> = plans.map(|plan| Cursor::root(plan).span().start).collect();
+    check(summary_lines.into_iter(), &plans).or_else(|| missing_units(units.count(), plans.len()))
+}
+
+/// The text before, between and after the documents.
+fn gaps(extracted: &ExtractedDocuments) -> Vec<Span> {
+    let end = Span { start: extracted.searched.end, ..extracted.searched };
+    let documents = extracted.documents.iter().map(|document| Cursor::root(document).span());
+
+    let mut gaps = Vec::new();
+    let mut start = extracted.searched.start;
+    for next in documents.chain([end]) {
+        gaps.push(Span { start, end: next.start.max(start) });
+        start = next.end.max(start);
+    }
+    gaps
+}
+
+fn lines_from(text: &str, mut start: u32) -> impl Iterator<Item = (&str, Span)> {
+    text.split_inclusive('\n').map(move |line| {
+        let span = Span { start, end: start + line.len() as u32 };
+        start = span.end;
+        (line, span)
+    })
+}
+
+fn missing_units(listed: usize, plans: usize) -> Option<Problem> {
+    if plans >= listed {
+        return None;
+    }
+
+    let message =
+        format!("incomplete log: Terragrunt lists {listed} units, but the log has plans for {plans}");
+    Some(Problem::new(Code::PlanIncomplete, message, None).with_note("Changes may be missing."))
 }

@@ -13,6 +13,7 @@ mod run;
 mod summary;
 mod values;
 
+use super::preview::PARTIAL_PREVIEW;
 use super::profile::PROFILE;
 use super::urn;
 use crate::schema::Confidence;
@@ -102,6 +103,9 @@ fn read_run(plan: &mut TextPlan, run: &TextRun, stream_name: Option<&str>) {
     let stack = plan.add_stack(from_urn.as_deref().or(run.stack).or(stream_name), &PROFILE);
     let groups = group_steps(run);
     let damage = run.first_damage.or(changes::push_changes(plan, run, &groups, stack));
+    if run.partial_warning.is_some() {
+        plan.report(Code::PreviewPartial, PARTIAL_PREVIEW, run.partial_warning);
+    }
 
     if has_failed(run) {
         report_failure(plan, run);

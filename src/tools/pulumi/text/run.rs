@@ -6,6 +6,7 @@ use super::properties::{is_changed_property, marked_key};
 use super::summary::{Totals, count};
 use crate::tools::common::failure::FailureDetector;
 use crate::tools::common::log::LogLine;
+use crate::tools::pulumi::preview::is_partial_preview_warning;
 use crate::tools::pulumi::stacks::STACK;
 use json_diff::diagnostic::Span;
 use std::collections::BTreeSet;
@@ -37,6 +38,8 @@ pub struct TextRun<'t> {
     pub first_error: Option<Span>,
     /// The first line that looks like a change and could not be read.
     pub first_damage: Option<Span>,
+    /// The first warning that a provider could not preview everything.
+    pub partial_warning: Option<Span>,
 }
 
 impl TextRun<'_> {
@@ -73,6 +76,12 @@ pub fn banner(content: &str) -> Option<(&str, &str)> {
     })
 }
 
+/// Recognizes `@ Previewing update.....`, which a non-interactive run prints while it waits. Only Pulumi Cloud capitalizes it.
+fn is_progress_dots(content: &str) -> bool {
+    let Some(command) = content.strip_prefix("@ ") else { return false };
+    COMMANDS.iter().any(|known| known.eq_ignore_ascii_case(command.trim_end_matches('.')))
+}
+
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum RunSection {
     #[default]
@@ -104,6 +113,16 @@ pub fn runs<'t>(lines: &'t [LogLine<'t>]) -> Vec<TextRun<'t>> {
         if marked.content.is_empty() && marked.marker.is_empty() {
             continue;
         }
+        if is_progress_dots(marked.content) {
+            line.claim();
+            continue;
+        }
+
+        let is_warning = marked.content.contains("warning: ") && !scanner.is_nested(marked);
+        if is_warning && is_partial_preview_warning(marked.content) {
+            scanner.run.partial_warning.get_or_insert(line.span());
+        }
+
         if scanner.read_total(marked) {
             line.claim_closing(marked.content);
         } else if scanner.read_heading(marked) || scanner.read_step(marked, line.span()) {

@@ -8,8 +8,8 @@ use crate::tools::common::log::LogStream;
 use crate::tools::common::text_plan::TextPlan;
 use crate::tools::terraform::profile::PROFILE;
 use crate::tools::terraform::run_summary;
+use crate::tools::terraform::unit_list::UnitList;
 use json_diff::diagnostic::{Code, Problem, Span};
-use std::collections::BTreeSet;
 
 /// The sections of a plan, in order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -128,13 +128,14 @@ pub struct RunTracker<'p> {
     /// The number of plans that Atlantis announced.
     pub announced: usize,
     /// The units that Terragrunt announced.
-    pub units: BTreeSet<String>,
-    pub is_listing_units: bool,
+    pub units: UnitList,
     /// The last line of a command that has neither reached a plan nor completed.
     pub unfinished: Option<Span>,
     pub failures: FailureDetector,
     /// Units that were initialized and never planned.
     unplanned: Vec<PlanRun>,
+    /// Whether a plan had the name of a unit or project.
+    has_named_plan: bool,
     /// Where each plan ends.
     plan_ends: Vec<u32>,
     /// The number of stacks before the current stream or project.
@@ -147,11 +148,11 @@ impl<'p> RunTracker<'p> {
             plan,
             run: PlanRun::default(),
             announced: 0,
-            units: BTreeSet::new(),
-            is_listing_units: false,
+            units: UnitList::default(),
             unfinished: None,
             failures: FailureDetector::default(),
             unplanned: Vec::new(),
+            has_named_plan: false,
             plan_ends: Vec::new(),
             first_stack: 0,
         }
@@ -316,6 +317,7 @@ impl<'p> RunTracker<'p> {
             self.plan.problems.push(problem.with_note("Changes may be missing."));
         }
 
+        self.has_named_plan |= run.name.is_some();
         self.plan_ends.push(run.span.start);
         let index = self.plan.add_stack(run.name.as_deref(), &PROFILE);
         let stack = &mut self.plan.stacks[index];
@@ -331,9 +333,11 @@ impl<'p> RunTracker<'p> {
     /// that a JSON plan would add.
     pub fn finish(mut self, streams: &[LogStream], missing: &str) {
         self.end_stream();
-        self.announced = self.announced.max(self.units.len());
-        // Terragrunt also initializes dependencies that are not part of the run.
-        if self.announced == 0 || self.plan.stacks.len() < self.announced {
+        self.announced = self.announced.max(self.units.count());
+        // Terragrunt also initializes dependencies that are not part of the run. In a single unit, only they have names.
+        let is_single_unit = self.plan.stacks.len() == 1 && !self.has_named_plan;
+        let may_lack_plans = self.announced == 0 && !is_single_unit;
+        if may_lack_plans || self.plan.stacks.len() < self.announced {
             for run in std::mem::take(&mut self.unplanned) {
                 self.add_stack(run);
             }

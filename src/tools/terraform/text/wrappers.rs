@@ -13,16 +13,15 @@ use json_diff::diagnostic::{Code, Problem};
 pub fn read_line(runs: &mut RunTracker, line: &LogLine) {
     let text = line.text.trim();
     runs.check_applied(text, line.span());
+    if runs.units.read_line(text) {
+        return;
+    }
 
     if let Some(name) = project_name(text) {
         runs.begin(Some(name));
         runs.enter(RunStage::Refresh, line.span());
     } else if let Some(count) = announced_plans(text) {
         runs.announced = runs.announced.saturating_add(count);
-    } else if text.contains("units will be run") {
-        runs.is_listing_units = true;
-    } else if let Some(unit) = listed_unit(text, runs.is_listing_units) {
-        runs.units.insert(unit.to_owned());
     } else if is_logged_error(text) || runs.failures.is_abort(&line.text) {
         runs.fail(Problem::new(Code::PlanIncomplete, "the log reports an error", line.span()));
     } else if matches!(progress::step(text), Some((_, Action::Read, _))) && !progress::is_workflow_echo(text)
@@ -31,26 +30,12 @@ pub fn read_line(runs: &mut RunTracker, line: &LogLine) {
         runs.unfinished = Some(line.span());
     } else if ends_command(text, runs.run.name.is_some()) {
         runs.unfinished = None;
-    } else if text.len() > 1 {
-        runs.is_listing_units = false;
     }
 }
 
 /// The count in Atlantis's `Ran Plan for 3 projects:`.
 fn announced_plans(line: &str) -> Option<usize> {
     line.strip_prefix("Ran Plan for ")?.split(' ').next()?.parse().ok()
-}
-
-/// A unit that Terragrunt announces. An item of a tree counts only inside a listing of units.
-fn listed_unit(line: &str, is_listing_units: bool) -> Option<&str> {
-    if let Some(unit) = line.strip_prefix("- Unit ").or_else(|| line.strip_prefix("- Module ")) {
-        return Some(unit);
-    }
-    if is_listing_units {
-        line.trim_start_matches(['│', ' ']).strip_prefix(['├', '╰', '└'])
-    } else {
-        None
-    }
 }
 
 fn is_logged_error(line: &str) -> bool {
