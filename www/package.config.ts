@@ -9,9 +9,16 @@ import { CHECKS } from "./build/targets.js";
 const SCRIPTS = {
   import: [
     "es",
-    { index: "index.js", "node-bundle": "node-bundle.js", workerd: "workerd.js", cli: "cli/main.js" },
+    {
+      index: "index.js",
+      "node-bundle": "node-bundle.js",
+      workerd: "workerd.js",
+      html: "html.js",
+      cli: "cli/main.js",
+    },
   ],
   require: ["cjs", { index: "index.js" }],
+  "require-html": ["cjs", { html: "html.js" }],
   tables: [
     "cjs",
     {
@@ -27,6 +34,7 @@ const SHARED = ["module-text.js", "cloudformation-schemas.js", "provider-facts.j
 export default defineConfig(({ mode }) => {
   const [format, sources] = SCRIPTS[mode as keyof typeof SCRIPTS];
   const extension = format === "es" ? "js" : "cjs";
+  const isCopy = mode.startsWith("require");
   return {
     publicDir: false as const,
     logLevel: "warn" as const,
@@ -49,9 +57,9 @@ export default defineConfig(({ mode }) => {
           entryFileNames: `[name].${extension}`,
           // Beside whyreplace.wasm, which they look for.
           chunkFileNames: `shared-[name].${extension}`,
-          codeSplitting: mode !== "require",
+          codeSplitting: !isCopy,
           // The ES modules stay readable for debugging. Their copy keeps only its function names, for stack traces.
-          minify: mode === "require" && { compress: false, mangle: { toplevel: false, keepNames: true } },
+          minify: isCopy && { compress: false, mangle: { toplevel: false, keepNames: true } },
         },
       },
     },

@@ -43,7 +43,7 @@ export const DESIRED = [
 ];
 
 /** API responses, with numeric strings, references as IDs, reordered lists and server-side defaults. */
-const ACTUAL = {
+export const ACTUAL = {
   "vpc-1": { name: "main", cidr: "10.0.0.0/16", distributeAcrossAzs: "2", dns: true },
   "vm-1": { name: "shop", instanceType: "small", network: "vpc-1", securityGroups: ["sg-ssh", "sg-web"] },
   "db-1": {
@@ -55,6 +55,9 @@ const ACTUAL = {
   },
   "lb-1": { name: "old", vpc: "vpc-1" },
 };
+
+/** The tool's state: the type of each deployed resource. */
+export const DEPLOYED_TYPES = { "vpc-1": "Vpc", "vm-1": "Vm", "db-1": "Database", "lb-1": "LoadBalancer" };
 
 function shown(property, value) {
   if (value === undefined) return "(not set)";

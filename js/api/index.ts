@@ -144,6 +144,7 @@ export type {
   RuleWord,
   Words,
 } from "../model/options.js";
+export { type PlanEntry, unknown } from "../model/plan-entry.js";
 export type {
   ChangedProperty,
   Comparison,
@@ -201,7 +202,8 @@ export function compare(old: JsonInput | null, now: JsonInput | null, options?: 
 
 /**
  * Analyzes a plan or preview in any supported format, including one embedded in a CI log. Unsupported input
- * produces a result with the format `"refused"`, whose diagnostics suggest a command to run.
+ * produces a result with the format `"refused"`, whose diagnostics suggest a command to run. To show your own
+ * tool's plan, pass a list of {@link PlanEntry}.
  *
  * Accepts the options `rules`, `facts`, `reveal`, `limits` and `replacer`. Rules can be keyed by resource address, which takes
  * precedence over the resource type.

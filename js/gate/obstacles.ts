@@ -102,16 +102,19 @@ export function foreignRules(report: Report, { failOn, name }: GateRequest): Gat
 
 const isUpdate = (resource: Resource): boolean => happensTo(resource).action === "update";
 
+/** A list may state the action, which then needs no rules. */
+const isAssumedUpdate = (resource: Resource): boolean => isUpdate(resource) && resource.happens === null;
+
 /** Without rules, an update may be a replacement, and a likely replacement may be no change. */
 export function unknownCosts(report: Report, { failOn, name }: GateRequest): GateReason[] {
-  const condition = aboutReplacements(failOn);
+  const condition = aboutReplacements(failOn) ?? aboutData(failOn);
   if (condition === undefined || hasRules(report) || !isByRules(report)) return [];
   // Rules would not help. `unreadParts` reports the cause.
   if (report.diagnostics.some(isUnaligned)) return [];
   const option = name("failOn", condition);
   if (isOnlyLikely(report, failOn))
     return [reason("unknown-cost", `${option} cannot decide, because the replacement is only likely.`)];
-  if (!resourcesOf(report).some(isUpdate)) return [];
+  if (!resourcesOf(report).some(isPlan(report) ? isAssumedUpdate : isUpdate)) return [];
   const message = `${option} requires ${name("rules")} for this input, to identify the immutable properties.`;
   return [reason("unknown-cost", message)];
 }

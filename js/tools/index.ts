@@ -49,7 +49,7 @@ export const FORMAT = {
 export const WITHOUT_VALUES: readonly Format[] = ["terraform-stream"];
 
 /** IDs of the tools whose resource types are not assessed for data loss. */
-export const WITHOUT_DATA_LOSS_FACTS: readonly string[] = ["databricks", "custom"];
+export const WITHOUT_DATA_LOSS_FACTS: readonly string[] = ["databricks"];
 
 export const PAIR_TOOL_NAMES = {
   terraform: "Terraform",

@@ -77,7 +77,8 @@ export function buildTypeScript() {
   placeNotices();
   runTool("typescript", "tsc", ["--project", join(root, "js", "tsconfig.json")]);
   placeTypes();
-  for (const script of ["import", "require", "tables"]) vite("package.config.ts", "--mode", script);
+  for (const script of ["import", "require", "require-html", "tables"])
+    vite("package.config.ts", "--mode", script);
   for (const name of ["catalogue.js", "cloudformation-schemas.js"])
     copyFileSync(join(scriptsFolder, "generated", name), join(packageFolder, name));
 }
@@ -151,6 +152,7 @@ function placeTypes() {
   runTool("typescript", "tsc", ["--project", join(root, "js", "tsconfig.types.json")]);
   const entries = [
     "index.d.ts",
+    "html.d.ts",
     join("generated", "catalogue.d.ts"),
     join("generated", "cloudformation-schemas.d.ts"),
   ].map((name) => join(folder, name));

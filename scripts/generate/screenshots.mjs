@@ -36,6 +36,7 @@ const STATES = {
   invalid: (page) => untilError(page, { example: "invalid" }),
   refused: (page) => untilError(page, { plan: "not a plan" }),
   cascade: (page) => openPlan(page, "cascade.json"),
+  "tool-plan": (page) => openPlan(page, "tool-plan.json"),
   empty: (page) => click(page, "Clear", ".empty"),
   type: async (page) => {
     await page.locator("#type").fill("rds");
@@ -67,6 +68,7 @@ const FOR_DOCS = { width: 1280, height: 1400, fitsContent: true };
 const SCREENSHOTS = [
   ["screenshot-pair", STATES.first, FOR_DOCS],
   ["screenshot-replaces", STATES.cascade, FOR_DOCS],
+  ["screenshot-tool-plan", STATES["tool-plan"], FOR_DOCS],
   ...Object.entries(VIEWPORTS).flatMap(([suffix, viewport]) =>
     Object.entries(STATES).map(([name, prepare]) => [`${name}-${suffix}`, prepare, viewport]),
   ),

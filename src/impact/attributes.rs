@@ -85,6 +85,11 @@ impl<'p> ResourceSettings<'p> {
         self.change.has_elided_values() && !self.change.lists_all_attributes
     }
 
+    /// Whether a setting that the input omits may differ from its default in the catalog.
+    pub fn have_unknown_defaults(&self) -> bool {
+        self.are_partial() || self.prior_index.is_none() || self.change.tool.borrows_types
+    }
+
     /// Whether the input shows that the block in which a setting belongs does not exist.
     pub fn lacks_block_of(&self, name: &str) -> bool {
         self.change.lists_all_blocks && self.prior(name.split('.').next().unwrap_or(name)).is_empty()

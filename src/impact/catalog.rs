@@ -35,14 +35,15 @@ pub struct ResourceType {
 
 impl ResourceType {
     pub fn get(tool: &ToolProfile, name: &str) -> Rc<ResourceType> {
+        let naming_tool = if tool.borrows_types { tool_by_spelling(name) } else { tool.info.id };
         CACHE.with_borrow_mut(|cache| {
             if cache.len() >= MAX_CACHED_TYPES {
                 cache.clear();
             }
             Rc::clone(
                 cache
-                    .entry((tool.info.id, name.to_owned()))
-                    .or_insert_with(|| Rc::new(Self::new(tool.info.id, name))),
+                    .entry((naming_tool, name.to_owned()))
+                    .or_insert_with(|| Rc::new(Self::new(naming_tool, name))),
             )
         })
     }
@@ -128,9 +129,13 @@ impl ResourceType {
                 .any(|pattern| self.names.iter().any(|name| matches_glob(&pattern, name)))
         };
         *self.is_known.get_or_init(|| {
-            !self.is_in(&TYPES.opaque)
-                && (self.category.is_some() || self.is_in(&TYPES.stateless) || is_in_family())
+            !self.is_opaque() && (self.category.is_some() || self.is_in(&TYPES.stateless) || is_in_family())
         })
+    }
+
+    /// Whether the catalog says that the type can hold anything.
+    pub fn is_opaque(&self) -> bool {
+        self.is_in(&TYPES.opaque)
     }
 
     /// Whether this is one of some space-separated types, in Terraform's names or the tool's own.
@@ -148,6 +153,17 @@ impl ResourceType {
                 members.split(' ').any(|member| rest.bytes().eq(member.bytes().filter(|byte| *byte != b'_')))
             })
         })
+    }
+}
+
+/// The ID of the tool that writes types as `AWS::S3::Bucket`, `aws:s3/bucket:Bucket` or `aws_s3_bucket`.
+fn tool_by_spelling(name: &str) -> &'static str {
+    if name.contains("::") {
+        "cloudformation"
+    } else if name.contains(':') {
+        "pulumi"
+    } else {
+        "terraform"
     }
 }
 

@@ -84,7 +84,8 @@ fn reuses_claims(plan: &ReviewedPlan, index: usize, resource_type: &ResourceType
 /// A custom resource can empty a bucket first, so there must be none, also in a part of the stack that the input omits.
 fn is_deleted_only_if_empty(plan: &ReviewedPlan, index: usize) -> bool {
     let change = &plan.changes()[index];
-    if !TYPES.deleted_only_if_empty.contains(&change.r#type) || plan.is_partial(change) {
+    let is_protected = TYPES.deleted_only_if_empty.contains(&change.r#type) && !change.tool.borrows_types;
+    if !is_protected || plan.is_partial(change) {
         return false;
     }
 

@@ -79,7 +79,7 @@ pub fn deletion_stake(
         note = Some(outcome.to_owned());
     }
 
-    let is_assumed = settings.are_partial() || (may_have_backup && note.is_none());
+    let is_assumed = settings.have_unknown_defaults() || (may_have_backup && note.is_none());
     let depends_on_provider = |guard: &Guard| {
         std::ptr::eq(&raw const guard.then, worst)
             && guard.r#if.iter().any(|test| test.setting.starts_with("provider."))
@@ -134,6 +134,11 @@ fn match_guards(
             Truth::Maybe => possible.push(&guard.then),
             Truth::Yes => return (&guard.then, possible),
         }
+    }
+
+    // Another engine has the default ending only if the settings that select it are all shown.
+    if settings.change.tool.borrows_types && (type_guards.is_empty() || !possible.is_empty()) {
+        possible.push(&*DELETED);
     }
     (default, possible)
 }
@@ -236,7 +241,7 @@ fn recovery_days(disposal: &Disposal, settings: &ResourceSettings) -> Option<u32
     let Some(name) = &disposal.days_from else { return disposal.days };
     let Some(value) = settings.prior(name).pop() else {
         // A hidden period may be shorter than the default.
-        return if settings.are_partial() { None } else { disposal.days };
+        return if settings.have_unknown_defaults() { None } else { disposal.days };
     };
 
     let unit = if name.contains("duration") { SECONDS_PER_DAY } else { 1 };

@@ -84,11 +84,34 @@ fn assess_action(plan: &ReviewedPlan, id: u32, action: Action) -> Option<(Impact
     }
     let (impact, stake) = assess_type(plan, id, action, &resource_type)?;
 
+    let is_stated_loss = change.is_stateful == Some(true) && impact.destruction != Destruction::Never;
+    if is_stated_loss && impact.data_loss != DataLoss::Yes {
+        return Some((
+            Impact { data_loss: DataLoss::Yes, unknown_type: false, ..impact },
+            Some(stated_stake()),
+        ));
+    }
+
     let qualified = |stake| Stake {
-        caveat: caveat::caveat(plan, id as usize, &resource_type, &stake),
+        caveat: if is_stated_loss { None } else { caveat::caveat(plan, id as usize, &resource_type, &stake) },
         ..resource_type.word(stake)
     };
     Some((impact, stake.map(qualified)))
+}
+
+/// The stake of a resource that only its tool knows to be stateful.
+fn stated_stake() -> Stake {
+    Stake {
+        kind: "stateful resource",
+        holds_data: HoldsData::Surely,
+        lost: "its data",
+        ending: Ending::Deleted,
+        days: None,
+        note: Some("The plan marks it as stateful".to_owned()),
+        snapshot: None,
+        safe_order: Vec::new(),
+        caveat: None,
+    }
 }
 
 fn assess_type(
@@ -100,8 +123,9 @@ fn assess_type(
     let change = &plan.changes()[id as usize];
     let settings =
         LazyCell::new(|| ResourceSettings::new(change, resource_type, plan.resource_values(id as usize)));
-    // Provider behavior is predicted only for an action that a tool has yet to apply.
-    let is_planned = change.stated.is_some() && !plan.has_happened(change);
+    // Provider behavior is predicted only for an action that a tool has yet to apply. In a list, the rules may supply it.
+    let has_action = change.stated.is_some() || change.tool.borrows_types;
+    let is_planned = has_action && !plan.has_happened(change);
     if action == Action::Update {
         let updates = resource_type.updates.iter();
         let stake =
@@ -135,7 +159,8 @@ fn assess_type(
 
     let indirect =
         if resource_type.deletions.is_empty() { None } else { indirect_stake(resource_type, &settings) };
-    let unknown_type = !resource_type.is_known();
+    let is_stated_stateless = change.is_stateful == Some(false) && !resource_type.is_opaque();
+    let unknown_type = !resource_type.is_known() && !is_stated_stateless;
     let fallback =
         if unknown_type || holds_data || indirect.is_some() { DataLoss::Possible } else { DataLoss::No };
     let stake = match indirect {

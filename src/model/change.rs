@@ -47,6 +47,8 @@ pub struct ResourceChange {
     pub r#type: String,
     /// Whether the type was inferred from attribute names, so that it cannot rule out data loss.
     pub is_type_inferred: bool,
+    /// Whether the tool says that the resource holds data, if it says so either way.
+    pub is_stateful: Option<bool>,
     /// Where the tool says that a deleted resource could be moved instead, as `Stack.LogicalId`.
     pub stated_move: Option<String>,
     pub construct_path: Option<String>,
@@ -320,6 +322,7 @@ impl ResourceChange {
             address,
             r#type,
             is_type_inferred: false,
+            is_stateful: None,
             stated_move: None,
             construct_path: None,
             rename: None,

@@ -26,6 +26,8 @@ pub struct ToolProfile {
     pub diffs_on_apply: bool,
     /// Whether a replacement can propagate to dependents without a stated reason.
     pub cascades_silently: bool,
+    /// Whether its types may be spelled as those of any other tool. They hold the same data, but have none of that tool's defaults.
+    pub borrows_types: bool,
     /// Whether a rename is fixed by keeping the old address rather than by a move. The reader then finds the renames.
     pub pins_addresses: bool,
     /// Whether a replacement trigger is a resource rather than a value.
@@ -63,6 +65,7 @@ impl ToolProfile {
         plans_state: false,
         diffs_on_apply: false,
         cascades_silently: true,
+        borrows_types: false,
         pins_addresses: false,
         triggers_by_resource: false,
         prints_state_changes: false,

@@ -4,7 +4,7 @@ use super::ReviewedPlan;
 use crate::diagnostics::diagnostics;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, SegmentStatus};
 use crate::report::RuleUsage;
-use crate::schema::{Action, Diagnostic, Input, Resource, Severity, Stack};
+use crate::schema::{Action, Diagnostic, Format, Input, Resource, Severity, Stack};
 use crate::secrets::redacted_problems;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::sort::Gather;
@@ -32,7 +32,8 @@ impl ReviewedPlan {
         for plan in plans.iter().filter(|plan| plan.rule_text.is_some()) {
             for (id, (change, decided)) in (0..).zip(plan.changes().iter().zip(&plan.resources)) {
                 names.extend([change.address.as_str(), &change.r#type]);
-                if change.tool.info.cli.is_some() || plan.inputs.plan.sides != ComparedSides::Planned {
+                let has_stated_action = change.tool.info.cli.is_some() || change.stated.is_some();
+                if has_stated_action || plan.inputs.plan.sides != ComparedSides::Planned {
                     continue;
                 }
 
@@ -49,7 +50,10 @@ impl ReviewedPlan {
             }
         }
 
-        first.inputs.rules.diagnostics(&names, &needing_rules, mistakes)
+        // A tool's rule table covers all its types, whichever this plan has.
+        let are_lists = plans.iter().all(|plan| plan.inputs.plan.format == Format::Pairs);
+        let used_names = if are_lists { None } else { Some(&names) };
+        first.inputs.rules.diagnostics(used_names, &needing_rules, mistakes)
     }
 
     fn rule_mistakes(&self, id: u32) -> Vec<Problem> {

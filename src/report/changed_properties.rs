@@ -31,7 +31,7 @@ impl ReviewedResource {
                     forces_replace: decision.forces_replace()
                         && self.decision().can_replace(&context.property()),
                 });
-                changed_properties(&mut costly, &|context| {
+                changed_properties(&mut costly, self.documents.are_objects, &|context| {
                     self.explained.masking.unrevealed_reason(context).is_some()
                 })
             }
@@ -52,7 +52,7 @@ impl ReviewedResource {
         let drift_masking: Option<Masking> =
             three_way.drift.as_ref().map(|drift| masking(drift, &self.explained.display));
         let documents: [&Document; 3] = [&self.documents.old, &self.documents.new, &three_way.remote];
-        changed_properties(&mut costly, &|context| {
+        changed_properties(&mut costly, self.documents.are_objects, &|context| {
             let path = Path(vec![Step::Key(context.property())]);
             local_masking.unrevealed_reason(context).is_some()
                 || drift_masking.as_ref().is_some_and(|masking| masking.unrevealed_reason(context).is_some())
@@ -61,8 +61,10 @@ impl ReviewedResource {
     }
 }
 
+/// `are_objects` says which of the old and the new document were given as JavaScript objects.
 fn changed_properties<'d>(
     costly: &mut dyn Iterator<Item = CostlyDifference<'d>>,
+    are_objects: [bool; 2],
     is_masked: &dyn Fn(&SiteContext) -> bool,
 ) -> Vec<ChangedProperty> {
     let mut changed: Vec<ChangedProperty> = Vec::new();
@@ -73,7 +75,7 @@ fn changed_properties<'d>(
         let property = context.property();
         let index = *indexes.entry(property.clone()).or_insert(changed.len());
         if index == changed.len() {
-            changed.push(changed_property(property, &context, is_masked(&context)));
+            changed.push(changed_property(property, &context, are_objects, is_masked(&context)));
         }
         if forces_replace {
             changed[index].action = PropertyAction::Replace;
@@ -82,23 +84,28 @@ fn changed_properties<'d>(
     changed
 }
 
-fn changed_property(property: String, context: &SiteContext, masked: bool) -> ChangedProperty {
+fn changed_property(
+    property: String,
+    context: &SiteContext,
+    [is_old_object, is_new_object]: [bool; 2],
+    masked: bool,
+) -> ChangedProperty {
     let action = match (context.old, context.new) {
         (None, _) => PropertyAction::Add,
         (_, None) => PropertyAction::Delete,
         _ => PropertyAction::Update,
     };
-    let value = |document, node: Option<NodeId>| {
+    let value = |document, node: Option<NodeId>, is_object| {
         if masked {
             return None;
         }
-        node.map(|node| for_javascript(document, node, references(context, document, node)))
+        node.map(|node| for_javascript(document, node, references(context, document, node), is_object))
     };
 
     ChangedProperty {
         property,
-        old_value: value(context.documents.old, context.old),
-        new_value: value(context.documents.new, context.new),
+        old_value: value(context.documents.old, context.old, is_old_object),
+        new_value: value(context.documents.new, context.new, is_new_object),
         action,
         masked,
     }
@@ -137,9 +144,15 @@ fn references(property: &SiteContext, document: &Document, value: NodeId) -> Vec
 }
 
 /// The JSON of a value, with references reduced to their IDs and numbers that JavaScript would round written as strings.
-fn for_javascript(document: &Document, node: NodeId, references: Vec<(NodeId, NodeId)>) -> String {
-    let is_inexact =
-        |node: &NodeId| document.kind(*node) == NodeKind::Number && is_rounded(document.raw(*node));
+fn for_javascript(
+    document: &Document,
+    node: NodeId,
+    references: Vec<(NodeId, NodeId)>,
+    is_object: bool,
+) -> String {
+    let is_inexact = |node: &NodeId| {
+        document.kind(*node) == NodeKind::Number && is_rounded(document.raw(*node), is_object)
+    };
     let numbers = document.descendants(node).filter(is_inexact).map(|number| (number, number));
     let edits = references.into_iter().chain(numbers).map(|(replaced, scalar)| {
         let raw = document.raw(scalar);
@@ -148,10 +161,20 @@ fn for_javascript(document: &Document, node: NodeId, references: Vec<(NodeId, No
     json::edited(document, node, edits.collect())
 }
 
-/// Up to 15 digits always round-trip through a double, except at extreme exponents.
-fn is_rounded(number: &str) -> bool {
+/// Whether a JavaScript number would have another value than `number`, which is from a JavaScript object or else from text.
+fn is_rounded(number: &str, is_object: bool) -> bool {
     let Some(number) = Decimal::parse(number) else { return true };
+
+    // Up to 15 digits always round-trip through a double, except at extreme exponents.
     let (_, digits, exponent) = number.parts();
-    let is_short = digits.len() <= 15 && exponent.abs() < 300;
-    !is_short && number.rounded(Float::DOUBLE).as_ref() != Some(&number)
+    if digits.len() <= 15 && exponent.abs() < 300 {
+        return false;
+    }
+
+    // JavaScript prints a large integer with trailing zeros that its double lacks. In text, they are exact.
+    let may_be_printed_double = is_object || !number.is_integer();
+    if may_be_printed_double && number.is_shortest_double() {
+        return false;
+    }
+    number.rounded(Float::DOUBLE).as_ref() != Some(&number)
 }

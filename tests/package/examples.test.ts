@@ -1,7 +1,7 @@
 // Each example prints the output in its README.md, using the packed package.
 /** @module-tag smoke */
 
-import { execSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -13,15 +13,21 @@ cpSync(join(import.meta.dirname, "..", "..", "examples"), examples, { recursive:
 /** A command after `$`, and its output. */
 const COMMAND = /^```\n\$ (.+)\n([\s\S]*?)^```$/gm;
 
-describe.each(["diff-engine", "pulumi-provider"])("%s", (name) => {
+describe.each([
+  ["diff-engine", 3],
+  ["pulumi-provider", 2],
+])("%s", (name, count) => {
   const folder = join(examples, name);
   const readme = readFileSync(join(folder, "README.md"), "utf8");
   const commands = [...readme.matchAll(COMMAND)].map(([, command = "", printed]) => ({ command, printed }));
 
-  test("is shown before and after", () => expect(commands).toHaveLength(2));
+  test("has a transcript of each script", () => expect(commands).toHaveLength(count));
 
   test.each(commands)("$command", ({ command, printed }) => {
-    expect(execSync(`${command} 2>&1`, { cwd: folder, encoding: "utf8" })).toBe(printed);
+    const { status, stdout } = spawnSync(`${command} 2>&1`, { cwd: folder, encoding: "utf8", shell: true });
+
+    expect(stdout).toBe(printed);
+    expect(status).toBe(stdout.includes("Gate failed") ? 1 : 0);
   });
 });
 

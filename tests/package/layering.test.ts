@@ -37,6 +37,8 @@ const ORDER = [
   "index.ts",
   "node-bundle.ts",
   "workerd.ts",
+  "html",
+  "html.ts",
   "cli",
 ];
 

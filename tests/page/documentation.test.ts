@@ -71,6 +71,11 @@ const REACT = `declare module "react" {
 }`;
 
 /** The types of Pulumi's Automation API that the documentation uses. */
+const NODE = `declare const process: { exitCode?: number };
+declare module "node:fs/promises" {
+  export function writeFile(path: string, text: string): Promise<void>;
+}`;
+
 const PULUMI = `declare module "@pulumi/pulumi/automation/index.js" {
   interface EngineEvent { sequence: number; timestamp: number }
   interface Stack { preview(options: { onEvent?: (event: EngineEvent) => void }): Promise<unknown> }
@@ -85,6 +90,7 @@ test("code samples compile in strict mode", () => {
   }
   writeFileSync(join(folder, "react.d.ts"), REACT);
   writeFileSync(join(folder, "pulumi.d.ts"), PULUMI);
+  writeFileSync(join(folder, "node.d.ts"), NODE);
   const compilerOptions = {
     module: "nodenext",
     target: "es2022",

@@ -26,6 +26,8 @@ export function attributeView(
 
   const isPossible = row.forcesReplace && resource !== undefined && isPossibleCause(resource, row.path);
   const security = securityOf(row, resource);
+  // A stated action needs no rule.
+  const lacksRuleOnly = row.cause === "undeclared" && (resource?.happens ?? null) !== null;
   const context = row.context?.map(({ element, values }) => ({
     element,
     text: values.map(({ path, text }) => `${displayPath(path)} = ${unescapeHtml(text)}`).join(", "),
@@ -41,7 +43,7 @@ export function attributeView(
     ...(context && { context }),
     label: labelOf(row.moves && row.reallyChanges === "yes" ? { ...row, reallyChanges: "unknown" } : row),
     notable: hasDiagnosis(row),
-    note: joinRich([movesText(row.moves ?? [], options), noteOf(row, source)]),
+    note: joinRich([movesText(row.moves ?? [], options), lacksRuleOnly ? [] : noteOf(row, source)]),
   };
 }
 

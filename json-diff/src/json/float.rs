@@ -19,14 +19,26 @@ impl Float {
 impl Decimal {
     /// Returns the exact value of the nearest float, with ties to even, or `None` on overflow.
     pub fn rounded(&self, float: Float) -> Option<Decimal> {
-        let (negative, digits, exponent) = self.parts();
+        let (_, _, exponent) = self.parts();
         if self.is_integer() && exponent <= i64::from(float.exact_digits) {
             return Some(self.clone());
         }
-        let sign = if negative { "-" } else { "" };
-        let nearest = (float.parse)(&format!("{sign}0.{}e{exponent}", str::from_utf8(digits).ok()?))?;
+
+        let nearest = self.nearest(float)?;
         // A double has at most 767 significant digits. `inf` is not a decimal.
         Decimal::parse(&format!("{nearest:.766e}"))
+    }
+
+    /// Whether this is how JavaScript prints some double: with the fewest digits that identify it.
+    pub fn is_shortest_double(&self) -> bool {
+        let Some(nearest) = self.nearest(Float::DOUBLE) else { return false };
+        Decimal::parse(&format!("{nearest:e}")).as_ref() == Some(self)
+    }
+
+    fn nearest(&self, float: Float) -> Option<f64> {
+        let (negative, digits, exponent) = self.parts();
+        let sign = if negative { "-" } else { "" };
+        (float.parse)(&format!("{sign}0.{}e{exponent}", str::from_utf8(digits).ok()?))
     }
 }
 

@@ -95,7 +95,9 @@ fn is_unmarked(Subject { change, .. }: &Subject) -> bool {
 
 /// For each forcing attribute, the entry that says how to change it in place. `None` if anything else forces the replacement.
 fn in_place_facts(subject: &Subject, lead: Option<&Advice>) -> Option<Vec<&'static AttributeFact>> {
-    if !is_still_replaced(subject, lead) || !subject.change.other_reasons.is_empty() {
+    // The entries describe Terraform's providers, which a tool's own list does not use.
+    let is_own_list = subject.change.tool.borrows_types;
+    if is_own_list || !is_still_replaced(subject, lead) || !subject.change.other_reasons.is_empty() {
         return None;
     }
 

@@ -109,11 +109,11 @@ impl PlanRules {
         !self.read.set.types.is_empty() && self.rules(address, r#type, &[]).rules().iter().any(speaks)
     }
 
-    /// Diagnoses the rules for the `used` addresses and types. `by_rules` has the address and type of each resource
-    /// whose action depends on rules alone.
+    /// Diagnoses the rules. With the `used` addresses and types, rules for any others get a warning. `by_rules` has the address
+    /// and type of each resource whose action depends on rules alone.
     pub fn diagnostics(
         &self,
-        used: &BTreeSet<&str>,
+        used: Option<&BTreeSet<&str>>,
         by_rules: &[(&str, &str)],
         mistakes: Vec<Problem>,
     ) -> Vec<Diagnostic> {
@@ -126,7 +126,7 @@ impl PlanRules {
             problems.extend(check(&rules));
         }
 
-        let mut unused = names(set).filter(|name| !used.contains(name)).peekable();
+        let mut unused = names(set).filter(|name| used.is_some_and(|used| !used.contains(name))).peekable();
         if unused.peek().is_some() {
             let message = format!(
                 "the rules for {} match no resource type or address in the plan",

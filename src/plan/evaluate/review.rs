@@ -107,7 +107,7 @@ fn evaluate_in_isolation(
         let reviewed = inputs.review(index, &effects);
         match &reviewed {
             Ok(reviewed) => {
-                add_secrets(secret_texts, &change.r#type, reviewed);
+                add_secrets(secret_texts, change, reviewed);
                 problems.extend(repeated_key(change, reviewed));
                 if change.stated.is_none() && change.r#type.is_empty() {
                     problems.extend(many_resources_warning(&reviewed.documents.old));
@@ -153,10 +153,10 @@ fn secrets_beside(plan: &Plan, limits: Limits) -> SecretTexts {
 }
 
 /// Collects the secrets in a resource's values.
-fn add_secrets(texts: &mut SecretTexts, r#type: &str, reviewed: &ReviewedResource) {
+fn add_secrets(texts: &mut SecretTexts, change: &ResourceChange, reviewed: &ReviewedResource) {
     let marked = &reviewed.decision().plan_metadata.secrets;
     for document in [&reviewed.documents.old, &reviewed.documents.new] {
-        if let Some(plain) = plain_attribute(r#type, Cursor::root(document)) {
+        if let Some(plain) = plain_attribute(&change.r#type, Cursor::root(document)) {
             let others = marked.list().iter().filter(|path| path.name() != Some(plain));
             texts.add(document, &others.cloned().collect());
         } else {
@@ -164,7 +164,7 @@ fn add_secrets(texts: &mut SecretTexts, r#type: &str, reviewed: &ReviewedResourc
         }
         texts.add_credentials(document, document.root(), NameKind::Plain);
         texts.add_of(document, reviewed.decision().differences.rules());
-        if reviewed.decision().plan_metadata.stated.is_none() {
+        if change.tool.borrows_types || reviewed.decision().plan_metadata.stated.is_none() {
             texts.add_state(document);
         }
     }

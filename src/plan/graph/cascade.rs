@@ -401,12 +401,7 @@ impl DependencyGraph {
     fn upstream_of(&self, index: usize, outcomes: &PlanOutcomes) -> Option<usize> {
         let change = outcomes.change(index);
         if change.tool.references == ReferenceDetail::Resource {
-            let Verdict { action, replaces, .. } = outcomes.verdict(index);
-            let has_unknowns = outcomes.resources[index].resource.counts.unknown > 0;
-            let is_cause = |property: &str| {
-                has_unknowns && (*action == Action::Update || replaces.iter().any(|name| name == property))
-            };
-            return self.nearest_source(index, &is_cause, outcomes);
+            return self.listed_upstream_of(index, outcomes);
         }
 
         let action = outcomes.stated(index)?;
@@ -434,6 +429,26 @@ impl DependencyGraph {
             &|property| action != Action::Replace || forced.contains(property),
             outcomes,
         )
+    }
+
+    /// In a tool's own list, the source of an unknown value that is responsible for the action.
+    fn listed_upstream_of(&self, index: usize, outcomes: &PlanOutcomes) -> Option<usize> {
+        if outcomes.resources[index].resource.counts.unknown == 0 {
+            return None;
+        }
+
+        let stated_paths = &outcomes.change(index).replace_paths;
+        let forcing: Vec<String> = if stated_paths.is_empty() {
+            outcomes.verdict(index).replaces.clone()
+        } else {
+            stated_paths.iter().map(Path::first_name).collect()
+        };
+        let is_cause = |property: &str| match outcomes.action(index) {
+            Action::Update => true,
+            Action::Replace => forcing.is_empty() || forcing.iter().any(|name| name == property),
+            _ => false,
+        };
+        self.nearest_source(index, &is_cause, outcomes)
     }
 
     /// The nearest dependency that the plan replaces. One that a property refers to is preferred.

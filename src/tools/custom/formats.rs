@@ -1,6 +1,7 @@
 //! Format detection, and hints for unsupported input.
 
 use super::profile::PROFILE;
+use super::stated::action_named;
 use super::{pairs, printed_diff};
 use crate::schema::Format;
 use crate::syntax::cursor::Cursor;
@@ -24,7 +25,7 @@ pub static FORMATS: ToolFormats = ToolFormats {
 fn is_pair(document: Cursor) -> bool {
     let (present, misspellings) = match (document.has("old"), document.has("new")) {
         (true, true) => return true,
-        (false, false) => return false,
+        (false, false) => return states_only_action(document),
         (false, true) => ("new", ["old", "before", "prev", "state"]),
         (true, false) => ("old", ["new", "after", "next", "now"]),
     };
@@ -35,4 +36,11 @@ fn is_pair(document: Cursor) -> bool {
     document.get(present).is_some_and(Cursor::is_map)
         && ["address", "urn", "name", "id", "type"].iter().any(|name| document.has(name))
         && !document.members().any(is_misspelled_side)
+}
+
+/// `{"address", "action"}`. Any object beside them may be a misspelled side.
+fn states_only_action(document: Cursor) -> bool {
+    document.text_of("address").is_some()
+        && document.text_of("action").is_some_and(|word| action_named(&word).is_some())
+        && !document.members().any(|(_, value)| value.is_map())
 }

@@ -4,3 +4,4 @@ pub mod formats;
 pub mod pairs;
 pub mod printed_diff;
 mod profile;
+mod stated;

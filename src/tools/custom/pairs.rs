@@ -1,8 +1,9 @@
-//! Reads lists of `{"old", "new"}`, with optional `oldIs` and `dependsOn`.
+//! Reads a tool's own list of `{"old", "new"}`. An entry may also state its action and its dependencies.
 
 use super::profile::PROFILE;
-use crate::model::{ChangeValues, Dependency, ResourceChange, Section, SideSpans};
-use crate::schema::LinkKind;
+use super::stated::StatedPlan;
+use crate::model::{ChangeValues, Dependency, OldObject, ResourceChange, Section, SideSpans};
+use crate::schema::{Action, LinkKind, Stated};
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::builder::PlanBuilder;
 use crate::tools::pulumi::state::{members, unknown};
@@ -41,26 +42,48 @@ fn read_pair(builder: &mut PlanBuilder, pair: Cursor) {
     }
     let address = name.unwrap_or_else(|| format!("#{}", builder.changes.len() + 1));
 
-    let side = |builder: &PlanBuilder, name| pair.span_of(name).filter(|span| !builder.is_null(*span));
-    let old = side(builder, "old");
+    let StatedPlan { action, replace_paths, is_stateful } = StatedPlan::read(builder, &address, pair);
+    let sides = sides_of(builder, pair);
+
+    // Unknown values matter only for tracing them to a dependency.
+    let traced = if pair.has("dependsOn") { sides.new } else { None };
+    let properties = members(builder, traced);
+    let dependencies = pair.texts("dependsOn").into_iter();
+
+    let is_misstated_removal = sides.old.is_some()
+        && sides.new.is_none()
+        && action.is_some_and(|action| !matches!(action, Action::Delete | Action::Forget));
+    if is_misstated_removal {
+        let message = format!("`{address}` has no `new`, so its action must be `delete` or `forget`");
+        builder.report(Code::PlanEntry, message, pair.span_of("action").unwrap_or(pair.span()));
+    }
+    let has_only_action = action.is_some() && sides.old.is_none() && sides.new.is_none();
+
+    let entry = ResourceChange {
+        stated: action.map(Stated::of),
+        replace_paths,
+        is_stateful,
+        old_object: if action == Some(Action::Forget) { OldObject::Survives } else { OldObject::Managed },
+        is_removal_requested: action == Some(Action::Forget),
+        unknown: Rc::new(unknown(builder, &properties)),
+        values: if is_misstated_removal || has_only_action {
+            ChangeValues::None
+        } else {
+            ChangeValues::Pair(sides)
+        },
+        dependencies: dependencies.map(|address| Dependency::new(address, LinkKind::Dependency)).collect(),
+        ..ResourceChange::new(&PROFILE, Section::Planned, address, pair.text_of("type").unwrap_or_default())
+    };
+    builder.changes.push(entry);
+}
+
+fn sides_of(builder: &mut PlanBuilder, pair: Cursor) -> SideSpans {
     let old_is = pair.get("oldIs").map_or("\"inputs\"", Cursor::json);
     if !["\"inputs\"", "\"state\""].contains(&old_is) {
         let message = "`oldIs` must be \"inputs\" or \"state\"; assuming \"inputs\"";
         builder.report(Code::PlanEntry, message, pair.span_of("oldIs"));
     }
-    let is_state = old_is == "\"state\"";
-    let sides = SideSpans { old, new: side(builder, "new"), state: old, is_state, ..SideSpans::default() };
 
-    let dependencies = pair.texts("dependsOn").into_iter();
-    // Unknown values matter only for tracing them to a dependency.
-    let traced = if pair.has("dependsOn") { sides.new } else { None };
-    let properties = members(builder, traced);
-
-    let entry = ResourceChange {
-        unknown: Rc::new(unknown(builder, &properties)),
-        values: ChangeValues::Pair(sides),
-        dependencies: dependencies.map(|address| Dependency::new(address, LinkKind::Dependency)).collect(),
-        ..ResourceChange::new(&PROFILE, Section::Planned, address, pair.text_of("type").unwrap_or_default())
-    };
-    builder.changes.push(entry);
+    let [old, new] = ["old", "new"].map(|name| pair.span_of(name).filter(|span| !builder.is_null(*span)));
+    SideSpans { old, new, state: old, is_state: old_is == "\"state\"", ..SideSpans::default() }
 }

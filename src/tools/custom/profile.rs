@@ -8,5 +8,7 @@ pub static PROFILE: ToolProfile = ToolProfile {
     parse_address: urn::place,
     computed_parts: urn::computed_parts,
     references: ReferenceDetail::Resource,
+    cascades_silently: false,
+    borrows_types: true,
     ..ToolProfile::DEFAULT
 };

@@ -1,11 +1,12 @@
-// Implements `--html`: one file with the `<why-replace>` element and the redacted report.
+// Writes the HTML report of `--html` and `toHtml`: one file with the `<why-replace>` element and the redacted report.
 
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { PlainReport } from "../model/report.js";
+import { asJson } from "../render/json.js";
 import { gateCaption, gateDetails } from "../view/captions.js";
 import { code, rich } from "../view/rich-text.js";
 import type { GateView, RichText } from "../view/types.js";
-import { asJson } from "./json.js";
 
 const STYLE = `
 :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; }
@@ -29,13 +30,13 @@ addEventListener("hashchange", showLinkedResource);
 showLinkedResource();
 `;
 
-interface HtmlOptions {
+interface PageOptions {
   title: string | undefined;
   /** Undefined without a gate. */
   gate: GateView | undefined;
 }
 
-export function* asHtml(report: PlainReport, { title, gate }: HtmlOptions): Generator<string> {
+export function* asHtml(report: PlainReport, { title, gate }: PageOptions): Generator<string> {
   const script = elementScript();
   const heading = escapeHtml(title || "whyreplace report");
   yield `<!doctype html>
@@ -82,7 +83,9 @@ const richHtml = (text: RichText): string =>
 
 /** A script tag in one of the bundle's strings would move the end of the inline script. */
 function elementScript(): string {
-  const file = new URL("dist/package/element.js", import.meta.resolve("whyreplace/package.json"));
+  const { createRequire } = process.getBuiltinModule("node:module");
+  const manifest = createRequire(import.meta.url).resolve("whyreplace/package.json");
+  const file = join(manifest, "..", "dist", "package", "element.js");
   return readFileSync(file, "utf8").replace(/<(?=\/?script)/gi, "\\x3c");
 }
 

@@ -1,3 +1,5 @@
+// Prints a report as JSON.
+
 import { isLive, releaseFields } from "../bridge/source.js";
 import { planView } from "../compat/aliases.js";
 import type { ComparedPlans } from "../model/compared-plans.js";

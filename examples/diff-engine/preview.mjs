@@ -1,0 +1,24 @@
+// @ts-check
+// The tool's preview command: it prints the report, writes a comment and a page, and applies a gate.
+
+import { writeFile } from "node:fs/promises";
+import { gate, review, toMarkdown, toText } from "whyreplace";
+import { toHtml } from "whyreplace/html";
+import { plan } from "./planner.mjs";
+import { replacer, rules } from "./rules.mjs";
+import { ACTUAL, DEPLOYED_TYPES, DESIRED } from "./world.mjs";
+
+// The edit under review: the network gets another address range.
+const desired = DESIRED.map((each) => (each.type === "Vpc" ? { ...each, cidr: "10.1.0.0/16" } : each));
+const deployed = new Map(
+  Object.entries(DEPLOYED_TYPES).map(([id, type]) => [id, { type, properties: Reflect.get(ACTUAL, id) }]),
+);
+
+const report = review(plan(desired, deployed), { rules, replacer });
+console.log(toText(report, { columns: 100 }));
+await writeFile("plan.md", toMarkdown(report, { title: "Staging" }));
+await writeFile("plan.html", toHtml(report, { title: "Staging" }));
+
+const { result, resources } = gate(report, { failOn: ["stateful"] });
+console.log(`Gate ${result}.`, ...resources.map(({ address }) => address));
+if (result !== "passed") process.exitCode = 1;

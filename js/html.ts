@@ -1,0 +1,26 @@
+// The entry point `whyreplace/html`. It reads the element from the installed package, so it needs Node's file system.
+
+import { migrateReport } from "./compat/migrate.js";
+import { asHtml } from "./html/page.js";
+import type { PlainReport } from "./model/report.js";
+
+export interface HtmlOptions {
+  /** The page's title and heading. */
+  title?: string | undefined;
+}
+
+/**
+ * Renders a report as one self-contained page with the plan inspector, as `--html` does. Sensitive values stay redacted.
+ *
+ * ```js
+ * await writeFile("plan.html", toHtml(review(entries), { title: "Staging" }));
+ * ```
+ */
+export function toHtml(report: PlainReport, { title }: HtmlOptions = {}): string {
+  if (title !== undefined && typeof title !== "string") throw new TypeError("title must be a string");
+
+  // The CommonJS build has its own copy of this module's imports, so only `toJSON` tells a live report from a stored one.
+  const isStored = typeof Object(report).toJSON !== "function";
+  const current = isStored ? migrateReport(report) : report;
+  return [...asHtml(current, { title, gate: undefined })].join("");
+}
