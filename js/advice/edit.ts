@@ -1,9 +1,9 @@
 // Words an edit that restores values: what to set, where, and how to ignore the change instead.
 
-import type { Edit, FixedProperty } from "../generated/types.js";
+import type { Edit, FixedProperty, InnerValue } from "../generated/types.js";
 import type { Prose } from "../model/fix.js";
 import { jsonTree, MAX_DEPTH } from "../text/json-tree.js";
-import { type Syntax, valueIn, YAML } from "../text/literals.js";
+import { canWrite, type Syntax, valueIn, YAML } from "../text/literals.js";
 import { firstSegments } from "../text/path-syntax.js";
 import { code, namesIn, pathOf } from "../text/phrases.js";
 import { joined } from "../text/strings.js";
@@ -29,15 +29,19 @@ export function editing(
 ): Wording {
   const properties = edit.properties.map(withinDepth);
   const isCode =
-    edit.isLiteral && externalModule === null && properties.every(({ recorded }) => recorded !== null);
+    edit.isLiteral &&
+    externalModule === null &&
+    properties.every(({ recorded }) => recorded !== null && canWrite(tool.syntax ?? YAML, recorded));
   const snippets = (isCode && tool.assign?.(target, edit)) || [];
 
   // A report prints the snippet only of a fix that is recommended or recurring.
   const showsCode = snippets.length > 0 && (when === "recommended" || recurring);
   // An attribute's value is not that of the input from which a module computes it.
   const isComputed = edit.input === null ? externalModule !== null : !edit.isLiteral;
+  // A value to copy would take the place of the reference.
+  const isReferenced = edit.source !== null && when === "recommended";
   const setTo = (isUndo: boolean) =>
-    setText({ ...edit, properties }, showsCode || isComputed, isUndo, tool.syntax ?? YAML) +
+    setText({ ...edit, properties }, showsCode || isComputed || isReferenced, isUndo, tool.syntax ?? YAML) +
     placeText(edit, externalModule);
 
   const option = ignoreOptionText(edit.ignorable, tool);
@@ -60,11 +64,12 @@ function withinDepth(property: FixedProperty): FixedProperty {
 
 /** Without a snippet, the text includes short values. */
 function setText(
-  { properties, addsOnly, mayBeDefault }: Edit,
+  { properties, forcingValues, addsOnly, mayBeDefault }: Edit,
   omitsValues: boolean,
   isUndo: boolean,
   syntax: Syntax,
 ): string {
+  if (isUndo && forcingValues.length > 0) return innerValuesText(forcingValues);
   if (properties.length > 0 && properties.every(isElement)) return elementsText(properties, addsOnly, syntax);
   const removed = properties.filter(({ isUnset }) => isUnset);
   const kept = properties.filter(({ isUnset }) => !isUnset);
@@ -78,6 +83,16 @@ function setText(
     ? joined(assignments)
     : `${namesIn(kept)} to ${its} ${isUndo ? `previous ${value}` : `${value} in state`}`;
   return `Set ${values}${removed.length > 0 ? ` and remove ${namesIn(removed)}` : ""}`;
+}
+
+/** The values are in a JSON document, whatever the tool's language is. */
+function innerValuesText(values: readonly InnerValue[]): string {
+  const kept = values.flatMap(({ label, recorded }) =>
+    recorded === null ? [] : code(`${label} = ${recorded}`),
+  );
+  const removed = values.flatMap(({ label, recorded }) => (recorded === null ? code(label) : []));
+  if (kept.length === 0) return `Remove ${joined(removed)}`;
+  return `Set ${joined(kept)}${removed.length > 0 ? ` and remove ${joined(removed)}` : ""}`;
 }
 
 /** An index cannot be assigned: the collection may be a set, and plan text hides its unchanged elements. */

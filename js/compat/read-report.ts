@@ -17,8 +17,18 @@ import { InvalidReport, migrateReport } from "./migrate.js";
 /** The type of each field, in TypeScript syntax. */
 type FieldTypes<Type> = Record<keyof Type, string>;
 
-const { id, stack, address, constructPath, previousAddress, deposed, deferred, causedBy, ...comparedFields } =
-  SHAPES.ResourceFields;
+const {
+  id,
+  stack,
+  address,
+  constructPath,
+  constructName,
+  previousAddress,
+  deposed,
+  deferred,
+  causedBy,
+  ...comparedFields
+} = SHAPES.ResourceFields;
 
 const COMPARED = {
   ...comparedFields,

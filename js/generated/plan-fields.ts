@@ -3,10 +3,10 @@
 import type { PlanFields } from "./types.js";
 
 /** The fields that the core returns in one row, in order. */
-export const FIELDS_TOGETHER = ["because", "parents", "avoidedByMoves", "securityChanges"] as const;
+export const FIELDS_TOGETHER = ["because", "parents", "avoidedByMoves", "securityChanges", "counterpart", "followsLatestValue"] as const;
 
 /** The fields that the core returns one at a time, by position. */
-export const SEPARATE_FIELDS = ["objectName", "values", "successorRows", "conversation"] as const;
+export const SEPARATE_FIELDS = ["objectName", "values", "successorRows", "accessHolders", "conversation"] as const;
 
 /** Assigns the values that a resource has if there is nothing to report. */
 export function withDefaultFields<Target extends object>(target: Target): Target & PlanFields {
@@ -15,9 +15,12 @@ export function withDefaultFields<Target extends object>(target: Target): Target
   fields.parents = [];
   fields.avoidedByMoves = false;
   fields.securityChanges = [];
+  fields.counterpart = null;
+  fields.followsLatestValue = false;
   fields.objectName = null;
   fields.values = [];
   fields.successorRows = null;
+  fields.accessHolders = [];
   fields.conversation = [];
   return fields;
 }

@@ -1,6 +1,23 @@
 // Generated from the core by `UPDATE=1 cargo test`. Do not edit.
 
 /**
+ * A role, user or group to which a policy applies, or the security group of a rule.
+ */
+export type AccessHolder = { 
+/**
+ * The name of its construct, or else the value that refers to it.
+ */
+name: string, 
+/**
+ * Null if it is not a resource of the same stack.
+ */
+address: string | null, 
+/**
+ * Whether the plan creates it.
+ */
+isNew: boolean, };
+
+/**
  * The action on a resource, from weakest to strongest.
  */
 export type Action = "no-op" | "read" | "forget" | "import" | "create" | "update" | "replace" | "delete";
@@ -116,7 +133,7 @@ matchedBy: Array<string>, };
 /**
  * Where the value of an attribute comes from.
  */
-export type AttributeOrigin = "set" | "default" | "computed";
+export type AttributeOrigin = "set" | "default" | "computed" | "bookkeeping";
 
 /**
  * An attribute of a resource that is created or destroyed.
@@ -272,6 +289,20 @@ path: string,
  * The value as JSON.
  */
 text: string, };
+
+/**
+ * The resource that takes a destroyed one's place, or whose place a created one takes. No move would keep the object.
+ */
+export type Counterpart = { 
+/**
+ * For a revision that keeps its address, that address.
+ */
+address: string, relation: CounterpartRelation, };
+
+/**
+ * Why two resources are compared.
+ */
+export type CounterpartRelation = "revision" | "swap";
 
 /**
  * A resource's differences, counted by class. Every property of a created or deleted resource counts as real.
@@ -463,6 +494,10 @@ effect?: RowEffect, };
  */
 export type Edit = { properties: Array<FixedProperty>, 
 /**
+ * If the only property is a document, the few values inside it that force the replacement.
+ */
+forcingValues: Array<InnerValue>, 
+/**
  * The paths to ignore instead. Empty if that would be unsafe or have no effect.
  */
 ignorable: Array<FixedProperty>, 
@@ -566,6 +601,19 @@ export type Evidence = {
  * One sentence. It never quotes the input.
  */
 reason: string, };
+
+/**
+ * An export whose change fails the update of its stack.
+ */
+export type ExportInUse = { 
+/**
+ * The logical ID of the output.
+ */
+output: string, isRemoved: boolean, 
+/**
+ * The names of the stacks that import it.
+ */
+importers: Array<string>, };
 
 /**
  * A keyword family. The most specific pattern is resolved separately for each family.
@@ -830,6 +878,19 @@ dataLoss: DataLoss,
 unknownType: boolean, };
 
 /**
+ * The resource behind an import.
+ */
+export type ImportName = { 
+/**
+ * The import as values show it: `${ImportValue('Data:InvoicesArn')}`.
+ */
+expression: string, 
+/**
+ * The stack, the resource and its attribute: `Data/Invoices.Arn`.
+ */
+name: string, };
+
+/**
  * A rule for a value nested under a suggestion's path.
  */
 export type InnerRule = { 
@@ -845,6 +906,19 @@ rule: Array<string>,
  * The condition that the user must confirm for the rule to be valid; null if it is always valid.
  */
 sameIf: string | null, };
+
+/**
+ * A value inside a JSON string.
+ */
+export type InnerValue = { 
+/**
+ * The path as its row has it.
+ */
+label: string, 
+/**
+ * The old value, as JSON. Null if there was none.
+ */
+recorded: string | null, };
 
 /**
  * Identifies one input of a comparison.
@@ -1138,6 +1212,14 @@ avoidedByMoves: boolean,
  */
 securityChanges: Array<SecurityChange>, 
 /**
+ * The other half of a new revision or of a swap. Null for a rename, which its cause describes.
+ */
+counterpart: Counterpart | null, 
+/**
+ * Whether the action happens only if the cloud has updated a value that a template reads, such as the latest machine image.
+ */
+followsLatestValue: boolean, 
+/**
  * The object's name attribute, such as a database's identifier. Null if it has none, is masked or does not change.
  */
 objectName: string | null, 
@@ -1149,6 +1231,10 @@ values: Array<AttributeValue>,
  * The differences to the resource that takes this one's place under another address, key or index. Null if none does.
  */
 successorRows: Array<DiffRow> | null, 
+/**
+ * For a changed policy, principal, security group or rule of a template, those whose access it sets. Empty if they change too.
+ */
+accessHolders: Array<AccessHolder>, 
 /**
  * The provider RPC trace, in call order. Empty unless the input is a `PULUMI_DEBUG_GRPC` log.
  */
@@ -1348,6 +1434,10 @@ address: string,
  */
 constructPath?: string, 
 /**
+ * The construct's path inside its stack, without a final `/Resource` or `/Default`. Absent if that would be ambiguous.
+ */
+constructName?: string, 
+/**
  * The resource type. For a pair of documents, the `type` option.
  */
 type: string, 
@@ -1503,7 +1593,15 @@ omitsUnchanged: boolean,
 /**
  * Present if the input is a log that stops before one of its plans, so that whole stacks may be missing.
  */
-inTruncatedLog?: boolean, };
+inTruncatedLog?: boolean, 
+/**
+ * What its imports from the other given stacks refer to.
+ */
+importNames?: Array<ImportName>, 
+/**
+ * The exports that it removes or changes, although another given stack is deployed with an import of them.
+ */
+exportsInUse?: Array<ExportInUse>, };
 
 /**
  * The data or identity that a change puts at risk. A deletion uses the settings of the last apply, not those of the plan.
@@ -1646,7 +1744,7 @@ export type Tool = {
  */
 id: string, 
 /**
- * The executable. Null for a custom tool, whose input has values but no planned actions.
+ * The executable. Null for a custom tool.
  */
 cli: string | null, 
 /**

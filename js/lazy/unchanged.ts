@@ -45,7 +45,7 @@ export function unchangedResource(
   const plain = noOp();
   const suggested = { certain: noOp(), likely: noOp() };
 
-  return withDefaultFields<Omit<Resource & ResourceAliases, keyof PlanFields>>({
+  const resource = withDefaultFields<Omit<Resource & ResourceAliases, keyof PlanFields>>({
     id: instance[0],
     stack: template.stack,
     address: instance[1],
@@ -72,6 +72,10 @@ export function unchangedResource(
     fixes: [],
     proposed: suggested,
   });
+
+  // References to an unchanged construct use its name.
+  const { constructName } = template;
+  return constructName === undefined ? resource : Object.assign(resource, { constructName });
 }
 
 const unchangedVerdict = (): Verdict => ({

@@ -51,3 +51,9 @@ export function isQuestion(plan: PlainPlan): boolean {
   const isText = /-(?:text|diff)$/.test(plan.format);
   return isText ? isSmall(plan) : isFragment(plan);
 }
+
+/** Whether the change is part of the routine way to publish an edit, as of a task definition or a Lambda version. */
+export const isRevision = ({ counterpart }: Resource): boolean => counterpart?.relation === "revision";
+
+/** Whether a resource is declared in a CloudFormation template. Its address then says nothing about its type. */
+export const isInTemplate = ({ type }: Pick<Resource, "type">): boolean => /^\w+::/.test(type);

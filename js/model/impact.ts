@@ -1,6 +1,7 @@
 // Predicates over `resource.impact`, which the core computes, and a fallback for reports without one.
 
 import type { Impact, Stake } from "../generated/types.js";
+import { isRevision } from "./actions.js";
 import type { Resource } from "./report.js";
 
 export const NO_IMPACT: Impact = /* @__PURE__ */ Object.freeze({
@@ -16,6 +17,9 @@ export const isDestroyed = ({ impact }: Resource): boolean => impact.destruction
 export const isLost = (resource: Resource): boolean =>
   isDestroyed(resource) ||
   (resource.deferred === null && resource.impact.dataLoss !== "no" && resource.atStake !== null);
+
+/** Whether reports warn of the loss. A superseded revision is destroyed too, but that is routine. Gates do not rely on this. */
+export const isNotableLoss = (resource: Resource): boolean => isLost(resource) && !isRevision(resource);
 
 /** Whether data loss cannot be ruled out because the type is unknown. */
 export const isUnknownLoss = ({ impact }: Resource): boolean =>

@@ -15,7 +15,10 @@ const DATA_TYPES: ReadonlySet<ValueType> = new Set(["string", "number", "boolean
 /** An unevaluated expression such as `"${Subnets}"` is written as a string, whatever its type is. */
 const EXPRESSION = /^"(?:\{\\")?\$\{.*\}"$/s;
 
-export function isTypeMismatch({ class: classification, cause, old, new: now }: LabelFields): boolean {
+export function isTypeMismatch(difference: LabelFields): boolean {
+  const { class: classification, cause, reallyChanges, old, new: now } = difference;
+  // The format accepts both, as an IAM policy does.
+  if (cause === "one-or-many" && reallyChanges === "probably-not") return false;
   if (old === null || now === null || !["real", "spurious"].includes(classification)) return false;
   if ([old, now].some(({ text }) => EXPRESSION.test(text ?? ""))) return false;
   if (old.type === now.type) return cause === "type" && old.type === "list";

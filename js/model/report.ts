@@ -71,6 +71,7 @@ export type PlaceInPlan =
   | "address"
   | "qualifiedAddress"
   | "constructPath"
+  | "constructName"
   | "previousAddress"
   | "deposed"
   | "deferred"

@@ -1,6 +1,6 @@
 // Writes JSON values as literals of each tool's language. Input is always escaped, never emitted as code.
 
-import { type JsonTree, jsonTree } from "./json-tree.js";
+import { type JsonTree, jsonTree, tokenize } from "./json-tree.js";
 import { HIDDEN } from "./strings.js";
 
 /** The literal syntax of a language. */
@@ -15,6 +15,8 @@ export interface Syntax {
   ends: string;
   /** The tool's internal keys, which are omitted. */
   ownKeys: readonly string[];
+  /** The function that encodes a value as JSON without spaces, and with sorted keys. */
+  encoder?: string;
 }
 
 export const PULUMI_KEYS = ["__defaults", "__internal"];
@@ -49,6 +51,7 @@ export const HCL: Syntax = {
   words: {},
   ends: "",
   ownKeys: [],
+  encoder: "jsonencode",
 };
 
 export const typescriptText = (text: string) =>
@@ -92,6 +95,9 @@ export const valueIn = (syntax: Syntax, json: string, indent = ""): string =>
   treeIn(syntax, jsonTree(json) ?? "null", indent);
 
 export function treeIn(syntax: Syntax, tree: JsonTree, indent = ""): string {
+  const document = typeof tree === "string" && syntax.encoder ? encodedDocument(tree) : null;
+  if (document !== null) return `${syntax.encoder}(${treeIn(syntax, document, indent)})`;
+
   if (typeof tree === "string")
     return tree.startsWith('"') ? syntax.text(JSON.parse(tree)) : (syntax.words[tree] ?? tree);
   const inner = `${indent}  `;
@@ -107,4 +113,37 @@ export function treeIn(syntax: Syntax, tree: JsonTree, indent = ""): string {
   const line = `${open}${pad}${items.join(", ")}${pad}${close}`;
   if (line.length <= WIDTH && !line.includes("\n")) return line;
   return `${open}\n${items.map((each) => `${inner}${each}${ends}\n`).join("")}${indent}${close}`;
+}
+
+/** A JSON string that itself holds a JSON object or list with quotes. */
+const isDocument = (token: string): boolean => /^"(?:\s|\\[nrt])*[[{](?:\s|\\[nrt]|[[{])*\\"/.test(token);
+
+/** Whether a value can be written without JSON in an escaped string, which nobody would commit. */
+export const canWrite = (syntax: Syntax, json: string): boolean =>
+  tokenize(json)
+    .filter(isDocument)
+    .every((token) => syntax.encoder !== undefined && encodedDocument(token) !== null);
+
+/** The document in a JSON string, if Terraform's `jsonencode` would reproduce exactly that string. */
+function encodedDocument(token: string): JsonTree | null {
+  if (!isDocument(token)) return null;
+
+  const text = JSON.parse(token) as string;
+  const tree = jsonTree(text);
+  try {
+    return tree !== null && JSON.parse(text) !== null && encoded(tree) === text ? tree : null;
+  } catch {
+    return null;
+  }
+}
+
+function encoded(tree: JsonTree): string {
+  if (typeof tree === "string") {
+    const json = /e/i.test(tree) && /^-?\d/.test(tree) ? "" : JSON.stringify(JSON.parse(tree));
+    return json.replace(/[<>&\u2028\u2029]/g, (character) => escaped(character, 4, "u"));
+  }
+  if (tree.isList) return `[${tree.members.map(([, value]) => encoded(value)).join(",")}]`;
+
+  const members = [...new Map(tree.members)].sort(([a], [b]) => (a.slice(1, -1) < b.slice(1, -1) ? -1 : 1));
+  return `{${members.map(([key, value]) => `${encoded(key)}:${encoded(value)}`).join(",")}}`;
 }

@@ -94,9 +94,15 @@ export const nameCaption = ({ objectName }: ResourceHeading): string =>
 export const hiddenCaption = ({ hidden }: Pick<ChangeView, "hidden">): string =>
   hidden.length === 0 ? "" : `(hidden attributes: ${hidden.map(({ text }) => text).join(", ")})`;
 
+/** The name with all that identifies the resource: `AWS::SQS::Queue Tickets/Backlog [TicketsBacklog5C1D77E0]`. */
+export const fullName = ({ type, name, logicalId }: ResourceHeading): string =>
+  [type, name, logicalId && `[${logicalId}]`].filter(Boolean).join(" ");
+
 /** For example "`aws_subnet.private[*]` ×2". */
-export const setName = ({ name, count }: ResourceSet): RichText =>
-  rich`${code(name)}${count > 1 ? ` ×${count}` : ""}`;
+export const setName = (set: ResourceSet): RichText =>
+  rich`${code(fullName(set))}${set.count > 1 ? ` ×${set.count}` : ""}`;
+
+export const ACCESS_TITLE = "Access changes";
 
 /** Lists the resources behind a wildcard, if they are destroyed. Empty otherwise. */
 export function keysCaption({ keys, count, destructive }: ResourceSet): string {
@@ -111,7 +117,7 @@ export const isNamedByTitle = ({ members: { items, omitted }, variants }: Change
 /** The row in which the members of a group differ, if it is the same single line for all. Its values are left out. */
 export function soleDifference({ members: { items } }: ChangeView): AttributeView | null {
   const withoutValues = ({ attributes: [row, ...others], note }: MemberView) =>
-    row && others.length + note.length === 0 && row.lines === null && !row.summary
+    row && others.length + note.length === 0 && row.lines === null && !row.summary && !row.sentence
       ? { ...row, old: null, new: null }
       : null;
   const rows = items.map(withoutValues);
@@ -216,4 +222,13 @@ export function omissionCaption(section: SectionView): string {
 export function unlistedCaption({ attributes: { omitted }, unlisted }: ComparisonView): string {
   const parts = [omitted > 0 && pluralize(omitted, "more difference"), unlisted].filter(Boolean);
   return parts.length === 0 ? "" : `Not shown: ${parts.join(", ")}.`;
+}
+
+/** The lines that name both revisions, whose construct the title has. */
+export function revisionHalves({ successor }: ChangeView): ResourceHeading[] {
+  if (successor?.relation !== "revision") return [];
+  return [successor.old, successor.new].map(({ type: _, logicalId, ...half }) => ({
+    ...half,
+    name: logicalId ?? half.name,
+  }));
 }

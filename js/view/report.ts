@@ -6,6 +6,7 @@ import { isWholePlan } from "../model/resources.js";
 import { emptyList } from "../text/collections.js";
 import { diagnosticRows } from "./diagnostics.js";
 import { pairView } from "./pair/index.js";
+import { assetsHeadline } from "./plan/asset-plan.js";
 import { shownDiagnostics } from "./plan/fragment.js";
 import { causesHeadline } from "./plan/headline.js";
 import { riskView } from "./plan/risk-view.js";
@@ -45,10 +46,12 @@ export function planHeading(
   options: ViewOptions,
 ): PlanHeading {
   const isComplete = isCompletePlan(report);
+  const risk = riskView(report.resources, isComplete, report.stacks);
+  const isRoutine = isComplete && risk.worst === "none";
   return {
     causes: causesHeadline(stacks.map(({ outline }) => outline)),
     isIncomplete: !isComplete,
     summary: planSummary(report, options),
-    risk: riskView(report.resources, isComplete),
+    risk: isRoutine ? { ...risk, headline: assetsHeadline(stacks) } : risk,
   };
 }

@@ -3,10 +3,12 @@
 import type {
   Action,
   Certainty,
+  CounterpartRelation,
   DataLoss,
   Diagnostic,
   FixKind,
   FixWhen,
+  ImportName,
   PlanCauseKind,
   PredictedVerdict,
   SecurityChange,
@@ -29,6 +31,13 @@ export interface ViewOptions {
   isReview?: boolean | undefined;
   /** Whether the plan inspector shows the view. It has far more room than a terminal or a comment. */
   isPage?: boolean | undefined;
+  /** The construct names that stand for the logical IDs and imports in a stack's values. */
+  referenceNames?: ReferenceNames | undefined;
+}
+
+export interface ReferenceNames {
+  byLogicalId: ReadonlyMap<string, string>;
+  imports: readonly ImportName[];
 }
 
 /** The number of resources with one action. */
@@ -87,6 +96,10 @@ export interface ResourceHeading {
   id: number;
   /** The display address, with the key of a deposed object and without the stack. */
   name: string;
+  /** Set if the name does not include it. */
+  type?: string;
+  /** Set if the name is that of a construct. */
+  logicalId?: string;
   stack: string;
   action: Action;
   /** The object's own name, if neither its address nor its rows show it. */
@@ -198,7 +211,17 @@ export interface ChangeView extends ResourceHeading {
   cascade: CascadeView | null;
   /** Set if `cause` is the heading, because one edit changes the members. */
   edit: EditView | null;
+  /** The resource that is created in this one's place, and with which the rows compare it. */
+  successor?: SuccessorView;
+  /** Set if it changes who may do what, in a template. */
+  changesAccess?: true;
   effects: EffectsView;
+}
+
+export interface SuccessorView {
+  relation: CounterpartRelation;
+  old: ResourceHeading;
+  new: ResourceHeading;
 }
 
 export interface EditView {
@@ -206,7 +229,7 @@ export interface EditView {
   /** For example "Forces replacement of 3 resources". */
   caption: string;
   shifts: Truncated<ShiftView>;
-  /** The resources that are created under a new key. */
+  /** The resources that are created under a new key, or as a renamed construct. */
   created: Truncated<ResourceHeading>;
   /** The old and new addresses of a rename. Empty if the heading implies them. */
   moves: Truncated<{ from: string; to: string }>;
@@ -228,7 +251,14 @@ export interface EffectsView {
 
 /** The worst consequences of a plan or stack. */
 export interface RiskView {
-  worst: "data-loss" | "not-copied" | "possible-data-loss" | "destruction" | "security" | "none";
+  worst:
+    | "data-loss"
+    | "not-copied"
+    | "possible-data-loss"
+    | "export-in-use"
+    | "destruction"
+    | "security"
+    | "none";
   /** For example "Data loss: `aws_db_instance.main` will be replaced". Empty if the totals say it all. */
   headline: RichText;
   /** A sentence on security settings. May be empty. */
@@ -251,6 +281,7 @@ export interface ShiftView {
 
 export interface HiddenCount {
   reason:
+    | "bookkeeping"
     | "computed"
     | "default"
     | "empty"
@@ -297,6 +328,8 @@ export interface AttributeView {
   lines: DiffLine[] | null;
   /** Replaces both values, if `path` lists several attributes. */
   summary?: string;
+  /** Replaces the path and the value of a whole policy statement or security group rule. Further entries continue the first. */
+  sentence?: string[];
   /** Unchanged values of the enclosing list elements, outermost first, such as `protocol = "tcp"`. */
   context?: { element: string; text: string }[];
   forcesReplacement: boolean;
@@ -343,7 +376,13 @@ export interface SectionView {
   /** Empty if the report has a single stack. */
   title: RichText;
   /** Null for a category, and for a single stack. */
-  stack: { name: string; isUnchanged: boolean; isComplete: boolean; risk: RiskView } | null;
+  stack: {
+    name: string;
+    isUnchanged: boolean;
+    changesResources: boolean;
+    isComplete: boolean;
+    risk: RiskView;
+  } | null;
   headline: string;
   /** Changes that destroy an object or delete data, directly or through dependents. Most dangerous first. */
   destructive: Truncated<ChangeView>;

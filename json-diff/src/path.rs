@@ -99,6 +99,14 @@ pub struct PathError {
 }
 
 impl Path {
+    /// Selects every element in place of each index.
+    #[must_use]
+    pub fn with_wildcards(&self) -> Path {
+        let widen =
+            |step: &Step| if matches!(step, Step::Index(_)) { Step::AnyElement } else { step.clone() };
+        Path(self.0.iter().map(widen).collect())
+    }
+
     /// Reads a path or pattern.
     ///
     /// # Errors

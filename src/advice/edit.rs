@@ -2,12 +2,12 @@
 
 use super::attributes::{ChangedAttributes, Selection};
 use super::related_changes::{MAX_OTHER_CHANGES, related_changes};
-use super::situation::{Edit, EditedInput, ValueSource};
+use super::situation::{Edit, EditedInput, InnerValue, ValueSource};
 use super::subject::Subject;
 use crate::model::{ATTRIBUTES, ConfigSyntax, ResourceChange, instances, is_zero};
 use crate::plan::{KnownValue, ReviewedPlan, is_derived, traced_argument};
 use crate::report::{AssessedDifference, ReviewedResource};
-use crate::schema::{Action, ChangeKind, EditSource, FixedProperty, PropertyForm};
+use crate::schema::{Action, ChangeKind, DiffRow, EditSource, FixedProperty, PropertyForm, ShownValue};
 use json_diff::json::{Document, NodeKind};
 use json_diff::path::{Path, Step};
 use json_diff::pulumi_value;
@@ -16,6 +16,7 @@ use json_diff::pulumi_value;
 const MAX_VALUE_LENGTH: usize = 10_000;
 const MAX_INLINE_LENGTH: usize = 200;
 const SHA256_DIGITS: usize = 64;
+const MAX_FORCING_VALUES: usize = 3;
 const MAX_INSTANCES: usize = 100;
 
 /// Builds the edit that sets the selected attributes back to their current values.
@@ -51,6 +52,12 @@ pub fn restore(selected: &Selection) -> Edit {
         }
     }
 
+    if let [document] = &assigned[..]
+        && is_undo
+        && changed.is_replaced()
+    {
+        edit.forcing_values = forcing_values(changed, document).unwrap_or_default();
+    }
     if changed.can_ignore() {
         edit.ignorable = selected.properties();
     }
@@ -89,6 +96,43 @@ fn paths_to_restore(selected: &Selection, differences: &[AssessedDifference], is
     paths.into_iter().flat_map(|path| removed_elements(differences, &path).unwrap_or(vec![path])).collect()
 }
 
+/// The rows inside a JSON string that force the replacement. `None` if they are many, or one cannot be named with its old value.
+fn forcing_values(changed: &ChangedAttributes, document: &Path) -> Option<Vec<InnerValue>> {
+    let old = &changed.reviewed.documents.old;
+    if old.kind(document.find(old)?) != NodeKind::String {
+        return None;
+    }
+
+    let path = document.to_string();
+    let mut rows = changed.plan.rows(changed.index as u32);
+    rows.retain(|row| row.forces_replace && row.within.as_ref() == Some(&path));
+    if rows.len() > MAX_FORCING_VALUES {
+        return None;
+    }
+    rows.into_iter().map(inner_value).collect()
+}
+
+fn inner_value(DiffRow { label, old, new, .. }: DiffRow) -> Option<InnerValue> {
+    let is_hidden = |value: &ShownValue| value.masked.is_some() || value.text.is_none();
+    let is_order = old.is_none() && new.is_none();
+    if is_order || old.iter().chain(&new).any(is_hidden) {
+        return None;
+    }
+
+    let recorded = old.and_then(|value| value.text);
+    let is_plain =
+        |json: &String| json.len() <= MAX_INLINE_LENGTH && !json.starts_with(['{', '[']) && !is_digest(json);
+    recorded.as_ref().is_none_or(is_plain).then_some(InnerValue { label, recorded })
+}
+
+/// Whether a string has the form of an MD5 or SHA digest, in hexadecimal or in Base64.
+fn is_digest(json: &str) -> bool {
+    let text = json.trim_matches('"');
+    let is_hexadecimal =
+        [32, 40, 64, 128].contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    is_hexadecimal || (text.len() == 44 && text.ends_with('=') && !text.contains(' '))
+}
+
 /// The elements that a list loses, if they are few and nothing else in it changes.
 fn removed_elements(differences: &[AssessedDifference], list: &Path) -> Option<Vec<Path>> {
     let mut removed = Vec::new();
@@ -116,7 +160,7 @@ fn was_omitted(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path
 }
 
 /// Whether a value is named after the SHA-256 hash of some content, as an asset is. An image digest is an ordinary value.
-fn is_asset_name(json: &str) -> bool {
+pub fn is_asset_name(json: &str) -> bool {
     let name = json.trim_matches('"').rsplit('/').next().unwrap_or_default();
     name.split('.')
         .any(|part| part.len() == SHA256_DIGITS && part.bytes().all(|byte| byte.is_ascii_hexdigit()))
@@ -234,6 +278,9 @@ fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path: &Pa
     let value = reviewed.recorded(path)?;
     let is_hash = ATTRIBUTES.hashed.contains(&path.first_name())
         && value.trim_matches('"').bytes().all(|byte| byte.is_ascii_hexdigit());
+    // The configuration computes such a value, as from the content of a file.
+    let is_trigger = ["triggers", "triggers_replace", "keepers"].contains(&path.first_name().as_str());
+    let is_hash = is_hash || (is_trigger && value.split('"').any(is_digest));
     let is_configured = path.find(new).is_some_and(|node| new.raw(node) == value);
     (!is_hash && !is_asset_name(&value) && !is_configured && value.len() <= MAX_VALUE_LENGTH).then_some(value)
 }
@@ -264,6 +311,9 @@ fn locate(Selection { changed, attributes, .. }: &Selection, paths: &[Path], edi
         if let [path] = paths {
             edit.source = written.source(&path.0).map(|address| ValueSource::of_reference(address));
         }
+        // A snippet would replace the reference with a literal.
+        edit.is_literal &= paths.iter().all(|path| written.source(&path.0).is_none());
+
         let is_expression =
             |path: &Path| change.configured.as_ref().is_some_and(|names| names.contains(&path.first_name()));
         is_shared |= written.is_shared && paths.iter().any(is_expression);

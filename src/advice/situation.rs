@@ -240,6 +240,8 @@ pub struct MoveOutcome {
 #[expect(clippy::struct_excessive_bools, reason = "independent pieces of evidence")]
 pub struct Edit {
     pub properties: Vec<FixedProperty>,
+    /// If the only property is a document, the few values inside it that force the replacement.
+    pub forcing_values: Vec<InnerValue>,
     /// The paths to ignore instead. Empty if that would be unsafe or have no effect.
     pub ignorable: Vec<FixedProperty>,
     /// The module input through which to make the edit.
@@ -258,6 +260,16 @@ pub struct Edit {
     pub may_be_default: bool,
     /// Whether it edits part of an attribute that accepts any type. The type of the whole may have changed too.
     pub is_inside_untyped: bool,
+}
+
+/// A value inside a JSON string.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct InnerValue {
+    /// The path as its row has it.
+    pub label: String,
+    /// The old value, as JSON. Null if there was none.
+    pub recorded: Option<String>,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -294,7 +306,8 @@ impl ValueSource {
 crate::report::redact_fields! {
     Advice: situation kind when recurring grade primary notable resource external_module remaining change priority is_for_questions undo;
     AdvisedResource: address r#type name module action is_external;
-    Edit: properties ignorable input source is_per_instance may_be_shifted is_literal adds_only may_be_default is_inside_untyped;
+    InnerValue: label recorded;
+    Edit: properties forcing_values ignorable input source is_per_instance may_be_shifted is_literal adds_only may_be_default is_inside_untyped;
     EditedInput: module name;
     MoveOutcome: doubt avoids is_joint;
     ValueSource: address is_data_source;

@@ -5,7 +5,9 @@
 
 use super::comparison::Comparison;
 use crate::plan::ReviewedPlan;
-use crate::schema::{AttributeValue, Because, DiffRow, Link, ProviderCall, SecurityChange};
+use crate::schema::{
+    AccessHolder, AttributeValue, Because, Counterpart, DiffRow, Link, ProviderCall, SecurityChange,
+};
 #[cfg(any(test, target_family = "wasm"))]
 use serde::Serialize;
 
@@ -68,6 +70,10 @@ plan_fields! {
         avoided_by_moves(is_avoided_by_moves): bool = |plan, id| plan.is_avoided_by_moves(id as usize);
         /// The security settings and safeguards that the action sets or changes, those that it may weaken first. At most 20.
         security_changes(security_changes): Vec<SecurityChange> = |plan, id| plan.analysis(id as usize).security.clone();
+        /// The other half of a new revision or of a swap. Null for a rename, which its cause describes.
+        counterpart(counterpart): Option<Counterpart> = ReviewedPlan::counterpart;
+        /// Whether the action happens only if the cloud has updated a value that a template reads, such as the latest machine image.
+        follows_latest_value(follows_latest_value): bool = ReviewedPlan::follows_latest_value;
     }
     separate {
         /// The object's name attribute, such as a database's identifier. Null if it has none, is masked or does not change.
@@ -76,6 +82,8 @@ plan_fields! {
         values(values): Vec<AttributeValue> = ReviewedPlan::attribute_values;
         /// The differences to the resource that takes this one's place under another address, key or index. Null if none does.
         successor_rows(successor_rows): Option<Vec<DiffRow>> = ReviewedPlan::successor_rows;
+        /// For a changed policy, principal, security group or rule of a template, those whose access it sets. Empty if they change too.
+        access_holders(access_holders): Vec<AccessHolder> = ReviewedPlan::access_holders;
         /// The provider RPC trace, in call order. Empty unless the input is a `PULUMI_DEBUG_GRPC` log.
         conversation(conversation): Vec<ProviderCall> = ReviewedPlan::conversation;
     }

@@ -51,7 +51,13 @@ pub struct ResourceChange {
     pub is_stateful: Option<bool>,
     /// Where the tool says that a deleted resource could be moved instead, as `Stack.LogicalId`.
     pub stated_move: Option<String>,
+    /// Whether a path in `secrets` that has an index also covers the element that it is compared with, wherever that is.
+    pub secrets_follow_moves: bool,
     pub construct_path: Option<String>,
+    /// The construct's path inside its stack, if that identifies the resource.
+    pub construct_name: Option<String>,
+    /// If this change only publishes a new revision, the change that creates it. For a replacement, that is this one.
+    pub next_revision: Option<usize>,
     /// Set on the removed half of a rename that the reader found.
     pub rename: Option<Rename>,
     /// Whether the stated action is certain, if the reader knows. Otherwise unknown values decide.
@@ -324,7 +330,10 @@ impl ResourceChange {
             is_type_inferred: false,
             is_stateful: None,
             stated_move: None,
+            secrets_follow_moves: false,
             construct_path: None,
+            construct_name: None,
+            next_revision: None,
             rename: None,
             certainty: None,
             previous_address: None,

@@ -2,7 +2,9 @@
 
 use super::address::{Place, instance_keys};
 use crate::schema::{Event, Tool};
+use crate::syntax::cursor::Cursor;
 use json_diff::kinds::Dialect;
+use json_diff::path::Path;
 use std::ops::Range;
 
 #[derive(Debug)]
@@ -36,8 +38,8 @@ pub struct ToolProfile {
     pub prints_state_changes: bool,
     /// The type prefix of providers, if they are resources of the plan.
     pub provider_type: Option<&'static str>,
-    /// Whether the addresses of this type end in a hash of what they publish.
-    pub is_version: fn(&str) -> bool,
+    /// Whether a value of a created or destroyed resource only serves the tool. It gets the address, all values and the value's path.
+    pub is_bookkeeping: fn(&str, Cursor, &Path) -> bool,
     /// The provider settings that select where its resources are, such as the region.
     pub provider_targets: &'static [&'static str],
     /// The start of a reference to a value that the cloud updates.
@@ -70,7 +72,7 @@ impl ToolProfile {
         triggers_by_resource: false,
         prints_state_changes: false,
         provider_type: None,
-        is_version: |_| false,
+        is_bookkeeping: |_, _, _| false,
         provider_targets: &[],
         public_parameter: None,
     };

@@ -73,6 +73,8 @@ pub struct ReviewedPlan {
     causes: OnceCell<Vec<PlanCause>>,
     /// By ID, the resource that takes another's place.
     successors: OnceCell<BTreeMap<u32, u32>>,
+    counterparts: OnceCell<values::counterparts::Counterparts>,
+    latest_value_followers: OnceCell<BTreeSet<usize>>,
     /// The number of resources that are created, replaced or read.
     pending_count: OnceCell<usize>,
     /// The cloud identifiers of the objects that are deleted.

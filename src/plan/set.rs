@@ -118,12 +118,8 @@ impl PlanSet {
             stacks.map(|stack| Stack { name: member.qualified(stack.name), ..stack })
         });
         let unread = self.unread.iter().map(|(name, _)| Stack {
-            name: name.clone(),
-            tool: ToolProfile::DEFAULT.info,
-            version: None,
             complete: false,
-            omits_unchanged: false,
-            in_truncated_log: false,
+            ..Stack::new(name.clone(), ToolProfile::DEFAULT.info)
         });
 
         let sections = self.members.iter().flat_map(|member| member.plan.sections());

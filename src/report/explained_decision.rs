@@ -66,7 +66,7 @@ pub fn masking(decision: &ResourceDecision, display: &DisplayContext) -> Masking
     if !display.has_credentials {
         add_differing_credentials(Rc::make_mut(&mut texts), decision);
     }
-    Masking::new(&decision.options.reveal, paths, texts, r#type).hiding(decision.plan_metadata.hidden.clone())
+    Masking::new(&decision.options.reveal, paths, texts, r#type).in_plan(&decision.plan_metadata)
 }
 
 /// Paths marked as secret outside the value: by the plan, a Terraform state or a stack reference.

@@ -4,17 +4,18 @@
 use crate::explain::SecretTexts;
 use crate::rules::WrittenRule;
 use crate::schema::{
-    Action, AddressMove, Affected, Affects, AlignedElements, AttributeOrigin, AttributeValue, Because,
-    CallEnd, CanonicalValues, Cause, CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty,
-    Classification, Conclusion, ContextValue, Counts, Coverage, Diagnostic, DiffKind, DiffRow, EditSource,
-    EditSourceKind, ElementContext, ElementMove, Embedded, Event, Evidence, FieldAction, Finding,
-    FindingDetail, FixKind, FixWhen, FixedProperty, Format, Grade, Group, GroupingKeys, Happens, Impact,
-    InnerRule, Input, InsertedElement, KeyReason, KeyReasonKind, KnownTrap, Link, LinkKind, MoveDoubt,
-    MovedElement, Outcome, PairEdit, PairEditKind, PairFix, PairTool, PathStep, PlanCause, PlanCauseKind,
-    PredictedVerdict, Prediction, PropertyDiff, ProviderCall, ProviderMethod, Range, ReallyChanges,
-    ReplaceOrder, Report, Resource, RowEffect, SecurityChange, SettledBy, Settlement, Severity,
-    ShiftedElement, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion, Summary, TextPart, Tool,
-    UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueSketch, ValueType, Verdict,
+    AccessHolder, Action, AddressMove, Affected, Affects, AlignedElements, AttributeOrigin, AttributeValue,
+    Because, CallEnd, CanonicalValues, Cause, CausedBy, Certainty, ChangeKind, ChangedBy, ChangedProperty,
+    Classification, Conclusion, ContextValue, Counterpart, CounterpartRelation, Counts, Coverage, Diagnostic,
+    DiffKind, DiffRow, EditSource, EditSourceKind, ElementContext, ElementMove, Embedded, Event, Evidence,
+    ExportInUse, FieldAction, Finding, FindingDetail, FixKind, FixWhen, FixedProperty, Format, Grade, Group,
+    GroupingKeys, Happens, Impact, ImportName, InnerRule, Input, InsertedElement, KeyReason, KeyReasonKind,
+    KnownTrap, Link, LinkKind, MoveDoubt, MovedElement, Outcome, PairEdit, PairEditKind, PairFix, PairTool,
+    PathStep, PlanCause, PlanCauseKind, PredictedVerdict, Prediction, PropertyDiff, ProviderCall,
+    ProviderMethod, Range, ReallyChanges, ReplaceOrder, Report, Resource, RowEffect, SecurityChange,
+    SettledBy, Settlement, Severity, ShiftedElement, ShownValue, Stack, Stake, SuggestedOutcomes, Suggestion,
+    Summary, TextPart, Tool, UnlistedKey, UnlistedKeys, UpdateBody, ValueChange, ValueSketch, ValueType,
+    Verdict,
 };
 use json_diff::path::{Literal, Step};
 use std::borrow::Cow;
@@ -95,7 +96,7 @@ macro_rules! without_names {
 
 without_names! {
     () bool u32 usize &'static str
-    Action CallEnd Cause Certainty ChangeKind ChangedBy Classification Counts DiffKind Embedded Event FieldAction FixKind FixWhen Format Grade Input LinkKind MoveDoubt ProviderMethod Range
+    Action CallEnd Cause Certainty ChangeKind ChangedBy Classification CounterpartRelation Counts DiffKind Embedded Event FieldAction FixKind FixWhen Format Grade Input LinkKind MoveDoubt ProviderMethod Range
     ReallyChanges ReplaceOrder SettledBy Severity Summary Tool AttributeOrigin ValueType
     EditSourceKind PlanCauseKind KeyReasonKind PairEditKind PairTool PredictedVerdict RowEffect
     CanonicalValues Evidence ShownValue TextPart
@@ -234,9 +235,13 @@ redact_fields! {
     PropertyDiff: path kind input_diff;
     ProviderCall: method end preview has_old refused ignore_changes happens disagreements changes;
     Report: schema format identical summary stacks resources drift outputs;
-    Resource: id stack address construct_path r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
+    Resource: id stack address construct_path construct_name r#type previous_address deposed deferred happens plain verdict counts caused_by update_body;
     SecurityChange: path may_weaken grants is_new;
-    Stack: name tool version complete omits_unchanged in_truncated_log;
+    Stack: name tool version complete omits_unchanged in_truncated_log import_names exports_in_use;
+    ImportName: expression name;
+    ExportInUse: output is_removed importers;
+    Counterpart: address relation;
+    AccessHolder: name address is_new;
     Settlement: kind text source server_set;
     Because: path event of by probable;
     Happens: action order certainty reasons;

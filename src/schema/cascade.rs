@@ -174,3 +174,23 @@ pub struct ValueSketch {
     /// The start of the new value, or else of the old one. Empty if it is redacted.
     pub text: String,
 }
+
+/// The resource that takes a destroyed one's place, or whose place a created one takes. No move would keep the object.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct Counterpart {
+    /// For a revision that keeps its address, that address.
+    pub address: String,
+    pub relation: CounterpartRelation,
+}
+
+words! { (test)
+    /// Why two resources are compared.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum CounterpartRelation {
+        /// Replacing the resource is the routine way to publish a change, as of a task definition.
+        Revision = "revision",
+        /// The two have one type and similar values. That does not show that they are the same object.
+        Swap = "swap",
+    }
+}

@@ -23,7 +23,10 @@ mod suggestion;
 mod value;
 mod words;
 
-pub use cascade::{Affected, Affects, Because, CausedBy, Event, GroupingKeys, Link, LinkKind, ValueSketch};
+pub use cascade::{
+    Affected, Affects, Because, CausedBy, Counterpart, CounterpartRelation, Event, GroupingKeys, Link,
+    LinkKind, ValueSketch,
+};
 pub use cause::{EditSource, EditSourceKind, InsertedElement, PlanCause, PlanCauseKind, ShiftedElement};
 pub use conclusion::{
     Conclusion, KeyReason, KeyReasonKind, KnownTrap, PairEdit, PairEditKind, PairFix, PairTool,
@@ -47,8 +50,8 @@ pub use outcome::{
 };
 pub use report::{ActionCounts, Report, Resource, Summary};
 pub use row::{ContextValue, DiffRow, ElementContext, ElementMove, RowEffect};
-pub use security::SecurityChange;
-pub use stack::{Stack, Tool};
+pub use security::{AccessHolder, SecurityChange};
+pub use stack::{ExportInUse, ImportName, Stack, Tool};
 pub use suggestion::{Grade, InnerRule, Suggestion};
 pub use value::{
     AttributeOrigin, AttributeValue, MaskReason, PathStep, ShownValue, UnlistedKey, UnlistedKeys,

@@ -116,6 +116,10 @@ pub struct Resource {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub construct_path: Option<String>,
+    /// The construct's path inside its stack, without a final `/Resource` or `/Default`. Absent if that would be ambiguous.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub construct_name: Option<String>,
     /// The resource type. For a pair of documents, the `type` option.
     pub r#type: String,
     /// The previous address, if the resource moved.
@@ -165,6 +169,7 @@ impl From<Outcome> for Resource {
             stack: String::new(),
             address: String::new(),
             construct_path: None,
+            construct_name: None,
             r#type: String::new(),
             previous_address: None,
             deposed: None,

@@ -1,6 +1,9 @@
 //! The rows of a resource's diff.
 
-use super::{Cause, Certainty, Classification, Evidence, PredictedVerdict, ReallyChanges, ShownValue};
+use super::{
+    AttributeValue, Cause, Certainty, Classification, Evidence, PredictedVerdict, ReallyChanges, SettledBy,
+    ShownValue,
+};
 use json_diff::kinds::ChangeKind;
 use serde::Serialize;
 #[cfg(test)]
@@ -41,6 +44,30 @@ pub struct DiffRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub effect: Option<RowEffect>,
+}
+
+impl DiffRow {
+    /// A value that both resources of a swap have. Only `new` is set. Masked values are never said to be equal.
+    pub fn unchanged(AttributeValue { path, value, .. }: AttributeValue) -> DiffRow {
+        let is_masked = value.masked.is_some();
+        DiffRow {
+            label: path.clone(),
+            path,
+            within: None,
+            kind: ChangeKind::Update,
+            old: None,
+            new: Some(value),
+            class: if is_masked { Classification::Masked } else { Classification::Same(SettledBy::BuiltIn) },
+            cause: if is_masked { Cause::Masked } else { Cause::Real },
+            really_changes: if is_masked { ReallyChanges::Unknown } else { ReallyChanges::No },
+            evidence: None,
+            forces_replace: false,
+            computed: false,
+            context: None,
+            effect: None,
+            moves: None,
+        }
+    }
 }
 
 /// Unchanged settings of a list element.

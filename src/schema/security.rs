@@ -20,3 +20,16 @@ pub struct SecurityChange {
     #[cfg_attr(test, ts(optional))]
     pub is_new: Option<bool>,
 }
+
+/// A role, user or group to which a policy applies, or the security group of a rule.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
+pub struct AccessHolder {
+    /// The name of its construct, or else the value that refers to it.
+    pub name: String,
+    /// Null if it is not a resource of the same stack.
+    pub address: Option<String>,
+    /// Whether the plan creates it.
+    pub is_new: bool,
+}

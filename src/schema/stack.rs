@@ -22,6 +22,52 @@ pub struct Stack {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub in_truncated_log: bool,
+    /// What its imports from the other given stacks refer to.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<ImportName>>", optional))]
+    pub import_names: Vec<ImportName>,
+    /// The exports that it removes or changes, although another given stack is deployed with an import of them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<ExportInUse>>", optional))]
+    pub exports_in_use: Vec<ExportInUse>,
+}
+
+impl Stack {
+    /// Creates a complete stack.
+    pub fn new(name: String, tool: Tool) -> Stack {
+        Stack {
+            name,
+            tool,
+            version: None,
+            complete: true,
+            omits_unchanged: false,
+            in_truncated_log: false,
+            import_names: Vec::new(),
+            exports_in_use: Vec::new(),
+        }
+    }
+}
+
+/// The resource behind an import.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+pub struct ImportName {
+    /// The import as values show it: `${ImportValue('Data:InvoicesArn')}`.
+    pub expression: String,
+    /// The stack, the resource and its attribute: `Data/Invoices.Arn`.
+    pub name: String,
+}
+
+/// An export whose change fails the update of its stack.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
+pub struct ExportInUse {
+    /// The logical ID of the output.
+    pub output: String,
+    pub is_removed: bool,
+    /// The names of the stacks that import it.
+    pub importers: Vec<String>,
 }
 
 /// The tool that planned a stack.
@@ -32,7 +78,7 @@ pub struct Stack {
 pub struct Tool {
     /// For example `terraform` (also for `tofu`), `pulumi` or `custom`.
     pub id: &'static str,
-    /// The executable. Null for a custom tool, whose input has values but no planned actions.
+    /// The executable. Null for a custom tool.
     pub cli: Option<&'static str>,
     /// Whether the plan itself is applied, so that a failed plan blocks every change.
     pub applies_plan: bool,

@@ -38,6 +38,8 @@ words! { (test)
         Default = "default",
         /// It is known after apply, or the configuration cannot set it.
         Computed = "computed",
+        /// It only serves the tool, as the CDK's metadata does.
+        Bookkeeping = "bookkeeping",
     }
 }
 

@@ -4,7 +4,7 @@ use super::addresses::HIDDEN;
 use super::texts::SecretTexts;
 use crate::credentials::{CredentialSearch, credentials_in};
 use crate::diff::compare::reach;
-use crate::diff::decide::{ResourceDecision, SiteContext, SiteDecision, node_at};
+use crate::diff::decide::{PlanMetadata, ResourceDecision, SiteContext, SiteDecision, node_at};
 use crate::normalize;
 use crate::rules::{Rules, Scope, Term, Word};
 use crate::schema::{MaskReason, ShownValue};
@@ -16,6 +16,7 @@ use json_diff::kinds::ValueType;
 use json_diff::path::{Path, PathSyntax, Step};
 use json_diff::path_set::PatternSet;
 use json_diff::pulumi_value::{self, Scalar};
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -30,6 +31,10 @@ pub struct Masking {
     revealed: PatternSet,
     /// Paths marked as sensitive by metadata outside the values.
     declared: PatternSet,
+    /// The same paths for every index.
+    declared_anywhere: OnceCell<PatternSet>,
+    /// Whether an index in `declared` also covers the element's partner in a shifted list.
+    follows_moves: bool,
     /// Paths that the tool does not display, whether or not they are sensitive.
     hidden: PatternSet,
     r#type: String,
@@ -44,6 +49,8 @@ impl Masking {
         Masking {
             texts,
             declared,
+            declared_anywhere: OnceCell::new(),
+            follows_moves: false,
             hidden: PatternSet::default(),
             r#type: r#type.to_owned(),
             revealed: reveal
@@ -54,9 +61,17 @@ impl Masking {
         }
     }
 
-    /// Also masks the paths that the tool does not display.
-    pub fn hiding(self, hidden: PatternSet) -> Masking {
-        Masking { hidden, ..self }
+    /// Also masks the paths that the plan's tool does not display, and reads indexes as its marks mean them.
+    pub fn in_plan(self, metadata: &PlanMetadata) -> Masking {
+        Masking { hidden: metadata.hidden.clone(), follows_moves: metadata.secrets_follow_moves, ..self }
+    }
+
+    /// The marks that apply to a path. A selector does not say which index its element has.
+    fn declared_for(&self, path: &Path) -> &PatternSet {
+        if !path.0.iter().any(|step| matches!(step, Step::Match(_))) {
+            return &self.declared;
+        }
+        self.declared_anywhere.get_or_init(|| self.declared.list().iter().map(Path::with_wildcards).collect())
     }
 
     /// Whether a value in a single document is or may be sensitive, or a part of it.
@@ -68,7 +83,7 @@ impl Masking {
 
     /// Whether the input marks a value in a single document, or a part of it.
     pub fn is_marked(&self, document: &Document, node: NodeId, path: &Path) -> bool {
-        self.declared.meet(path) || holds_secret(document, node)
+        self.declared_for(path).meet(path) || holds_secret(document, node)
     }
 
     /// Whether even the keys and length of a list or map are sensitive.
@@ -79,7 +94,7 @@ impl Masking {
                 && document.members(node).any(|member| self.texts.are_in(document, member.key))
         };
 
-        self.declared.cover(path)
+        self.declared_for(path).cover(path)
             || self.hidden.cover(path)
             || self.kind_at(document, path) == NameKind::Data
             || resolved.is_secret
@@ -224,7 +239,10 @@ impl Masking {
     /// Whether the input or a rule marks a site's values, or a part of them.
     pub fn is_marked_site(&self, context: &SiteContext) -> bool {
         // A secret's ancestors contain it.
-        let is_declared = !self.declared.is_empty() && self.declared.meet(&stable_path(context));
+        let is_declared = !self.declared.is_empty() && {
+            let path = if self.follows_moves { context.path() } else { stable_path(context) };
+            self.declared_for(&path).meet(&path)
+        };
         is_declared
             || context.resolved().is_secret
             || sides(context).into_iter().flatten().any(|(document, node)| holds_secret(document, node))

@@ -73,10 +73,10 @@ export const ROWS = [
   "store_topic.orders",
   "store_view.latest",
   "store_key.gone",
+  "store_key.fresh",
   "store_topic.events",
   "store_topic.renamed",
   "store_bucket.logs",
-  "store_key.fresh",
   "address",
 ];
 

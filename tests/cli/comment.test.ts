@@ -88,7 +88,7 @@ test("at the limit, routine changes go before data loss and security", () => {
   const plan = terraformPlan({ ...Object.fromEntries(routine), ...OPENED, "aws_sqs_queue.a": replace() });
   const text = toMarkdown(review(plan), 1_800);
   expect(text).toMatch(/Deletes all unconsumed messages.*"0\.0\.0\.0\/0"/s);
-  const omitted = /size limit: (\d+) routine changes\._/.exec(text)?.[1];
+  const omitted = /[:,] (\d+) resources\._/.exec(text)?.[1];
   expect(Number(omitted) + text.split("@@ update acme_app").length - 1).toBe(80);
 });
 

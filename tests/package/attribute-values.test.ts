@@ -74,12 +74,12 @@ describe("the report", () => {
     ],
   ])("lists %s", (_, resource, expected) => expect(listed(planOf([resource]))).toEqual(expected));
 
-  test("folds what the configuration omits, except blocks, which may be dynamic", () => {
+  test("lists a default that the configuration omits", () => {
     const configuration = json({ root_module: { resources: [{ address: "t.a", expressions: { a: {} } }] } });
     const resource = created({ a: false, b: true, ingress: [{ cidr: "0.0.0.0/0" }] });
     expect(listed(planOf([resource], { configuration }))).toEqual([
       "a=false",
-      "b=true default",
+      "b=true",
       'ingress[0].cidr="0.0.0.0/0"',
     ]);
   });

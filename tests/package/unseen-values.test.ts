@@ -1,6 +1,6 @@
 // Changes whose values the input does not have are still shown.
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { review } from "whyreplace";
 import { changesOf } from "#package/render/markdown/omissions.js";
 import { planView } from "#package/view/report.js";
@@ -70,16 +70,38 @@ test.each([
   expect(report.resources[0]?.securityChanges.some(({ mayWeaken }) => mayWeaken)).toBe(weakens);
 });
 
-test.each([
-  [{ actions: ["iam:*"] }, true],
-  [{ actions: ["*"], effect: "Allow" }, true],
-  [{ actions: ["s3:*"], effect: "Deny" }, false],
-  [{ actions: ["s3:Get*"], resources: ["*"] }, false],
-])("a deferred policy document with %j is shown by default: %s", (statement, isShown) => {
-  const address = "aws_iam_policy_document.main";
-  const plan = planOf([{ address, actions: ["read"], after: JSON.stringify({ statement: [statement] }) }]);
-  expect(address in printedPaths(plan)).toBe(isShown);
-  expect(planView(review(plan)).sections[0]?.omittedDocuments).toBe(isShown ? 0 : 1);
+describe("a deferred policy document", () => {
+  const ALLOW = { Effect: "Allow", Action: ["s3:GetObject", "s3:ListBucket"], Resource: "arn:aws:s3:::a" };
+  const DENY = { Effect: "Deny", Action: "s3:DeleteObject", Resource: "*" };
+  const allow = { actions: ["s3:ListBucket", "s3:GetObject"], resources: ["arn:aws:s3:::a"] };
+  const deny = { effect: "Deny", actions: ["s3:DeleteObject"], resources: ["*"] };
+  const condition = { test: "Bool", variable: "aws:SecureTransport", values: ["true"] };
+  const conditional = { ...ALLOW, Condition: { Bool: { "aws:SecureTransport": true } } };
+
+  test.each([
+    ["the old statements", [ALLOW, DENY], [deny, allow], false],
+    ["the old condition", [conditional], [{ ...allow, condition: [condition] }], false],
+    ["another action", [ALLOW], [{ ...allow, actions: [...allow.actions, "iam:PassRole"] }], true],
+    ["one action less", [ALLOW], [{ ...allow, actions: ["s3:GetObject"] }], true],
+    ["a principal", [ALLOW], [{ ...allow, principals: [{ type: "*", identifiers: ["*"] }] }], true],
+    ["no condition any more", [conditional], [allow], true],
+    ["no Deny statement any more", [ALLOW, DENY], [allow], true],
+    ["no old policy", [], [allow], true],
+  ])("with %s", (_, Statement, statement, isShown) => {
+    const address = "aws_iam_policy_document.main";
+    const plan = planOf([
+      { address, actions: ["read"], after: JSON.stringify({ statement }) },
+      {
+        address: "aws_iam_policy.main",
+        actions: ["update"],
+        before: JSON.stringify({ policy: JSON.stringify({ Statement }) }),
+        after: "{}",
+        change: { after_unknown: '{"policy": true}' },
+      },
+    ]);
+    expect(address in printedPaths(plan)).toBe(isShown);
+    expect(planView(review(plan)).sections[0]?.omittedDocuments).toBe(isShown ? 0 : 1);
+  });
 });
 
 test("a created resource shows its unknown policy, but not the values that the provider computes", () => {

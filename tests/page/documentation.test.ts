@@ -70,12 +70,12 @@ const REACT = `declare module "react" {
   type DetailedHTMLProps<Attributes, Element> = Attributes & { ref?: { current: Element | null } };
 }`;
 
-/** The types of Pulumi's Automation API that the documentation uses. */
 const NODE = `declare const process: { exitCode?: number };
 declare module "node:fs/promises" {
   export function writeFile(path: string, text: string): Promise<void>;
 }`;
 
+/** The types of Pulumi's Automation API that the documentation uses. */
 const PULUMI = `declare module "@pulumi/pulumi/automation/index.js" {
   interface EngineEvent { sequence: number; timestamp: number }
   interface Stack { preview(options: { onEvent?: (event: EngineEvent) => void }): Promise<unknown> }

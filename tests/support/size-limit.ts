@@ -17,7 +17,7 @@ export function expectFitsLimits(render: (limit: number) => string) {
     expect(text.length).toBeLessThanOrEqual(limit);
     expectHarmless(text);
     expect(countOf(text, /^<details/gm)).toBe(countOf(text, /^<\/details/gm));
-    const added = text.split("\n").filter((line) => !lines.has(line));
+    const added = text.split("\n").filter((line) => !lines.has(line) && line !== "# (values omitted)");
     expect(added).toEqual(limit < 20 ? [] : [expect.stringMatching(/^_(?:Omitted|Truncated)/)]);
     if (limit < 500) continue;
     expect(text.split("\n", 2)).toEqual(whole.split("\n", 2));

@@ -112,6 +112,12 @@ const VALUES = [
     advice: /\["name"\] = "web"` and .*\["port"\] = 80/,
   },
   {
+    name: "two values in a JSON document",
+    before: { [A]: 'jsonencode({ days = 90, tag = "web", zone = "a" })' },
+    edit: { [A]: 'jsonencode({ days = 9, tag = "www", zone = "a" })' },
+    advice: /`triggers_replace.days = 90` and `triggers_replace.tag = "web"`/,
+  },
+  {
     name: "an argument that was unset",
     before: { "terraform_data.a input": '"small"' },
     edit: { [A]: '"v1"', "terraform_data.a input": '"large"' },

@@ -7,7 +7,7 @@ import { code, joinRich, plainText, rich } from "../../view/rich-text.js";
 import type { AdviceView, ChangeView, RichText } from "../../view/types.js";
 import { diffBlock } from "./diff.js";
 import { bold, codeBlock, inline, inlineHtml } from "./escape.js";
-import { cascadeHunks, editHunks, similarLines } from "./hunks.js";
+import { cascadeHunks, editHunks, similarHunks } from "./hunks.js";
 import { details, type MarkdownBlock, paragraph } from "./layout.js";
 import { mermaidBlock } from "./mermaid.js";
 
@@ -15,7 +15,7 @@ import { mermaidBlock } from "./mermaid.js";
 export function causeBlocks(change: ChangeView, place: RichText, continues = false): MarkdownBlock[] {
   const { edit, cascade, effects } = change;
   const diff = diffBlock("diff", [
-    ...(edit ? editHunks(change, edit) : [{ title: "", lines: similarLines(change) }]),
+    ...(edit ? editHunks(change, edit) : similarHunks(change, swapTitle(change))),
     ...(cascade ? cascadeHunks(cascade) : []),
   ]);
   const isCritical = effects.data.length > 0 || effects.mayWeaken;
@@ -33,6 +33,9 @@ export function causeBlocks(change: ChangeView, place: RichText, continues = fal
     blocks.push(paragraph("graph", details("Dependency graph", mermaidBlock(cascade))));
   return [parent, ...blocks.map((block) => ({ ...block, parent }))];
 }
+
+const swapTitle = ({ successor }: ChangeView): string =>
+  successor?.relation === "swap" ? "the created resource, compared with the destroyed one" : "";
 
 /** For example "**Replaces** `aws_db_instance.main` (`orders`)". */
 function actionsText({ effects, objectName }: ChangeView): string {

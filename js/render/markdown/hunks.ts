@@ -1,15 +1,18 @@
 // Lays out a group of changes as the hunks of a diff.
 
+import { sumBy } from "../../text/collections.js";
 import { unlessEmpty } from "../../text/strings.js";
 import {
   briefMembers,
   cascadeCaption,
   dataLossCaption,
   edgesCaption,
+  fullName,
   hiddenCaption,
   isNamedByTitle,
   keysCaption,
   nameCaption,
+  revisionHalves,
   setName,
   soleDifference,
   treeOf,
@@ -19,18 +22,20 @@ import type {
   CascadeView,
   ChangeView,
   EditView,
+  MemberView,
   ResourceHeading,
   ResourceSet,
   RichText,
 } from "../../view/types.js";
 import { spanText } from "../../view/values/display.js";
-import { attributesDiff, type DiffHunk } from "./diff.js";
+import { attributesDiff, type DiffHunk, MAX_HUNK_LENGTH } from "./diff.js";
 import { notableHidden } from "./omissions.js";
 
 /** For example "replace aws_db_instance.main (data loss)". */
 export function hunkTitle(heading: ResourceHeading, name: RichText): string {
   const dataLoss = dataLossCaption(heading);
-  return [heading.label, plainText(name), nameCaption(heading), dataLoss && `(${dataLoss})`]
+  const label = heading.label.endsWith("revision") ? `${heading.label} of` : heading.label;
+  return [label, plainText(name), nameCaption(heading), dataLoss && `(${dataLoss})`]
     .filter(Boolean)
     .join(" ");
 }
@@ -52,11 +57,39 @@ function prefixOf({ destructive, action }: ResourceHeading): string {
 }
 
 /** The values of one resource, or of similar ones. */
-export const similarLines = (change: ChangeView): string[] => [
-  ...attributesDiff(change.attributes),
-  ...memberLines(change),
-  ...hiddenLines(change),
-];
+export function similarHunks(change: ChangeView, title: string, remarks: readonly string[] = []): DiffHunk[] {
+  const halves = revisionHalves(change).map(
+    ({ action, label, name }) =>
+      `${action === "create" ? "+" : "-"} ${label.padEnd("destroy".length)} ${name}`,
+  );
+  const shared = [...remarks, ...halves, ...attributesDiff(change.attributes)];
+  const ofMembers = memberLines(change);
+  const areDestroyed = isPlainDeletion(change);
+
+  // The size limit cuts between hunks, so long members get one each.
+  if (sumBy(ofMembers, ({ length }) => length) > MAX_HUNK_LENGTH && soleDifference(change) === null) {
+    const end = [...moreLines(change.members.omitted), ...hiddenLines(change)];
+    return [
+      { title, lines: [...shared, ...end] },
+      ...briefMembers(change).map((each) => memberHunk(each, areDestroyed)),
+    ];
+  }
+
+  const members = isNamedByTitle(change) ? [] : change.members.items;
+  const addresses = [...halves, ...members.map((member) => `#   ${plainText(setName(member))}`)];
+  const lines = [...shared, ...ofMembers, ...hiddenLines(change)];
+  return [{ title, lines, resources: { count: change.count, addresses, areDestroyed } }];
+}
+
+const memberHunk = (member: MemberView, areDestroyed: boolean): DiffHunk => ({
+  title: `${hunkTitle(member, setName(member))}, one of these`,
+  lines: [...commentLines(plainText(member.note)), ...keyLines(member), ...attributesDiff(member.attributes)],
+  resources: { count: member.count, addresses: [], areDestroyed },
+});
+
+/** Whether the values only describe what is destroyed. */
+const isPlainDeletion = ({ action, successor, effects }: ChangeView): boolean =>
+  action === "delete" && successor === undefined && !effects.mayWeaken;
 
 function memberLines(change: ChangeView): string[] {
   const { items, omitted } = change.members;
@@ -94,12 +127,13 @@ function editMemberHunks(change: ChangeView, moves: EditView["moves"]): DiffHunk
     return {
       title: isSubject && !hasMoves && member.objectName === undefined ? "" : title,
       lines: [...commentLines(plainText(member.note)), ...keyLines(member), ...attributesDiff(rows)],
+      resources: { count: member.count, addresses: [], areDestroyed: isPlainDeletion(change) },
     };
   });
 }
 
 /** The diff of an edit: its moves, its members and their shared attributes, and the created and shifted elements. */
-export function editHunks(change: ChangeView, { moves, shifts, created }: EditView): DiffHunk[] {
+export function editHunks(change: ChangeView, { kind, moves, shifts, created }: EditView): DiffHunk[] {
   const { members, attributes } = change;
   const hasMoves = moves.items.length > 0;
   const isSingle = members.items.length === 1;
@@ -117,7 +151,7 @@ export function editHunks(change: ChangeView, { moves, shifts, created }: EditVi
     `  ${shift.from} -> ${shift.to}  ${shift.value}`,
     ...attributesDiff(shift.attributes),
   ]);
-  const createdLines = created.items.map((each) => `+ ${hunkTitle(each, [each.name])}`);
+  const createdLines = created.items.map((each) => `+ ${hunkTitle(each, [fullName(each)])}`);
   const unlisted = hasMoves || members.items.length === 0 ? 0 : members.omitted;
 
   return [
@@ -125,7 +159,10 @@ export function editHunks(change: ChangeView, { moves, shifts, created }: EditVi
     ...memberHunks,
     ...hunkOf("in each of these", isSingle ? [] : attributesDiff(attributes)),
     { title: "", lines: [...moreLines(unlisted), ...hiddenLines(change)] },
-    ...hunkOf("under the new key", [...createdLines, ...moreLines(created.omitted)]),
+    ...hunkOf(kind === "key" ? "under the new key" : "under the new name", [
+      ...createdLines,
+      ...moreLines(created.omitted),
+    ]),
     ...hunkOf("existing elements at a new index", [...shiftLines, ...moreLines(shifts.omitted)]),
   ];
 }

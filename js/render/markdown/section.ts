@@ -1,14 +1,14 @@
 // The changes of one stack in a comment: its causes, and then one diff of everything else.
 
 import { groupBy } from "../../text/collections.js";
-import { headingOf, needsHeading, remarksOf } from "../../view/captions.js";
+import { ACCESS_TITLE, headingOf, needsHeading, remarksOf } from "../../view/captions.js";
 import { TRACE_TITLE } from "../../view/plan/trace.js";
 import { code, joinRich, plainText } from "../../view/rich-text.js";
-import type { ChangeView, RichText, SectionView } from "../../view/types.js";
+import type { AttributeView, ChangeView, RichText, SectionView } from "../../view/types.js";
 import { causeBlocks } from "./cause.js";
 import { attributesDiff, type DiffHunk, diffBlock } from "./diff.js";
 import { inline, listItem } from "./escape.js";
-import { cascadeHunks, commentLines, hunkOf, hunkTitle, similarLines } from "./hunks.js";
+import { cascadeHunks, commentLines, hunkOf, hunkTitle, similarHunks } from "./hunks.js";
 import { type MarkdownBlock, paragraph } from "./layout.js";
 import { changesOf } from "./omissions.js";
 
@@ -27,7 +27,9 @@ export function sectionParts(section: SectionView, place: RichText): CommentPart
   const destructive = new Set(section.destructive.items);
   const isCause = (change: ChangeView) => destructive.has(change) || needsHeading(change);
   const causes = changesOf(section).filter(isCause);
-  const others = changesOf(section).filter((change) => !isCause(change));
+  const ordinary = changesOf(section).filter((change) => !isCause(change));
+  const access = ordinary.filter(({ changesAccess }) => changesAccess);
+  const others = ordinary.filter(({ changesAccess }) => !changesAccess);
 
   const heading = (title: string) => `### ${inline(joinRich([place, [title]], ": "))}`;
   const traces = section.traces.items.map(
@@ -37,10 +39,12 @@ export function sectionParts(section: SectionView, place: RichText): CommentPart
 
   return [
     ...causeParts(causes, place),
-    {
-      blocks: otherBlocks(section, others, heading(causes.length > 0 ? "Other changes" : "Changes")),
-      resources: others.flatMap(({ effects }) => effects.resources),
-    },
+    ordinaryPart(access, [], heading(ACCESS_TITLE)),
+    ordinaryPart(
+      others,
+      section.outputs.items,
+      heading(causes.length + access.length > 0 ? "Other changes" : "Changes"),
+    ),
     {
       blocks: [
         { ...drift, open: `${heading("Drift")}\n\n${drift.open}` },
@@ -63,30 +67,34 @@ function causeParts(causes: readonly ChangeView[], place: RichText): CommentPart
   );
 }
 
-function otherBlocks(
-  { outputs }: SectionView,
+function ordinaryPart(
   changes: readonly ChangeView[],
+  outputs: readonly AttributeView[],
   heading: string,
-): MarkdownBlock[] {
+): CommentPart {
   const weakening = changes.filter(({ effects }) => effects.mayWeaken).flatMap(changeHunks);
   const routine = [
     ...changes.filter(({ effects }) => !effects.mayWeaken).flatMap(changeHunks),
-    ...hunkOf("outputs", attributesDiff(outputs.items)),
+    ...hunkOf("outputs", attributesDiff(outputs)),
   ];
-  if (weakening.length + routine.length === 0) return [];
+  if (weakening.length + routine.length === 0) return { blocks: [], resources: [] };
+
   const parent = { ...paragraph("heading", heading), isCritical: weakening.length > 0 };
-  return [
-    parent,
-    { ...diffBlock("diff", weakening), isCritical: true, parent },
-    { ...diffBlock("routine change", routine), parent },
-  ];
+  return {
+    blocks: [
+      parent,
+      { ...diffBlock("diff", weakening), isCritical: true, parent },
+      { ...diffBlock("routine change", routine), parent },
+    ],
+    resources: changes.flatMap(({ effects }) => effects.resources),
+  };
 }
 
 function changeHunks(change: ChangeView): DiffHunk[] {
   const { cascade, title } = change;
   const remarks = commentLines(...[...remarksOf(change, new Set()), cascade?.elsewhere ?? []].map(plainText));
   return [
-    { title: hunkTitle(change, title), lines: [...remarks, ...similarLines(change)] },
+    ...similarHunks(change, hunkTitle(change, title), remarks),
     ...(cascade ? cascadeHunks(cascade) : []),
   ];
 }

@@ -20,11 +20,15 @@ export function titleText(view: ReportView, name: string, gate?: GateView): stri
   if (gate?.result === "undecided" && gate.flags !== "") doubts.push("Gate inconclusive");
   const ownSymbol = view.kind === "plan" ? symbolOf(view.risk) : "";
   const symbol = gate?.result === "failed" ? STOP : ownSymbol || (doubts.length > 0 ? WARNING : "");
-  const parts = [inline([name]), ...doubts, headlineOf(view)];
+  const parts = [inline([name]), ...doubts, headlineOf(view, gate)];
   return `${symbol && `${symbol} `}${parts.filter(Boolean).join(" · ")}`;
 }
 
-function headlineOf(view: ReportView): string {
-  if (view.kind === "plan") return inline(view.risk.headline) || inline([totalsText(view)]);
+function headlineOf(view: ReportView, gate?: GateView): string {
+  if (view.kind === "plan") {
+    // A headline without a risk would reassure.
+    const contradictsGate = view.risk.worst === "none" && gate !== undefined && gate.result !== "passed";
+    return (contradictsGate ? "" : inline(view.risk.headline)) || inline([totalsText(view)]);
+  }
   return view.comparisons.map(({ headline }) => headline).join("; ") || "The input could not be read";
 }

@@ -16,7 +16,8 @@ export function attributeLines<Attribute extends AttributeView>(
   notesOf: (row: Attribute) => RichText[] = ({ note }) => [note],
 ): Line[] {
   const aligned = rows.filter(
-    ({ path, lines, summary }) => lines === null && !summary && path.length <= MAX_ALIGNED_PATH,
+    ({ path, lines, summary, sentence }) =>
+      lines === null && !summary && !sentence && path.length <= MAX_ALIGNED_PATH,
   );
   const pathWidth = aligned.reduce((width, { path }) => Math.max(width, path.length), 0);
   return rows.flatMap((row, index) => {
@@ -36,6 +37,7 @@ function rowLines(row: AttributeView, pathWidth: number, columns: number): Line[
   const symbol = styled(SYMBOL_STYLE[row.symbol], row.symbol);
   const comment = commentOf(row);
   const block = (lines: DiffLine[]) => [[symbol, ` ${path}`, ...comment], ...indent(lines.map(diffLine), 4)];
+  if (row.sentence) return sentenceLines(row.symbol, row.sentence, columns);
   if (row.summary) return wrap([symbol, ` ${path}: ${row.summary}`, ...comment], columns);
   if (row.lines !== null || (old === null && now === null)) return block(row.lines ?? []);
   const assignment = [symbol, ` ${path.padEnd(pathWidth)} = `, ...valuePieces(row)];
@@ -50,10 +52,26 @@ function rowLines(row: AttributeView, pathWidth: number, columns: number): Line[
   ]);
 }
 
-export const valuePieces = ({ old, new: now }: AttributeView): Line => [
+function sentenceLines(
+  symbol: AttributeView["symbol"],
+  sentence: readonly string[],
+  columns: number,
+): Line[] {
+  const [first = "", ...rest] = sentence;
+  const style = SYMBOL_STYLE[symbol];
+  return [
+    ...wrap([styled(style, `${symbol} ${first}`)], columns, "    "),
+    ...indent(
+      rest.flatMap((clause) => wrap([styled(style, clause)], columns - 4)),
+      4,
+    ),
+  ];
+}
+
+export const valuePieces = ({ symbol, old, new: now }: AttributeView): Line => [
   ...oldSpans(old?.spans ?? []),
   old && now ? " -> " : "",
-  ...newSpans(now?.spans ?? []),
+  ...(symbol === "=" && !old ? [spanText(now?.spans ?? [])] : newSpans(now?.spans ?? [])),
 ];
 
 function commentOf(row: AttributeView): Line {

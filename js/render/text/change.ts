@@ -8,11 +8,13 @@ import {
   briefMembers,
   cascadeCaption,
   edgesCaption,
+  fullName,
   hiddenCaption,
   isNamedByTitle,
   keysCaption,
   nameCaption,
   remarksOf,
+  revisionHalves,
   setName,
   soleDifference,
   treeOf,
@@ -52,13 +54,21 @@ export function changeLines(
   const width = columns - BODY_INDENT;
   const body = [
     ...remarksOf(change, alerted).flatMap((remark) => wrap(richLine(remark), width)),
+    ...revisionHalves(change).map((half) => headingLine(half, [half.name])),
     ...attributeLines(change.attributes, width),
     ...memberLines(change, width),
     ...hiddenLines(change, width),
     ...(change.cascade ? treeLines(change.cascade, width) : []),
     ...change.advice.flatMap((advice) => adviceLines(advice, width)),
   ];
-  return [headingLine(change, change.title, 3), ...indent(body, BODY_INDENT)];
+  return [headingLine(change, change.title, 3), ...swapLines(change), ...indent(body, BODY_INDENT)];
+}
+
+function swapLines({ successor }: ChangeView): Line[] {
+  if (successor?.relation !== "swap") return [];
+
+  const heading = headingLine(successor.new, [fullName(successor.new)], 3);
+  return [[...heading, styled("dim", "  compared with the one above")]];
 }
 
 /** Prints an edit as a heading, with its resources, cascade and advice indented below it. */
@@ -85,7 +95,7 @@ function editLines(
     ...(rows.length === 0 ? [] : moreLines(members.omitted)),
     ...(shared.length > 0 && members.items.length > 1 ? [["In each:"]] : []),
     ...shared,
-    ...created.items.map((each) => headingLine(each, [each.name], 3)),
+    ...created.items.map((each) => headingLine(each, [fullName(each)], 3)),
     ...moreLines(created.omitted),
     ...listLines("Existing elements at a new index:", shifts, ({ from, to, value, attributes }) => [
       [`${from} -> ${to}  ${value}`.trimEnd()],

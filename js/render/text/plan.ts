@@ -1,17 +1,20 @@
 // Prints a plan: totals, alerts, the changes of each stack, and remarks.
 
-import { alertedResources, omissionCaption, RESOLVED_TITLE } from "../../view/captions.js";
+import { ACCESS_TITLE, alertedResources, omissionCaption, RESOLVED_TITLE } from "../../view/captions.js";
 import { TRACE_TITLE } from "../../view/plan/trace.js";
+import { plainText } from "../../view/rich-text.js";
 import type { ChangeView, PlanAlert, PlanSummary, PlanView, SectionView } from "../../view/types.js";
 import { attributeLines } from "./attributes.js";
 import { changeLines, listLines } from "./change.js";
 import { indent, type Line, paragraphs, richLine, styled, wrap } from "./lines.js";
 
-export function planLines({ causes, summary, sections, resolved }: PlanView, columns: number): Line[] {
+export function planLines({ causes, summary, risk, sections, resolved }: PlanView, columns: number): Line[] {
+  // The alerts say what any other headline does.
+  const overview = risk.worst === "none" ? plainText(risk.headline) || causes : causes;
   const alerted = alertedResources(summary);
   const print = (alert: PlanAlert) => alertLines(alert, columns);
   return paragraphs([
-    [totalsLine(summary), ...(causes === "" ? [] : [[styled("bold", `${causes}.`)]])],
+    [totalsLine(summary), ...(overview === "" ? [] : [[styled("bold", `${overview}.`)]])],
     ...summary.alerts.filter(({ level }) => level !== "note").map(print),
     summary.alerts.filter(({ level }) => level === "note").flatMap(print),
     ...sections.map((section) => sectionLines(section, columns, alerted)),
@@ -43,6 +46,10 @@ function alertLines({ level, text, details }: PlanAlert, columns: number): Line[
 function sectionLines(section: SectionView, columns: number, alerted: ReadonlySet<number>): Line[] {
   const { title, headline, destructive, updates, others, drift, outputs, traces } = section;
   const print = (change: ChangeView) => changeLines(change, columns, alerted);
+  const isOther = ({ changesAccess }: ChangeView) => !changesAccess;
+  const access = [...updates.items, ...others.items].filter((change) => !isOther(change));
+  const rest = [...updates.items, ...others.items].filter(isOther);
+
   const omissions = omissionCaption(section);
   const traceLines = traces.items.flatMap(({ name, calls }) => [
     [name],
@@ -53,8 +60,11 @@ function sectionLines(section: SectionView, columns: number, alerted: ReadonlySe
   ]);
   return paragraphs([
     title.length === 0 ? [] : [richLine(["== ", ...title, `: ${headline}`], "bold")],
-    ...[...destructive.items, ...updates.items].map(print),
-    ...withoutGaps(others.items.map(print)),
+    ...destructive.items.map(print),
+    titled(ACCESS_TITLE, paragraphs(access.map(print))),
+    access.length > 0 && rest.length > 0 ? [[styled("bold", "Other changes:")]] : [],
+    ...updates.items.filter(isOther).map(print),
+    ...withoutGaps(others.items.filter(isOther).map(print)),
     titled("Drift", drift.items.flatMap(print)),
     titled("Outputs", indent(attributeLines(outputs.items, columns - 2), 2)),
     titled(TRACE_TITLE, indent(traceLines, 2)),

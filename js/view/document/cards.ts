@@ -3,9 +3,10 @@
 import { happensTo, hasAction } from "../../model/actions.js";
 import type { Resource } from "../../model/report.js";
 import { emptyList } from "../../text/collections.js";
-import { headingOf, needsHeading, remarksOf } from "../captions.js";
+import { ACCESS_TITLE, headingOf, needsHeading, remarksOf } from "../captions.js";
 import { isDeep } from "../plan/cascade.js";
 import { groupView } from "../plan/change.js";
+import { isDeferredDocument } from "../plan/deferred-policies.js";
 import type { DriftSelection } from "../plan/drift.js";
 import { selectDrift } from "../plan/drift.js";
 import { nameList } from "../plan/heading.js";
@@ -13,10 +14,10 @@ import { dataRisk } from "../plan/impact.js";
 import type { ChangeOptions } from "../plan/options.js";
 import type { ChangeGroup } from "../plan/outline.js";
 import { membersOf } from "../plan/outline.js";
-import { isDeferredDocument, traceViews } from "../plan/section.js";
+import { traceViews } from "../plan/section.js";
 import { mayWeaken } from "../plan/security.js";
 import type { OutlinedStack } from "../plan/stacks.js";
-import { actionTotals } from "../plan/totals.js";
+import { headlineTotals } from "../plan/totals.js";
 import { TRACE_TITLE } from "../plan/trace.js";
 import { nonEmpty, plainText, rich } from "../rich-text.js";
 import type { AdviceView, CascadeView, ChangeView, RichText } from "../types.js";
@@ -48,9 +49,9 @@ export class StackCards {
     private readonly stack: OutlinedStack,
     private readonly index: number,
   ) {
-    const { destructive, updates, others } = stack.outline;
+    const { destructive, updates, others, standing } = stack.outline;
     this.#options = stack.options;
-    this.#groups = [...destructive, ...updates, ...others];
+    this.#groups = [...destructive, ...updates, ...others, ...standing];
     this.#roots = new Set(this.#groups.flatMap(({ roots }) => roots));
     this.drift = selectDrift(stack, stack.options);
   }
@@ -61,7 +62,9 @@ export class StackCards {
     const options = { ...this.#options, shownAdvice: new Map<string, string>() };
     for (const [index, group] of this.#groups.entries()) {
       const view = groupView(group, options);
-      yield this.#groupPart(group, view, index < destructive.length || needsHeading(view));
+      const isCause =
+        index < destructive.length || (needsHeading(view) && !group.roots[0].followsLatestValue);
+      yield this.#groupPart(group, view, isCause);
     }
 
     const hasCauses = this.#cardCount > 1;
@@ -80,7 +83,7 @@ export class StackCards {
 
     if (!isCause) {
       const remarks = remarksOf({ ...view, impact: [] }, new Set());
-      return { card: this.#sharedCard("other", ["Changes"], resources), slots: slots(remarks) };
+      return { card: this.#ordinaryCard(group, view, resources), slots: slots(remarks) };
     }
 
     const advice = cardAdvice(view);
@@ -98,6 +101,13 @@ export class StackCards {
       shifts: view.edit?.shifts ?? emptyList(),
     };
     return { card, slots: slots([]) };
+  }
+
+  #ordinaryCard({ roots: [root] }: ChangeGroup, view: ChangeView, resources: readonly Resource[]): CardView {
+    if (root.followsLatestValue)
+      return this.#sharedCard("standing", ["Possible in any deployment"], resources);
+    if (view.changesAccess) return this.#sharedCard("access", [ACCESS_TITLE], resources);
+    return this.#sharedCard("other", ["Changes"], resources);
   }
 
   /** Returns the members that get their row in this group, and records that they have one. */
@@ -206,7 +216,7 @@ const restingRow = (resource: Resource, options: ChangeOptions): RowView =>
   resourceRow(resource, { ...diffOf(resource, options), notes: [] });
 
 const totalsLabel = (resources: readonly Resource[]): string =>
-  actionTotals([...new Set(resources)])
+  headlineTotals([...new Set(resources)])
     .map(({ text }) => text)
     .join(", ");
 

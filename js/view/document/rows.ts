@@ -9,7 +9,7 @@ import { shortAddress } from "../../text/names.js";
 import { limitOf } from "../limits.js";
 import { LINK_TEXT } from "../plan/cascade.js";
 import { driftView, notesOf } from "../plan/change.js";
-import { dependentReader } from "../plan/dependents.js";
+import { dependentReader, revisedIds } from "../plan/dependents.js";
 import { editReader } from "../plan/edit.js";
 import { displayName, objectNameOf, resourceHeading } from "../plan/heading.js";
 import { impactText } from "../plan/impact.js";
@@ -18,10 +18,11 @@ import type { ChangeOptions } from "../plan/options.js";
 import type { ChangeGroup } from "../plan/outline.js";
 import { outputViews } from "../plan/section.js";
 import { mayWeaken } from "../plan/security.js";
-import { successorsOf } from "../plan/successors.js";
+import { counterpartIn, successorsOf } from "../plan/successors.js";
 import { code, nonEmpty, rich } from "../rich-text.js";
 import type { AttributeView, ChangeView, ResourceHeading, RichText } from "../types.js";
 import { isPossibleCause } from "../values/attribute.js";
+import { diffOf } from "../values/attributes.js";
 import { hiddenCount, totalHidden } from "../values/hidden.js";
 import { displayPath } from "../values/json-format.js";
 import type { RowPosition } from "./tree.js";
@@ -112,7 +113,8 @@ function plainRow(heading: ResourceHeading, { attributes, hidden, notes, links =
 
 /** Changes over the limit may differ although the rows are equal. */
 function foldKeyOf(row: RowView, position: RowPosition, foldKeys: Map<string, number>): number | null {
-  if (position.hasDependents || row.hidden.some(({ reason }) => reason === "overflow")) return null;
+  if (position.hasDependents || row.logicalId || row.hidden.some(({ reason }) => reason === "overflow"))
+    return null;
 
   const { id: _id, name: _name, objectName: _objectName, hidden: _hidden, ...content } = row;
   const text = JSON.stringify([position.source?.id, content]);
@@ -126,18 +128,31 @@ function changeReader(context: GroupContext): ChangeReader {
   const [cause] = group.causes;
   const dependents = new Set(group.dependents);
   const readRoot = group.isEdit && cause ? editChanges(context, cause) : similarChanges(context);
-  const readDependent = dependentReader(undefined, options);
+  const readDependent = dependentReader(undefined, options, revisedIds(group.roots));
 
   return (resource) => {
     if (!dependents.has(resource)) return readRoot(resource);
 
     const notes = [...nonEmpty(moveNote(resource)), ...notesOf(resource, options.tool)];
     const diff = readDependent(resource);
-    return { ...diff, notes, links: linksOf(resource, diff.attributes) };
+    return { ...diff, notes, links: linksOf(resource, diff.attributes, options) };
   };
 }
 
-function similarChanges({ view, options, remarks }: GroupContext): ChangeReader {
+/** The created half has all its values, and the other half has the comparison. */
+function counterpartChanges({ view, options, remarks }: GroupContext, created: Resource): ChangeReader {
+  const note = rich`Compared with ${code(view.successor?.new.logicalId ?? displayName(created, false))}.`;
+  const differences = view.attributes.filter(({ symbol }) => symbol !== "=");
+  return (resource) =>
+    resource === created
+      ? { ...diffOf(created, options), notes: [] }
+      : { attributes: differences, hidden: view.hidden, notes: [...remarks, note] };
+}
+
+function similarChanges(context: GroupContext): ChangeReader {
+  const { group, view, options, remarks } = context;
+  const created = counterpartIn(group);
+  if (created) return counterpartChanges(context, created);
   if (view.count === 1) return () => ({ attributes: view.attributes, hidden: view.hidden, notes: remarks });
 
   const variantOf = variantReader(options);
@@ -174,14 +189,14 @@ function editChanges({ group, options }: GroupContext, cause: PlanCause): Change
 }
 
 /** A link is marked as forcing replacement, unless its attribute has that mark in one of the `lines`. */
-function linksOf(resource: Resource, lines: readonly AttributeView[]): LinkView[] {
+function linksOf(resource: Resource, lines: readonly AttributeView[], options: ChangeOptions): LinkView[] {
   const shown = new Set(lines.map(({ path }) => path));
   const forcing = rowsOf(resource).filter(
     ({ forcesReplace, label }) => forcesReplace && !shown.has(displayPath(label)),
   );
   return resource.parents.map(({ from, property, kind }) => ({
     via: property ?? LINK_TEXT[kind] ?? "",
-    source: shortAddress(from),
+    source: options.referenceNames?.byLogicalId.get(from) ?? shortAddress(from),
     forcesReplacement: property !== null && forcing.some(({ path }) => covers(property, path)),
     isPossible: isPossibleCause(resource, property ?? ""),
   }));

@@ -28,7 +28,17 @@ export interface CardView {
 }
 
 /** In the order of the document. */
-export const CARD_KINDS = ["cause", "other", "outputs", "drift", "traces", "reads", "unchanged"] as const;
+export const CARD_KINDS = [
+  "cause",
+  "access",
+  "other",
+  "standing",
+  "outputs",
+  "drift",
+  "traces",
+  "reads",
+  "unchanged",
+] as const;
 
 export type CardKind = (typeof CARD_KINDS)[number];
 

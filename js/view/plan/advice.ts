@@ -73,11 +73,11 @@ function fixViews(
   return options.verbose ? advice : advice.map((each) => withoutRepetition(each, root, options));
 }
 
-/** Refers to an earlier resource instead of repeating its steps or, in a small input, its text. */
+/** Refers to an earlier resource instead of repeating its steps or its text. */
 function withoutRepetition(advice: AdviceView, root: Resource, options: AdviceOptions): AdviceView {
   const { when, summary, text, steps, snippets, repeated } = advice;
   const isProcedure = when === "if-intended" && !options.isFragment;
-  const isLong = options.isQuestion && plainText(text).length > MAX_REPEATED_TEXT;
+  const isLong = plainText(text).length > MAX_REPEATED_TEXT;
   if (repeated || snippets.length > 0 || !(isProcedure || isLong)) return advice;
 
   const earlier = shownFor(JSON.stringify([text, steps]), root, options);

@@ -12,6 +12,7 @@ import { textFor } from "../../text/strings.js";
 import { code, enumerate, fromMarkup, joinRich, rich } from "../rich-text.js";
 import type { RichText } from "../types.js";
 import { foldedRows } from "../values/attributes.js";
+import { isCdkMetadataPath } from "../values/bookkeeping.js";
 import { displayPath } from "../values/json-format.js";
 
 interface EventFacts {
@@ -80,7 +81,9 @@ export function becauseText(resource: Resource, because = resource.because): Ric
   // An event without a path explains the whole action, so attribute changes are left to the diff.
   const events = because.filter(({ event }) => event !== null);
   const isExplained = describe(events.filter(({ path }) => path === null)).length > 0;
-  const text = describe(isExplained ? events : because);
+  const withoutMetadata = because.filter(({ path }) => !isCdkMetadataPath(path ?? ""));
+  const changes = withoutMetadata.length > 0 ? withoutMetadata : because;
+  const text = describe(isExplained ? events : changes);
   if (hasProbableReason(resource)) return rich`Probable cause: ${text}`;
   return isCauseUnstated(resource) ? ["Not stated in the plan"] : text;
 }

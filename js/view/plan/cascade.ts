@@ -19,7 +19,7 @@ import type {
 import type { DiffView } from "../values/attributes.js";
 import { totalHidden } from "../values/hidden.js";
 import { collapse, MIN_COLLAPSED, resourceSet } from "./collapse.js";
-import { dependentReader, hasOwnEdits } from "./dependents.js";
+import { dependentReader, hasOwnEdits, revisedIds } from "./dependents.js";
 import { mayLoseData, nameList, objectNameOf, resourceHeading } from "./heading.js";
 import type { ChangeOptions } from "./options.js";
 import type { ChangeGroup } from "./outline.js";
@@ -67,7 +67,7 @@ export function cascadeView(
   const dependents = byPlace.get("here") ?? [];
   const elsewhere = byPlace.get("elsewhere") ?? [];
 
-  const diffOf = dependentReader(group.causes[0], options);
+  const diffOf = dependentReader(group.causes[0], options, revisedIds(group.roots));
   const { nodes, modules } = buildGraph({ ...group, dependents }, root, diffOf, qualified);
 
   const verb = dependents.length > 0 ? "Also affects" : "Affects";
@@ -92,7 +92,8 @@ function buildGraph(
   qualified: boolean,
 ): Pick<CascadeView, "nodes" | "modules"> {
   const { roots, dependents } = group;
-  const members = new Set([...roots, ...dependents]);
+  const successors = group.isEdit ? [] : group.created;
+  const members = new Set([...roots, ...successors, ...dependents]);
   const parents = new Map(dependents.map((each) => [each, parentsIn(group, members, each)]));
   const external = new Set(
     [...parents.values()].flat().flatMap(({ resource }) => (members.has(resource) ? [] : resource)),
@@ -100,7 +101,7 @@ function buildGraph(
 
   const editsOf = (resource: Resource) => diffOf(resource).attributes;
   const sets: NodeContents[] = [
-    { resources: roots, set: root },
+    { resources: [...roots, ...successors], set: root },
     ...collapseDependents(parents, editsOf, qualified),
     ...collapse([...external]).map((resources) => ({ resources, set: resourceSet(resources, qualified) })),
   ];
@@ -214,8 +215,8 @@ function collapseDependents(
 
   const siblings = groupBy(sets, ([resource, ...others]) => {
     const heading = resourceHeading(resource);
-    const staysApart =
-      others.length > 0 || withChildren.has(resource) || mayLoseData(heading) || editsOf(resource).length > 0;
+    const isNotable = mayLoseData(heading) || editsOf(resource).length > 0 || heading.logicalId !== undefined;
+    const staysApart = others.length > 0 || withChildren.has(resource) || isNotable;
     // As a key, the resource itself equals no other.
     if (staysApart) return resource;
     return JSON.stringify([
@@ -238,12 +239,8 @@ function siblingSet(resources: NonEmpty<Resource>, qualified: boolean): Resource
   const keys = resources
     .slice(0, limitOf("related", {}))
     .map((each) => resourceHeading(each, qualified).name);
-  return {
-    ...resourceHeading(resources[0], qualified),
-    name: resources[0].type,
-    count: resources.length,
-    keys,
-  };
+  const { type: _, ...heading } = resourceHeading(resources[0], qualified);
+  return { ...heading, name: resources[0].type, count: resources.length, keys };
 }
 
 /**

@@ -5,10 +5,12 @@ import { happensTo, isAvoidable, isPast, modifiesObject } from "../../model/acti
 import type { Resource } from "../../model/report.js";
 import { emptyList } from "../../text/collections.js";
 import { firstOf } from "../../text/strings.js";
-import { setName } from "../captions.js";
+import { fullName, setName } from "../captions.js";
 import { code, joinRich, nonEmpty, rich } from "../rich-text.js";
 import type { AdviceView, AttributeView, ChangeView, ResourceSet, RichText } from "../types.js";
+import { changesAccess } from "../values/access.js";
 import { diffOf } from "../values/attributes.js";
+import { namedProse } from "../values/references.js";
 import { adviceFor, causeAdvice } from "./advice.js";
 import {
   assessmentText,
@@ -19,6 +21,7 @@ import {
 } from "./because.js";
 import { cascadeView } from "./cascade.js";
 import { collapse, resourceSet } from "./collapse.js";
+import { withCounterpart } from "./counterpart.js";
 import { editView } from "./edit.js";
 import { editHeading } from "./edit-text.js";
 import { effectsView } from "./effects.js";
@@ -61,14 +64,24 @@ export function groupView(group: ChangeGroup, options: ChangeOptions): ChangeVie
   const root = { ...set, dataLoss: fields.dataLoss, label: fields.label, ...(isDeferral && DEFERRAL_NODE) };
   const cascade = cascadeView(group, root, options);
 
-  return {
+  const view: ChangeView = {
     ...fields,
     title,
+    cause: namedProse(fields.cause, mentionedAddresses(group), options),
     count: roots.length,
     cascade,
     effects: effectsView(group, sets, options.qualified),
+    ...(changesAccess(roots[0]) && { changesAccess: true }),
   };
+  return group.isEdit ? view : withCounterpart(view, group, options);
 }
+
+/** The resources that the cause of a group may name. */
+const mentionedAddresses = ({ roots: [root], causes }: ChangeGroup): string[] =>
+  [
+    ...root.because.map(({ of }) => of),
+    ...causes.flatMap((cause) => (cause.kind === "rename" ? [cause.old, cause.new] : [])),
+  ].filter((address) => address !== null);
 
 /**
  * Describes a group of similar changes by its first root. `isRepeated` tells whether an earlier edit has shown the
@@ -150,10 +163,11 @@ function titleOf(
 
   const types = [...new Set(roots.map(({ type }) => type))];
   const name = firstOf(types.filter(Boolean), MAX_TYPES).join(", ");
+  const { type: _type, logicalId: _logicalId, ...heading } = resourceHeading(roots[0], qualified);
   return {
     title:
       types.length === 1 && name !== "" ? rich`${count} ${code(name)} resources` : rich`${count} resources`,
-    set: { ...resourceHeading(roots[0], qualified), name: name || "resources", count, keys: [] },
+    set: { ...heading, name: name || "resources", count, keys: [] },
   };
 }
 
@@ -163,7 +177,7 @@ export function driftView(resource: Resource, options: ChangeOptions = {}): Chan
   return {
     ...heading,
     ...diffOf(resource, options),
-    title: code(heading.name),
+    title: code(fullName(heading)),
     count: 1,
     label: happensTo(resource).action === "delete" ? "deleted" : "drifted",
     destructive: false,

@@ -13,13 +13,13 @@ const KEY_OR_NUMBER = new RegExp(`(${INSTANCE_KEY.source}|\\d+)`);
 /** The number of different resources from which they share a line. Instances of one resource always do. */
 export const MIN_COLLAPSED = 4;
 
-/** The resources of each result have the same stack, action and data loss. */
+/** The resources of each result have the same stack, action and data loss. A construct stays apart, to keep its logical ID. */
 export function collapse(resources: readonly Resource[]): NonEmpty<Resource>[] {
   const by = (pattern: RegExp, all: readonly Resource[]) => {
     const keyOf = (resource: Resource) => {
-      const { name, label, symbol, dataLoss } = resourceHeading(resource);
+      const { name, logicalId, label, symbol, dataLoss } = resourceHeading(resource);
       const fixed = name.split(pattern).filter((_, index) => index % 2 === 0);
-      return JSON.stringify([resource.stack, resource.type, fixed, label, symbol, dataLoss]);
+      return JSON.stringify([resource.stack, resource.type, fixed, logicalId, label, symbol, dataLoss]);
     };
     return [...groupBy(all, keyOf).values()];
   };

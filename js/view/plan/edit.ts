@@ -88,6 +88,10 @@ function isNotable(
 }
 
 function editSummary(cause: PlanCause, group: ChangeGroup, options: ChangeOptions): EditView {
+  // The heading names a renamed construct, and so lacks its new logical ID.
+  const isRenamedConstruct =
+    cause.kind === "rename" && group.created.some(({ constructName }) => constructName);
+  const listsCreated = cause.kind === "key" || isRenamedConstruct;
   return {
     kind: cause.kind,
     caption: caption(cause, group),
@@ -95,7 +99,7 @@ function editSummary(cause: PlanCause, group: ChangeGroup, options: ChangeOption
       cause.kind === "removal" || cause.kind === "reorder"
         ? editedShifts(cause, group, options)
         : shiftViews(cause, group, options),
-    created: truncate(cause.kind === "key" ? group.created : [], limitOf("members", options), (each) => ({
+    created: truncate(listsCreated ? group.created : [], limitOf("members", options), (each) => ({
       ...resourceHeading(each, options.qualified),
       ...objectNameOf([each], []),
     })),

@@ -1,10 +1,11 @@
 // Summarizes what a group of changes does to its resources and their data.
 
+import { isInTemplate } from "../../model/actions.js";
 import { isLost } from "../../model/impact.js";
 import type { Resource } from "../../model/report.js";
-import { groupBy, groupRunsBy, type NonEmpty, sumBy } from "../../text/collections.js";
+import { groupBy, groupRunsBy, type NonEmpty } from "../../text/collections.js";
 import { setName } from "../captions.js";
-import { enumerate, rich } from "../rich-text.js";
+import { code, enumerate, rich } from "../rich-text.js";
 import type { EffectsView, RichText } from "../types.js";
 import { resourceSet } from "./collapse.js";
 import { actionLabel, nameList } from "./heading.js";
@@ -26,7 +27,7 @@ export function effectsView(
     verb,
     subject: subjectOf(same, qualified),
   }));
-  if (group.created.length > 0) actions.push({ verb: "creates", subject: rich`${group.created.length}` });
+  if (group.created.length > 0) actions.push({ verb: "creates", subject: createdSubject(group, qualified) });
   return {
     resources: members.map(({ id }) => id),
     actions,
@@ -39,7 +40,17 @@ export function effectsView(
 
 function subjectOf(sets: NonEmpty<NonEmpty<Resource>>, qualified: boolean): RichText {
   if (sets.length <= MAX_SUBJECTS) return enumerate(sets, (set) => setName(resourceSet(set, qualified)));
-  return rich`${sumBy(sets, ({ length }) => length)} resources`;
+
+  const all = sets.flat();
+  const [[first]] = sets;
+  const hasOneType = isInTemplate(first) && all.every(({ type }) => type === first.type);
+  return hasOneType ? rich`${all.length} ${code(first.type)} resources` : rich`${all.length} resources`;
+}
+
+/** An edit lists what it creates, so a number is enough there. */
+function createdSubject({ created, isEdit }: ChangeGroup, qualified: boolean): RichText {
+  if (isEdit) return rich`${created.length}`;
+  return enumerate(created, (each) => setName(resourceSet([each], qualified)));
 }
 
 function dataEffects({ roots, dependents }: ChangeGroup, qualified: boolean): EffectsView["data"] {

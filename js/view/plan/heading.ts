@@ -1,8 +1,8 @@
 // The name, symbol and action label of a resource.
 
 import type { Action } from "../../generated/types.js";
-import { happensTo, hasAction, isPast } from "../../model/actions.js";
-import { isLost } from "../../model/impact.js";
+import { happensTo, hasAction, isInTemplate, isPast, isRevision } from "../../model/actions.js";
+import { isNotableLoss } from "../../model/impact.js";
 import type { Resource } from "../../model/report.js";
 import { shortAddress } from "../../text/names.js";
 import { code, enumerate } from "../rich-text.js";
@@ -32,10 +32,10 @@ const ACTION_TERMS = {
 >;
 
 /** Returns the address for display. If `qualified`, it includes the stack in reports that have several. */
-export function displayName(
-  { address, qualifiedAddress, deposed, constructPath }: Resource,
-  qualified = true,
-): string {
+export function displayName(resource: Resource, qualified = true): string {
+  const { stack, address, qualifiedAddress, deposed, constructPath, constructName } = resource;
+  if (constructName) return qualified && qualifiedAddress ? `${stack}/${constructName}` : constructName;
+
   const name = (qualified && qualifiedAddress) || shortAddress(address);
   if (constructPath) return `${name} [${constructPath}]`;
   return deposed === null ? name : `${name} (deposed ${deposed})`;
@@ -45,17 +45,26 @@ export const nameList = (resources: readonly Resource[], qualified = true): Rich
   enumerate(resources, (resource) => code(displayName(resource, qualified)));
 
 export function resourceHeading(resource: Resource, qualified = false): ResourceHeading {
+  const { address, constructName, type } = resource;
   return {
     id: resource.id,
     name: displayName(resource, qualified),
+    ...(isInTemplate(resource) && { type }),
+    ...(constructName && constructName !== address && { logicalId: address }),
     stack: resource.stack,
     action: happensTo(resource).action,
     symbol: symbolOf(resource),
-    label: actionLabel(resource),
-    destructive: isLost(resource),
+    label: isRevisedInPlace(resource) ? revisionLabel(resource) : actionLabel(resource),
+    destructive: isNotableLoss(resource),
     dataLoss: dataLossOf(resource),
   };
 }
+
+const isRevisedInPlace = (resource: Resource): boolean =>
+  isRevision(resource) && happensTo(resource).action === "replace";
+
+export const revisionLabel = (resource: Resource): string =>
+  happensTo(resource).certainty === "possible" ? "possible new revision" : "new revision";
 
 function dataLossOf(resource: Resource): ResourceHeading["dataLoss"] {
   if (resource.impact.dataLoss === "no") return "no";

@@ -106,7 +106,10 @@ export function groupValues(
   const shared = variantOf(roots[0]).attributes.filter(isShared);
 
   const ranked = unusualFirst(differing, ({ attributes }) => attributes.map(rankedValue));
-  const items = memberViews(reader ? riskiestFirst(ranked) : ranked, shared, options);
+  const members = memberViews(reader ? riskiestFirst(ranked) : ranked, shared, options);
+  // The title of similar changes has their type, if there is only one.
+  const isTypeNamed = !reader && roots.every(({ type }) => type === roots[0].type);
+  const items = isTypeNamed ? members.map(({ type: _, ...member }) => member) : members;
   return {
     attributes: shared,
     hidden: totalHidden(entries.flatMap(({ variant }) => variant.hidden)),

@@ -1,14 +1,15 @@
 // Groups and orders the resources of a plan. The terminal, the comment and the page all show these groups.
 
 import type { DiffRow } from "../../generated/types.js";
-import { happensTo, hasAction, isChanging } from "../../model/actions.js";
-import { isLost } from "../../model/impact.js";
+import { happensTo, hasAction, isChanging, isRevision } from "../../model/actions.js";
+import { isNotableLoss } from "../../model/impact.js";
 import { labelOf } from "../../model/labels.js";
 import { type Lookup, lookupIn } from "../../model/lookup.js";
 import type { PlainPlan, PlanCause, Resource } from "../../model/report.js";
 import { actionRank } from "../../model/verdict.js";
 import { countBy, groupBy, type NonEmpty } from "../../text/collections.js";
 import { configuredPath } from "../../text/names.js";
+import { areNewAssets } from "../values/assets.js";
 import { symbolOf } from "../values/attribute.js";
 import { foldedRows } from "../values/attributes.js";
 import { collapse } from "./collapse.js";
@@ -22,7 +23,7 @@ import { mayWeaken, securityKey, securityRank } from "./security.js";
 export interface ChangeGroup {
   roots: NonEmpty<Resource>;
   dependents: Resource[];
-  /** The resources that continue renamed or shifted roots, if they have no row of their own. */
+  /** The resources that continue renamed, shifted, revised or swapped roots, if they have no row of their own. */
   created: Resource[];
   /** The causes of the roots. Empty for dependents that have a group only to show their own edits. */
   causes: PlanCause[];
@@ -39,6 +40,8 @@ export interface Outline {
   updates: ChangeGroup[];
   /** Creations, imports, moves, removals from state and deferred changes. */
   others: ChangeGroup[];
+  /** What any deployment may change, because a template reads a value that the cloud updates. */
+  standing: ChangeGroup[];
   unchanged: Resource[];
 }
 
@@ -46,6 +49,9 @@ export interface Outline {
 const MAX_SEPARATE = 3;
 
 const MAX_REPEATED_VALUES = 8;
+
+/** So many changes to one attribute are one edit, whatever their values are. */
+const MAX_COMPARED = 50;
 
 /** Up to this many dependents of a cause show their own edits in its cascade. More are grouped like other changes, as are those that weaken security. */
 const MAX_EDITED_DEPENDENTS = 10;
@@ -87,15 +93,21 @@ export function outlineOf(resources: readonly Resource[], causes: readonly PlanC
   const byCategory = categorize(resources, edits, index);
 
   const groups = (category: keyof Outline): ChangeGroup[] => [
-    ...edits.filter((edit) => category === (membersOf(edit).some(isLost) ? "destructive" : "updates")),
+    ...edits.filter((edit) => category === editCategory(edit)),
     ...similarGroups(byCategory.get(category) ?? [], index),
   ];
   return {
     destructive: sortByDanger(groups("destructive")),
     updates: securityFirst(groups("updates").sort((a, b) => sizeOf(b) - sizeOf(a))),
     others: groups("others").sort((a, b) => otherRank(a) - otherRank(b) || sizeOf(b) - sizeOf(a)),
+    standing: groups("standing"),
     unchanged: byCategory.get("unchanged") ?? [],
   };
+}
+
+function editCategory(edit: ChangeGroup): keyof Outline {
+  if (edit.roots.every(({ followsLatestValue }) => followsLatestValue)) return "standing";
+  return membersOf(edit).some(isNotableLoss) ? "destructive" : "updates";
 }
 
 interface PlanIndex extends Pick<ChangeGroup, "lookup" | "resourceOf"> {
@@ -107,6 +119,10 @@ interface PlanIndex extends Pick<ChangeGroup, "lookup" | "resourceOf"> {
   hasOwnCause(resource: Resource): boolean;
   /** The causes that directly change the roots, other than edits. */
   causesOf(roots: readonly Resource[]): PlanCause[];
+  /** The created half of a new revision or a swap, given the other. */
+  successorOf(resource: Resource): Resource | undefined;
+  /** The resources that are updated only to refer to the successor of a revision. */
+  followersOf(resource: Resource): Resource[];
 }
 
 function indexPlan(resources: readonly Resource[], causes: readonly PlanCause[]): PlanIndex {
@@ -116,15 +132,33 @@ function indexPlan(resources: readonly Resource[], causes: readonly PlanCause[])
       .map((each) => [each.id, each]),
   );
 
-  const present = causes.filter(({ forces }) => forces.some((id) => byId.has(id)));
+  const present = causes
+    .filter(({ forces }) => forces.some((id) => byId.has(id)))
+    .map((cause) => withoutEditedDependents(cause, byId));
   const rooted = present
     .filter((cause) => !isEdit(cause))
     .flatMap((cause) => cause.forces.map((id) => ({ id, cause })));
   const byRoot = groupBy(rooted, ({ id }) => id);
 
+  const lookup = lookupIn(resources);
+  const successorOf = (resource: Resource) => {
+    const isRemoved = ["delete", "forget"].includes(happensTo(resource).action);
+    return isRemoved && resource.counterpart ? lookup(resource, resource.counterpart.address) : undefined;
+  };
+
+  const causing = new Set(
+    present.filter(({ affects }) => affects.length > 0).flatMap(({ forces }) => forces),
+  );
+  const bySource = groupBy(
+    resources.filter(({ id }) => !causing.has(id)),
+    soleSourceOf,
+  );
+
   return {
     causes: present,
-    lookup: lookupIn(resources),
+    lookup,
+    successorOf,
+    followersOf: (resource) => (isRevision(resource) && bySource.get(successorOf(resource)?.address)) || [],
     resourceOf: (id) => byId.get(id),
     find: (ids) => [...new Set(ids)].sort((a, b) => a - b).flatMap((id) => byId.get(id) ?? []),
     hasOwnCause: ({ id }) => byRoot.has(id),
@@ -134,17 +168,36 @@ function indexPlan(resources: readonly Resource[], causes: readonly PlanCause[])
   };
 }
 
+/** The address of the one resource on which all changes of an update depend. Null if there is none. */
+function soleSourceOf(resource: Resource): string | null | undefined {
+  if (happensTo(resource).action !== "update" || mayWeaken(resource)) return null;
+
+  const sources = new Set(resource.because.map(({ event, of }) => (event === null ? of : null)));
+  return sources.size === 1 ? [...sources][0] : null;
+}
+
+/** The latest value does not explain a resource that the user's edit changes anyway. */
+function withoutEditedDependents(cause: PlanCause, byId: ReadonlyMap<number, Resource>): PlanCause {
+  const followsLatest = (id: number) => byId.get(id)?.followsLatestValue === true;
+  return cause.forces.every(followsLatest)
+    ? { ...cause, affects: cause.affects.filter(followsLatest) }
+    : cause;
+}
+
 function buildGroup(roots: NonEmpty<Resource>, index: PlanIndex, edit?: PlanCause): ChangeGroup {
   const causes = edit ? [edit] : index.causesOf(roots);
   const rootSet = new Set(roots);
   const affected = index.find(causes.flatMap(({ affects }) => affects));
-  const successors = index.find([...(edit?.creates ?? []), ...(edit?.shifted ?? []).map(({ to }) => to)]);
+  const followers = edit ? [] : roots.flatMap(index.followersOf);
+  const successors = edit
+    ? index.find([...edit.creates, ...(edit.shifted ?? []).map(({ to }) => to)])
+    : roots.flatMap((root) => index.successorOf(root) ?? []);
 
   return {
     lookup: index.lookup,
     resourceOf: index.resourceOf,
     roots,
-    dependents: affected.filter((each) => !rootSet.has(each)),
+    dependents: [...new Set([...affected, ...followers])].filter((each) => !rootSet.has(each)),
     created: successors.filter((each) => happensTo(each).action === "create"),
     causes,
     isEdit: edit !== undefined,
@@ -157,29 +210,39 @@ type Category = keyof Outline | "covered";
 function categorize(
   resources: readonly Resource[],
   edits: readonly ChangeGroup[],
-  { causes, find, hasOwnCause, causesOf }: PlanIndex,
+  { causes, find, hasOwnCause, causesOf, successorOf, followersOf }: PlanIndex,
 ): Map<Category, Resource[]> {
   const separated = new Set(causes.flatMap((cause) => withOwnGroup(cause, find(cause.affects))));
   const inEdit = new Set(edits.flatMap(({ roots, created }) => [...roots, ...created]));
   const affected = new Set(causes.flatMap(({ affects }) => affects));
-  const destroying = new Set(causes.filter(({ affects }) => find(affects).some(isLost)));
+  const destroying = new Set(causes.filter(({ affects }) => find(affects).some(isNotableLoss)));
+
+  const isCovered = (resource: Resource) => {
+    const isInCascade = affected.has(resource.id) && !separated.has(resource);
+    return (inEdit.has(resource) || isInCascade) && !hasOwnCause(resource);
+  };
+  const removed = resources.filter((each) => successorOf(each) !== undefined && !isCovered(each));
+  const withRemoved = new Set(removed.flatMap((each) => [successorOf(each), ...followersOf(each)]));
 
   return groupBy(resources, (resource): Category => {
-    const isInCascade = affected.has(resource.id) && !separated.has(resource);
-    const isCovered = inEdit.has(resource) || isInCascade;
-    if (isCovered && !hasOwnCause(resource)) return "covered";
-    if (!isChanging(resource) && !mayWeaken(resource)) return isListed(resource) ? "others" : "unchanged";
+    if (isCovered(resource) || withRemoved.has(resource)) return "covered";
+    if (resource.followsLatestValue) return "standing";
 
-    const isDestructive = isLost(resource) || causesOf([resource]).some((cause) => destroying.has(cause));
-    return isDestructive ? "destructive" : "updates";
+    const isModified = isChanging(resource) || successorOf(resource) !== undefined;
+    if (!isModified && !mayWeaken(resource)) return isListed(resource) ? "others" : "unchanged";
+
+    const destroysOthers = causesOf([resource]).some((cause) => destroying.has(cause));
+    return isNotableLoss(resource) || destroysOthers ? "destructive" : "updates";
   });
 }
 
 function similarGroups(resources: readonly Resource[], index: PlanIndex): ChangeGroup[] {
   const { causesOf } = index;
 
-  // A row that names its edit stands alone.
+  // A row that names its edit or its successor stands alone.
   const keyOf = (resource: Resource) => {
+    if (index.successorOf(resource)) return resource;
+
     const [first] = causesOf([resource]);
     return first?.kind === "value" ? first : similarityKey(resource);
   };
@@ -217,6 +280,7 @@ function similarityKey(resource: Resource): string {
   return [
     ...fields,
     previousAddress === null,
+    isRevision(resource),
     impactKey(resource),
     securityKey(resource),
     ...new Set(causes),
@@ -265,12 +329,28 @@ function splitByValues(
   const seen = new Set<string>();
   for (const root of roots) {
     seen.add(variantOf(root).key);
-    if (seen.size > MAX_SEPARATE) return [roots];
+    if (seen.size > MAX_SEPARATE)
+      return areUnrelated(roots, variantOf) ? splitByType(roots, variantOf) : [roots];
   }
 
-  if (seen.size === 1 || areLongCreations(roots, variantOf)) return [roots];
+  const areAssets = roots.every((root) => areNewAssets(variantOf(root).attributes));
+  if (seen.size === 1 || areAssets || areLongCreations(roots, variantOf)) return [roots];
   return [...groupBy(roots, (root) => variantOf(root).key).values()];
 }
+
+/** Whether resources of several types have nothing in common but the names of their changed attributes. */
+function areUnrelated(roots: NonEmpty<Resource>, variantOf: (resource: Resource) => Variant): boolean {
+  if (roots.length > MAX_COMPARED || roots.every(({ type }) => type === roots[0].type)) return false;
+
+  const rows = roots.flatMap((root) => variantOf(root).attributes.map((row) => JSON.stringify(row)));
+  return new Set(rows).size === rows.length;
+}
+
+const splitByType = (
+  roots: NonEmpty<Resource>,
+  variantOf: (resource: Resource) => Variant,
+): NonEmpty<Resource>[] =>
+  [...groupBy(roots, ({ type }) => type).values()].flatMap((same) => splitByValues(same, variantOf));
 
 /** Creations need no advice of their own, so they stay together if that saves repeating many values. */
 function areLongCreations(roots: NonEmpty<Resource>, variantOf: (resource: Resource) => Variant): boolean {
@@ -283,7 +363,7 @@ const sizeOf = ({ roots, dependents }: ChangeGroup): number => roots.length + de
 
 const securityFirst = (groups: readonly ChangeGroup[]): ChangeGroup[] =>
   groups
-    .map((group) => ({ group, rank: securityRank(group.roots) }))
+    .map((group) => ({ group, rank: securityRank([...group.roots, ...group.created]) }))
     .sort((a, b) => b.rank - a.rank)
     .map(({ group }) => group);
 

@@ -1,5 +1,6 @@
 // States the worst consequence of a plan or stack.
 
+import type { Stack } from "../../generated/types.js";
 import { happensTo, isPast } from "../../model/actions.js";
 import { isLost } from "../../model/impact.js";
 import type { Resource } from "../../model/report.js";
@@ -7,6 +8,7 @@ import { outermostModule } from "../../text/names.js";
 import { pluralize } from "../../text/strings.js";
 import { code, enumerate, joinRich, rich } from "../rich-text.js";
 import type { RichText, RiskView } from "../types.js";
+import { exportHeadline, exportLabel, hasExportsInUse } from "./exports.js";
 import { actionLabel, actionTerms, displayName } from "./heading.js";
 import { type Risks, risksOf } from "./risks.js";
 import { asSentence, securityFacts, weakeningText } from "./security-notices.js";
@@ -19,6 +21,7 @@ export const RISKS: readonly Risk[] = [
   "data-loss",
   "not-copied",
   "possible-data-loss",
+  "export-in-use",
   "destruction",
   "security",
   "none",
@@ -32,13 +35,22 @@ const DATA_LABELS: Partial<Record<Risk, string>> = {
 
 export const hasDataRisk = ({ worst }: RiskView): boolean => worst in DATA_LABELS;
 
-export function riskView(resources: readonly Resource[], isComplete: boolean): RiskView {
+export function riskView(
+  resources: readonly Resource[],
+  isComplete: boolean,
+  stacks: readonly Stack[] = [],
+): RiskView {
   const risks = risksOf(resources);
-  const worst = RISKS.find((risk) => risk !== "none" && risks.has(risk)) ?? "none";
-  const label = DATA_LABELS[worst] ?? destructionLabel(risks, isComplete);
+  const exporter = stacks.find(hasExportsInUse);
+  const occurs = (risk: Risk) =>
+    risk === "export-in-use" ? exporter !== undefined : risk === "none" || risks.has(risk);
+  const worst = RISKS.find(occurs) ?? "none";
+
+  const failing = worst === "export-in-use" ? exporter : undefined;
+  const label = failing ? exportLabel(failing) : (DATA_LABELS[worst] ?? destructionLabel(risks, isComplete));
   return {
     worst,
-    headline: headlineOf(worst, risks),
+    headline: failing ? exportHeadline(failing) : headlineOf(worst, risks),
     security: securityText(risks, worst),
     data: joinRich([...otherDataRisks(risks, worst, isComplete), ...securityFacts(risks)]),
     label: risks.has("security") ? `${label}; may weaken security` : label,
@@ -51,7 +63,7 @@ function otherDataRisks(risks: Risks, worst: Risk, isComplete: boolean): RichTex
     const alert = DATA_ALERTS[risk];
     // Deferred changes have a paragraph of their own.
     if (alert === undefined || risk === worst || risk === "deferred") continue;
-    sentences.push(risk === "unknown" ? unknownTypesText(resources) : [alert.describe(resources.length)]);
+    sentences.push(risk === "unknown" ? unknownTypesText(resources) : alert.describe(resources));
   }
 
   const isHarmless = worst === "destruction" && isComplete && sentences.length === 0;
@@ -67,7 +79,7 @@ function destructionLabel(risks: Risks, isComplete: boolean): string {
 }
 
 function headlineOf(risk: Risk, risks: Risks): RichText {
-  const resources = risk === "none" ? undefined : risks.get(risk);
+  const resources = risk === "none" || risk === "export-in-use" ? undefined : risks.get(risk);
   if (resources === undefined) return [];
 
   const [first] = resources;

@@ -1,9 +1,11 @@
 // The one list of a plan's risks. The comment's title, the terminal's alerts and the page's heading all word it.
 
+import type { AccessHolder } from "../../generated/types.js";
 import { happensTo, hasAction, hasEvent, isPast } from "../../model/actions.js";
-import { isDestroyed, isLost, keepsData, lacksImpactFacts } from "../../model/impact.js";
+import { isDestroyed, isLost, isNotableLoss, keepsData, lacksImpactFacts } from "../../model/impact.js";
 import type { Resource } from "../../model/report.js";
 import { groupBy, type NonEmpty } from "../../text/collections.js";
+import { changesAccess } from "../values/access.js";
 
 /** Worst first. */
 const RISK_KINDS = [
@@ -16,6 +18,7 @@ const RISK_KINDS = [
   "destruction",
   "security",
   "exposure",
+  "access",
   "unjudged",
   "standing",
 ] as const;
@@ -31,6 +34,7 @@ export function risksOf(resources: readonly Resource[]): Risks {
     ...groupBy(changes, dataRiskOf),
     ...groupBy(changes, destructionOf),
     ...groupBy(changes, securityRiskOf),
+    ...groupBy(changes, (change) => (existingHolders(change).length > 0 ? "access" : null)),
   ]);
 
   const risks = new Map<RiskKind, NonEmpty<Resource>>();
@@ -57,6 +61,9 @@ export function dataRiskOf(resource: Resource): RiskKind | null {
 
 /** Whether every deployment has this risk, because the cloud updates a value that the template reads. */
 function isStanding(resource: Resource): boolean {
+  if (resource.followsLatestValue) return true;
+
+  // A report from an earlier release marks only the resources that read the value.
   if (!isLost(resource) || happensTo(resource).certainty !== "possible") return false;
   return resource.because.length > 0 && resource.because.every(({ event }) => event === "latest-value");
 }
@@ -73,7 +80,7 @@ function destructionOf(resource: Resource): RiskKind | null {
     // The alert on its data already says that it is deferred.
     return (dataRiskOf(resource) ?? "unknown") === "unknown" ? "deferred" : null;
   }
-  return isLost(resource) && !isPast(resource) && !isStanding(resource) ? "destruction" : null;
+  return isNotableLoss(resource) && !isPast(resource) && !isStanding(resource) ? "destruction" : null;
 }
 
 function securityRiskOf(resource: Resource): RiskKind | null {
@@ -81,5 +88,14 @@ function securityRiskOf(resource: Resource): RiskKind | null {
   if (first === undefined) return null;
   if (first.mayWeaken) return first.isNew ? "exposure" : "security";
 
-  return happensTo(resource).action === "update" ? "unjudged" : null;
+  const isUpdate = happensTo(resource).action === "update";
+  return isUpdate && existingHolders(resource).length === 0 ? "unjudged" : null;
+}
+
+/** The roles, users and groups that exist already, and whose access a change of a template sets. */
+export function existingHolders(resource: Resource): AccessHolder[] {
+  if (!/^AWS::(?:IAM::|EC2::SecurityGroup)/.test(resource.type)) return [];
+
+  const holders = resource.accessHolders.filter(({ isNew }) => !isNew);
+  return holders.length > 0 && changesAccess(resource) ? holders : [];
 }

@@ -7,8 +7,8 @@ import { truncate } from "../../text/collections.js";
 import { limitOf } from "../limits.js";
 import type { AttributeView, ChangeView, SectionView, Truncated } from "../types.js";
 import { attributesOf } from "../values/attributes.js";
-import { blockOf } from "../values/grants.js";
 import { groupView } from "./change.js";
+import { editedDocuments, isDeferredDocument } from "./deferred-policies.js";
 import { driftRows } from "./drift.js";
 import { displayName } from "./heading.js";
 import type { ChangeOptions } from "./options.js";
@@ -28,13 +28,16 @@ export function sectionRows(
   const hasRow = new Set([...outline.destructive, ...outline.updates].flatMap(({ roots }) => roots));
   const places = { hasRow, counted: new Set<Resource>(), shown: new Set<Resource>() };
 
-  // Most deferred documents were not edited, so by default a report shows only those that a reviewer must not miss.
+  // Most deferred documents were not edited, so by default a report shows only those that may have been.
   const documents = outline.unchanged.filter(isDeferredDocument);
-  const shownDocuments = options.verbose ? documents : documents.filter(allowsEveryAction);
+  const shownDocuments = options.verbose ? documents : editedDocuments(documents, resources);
+
+  // A note names the standing changes.
+  const updates = options.verbose ? [...outline.updates, ...outline.standing] : outline.updates;
 
   return {
     destructive: explain(outline.destructive, limitOf("changes", options), places, options),
-    updates: explain(outline.updates, limitOf("changes", options), places, options),
+    updates: explain(updates, limitOf("changes", options), places, options),
     others: explain([...outline.others, ...shownDocuments.map(groupOf)], listed, places, options),
     drift: driftRows({ drift, resources }, options),
     outputs: { ...outputRows, items: outputRows.items.flat() },
@@ -55,21 +58,6 @@ export function traceViews(resources: readonly Resource[], options: ChangeOption
     name: displayName(resource, options.qualified ?? false),
     calls: traceLines(resource),
   }));
-}
-
-/** Whether a policy document is read during apply. Its known statements are all that a plan shows of the new policy. */
-export const isDeferredDocument = (resource: Resource): boolean =>
-  happensTo(resource).action === "read" && resource.values.length > 0;
-
-/** Whether a statement allows `*`, or all actions of a service, as in `iam:*`. */
-function allowsEveryAction({ values }: Resource): boolean {
-  const denying = new Set(
-    values.filter(({ value }) => value.text === '"Deny"').map(({ path }) => blockOf(path)),
-  );
-  return values.some(
-    ({ path, value }) =>
-      path.endsWith(".actions") && /"(?:[\w-]+:)?\*"/.test(value.text ?? "") && !denying.has(blockOf(path)),
-  );
 }
 
 /** Groups can overlap, but each resource has one row. */
@@ -121,7 +109,7 @@ function explainEachMember(group: ChangeGroup, claimed: Set<Resource>, options: 
 function selectGroups(groups: readonly ChangeGroup[], limit: number): Set<ChangeGroup> {
   // Avoidable destructions have a limit of their own, so that other changes cannot crowd them out.
   const notable = groups.filter(({ roots: [root] }) => isLost(root) && isAvoidable(root));
-  const weakening = groups.filter(({ roots }) => roots.some(mayWeaken));
+  const weakening = groups.filter(({ roots, created }) => [...roots, ...created].some(mayWeaken));
   return new Set([...groups.slice(0, limit), ...weakening, ...notable.slice(0, limit)]);
 }
 
@@ -138,9 +126,12 @@ function claimMembers(group: ChangeGroup, claimed: Set<Resource>): Resource[] {
 
 export function outputViews(output: Resource, options: ChangeOptions): AttributeView[] {
   const name = displayName(output, false);
+  const { action } = happensTo(output);
   const { attributes, hidden } = attributesOf(output, options, { showsAll: true });
   const rows = attributes.map((row) => ({
     ...row,
+    ...(action === "create" && row.symbol === "+" && { old: null }),
+    ...(action === "delete" && row.symbol === "-" && { new: null }),
     path: name + (/^(?:\[|$)/.test(row.path) ? "" : ".") + row.path,
   }));
   if (rows.length > 0 && hidden.length === 0) return rows;

@@ -1,15 +1,17 @@
 // Formats security notices.
 
 import type { SecurityChange } from "../../generated/types.js";
+import { happensTo } from "../../model/actions.js";
 import type { Resource } from "../../model/report.js";
 import { covers } from "../../model/rows.js";
+import { qualifiedName } from "../../model/stacks.js";
 import { firstSegments } from "../../text/path-syntax.js";
 import { capitalize } from "../../text/strings.js";
 import { code, enumerate, rich } from "../rich-text.js";
 import type { RichText } from "../types.js";
 import { displayPath } from "../values/json-format.js";
 import { displayName } from "./heading.js";
-import type { Risks } from "./risks.js";
+import { existingHolders, type Risks } from "./risks.js";
 
 /** A longer value is left to the diff. */
 const MAX_VALUE_LENGTH = 40;
@@ -30,9 +32,30 @@ export function securityFacts(risks: Risks): RichText[] {
   const exposed = risks.get("exposure");
   if (exposed) facts.push(asSentence(weakeningText(exposed)));
 
+  const holders = holderNames(risks.get("access") ?? []);
+  if (holders.length > 0) facts.push(rich`Access changes for ${enumerate(holders, code)}.`);
+
   const unjudged = risks.get("unjudged");
   if (unjudged) facts.push(rich`Security settings change: ${enumerate(unjudged, changedSettings)}.`);
   return facts;
+}
+
+/** A role that is itself removed has no access left to change. */
+function holderNames(resources: readonly Resource[]): string[] {
+  const removed = new Set(
+    resources
+      .filter((each) => happensTo(each).action === "delete")
+      .map(({ stack, address }) => qualifiedName(stack, address)),
+  );
+
+  const names = resources.flatMap((resource) => {
+    const { stack, qualifiedAddress } = resource;
+    const kept = existingHolders(resource).filter(
+      ({ address }) => !removed.has(qualifiedName(stack, address ?? "")),
+    );
+    return kept.map(({ name, address }) => (qualifiedAddress && address ? `${stack}/${name}` : name));
+  });
+  return [...new Set(names)];
 }
 
 export function asSentence([first = "", ...rest]: RichText): RichText {

@@ -5,13 +5,14 @@ import type { PlainPlan, Resource } from "../../model/report.js";
 import { groupBy } from "../../text/collections.js";
 import { code } from "../rich-text.js";
 import type { SectionView, ViewOptions } from "../types.js";
+import { referenceNamesOf } from "../values/references.js";
 import { listedDrift } from "./drift.js";
 import { isShownAsFragment } from "./fragment.js";
 import type { ChangeOptions } from "./options.js";
 import type { Outline } from "./outline.js";
 import { outlineOf, stackOutlines } from "./outline.js";
 import { RISKS, riskView } from "./risk-view.js";
-import { actionTotals, headlineOf, otherChanges } from "./totals.js";
+import { headlineOf, headlineTotals, otherChanges } from "./totals.js";
 
 export type StackHeading = Pick<SectionView, "title" | "stack" | "headline">;
 
@@ -37,7 +38,8 @@ export function stacksOf(report: PlainPlan, options: ViewOptions): OutlinedStack
   const hasStrayError = hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
 
   return [...names].map((name) => {
-    const { tool, complete = false } = stacks.get(name) ?? {};
+    const stack = stacks.get(name);
+    const { tool, complete = false } = stack ?? {};
     const contents = {
       resources: resources.get(name) ?? [],
       drift: drift.get(name) ?? [],
@@ -45,7 +47,7 @@ export function stacksOf(report: PlainPlan, options: ViewOptions): OutlinedStack
     };
 
     const isComplete = complete && !hasStrayError;
-    const totals = actionTotals(contents.resources);
+    const totals = headlineTotals(contents.resources);
     const others = otherChanges({ ...contents, drift: listedDrift(contents, tool), diagnostics: [] });
     const heading: StackHeading = {
       title: [],
@@ -55,14 +57,16 @@ export function stacksOf(report: PlainPlan, options: ViewOptions): OutlinedStack
     if (names.size > 1) {
       const isUnchanged = isComplete && totals.length + others.length === 0;
       heading.title = code(name);
-      heading.stack = { name, isUnchanged, isComplete, risk: riskView(contents.resources, isComplete) };
+      const risk = riskView(contents.resources, isComplete, stack ? [stack] : []);
+      heading.stack = { name, isUnchanged, changesResources: totals.length > 0, isComplete, risk };
     }
 
+    const referenceNames = referenceNamesOf(contents.resources, stack);
     return {
       ...contents,
       heading,
       outline: outlines.get(name) ?? outlineOf([], []),
-      options: { verbose, isPage, tool, isQuestion: !isReview, isReview, isFragment },
+      options: { verbose, isPage, tool, isQuestion: !isReview, isReview, isFragment, referenceNames },
     };
   });
 }
@@ -72,8 +76,9 @@ const byStack = (resources: readonly Resource[]): Map<string, Resource[]> =>
 
 /** Lowest for the worst stack. Those that are incomplete or fail the gate come first, and unchanged ones last. */
 export function stackRank({ stack }: StackHeading, failsGate = false): number {
-  if (stack === null || stack.isUnchanged) return RISKS.length;
+  if (stack === null || stack.isUnchanged) return RISKS.length + 1;
 
   const rank = RISKS.indexOf(stack.risk.worst);
-  return failsGate || !stack.isComplete ? rank - RISKS.length : rank;
+  if (failsGate || !stack.isComplete) return rank - RISKS.length;
+  return stack.changesResources || stack.risk.worst !== "none" ? rank : RISKS.length;
 }

@@ -2,18 +2,19 @@
 
 import { happensTo, hasAction, hasPlanErrors, isAvoidable, modifiesObject } from "../../model/actions.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
-import { groupRunsBy, sumBy } from "../../text/collections.js";
+import { groupBy, groupRunsBy, sumBy } from "../../text/collections.js";
 import { pluralize } from "../../text/strings.js";
 import { PREDICTION_CAVEAT } from "../../tools/predictions.js";
-import { code, enumerate, MAX_NAMED, rich } from "../rich-text.js";
+import { code, enumerate, joinRich, MAX_NAMED, rich } from "../rich-text.js";
 import type { PlanAlert, PlanSummary, RichText, ViewOptions } from "../types.js";
 import { listedDrift } from "./drift.js";
+import { exportAlert, hasExportsInUse } from "./exports.js";
 import { isShownAsFragment } from "./fragment.js";
-import { actionLabel, nameList } from "./heading.js";
+import { actionLabel, actionTerms, nameList } from "./heading.js";
 import { impactKey, impactText, sharesImpact } from "./impact.js";
 import { type RiskKind, type Risks, risksOf } from "./risks.js";
 import { securityFacts, weakeningText } from "./security-notices.js";
-import { actionTotals, arePast, headlineOf, otherChanges } from "./totals.js";
+import { arePast, headlineOf, headlineTotals, otherChanges } from "./totals.js";
 
 /** Groups of resources that one alert describes. */
 const MAX_DETAILS = 5;
@@ -26,7 +27,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
   const isComplete = isCompletePlan(report);
   const caveat = PREDICTION_CAVEAT[report.format];
   const isFragment = isShownAsFragment(report, options);
-  const totals = actionTotals(report.resources);
+  const totals = headlineTotals(report.resources);
   const others = otherChanges({ ...report, drift: listedDrift(report, report.stacks[0]?.tool) });
   const risks = risksOf(changes);
 
@@ -38,6 +39,7 @@ export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanS
     alerts: [
       ...(isComplete || isFragment ? [] : [incompleteAlert(report)]),
       ...deploymentAlerts(report),
+      ...report.stacks.filter(hasExportsInUse).map(exportAlert),
       ...riskAlerts(risks, isComplete, options),
       ...(caveat ? [planAlert("prediction", "note", [caveat])] : []),
     ],
@@ -97,8 +99,8 @@ export function riskAlerts(risks: Risks, isComplete: boolean, { gated }: ViewOpt
     alerts.push({
       kind: alert.kind,
       level: alert.level,
-      text: [alert.describe(resources.length)],
-      ...impactDetails(resources),
+      text: alert.describe(resources),
+      ...impactDetails(risk === "standing" ? resources.filter(({ atStake }) => atStake !== null) : resources),
     });
   }
   const isStateless = isComplete && alerts.length === 0 && risks.has("destruction") && !risks.has("unknown");
@@ -122,46 +124,54 @@ export function riskRemarks(risks: Risks, { gated }: ViewOptions): RichText[] {
 }
 
 interface DataAlert extends Pick<PlanAlert, "kind" | "level"> {
-  describe(count: number): string;
+  describe(resources: readonly Resource[]): RichText;
 }
 
 export const DATA_ALERTS: Partial<Record<RiskKind, DataAlert>> = {
   "data-loss": {
     kind: "data-loss",
     level: "danger",
-    describe: (count) => `Data loss in ${pluralize(count, "resource")}.`,
+    describe: ({ length }) => rich`Data loss in ${pluralize(length, "resource")}.`,
   },
   "not-copied": {
     kind: "not-copied",
     level: "danger",
-    describe: (count) => `Data is not copied in ${pluralize(count, "replacement")}.`,
+    describe: ({ length }) => rich`Data is not copied in ${pluralize(length, "replacement")}.`,
   },
   "possible-data-loss": {
     kind: "possible-data-loss",
     level: "warning",
-    describe: (count) => `Possible data loss in ${pluralize(count, "resource")}.`,
+    describe: ({ length }) => rich`Possible data loss in ${pluralize(length, "resource")}.`,
   },
   protected: {
     kind: "protected",
     level: "warning",
-    describe: (count) => `${pluralize(count, "stateful resource")} affected, with a safeguard.`,
+    describe: ({ length }) => rich`${pluralize(length, "stateful resource")} affected, with a safeguard.`,
   },
   unknown: {
     kind: "possible-data-loss",
     level: "warning",
-    describe: (count) => `Possible data loss in ${pluralize(count, "resource")} of an unknown type.`,
+    describe: ({ length }) =>
+      rich`Possible data loss in ${pluralize(length, "resource")} of an unknown type.`,
   },
   deferred: {
     kind: "deferred",
     level: "warning",
-    describe: (count) => `${pluralize(count, "destructive change")} deferred to a later run.`,
+    describe: ({ length }) => rich`${pluralize(length, "destructive change")} deferred to a later run.`,
   },
   standing: {
     kind: "standing",
     level: "note",
-    describe: (count) => `Any deployment may replace ${pluralize(count, "resource")}.`,
+    describe: standingText,
   },
 };
+
+/** The sections leave these resources out, so this names them. */
+function standingText(resources: readonly Resource[]): RichText {
+  const byVerb = groupBy(resources, (resource) => actionTerms(happensTo(resource).action).verb);
+  const clauses = [...byVerb].map(([verb, same]) => rich`${verb} ${nameList(same)}`);
+  return rich`Any deployment may read a newer value, such as the latest image, and then ${joinRich(clauses, ", and ")}.`;
+}
 
 function impactDetails(resources: readonly Resource[]): Pick<PlanAlert, "details" | "resources"> {
   const actionKey = (resource: Resource) => {

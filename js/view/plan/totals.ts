@@ -1,10 +1,11 @@
 // Counts the actions of a plan or stack, and states them in one line.
 
-import { happensTo, hasAction, isPast } from "../../model/actions.js";
+import { happensTo, hasAction, isPast, isRevision } from "../../model/actions.js";
 import type { PlainPlan, Resource } from "../../model/report.js";
+import { groupBy } from "../../text/collections.js";
 import { pluralize } from "../../text/strings.js";
 import type { ActionTotal } from "../types.js";
-import { actionTerms, onlyLeftState } from "./heading.js";
+import { actionTerms, onlyLeftState, revisionLabel } from "./heading.js";
 
 const KINDS = ["import", "create", "update", "replace", "delete", "forget", "move", "defer"] as const;
 
@@ -32,6 +33,18 @@ function countKinds(resources: readonly Resource[]): { definite: KindCounts; pos
 /** Whether every change has already happened. */
 export const arePast = (resources: readonly Resource[]): boolean =>
   resources.some(isPast) && resources.filter(hasAction).every(isPast);
+
+/** The totals of a headline. They count a revision once, and leave out what any deployment may change unless that is all. */
+export function headlineTotals(resources: readonly Resource[]): ActionTotal[] {
+  const edited = resources.filter(({ followsLatestValue }) => !followsLatestValue);
+  const counted = edited.some(hasAction) ? edited : resources;
+
+  const totals = actionTotals(counted.filter((resource) => !isRevision(resource)));
+  const revisions = counted.filter((each) => isRevision(each) && happensTo(each).action !== "create");
+  for (const [label, { length }] of groupBy(revisions, revisionLabel))
+    totals.push({ kind: "replace", count: length, text: pluralize(length, label) });
+  return totals;
+}
 
 /** Possible actions have totals of their own, after the definite ones: "1 to replace", "2 possible replacements". */
 export function actionTotals(resources: readonly Resource[]): ActionTotal[] {

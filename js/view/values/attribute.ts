@@ -1,6 +1,13 @@
 // Formats one row of a diff.
 
-import type { AttributeValue, Cause, DiffRow, ElementMove, Finding } from "../../generated/types.js";
+import type {
+  AttributeValue,
+  Cause,
+  ContextValue,
+  DiffRow,
+  ElementMove,
+  Finding,
+} from "../../generated/types.js";
 import { happensTo } from "../../model/actions.js";
 import type { Difference } from "../../model/differences.js";
 import { isTypeMismatch, labelOf } from "../../model/labels.js";
@@ -10,9 +17,11 @@ import { pluralize } from "../../text/strings.js";
 import { limitOf } from "../limits.js";
 import { code, fromMarkup, joinRich, rich } from "../rich-text.js";
 import type { AttributeView, DiffLine, RichText, ViewOptions } from "../types.js";
+import { assetChange } from "./assets.js";
 import { spanText, valueDiff } from "./display.js";
 import { hasGrant } from "./grants.js";
 import { displayPath, unescapeHtml } from "./json-format.js";
+import { withReferenceNames } from "./references.js";
 
 /** Formats one row of a diff for display. `source` is the difference that the row stands for, or is a part of. */
 export function attributeView(
@@ -30,7 +39,7 @@ export function attributeView(
   const lacksRuleOnly = row.cause === "undeclared" && (resource?.happens ?? null) !== null;
   const context = row.context?.map(({ element, values }) => ({
     element,
-    text: values.map(({ path, text }) => `${displayPath(path)} = ${unescapeHtml(text)}`).join(", "),
+    text: contextText(values, options),
   }));
 
   return {
@@ -44,7 +53,16 @@ export function attributeView(
     label: labelOf(row.moves && row.reallyChanges === "yes" ? { ...row, reallyChanges: "unknown" } : row),
     notable: hasDiagnosis(row),
     note: joinRich([movesText(row.moves ?? [], options), lacksRuleOnly ? [] : noteOf(row, source)]),
+    ...(!options.verbose && assetChange(row)),
   };
+}
+
+function contextText(values: readonly ContextValue[], options: ViewOptions): string {
+  const texts = withReferenceNames(
+    values.map(({ text }) => unescapeHtml(text)),
+    options,
+  );
+  return values.map(({ path }, index) => `${displayPath(path)} = ${texts[index]}`).join(", ");
 }
 
 /** Whether a row's label says more than its symbol and values do. */

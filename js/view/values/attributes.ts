@@ -2,14 +2,16 @@
 
 import { mainFindings } from "../../bridge/source.js";
 import type { AttributeValue, DiffRow } from "../../generated/types.js";
-import { happensTo } from "../../model/actions.js";
+import { happensTo, isInTemplate } from "../../model/actions.js";
 import { type Difference, differencesOf, displayRank } from "../../model/differences.js";
 import type { Resource } from "../../model/report.js";
 import { rowsByDifference, rowsOf } from "../../model/rows.js";
 import { groupBy } from "../../text/collections.js";
 import { limitOf } from "../limits.js";
 import type { AttributeView, ChangeView, HiddenCount, ViewOptions } from "../types.js";
+import { sentenceOf, sentenceRow, withSentences } from "./access.js";
 import { attributeView, needsFinding, securityAt, valueRow } from "./attribute.js";
+import { dependsOnLine, isDependsOn } from "./bookkeeping.js";
 import { isDocument } from "./display.js";
 import { type FoldedRows, type Folding, foldRows, isUnknown } from "./fold.js";
 import { blockOf } from "./grants.js";
@@ -47,15 +49,30 @@ export function attributesOf(
   const view = (row: DiffRow) => attributeView(row, options, resource, sources.get(row));
   if (options.verbose || folding.showsAll) return { attributes: shown.map(view), hidden };
 
-  // The old values of a dependent are mostly IDs, which would keep its instances from sharing a line.
-  const isDependent = folding.links !== undefined;
-  const wasUnset = (row: DiffRow) => (row.old?.type ?? "null") === "null" && !row.forcesReplace;
-  const isOnlyNamed = (row: DiffRow) =>
-    isUnknown(row) && !row.context && (isDependent ? !isDocument(row.old) : wasUnset(row));
-  const named = shown.filter(isOnlyNamed);
-  if (named.length < (isDependent ? 1 : 2)) return { attributes: shown.map(view), hidden };
+  const unknown = onlyNamedRows(shown, folding.links !== undefined);
+  const dependencies = isInTemplate(resource) ? shown.filter(isDependsOn) : [];
+  const summarized = new Set([...unknown, ...dependencies]);
 
-  return { attributes: [...shown.filter((row) => !isOnlyNamed(row)).map(view), unknownNames(named)], hidden };
+  const rows = shown.filter((row) => !summarized.has(row));
+  const attributes = rows.map((row) => withSentence(view(row), sentenceOf(row, resource, options)));
+  if (dependencies.length > 0) attributes.push(dependsOnLine(dependencies, options));
+  if (unknown.length > 0) attributes.push(unknownNames(unknown));
+  return { attributes, hidden };
+}
+
+/** The rows that become unknown, and whose old values say nothing. */
+function onlyNamedRows(rows: readonly DiffRow[], isDependent: boolean): DiffRow[] {
+  // The old values of a dependent are mostly IDs, which would keep its instances from sharing a line.
+  const wasUnset = (row: DiffRow) => (row.old?.type ?? "null") === "null" && !row.forcesReplace;
+  const named = rows.filter(
+    (row) => isUnknown(row) && !row.context && (isDependent ? !isDocument(row.old) : wasUnset(row)),
+  );
+  return named.length < (isDependent ? 1 : 2) ? [] : named;
+}
+
+function withSentence(row: AttributeView, sentence: string[] | null): AttributeView {
+  if (sentence === null || row.forcesReplacement) return row;
+  return { ...sentenceRow(row.path, row.symbol, sentence), ...(row.security && { security: row.security }) };
 }
 
 /** Maps rows to the differences that have their notes. Findings are costly, so they are read only if needed. */
@@ -70,6 +87,8 @@ function sourcesOf(rows: readonly DiffRow[], resource: Resource): Map<DiffRow, D
   );
 }
 
+export const UNKNOWN_LABEL = "Known after apply";
+
 const unknownNames = (rows: readonly DiffRow[]): AttributeView => ({
   path: rows.map(({ label }) => displayPath(label)).join(", "),
   symbol: "~",
@@ -78,7 +97,7 @@ const unknownNames = (rows: readonly DiffRow[]): AttributeView => ({
   lines: null,
   summary: "known after apply",
   forcesReplacement: rows.every(({ forcesReplace }) => forcesReplace),
-  label: "Known after apply",
+  label: UNKNOWN_LABEL,
   notable: false,
   note: [],
 });
@@ -88,17 +107,22 @@ function valuesOf(resource: Resource, options: ViewOptions): DiffView {
   const reasonOf = ({ value, origin }: AttributeValue): HiddenCount["reason"] | null => {
     if (options.verbose) return null;
     if (origin === "set") return null;
+    if (origin === "bookkeeping") return origin;
     return value.type === "unknown" ? "computed" : "default";
   };
   const byReason = groupBy(resource.values, reasonOf);
-  const wanted = byReason.get(null) ?? [];
+  const listed = byReason.get(null) ?? [];
+  const { sentences, rest: wanted } = options.verbose
+    ? { sentences: [], rest: listed }
+    : withSentences(listed, resource, isCreated ? "+" : "-", options);
 
   const optional = optionalValues(wanted, resource, isCreated);
   const dropped = new Set(optional.slice(limitOf(isCreated ? "createdValues" : "values", options)));
   const shown = wanted.filter((value) => !dropped.has(value));
 
+  const rows = shown.map((each) => valueRow(each, isCreated, options, isCreated ? resource : undefined));
   return {
-    attributes: shown.map((each) => valueRow(each, isCreated, options, isCreated ? resource : undefined)),
+    attributes: [...sentences, ...rows],
     hidden: hiddenCounts(byReason, wanted.length - shown.length),
   };
 }

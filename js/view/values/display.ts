@@ -5,6 +5,7 @@ import { OMITTED_SENTINEL } from "../../model/labels.js";
 import { pluralize } from "../../text/strings.js";
 import type { AttributeView, DiffLine, ValueSpan, ValueView, ViewOptions } from "../types.js";
 import { expandedLines, parseJson, singleLine, UNKNOWN_VALUE, unescapeHtml } from "./json-format.js";
+import { namedValues } from "./references.js";
 import { diffLines, diffSpans, elide, limitedSpans } from "./text-diff.js";
 
 /** Collections and embedded documents longer than this get a line diff. */
@@ -48,10 +49,11 @@ export function valueView(value: ShownValue | null, options: ViewOptions): Value
 
 /** Formats two values with their differences highlighted, and as a line diff where one applies. */
 export function valueDiff(
-  old: ShownValue | null,
-  now: ShownValue | null,
+  oldValue: ShownValue | null,
+  newValue: ShownValue | null,
   options: ViewOptions,
 ): Pick<AttributeView, "old" | "new" | "lines"> {
+  const [old = null, now = null] = namedValues([oldValue, newValue], options);
   const [before, after] = [valueView(old, options), valueView(now, options)];
   const [oldText, newText] = [visibleText(old), visibleText(now)];
 

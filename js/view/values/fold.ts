@@ -8,6 +8,7 @@ import { groupBy } from "../../text/collections.js";
 import { configuredPath } from "../../text/names.js";
 import type { HiddenCount } from "../types.js";
 import { securityOf, symbolOf } from "./attribute.js";
+import { isCdkMetadata } from "./bookkeeping.js";
 import { isDocument } from "./display.js";
 import { hiddenCounts } from "./hidden.js";
 
@@ -27,6 +28,8 @@ export interface Folding {
   substitutions?: readonly Substitution[] | undefined;
   /** For a dependent, the properties that its heading names as the links to its parents. */
   links?: readonly string[] | undefined;
+  /** In a comparison with a successor, whether a row only serves the tool. */
+  isBookkeeping?: (row: DiffRow) => boolean;
 }
 
 export interface FoldedRows {
@@ -79,7 +82,11 @@ function classifier(
       (cause) => cause.path !== null && (covers(cause.path, within) || covers(within, cause.path)),
     );
 
+  const hasOtherChange = rows.some((row) => !isCdkMetadata(row) && noiseOf(row) === null);
+
   return (row) => {
+    if (folding.isBookkeeping?.(row) || (hasOtherChange && isCdkMetadata(row))) return "bookkeeping";
+
     const noise = noiseOf(row);
     // Noise is shown if nothing else in its property explains the change.
     const isExplained = noise !== "sensitive" && edited.has(propertyOf(row));

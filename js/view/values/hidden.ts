@@ -11,6 +11,7 @@ const HIDDEN_TEXT = {
   equivalent: "likely equivalent",
   ignored: "ignored by rule",
   sensitive: "not comparable",
+  bookkeeping: "template bookkeeping",
   mirrored: "mirroring tags",
   destroyed: "of destroyed resources",
   repeated: "following from the edit",

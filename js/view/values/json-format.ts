@@ -77,3 +77,7 @@ function linesOf(tree: JsonTree): string[] {
     return [open + lines.join(", ") + close];
   return [open, ...lines.map((line) => `  ${line}`), close];
 }
+
+/** Replaces the strings that represent unknown values with {@link UNKNOWN_VALUE}, as a JSON string. */
+export const withUnknownValues = (json: string): string =>
+  UNKNOWN_SENTINELS.reduce((text, sentinel) => text.replaceAll(sentinel, `"${UNKNOWN_VALUE}"`), json);

@@ -4,7 +4,7 @@ import { diffArrays } from "diff";
 import { pluralize, startOf } from "../../text/strings.js";
 import { limitOf } from "../limits.js";
 import type { DiffLine, ValueSpan, ViewOptions } from "../types.js";
-import { ancestorLines, isYaml, withoutValue } from "./yaml-context.js";
+import { ancestorLines, distanceToItemStart, isYaml, withoutValue } from "./yaml-context.js";
 
 const MAX_LINE_EDITS = 1_000;
 const MAX_WORD_EDITS = 50;
@@ -113,7 +113,7 @@ export function limitedSpans(whole: string, options: ViewOptions, changed = fals
 /** Returns every changed line, with a few lines of context. */
 export function diffLines(old: string[], now: string[], options: ViewOptions): DiffLine[] {
   const hunks = hunksOf(old, now, MAX_LINE_EDITS);
-  if (!options.verbose && isYaml(old) && isYaml(now)) return yamlLines(hunks, options);
+  if (!options.verbose && isYaml(old) && isYaml(now)) return yamlLines(alignedWithItems(hunks), options);
 
   return hunks.flatMap((hunk, index) => {
     const changed = changedLines(hunk, options);
@@ -122,6 +122,24 @@ export function diffLines(old: string[], now: string[], options: ViewOptions): D
     const tail = changed.length === 0 ? 0 : CONTEXT_LINES;
     return [...contextLines(hunk.same, head, tail, options), ...changed];
   });
+}
+
+/** Moves each pure insertion or deletion up to the start of its item. Equal lines allow several positions. */
+function alignedWithItems(hunks: readonly Hunk[]): Hunk[] {
+  const aligned: Hunk[] = [];
+  let carried: string[] = [];
+  for (const hunk of hunks) {
+    const same = [...carried, ...hunk.same];
+    const field = hunk.deleted.length === 0 ? "inserted" : "deleted";
+    const isPure = hunk.deleted.length === 0 || hunk.inserted.length === 0;
+    const distance = isPure ? distanceToItemStart(same, hunk[field]) : 0;
+
+    const end = same.length - distance;
+    carried = same.slice(end);
+    const lines = [...carried, ...hunk[field]].slice(0, hunk[field].length);
+    aligned.push({ ...hunk, same: same.slice(0, end), [field]: lines });
+  }
+  return carried.length === 0 ? aligned : [...aligned, { same: carried, deleted: [], inserted: [] }];
 }
 
 /**

@@ -68,3 +68,16 @@ export function ancestorLines(lines: readonly string[], isChanged: (index: numbe
 /** The first line of a list item can hold any value, which may be a secret. Only a name identifies the item. */
 export const withoutValue = (line: string): string =>
   ITEM_NAME.test(line) ? line : line.replace(/^( *- +[^:]+: +)[^|>].*/, "$1…");
+
+/** How many lines a block of `changed` lines can move up through the `preceding` ones, so that it starts furthest out. */
+export function distanceToItemStart(preceding: readonly string[], changed: readonly string[]): number {
+  let best = { distance: 0, level: levelOf(changed[0] ?? "") };
+  for (let distance = 1; distance <= changed.length; distance++) {
+    const line = preceding.at(-distance);
+    if (line === undefined || line !== changed.at(-distance)) break;
+    if (levelOf(line) < best.level) best = { distance, level: levelOf(line) };
+  }
+  return best.distance;
+}
+
+const levelOf = (line: string): number => (BLANK_OR_COMMENT.test(line) ? Infinity : line.search(/[^ ]/));

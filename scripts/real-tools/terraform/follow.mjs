@@ -53,6 +53,13 @@ const EDITS = [
     },
   ],
   [
+    "(?:[Ss]et|and) `(?<name>\\w+)\\.(?<key>\\w+) = (?<value>.+?)`",
+    ({ name, key, value }, { now, address }) => {
+      const place = `${address} ${name}`;
+      return { [place]: `jsonencode(merge(jsondecode(${now[place]}), { ${key} = ${value} }))` };
+    },
+  ],
+  [
     "from = (?<from>\\S+)\\s+to += (?<to>\\S+)",
     ({ from, to }) => ({ "moved from": from ?? null, "moved to": to ?? null }),
   ],

@@ -1,7 +1,7 @@
 //! Rules for an edit as a whole. They name the place that the user can edit, and replace the same advice for each resource.
 
 use crate::advice::attributes::ChangedAttributes;
-use crate::advice::edit::passed_through;
+use crate::advice::edit::{is_asset_name, passed_through};
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::Subject;
 use crate::model::ATTRIBUTES;
@@ -88,6 +88,7 @@ fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
     let is_single_root_resource = cause.forces.len() == 1 && is_in_root;
     if is_single_root_resource
         || is_looked_up(cause)
+        || cause.old.as_deref().is_some_and(is_asset_name)
         || attributes.any(|each| each.may_be_unedited)
         || needs_review(subject, cause)
     {

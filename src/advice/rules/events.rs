@@ -3,28 +3,14 @@
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::{Subject, properties_at};
 use crate::diff::decide::SiteDecision;
-use crate::model::{ResourceChange, is_zero};
+use crate::model::is_zero;
 use crate::schema::{Action, Event};
 use json_diff::path::{Path, Step};
 
-const MIN_HASH_LENGTH: usize = 8;
-
-/// A version is deleted, and the stack creates one whose logical ID differs only in its hash.
+/// A version is deleted, and the stack creates its successor.
 pub fn new_version(subject: &Subject) -> Option<Advice> {
-    let Subject { plan, change, action, .. } = *subject;
-    let is_successor = |(index, other): (usize, &ResourceChange)| {
-        (other.stack, &other.r#type) == (change.stack, &change.r#type)
-            && without_hash(&other.address) == without_hash(&change.address)
-            && plan.happens(index) == Action::Create
-    };
-    let has_hash = change.address.len() >= without_hash(&change.address).len() + MIN_HASH_LENGTH;
-    let is_version = action == Action::Delete && has_hash && (change.tool.is_version)(&change.r#type);
-    (is_version && plan.changes().iter().enumerate().any(is_successor))
-        .then(|| subject.advice(Situation::NewVersion {}))
-}
-
-fn without_hash(id: &str) -> &str {
-    id.trim_end_matches(|each: char| each.is_ascii_hexdigit())
+    let is_version = subject.action == Action::Delete && subject.change.next_revision.is_some();
+    is_version.then(|| subject.advice(Situation::NewVersion {}))
 }
 
 /// The block, or one of its instances, is no longer in the configuration. A revoked grant or rule gets no advice: restoring it, or

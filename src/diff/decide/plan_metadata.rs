@@ -34,6 +34,8 @@ pub struct PlanMetadata {
     pub abridged: PatternSet,
     /// Whether the values were recovered from text.
     pub is_printed: bool,
+    /// Whether `secrets` hide the same values however list elements are paired.
+    pub secrets_follow_moves: bool,
     /// Top-level properties configured with a possibly unknown value; `None` if that cannot be determined.
     pub configured: Option<Rc<BTreeSet<String>>>,
     pub new_is: NewIs,

@@ -306,6 +306,7 @@ impl ResourceDecision {
         Resource {
             id: 0,
             construct_path: None,
+            construct_name: None,
             stack: String::new(),
             address: String::new(),
             r#type: self.options.r#type.clone().unwrap_or_default(),

@@ -9,6 +9,7 @@ pub mod diagnosis;
 pub mod drift;
 mod generated_names;
 pub mod grouping;
+mod latest_values;
 pub mod permissions;
 mod reassess;
 mod security;

@@ -11,6 +11,7 @@ use json_diff::path::Path;
 use sha2::{Digest, Sha256};
 use std::cell::Cell;
 
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct OwnEdit {
     pub resource: StackPosition,
     pub path: Path,
@@ -24,6 +25,8 @@ pub struct OwnEdit {
     pub is_security_setting: bool,
     /// Whether the configuration likely changed, as opposed to the object, the provider or only the notation.
     pub is_edited: bool,
+    /// Whether only the notation changes, such as the letter case.
+    pub is_respelled: bool,
     /// Set if it is a cause of its own, whatever else changes the resource.
     pub is_separate: Cell<bool>,
 }
@@ -72,10 +75,10 @@ impl OwnEdit {
         }
         let sides = [(&documents.old, old_node), (&documents.new, new_node)];
 
-        let is_edited = !attribute.is_unknown()
-            && !attribute.is_spurious()
-            && !attribute.reverts_drift
-            && attribute.other_owner.is_none()
+        let is_own = !attribute.is_unknown() && !attribute.reverts_drift && attribute.other_owner.is_none();
+        let is_respelled = is_own && attribute.is_spurious();
+        let is_edited = is_own
+            && !is_respelled
             && matches!(
                 attribute.diagnosis,
                 Diagnosis::Changed | Diagnosis::Added | Diagnosis::Removed | Diagnosis::MaybeManaged
@@ -84,7 +87,7 @@ impl OwnEdit {
             node.filter(|node| document.kind(*node) == NodeKind::String).map(|node| document.text(node))
         });
         let words = match strings {
-            [Some(old), Some(new)] if is_edited => substitution(&old, &new),
+            [Some(old), Some(new)] if is_edited || is_respelled => substitution(&old, &new),
             _ => None,
         };
 
@@ -97,6 +100,7 @@ impl OwnEdit {
             is_masked: attribute.is_masked,
             is_security_setting: attribute.is_security_setting,
             is_edited,
+            is_respelled,
             is_separate: Cell::new(false),
         })
     }

@@ -59,8 +59,9 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
     for at in lists.iter().flat_map(|list| &list.members) {
         is_listed[*at] = true;
     }
+    let is_candidate = |edit: &&OwnEdit| edit.is_edited || (edit.is_respelled && edit.words.is_some());
     let edits: Vec<&OwnEdit> =
-        edits.iter().filter(|edit| edit.is_edited && !is_listed[edit.resource]).collect();
+        edits.iter().filter(is_candidate).filter(|edit| !is_listed[edit.resource]).collect();
     let changed = ChangedValues::new(stack, &edits, lists);
 
     let mut by_resource = stack.table::<Vec<Claim>>();
@@ -74,6 +75,11 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
     let traced: Vec<TracedEdit> = edits.iter().map(|edit| TracedEdit::new(stack, &changed, edit)).collect();
     let keys = only_shared(stack, &edits, substitution_keys(stack, &traced));
     for (TracedEdit { edit, traced, reach }, key) in traced.iter().zip(keys) {
+        // Another notation may come from the provider. It is one cause only if several resources take it from a reference.
+        if edit.is_respelled && (key.is_none() || !is_referenced(stack, edit)) {
+            continue;
+        }
+
         if traced.sources.is_empty() && key.is_none() {
             edit.is_separate.set(*reach == Reach::Resource || stack.change(edit.resource).written.is_none());
         } else {
@@ -82,11 +88,15 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
     }
 
     for TracedEdit { edit, reach, .. } in &traced {
-        if *reach == Reach::Stack && by_resource[edit.resource].is_empty() {
+        if edit.is_edited && *reach == Reach::Stack && by_resource[edit.resource].is_empty() {
             by_resource[edit.resource].extend(module_claim(stack, edit));
         }
     }
     by_resource.into_iter().flatten().collect()
+}
+
+fn is_referenced(stack: &StackChanges, edit: &OwnEdit) -> bool {
+    stack.change(edit.resource).written.as_ref().is_some_and(|written| written.source(&edit.path.0).is_some())
 }
 
 fn list_claim(stack: &StackChanges, list: &List, at: StackPosition, traced: Option<&TracedEdit>) -> Claim {
@@ -123,6 +133,7 @@ fn value_claim(stack: &StackChanges, edit: &OwnEdit, traced: &Traced, words: Opt
         claim.keys.push(ClaimKey::SourceChange { sources: traced.sources.clone(), change });
     }
     claim.keys.extend(words);
+    claim.cause.probable |= edit.is_respelled;
     claim.cause.path = Some(edit.path.to_string());
     claim.cause.old = edit.shown(0);
     claim.cause.new = edit.shown(1);

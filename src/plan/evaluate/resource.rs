@@ -9,7 +9,7 @@ use crate::explain::{SecretTexts, SideLabels};
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans, unmarked_copies};
 use crate::providers::facts::TypeFacts;
 use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedResource};
-use crate::rules::Rules;
+use crate::rules::{Rules, Term};
 use crate::schema::{Action, Certainty, Counts, Options, Outcome, ReplaceOrder, Resource, Verdict};
 use json_diff::diagnostic::{Problem, Span};
 use json_diff::diff::ListMode;
@@ -93,7 +93,8 @@ pub fn decide(
         ..Options::default()
     };
     let documents = documents(plan, change, limits(options.limits))?;
-    let plan_metadata = Rc::new(plan_metadata(plan, change, &documents, type_facts.as_deref(), effects));
+    let plan_metadata =
+        Rc::new(plan_metadata(plan, change, &documents, &rules, type_facts.as_deref(), effects));
 
     let changes = match &change.values {
         ChangeValues::Changes(changes) => {
@@ -127,6 +128,7 @@ fn plan_metadata(
     plan: &Plan,
     change: &ResourceChange,
     documents: &Documents,
+    rules: &Rules,
     type_facts: Option<&TypeFacts>,
     effects: &DependencyEffects,
 ) -> PlanMetadata {
@@ -135,7 +137,12 @@ fn plan_metadata(
         && !change.has_unknown_reason;
     let sensitive =
         type_facts.iter().flat_map(|facts| facts.sensitive_paths(&[&documents.old, &documents.new]));
-    let secrets: Vec<Path> = change.secrets.iter().cloned().chain(sensitive).collect();
+    // A rule such as `keyed` can pair a marked element with any other.
+    let is_rematched = rules.rules().iter().any(|rule| rule.words.iter().any(Term::is_of_containers));
+    let widens_marks = change.secrets_follow_moves && is_rematched;
+    let marked =
+        change.secrets.iter().map(|path| if widens_marks { path.with_wildcards() } else { path.clone() });
+    let secrets: Vec<Path> = marked.chain(sensitive).collect();
 
     PlanMetadata {
         stated: if is_sum { None } else { change.stated.as_ref().map(|stated| stated.action) },
@@ -153,6 +160,7 @@ fn plan_metadata(
         unindexed: change.unindexed_paths.iter().cloned().collect(),
         abridged: change.abridged_paths.iter().cloned().collect(),
         is_printed: change.has_elided_values(),
+        secrets_follow_moves: change.secrets_follow_moves,
         configured: change.configured.clone(),
         new_is: match change.section {
             Section::Output => NewIs::Output,
@@ -303,6 +311,7 @@ fn described(plan: &Plan, index: usize, resource: Resource) -> Resource {
         stack: plan.stacks[change.stack].name.clone(),
         address: change.address.clone(),
         construct_path: change.construct_path.clone(),
+        construct_name: change.construct_name.clone(),
         r#type: change.r#type.clone(),
         previous_address: change.previous_address.clone(),
         deposed: change.deposed.clone(),

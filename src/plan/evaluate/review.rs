@@ -80,6 +80,8 @@ impl ReviewedPlan {
             shared_objects: OnceCell::new(),
             causes: OnceCell::new(),
             successors: OnceCell::new(),
+            counterparts: OnceCell::new(),
+            latest_value_followers: OnceCell::new(),
             pending_count: OnceCell::new(),
             deleted_identities: OnceCell::new(),
             parts: PartIndexes::default(),

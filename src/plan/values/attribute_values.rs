@@ -4,7 +4,6 @@ use crate::model::{ATTRIBUTES, ResourceChange, Section};
 use crate::normalize::is_empty;
 use crate::plan::ReviewedPlan;
 use crate::plan::analysis::analyze::is_derived;
-use crate::providers::quirks::fold_name;
 use crate::report::{ReviewedResource, with_unknown_members};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, MaskReason, ValueType};
 use crate::secret_names::NameKind;
@@ -20,9 +19,6 @@ const MAX_DEPTH: usize = 16;
 
 /// Keys that Pulumi adds for its own use. One of them holds the serialized code of a dynamic provider.
 const ENGINE_KEYS: [&str; 4] = ["__defaults", "__internal", "__meta", "__provider"];
-
-/// Parts of the names of settings that decide who can reach an object, or how long its data is kept.
-const EXPOSURE_WORDS: [&str; 7] = ["access", "auth", "password", "public", "retention", "ssl", "tls"];
 
 impl ReviewedPlan {
     /// The attributes that are not null, in input order. Lists of scalars are one value.
@@ -109,7 +105,11 @@ impl ValueLister<'_> {
     fn children(&self, node: NodeId, path: &Path) -> Vec<(Step, NodeId)> {
         let (document, masking) = (self.document, &self.reviewed.explained.masking);
         let is_map = |node| pulumi_value::type_of(document, node) == ValueType::Map;
-        let is_list = document.kind(node) == NodeKind::List && document.elements(node).any(is_map);
+        // A sensitive element hides only itself.
+        let marks_element =
+            |mark: &Path| path.contains(mark) && matches!(mark.0[path.0.len()..], [Step::Index(_)]);
+        let is_list = document.kind(node) == NodeKind::List
+            && (document.elements(node).any(is_map) || masking.marks().any(marks_element));
         if !(is_list || is_map(node))
             || path.0.len() >= MAX_DEPTH
             || self.copies_secret(path)
@@ -146,7 +146,7 @@ impl ValueLister<'_> {
             )
         };
         let origin = match value.r#type {
-            ValueType::Unknown if self.is_referenced_policy(path) => AttributeOrigin::Set,
+            ValueType::Unknown if self.is_unreadable_policy(path) => AttributeOrigin::Set,
             ValueType::Unknown => AttributeOrigin::Computed,
             // Any other origin would reveal something about the value.
             _ if value.masked == Some(MaskReason::Declared) => AttributeOrigin::Set,
@@ -155,9 +155,13 @@ impl ValueLister<'_> {
         self.values.push(AttributeValue { path: path.to_string(), value, origin });
     }
 
-    /// Whether the configuration builds an access policy from another resource. A reviewer cannot read it.
-    fn is_referenced_policy(&self, path: &Path) -> bool {
+    /// Whether an attribute is the point of a policy resource, or an access policy that is built from another resource.
+    fn is_unreadable_policy(&self, path: &Path) -> bool {
         let [Step::Key(name)] = &path.0[..] else { return false };
+        if name == "policy" && self.change.r#type.ends_with("_policy") {
+            return true;
+        }
+
         let has_reference = self.change.dependencies.iter().any(|used| used.property.as_ref() == Some(name));
         has_reference
             && name.contains("policy")
@@ -173,9 +177,8 @@ impl ValueLister<'_> {
     }
 
     fn origin(&self, node: NodeId, path: &Path) -> AttributeOrigin {
-        let construct_path = self.change.construct_path.as_deref();
-        if construct_path.is_some_and(|construct_path| self.document.is(node, construct_path)) {
-            return AttributeOrigin::Computed;
+        if (self.change.tool.is_bookkeeping)(&self.change.address, Cursor::root(self.document), path) {
+            return AttributeOrigin::Bookkeeping;
         }
         // Other tools list only the inputs.
         if !self.change.tool.plans_state {
@@ -192,31 +195,22 @@ impl ValueLister<'_> {
             };
         }
         // The ID identifies the object that is destroyed.
-        if name != "id" && (is_derived(&name) || facts.is_some_and(|facts| facts.is_read_only(path))) {
+        let is_read_only = !self.is_created && facts.is_some_and(|facts| facts.is_read_only(path));
+        if name != "id" && (is_derived(&name) || is_read_only) {
             return AttributeOrigin::Computed;
         }
 
-        // The configuration in a plan omits dynamic blocks, so it decides only for top-level attributes.
-        let is_default = match &self.change.written {
-            Some(written) if self.is_created && path.0.len() == 1 => !written.properties.contains(&name),
-            // The default of a security setting may have been written out to turn a safeguard off.
-            _ if self.is_created && self.is_security_setting(path) => false,
-            _ => facts.is_some_and(|facts| {
-                let json = self.document.raw(node);
-                // State records an unset attribute as a zero value.
-                let is_unset = !self.is_created && facts.has_zero_values && json == "false";
-                facts.is_default(path, json) || is_unset
-            }),
-        };
-        if is_default { AttributeOrigin::Default } else { AttributeOrigin::Set }
-    }
+        // What is created matters whether or not it was written out.
+        if self.is_created {
+            return AttributeOrigin::Set;
+        }
 
-    fn is_security_setting(&self, path: &Path) -> bool {
-        let name = path.to_string();
-        self.reviewed.knowledge().security_sensitive(path).is_some()
-            || ATTRIBUTES.is_encryption(&name)
-            || ATTRIBUTES.is_protection(&fold_name(&name))
-            || EXPOSURE_WORDS.iter().any(|word| name.contains(word))
+        let is_default = facts.is_some_and(|facts| {
+            let json = self.document.raw(node);
+            // State records an unset attribute as a zero value.
+            facts.is_default(path, json) || (facts.has_zero_values && json == "false")
+        });
+        if is_default { AttributeOrigin::Default } else { AttributeOrigin::Set }
     }
 }
 

@@ -1,17 +1,29 @@
 //! Compares an object with the one that takes its place under another address, key or index.
 
+use super::attribute_values::values_of_side;
 use crate::model::{ATTRIBUTES, ChangeValues, ResourceChange, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::resource::DependencyEffects;
-use crate::report::{AssessedDifference, RowFacts};
-use crate::schema::{Action, ChangeKind, DiffRow, PlanCauseKind, Stated};
+use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
+use crate::schema::{
+    Action, AttributeOrigin, AttributeValue, ChangeKind, CounterpartRelation, DiffRow, PlanCauseKind, Stated,
+};
+use json_diff::path::{Path, PathSyntax};
+use json_diff::path_set::PatternSet;
 use std::collections::BTreeMap;
 
 impl ReviewedPlan {
     /// The diff between a resource's old values and those planned for its successor, if it has one.
     pub fn successor_rows(&self, id: u32) -> Option<Vec<DiffRow>> {
-        let successor = *self.successors.get_or_init(|| self.find_successors()).get(&id)?;
-        let (old, new) = (&self.changes()[id as usize], &self.changes()[successor as usize]);
+        let index = id as usize;
+        let is_removed =
+            index < self.changes().len() && matches!(self.happens(index), Action::Delete | Action::Forget);
+        let paired = if is_removed { self.paired_change(index) } else { None };
+        let successor = match paired {
+            Some(paired) => paired.index,
+            None => *self.successors.get_or_init(|| self.find_successors()).get(&id)? as usize,
+        };
+        let (old, new) = (&self.changes()[index], &self.changes()[successor]);
         let change = as_update(old, new)?;
 
         let reviewed = self.inputs.review_change(&change, &DependencyEffects::default()).ok()?;
@@ -29,8 +41,13 @@ impl ReviewedPlan {
             !(is_attribute && is_incomparable)
         });
 
-        // A reference to another new object is unknown, but a document may have been edited too.
+        // A reference to another new object is unknown, but a document may have been edited too. So may any argument of a swap.
+        let is_swap = paired.is_some_and(|paired| paired.relation == CounterpartRelation::Swap);
         let is_computed = |difference: &AssessedDifference| {
+            if is_swap && is_argument(&difference.path, new, &reviewed) {
+                return false;
+            }
+
             let old = &reviewed.documents.old;
             let was_document = difference.path.find(old).is_some_and(|node| old.raw(node).starts_with("\"{"));
             !was_document || difference.consequence.is_some()
@@ -38,7 +55,11 @@ impl ReviewedPlan {
         let mut rows = reviewed.rows(&differences, RowFacts { is_computed: &is_computed, states: None });
         for row in &mut rows {
             row.forces_replace = false;
-            row.computed |= is_generated(row, old, new);
+            row.computed |= is_generated(row, old, new) || is_read_only(row, &reviewed);
+        }
+
+        if is_swap {
+            rows.extend(unchanged_rows(&change, &reviewed, &differences));
         }
         Some(rows)
     }
@@ -61,6 +82,22 @@ impl ReviewedPlan {
     }
 }
 
+/// A row for each value of the new resource that no difference covers, so that the comparison also shows all of the creation.
+fn unchanged_rows(
+    change: &ResourceChange,
+    reviewed: &ReviewedResource,
+    differences: &[AssessedDifference],
+) -> Vec<DiffRow> {
+    let changed: PatternSet = differences.iter().map(|difference| difference.path.clone()).collect();
+    let is_unchanged = |each: &AttributeValue| {
+        let path = Path::parse(&each.path, PathSyntax::Own);
+        each.origin == AttributeOrigin::Set && !path.is_ok_and(|path| changed.meet(&path))
+    };
+
+    let values = values_of_side(change, reviewed, true).into_iter().filter(is_unchanged);
+    values.map(DiffRow::unchanged).collect()
+}
+
 /// An update from the old values of one change to the new values of another, with the secrets of both.
 fn as_update(old: &ResourceChange, new: &ResourceChange) -> Option<ResourceChange> {
     let (ChangeValues::Pair(before), ChangeValues::Pair(after)) = (&old.values, &new.values) else {
@@ -77,10 +114,25 @@ fn as_update(old: &ResourceChange, new: &ResourceChange) -> Option<ResourceChang
         stated: Some(Stated::of(Action::Update)),
         replace_paths: Vec::new(),
         changed_paths: None,
-        secrets: [&old.secrets[..], &new.secrets].concat(),
+        // The marks of one resource do not know the indexes of the other.
+        secrets: old.secrets.iter().chain(&new.secrets).map(Path::with_wildcards).collect(),
         hidden_paths: [&old.hidden_paths[..], &new.hidden_paths].concat(),
         ..new.clone()
     })
+}
+
+/// Whether the configuration sets the attribute that a path is in.
+fn is_argument(path: &Path, change: &ResourceChange, reviewed: &ReviewedResource) -> bool {
+    match &change.configured {
+        Some(names) => names.contains(&path.first_name()),
+        None => reviewed.type_facts.as_ref().is_some_and(|facts| facts.is_required(path)),
+    }
+}
+
+/// The provider sets such a value for each object, so it is nobody's edit.
+fn is_read_only(row: &DiffRow, reviewed: &ReviewedResource) -> bool {
+    let Some(facts) = &reviewed.type_facts else { return false };
+    Path::parse(&row.path, PathSyntax::Own).is_ok_and(|path| facts.is_read_only(&path))
 }
 
 /// Whether the old value is an identifier that every new object gets anew.

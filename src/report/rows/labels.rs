@@ -47,7 +47,8 @@ impl PathLabel {
     }
 
     /// The context of the innermost element, and of outer ones without a name.
-    pub fn context(&self) -> Option<Vec<ElementContext>> {
+    /// Context that distinguishes nothing still says what a security setting applies to.
+    pub fn context(&self, is_security_setting: bool) -> Option<Vec<ElementContext>> {
         let is_described =
             |element: &Rc<LabeledElement>| element.identity.is_named || !element.identity.context.is_empty();
         let innermost = self.0.iter().rposition(is_described)?;
@@ -55,7 +56,8 @@ impl PathLabel {
         let mut context = Vec::new();
         for (index, element) in self.0.iter().enumerate() {
             let values = &element.identity.context;
-            if !values.is_empty() && (index == innermost || !element.identity.is_named) {
+            let is_telling = element.identity.is_distinguished || is_security_setting;
+            if !values.is_empty() && is_telling && (index == innermost || !element.identity.is_named) {
                 context.push(ElementContext { element: element.path.to_string(), values: values.clone() });
             }
         }

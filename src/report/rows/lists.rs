@@ -71,8 +71,10 @@ impl ReviewedResource {
         };
         let mut rules = self.decision().differences.rules().rules().iter();
         // Plan text does not contain the values that it marks.
-        let has_mark =
-            !self.decision().plan_metadata.is_printed && self.explained.masking.marks().any(is_positional);
+        let metadata = &self.decision().plan_metadata;
+        let has_mark = !metadata.is_printed
+            && !metadata.secrets_follow_moves
+            && self.explained.masking.marks().any(is_positional);
         has_mark
             || rules.any(|rule| {
                 is_positional(&rule.pattern) && rule.words.iter().any(|term| term.word.cost().is_none())

@@ -6,19 +6,22 @@
 mod labels;
 mod lists;
 mod plain_settings;
+mod policy_lists;
 mod siblings;
 mod values;
 
 use super::{AssessedDifference, ReviewedResource};
 use crate::diff::compare::Differences;
 use crate::schema::{
-    Cause, ChangeKind, Classification, DiffRow, ElementMove, Finding, ReallyChanges, ShownValue, ValueType,
+    Cause, ChangeKind, Classification, DiffRow, ElementMove, Evidence, Finding, ReallyChanges, ShownValue,
+    ValueType,
 };
 use crate::syntax::cursor::Cursor;
 use json_diff::diff::{DiffSite, PairedElement, PathId};
-use json_diff::json::Document;
+use json_diff::json::{self, Document};
 use json_diff::path::{Path, Step};
 use labels::{Labeler, PathLabel, ancestry, values_at};
+use policy_lists::{as_policy_lists, is_in_statement};
 use std::collections::BTreeMap;
 pub use values::with_unknown_members;
 use values::{embedded_document, row_values};
@@ -68,7 +71,13 @@ impl ReviewedResource {
             for (difference, Finding { old, new, .. }) in pairs {
                 let values =
                     [old, new].map(|value| value.clone().map(|value| ShownValue { range: None, ..value }));
-                rows.push(row_of(difference, &labeler.label_in(states, &difference.path), values, facts));
+                rows.push(row_of(
+                    self,
+                    difference,
+                    &labeler.label_in(states, &difference.path),
+                    values,
+                    facts,
+                ));
             }
         }
         rows
@@ -160,6 +169,12 @@ impl<'r> RowBuilder<'r> {
         let site = difference.site.unwrap_or(DiffSite { path: place, kind: difference.kind });
         let row = self.row(difference, site);
 
+        if difference.class == Classification::Different
+            && let Some(lists) = as_policy_lists(&difference.path, &row)
+        {
+            return self.policy_list_rows(difference, site, row, lists);
+        }
+
         // An equivalent document is one row with one diagnosis.
         let is_edited =
             difference.class == Classification::Different && !difference.really_changes().is_spurious();
@@ -178,10 +193,43 @@ impl<'r> RowBuilder<'r> {
         vec![row]
     }
 
+    /// The elements that differ between a string and a list of a policy, or else the `row` as a matter of notation.
+    fn policy_list_rows(
+        &mut self,
+        difference: &AssessedDifference,
+        site: DiffSite,
+        row: DiffRow,
+        [old, new]: [Document; 2],
+    ) -> Vec<DiffRow> {
+        if json::are_same(old.bytes(old.root()), new.bytes(new.root())) {
+            let reason =
+                "In an IAM policy, a string is the same as a list that has only that string.".to_owned();
+            return vec![DiffRow {
+                cause: Cause::OneOrMany,
+                really_changes: row.really_changes.min(ReallyChanges::ProbablyNot),
+                evidence: Some(Evidence { reason }),
+                ..row
+            }];
+        }
+
+        let mut rows = self.inner_rows(self.compared.with_documents(site, old, new), site.path, false);
+        for inner in &mut rows {
+            inner.within = Some(difference.path.to_string());
+            inner.forces_replace = row.forces_replace;
+        }
+        if rows.is_empty() { vec![row] } else { rows }
+    }
+
     fn row(&mut self, difference: &AssessedDifference, site: DiffSite) -> DiffRow {
         let context = self.reviewed.decision().context_in(self.compared, site);
         let values = row_values(self.reviewed, &context);
-        row_of(difference, &self.labeler.label(self.compared, &self.base, site.path), values, self.facts)
+        row_of(
+            self.reviewed,
+            difference,
+            &self.labeler.label(self.compared, &self.base, site.path),
+            values,
+            self.facts,
+        )
     }
 
     /// The rows of a list whose `elements` are paired by content. They replace those of the differences `inside` it.
@@ -208,7 +256,10 @@ impl<'r> RowBuilder<'r> {
         let has_move = elements.iter().any(|element| element.moved_from.is_some());
         let is_edited_set = whole.really_changes() == ReallyChanges::Yes && self.reviewed.is_set(&whole.path);
         let are_scalars = !lists.iter().flat_map(|list| list.elements()).any(Cursor::is_container);
-        let is_shown_whole = are_scalars && has_move && !is_edited_set;
+        // As one value, a list would be masked whole for one sensitive element.
+        let (document, node) = lists[1].location();
+        let has_secret = self.reviewed.explained.masking.is_marked(document, node, &whole.path);
+        let is_shown_whole = are_scalars && has_move && !is_edited_set && !has_secret;
         if is_shown_whole {
             // The placeholders for omitted elements are all alike, and only seem to move.
             if self.reviewed.is_excerpt(&whole.path) {
@@ -227,7 +278,7 @@ impl<'r> RowBuilder<'r> {
                 class: Classification::Different,
                 cause: Cause::Order,
                 moves: Some(self.moves(&whole.path, lists, elements)),
-                ..row_of(&whole, &label, [None, None], self.facts)
+                ..row_of(self.reviewed, &whole, &label, [None, None], self.facts)
             };
             if has_edit || gravest.path != whole.path {
                 (order.really_changes, order.evidence) = (ReallyChanges::Unknown, None);
@@ -306,6 +357,7 @@ fn is_edit(row: &DiffRow) -> bool {
 }
 
 fn row_of(
+    reviewed: &ReviewedResource,
     difference: &AssessedDifference,
     label: &PathLabel,
     mut values: [Option<ShownValue>; 2],
@@ -330,7 +382,10 @@ fn row_of(
         evidence: difference.assessment.evidence.clone(),
         forces_replace: difference.forces_replace,
         computed: (is_unknown || difference.consequence.is_some()) && (facts.is_computed)(difference),
-        context: label.context(),
+        context: label.context(
+            reviewed.knowledge().security_sensitive(&difference.path).is_some()
+                || is_in_statement(&difference.path),
+        ),
         effect: None,
         moves: None,
     }

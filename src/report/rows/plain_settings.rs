@@ -18,8 +18,8 @@ const POLICY_KEYS: [&str; 4] = ["effect", "action", "resource", "principal"];
 /// Whether a member names its element. Lower ranks make better selectors.
 pub fn name_rank(key: &str) -> Option<usize> {
     let key = key.to_ascii_lowercase();
-    let exact = ["name", "key", "sid"].iter().position(|name| *name == key);
-    exact.or((key.ends_with("name") && !key.contains("user")).then_some(3))
+    let exact = ["name", "key", "sid", "title"].iter().position(|name| *name == key);
+    exact.or((key.ends_with("name") && !key.contains("user")).then_some(4))
 }
 
 /// Whether a member holds the value of a name/value pair or of a header.

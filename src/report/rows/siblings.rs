@@ -24,6 +24,8 @@ pub struct ElementIdentity {
     /// Whether the selector is a name, which needs no further context.
     pub is_named: bool,
     pub context: Vec<ContextValue>,
+    /// Whether the selector or the context tells the element from a sibling.
+    pub is_distinguished: bool,
 }
 
 /// A plain setting inside an element.
@@ -61,8 +63,8 @@ impl SiblingElements {
         let mut old_keys: Vec<String> = settings_of(old).into_iter().map(|setting| setting.key).collect();
         old_keys.order();
         let unchanged = settings_of(new).into_iter().filter(|each| old_keys.binary_search(&each.key).is_ok());
-        let (mut members, mut nested): (Vec<_>, Vec<_>) =
-            unchanged.partition(|each| each.steps.len() == 1 && !is_long_arn(each.value));
+        let (mut members, mut nested): (Vec<_>, Vec<_>) = unchanged
+            .partition(|each| each.is_title() || (each.steps.len() == 1 && !is_long_arn(each.value)));
         nested.order_by_key(|setting| setting.steps.len());
         members.retain(|member| is_visible(&member.steps));
 
@@ -80,6 +82,9 @@ impl SiblingElements {
         }
 
         ElementIdentity {
+            is_distinguished: selector.is_some()
+                || self.is_excerpt
+                || context.iter().any(|each| self.count(each) < self.length),
             is_named: selector.as_ref().is_some_and(|setting| name_rank(setting.name()).is_some()),
             selector: selector.map(|setting| setting.selector()),
             context: context.into_iter().map(PlainSetting::context_value).collect(),
@@ -127,7 +132,16 @@ impl<'d> PlainSetting<'d> {
         if let Some(Step::Key(key)) = self.steps.last() { key } else { "" }
     }
 
+    /// Whether this is the title one level down, as in a dashboard's `properties.title`.
+    fn is_title(&self) -> bool {
+        self.steps.len() == 2 && self.name() == "title"
+    }
+
     fn selector(&self) -> String {
+        if self.is_title() {
+            return format!("[{}]", self.key);
+        }
+
         let value =
             self.value.text().map_or_else(|| Literal::Bare(self.value.json().to_owned()), Literal::Text);
         Path(vec![Step::Match(vec![(self.name().to_owned(), value)])]).to_string()
@@ -151,7 +165,7 @@ fn settings_of(element: Cursor) -> Vec<PlainSetting> {
     settings
 }
 
-/// Enters nested blocks and lists. A nested object may be a map, so only a policy's principal is entered.
+/// Enters nested blocks and lists. A nested object may be a map, so only its title and a policy's principal count.
 fn collect<'d>(object: Cursor<'d>, steps: &mut Vec<Step>, settings: &mut Vec<PlainSetting<'d>>) {
     let members = object.members();
     if steps.len() >= MAX_DEPTH || members.len() > MAX_MEMBERS || object.is_special() {
@@ -166,6 +180,11 @@ fn collect<'d>(object: Cursor<'d>, steps: &mut Vec<Step>, settings: &mut Vec<Pla
             for (kind, principal) in value.members().filter(|(_, each)| plain_text(*each).is_some()) {
                 settings.push(PlainSetting::new(&[&steps[..], &[Step::Key(kind)]].concat(), principal));
             }
+        } else if let Some(title) = value
+            .get("title")
+            .filter(|title| steps.len() == 1 && !is_value_key(&key) && plain_text(*title).is_some())
+        {
+            settings.push(PlainSetting::new(&[Step::Key(key.clone()), Step::Key("title".to_owned())], title));
         } else if !is_value_key(&key) || key == "values" {
             collect_elements(value, key == "Action", steps, settings);
         }

@@ -121,7 +121,7 @@ fn read_stack(
     // A change set lists only the references that cause a change.
     let emitter =
         StackEmitter { stack, differ: Differ(&|_| Chance::Maybe), parameters: &StackParameters::default() };
-    emitter.resources(builder, &Transitions::new(resources));
+    emitter.resources(builder, &Transitions::new(resources), None);
     for resource in &drifted {
         StackEmitter { differ: Differ::STATIC, ..emitter }.drift(builder, resource);
     }

@@ -90,7 +90,14 @@ impl Differ<'_> {
                 self.0(Symbol::StackOutput([old, new], is_same))
             }
             (Call(name, old, _), Call(other, new, _)) if name == other => self.calls_differ(name, old, new),
+            // An export always has a value.
+            (Absent, Call(name, ..)) | (Call(name, ..), Absent) if name == "Fn::ImportValue" => Chance::Yes,
             (Call(..), _) | (_, Call(..)) => Chance::Maybe,
+            (Text(text), List(items)) | (List(items), Text(text))
+                if has_several(items) && !has_dynamic_reference(text) =>
+            {
+                Chance::Yes
+            }
             (Absent, value) | (value, Absent) if may_be_default(value) => Chance::Maybe,
             (Absent, _) | (_, Absent) | (List(_), List(_)) => Chance::Yes,
             _ => self.with_dynamic_references(self.strings_differ(old.parts(), new.parts()), old, new),
@@ -214,7 +221,13 @@ fn are_distinct(old: &str, new: &str) -> bool {
     old == new && is_identifier(new)
 }
 
-fn reads_stack(function: &str) -> bool {
+/// Whether a list surely has several items. A function may evaluate to `AWS::NoValue`.
+fn has_several(items: &[Expr]) -> bool {
+    let may_be_absent = |item: &Expr| item.contains(&Expr::is_absent) || *item == Expr::Unknown;
+    items.iter().filter(|item| !may_be_absent(item)).count() > 1
+}
+
+pub fn reads_stack(function: &str) -> bool {
     matches!(function, "Fn::ImportValue" | "Fn::GetStackOutput")
 }
 

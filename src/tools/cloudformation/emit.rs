@@ -6,7 +6,7 @@ use super::parameters::StackParameters;
 use super::profile::{CONDITIONAL, PROFILE, TYPE_CHANGE};
 use super::transition::{Definition, Transition, Transitions};
 use super::value::{Expr, split_reference};
-use super::{disks, renames, warnings};
+use super::{constructs, disks, renames, revisions, warnings};
 use crate::model::{ChangeValues, Dependency, OldObject, Rename, ResourceChange, Section, SideSpans};
 use crate::schema::{Action, Certainty, Event, LinkKind, ReplaceOrder, Stated};
 use crate::tools::common::builder::PlanBuilder;
@@ -21,12 +21,24 @@ pub struct StackEmitter<'e> {
 }
 
 impl StackEmitter<'_> {
-    pub fn resources(&self, builder: &mut PlanBuilder, resources: &Transitions) {
+    /// `outputs` are the stack's old and new outputs, if the input has them all.
+    pub fn resources(&self, builder: &mut PlanBuilder, resources: &Transitions, outputs: Option<&[Expr; 2]>) {
         builder.problems.extend(warnings::find(resources));
+        let all: Vec<&Transition> = resources.outcomes().collect();
+        let successors = revisions::successors(&all);
+        let names = constructs::names(&all, &successors);
+
         let first = builder.changes.len();
+        let index_of = |id: &str| all.iter().position(|each| each.id == id).map(|position| first + position);
         let mut renames = renames::find(resources, &mut builder.problems).into_iter();
-        for resource in resources.outcomes() {
+        for (resource, name) in all.iter().zip(names) {
             let mut change = self.describe(resource);
+            change.construct_name = name;
+            change.next_revision = if revisions::is_revised(resource, &all, outputs) {
+                Some(builder.changes.len())
+            } else {
+                successors.get(resource.id.as_str()).and_then(|id| index_of(id))
+            };
             change.rename = renames.next().flatten().map(|rename| Rename { to: first + rename.to, ..rename });
             if let Some((_, false)) = warnings::cleanup_target(resource, resources) {
                 change.old_object = OldObject::Absent;

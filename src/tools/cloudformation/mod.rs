@@ -5,8 +5,10 @@
 //! plan of one stack, and `stack` resolves references among several. All inputs become `transition`s, which share rename detection,
 //! deployment warnings and the conversion to the plan model.
 
+mod bookkeeping;
 pub mod change_set;
 mod conditions;
+mod constructs;
 pub mod context;
 mod difference;
 mod disks;
@@ -14,6 +16,7 @@ mod display;
 mod edits;
 mod emit;
 mod evaluate;
+mod exports;
 mod externals;
 mod facts;
 pub mod formats;
@@ -25,6 +28,7 @@ mod producers;
 mod profile;
 mod record;
 mod renames;
+mod revisions;
 mod schemas;
 mod ssm;
 pub mod stack;

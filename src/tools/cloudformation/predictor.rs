@@ -140,7 +140,7 @@ impl<'p> StackPredictor<'p> {
         self.emit(stack, &update);
         self.causes.extend(edits::causes(&update.resources));
         let outputs = update.output_changes();
-        self.producers.push(update.into_producer());
+        self.producers.push(update.into_producer(stack));
         outputs
     }
 
@@ -223,7 +223,7 @@ impl<'p> StackPredictor<'p> {
         update.action = Action::Update;
         let emitter =
             StackEmitter { stack: 0, differ: Differ::STATIC, parameters: &StackParameters::default() };
-        emitter.resources(&mut self.builder, &Transitions::new(vec![update]));
+        emitter.resources(&mut self.builder, &Transitions::new(vec![update]), None);
         self.causes.push(
             "the stack's tags changed, and CloudFormation applies them to every resource that supports tags"
                 .to_owned(),
@@ -236,12 +236,12 @@ impl<'p> StackPredictor<'p> {
         builder.secrets.push(secrets);
         let differ = Differ(&|symbol| update.symbol_change(symbol));
         let emitter = StackEmitter { stack, differ, parameters: &update.parameters };
-        emitter.resources(builder, &update.resources);
+        emitter.resources(builder, &update.resources, Some(&update.outputs));
         let [old, new] = &update.outputs;
         for name in old.keys_with(new) {
             emitter.output(builder, name, [old, new].map(|side| side.get(name).get("Value")));
         }
-        builder.problems.extend(update.export_warnings().into_iter().chain(update.open_parameters()));
+        builder.problems.extend(update.open_parameters());
     }
 
     /// Predicts a nested stack, and returns whether each of its outputs changes. Returns `None` if the nested

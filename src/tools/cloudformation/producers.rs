@@ -1,8 +1,9 @@
 //! Resolves the values that one stack reads from another: outputs, exports and Systems Manager parameters.
 
 use super::difference::{Chance, Differ};
+use super::exports::ChangedExport;
 use super::value::Expr;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Where a stack is deployed. Each `Expr` is absent unless it is known.
 #[derive(Clone)]
@@ -14,8 +15,10 @@ pub struct Location {
     pub region: Expr,
 }
 
-/// The values that a stack offers to others.
+/// The values that a stack offers to others, and those that it reads from them.
 pub struct Producer {
+    /// An index into the stacks of its plan.
+    pub index: usize,
     pub location: Location,
     /// Old and new.
     pub outputs: [Expr; 2],
@@ -25,6 +28,11 @@ pub struct Producer {
     pub unstable: BTreeSet<String>,
     /// The logical IDs and names of `AWS::SSM::Parameter` resources whose value may change.
     pub changed_parameters: Vec<(String, Expr)>,
+    pub changed_exports: Vec<ChangedExport>,
+    /// The old and the new calls that read other stacks.
+    pub imports: [Vec<Expr>; 2],
+    /// By logical ID.
+    pub construct_names: BTreeMap<String, String>,
 }
 
 #[derive(Clone, Copy)]

@@ -1,6 +1,6 @@
 //! The semantics of `CloudFormation`.
 
-use super::facts::TypeBehavior;
+use super::bookkeeping::is_bookkeeping;
 use crate::model::{ConfigSyntax, ToolProfile};
 use crate::schema::{Event, Tool};
 
@@ -21,7 +21,7 @@ pub static PROFILE: ToolProfile = ToolProfile {
     reasons: &[(REMOVED, Event::Removed), (CONDITION, Event::Condition), (TYPE_CHANGE, Event::TypeChange)],
     cascades_silently: false,
     pins_addresses: true,
-    is_version: |name| TypeBehavior::of(name).is_version(),
+    is_bookkeeping,
     public_parameter: Some("{{resolve:ssm:/aws/service/"),
     ..ToolProfile::DEFAULT
 };

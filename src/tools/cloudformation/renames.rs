@@ -3,6 +3,7 @@
 //! Each clue maps a resource to a key, and pairs the resources that are alone with that key on their side. A pair makes references and
 //! construct paths comparable, so the clues repeat until they find nothing new.
 
+use super::constructs::scope;
 use super::difference::{Chance, Differ};
 use super::predict::replacement;
 use super::transition::{Definition, Transition, Transitions};
@@ -262,11 +263,6 @@ fn candidates(all: &[Transition]) -> Vec<usize> {
     };
     let found: Vec<usize> = (0..all.len()).filter(|index| is_candidate(&all[*index])).collect();
     if found.len() > MAX_CANDIDATES { Vec::new() } else { found }
-}
-
-/// The path of the construct that the user wrote: `Shop/Orders` for `Shop/Orders/Resource`.
-fn scope<'r>(resource: &'r Transition) -> Option<&'r str> {
-    Some(resource.latest().construct_path()?.trim_end_matches("/Default").trim_end_matches("/Resource"))
 }
 
 fn construct_id<'r>(resource: &'r Transition) -> Option<&'r str> {

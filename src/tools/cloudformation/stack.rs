@@ -3,6 +3,7 @@
 //! A stack can read values from another, so each is predicted again until what it has looked up no longer changes.
 
 use super::context::TemplateContext;
+use super::exports;
 use super::externals::{Assumption, Resolver};
 use super::predictor::{PredictedStack, StackInput, predict_stack};
 use super::producers::Producers;
@@ -53,7 +54,11 @@ pub fn read_all(
 
     let (predictions, producers) = predict_all(&inputs);
     let mut plans =
-        predictions.into_iter().zip(&inputs).map(|(each, input)| explained(each, input, &producers));
+        predictions.into_iter().zip(&inputs).zip(&producers.0).map(|((prediction, input), own)| {
+            let mut plan = explained(prediction, input, &producers);
+            exports::relate(&mut plan, own, &producers);
+            plan
+        });
     results.into_iter().map(|read| read.map(|()| plans.next().expect("each input has a plan"))).collect()
 }
 

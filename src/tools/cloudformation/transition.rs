@@ -39,6 +39,8 @@ pub struct Definition {
     pub edits: BTreeSet<(String, TemplateEdit)>,
     /// The construct path in the output of `cdk diff`.
     pub printed_path: Option<String>,
+    /// That path without its stack.
+    pub printed_name: Option<String>,
 }
 
 impl Definition {

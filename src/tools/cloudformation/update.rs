@@ -1,8 +1,10 @@
 //! The evaluated old and new template of one stack.
 
+use super::constructs::construct_name;
 use super::difference::{Chance, Differ, Symbol};
 use super::edits::{self, OWN_CONDITION};
 use super::evaluate::Evaluator;
+use super::exports::{ChangedExport, collect_imports};
 use super::externals::{External, Resolver};
 use super::facts::TypeBehavior;
 use super::parameters::StackParameters;
@@ -18,6 +20,7 @@ use crate::syntax::cursor::Cursor;
 use indexmap::IndexMap;
 use json_diff::diagnostic::{Code, Problem};
 use json_diff::json::are_same;
+use json_diff::sort::Gather;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -106,9 +109,18 @@ impl<'s> StackUpdate<'s> {
     }
 
     /// The values that other stacks can read.
-    pub fn into_producer(self) -> Producer {
+    pub fn into_producer(self, index: usize) -> Producer {
         let [old, new] = &self.outputs;
+        let named = self
+            .resources
+            .all
+            .iter()
+            .filter_map(|each| Some((each.id.clone(), construct_name(each)?.to_owned())));
         Producer {
+            index,
+            construct_names: named.gather(),
+            changed_exports: self.changed_exports(),
+            imports: [self.imports(|each| &each.old), self.imports(|each| &each.new)],
             changed: self.differing_outputs(old, new),
             // An output differs from itself if a symbol in it may change.
             unstable: self.differing_outputs(new, new),
@@ -162,20 +174,28 @@ impl<'s> StackUpdate<'s> {
         changes
     }
 
-    pub fn export_warnings(&self) -> Vec<Problem> {
-        let exported =
-            self.outputs[0].fields().iter().filter(|(_, output)| !output.get("Export").is_absent());
-        let is_changed = |name: &str| {
-            ["Value", "Export", "Condition"].iter().any(|field| self.output_change(name, field) > Chance::No)
-        };
-        let warning = |name| {
-            let message = format!(
-                "the update fails if another stack imports output `{name}`: an export in use cannot change"
-            );
-            Problem::new(Code::DeploymentRisk, message, None)
-                .with_note("Check with `aws cloudformation list-imports --export-name NAME`.")
-        };
-        exported.filter(|(name, _)| is_changed(name)).map(|(name, _)| warning(name)).collect()
+    fn changed_exports(&self) -> Vec<ChangedExport> {
+        let [old, new] = &self.outputs;
+        let exported = old.fields().iter().filter(|(_, output)| !output.get("Export").is_absent());
+        let changes = exported.map(|(name, _)| {
+            let is_removed = new.get(name).get("Export").is_absent();
+            let chances = ["Value", "Export"].map(|field| self.output_change(name, field));
+            let by_condition = self.output_change(name, "Condition").min(Chance::Maybe);
+            let chance = chances.into_iter().fold(by_condition, Chance::max).max(is_removed.into());
+            ChangedExport { output: name.clone(), chance, is_removed }
+        });
+        changes.filter(|export| export.chance > Chance::No).collect()
+    }
+
+    /// The imports of the resources that surely exist on one side.
+    fn imports(&self, side: for<'t> fn(&'t Transition) -> &'t Option<Rc<Definition>>) -> Vec<Expr> {
+        let mut found = Vec::new();
+        for definition in self.resources.all.iter().filter_map(|each| side(each).as_ref()) {
+            if definition.condition.is_absent() || definition.condition.truth() == Some(true) {
+                collect_imports(&definition.properties, &mut found);
+            }
+        }
+        found
     }
 
     /// Names the parameters that could settle a possible action.

@@ -93,14 +93,7 @@ impl<'s> PlanBuilder<'s> {
     pub fn stack(&mut self, name: String, tool: &ToolProfile) -> usize {
         let entry = self.stacks.entry(name);
         let index = entry.index();
-        entry.or_insert_with_key(|name| Stack {
-            name: name.clone(),
-            tool: tool.info,
-            version: None,
-            complete: true,
-            omits_unchanged: false,
-            in_truncated_log: false,
-        });
+        entry.or_insert_with_key(|name| Stack::new(name.clone(), tool.info));
         index
     }
 

@@ -67,14 +67,7 @@ impl TextPlan {
         }
         self.names.insert(name.clone(), 1);
         let tool = Tool { counts_unchanged: false, ..tool.info };
-        self.stacks.push(Stack {
-            name,
-            tool,
-            version: None,
-            complete: true,
-            omits_unchanged: true,
-            in_truncated_log: false,
-        });
+        self.stacks.push(Stack { omits_unchanged: true, ..Stack::new(name, tool) });
         self.stacks.len() - 1
     }
 

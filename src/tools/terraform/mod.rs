@@ -16,6 +16,7 @@ pub mod references;
 pub mod rule_file;
 pub mod run_summary;
 pub mod secrets;
+mod sensitive;
 mod state;
 pub mod state_diff;
 pub mod state_file;

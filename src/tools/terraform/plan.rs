@@ -2,6 +2,7 @@
 
 use super::profile::PROFILE;
 use super::references::Configuration;
+use super::sensitive::SensitiveMarks;
 use super::{locals, secrets, state, triggers};
 use crate::model::address::type_in;
 use crate::model::address::without_instances;
@@ -293,8 +294,7 @@ pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: C
     let is_forgotten = known.is_some_and(|(names, ..)| names.contains(&"forget"));
     let stated = known.map(|&(_, action, order)| stated_action(change, action, order, is_forgotten));
 
-    let [old_secrets, new_secrets] =
-        ["before_sensitive", "after_sensitive"].map(|name| sensitive(builder, change.span_of(name)));
+    let marks = SensitiveMarks::read(builder, change);
     let paths: Vec<Option<Path>> = change.elements_of("replace_paths").map(path).collect();
     let has_unreadable_reason = paths.contains(&None) || change.is_no_list("replace_paths");
     if has_unreadable_reason {
@@ -312,8 +312,9 @@ pub(super) fn values(builder: &mut PlanBuilder, entry: ResourceChange, change: C
     ResourceChange {
         stated,
         old_object: if is_forgotten { OldObject::Survives } else { OldObject::Managed },
-        changes_secrecy: is_update && old_secrets != new_secrets,
-        secrets: [old_secrets, new_secrets].into_iter().flatten().collect(),
+        changes_secrecy: is_update && marks.differ,
+        secrets: marks.paths,
+        secrets_follow_moves: true,
         unknown_is_computed: true,
         unknown: builder.shared_unknown(unknown),
         replace_paths: paths.into_iter().flatten().collect(),
@@ -362,34 +363,6 @@ fn unknown(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<String> {
     let tree = tree.filter(|span| builder.holds_true(*span)).and_then(|span| builder.read_part(span));
     let members = tree.iter().flat_map(|tree| Cursor::root(tree).members());
     members.filter(|(_, member)| member.holds_true()).map(|(name, _)| name).collect()
-}
-
-/// The paths at which a mask is true. Indexes become wildcards, because list matching can reorder elements.
-fn sensitive(builder: &mut PlanBuilder, tree: Option<Span>) -> BTreeSet<Path> {
-    let Some(span) = tree.filter(|span| builder.holds_true(*span)) else { return BTreeSet::default() };
-    // If the mask is unreadable, everything may be sensitive.
-    let Some(tree) = builder.read_part(span) else { return BTreeSet::from_iter([Path::default()]) };
-
-    let mut paths = Vec::new();
-    // Each entry stores its parent path's length, so that all share one buffer.
-    let mut pending: Vec<(Cursor, usize, Option<Step>)> = vec![(Cursor::root(&tree), 0, None)];
-    let mut path = Vec::new();
-    while let Some((node, parent_length, step)) = pending.pop() {
-        path.truncate(parent_length);
-        path.extend(step);
-        let length = path.len();
-        match node.kind() {
-            NodeKind::Map => {
-                pending.extend(node.members().map(|(key, member)| (member, length, Some(Step::Key(key)))));
-            }
-            NodeKind::List => {
-                pending.extend(node.elements().map(|element| (element, length, Some(Step::AnyElement))));
-            }
-            NodeKind::True => paths.push(Path(path.clone())),
-            _ => {}
-        }
-    }
-    paths.into_iter().collect()
 }
 
 impl Configuration {

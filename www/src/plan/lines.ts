@@ -12,7 +12,9 @@ export const changedLines = (lines: readonly AttributeView[]): View =>
   lines.map((line, index) => changedLine(line, lines[index + 1]));
 
 function changedLine(line: AttributeView, next: AttributeView | undefined): View {
-  const { path, symbol, note, forcesReplacement } = line;
+  const { path, symbol, note, sentence, forcesReplacement } = line;
+  if (sentence) return sentenceLine(symbol, sentence);
+
   const isValueless = !(line.old ?? line.new ?? line.lines ?? line.summary);
   const diagnosis = diagnosisCaption(line).replace("->", "→");
   const marks = [
@@ -25,6 +27,12 @@ function changedLine(line: AttributeView, next: AttributeView | undefined): View
     ${line.lines ? html`${marks}<div class="block">${valueText(line)}</div>` : [valueText(line), marks]}
     ${note.length > 0 ? html`<small class="context">${richText(note)}</small>` : null}
     ${contextCaptions(line, next).map(contextView)}
+  </div>`;
+}
+
+function sentenceLine(symbol: AttributeView["symbol"], sentence: readonly string[]): View {
+  return html`<div class="line sentence" part="row" data-symbol=${symbol}>
+    ${sentence.map((clause, index) => html`<code class="value" dir="auto">${index === 0 ? `${symbol} ` : ""}${userText(clause)}</code>`)}
   </div>`;
 }
 

@@ -86,10 +86,11 @@ function rowContent(row: RowView, name: View): View {
   </div>`;
 }
 
-function nameView({ name, objectName }: RowView): View {
+function nameView({ name, type, logicalId, objectName }: RowView): View {
   const module = modulesOf(name);
   const prefix = module === "" ? "" : name.slice(0, module.length + 1);
   return html`<code class="address" dir="auto"><span class="module">${breakableAtDots(prefix)}</span>${breakableAtDots(name.slice(prefix.length))}</code>
+    ${type && html`<p class="note identity" dir="auto">${userText(type)} ${logicalId && code(logicalId)}</p>`}
     ${objectName && html`<p class="note object-name" dir="auto">${userText(objectName)}</p>`}`;
 }
 

@@ -152,7 +152,7 @@ function* itemsOf(stacks: readonly StackCards[]): Generator<DocumentItem> {
 }
 
 function resourcesAtRisk(plan: PlainPlan, { worst }: RiskView): DocumentOverview["atRisk"] {
-  if (worst === "none" || worst === "destruction") return emptyList();
+  if (worst === "none" || worst === "destruction" || worst === "export-in-use") return emptyList();
 
   const resources = risksOf(plan.resources).get(worst) ?? [];
   const uses = countBy(resources.slice(0, MAX_LINKED_RESOURCES).map(({ objectName }) => objectName ?? ""));

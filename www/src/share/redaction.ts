@@ -82,7 +82,7 @@ export function typesOnly(report: PlainReport): PlainReport {
   );
   const diagnostics = bare.diagnostics.map(bareDiagnostic);
   if (!isPlan(bare)) return { ...bare, diagnostics };
-  const stacks = bare.stacks.map((stack) => ({ ...stack, version: null }));
+  const stacks = bare.stacks.map(({ importNames: _, ...stack }) => ({ ...stack, version: null }));
   return { ...bare, diagnostics, stacks, causes: bare.causes.map((cause) => bareCause(cause, names)) };
 }
 
@@ -173,6 +173,7 @@ function wordsIn(rule: string): string[] {
 
 function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan> {
   const { id, address, previousAddress, deposed, deferred, because, atStake, causedBy, affects } = resource;
+  const { counterpart } = resource;
   const link = ({ from, property, kind }: Link): Link => ({
     from: names.address(from),
     property: property && names.path(property),
@@ -185,6 +186,7 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     address: names.address(address),
     stack: resource.stack,
     ...(resource.constructPath && { constructPath: resource.constructPath }),
+    ...(resource.constructName && { constructName: resource.constructName }),
     ...(resource.qualifiedAddress && { qualifiedAddress: names.address(resource.qualifiedAddress) }),
     previousAddress: previousAddress && names.address(previousAddress),
     deposed: deposed && "…",
@@ -197,6 +199,9 @@ function barePlace(resource: Resource, names: Names): Pick<Resource, PlaceInPlan
     })),
     parents: resource.parents.map(link),
     avoidedByMoves: resource.avoidedByMoves,
+    counterpart: counterpart && { ...counterpart, address: names.address(counterpart.address) },
+    followsLatestValue: resource.followsLatestValue,
+    accessHolders: [],
     securityChanges: resource.securityChanges.map(({ path, mayWeaken, isNew }) => ({
       ...(isNew && { isNew }),
       path: names.path(path),

@@ -87,7 +87,7 @@ impl<'t> PrintedStack<'t> {
         let emitter = StackEmitter { stack: self.index, differ: Differ(&changes), parameters };
 
         let first = builder.changes.len();
-        emitter.resources(builder, &transitions);
+        emitter.resources(builder, &transitions, None);
         for (change, (header, tree)) in builder.changes[first..].iter_mut().zip(self.resources) {
             change.stated_move = header.move_to.map(str::to_owned);
             tree.annotate(change);
@@ -159,6 +159,7 @@ fn definition(stack: Option<&str>, header: &DiffHeader, tree: &PropertyTree, sid
             Some(stack) => [stack, header.path].join("/"),
             None => header.path.to_owned(),
         });
+        definition.printed_name = Some(header.path.to_owned());
     }
     definition
 }

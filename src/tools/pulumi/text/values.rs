@@ -12,6 +12,7 @@ use json_diff::path::{Path, PathSyntax, Step};
 /// Stands for an unchanged list item that was not printed, so that later items keep their indexes.
 const SKIPPED_ITEM: &str = "\"…\"";
 const MAX_SKIPPED_ITEMS: usize = 1000;
+use std::collections::BTreeSet;
 
 type JsonSides = [Option<String>; 2];
 
@@ -56,11 +57,19 @@ struct SideBuilder<'c> {
     /// Inside a decoded string: the length of that string's path.
     decoded_depth: Option<usize>,
     skipped_items: usize,
+    /// The properties that are marked as changed, although both values are visible and equal.
+    printed_alike: BTreeSet<Path>,
 }
 
 impl SideBuilder<'_> {
     fn new(change: &mut ResourceChange) -> SideBuilder<'_> {
-        SideBuilder { change, steps: Vec::new(), decoded_depth: None, skipped_items: 0 }
+        SideBuilder {
+            change,
+            steps: Vec::new(),
+            decoded_depth: None,
+            skipped_items: 0,
+            printed_alike: BTreeSet::new(),
+        }
     }
 
     fn path(&self) -> Path {
@@ -86,6 +95,9 @@ impl SideBuilder<'_> {
             };
 
             let mut values = self.member(entries, inherited);
+            if is_list && values[0] != values[1] {
+                self.drop_printed_alike();
+            }
             if is_list && children.len() > 1 && inherited.is_empty() && may_hide_members(&entries[0]) {
                 let [old_items, _] = &sides;
                 values.iter_mut().flatten().for_each(|json| add_hidden_members(json, old_items.len()));
@@ -115,6 +127,16 @@ impl SideBuilder<'_> {
         }
     }
 
+    /// In an element that really changes, `22 => 22` is only how Pulumi prints the other members.
+    fn drop_printed_alike(&mut self) {
+        let element = self.path();
+        let ResourceChange { hidden_changes, replace_paths, .. } = &mut *self.change;
+        let is_forcing = |path: &Path| replace_paths.iter().any(|forcing| forcing == path);
+        hidden_changes.retain(|(path, _)| {
+            !(element.contains(path) && self.printed_alike.contains(path)) || is_forcing(path)
+        });
+    }
+
     /// `inherited` is the marker of an enclosing value that is added or removed as a whole.
     fn member(&mut self, entries: &[PrintedProperty], inherited: &str) -> JsonSides {
         let hidden_before = self.change.hidden_changes.len();
@@ -135,6 +157,9 @@ impl SideBuilder<'_> {
         let has_secret = || old.as_ref().is_some_and(|json| json.contains(SENSITIVE));
         if is_marked && old == new && self.change.hidden_changes.len() == hidden_before && !has_secret() {
             self.change.hidden_changes.push((self.path(), Event::ValueHidden));
+            if self.decoded_depth.is_none() && are_printed_alike(entries) {
+                self.printed_alike.insert(self.path());
+            }
         }
         [old, new]
     }

@@ -302,7 +302,9 @@ impl SideWriter {
         self.push(mask, "[");
         // The index of the next element on the old and on the new side.
         let mut indexes = [0, 0];
+        // If one edited element keeps its position, all must, or the others would seem to be removed and added.
         let has_several = entries.iter().filter(|entry| !entry.is_hidden()).count() > 1;
+        let keeps_positions = has_several && entries.iter().any(is_partial);
 
         for (position, entry) in entries.iter().enumerate().filter(|(_, entry)| !is_unknown_block(entry)) {
             if let DiffValue::Hidden(count) = entry.value {
@@ -325,7 +327,9 @@ impl SideWriter {
             self.expect_difference(std::slice::from_ref(entry), sides, &child, &|writer| {
                 writer.entry(entry, sides, &child);
             });
-            if has_several && sides == BOTH && is_partial(entry) {
+            let is_edited_object =
+                entry.mark == DiffMark::Change && matches!(entry.value, DiffValue::Object(_));
+            if keeps_positions && sides == BOTH && (is_partial(entry) || is_edited_object) {
                 self.json.iter_mut().for_each(|json| add_hidden_members(json, position));
                 // A list has no member to add.
                 self.facts.is_redacted |= matches!(entry.value, DiffValue::List(_));

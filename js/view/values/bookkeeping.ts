@@ -1,0 +1,52 @@
+// Shortens the rows of a template that only serve the tool: the CDK's metadata, and `DependsOn`.
+
+import type { DiffRow } from "../../generated/types.js";
+import type { AttributeView, ViewOptions } from "../types.js";
+import { parseJson } from "./json-format.js";
+
+const CDK_KEY = /^aws:(?:asset|cdk):/;
+
+export const isCdkMetadataPath = (path: string): boolean => CDK_KEY.test(path.replace(/^Metadata\["/, ""));
+
+export function isCdkMetadata({ path, old, new: now }: DiffRow): boolean {
+  if (path !== "Metadata") return isCdkMetadataPath(path);
+
+  return [old, now].every((side) => {
+    if (side === null) return true;
+    const entries = side.type === "map" ? parseJson(side.text ?? "") : undefined;
+    return entries instanceof Object && Object.keys(entries).every((key) => CDK_KEY.test(key));
+  });
+}
+
+export const isDependsOn = ({ path, class: classification }: DiffRow): boolean =>
+  /^DependsOn(?:\[|$)/.test(path) && classification === "real";
+
+/** One line for all the rows of `DependsOn`. */
+export function dependsOnLine(rows: readonly DiffRow[], { referenceNames }: ViewOptions): AttributeView {
+  const before = new Set(rows.flatMap((row) => idsIn(row.old?.text)));
+  const after = new Set(rows.flatMap((row) => idsIn(row.new?.text)));
+  const removed = [...before].filter((id) => !after.has(id));
+  const added = [...after].filter((id) => !before.has(id));
+
+  // Two revisions have the same name, so there the logical IDs tell what changes.
+  const nameOf = (id: string) => referenceNames?.byLogicalId.get(id) ?? id;
+  const areDistinct = new Set([...removed, ...added].map(nameOf)).size === removed.length + added.length;
+  const list = (ids: string[]) => (areDistinct ? ids.map(nameOf) : ids).join(", ");
+
+  const parts = [added.length > 0 && `adds ${list(added)}`, removed.length > 0 && `removes ${list(removed)}`];
+  return {
+    path: "DependsOn",
+    symbol: "~",
+    old: null,
+    new: null,
+    lines: null,
+    summary: parts.filter(Boolean).join("; "),
+    forcesReplacement: false,
+    label: "Changed",
+    notable: false,
+    note: [],
+  };
+}
+
+const idsIn = (json: string | null | undefined): string[] =>
+  [parseJson(json ?? "")].flat().filter((id) => typeof id === "string");

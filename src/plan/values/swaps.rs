@@ -1,0 +1,142 @@
+//! Finds swaps: a destroyed and a created resource of one type that are easier to review as one comparison.
+//!
+//! Only displayed values count, so a masked or unknown value is never equal to another. Each bucket takes quadratic time.
+
+use crate::model::Section;
+use crate::plan::ReviewedPlan;
+use crate::schema::{Action, AttributeOrigin, AttributeValue, PlanCauseKind, ValueType};
+use indexmap::IndexMap;
+use json_diff::sort::Gather;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Among more resources of one type in one module, none is clearly the closest.
+const MAX_CANDIDATES: usize = 100;
+
+/// A longer value is compared word by word.
+const MAX_PLAIN_LENGTH: usize = 80;
+
+/// Similarities are in thousandths.
+const IDENTICAL: usize = 1000;
+
+/// The destroyed and the created resources of one stack, module instance and type.
+#[derive(Default)]
+struct Bucket {
+    destroyed: Vec<usize>,
+    created: Vec<usize>,
+}
+
+/// The words of each value, by path. A masked value has none.
+type Words = BTreeMap<String, BTreeSet<String>>;
+
+/// Returns the destroyed and the created resource of each swap. `is_paired` excludes a resource.
+pub fn find_swaps(plan: &ReviewedPlan, is_paired: &dyn Fn(usize) -> bool) -> Vec<[usize; 2]> {
+    let mut buckets = buckets_of(plan, is_paired);
+    if buckets.is_empty() {
+        return Vec::new();
+    }
+
+    // An edit such as a rename or a removed module already arranges its resources.
+    let edits = plan.causes().iter().filter(|cause| cause.kind != PlanCauseKind::Resource);
+    let in_edit: BTreeSet<usize> =
+        edits.flat_map(|cause| cause.forces.iter().chain(&cause.creates)).map(|id| *id as usize).gather();
+    for Bucket { destroyed, created } in &mut buckets {
+        destroyed.retain(|index| !in_edit.contains(index));
+        created.retain(|index| !in_edit.contains(index));
+    }
+
+    buckets.iter().flat_map(|bucket| swaps_in(plan, bucket)).collect()
+}
+
+fn buckets_of(plan: &ReviewedPlan, is_paired: &dyn Fn(usize) -> bool) -> Vec<Bucket> {
+    let is_destroyed = |index: usize| plan.happens(index) == Action::Delete;
+    if !(0..plan.changes().len()).any(is_destroyed) {
+        return Vec::new();
+    }
+
+    let mut buckets: IndexMap<(usize, String, &str), Bucket> = IndexMap::new();
+    for (index, change) in plan.changes().iter().enumerate() {
+        let is_current =
+            change.section == Section::Planned && change.deposed.is_none() && change.deferred.is_none();
+        let is_candidate = is_destroyed(index) || plan.happens(index) == Action::Create;
+        if !is_current || !is_candidate || change.r#type.is_empty() || is_paired(index) {
+            continue;
+        }
+
+        let module = (change.tool.parse_address)(&change.address).module;
+        let bucket = buckets.entry((change.stack, module, &change.r#type)).or_default();
+        if is_destroyed(index) {
+            bucket.destroyed.push(index);
+        } else {
+            bucket.created.push(index);
+        }
+    }
+
+    let has_candidates = |side: &[usize]| (1..=MAX_CANDIDATES).contains(&side.len());
+    buckets
+        .into_values()
+        .filter(|each| has_candidates(&each.destroyed) && has_candidates(&each.created))
+        .collect()
+}
+
+/// The pairs in which each is the other's closest match, and most values agree.
+fn swaps_in(plan: &ReviewedPlan, Bucket { destroyed, created }: &Bucket) -> Vec<[usize; 2]> {
+    if destroyed.is_empty() || created.is_empty() {
+        return Vec::new();
+    }
+
+    let new_words: Vec<Words> = created.iter().map(|index| words_of(plan, *index)).collect();
+    let mut scores: Vec<Vec<usize>> = Vec::new();
+    for index in destroyed {
+        let old_words = words_of(plan, *index);
+        scores.push(new_words.iter().map(|new| similarity(&old_words, new)).collect());
+    }
+
+    let mut swaps = Vec::new();
+    for (old, row) in scores.iter().enumerate() {
+        let Some(new) = sole_maximum(row) else { continue };
+        let column: Vec<usize> = scores.iter().map(|other| other[new]).collect();
+        if sole_maximum(&column) == Some(old) && 2 * row[new] >= IDENTICAL {
+            swaps.push([destroyed[old], created[new]]);
+        }
+    }
+    swaps
+}
+
+fn sole_maximum(scores: &[usize]) -> Option<usize> {
+    let best = scores.iter().max()?;
+    let is_sole = scores.iter().filter(|score| *score == best).count() == 1;
+    if is_sole { scores.iter().position(|score| score == best) } else { None }
+}
+
+/// The average share of the new resource's values that the old one has too.
+fn similarity(old: &Words, new: &Words) -> usize {
+    let shares = new.iter().map(|(path, after)| {
+        let Some(before) = old.get(path) else { return 0 };
+        IDENTICAL * before.intersection(after).count() / before.len().max(after.len()).max(1)
+    });
+    shares.sum::<usize>() / new.len().max(1)
+}
+
+fn words_of(plan: &ReviewedPlan, index: usize) -> Words {
+    // State records defaults, which a creation lists as set.
+    let is_destroyed = plan.happens(index) == Action::Delete;
+    let is_compared = |each: &AttributeValue| {
+        each.origin == AttributeOrigin::Set || (is_destroyed && each.origin == AttributeOrigin::Default)
+    };
+
+    let values = plan.attribute_values(index as u32).into_iter().filter(is_compared);
+    let words = values.map(|AttributeValue { path, value, .. }| {
+        let is_known = value.r#type != ValueType::Unknown;
+        (path, value.text.filter(|_| is_known).map(|json| words_in(&json)).unwrap_or_default())
+    });
+    words.gather()
+}
+
+fn words_in(json: &str) -> BTreeSet<String> {
+    if json.len() <= MAX_PLAIN_LENGTH {
+        return BTreeSet::from([json.to_owned()]);
+    }
+
+    let is_separator = |each: char| each.is_whitespace() || "\"\\,[]{}".contains(each);
+    json.split(is_separator).filter(|word| word.len() > 1).map(str::to_owned).gather()
+}

@@ -1,0 +1,27 @@
+//! Recognizes the values of a created or destroyed resource that say nothing about it.
+
+use super::transition::{DELETION_POLICY, REPLACE_POLICY};
+use crate::syntax::cursor::Cursor;
+use json_diff::path::{Path, Step};
+
+/// `resource` has the properties and the attributes of the resource with the logical ID `address`.
+pub fn is_bookkeeping(address: &str, resource: Cursor, path: &Path) -> bool {
+    let (document, root) = resource.location();
+    let Some(value) = path.find_in(document, root).map(|node| Cursor::at(document, node)) else {
+        return false;
+    };
+
+    let keys: Vec<&str> = path
+        .0
+        .iter()
+        .filter_map(|step| if let Step::Key(key) = step { Some(&**key) } else { None })
+        .collect();
+    match keys[..] {
+        ["Metadata", key, ..] => key.starts_with("aws:asset:") || key.starts_with("aws:cdk:"),
+        ["DependsOn"] => true,
+        [REPLACE_POLICY] => resource.get(DELETION_POLICY).is_some_and(|other| other.json() == value.json()),
+        [.., policy, "Version"] if policy.contains("Policy") => value.text().as_deref() == Some("2012-10-17"),
+        [.., name] => name.ends_with("Name") && value.text().as_deref() == Some(address),
+        [] => false,
+    }
+}

@@ -1,0 +1,105 @@
+//! Relates the exports of the given stacks to the imports of the others.
+
+use super::difference::{Chance, reads_stack};
+use super::display::Formatter;
+use super::parameters::StackParameters;
+use super::producers::{Producer, Producers, StackOutput};
+use super::value::{Expr, split_reference};
+use super::{NEW, OLD};
+use crate::model::Plan;
+use crate::schema::{ExportInUse, ImportName};
+use json_diff::diagnostic::{Code, Problem};
+
+/// An export of the deployed stack that the update changes or may change.
+pub struct ChangedExport {
+    pub output: String,
+    pub chance: Chance,
+    pub is_removed: bool,
+}
+
+/// Adds to a plan what its `own` stacks share with the other `producers`.
+pub fn relate(plan: &mut Plan, own: &[Producer], producers: &Producers) {
+    for stack in own {
+        plan.stacks[stack.index].import_names = import_names(stack, producers);
+
+        for export in &stack.changed_exports {
+            let importers = importers_of(stack, &export.output, producers);
+            if export.chance < Chance::Yes || importers.is_empty() {
+                plan.problems.push(conditional_warning(&export.output));
+                continue;
+            }
+
+            let in_use =
+                ExportInUse { output: export.output.clone(), is_removed: export.is_removed, importers };
+            plan.stacks[stack.index].exports_in_use.push(in_use);
+        }
+    }
+}
+
+/// Names each import that surely reads one resource of another given stack.
+fn import_names(consumer: &Producer, producers: &Producers) -> Vec<ImportName> {
+    let mut names: Vec<ImportName> = Vec::new();
+    for side in [NEW, OLD] {
+        for call in &consumer.imports[side] {
+            let [output @ StackOutput { is_exact: true, .. }] =
+                producers.outputs(call, side, &consumer.location)[..]
+            else {
+                continue;
+            };
+            let Some(name) = exported_name(output, side) else { continue };
+
+            let expression = Formatter(&StackParameters::default()).string(call);
+            if names.iter().all(|known| known.expression != expression) {
+                names.push(ImportName { expression, name });
+            }
+        }
+    }
+    names
+}
+
+/// For example `Data/Invoices.Arn`.
+fn exported_name(StackOutput { producer, name, .. }: StackOutput, side: usize) -> Option<String> {
+    let Expr::Reference(target) = producer.outputs[side].get(name).get("Value") else { return None };
+    let id = split_reference(target).0;
+    let resource = producer.construct_names.get(id).map_or(id, String::as_str);
+    Some(format!("{}/{resource}{}", producer.location.label, &target[id.len()..]))
+}
+
+/// The stacks whose deployed template surely imports an output. `Fn::GetStackOutput` does not lock one.
+fn importers_of(exporter: &Producer, output: &str, producers: &Producers) -> Vec<String> {
+    let reads_output = |consumer: &Producer, call: &Expr| {
+        let is_import = matches!(call, Expr::Call(function, ..) if function == "Fn::ImportValue");
+        let found = producers.outputs(call, OLD, &consumer.location);
+        is_import
+            && matches!(found[..], [only] if only.is_exact && std::ptr::eq(only.producer, exporter) && only.name == output)
+    };
+
+    let consumers = producers.0.iter().flatten();
+    let importers =
+        consumers.filter(|consumer| consumer.imports[OLD].iter().any(|call| reads_output(consumer, call)));
+    importers.map(|consumer| consumer.location.label.clone()).collect()
+}
+
+fn conditional_warning(output: &str) -> Problem {
+    let message = format!(
+        "the update fails if another stack imports output `{output}`: an export in use cannot change"
+    );
+    Problem::new(Code::DeploymentRisk, message, None)
+        .with_note("Check with `aws cloudformation list-imports --export-name NAME`.")
+}
+
+/// Collects the calls that read another stack whenever `value` is deployed. One inside `Fn::If` may not.
+pub fn collect_imports(value: &Expr, found: &mut Vec<Expr>) {
+    match value {
+        Expr::Call(function, ..) if function == "Fn::If" => {}
+        Expr::Call(function, ..) if reads_stack(function) => {
+            if !found.contains(value) {
+                found.push(value.clone());
+            }
+        }
+        Expr::Call(_, argument, _) => collect_imports(argument, found),
+        Expr::List(items) | Expr::Concat(items) => items.iter().for_each(|item| collect_imports(item, found)),
+        Expr::Map(fields) => fields.values().for_each(|field| collect_imports(field, found)),
+        _ => {}
+    }
+}
