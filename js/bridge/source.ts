@@ -126,6 +126,9 @@ export interface TopLevelKey {
   isUnchanged: boolean;
   value: string | null;
   cost: string | null;
+  size: number | null;
+  isList: boolean;
+  matchKeys: string[];
 }
 
 export interface PairKeys {

@@ -14,7 +14,15 @@ export interface Material {
   factSource: string | null;
   /** Non-sensitive properties that differed, for the generated test. */
   differing: Differing[];
+  /** The keys that Pulumi adds and `diff` drops, because no rule names them. */
+  engineKeys: string[];
 }
+
+/** As in src/conclusion/differences.rs. */
+const ENGINE_KEYS = ["__defaults", "__internal", "__provider"];
+
+const unnamedEngineKeys = (rules: readonly WrittenRule[]): string[] =>
+  ENGINE_KEYS.filter((key) => !rules.some(({ steps }) => steps.includes(`.${key}`)));
 
 /**
  * Returns the applicable rules, and the comparison's options and differences.
@@ -24,7 +32,8 @@ export interface Material {
 export function materialOf(rules: RuleSet | string | Uint8Array, comparison?: Comparison): Material {
   const types = checkedRules(rules);
   if (comparison === undefined) {
-    return { rules: rulesFor(types, undefined, []), options: {}, factSource: null, differing: [] };
+    const own = rulesFor(types, undefined, []);
+    return { rules: own, options: {}, factSource: null, differing: [], engineKeys: unnamedEngineKeys(own) };
   }
   const { oldIs, dialect, ignoreChanges, replaceOnChanges, deleteBeforeReplace, facts } =
     optionsOf(comparison);
@@ -38,6 +47,7 @@ export function materialOf(rules: RuleSet | string | Uint8Array, comparison?: Co
       options,
       factSource: factRules.length > 0 ? decided.coverage.source : null,
       differing: differingIn(comparison, decided),
+      engineKeys: unnamedEngineKeys(rulesFor(types, comparison.type, [])),
     };
   } finally {
     decided.dispose();

@@ -1,5 +1,6 @@
 // Converts rules to a language-independent tree, in which each path has at most one node.
 
+import { segmentsOf } from "../text/path-syntax.js";
 import { isExpressible, isOrder, type Surroundings } from "./obstacles.js";
 import { ANY, ELEMENT, isKey, type PatternStep, SOME_ELEMENTS, SOME_KEYS } from "./pattern.js";
 import { isOneOf, type PatternRule, type Term } from "./terms.js";
@@ -18,6 +19,8 @@ export interface RuleNode {
   /** Keys and indexes that the rules name explicitly. */
   keys: ReadonlyMap<string, RuleNode>;
   at: ReadonlyMap<number, RuleNode>;
+  /** The elements of a keyed list that the rules select by that key. */
+  named: ReadonlyMap<string, RuleNode>;
   /** All other elements, and all other keys. */
   each: RuleNode | null;
   others: RuleNode | null;
@@ -101,12 +104,17 @@ class Planner {
       this.#omit(rule, unorderedTerms, UNORDERED);
     }
 
-    const childAt = (last: PatternStep) => {
-      const rules = further.flatMap((open) => advance(open, last, equality));
+    const childAt = (last: PatternStep, name?: string) => {
+      const rules = further.flatMap((open) => {
+        const selected = selectedName(open, equality);
+        if (selected === undefined) return advance(open, last, equality);
+        return selected === name ? { ...open, ahead: open.ahead.slice(1) } : [];
+      });
       if (rules.length === 0) return null;
       const isInKeyedElement = reached.isInKeyedElement || equality.some(isOneOf("keyed"));
       return this.nodeOf(rules, { last, isInKeyedElement, inheritedCost: cost ?? reached.inheritedCost });
     };
+    const names = new Set(further.flatMap((open) => selectedName(open, equality) ?? []));
     const namedChildren = <Name>(steps: PatternStep[], nameOf: (step: PatternStep) => Name) =>
       new Map(steps.map((step) => [nameOf(step), childAt(step) as RuleNode]));
 
@@ -119,6 +127,7 @@ class Planner {
       left: [...scope.left, ...left],
       keys: namedChildren([...next].filter(isKey), (step) => String(step).slice(1)),
       at: namedChildren(equality.some(isOrder) ? [] : [...next].filter(Number.isInteger), Number),
+      named: new Map([...names].map((name) => [name, childAt(ELEMENT, name) as RuleNode])),
       each: childAt(ELEMENT),
       others: childAt(ANY),
     };
@@ -198,6 +207,17 @@ const needsPositions = ({ rule, ahead: [step] }: OpenRule) =>
   rule.terms.some(
     ({ name }) => name === "ignoreChanges" || (name === "replaceOnChanges" && Number.isInteger(step)),
   );
+
+/** The name in a rule's next segment, as in `[name="PORT"]`, if the list is keyed by that member and the rule only classifies. */
+function selectedName({ rule, ahead }: OpenRule, equality: readonly Term[]): string | undefined {
+  const [key, ...otherKeys] = equality.find(isOneOf("keyed"))?.arguments ?? [];
+  const isClassification = rule.terms.every((term) => term.family === "cost" || term.name === "computed");
+  if (ahead[0] !== SOME_ELEMENTS || otherKeys.length > 0 || !isClassification) return undefined;
+
+  const segment = segmentsOf(rule.path)[rule.steps.length - ahead.length] ?? "";
+  const [, member, name] = /^\[(\w+)="([^"\\*]*)"\]$/.exec(segment) ?? [];
+  return member === key ? name : undefined;
+}
 
 /** Advances a rule to the child `last`, where a wildcard stands for the children that no rule names. */
 function advance(open: OpenRule, last: PatternStep, equality: readonly Term[]): OpenRule[] {

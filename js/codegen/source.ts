@@ -27,6 +27,7 @@ export function normalizerIn(language: Language, material: Material): string {
   const slots = {
     ...table.slots,
     ...sample,
+    ENGINE_KEYS: valueCode(language, material.engineKeys),
     STABLES: language.stables[features.has("stable") ? "some" : "none"],
     DELETES_FIRST: language.deletesFirst[features.has("unique") ? "unique" : deletesFirstByOption],
   };

@@ -119,6 +119,7 @@ class TreeWriter {
 
     put("keys", named(node.keys, false, others));
     put("at", named(node.at, true, each));
+    put("named", named(node.named, true, each));
     put("each", each !== others && each);
     put("others", others !== "{}" && others);
   }
@@ -205,7 +206,8 @@ const keyPatterns = ({ name, arguments: globs }: Term) =>
       .replaceAll("*", ".*"),
   );
 
-const isLeaf = ({ keys, at, each, others }: RuleNode) => keys.size + at.size === 0 && !each && !others;
+const isLeaf = ({ keys, at, named, each, others }: RuleNode) =>
+  keys.size + at.size + named.size === 0 && !each && !others;
 
 /** Whether a top-level property's keywords apply to its value as a whole. */
 function isSimple(node: RuleNode): boolean {

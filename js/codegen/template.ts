@@ -51,6 +51,7 @@ export type RuleField =
   | "keyed"
   | "keys"
   | "at"
+  | "named"
   | "each"
   | "others";
 

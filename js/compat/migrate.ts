@@ -6,6 +6,7 @@
 import { isLive } from "../bridge/source.js";
 import { FIELDS_TOGETHER, SEPARATE_FIELDS, withDefaultFields } from "../generated/plan-fields.js";
 import type { Diagnostic, Finding, Group, Stack, Summary } from "../generated/types.js";
+import { type Difference, differencesOf } from "../model/differences.js";
 import { assumedImpact, NO_IMPACT } from "../model/impact.js";
 import type { ComparedResource, PlainPlan, PlainReport, PlanCause, Resource } from "../model/report.js";
 import { actionCounts } from "./aliases.js";
@@ -13,6 +14,7 @@ import { rootCauses } from "./causes.js";
 import { deriveExplanations, findingReallyChanges, pairReallyChanges } from "./derive.js";
 import { upgradeFixes, withoutSupersededFixes } from "./fixes.js";
 import { pathSteps } from "./path-steps.js";
+import { withFindingIds } from "./rows.js";
 import { withStacks } from "./stacks.js";
 import type { AliasedPlan, AliasedResource, AliasedSummary, FindingAliases } from "./types.js";
 
@@ -134,10 +136,25 @@ function migrateGroup(stored: Group & Partial<FindingAliases>, path: string): Gr
 }
 
 function migrateDifferences<Owner extends ComparedResource>(owner: Owner, prefix: string): Owner {
+  const findings = mapObjects(owner.findings, `${prefix}findings`, migrateFinding);
+  const groups = mapObjects(owner.groups, `${prefix}groups`, migrateGroup);
+  const migrated: Owner & Partial<Pick<Resource, "successorRows">> = { ...owner, findings, groups };
+
+  const rowsAt = (name: "rows" | "successorRows", differences: () => Difference[]) => {
+    const rows = migrated[name];
+    return (
+      rows && {
+        [name]: withFindingIds(
+          mapObjects(rows, prefix + name, (row) => row),
+          differences,
+        ),
+      }
+    );
+  };
   return {
-    ...owner,
-    findings: mapObjects(owner.findings, `${prefix}findings`, migrateFinding),
-    groups: mapObjects(owner.groups, `${prefix}groups`, migrateGroup),
+    ...migrated,
+    ...rowsAt("rows", () => differencesOf({ findings, groups })),
+    ...rowsAt("successorRows", () => []),
   };
 }
 

@@ -29,7 +29,7 @@ export const SHAPES = {
   Destruction: "enum",
   Diagnostic: { code: "string", severity: "Severity", message: "string", document: "Input", source: "string | undefined", range: "Range | null", notes: "Array<string>" },
   DiffKind: "enum",
-  DiffRow: { label: "string", path: "string", within: "string | undefined", kind: "ChangeKind", old: "ShownValue | null", new: "ShownValue | null", class: "Classification", cause: "Cause", reallyChanges: "ReallyChanges", evidence: "Evidence | null", forcesReplace: "boolean", computed: "boolean", context: "Array<ElementContext> | undefined", moves: "Array<ElementMove> | undefined", effect: "RowEffect | undefined" },
+  DiffRow: { label: "string", path: "string", within: "string | undefined", findings: "Array<number>", kind: "ChangeKind", old: "ShownValue | null", new: "ShownValue | null", class: "Classification", cause: "Cause", reallyChanges: "ReallyChanges", evidence: "Evidence | null", forcesReplace: "boolean", computed: "boolean", context: "Array<ElementContext> | undefined", moves: "Array<ElementMove> | undefined", effect: "RowEffect | undefined" },
   EditSource: { kind: "EditSourceKind", block: "string", name: "string" },
   EditSourceKind: "enum",
   ElementContext: { element: "string", values: "Array<ContextValue>" },

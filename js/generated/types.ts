@@ -471,7 +471,11 @@ path: string,
 /**
  * The path of the list or string that was compared again. Absent if the row is the finding or group at `path`.
  */
-within?: string, kind: ChangeKind, old: ShownValue | null, new: ShownValue | null, class: Classification, cause: Cause, reallyChanges: ReallyChanges, evidence: Evidence | null, forcesReplace: boolean, 
+within?: string, 
+/**
+ * The IDs of the findings that it shows. A row inside a value that was compared again has the gravest one in that value.
+ */
+findings: Array<number>, kind: ChangeKind, old: ShownValue | null, new: ShownValue | null, class: Classification, cause: Cause, reallyChanges: ReallyChanges, evidence: Evidence | null, forcesReplace: boolean, 
 /**
  * Whether the new value is unknown only because the provider computes it.
  */
@@ -942,7 +946,7 @@ detail: string, };
 /**
  * How a provider fact applies to a key.
  */
-export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded" | "live-only" | "zero-value" | "omitted-from-set" | "other-format" | "unmatched" | "unaligned" | "deleted" | "embedded-mismatch";
+export type KeyReasonKind = "converted" | "mistyped" | "conditional" | "suppressed" | "unevaluated" | "unrecorded" | "live-only" | "zero-value" | "omitted-from-set" | "other-format" | "unmatched" | "unaligned" | "deleted" | "respelled" | "engine-key" | "one-way" | "embedded-mismatch";
 
 /**
  * A well-known mistake with a key, from the provider knowledge base.

@@ -28,6 +28,7 @@ function rowOf(difference: Difference): DiffRow {
   return {
     label: path,
     path,
+    findings: difference.findings.map(({ id }) => id),
     kind: diagnosisOf(difference).kind,
     old: old && isHashed ? { ...old, text: null } : old,
     new: now && isHashed ? { ...now, text: null } : now,
@@ -57,6 +58,7 @@ export function rowsBetweenValues(destroyed: Resource, created: Resource): DiffR
       {
         label: path,
         path,
+        findings: [],
         kind: "update",
         old: old?.value ?? null,
         new: now?.value ?? null,
@@ -75,26 +77,18 @@ export function rowsBetweenValues(destroyed: Resource, created: Resource): DiffR
 export const covers = (outer: string, inner: string): boolean =>
   outer === "" || (inner.startsWith(outer) && /^$|^[.[]/.test(inner.slice(outer.length)));
 
-/** Assigns each row to its difference. The rows of a list that was compared again go to the first difference in that list. */
+/** Assigns each row to the difference that has its findings. */
 export function rowsByDifference(
   rows: readonly DiffRow[],
   differences: readonly Difference[],
 ): Map<Difference, DiffRow[]> {
-  const byPath = new Map<string, Difference>();
-  const add = (key: string, difference: Difference) => byPath.has(key) || byPath.set(key, difference);
-  const hasInnerRows = rows.some(({ within }) => within !== undefined);
-  for (const difference of differences) {
-    const { path, findings } = difference;
-    add(`${diagnosisOf(difference).kind} ${path}`, difference);
-    for (const finding of findings) add(`${finding.kind} ${finding.path}`, difference);
-    if (!hasInnerRows) continue;
-    for (const { index } of path.matchAll(/\[|$/g)) add(`within ${path.slice(0, index)}`, difference);
-  }
-
   const assigned = new Map(differences.map((difference): [Difference, DiffRow[]] => [difference, []]));
+  const byFinding = new Map(
+    differences.flatMap((each) => each.findings.map(({ id }) => [id, each] as const)),
+  );
+
   for (const row of rows) {
-    const key = row.within === undefined ? `${row.kind} ${row.path}` : `within ${row.within}`;
-    const difference = byPath.get(key);
+    const difference = byFinding.get(row.findings[0] ?? -1);
     if (difference !== undefined) assigned.get(difference)?.push(row);
   }
   return assigned;

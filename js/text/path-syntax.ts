@@ -22,3 +22,13 @@ export const SELECTOR_MEMBER = /* @__PURE__ */ new RegExp(
 
 /** Matches a quoted key. */
 export const QUOTED_KEY = /* @__PURE__ */ new RegExp(`^${STRING}$`, "s");
+
+/** Whether a segment selects one list element, by its index or its members. */
+export const isElementSegment = (segment: string): boolean =>
+  segment.startsWith("[") && !QUOTED_KEY.test(segment.slice(1, -1));
+
+/** Selects every element where a path selects one: `listeners[*].port`. */
+export const withWildcards = (path: string): string =>
+  segmentsOf(path)
+    .map((segment) => (isElementSegment(segment) ? "[*]" : segment))
+    .join("");

@@ -435,7 +435,7 @@ export interface PlanView {
 
 /** One line of the verdict on two documents. */
 export interface OutcomeView {
-  /** The tool, "Strict comparison" or "Normalized". */
+  /** The tool, "As written" or "After normalizing". */
   name: string;
   action: Action;
   certainty: Certainty;
@@ -456,7 +456,7 @@ export interface VerdictOptions extends ViewOptions {
 export interface PairVerdict {
   /** The conclusion, for example "Spurious replacement: nothing really changes". Never contains user input. */
   headline: string;
-  /** The parts of the headline. The detail may be empty. */
+  /** The parts of the headline. The detail may be empty, as on the page if the explanation names what it would count. */
   name: string;
   detail: string;
   /** Where the verdict comes from. May be empty. */

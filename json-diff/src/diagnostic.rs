@@ -110,6 +110,8 @@ codes! {
     ServerFields "server-fields" Note;
     /// The documents have different shapes or key spellings, and were aligned before they were compared.
     ShapesAligned "shapes-aligned" Note;
+    /// Without a type, top-level keys in camel case were matched with those in snake case.
+    KeysRespelled "keys-respelled" Note;
     /// Only the nested object that fits the other document is compared.
     WrapperSkipped "wrapper-skipped" Note;
     /// The documents have different shapes, and cannot be aligned.

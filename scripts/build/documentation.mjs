@@ -15,6 +15,9 @@ const MENU = {
     "index.md": "Quick start",
     "installation.md": "Installation",
   },
+  "Compare two documents": {
+    "old-and-new.md": "Old and new JSON",
+  },
   "Review a plan": {
     "reports.md": "Reading a report",
     "replacements.md": "Replacements",
@@ -25,9 +28,6 @@ const MENU = {
   CI: {
     "pipeline.md": "Setup recipes",
     "gates.md": "Gates and approvals",
-  },
-  "Compare two documents": {
-    "old-and-new.md": "Old and new JSON",
   },
   "Build on it": {
     "javascript.md": "Using JavaScript",
@@ -59,6 +59,8 @@ const MOVED = {
   "command-line.md#allow-files": "gates.md#allow-files",
   "command-line.md#missing-plans": "gates.md#missing-plans",
   "command-line.md#exit-codes": "gates.md#exit-codes",
+  "reports.md#two-documents": "old-and-new.md#on-the-page",
+  "index.md#inspector": "index.md#compare-old-and-new-json",
   "index.md#package": "javascript.md",
   "index.md#playground": "element.md",
   "reports.md#comparing-two-documents": "old-and-new.md#verdicts",

@@ -510,6 +510,13 @@ export const toolPatches = {
       },
     },
   },
+  // No list names these keys. Only the last applied manifest shows that they are not the user's.
+  "Pod/pinned": {
+    metadata: {
+      labels: { "mesh.example.com/injected": "true" },
+      annotations: { "example.com/owner": "mesh" },
+    },
+  },
   "Service/rich": {
     metadata: { annotations: { "argocd.argoproj.io/tracking-id": "shop:/Service:shop/rich" } },
   },
@@ -527,6 +534,7 @@ export const toolPatches = {
 /** @type {Record<string, Record<string, unknown>>} By object, the values to set at dotted paths, one at a time. */
 export const edits = {
   "ConfigMap/rich": { "data.mode": "slow", immutable: true, "metadata.labels.team": "api" },
+  "Pod/pinned": { "metadata.name": "pinned" },
   "ConfigMap/frozen": { "data.mode": "slow", immutable: false, "metadata.labels": { a: "b" } },
   "Secret/rich": { "data.password": "Yw==", type: "Opaque" },
   "ServiceAccount/rich": { automountServiceAccountToken: false },

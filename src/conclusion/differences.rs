@@ -15,6 +15,8 @@ use json_diff::path::{Path, Step};
 use json_diff::sort::Order;
 use std::collections::{BTreeMap, BTreeSet};
 
+const ENGINE_KEYS: [&str; 3] = ["__defaults", "__internal", "__provider"];
+
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct PairDifferences<'r> {
     pub reviewed: &'r ReviewedResource,
@@ -25,6 +27,8 @@ pub struct PairDifferences<'r> {
     /// Whether the facts are those of an inferred type, or of the schema from which the stated type is generated.
     pub is_type_assumed: bool,
     pub is_unaligned: bool,
+    /// Whether keys were matched across spellings without a type.
+    pub is_respelled: bool,
     /// Whether only the part of a document that seems to be the resource is compared.
     pub is_wrapper_skipped: bool,
     /// All but the ignored ones, in document order.
@@ -55,6 +59,8 @@ pub struct PairDifference<'r> {
     pub is_risky: bool,
     /// Whether it forces replacement only according to a type that the keys fit.
     pub is_assumed_to_force: bool,
+    /// Whether it is in a key that Pulumi adds, and that no rule of the user names.
+    pub is_engine_key: bool,
 }
 
 impl PairDifference<'_> {
@@ -97,6 +103,7 @@ impl<'r> PairDifferences<'r> {
             is_type_assumed: facts.is_some_and(|applied| applied.facts.is_derived())
                 && !all.iter().any(PairDifference::has_users_cost),
             is_unaligned: has_note(Code::ShapesDiffer),
+            is_respelled: has_note(Code::KeysRespelled),
             is_wrapper_skipped: has_note(Code::WrapperSkipped),
             all,
             mistyped,
@@ -167,9 +174,20 @@ fn pair_differences<'r>(
             },
             is_risky: is_in(&security),
             is_assumed_to_force: false,
+            is_engine_key: context.is_some_and(|context| is_in_engine_key(&context)),
         });
     }
     all
+}
+
+/// The generated `diff()` drops the same keys.
+fn is_in_engine_key(context: &SiteContext) -> bool {
+    let is_named = |key: &str| {
+        let mut rules = context.differences.rules().rules().iter().filter(|rule| rule.source.is_none());
+        rules.any(|rule| rule.pattern.0.iter().any(|step| matches!(step, Step::Key(name) if name == key)))
+    };
+    let is_engine_key = |key: &str| ENGINE_KEYS.contains(&key) && !is_named(key);
+    context.has_key(&is_engine_key) && !context.differences.is_in_text(context.site.path)
 }
 
 fn path_set(paths: &[String]) -> BTreeSet<&str> {

@@ -75,6 +75,9 @@ fn verdict_of(
     differences: &PairDifferences,
     expected: &Prediction,
 ) -> PredictedVerdict {
+    if differences.is_respelled {
+        return PredictedVerdict::UpdateOrReplace;
+    }
     if source.is_settled_by_facts || expected.action == Action::NoOp {
         return if expected.is_assumed {
             PredictedVerdict::LikelyNoChange

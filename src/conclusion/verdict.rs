@@ -2,13 +2,17 @@
 
 use super::differences::{PairDifference, PairDifferences};
 use super::embedded::embedded_mismatches;
+use crate::diff::decide::SiteContext;
 use crate::input::dispatch::manifest_type;
+use crate::normalize::quantity_in_base_units;
 use crate::providers::facts::converted_type;
 use crate::schema::{
     Action, Cause, Certainty, Classification, Conclusion, Grade, KeyReason, KeyReasonKind, Outcome, PairTool,
     PredictedVerdict, Prediction, ReallyChanges,
 };
-use json_diff::json::NodeKind;
+use crate::syntax::cursor::Cursor;
+use json_diff::json::{NodeId, NodeKind};
+use std::cmp::Ordering;
 
 type DifferenceList<'d, 'r> = Vec<&'d PairDifference<'r>>;
 
@@ -43,6 +47,7 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
 
     let mut reasons = reasons(differences);
     reasons.extend(effective.iter().flat_map(|each| embedded_mismatches(differences, each)));
+    reasons.extend(effective.iter().filter_map(|each| reason_without_facts(each)));
     if expected.action == Action::Create && documents.old.kind(documents.old.root()) != NodeKind::Null {
         reasons.push(KeyReason { path: String::new(), kind: KeyReasonKind::Deleted, detail: String::new() });
     }
@@ -59,7 +64,53 @@ pub fn predict(differences: &PairDifferences) -> Conclusion {
     if differences.is_type_assumed {
         hedge(&mut conclusion);
     }
+    if differences.is_respelled {
+        leave_open(&mut conclusion);
+    }
     conclusion
+}
+
+/// What a provider makes of keys in another spelling is unknown, with or without normalizing.
+fn leave_open(conclusion: &mut Conclusion) {
+    let open = Prediction { paths: std::mem::take(&mut conclusion.expected.paths), ..unaligned().expected };
+    (conclusion.expected, conclusion.normalized, conclusion.with_rules) = (open.clone(), open, None);
+    conclusion.reasons.push(KeyReason {
+        path: String::new(),
+        kind: KeyReasonKind::Respelled,
+        detail: String::new(),
+    });
+}
+
+fn reason_without_facts(difference: &PairDifference) -> Option<KeyReason> {
+    let path = difference.assessed.path.to_string();
+    if difference.is_engine_key {
+        return Some(KeyReason { path, kind: KeyReasonKind::EngineKey, detail: String::new() });
+    }
+
+    let context = difference.context.filter(|_| difference.assessed.forces_replace)?;
+    let (_, rule) = context.resolved().cost.as_ref()?;
+    let is_one_way =
+        rule.words.iter().any(|term| term.word.cost().is_some() && term.to_string().ends_with("crease-only"));
+    is_one_way.then(|| KeyReason {
+        path,
+        kind: KeyReasonKind::OneWay,
+        detail: direction(&context).unwrap_or_default().to_owned(),
+    })
+}
+
+/// Whether a number or a quantity "decreases" or "increases".
+fn direction(context: &SiteContext) -> Option<&'static str> {
+    let amount = |document, node: Option<NodeId>| {
+        let written = Cursor::at(document, node?).written()?;
+        quantity_in_base_units(&written).unwrap_or(written).parse::<f64>().ok()
+    };
+    let (old, new) =
+        (amount(context.documents.old, context.old)?, amount(context.documents.new, context.new)?);
+    match new.partial_cmp(&old)? {
+        Ordering::Less => Some("decreases"),
+        Ordering::Greater => Some("increases"),
+        Ordering::Equal => None,
+    }
 }
 
 fn unaligned() -> Conclusion {
@@ -112,9 +163,15 @@ fn normalized(
         outcome = raised(&differences.reviewed.suggested().likely, floor, &outcome);
     }
 
+    let (engine_keys, remaining): (DifferenceList, DifferenceList) =
+        remaining.into_iter().partition(|each| each.is_engine_key);
+    if !engine_keys.is_empty() {
+        outcome = differences.reviewed.decision().at_least_minimum(lowered(&outcome, &remaining));
+    }
+
     let mut prediction = prediction(differences, &outcome, &remaining, EqualityRules::Applied);
     let mut resolved = effective.iter().filter(|each| each.assessed.class.is_same() || is_resolvable(each));
-    if resolved.any(|each| each.assessed.really_changes() != ReallyChanges::No) {
+    if resolved.any(|each| !each.is_engine_key && each.assessed.really_changes() != ReallyChanges::No) {
         assume(&mut prediction);
     }
     prediction
@@ -135,6 +192,21 @@ fn action_of(forces_replace: bool) -> Action {
 fn raised(outcome: &Outcome, floor: Action, limit: &Outcome) -> Outcome {
     let action = outcome.action.max(floor.min(limit.action));
     let at_least = outcome.at_least.max(floor.min(limit.at_least));
+    let certainty = if action == at_least { Certainty::Definite } else { Certainty::Possible };
+    Outcome { action, at_least, certainty, replaces: Vec::new() }
+}
+
+/// Lowers an outcome to what the `remaining` differences can cause.
+fn lowered(outcome: &Outcome, remaining: &DifferenceList) -> Outcome {
+    let gravest = |is_counted: fn(&PairDifference) -> bool| {
+        let counted = remaining.iter().filter(|each| is_counted(each));
+        counted.map(|each| action_of(each.assessed.forces_replace)).max().unwrap_or(Action::NoOp)
+    };
+    let action = outcome.action.min(gravest(|_| true));
+    let at_least = outcome.at_least.min(gravest(|each| {
+        each.assessed.really_changes() == ReallyChanges::Yes
+            || each.assessed.class == Classification::Different
+    }));
     let certainty = if action == at_least { Certainty::Definite } else { Certainty::Possible };
     Outcome { action, at_least, certainty, replaces: Vec::new() }
 }

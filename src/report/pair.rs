@@ -85,16 +85,16 @@ impl ReviewedPair {
             ProviderAnswers::read(extra.provider_diff, extra.update_outputs, limits(options.limits));
         let inputs = Documents { update_outputs, ..documents };
 
-        let (aligned, mut facts) = align_inputs(&inputs, &options, lists);
+        let rules = match untyped {
+            Some(untyped) => Rc::clone(&untyped.rules),
+            None => PairRules::new(extra.rules, options.r#type.as_deref()),
+        };
+        let (aligned, mut facts) = align_inputs(&inputs, &rules.rules, &options, lists);
         let [old, new] = aligned.documents.clone();
         let documents = Documents { old, new, ..inputs.clone() };
 
         let (marked, state_search) = marked_secrets(&inputs, &aligned, remote.is_some());
 
-        let rules = match untyped {
-            Some(untyped) => Rc::clone(&untyped.rules),
-            None => PairRules::new(extra.rules, options.r#type.as_deref()),
-        };
         let (in_force, manifest_note) = ignore_server_fields(
             with_moved_rules(&rules.rules, &aligned, &marked),
             [&documents.old, &documents.new],
@@ -311,6 +311,7 @@ fn resource_outcome(
 /// Aligns the two documents where possible, and looks up the provider facts for their type.
 fn align_inputs(
     inputs: &Documents,
+    rules: &Rules,
     options: &Options,
     lists: ListMode,
 ) -> (AlignedPair, Option<AppliedFacts>) {
@@ -318,8 +319,10 @@ fn align_inputs(
         AlignedPair::unchanged([Rc::clone(&inputs.old), Rc::clone(&inputs.new)], limits(options.limits));
     // Extra inputs refer to the original paths, which alignment would move.
     let may_align = lists == ListMode::Shifts && !inputs.identical;
-    let facts =
-        options.facts.as_ref().and_then(|lookup| aligned.align(lookup, options.r#type.as_deref(), may_align));
+    let facts = options
+        .facts
+        .as_ref()
+        .and_then(|lookup| aligned.align(lookup, options.r#type.as_deref(), rules, may_align));
     (aligned, facts)
 }
 

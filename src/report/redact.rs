@@ -208,7 +208,7 @@ redact_fields! {
     Affects: total has_more listed;
     AlignedElements: old new matched_by;
     AttributeValue: path value origin;
-    DiffRow: label path within kind old new class cause really_changes evidence forces_replace computed context moves effect;
+    DiffRow: label path within findings kind old new class cause really_changes evidence forces_replace computed context moves effect;
     ElementContext: element values;
     ContextValue: path text;
     ElementMove: selector from to;

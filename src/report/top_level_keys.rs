@@ -4,6 +4,7 @@ use super::redact::redact_fields;
 use super::{Redact, ReviewedPair, ReviewedResource};
 use crate::diff::decide::SiteDecision;
 use crate::explain::{SecretTexts, may_have_state_secrets};
+use crate::syntax::cursor::Cursor;
 use indexmap::IndexSet;
 use json_diff::diff::PathId;
 use json_diff::json::NodeKind;
@@ -11,9 +12,12 @@ use json_diff::path::{Path, Step};
 use json_diff::path_set::ReachedStep;
 use json_diff::pulumi_value;
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// The most keys of each document.
 const MAX_KEYS: usize = 500;
+/// The most members that are tried as the key of a list.
+const MAX_MATCH_KEYS: usize = 20;
 const MAX_VALUE_BYTES: usize = 120;
 
 #[derive(Debug, Default, Serialize)]
@@ -35,11 +39,16 @@ struct TopLevelKey {
     value: Option<String>,
     /// The cost keyword of the user's rule that applies.
     cost: Option<String>,
+    /// The number of elements or members in New. Null for a scalar, and if even that is sensitive.
+    size: Option<u32>,
+    is_list: bool,
+    /// The members by which the elements of both lists can be matched.
+    match_keys: Vec<String>,
 }
 
 redact_fields! {
     PairKeys: stated_type keys;
-    TopLevelKey: path is_in_old is_in_new is_unchanged value cost;
+    TopLevelKey: path is_in_old is_in_new is_unchanged value cost size is_list match_keys;
 }
 
 impl ReviewedPair {
@@ -61,7 +70,11 @@ impl ReviewedPair {
             // A difference without a property covers the whole document.
             let is_unchanged = is_in_old && is_in_new && !changed.contains(name) && !changed.contains("");
             let value = if is_unchanged { unmasked_value(&reviewed, &path) } else { None };
+            let collections = if is_unchanged { None } else { visible_collections(&reviewed, &path) };
             TopLevelKey {
+                size: collections.map(|[_, new]| new.elements().len().max(new.members().len()) as u32),
+                is_list: collections.is_some_and(|[_, new]| new.kind() == NodeKind::List),
+                match_keys: collections.map(match_keys).unwrap_or_default(),
                 path: path.to_string(),
                 is_in_old,
                 is_in_new,
@@ -92,6 +105,30 @@ fn unmasked_value(reviewed: &ReviewedResource, path: &Path) -> Option<String> {
         return None;
     }
     Some(new.raw(node).to_owned())
+}
+
+/// The old and the new list or map at a path, unless a mask covers their structure.
+fn visible_collections<'r>(reviewed: &'r ReviewedResource, path: &Path) -> Option<[Cursor<'r>; 2]> {
+    let rules = reviewed.decision().differences.rules();
+    let [old, new] = [&reviewed.documents.old, &reviewed.documents.new].map(|document| {
+        let node = path.find(document)?;
+        let value = Cursor::at(document, node);
+        let is_hidden =
+            value.is_special() || reviewed.explained.masking.hides_structure(rules, document, node, path);
+        (value.is_container() && !is_hidden).then_some(value)
+    });
+    Some([old?, new?])
+}
+
+/// The members of the first element that have a distinct scalar in every element of each list.
+fn match_keys([old, new]: [Cursor; 2]) -> Vec<String> {
+    let is_distinct = |list: Cursor, name: &str| {
+        let values: Option<BTreeSet<String>> =
+            list.elements().map(|element| element.get(name)?.written()).collect();
+        values.is_some_and(|values| values.len() == list.elements().len())
+    };
+    let names = new.elements().take(1).flat_map(Cursor::members).map(|(name, _)| name).take(MAX_MATCH_KEYS);
+    names.filter(|name| is_distinct(old, name) && is_distinct(new, name)).collect()
 }
 
 fn users_cost(reviewed: &ReviewedResource, key: &str) -> Option<String> {

@@ -116,8 +116,14 @@ words! { (test)
         Unmatched = "unmatched",
         /// The documents cannot be aligned. The path is empty.
         Unaligned = "unaligned",
-/// The live state is null, so the resource was deleted. The path is empty.
-Deleted = "deleted",
+        /// The live state is null, so the resource was deleted. The path is empty.
+        Deleted = "deleted",
+        /// The documents spell their top-level keys differently, and no type says that they are converted. The path is empty.
+        Respelled = "respelled",
+        /// The key is Pulumi's own, such as `__provider`. The normalized outcome leaves it out, as a generated `diff()` does.
+        EngineKey = "engine-key",
+        /// The key may change in place in one direction only. The detail is "decreases" or "increases" if the values show that.
+        OneWay = "one-way",
         /// A type mismatch inside a JSON string. The path continues into that document.
         EmbeddedMismatch = "embedded-mismatch",
     }

@@ -22,6 +22,8 @@ pub struct DiffRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub within: Option<String>,
+    /// The IDs of the findings that it shows. A row inside a value that was compared again has the gravest one in that value.
+    pub findings: Vec<u32>,
     pub kind: ChangeKind,
     pub old: Option<ShownValue>,
     pub new: Option<ShownValue>,
@@ -54,6 +56,7 @@ impl DiffRow {
             label: path.clone(),
             path,
             within: None,
+            findings: Vec::new(),
             kind: ChangeKind::Update,
             old: None,
             new: Some(value),

@@ -28,7 +28,7 @@ describe.each(["safety", "guards", "diffs", "risks", "effects"])("%s", (name) =>
   test.each(cases)("$id", ({ args, files, expect }) => check(runCliWith(files, args), expect));
 });
 
-describe.each(["safeguards", "lists", "constructs", "complete"])("%s", (name) => {
+describe.each(["safeguards", "lists", "constructs", "complete", "keys"])("%s", (name) => {
   const folder = join(import.meta.dirname, "..", "corpus", "cli", name);
   const cases: CliCase[] = JSON.parse(readFileSync(join(folder, "cases.json"), "utf8"));
 

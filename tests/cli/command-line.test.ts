@@ -119,12 +119,14 @@ describe("as text", () => {
   });
 
   test("the documentation shows the actual output", () => {
-    const shown = ["README.md", "docs/reports.md", "docs/command-line.md"].flatMap((file) => [
-      ...readFileSync(join(home, file), "utf8").matchAll(
-        /^\$ (?:whyreplace|node dist\/package\/cli\.js) (.+)\n([\s\S]*?)^```$/gm,
-      ),
-    ]);
-    expect(shown).toHaveLength(3);
+    const shown = ["README.md", "docs/old-and-new.md", "docs/reports.md", "docs/command-line.md"].flatMap(
+      (file) => [
+        ...readFileSync(join(home, file), "utf8").matchAll(
+          /^\$ (?:whyreplace|node dist\/package\/cli\.js) (.+)\n([\s\S]*?)^```$/gm,
+        ),
+      ],
+    );
+    expect(shown).toHaveLength(5);
     for (const [, files = "", printed] of shown) expect(run(files.split(" "), {}, home).out).toBe(printed);
   });
 
@@ -152,10 +154,10 @@ describe("as text", () => {
   });
 
   test.each<[options: string[], expected: string]>([
-    [["--rules", "types.json"], "Strict comparison: UPDATE OR REPLACE"],
-    [["--rules", "types.json", "--type", "x"], "Strict comparison: REPLACE"],
+    [["--rules", "types.json"], "As written: UPDATE OR REPLACE"],
+    [["--rules", "types.json", "--type", "x"], "As written: REPLACE"],
     [["--remote", "remote.json"], 'Remote: "2"'],
-    [["--ignore-changes", "a"], "Strict comparison: NO CHANGE"],
+    [["--ignore-changes", "a"], "As written: NO CHANGE"],
     [["--provider-diff", "answer.json"], "warning: answer.json: Diff "],
     [["--update-outputs", "remote.json"], "warning: remote.json: Update returned"],
   ])("two documents with %j", (options, expected) => {
@@ -169,9 +171,9 @@ describe("as text", () => {
 
   test("the Pulumi dialect treats null as missing", () => {
     const verdict = (...options: string[]) => run(["-", "null.json", ...options], { input: "{}" }).out;
-    expect(verdict()).toContain("Strict comparison: UPDATE OR REPLACE");
-    expect(verdict("--dialect", "json")).toContain("Strict comparison: UPDATE OR REPLACE");
-    expect(verdict("--dialect", "pulumi")).toContain("Strict comparison: NO CHANGE");
+    expect(verdict()).toContain("As written: UPDATE OR REPLACE");
+    expect(verdict("--dialect", "json")).toContain("As written: UPDATE OR REPLACE");
+    expect(verdict("--dialect", "pulumi")).toContain("As written: NO CHANGE");
   });
 
   test("diagnostics come last, errors first, with the names of files", () => {
@@ -275,7 +277,7 @@ describe("two plans", () => {
   test("are not detected in resources with a log-like property", () => {
     const side = (size: number) => JSON.stringify({ call: { method: "GET", request: { size } } });
     writeFileSync(join(folder, "call.json"), side(1));
-    expect(run(["call.json", "-"], { input: side(2) }).out).toContain("Strict comparison: UPDATE OR REPLACE");
+    expect(run(["call.json", "-"], { input: side(2) }).out).toContain("As written: UPDATE OR REPLACE");
   });
 });
 
@@ -354,8 +356,8 @@ describe("--rules", () => {
     const input = FILES["new.json"].replace('"a": 1', '"a": 2');
     const files = (...names: string[]) => names.flatMap((name) => ["--rules", name]);
     const first = (...names: string[]) => run(["old.json", "-", ...files(...names)], { input }).out;
-    expect(first("immutable.json", "mutable.json")).toContain("Strict comparison: REPLACE");
-    expect(first("mutable.json", "immutable.json")).toContain("Strict comparison: UPDATE IN PLACE");
+    expect(first("immutable.json", "mutable.json")).toContain("As written: REPLACE");
+    expect(first("mutable.json", "immutable.json")).toContain("As written: UPDATE IN PLACE");
     for (const out of [first("immutable.json", "mutable.json"), first("mutable.json", "immutable.json")]) {
       expect(out).not.toContain("error:");
     }
@@ -365,7 +367,7 @@ describe("--rules", () => {
     const side = (text: string) => `{"__proto__": "${text}"}`;
     writeFileSync(join(folder, "proto.json"), side("x "));
     const args = ["proto.json", "-", "--rules", "mutable.json", "--rules", "integer.json", "--type", "db"];
-    expect(run(args, { input: side("x") }).out).toContain("Normalized: NO CHANGE");
+    expect(run(args, { input: side("x") }).out).toContain("After normalizing: NO CHANGE");
   });
 });
 

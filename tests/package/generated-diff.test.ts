@@ -5,6 +5,7 @@ import type { Comparison, Options } from "whyreplace";
 import * as whyreplace from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 import { differencesIn, listedIn, supportedSuggestions } from "#package/model/differences.js";
+import { nestedPair } from "../support/nested-pairs.js";
 import {
   type Answers,
   type Diff,
@@ -64,6 +65,7 @@ function screenCase(rules: object, options: Options, pair: Pair): Case {
 /** Set `RULE_SETS` for a longer run. */
 const { RULE_SETS = "60" } = process.env;
 const RESOURCES = Array.from({ length: Number(RULE_SETS) }, (_, seed) => randomResource(seed + 1, 25));
+const NESTED = Array.from({ length: 2 * Number(RULE_SETS) }, (_, seed) => nestedPair(seed + 1));
 
 const TOPIC_RULES = { cleanup_policy: ["immutable", "case-insensitive"] };
 const TOPIC: Pair = {
@@ -146,6 +148,7 @@ const GROUPS = {
       .filter((each) => each.rules !== JSON.stringify({ "*": rules }))
       .slice(0, 1),
   ),
+  nested: NESTED.map(({ rules, pair }) => screenCase(rules, {}, pair)),
   provider: [{ name: "immutable" }, { "*": ["immutable", "unique"] }].map((rules) => ({
     ...verdictCase(rules, {}, PROVIDER_PAIRS),
     expected: PROVIDER_PAIRS.map(() => ({ changes: false, replaces: [], deleteBeforeReplace: false })),
@@ -207,6 +210,13 @@ describe.each([
   runs("diff returns the normalized outcome that the page shows", () => {
     expect(GROUPS.screen.length).toBeGreaterThan(RESOURCES.length / 10);
     expect(disagreements([...GROUPS.topic, ...GROUPS.screen])).toEqual([]);
+  });
+
+  runs("diff returns that outcome for nested pairs, with the rules that the page's controls write", () => {
+    const outcomes = GROUPS.nested.map(({ expected }) => [expected[0]?.changes, expected[0]?.replaces?.[0]]);
+    expect(new Set(outcomes.map(String)).size).toBeGreaterThanOrEqual(4);
+    expect(GROUPS.nested.map(sourceOf).filter((source) => LEFT.test(source))).toEqual([]);
+    expect(disagreements(GROUPS.nested)).toEqual([]);
   });
 
   runs("diff applies the comparison's provider facts", () => {

@@ -201,7 +201,7 @@ describe("a list in another order", () => {
     await expect.poll(paths).toHaveLength(102);
     expect((await paths()).slice(0, 3)).toEqual(["env", "env[0].name", "env[0].value"]);
     expect((await paths()).at(-1)).toBe("z");
-    expect((await shown.verdictText())[1]).toMatch(/^2 keys differ/);
+    expect((await shown.verdictText())[1]).toMatch(/^env and z differ/);
     await shown
       .row("env")
       .getByRole("button", { name: "Hide 100 of 520 positions in env", exact: true })
@@ -226,7 +226,7 @@ describe("a list in another order", () => {
         "policy.max": "integer",
       },
     });
-    expect((await shown.rows()).map((row) => row.split(" | ")[0])).toEqual([
+    expect(await shown.attributes("tbody.row", "data-path")).toEqual([
       "env",
       "policy.Statement[0].Effect",
       "policy.Statement[0].Action",
@@ -369,7 +369,8 @@ test("compares two documents of 10 MB", async () => {
   await expect
     .poll(() => shown.page.locator(".chip").allInnerTexts())
     .toEqual([expect.stringContaining("a.json"), expect.stringContaining("b.json")]);
-  await expect.poll(() => shown.rows()).toEqual(["items[149999].on | true | false | Changed"]);
+  await expect.poll(() => shown.rows()).toEqual(["[*].on | true | false | Changed"]);
+  expect(await shown.attributes("tbody.row", "data-path")).toEqual(["items[149999].on"]);
 });
 
 describe("the worker", () => {

@@ -376,7 +376,7 @@ describe("the Mutability select", () => {
       '{"a": {"b": 2}}',
       JSON.stringify({ "*": { [path]: "immutable" } }),
     );
-    expect(await texts(".mutability option:checked")).toEqual(["Replaces (inherited)"]);
+    expect(await texts(".nested .mutability option:checked")).toEqual(["Replaces (inherited)"]);
     const { verdict } = await shown.after(() => shown.classify("a.b", "mutable"));
     expect(verdict.action).toBe("update");
   });

@@ -154,3 +154,21 @@ test("each tab keeps its own input", async () => {
   await button("Plan").click();
   await page.locator(".plan-summary").waitFor();
 });
+
+test("an answer about one listener's port protects every listener", { tags: "feature" }, async () => {
+  const edge = (...ports: unknown[]) => ({
+    listeners: ports.map((port, index) => ({ name: ["http", "https"][index], port })),
+  });
+  await pasteOver("old", edge("80", "443"));
+  await pasteOver("new", edge(80, 443));
+  await expect.poll(() => page.locator("tbody.nested").count()).toBe(2);
+  expect(await page.locator("tbody.nested .mutability").count()).toBe(1);
+
+  await shown.after(() => page.locator("tbody.nested .mutability").selectOption({ label: "Immutable" }));
+  const matching = page.getByRole("combobox", { name: "Match the elements of listeners by" });
+  await shown.after(() => matching.selectOption({ label: "name" }));
+  expect(await violations(shown)).toEqual([]);
+
+  const rules = await page.locator("why-replace").evaluate((element) => Reflect.get(element, "rules"));
+  expect(JSON.parse(rules)).toEqual({ "*": { listeners: "keyed(name)", "listeners[*].port": "immutable" } });
+});

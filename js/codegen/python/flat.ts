@@ -24,7 +24,7 @@ def diff(_id: str, olds: dict[str, Any], news: dict[str, Any]) -> Any:
     """Return a DiffResult that tells Pulumi whether to update or replace the resource."""
     from pulumi.dynamic import DiffResult
 
-    names = [name for name in changed(olds, news) if name != "__provider"]
+    names = changed(without_engine_keys(olds), without_engine_keys(news))
     replaces = sorted(name for name in names if name in IMMUTABLE)  @!direction
     old, new = normalize(olds), normalize(news)  @direction
     forcing = set(IMMUTABLE)  @direction

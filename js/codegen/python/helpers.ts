@@ -2,6 +2,15 @@
 
 export const HELPERS = [
   `
+def without_engine_keys(value: Any) -> Any:
+    """Drop the keys that Pulumi adds for its own use, at any depth."""
+    if isinstance(value, list):
+        return [without_engine_keys(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    engine_keys = $ENGINE_KEYS
+    return {key: without_engine_keys(inner) for key, inner in value.items() if key not in engine_keys}`,
+  `
 def is_same(old: Any, new: Any) -> bool:  @!computed
 def is_same(old: Any, new: Any, is_computed: bool = False) -> bool:  @computed
     """Compare two values. True is not 1, and an unknown value equals nothing."""

@@ -12,10 +12,10 @@ def diff(_id: str, olds: dict[str, Any], news: dict[str, Any]) -> Any:
     """Return a DiffResult that tells Pulumi whether to update or replace the resource."""
     from pulumi.dynamic import DiffResult
 
-    actions = compare_props(olds, news)
-    actions.pop("__provider", None)
+    old, new = without_engine_keys(olds), without_engine_keys(news)
+    actions = compare_props(old, new)
     replaces = sorted(name for name in actions if actions[name] >= REPLACE)
-    root, unchanged = rules(), olds.keys() - {*actions, "__provider"}  @stable
+    root, unchanged = rules(), old.keys() - actions.keys()  @stable
     stables = sorted(name for name in unchanged if child(root, name).get("stable"))  @stable
     is_unique = DELETE_FIRST in actions.values()  @unique
     return DiffResult(bool(actions), replaces, stables=$STABLES, delete_before_replace=$DELETES_FIRST)`,
@@ -70,7 +70,8 @@ def compare(old: Any, new: Any, rule: dict[str, Any]) -> int:
         for index, pair in enumerate(itertools.zip_longest(before, after, fillvalue=MISSING)):
             judge = action_for if MISSING in pair else compare  # No normalizer excuses a missing element.  @!itemScope
             judge = compare_item if MISSING in pair else compare  @itemScope
-            actions.append(judge(*pair, child(rule, index)))
+            actions.append(judge(*pair, child(rule, index)))  @!named
+            actions.append(judge(*pair, child(for_items(rule, *reversed(pair)), index)))  @named
         return max(actions)
     return SAME if is_same(before, after) else action_for(old, new, rule)`,
   `
@@ -125,7 +126,8 @@ def has_immutable(value: Any, rule: dict[str, Any], allowed: Any) -> bool:  @dir
     """Check whether a value that changes as a whole contains one that cannot be updated."""
     value = convert(value, rule) if isinstance(value, str) else value  @json
     steps = value if isinstance(value, dict) else range(len(value)) if isinstance(value, list) else []
-    parts = [(value[step], own_rule(rule, step)) for step in steps]
+    parts = [(value[step], own_rule(rule, step)) for step in steps]  @!named
+    parts = [(value[step], own_rule(for_items(rule, value[step]), step)) for step in steps]  @named
     is_single = not (value is MISSING or is_unknown(value) or isinstance(value, (list, str)))  @oneOrMany
     if rule.get("one_or_many") and is_single:  @oneOrMany
         parts.append((value, own_rule(rule, 0)))  @oneOrMany
@@ -257,6 +259,15 @@ def child(rule: dict[str, Any], step: Any) -> dict[str, Any]:
     if isinstance(step, int) or "optional" in rule:  # The scope ends at lists and optional values.  @scope @optional
         inherited.remove("scope")  @scope
     return {name: rule[name] for name in inherited if name in rule} | own_rule(rule, step)`,
+  `
+def for_items(rule: dict[str, Any], *items: Any) -> dict[str, Any]:
+    """Return a list's rule for an element that a rule may select by its key."""
+    named = rule.get("named", {})
+    for item in items:
+        name = item.get(rule["keyed"][0]) if named and isinstance(item, dict) else None
+        if isinstance(name, str) and name in named:
+            return {**rule, "each": named[name]}
+    return rule`,
   `
 def own_rule(rule: dict[str, Any], step: Any) -> dict[str, Any]:
     others = rule.get("others", {})

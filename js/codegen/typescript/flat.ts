@@ -27,7 +27,7 @@ export function changed(old: object, now: object): string[] {
   `
 /** Tell Pulumi whether to update or replace the resource. */
 export async function diff(_id: string, olds: object, news: object) {
-  const names = changed(olds, news).filter((name) => name !== "__provider");
+  const names = changed(withoutEngineKeys(olds), withoutEngineKeys(news));
   const replaces = names.filter((name) => IMMUTABLE.includes(name)).sort();  @!direction
   const [old, now] = [normalize(olds), normalize(news)];  @direction
   const forcesReplacement = (name: string) =>  @direction

@@ -40,6 +40,15 @@ type Props = Record<string, unknown>;`,
   `
 type Convert = (value: unknown) => unknown;`,
   `
+/** Drop the keys that Pulumi adds for its own use, at any depth. */
+function withoutEngineKeys<Value>(value: Value): Value {
+  if (Array.isArray(value)) return value.map(withoutEngineKeys) as Value;
+  if (!isObject(value)) return value;
+  const engineKeys: string[] = $ENGINE_KEYS;
+  const members = Object.entries(value).filter(([key]) => !engineKeys.includes(key));
+  return Object.fromEntries(members.map(([key, inner]) => [key, withoutEngineKeys(inner)])) as Value;
+}`,
+  `
 function isObject(value: unknown): value is Props {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }`,

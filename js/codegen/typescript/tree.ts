@@ -10,12 +10,12 @@ function rules(): Rule {
   `
 /** Tell Pulumi whether to update or replace the resource. */
 export async function diff(_id: string, olds: object, news: object) {
-  const actions = compareKeys({ ...olds }, { ...news }, rules());  @!state
-  const actions = compareKeys(configured(olds, news), { ...news }, rules());  @state
-  actions.delete("__provider");
+  const [old, now] = [withoutEngineKeys(olds), withoutEngineKeys(news)];
+  const actions = compareKeys({ ...old }, { ...now }, rules());  @!state
+  const actions = compareKeys(configured(old, now), { ...now }, rules());  @state
   const replaces = [...actions].flatMap(([name, action]) => (action >= REPLACE ? [name] : [])).sort();
-  const [root, unchanged] = [rules(), Object.keys(olds).filter((name) => !actions.has(name))];  @stable
-  const stables = unchanged.filter((name) => name !== "__provider" && child(root, name).stable).sort();  @stable
+  const [root, unchanged] = [rules(), Object.keys(old).filter((name) => !actions.has(name))];  @stable
+  const stables = unchanged.filter((name) => child(root, name).stable).sort();  @stable
   const isUnique = [...actions.values()].includes(DELETE_FIRST);  @unique
   return { changes: actions.size > 0, replaces, $STABLES, deleteBeforeReplace: $DELETES_FIRST };
 }`,
@@ -58,6 +58,7 @@ type Rule = {
   /** The rules for named keys, for list elements, and for all other children. */
   keys?: Record<string, Rule>;
   at?: Record<number, Rule>;  @at
+  named?: Record<string, Rule>;  @named
   each?: Rule;
   others?: Rule;
 };`,
@@ -119,7 +120,9 @@ function compareKeys(old: Props, now: Props, rule: Rule): Map<string, number> {
 function compareItems(old: unknown[], now: unknown[], rule: Rule): number {
   now = align(old, now, rule);  @order
   const actions = (old.length < now.length ? now : old).map((_, index) => {
-    const [before, after, inner] = [old[index], now[index], child(rule, index)];
+    const [before, after, inner] = [old[index], now[index], child(rule, index)];  @!named
+    const [before, after] = [old[index], now[index]];  @named
+    const inner = child(forItems(rule, after, before), index);  @named
     if (before !== undefined && after !== undefined) return compare(before, after, inner);
     if (inner.scope?.some((applies) => applies(before, after))) return SAME;  @itemScope
     return actionFor(before, after, inner);
@@ -165,7 +168,8 @@ function hasImmutable(value: unknown, rule: Rule, allowed: string): boolean {  @
     parts.push([0, value]);  @oneOrMany
   }  @oneOrMany
   return parts.some(([step, part]) => {
-    const own = ownRule(rule, step);
+    const own = ownRule(rule, step);  @!named
+    const own = ownRule(forItems(rule, part), step);  @named
     if (own.default !== undefined && own.cost !== undefined && allowed !== "mutable") {  @default
       return allowed === "increase-only" ? !isAllowed(undefined, part, own) : !isAllowed(part, undefined, own);  @default
     }  @default
@@ -299,6 +303,13 @@ function child(rule: Rule, step: string | number): Rule {
   if (typeof step === "number" || rule.optional) rule = { ...rule, scope: [] };  @scope @optional
   const above = Object.entries(rule).filter(([name]) => inherited.includes(name));
   return { ...Object.fromEntries(above), ...ownRule(rule, step) };
+}`,
+  `
+/** Return a list's rule for an element that a rule may select by its key. */
+function forItems(rule: Rule, ...items: unknown[]): Rule {
+  const names = items.filter(isObject).map((item) => member(item, rule.keyed?.[0] ?? ""));
+  const own = names.map((name) => typeof name === "string" && member(rule.named, name)).find(Boolean);
+  return own ? { ...rule, each: own } : rule;
 }`,
   `
 function ownRule(rule: Rule, step: string | number): Rule {

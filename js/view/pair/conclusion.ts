@@ -30,3 +30,12 @@ export function causesOf({ paths }: Prediction, differences: readonly Difference
 /** The type mismatches inside the JSON string at a path. */
 export const embeddedMismatches = ({ reasons }: Conclusion, host: string): KeyReason[] =>
   reasons.filter(({ kind, path }) => kind === "embedded-mismatch" && isInside(path, host));
+
+export const isRespelled = ({ reasons }: Conclusion): boolean =>
+  reasons.some(({ kind }) => kind === "respelled");
+
+/** The paths that differ in Pulumi's own keys, which a provider does not compare. */
+export const engineKeys = ({ reasons }: Conclusion): Set<string> =>
+  new Set(reasons.filter(({ kind }) => kind === "engine-key").map(({ path }) => path));
+
+export const ENGINE_KEY_LABEL = "Pulumi metadata";

@@ -11,8 +11,10 @@ import { PAIR_TOOL_NAMES } from "../../tools/index.js";
 import { previewFor } from "../../tools/predictions.js";
 import { code, enumerate, fromMarkup, joinRich, MAX_NAMED, rich } from "../rich-text.js";
 import type { RichText, VerdictOptions } from "../types.js";
-import { causesOf, isKnownChange, isUnaligned, isUncomparable } from "./conclusion.js";
+import { causesOf, isKnownChange, isRespelled, isUnaligned, isUncomparable } from "./conclusion.js";
 import { keysText } from "./fix.js";
+
+const RESPELLED_HINT = ["Write the keys of both documents in one spelling to get a verdict."];
 
 /** The facts about the keys that cause a verdict. */
 interface Basis {
@@ -24,6 +26,8 @@ interface Basis {
   reasons(kind: KeyReasonKind, word: (keys: RichText, detail: string, count: number) => RichText): RichText;
   /** The causes that have a condition of their own. */
   explained: ReadonlySet<string>;
+  /** Whether the paragraph starts with all of the causes. */
+  namesCauses: boolean;
 }
 
 /**
@@ -40,6 +44,8 @@ export function explanationText(
   const { tool, expected, normalized, inferred, candidates } = conclusion;
   if (isUnaligned(conclusion))
     return ["Compare only the resource's attributes on both sides to get a verdict."];
+
+  if (isRespelled(conclusion)) return joinRich([mismatchText(conclusion, [], mismatches), RESPELLED_HINT]);
 
   const coverage = inferred ?? stated;
   const isLowered = normalized.action === "no-op" || isLess(normalized.action, expected.action);
@@ -73,7 +79,7 @@ export function explanationText(
 
 /** Collects the facts about the `causes` of the prediction that is `shown`. */
 function basisOf(
-  { reasons, inferred }: Conclusion,
+  { reasons, inferred, normalized }: Conclusion,
   coverage: Coverage | undefined,
   shown: Prediction,
   causes: readonly Difference[],
@@ -98,6 +104,7 @@ function basisOf(
       );
     },
     explained: new Set(conditions.map(({ path }) => path)),
+    namesCauses: shown === normalized,
   };
 }
 
@@ -140,7 +147,7 @@ function mismatchText(
   const isOpen = expected.verdict === "update-or-replace";
   const cleared = differences.map(diagnosisOf).filter((each) => isTypeMismatch(each) && isCleared(each));
   // Without a real change, the headline says what a mismatch can cause.
-  if (isOpen && cleared.length === differences.length) return [];
+  if (isOpen && differences.length > 0 && cleared.length === differences.length) return [];
   const lacksEffect = isOpen && cleared.length > 0 && differences.some(isKnownChange);
   const effect = lacksEffect ? ", which can cause a spurious update or replacement" : "";
   return rich`${keysText(paths)} ${paths.length === 1 ? "has a type mismatch" : "have type mismatches"}${effect}.`;
@@ -179,12 +186,18 @@ function verdictText(
         conditions(""),
         verdict === "replace" ? [] : joinRich([doubtsText(basis), rich`Confirm with ${preview(coverage)}.`]),
       ]);
-    case "likely-update":
+    case "likely-update": {
+      const repeatsKeys = basis.namesCauses && explained.size === 0 && paths.length > 1;
       return joinRich([
         conditions("only "),
-        sentence(unexplained(paths), (keys) => rich`${source} does not mark ${keys} as forcing replacement.`),
+        sentence(
+          unexplained(paths),
+          (keys) =>
+            rich`${source} does not mark ${repeatsKeys ? "these changes" : keys} as forcing replacement.`,
+        ),
         rich`Confirm with ${preview(coverage)}.`,
       ]);
+    }
     case "update-or-replace":
       if (!coverage?.source) return withoutFacts(coverage?.type ?? "", options);
       return joinRich([

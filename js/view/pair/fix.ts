@@ -2,6 +2,7 @@
 
 import type { Conclusion, PairEdit, PairFix } from "../../generated/types.js";
 import { groupBy } from "../../text/collections.js";
+import { withWildcards } from "../../text/path-syntax.js";
 import { pluralize } from "../../text/strings.js";
 import { TOOL_ADVICE } from "../../tools/index.js";
 import { limitOf } from "../limits.js";
@@ -13,7 +14,12 @@ const MAX_VALUE_LENGTH = 60;
 
 export const keyText = (path: string): RichText => (path === "" ? ["the document"] : code(path));
 
-export const keysText = (paths: readonly string[]): RichText => enumerate([...new Set(paths)], keyText);
+/** Names a property of several list elements once, as `listeners[*].port`. */
+export function keysText(paths: readonly string[]): RichText {
+  const byPattern = groupBy([...new Set(paths)], withWildcards);
+  const names = [...byPattern].map(([pattern, [path, ...others]]) => (others.length > 0 ? pattern : path));
+  return enumerate(names, keyText);
+}
 
 const plainSection = (label: string, text: RichText): PairFixSection => ({
   label,
@@ -42,7 +48,7 @@ export function fixSections(
   const noise = fix.edits.filter(({ when, path }) => when === "recommended" && !stillDiffering.has(path));
   for (const section of editSections(fix, tool === null ? noise : [], options)) {
     if (section.isWorkaround) {
-      const keys = keysText(noise.map(({ path }) => path));
+      const keys = keysText(noise.map(({ path }) => withWildcards(path)));
       sections.push(plainSection("Fix", rich`Normalize ${keys} on both sides in the provider.`));
     }
     sections.push(section);

@@ -6,7 +6,12 @@ import { isCleared, isTypeMismatch } from "../../model/labels.js";
 import type { ComparedResource } from "../../model/report.js";
 import { actionRank } from "../../model/verdict.js";
 import { pluralize } from "../../text/strings.js";
-import { causesOf, isKnownChange, isUnaligned } from "./conclusion.js";
+import { rich } from "../rich-text.js";
+import type { RichText } from "../types.js";
+import { causesOf, engineKeys, isKnownChange, isRespelled, isUnaligned } from "./conclusion.js";
+import { keysText } from "./fix.js";
+
+const RESPELLED = "the documents spell their keys differently";
 
 /** The headline if no compared key differs. */
 export function unchangedHeadline(
@@ -14,6 +19,7 @@ export function unchangedHeadline(
   { expected, reasons }: Conclusion,
   isIdentical: boolean,
 ): string {
+  if (reasons.some(({ kind }) => kind === "respelled")) return `Undecided: ${RESPELLED}`;
   if (reasons.some(({ kind }) => kind === "deleted")) return "The resource was deleted, and is created again";
   if (verdict.action === "create") return "There is no old document";
   if (verdict.action === "delete") return "There is no new document";
@@ -29,6 +35,8 @@ export function unchangedHeadline(
 export interface Headline {
   name: string;
   detail?: string;
+  /** The sentence that names the keys which `detail` counts. */
+  counted?: RichText;
 }
 
 /**
@@ -42,13 +50,15 @@ export function changedHeadline(
 ): Headline {
   if (isUnaligned(conclusion)) return { name: "No verdict", detail: "the documents have different shapes" };
 
+  if (isRespelled(conclusion)) return { name: "Undecided", detail: RESPELLED };
+
   const { expected, normalized, reasons } = conclusion;
   const { action, verdict, certainty, isAssumed } = normalized;
   const remaining = causesOf(normalized, differences);
   if (actionRank(action) < 0) return { name: "Unknown action", detail: action };
   if (expected.verdict === "rejected")
     return { name: "Rejected", detail: `${pluralize(expected.paths.length, "value")} of the wrong type` };
-  if (action === "replace") return replacementHeadline(normalized, remaining);
+  if (action === "replace") return replacementHeadline(conclusion, remaining);
 
   const spurious = isAssumed ? "Likely spurious" : "Spurious";
   const nothing = isAssumed ? "the values are likely equivalent" : "nothing really changes";
@@ -67,21 +77,34 @@ export function changedHeadline(
 
   if (verdict === "update-or-replace" && reasons.some(({ kind }) => kind === "unmatched"))
     return { name: "Undecided", detail: "the documents have different formats" };
+  if (action === "no-op" && engineKeys(conclusion).size === differences.length)
+    return { name: `${spurious} update`, detail: "only Pulumi's own keys differ" };
   if ((action === "no-op" ? expected : normalized).verdict === "update-or-replace")
     return openHeadline(causesOf(expected, differences), remaining, mismatches);
   if (action === "no-op") return { name: `${spurious} update`, detail: nothing };
 
-  const detail = changeCount(remaining);
-  if (certainty === "possible") return { name: "Possible update in place", detail };
-  return { name: verdict === "update" ? "Update in place" : "Likely an update in place", detail };
+  const count = changeCount(remaining);
+  if (certainty === "possible") return { name: "Possible update in place", ...count };
+  return { name: verdict === "update" ? "Update in place" : "Likely an update in place", ...count };
 }
 
-function replacementHeadline(prediction: Prediction, forcing: readonly Difference[]): Headline {
-  const name = replacementName(prediction, forcing);
+function replacementHeadline({ normalized, reasons }: Conclusion, forcing: readonly Difference[]): Headline {
+  const name = replacementName(normalized, forcing);
   if (forcing.length === 0) return { name };
 
   const counted = forcing.some(isReal) ? forcing.filter(isReal) : forcing;
-  return { name, detail: changeCount(counted, "immutable key") };
+  const paths = new Set(counted.map(({ path }) => path));
+  const oneWay = reasons.filter(({ kind, path }) => kind === "one-way" && paths.has(path));
+  if (oneWay.length === 0) return { name, detail: changeCount(counted, "immutable key").detail };
+
+  const directions = new Set(oneWay.map(({ detail }) => detail));
+  const [direction] = directions;
+  const hasOneDirection = oneWay.length === counted.length && directions.size === 1 && direction;
+  if (!hasOneDirection) return { name, detail: changeCount(counted).detail };
+
+  const allowed = direction === "decreases" ? "increase-only" : "decrease-only";
+  const verb = counted.length === 1 ? direction : direction.slice(0, -1);
+  return { name, detail: `${pluralize(counted.length, `${allowed} key`)} ${verb}` };
 }
 
 function replacementName({ verdict, certainty }: Prediction, forcing: readonly Difference[]): string {
@@ -100,7 +123,7 @@ function openHeadline(
 ): Headline {
   const cleared = differences.map(diagnosisOf).filter(isCleared);
   if (cleared.length === 0 || remaining.some(isKnownChange))
-    return { name: "Update or replacement", detail: changeCount(remaining) };
+    return { name: "Update or replacement", ...changeCount(remaining) };
   const noise = cleared.every(isTypeMismatch)
     ? pluralize(Math.max(mismatches, cleared.length), "type mismatch", "type mismatches")
     : pluralize(cleared.length, "equivalent value");
@@ -110,9 +133,17 @@ function openHeadline(
 const isReal = (difference: Difference): boolean => diagnosisOf(difference).reallyChanges === "yes";
 
 /** A headline has one count: "2 keys change", "2 keys may change", or "3 keys differ" for both. */
-function changeCount(differences: readonly Difference[], noun = "key"): string {
-  const keys = pluralize(differences.length, noun);
+function changeCount(differences: readonly Difference[], noun = "key"): Required<Omit<Headline, "name">> {
+  const verb = changeVerb(differences);
+  return {
+    detail: `${pluralize(differences.length, noun)} ${verb}`,
+    counted: differences.length === 0 ? [] : rich`${keysText(differences.map(({ path }) => path))} ${verb}.`,
+  };
+}
+
+function changeVerb(differences: readonly Difference[]): string {
   const real = differences.filter(isReal).length;
-  if (real === 0) return `${keys} may change`;
-  return real < differences.length ? `${keys} differ` : `${keys} ${real === 1 ? "changes" : "change"}`;
+  if (real === 0) return "may change";
+  if (real < differences.length) return "differ";
+  return real === 1 ? "changes" : "change";
 }

@@ -23,7 +23,7 @@ import type { ComparisonView, PairAttribute, PairView, RichText, ViewOptions } f
 import { attributeView } from "../values/attribute.js";
 import { valueDiff, valueView } from "../values/display.js";
 import { foldRows } from "../values/fold.js";
-import { embeddedMismatches, isUnaligned } from "./conclusion.js";
+import { ENGINE_KEY_LABEL, embeddedMismatches, engineKeys, isUnaligned } from "./conclusion.js";
 import { forcingMarker } from "./row-effects.js";
 import { pairVerdict } from "./verdict.js";
 
@@ -47,8 +47,10 @@ export function possiblyComputed(
   resource: ComparedResource,
   differences: readonly Difference[],
 ): Difference[] {
-  if (isUnaligned(conclusionOf(resource))) return [];
-  const removed = settledRemovals(resource);
+  const conclusion = conclusionOf(resource);
+  if (isUnaligned(conclusion)) return [];
+
+  const removed = new Set([...settledRemovals(resource), ...engineKeys(conclusion)]);
   return differences.filter((difference) => isOnlyInOld(difference) && !removed.has(difference.path));
 }
 
@@ -86,12 +88,14 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
   const removed = settledRemovals(resource);
   const conclusion = conclusionOf(resource);
   const { expected, inferred } = conclusion;
+  const ofEngine = engineKeys(conclusion);
   const rejected = new Set(expected.verdict === "rejected" ? expected.paths : []);
   // The facts, or the question above the row, make a suggested `computed` redundant. No rule helps a rejected value.
   const omitsSuggestion = (row: DiffRow) =>
     inferred ||
     isUnaligned(conclusion) ||
     removed.has(row.path) ||
+    ofEngine.has(row.path) ||
     rejected.has(row.path) ||
     (onlyInOld.has(row) && isTopLevel(row));
 
@@ -102,6 +106,7 @@ function comparisonView(resource: Resource, report: PlainReport, options: ViewOp
     ...embeddedNote(embeddedMismatches(conclusion, row.path)),
     threeWay: threeWayOf(sources.get(row)?.finding, options),
     suggestion: omitsSuggestion(row) ? [] : once(suggestionText(sources.get(row)), printed),
+    ...(ofEngine.has(row.path) && { label: ENGINE_KEY_LABEL, notable: true, note: [] }),
   });
   const rows = shown.filter((row) => !onlyInOld.has(row)).map(rowOf);
   const spellings = spellingsOf(report).map((spelling) => spellingRow(spelling, options));

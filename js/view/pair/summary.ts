@@ -7,7 +7,7 @@ import { isLess } from "../../model/verdict.js";
 import { capitalize, joined, pluralize, withPeriod } from "../../text/strings.js";
 import { joinRich } from "../rich-text.js";
 import type { PairVerdict, RichText } from "../types.js";
-import { verdictLabel } from "./verdict.js";
+import { AFTER_NORMALIZING, AS_WRITTEN, verdictLabel } from "./verdict.js";
 
 export interface PairSummary {
   /** For example "Spurious replacement". */
@@ -39,9 +39,9 @@ function stagesOf({ expected, normalized }: Conclusion): Stage[] {
     action: prediction.action,
     text: capitalize(verdictLabel(prediction).toLowerCase()),
   });
-  const after = stage("After normalizing", normalized);
+  const after = stage(AFTER_NORMALIZING, normalized);
   if (isStillOpen) after.text = pluralize(normalized.paths.length, "key still differs", "keys still differ");
-  return [stage("As written", expected), after];
+  return [stage(AS_WRITTEN, expected), after];
 }
 
 export function pairSummary(

@@ -15,6 +15,9 @@ import { explanationText } from "./explanation.js";
 import { fixSections, keysText } from "./fix.js";
 import { changedHeadline, type Headline, unchangedHeadline } from "./headline.js";
 
+export const AS_WRITTEN = "As written";
+export const AFTER_NORMALIZING = "After normalizing";
+
 const VERDICT = {
   "no-change": ACTION["no-op"],
   "likely-no-change": "LIKELY NO CHANGE",
@@ -45,10 +48,13 @@ export function pairVerdict(
   const compared = differences.filter((difference) => difference.class !== "ignored");
   const hasBothSides = resource.plain.action === "update" || resource.plain.action === "replace";
   const mismatches = rowsOf(resource).filter(isTypeMismatch);
-  const { name, detail = "" }: Headline =
-    hasBothSides && compared.length > 0
-      ? changedHeadline(conclusion, compared, mismatches.length)
-      : { name: unchangedHeadline(resource, conclusion, isIdentical) };
+  const {
+    name,
+    detail = "",
+    counted = [],
+  }: Headline = hasBothSides && compared.length > 0
+    ? changedHeadline(conclusion, compared, mismatches.length)
+    : { name: unchangedHeadline(resource, conclusion, isIdentical) };
 
   const coverage = conclusion.inferred ?? resource.coverage;
   const unset = coverage?.unset.length ?? 0;
@@ -57,8 +63,9 @@ export function pairVerdict(
   return {
     headline: detail === "" ? name : `${name}: ${detail}`,
     name,
-    detail,
+    detail: counted.length > 0 && options.surface === "page" ? "" : detail,
     explanation: joinRich([
+      counted,
       explanationText(conclusion, resource.coverage, compared, mismatches, options),
       // The page's table lists or counts them.
       ignored > 0 && options.surface !== "page"
@@ -77,12 +84,12 @@ function outcomes(
   const isSpurious = expected.verdict !== "rejected" && isLess(normalized.action, expected.action);
   const prefix = isSpurious ? `${normalized.isAssumed ? "likely " : ""}spurious: ` : "";
   const first = outcomeView(
-    tool === null ? "Strict comparison" : textFor(PAIR_TOOL_NAMES, tool),
+    tool === null ? AS_WRITTEN : textFor(PAIR_TOOL_NAMES, tool),
     expected,
     resource,
     prefix,
   );
-  const second = outcomeView("Normalized", normalized, resource);
+  const second = outcomeView(AFTER_NORMALIZING, normalized, resource);
   const third = withRules && outcomeView("With your rules", withRules, resource);
   return {
     outcomes: first.text === second.text || expected.verdict === "rejected" ? [first] : [first, second],

@@ -122,7 +122,16 @@ fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
             .iter()
             .all(|source| examined(subject, cause).any(|each| is_written_in(each.change, source, new)))
     });
-    Some(subject.advice(Situation::SourceChanged { sources, value, words, has_words, restored }))
+    let is_spurious = cause
+        .forces
+        .iter()
+        .flat_map(|id| subject.plan.causal_attributes(*id))
+        .all(CausalAttribute::is_spurious);
+    Some(
+        subject
+            .advice(Situation::SourceChanged { sources, value, words, has_words, restored })
+            .recommended_if(is_spurious),
+    )
 }
 
 /// A key changed, and names derive from it.

@@ -89,7 +89,8 @@ pub fn rule_pattern(context: &SiteContext) -> Path {
         .any(|(document, node)| node.is_some_and(|node| document.kind(node) == NodeKind::String));
     // An embedded document has its string's path.
     let is_opened = is_text || context.differences.paths.is_whole(context.site.path);
-    if is_opened && context.differences.rule_state(context.site.path).leads_on() {
+    let state = context.differences.rule_state(context.site.path);
+    if is_opened && context.differences.rules().patterns().lead_inside(state.level()) {
         // Only this string was tried, and nested patterns would also apply to others that a wildcard rule opens.
         return context.path();
     }

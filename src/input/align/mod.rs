@@ -8,6 +8,7 @@ mod string_data;
 mod wrappers;
 
 use crate::providers::facts::{AppliedFacts, StatedType, stated_type};
+use crate::rules::Rules;
 use crate::schema::{FactLookup, Input};
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::edit::edited;
@@ -59,11 +60,12 @@ impl AlignedPair {
     }
 
     /// Aligns the documents if `may_edit` allows it, and returns the facts for their type. `given` is the
-    /// type that the caller names, as opposed to the one that the documents state.
+    /// type that the caller names, as opposed to the one that the documents state. `rules` are the user's.
     pub fn align(
         &mut self,
         lookup: &FactLookup,
         given: Option<&str>,
+        rules: &Rules,
         may_edit: bool,
     ) -> Option<AppliedFacts> {
         let [old, new] = self.roots();
@@ -93,7 +95,12 @@ impl AlignedPair {
         }
 
         self.match_string_data();
-        let mut applied = applied?;
+        let Some(mut applied) = applied else {
+            if given.is_none() {
+                self.respell_untyped(rules);
+            }
+            return None;
+        };
         self.unwrap_untyped(&applied.facts);
         self.respell(&applied);
         if !is_wrapped_alike {

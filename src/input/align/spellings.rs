@@ -3,7 +3,10 @@
 use super::{AlignedPair, JsonEdit, NEW, OLD};
 use crate::providers::facts::{AppliedFacts, Attribute, Trait, values_at};
 use crate::providers::quirks::fold_name;
+use crate::rules::Rules;
 use crate::syntax::cursor::Cursor;
+use indexmap::IndexMap;
+use json_diff::diagnostic::Code;
 use json_diff::json::{NodeKind, quoted};
 use json_diff::path::{Path, Step};
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,6 +36,50 @@ impl AlignedPair {
         self.moves.extend(moves);
         Some(())
     }
+
+    /// Without a type, matches top-level keys only if most of them need it, and no rule names one of those.
+    pub(super) fn respell_untyped(&mut self, rules: &Rules) -> Option<()> {
+        if self.stated.is_some() || self.has_note(Code::ShapesDiffer) {
+            return None;
+        }
+
+        let [old, new] = self.roots().map(keys_by_folded_name);
+        let (old, new) = (old?, new?);
+        let shared = old.iter().filter_map(|(name, key)| Some((*key, new.get(name)?.text()?)));
+        let renamed: Vec<(Cursor, String)> =
+            shared.filter(|(key, name)| key.text().as_ref() != Some(name)).collect();
+        if 2 * renamed.len() <= old.len().min(new.len()) {
+            return None;
+        }
+
+        let path_of = |name: String| Path(vec![Step::Key(name)]);
+        let moves: Vec<(Path, Path)> = renamed
+            .iter()
+            .map(|(key, name)| (path_of(key.text().unwrap_or_default()), path_of(name.clone())))
+            .collect();
+        let is_named = |path: &Path| rules.rules().iter().any(|rule| rule.pattern.name() == path.name());
+        if moves.iter().any(|(from, to)| is_named(from) || is_named(to)) {
+            return None;
+        }
+
+        let edits = renamed.iter().map(|(key, name)| (key.range(), quoted(name))).collect();
+        self.edit(OLD, edits)?;
+
+        let (from, to) = moves.first()?;
+        let message = format!(
+            "keys are compared in the new document's spelling, such as `{to}` for `{from}`; a provider must convert them"
+        );
+        self.report(OLD, Code::KeysRespelled, message);
+        self.moves.extend(moves);
+        Some(())
+    }
+}
+
+/// The keys of an object. `None` if two of them differ only in their spelling.
+fn keys_by_folded_name(object: Cursor) -> Option<IndexMap<String, Cursor>> {
+    let keys: IndexMap<String, Cursor> =
+        object.entries().map(|(key, _)| (fold_name(&key.text().unwrap_or_default()), key)).collect();
+    (keys.len() == object.entries().len()).then_some(keys)
 }
 
 #[derive(Default)]

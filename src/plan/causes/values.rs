@@ -74,9 +74,16 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
 
     let traced: Vec<TracedEdit> = edits.iter().map(|edit| TracedEdit::new(stack, &changed, edit)).collect();
     let keys = only_shared(stack, &edits, substitution_keys(stack, &traced));
+    let mut respelled_counts = BTreeMap::new();
+    for each in traced.iter().filter(|each| each.edit.is_respelled && !each.traced.sources.is_empty()) {
+        *respelled_counts.entry((&each.traced.sources, &each.edit.words)).or_insert(0) += 1;
+    }
+
     for (TracedEdit { edit, traced, reach }, key) in traced.iter().zip(keys) {
-        // Another notation may come from the provider. It is one cause only if several resources take it from a reference.
-        if edit.is_respelled && (key.is_none() || !is_referenced(stack, edit)) {
+        // Another notation may come from the provider. It is one cause only if several resources take it from one source.
+        if edit.is_respelled
+            && respelled_counts.get(&(&traced.sources, &edit.words)).is_none_or(|count| *count < 2)
+        {
             continue;
         }
 
@@ -93,10 +100,6 @@ pub fn claims(stack: &StackChanges, edits: &[OwnEdit], lists: &[List]) -> Vec<Cl
         }
     }
     by_resource.into_iter().flatten().collect()
-}
-
-fn is_referenced(stack: &StackChanges, edit: &OwnEdit) -> bool {
-    stack.change(edit.resource).written.as_ref().is_some_and(|written| written.source(&edit.path.0).is_some())
 }
 
 fn list_claim(stack: &StackChanges, list: &List, at: StackPosition, traced: Option<&TracedEdit>) -> Claim {

@@ -82,6 +82,7 @@ fn valueless_row(path: String) -> DiffRow {
         label: path.clone(),
         path,
         within: None,
+        findings: Vec::new(),
         kind: ChangeKind::Update,
         old: None,
         new: None,

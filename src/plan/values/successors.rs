@@ -54,6 +54,7 @@ impl ReviewedPlan {
         };
         let mut rows = reviewed.rows(&differences, RowFacts { is_computed: &is_computed, states: None });
         for row in &mut rows {
+            row.findings.clear();
             row.forces_replace = false;
             row.computed |= is_generated(row, old, new) || is_read_only(row, &reviewed);
         }

@@ -18,12 +18,14 @@ use crate::schema::{
     Action, Classification, Family, Finding, Group, InnerRule, MovedElement, Outcome, SettledBy, Settlement,
     ShownValue, Suggestion,
 };
+use json_diff::diff::PathId;
 use json_diff::diff::{self, DiffSite, DocumentRefs};
 use json_diff::json::LineIndex;
 use json_diff::kinds::{ChangeKind, Range};
 use json_diff::path::Path;
 use json_diff::path_set::PatternSet;
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 
 /// The maximum number of findings listed per group. One insertion into a long list causes thousands of differences.
 const LISTED: usize = 100;
@@ -125,6 +127,26 @@ impl ExplainedDecision {
         }
         let groups = (0..).zip(explanation.groups.iter().zip(assessed));
         groups.map(|(id, (group, assessed))| reading.group(id, group, assessed, &ids)).collect()
+    }
+
+    /// The IDs of the listed findings at each site, and at the site of each group.
+    pub fn finding_ids(&self, documents: &Documents, first: u32) -> BTreeMap<PathId, Vec<u32>> {
+        let mut by_site: BTreeMap<PathId, Vec<u32>> = BTreeMap::new();
+        if !self.decision.has_findings() {
+            return by_site;
+        }
+
+        let reader = self.reader(documents);
+        for (id, index) in
+            (first..).zip(reader.finding_indexes()).filter(|(_, index)| reader.is_listed(*index))
+        {
+            let context = match reader.explanation.sites[index].group {
+                Some(group) => reader.group_context(&reader.explanation.groups[group]),
+                None => reader.site_context(index),
+            };
+            by_site.entry(context.site.path).or_default().push(id);
+        }
+        by_site
     }
 
     fn reader<'d>(&'d self, documents: &'d Documents) -> FindingReader<'d> {

@@ -51,7 +51,10 @@ impl ReviewedResource {
     pub fn rows(&self, differences: &[AssessedDifference], facts: RowFacts) -> Vec<DiffRow> {
         let mut rows = Vec::new();
         if !self.has_three_sides() {
-            rows = RowBuilder::new(self, facts, &self.decision().differences).rows(differences, false);
+            let finding_ids = self.explained.finding_ids(&self.documents, self.first_finding);
+            let mut builder =
+                RowBuilder { finding_ids, ..RowBuilder::new(self, facts, &self.decision().differences) };
+            rows = builder.rows(differences, false);
         }
 
         // Three-way differences, and those that only the plan states, have no site to compare again.
@@ -68,16 +71,12 @@ impl ReviewedResource {
             let pairs = differences[differences.len() - siteless..]
                 .iter()
                 .zip(&findings[findings.len() - siteless..]);
-            for (difference, Finding { old, new, .. }) in pairs {
+            for (difference, Finding { id, old, new, .. }) in pairs {
                 let values =
                     [old, new].map(|value| value.clone().map(|value| ShownValue { range: None, ..value }));
-                rows.push(row_of(
-                    self,
-                    difference,
-                    &labeler.label_in(states, &difference.path),
-                    values,
-                    facts,
-                ));
+                let row =
+                    row_of(self, difference, &labeler.label_in(states, &difference.path), values, facts);
+                rows.push(DiffRow { findings: vec![*id], ..row });
             }
         }
         rows
@@ -115,6 +114,8 @@ struct RowBuilder<'r> {
     /// The label of the compared value.
     base: PathLabel,
     nesting: usize,
+    /// By site. A value that is compared again has no findings of its own.
+    finding_ids: BTreeMap<PathId, Vec<u32>>,
 }
 
 impl<'r> RowBuilder<'r> {
@@ -126,6 +127,7 @@ impl<'r> RowBuilder<'r> {
             labeler: Labeler::new(reviewed),
             base: PathLabel::default(),
             nesting: 0,
+            finding_ids: BTreeMap::new(),
         }
     }
 
@@ -155,12 +157,27 @@ impl<'r> RowBuilder<'r> {
 
         let mut rows = Vec::new();
         for (place, inside) in ordered {
-            match lists.get(&place).and_then(|elements| self.list_rows(place, elements, &inside)) {
-                Some(of_list) => rows.extend(of_list),
-                None => {
-                    rows.extend(inside.iter().flat_map(|difference| self.difference_rows(difference, place)));
-                }
+            if let Some(of_list) =
+                lists.get(&place).and_then(|elements| self.list_rows(place, elements, &inside))
+            {
+                rows.extend(self.with_findings(of_list, gravest_of(&inside)));
+                continue;
             }
+            for difference in inside {
+                let own = self.difference_rows(difference, place);
+                rows.extend(self.with_findings(own, Some(difference)));
+            }
+        }
+        rows
+    }
+
+    /// Gives rows the IDs of the findings of their `source`.
+    fn with_findings(&self, mut rows: Vec<DiffRow>, source: Option<&AssessedDifference>) -> Vec<DiffRow> {
+        let ids =
+            source.and_then(|each| self.finding_ids.get(&each.site?.path)).map_or(&[][..], Vec::as_slice);
+        for row in &mut rows {
+            let count = if row.within.is_some() { ids.len().min(1) } else { ids.len() };
+            row.findings = ids[..count].to_vec();
         }
         rows
     }
@@ -241,7 +258,7 @@ impl<'r> RowBuilder<'r> {
         inside: &[&AssessedDifference],
     ) -> Option<Vec<DiffRow>> {
         let site = DiffSite { path: list, kind: ChangeKind::Update };
-        let gravest = inside.iter().max_by_key(|each| (each.class.has_effect(), each.really_changes()))?;
+        let gravest = gravest_of(inside)?;
         if !gravest.class.has_effect() {
             return None;
         }
@@ -249,7 +266,7 @@ impl<'r> RowBuilder<'r> {
             path: self.compared.paths.path(&self.compared.pairs, list),
             kind: ChangeKind::Update,
             forces_replace: inside.iter().any(|each| each.forces_replace),
-            ..(*gravest).clone()
+            ..gravest.clone()
         };
 
         let lists = values_at(self.compared, list)?;
@@ -337,6 +354,10 @@ impl<'r> RowBuilder<'r> {
     }
 }
 
+fn gravest_of<'d>(differences: &[&'d AssessedDifference]) -> Option<&'d AssessedDifference> {
+    differences.iter().copied().max_by_key(|each| (each.class.has_effect(), each.really_changes()))
+}
+
 /// Inside a document, an empty string is a value, as in a policy's condition.
 fn mark_empty_strings_as_real(rows: &mut [DiffRow]) {
     for row in rows {
@@ -373,6 +394,7 @@ fn row_of(
         label: label.text(&difference.path),
         path: difference.path.to_string(),
         within: None,
+        findings: Vec::new(),
         kind: difference.kind,
         old,
         new,

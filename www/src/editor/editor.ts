@@ -113,23 +113,25 @@ export class Editor implements TextField {
     const view = this.#view;
     const isReplaced = options.text !== this.#text;
     const signature = JSON.stringify([options.marks, options.attributes]);
+    const isPasted = options.pastes !== this.#options.pastes;
     this.#options = options;
     this.#text = options.text;
     if (isReplaced) this.#showText();
     if (isReplaced) this.#isNew = !this.#isStepping;
+    this.#isNew ||= isPasted;
     this.#isStepping = false;
 
-    if (signature === this.#marks && !isReplaced) return;
+    if (signature === this.#marks && !isReplaced && !this.#isNew) return;
     this.#marks = signature;
     view.dispatch({ effects: options.marks ? setMarks.of(options.marks) : [] });
 
-    const linked = options.marks?.find(({ isLinked }) => isLinked);
-    const first = this.#isNew ? options.marks?.[0] : undefined;
+    const linked = options.marks?.find(({ isLinked }) => isLinked)?.range.start;
+    const first = this.#isNew ? options.firstDifference : undefined;
     const target = first ?? (view.hasFocus ? undefined : linked);
     if (target === undefined) return;
     this.#isNew = false;
     // Unlike `scrollIntoView`, this leaves the page where it is.
-    const { top } = view.lineBlockAt(offsetOf(view.state.doc, target.range.start));
+    const { top } = view.lineBlockAt(offsetOf(view.state.doc, target));
     view.scrollDOM.scrollTop = top - view.scrollDOM.clientHeight / 3;
   }
 

@@ -1,4 +1,4 @@
-import type { Range } from "whyreplace";
+import type { Position, Range } from "whyreplace";
 
 export type Direction = "undo" | "redo";
 
@@ -29,6 +29,10 @@ export interface EditorOptions {
   isDeferred: boolean;
   /** Undefined while the text is being analyzed. The previous marks then move with the edits. */
   marks: Mark[] | undefined;
+  /** Where to scroll after a paste. Undefined until the text is analyzed. */
+  firstDifference: Position | undefined;
+  /** Increases when a paste replaces any document, which changes the differences in all of them. */
+  pastes: number;
   onInput(text: string): void;
   /** Returns true to keep the content out of the editor. */
   onPaste(field: TextField, data: DataTransfer): boolean;

@@ -31,6 +31,8 @@ export class Analysis implements ReactiveController, TableState {
   rules: ParsedRules = { text: NO_RULES, types: [], section: "", keywords: new Map(), count: 0 };
   /** Increases whenever the documents change. */
   version = 0;
+  /** The number of pastes that have replaced a whole document. */
+  pastes = 0;
   /** Whether the documents come from undo or redo, and have not been analyzed since. */
   isRestored = false;
   /** Work that has run long enough to show progress. */
@@ -43,6 +45,8 @@ export class Analysis implements ReactiveController, TableState {
   /** Set until the worker's first result replaces it. */
   #precomputed: Precomputed | undefined;
   #isActive = false;
+  /** Whether the result predates a paste, and so may be about another resource. */
+  #predatesPaste = false;
   #running: Promise<void> | undefined;
   #workerVersion = -1;
   #resultVersion = -1;
@@ -94,6 +98,11 @@ export class Analysis implements ReactiveController, TableState {
     // Values in a stale result could not be hidden again.
     if (this.revealed.length > 0) this.result = undefined;
     this.revealed = [];
+  }
+
+  documentPasted(): void {
+    this.pastes += 1;
+    this.#predatesPaste = true;
   }
 
   clear(): void {
@@ -349,7 +358,9 @@ export class Analysis implements ReactiveController, TableState {
     this.problems = result.problems;
     this.rules = rules ?? this.rules;
     this.isStale = !isUsable || result.fallbackRules === "previous";
-    if (isUsable || this.revealed.length > 0) this.result = isUsable ? result : undefined;
+    const keepsResult = !isUsable && this.revealed.length === 0 && !this.#predatesPaste;
+    if (!keepsResult) this.result = isUsable ? result : undefined;
+    this.#predatesPaste = false;
     this.#resultVersion = isUsable ? this.version : -1;
     if (this.isStale) this.revealed = [];
     else if (isNew) this.onResult(result);

@@ -62,6 +62,9 @@ function exampleKeys(example: Inputs): PairKeys {
     isUnchanged: old[path] === now[path],
     value: JSON.stringify(now[path]),
     cost: null,
+    size: null,
+    isList: false,
+    matchKeys: [],
   }));
   return { statedType: null, keys };
 }

@@ -4,7 +4,8 @@ import type { Comparison, Diagnostic } from "whyreplace";
 import { mergeRules, toMarkdown, toPython, toRules, toTypeScript } from "whyreplace";
 import { differencesIn, losslessConversion, supportedSuggestions } from "#package/model/differences.js";
 import type { Report } from "#package/model/report.js";
-import { isPlan, resourcesOf } from "#package/model/resources.js";
+import { isPlan, isWholePlan, resourcesOf } from "#package/model/resources.js";
+import { withWildcards } from "#package/text/path-syntax.js";
 import { shownDiagnostics } from "#package/view/plan/fragment.js";
 import { prettyJson } from "../report/export.js";
 import { Presenter, unlistedKeys } from "../report/presenter.js";
@@ -81,8 +82,8 @@ export class Session {
     if (kind === "markdown") return toMarkdown(report);
     if (kind === "report") return prettyJson(report);
     const rules = withSuggestions ? this.#suggestedRules(report) : this.settings.rules;
-    if (kind === "rules" || isPlan(report)) return rules;
-    return (kind === "python" ? toPython : toTypeScript)(rules, report);
+    if (kind === "rules" || isWholePlan(report)) return rules;
+    return (kind === "python" ? toPython : toTypeScript)(rules, isPlan(report) ? undefined : report);
   }
 
   #reportWithoutRules(): Report {
@@ -123,7 +124,7 @@ export class Session {
     const { section } = parseRules(rules, { type, address: null });
     const conversions = report.findings.flatMap((finding) => {
       const keyword = finding.reallyChanges === "yes" ? losslessConversion(finding) : undefined;
-      return keyword === undefined ? [] : [{ [section]: { [finding.path]: keyword } }];
+      return keyword === undefined ? [] : [{ [section]: { [withWildcards(finding.path)]: keyword } }];
     });
     return mergeRules(editRules(rules, { type, address: null }, { suggestions }), conversions);
   }

@@ -1,5 +1,5 @@
 import { html } from "lit";
-import type { Input } from "whyreplace";
+import type { Input, Position } from "whyreplace";
 import { editor, editorAt } from "../editor/directive.js";
 import type { EditorOptions, Mark, TextField } from "../editor/types.js";
 import { hasInput, type Inputs } from "../engine/inputs.js";
@@ -35,6 +35,8 @@ export function textField(input: InputController, id: Input, { toInputs, ...fiel
     marks: error?.range
       ? [{ range: error.range, tone: "destroy is-error", title: "Error" }]
       : marksOf(input, id),
+    firstDifference: error?.range?.start ?? firstDifferenceIn(input, id),
+    pastes: analysis.pastes,
     onInput: (text) => input.type(id, toInputs(text)),
     onPaste: (target, data) => handlePaste(input, id, target, data),
     onStep: (direction) => input.step(direction),
@@ -63,7 +65,19 @@ function handlePaste(input: InputController, id: Input, target: TextField, data:
   if (side && input.opener.interceptPaste(side, target, text)) return true;
 
   if (replacesField(target, text)) target.select();
+  const isWhole = target.selectionEnd - target.selectionStart === target.value.length;
+  if (side && isWhole) input.context.analysis.documentPasted();
   return false;
+}
+
+/** If only the other document has the first row's key, its line is the best guess for this one. */
+function firstDifferenceIn({ context: { analysis } }: InputController, id: Input): Position | undefined {
+  const { result, isStale, isPending } = analysis;
+  if (isStale || isPending || !result?.pair || (id !== "old" && id !== "new" && id !== "remote"))
+    return undefined;
+
+  const [first] = result.detail?.rows.items ?? [];
+  return (first?.[id]?.range ?? first?.new?.range ?? first?.old?.range)?.start;
 }
 
 /** Each differing value has the color of its effect and the symbol of its diagnosis. */

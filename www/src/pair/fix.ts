@@ -45,6 +45,13 @@ export function fixView(input: InputController, exports: ExportController, pair:
 function sectionView({ label, text, isWorkaround, edits: { items, omitted: hidden } }: PairFixSection): View {
   const list = (edits: readonly RichText[]) =>
     showIf(edits.length > 0, html`<ul>${edits.map((edit) => html`<li>${richText(edit)}</li>`)}</ul>`);
+  if (isWorkaround && items.length > 1) {
+    return html`<details class="workaround">
+      <summary>${label}: ${count(items.length + hidden, "edit")} in New</summary>
+      <p>${richText(text)}</p> ${list(items)} ${omitted(hidden, "edit")}
+    </details>`;
+  }
+
   const shown = items.length > MAX_EDITS + 1 ? MAX_EDITS : items.length;
   const rest = items.slice(shown);
   return html`<p class=${isWorkaround ? "workaround" : ""}><b>${label}:</b> ${richText(text)}</p>

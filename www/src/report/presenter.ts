@@ -5,9 +5,10 @@ import { conclusionOf } from "#package/compat/conclusion.js";
 import type { DiffRow } from "#package/generated/types.js";
 import { type Difference, differenceOf, differencesOf, isServerSet } from "#package/model/differences.js";
 import { isOmitted } from "#package/model/labels.js";
-import type { Report } from "#package/model/report.js";
-import { isPlan, resourcesOf, spellingsOf, withOthers } from "#package/model/resources.js";
+import type { PlainPlan, Report } from "#package/model/report.js";
+import { isPlan, isWholePlan, resourcesOf, spellingsOf, withOthers } from "#package/model/resources.js";
 import { rowsByDifference, rowsOf } from "#package/model/rows.js";
+import { engineKeys } from "#package/view/pair/conclusion.js";
 import { keyEffects } from "#package/view/pair/effect.js";
 import { pairDifferences, possiblyComputed } from "#package/view/pair/index.js";
 import { EFFECTS, type KeyEffect, NOT_COMPARED, rowEffects } from "#package/view/pair/row-effects.js";
@@ -18,6 +19,7 @@ import { hasDiagnosis } from "#package/view/values/attribute.js";
 import { foldedRows } from "#package/view/values/attributes.js";
 import { PlanDocument } from "./document.js";
 import type { Section } from "./document-types.js";
+import { nestingOf } from "./nesting.js";
 import { changeOf, valuesOf } from "./planned-detail.js";
 import { rowDetail } from "./row-detail.js";
 import { differenceRow, diffFields, findingRow, keepOrder, truncateValue } from "./rows.js";
@@ -80,9 +82,9 @@ export class Presenter {
     const result = { format: report.format, plan: null, pair: null, detail, problems: report.diagnostics };
     if (report.format === "refused") return result;
 
-    if (!isPlan(report)) {
+    if (!showsPlan(report)) {
       const opened = this.#opened.get(0);
-      return { ...result, pair: opened ? this.#pair(opened, report.identical) : null };
+      return { ...result, pair: opened ? this.#pair(opened) : null };
     }
 
     const plan = {
@@ -94,14 +96,14 @@ export class Presenter {
   }
 
   detail(selection: Selection): ResourceDetail | null {
-    const entry = this.#entries.get(isPlan(this.report) ? (selection.resource ?? -1) : 0);
+    const entry = this.#entries.get(showsPlan(this.report) ? (selection.resource ?? -1) : 0);
     if (entry === undefined) return null;
 
     const known = this.#opened.get(entry.resource.id);
     const opened = known?.resource === entry.resource ? known : this.#open(entry, known?.differences);
     this.#opened.set(entry.resource.id, opened);
 
-    const values = isPlan(this.report) ? valuesOf(entry.resource, this.report, selection) : null;
+    const values = showsPlan(this.report) ? valuesOf(entry.resource, this.report, selection) : null;
     const listsUnchanged = values !== null && values.set.items.length + values.unset.items.length > 0;
     const unlisted = this.#unlisted(entry.resource, selection).filter(
       ({ kind }) => kind !== "unchanged" || !listsUnchanged,
@@ -124,10 +126,10 @@ export class Presenter {
   #open(entry: Entry, previous: Difference[] | undefined): OpenEntry {
     const { report, live } = this;
     const { resource } = entry;
-    const unruled = live && isPlan(report) && resource.happens ? withOthers(live.withoutRules()) : [];
-    const differences = isPlan(report) ? differencesOf(resource) : pairDifferences(resource);
+    const unruled = live && showsPlan(report) && resource.happens ? withOthers(live.withoutRules()) : [];
+    const differences = showsPlan(report) ? differencesOf(resource) : pairDifferences(resource);
     const rows = rowsByDifference(rowsOf(resource), differences);
-    const effects = isPlan(report) ? undefined : effectsOf(resource, rows);
+    const effects = showsPlan(report) ? undefined : effectsOf(resource, rows);
     const rank = (difference: Difference) => EFFECTS.indexOf(effects?.get(difference)?.kind ?? "ignored");
     differences.sort((a, b) => rank(a) - rank(b));
     return {
@@ -136,12 +138,14 @@ export class Presenter {
       effects,
       planned: unruled.find(({ id }) => id === resource.id) ?? resource,
       differences: previous ? keepOrder(previous, differences) : differences,
-      change: isPlan(report) ? changeOf(resource, entry.section, report) : null,
+      change: showsPlan(report) ? changeOf(resource, entry.section, report) : null,
       rowDetails: new Map(),
     };
   }
 
-  #pair({ resource, differences }: OpenEntry, identical: boolean): PairResult {
+  #pair({ resource, differences }: OpenEntry): PairResult {
+    const { report } = this;
+    const isLog = isPlan(report);
     const spellings = spellingsOf(this.report).map((row) => ({
       ...row,
       old: truncateValue(row.old),
@@ -149,8 +153,11 @@ export class Presenter {
     }));
     const coverage = "coverage" in this.report ? this.report.coverage : undefined;
     const { tool, fix, inferred, candidates = inferred ? [inferred.type] : [] } = conclusionOf(resource);
-    const canCorrect = fix?.edits.some(({ kind }) => kind !== "restore-secret") ?? false;
-    const verdict = pairVerdict(resource, differences, identical, { surface: "page" });
+    const canCorrect = !isLog && (fix?.edits.some(({ kind }) => kind !== "restore-secret") ?? false);
+    const verdict = pairVerdict(resource, differences, !isLog && report.identical, {
+      surface: "page",
+      isLog,
+    });
     return {
       ...verdict,
       ...pairSummary(resource, verdict),
@@ -172,6 +179,8 @@ export class Presenter {
     const shown = new Set(change ? foldedRows(resource, {}, { limit: Infinity }).shown : []);
     const diffRows = (difference: Difference) => opened.rows.get(difference) ?? [];
 
+    const ofEngine = change ? new Set<string>() : engineKeys(conclusionOf(resource));
+
     const computed = (this.live?.computed ?? []).map(({ finding }) =>
       differenceOf({ ...finding, class: "ignored", forcesReplace: false }),
     );
@@ -191,15 +200,19 @@ export class Presenter {
       if (onlyInOld.has(difference) && answer === "computed")
         return { ...row, onlyInOld: answer, effect: NOT_COMPARED };
 
+      const fields = diffFields(member ? [] : diffRows(difference));
+      const isNested = change === null && !onlyInOld.has(difference);
       return {
         ...row,
+        nesting: isNested ? nestingOf(member ? difference.path : (fields.label ?? row.path)) : undefined,
+        isEngineKey: ofEngine.has(row.path),
         onlyInOld: onlyInOld.has(difference) ? answer : undefined,
         forcesReplace: forces.get(row.path) ?? row.forcesReplace,
         collapsed:
           change === null ? isServerSet(difference) : !diffRows(difference).some((each) => shown.has(each)),
         isOrdinary: change !== null && !diffRows(difference).some(needsLabel),
         effect: member ? undefined : opened.effects?.get(difference),
-        ...diffFields(member ? [] : diffRows(difference)),
+        ...fields,
         detail: openRows.includes(row.path) ? this.#rowDetail(opened, row) : undefined,
       };
     });
@@ -230,6 +243,10 @@ export class Presenter {
     });
   }
 }
+
+/** A log of differences states no action, so one resource in it is shown as two documents. */
+const showsPlan = (report: PlainReport): report is PlainPlan =>
+  isPlan(report) && (report.resources.length !== 1 || isWholePlan(report));
 
 export function unlistedKeys(
   report: Report | undefined,

@@ -9,7 +9,7 @@ import { startOf } from "#package/text/strings.js";
 import { contextCaptions } from "#package/view/captions.js";
 import { attributeView } from "#package/view/values/attribute.js";
 import { commonEnds } from "#package/view/values/text-diff.js";
-import { type Column, PAGE_SIZE, type Row, type Selection, type Value, valueKey } from "./types.js";
+import { type Column, PAGE_SIZE, type Row, type Selection, SIDES, type Value, valueKey } from "./types.js";
 
 const VALUE_LENGTH = 200;
 const CONTEXT_LENGTH = 40;
@@ -27,14 +27,28 @@ export function findingRow(finding: Finding, limits: Selection["valueLimits"] = 
 export function differenceRow({ finding, findings, group }: Difference, selection: Selection): Row {
   if (group === undefined) return findingRow(finding, selection.valueLimits);
   const { path, cause, message, forcesReplace, suggestion, total } = group;
-  const oneLine = (list: ShownValue | null) =>
-    truncateValue(list && { ...list, text: list.text?.replace(/\s*\n\s*/g, " ") ?? null });
+  const [old = null, now = null] = SIDES.map((side) =>
+    listValue(
+      group[side],
+      findings.map((each) => each[side]),
+    ),
+  );
   return {
     ...(findings[0] as Finding),
-    ...{ path, cause, message, forcesReplace, suggestion, old: oneLine(group.old), new: oneLine(group.new) },
+    ...{ path, cause, message, forcesReplace, suggestion, old, new: now },
     ...{ kind: "update", group: null, remote: null, action: null, reason: null },
     positions: { total, listed: findings.length, isOpen: selection.openGroups.includes(path) },
   };
+}
+
+/** A list on one line, with the range of its `parts` that differ. The core omits the text of a long list. */
+function listValue(list: ShownValue | null, parts: readonly (ShownValue | null)[]): Value | null {
+  const ranges = parts.flatMap((part) => part?.range ?? []).sort((a, b) => a.start.offset - b.start.offset);
+  const [first, last] = [ranges[0], ranges.at(-1)];
+  const range = first && last ? { start: first.start, end: last.end } : (list?.range ?? null);
+  if (list === null) return range && truncateValue({ type: "list", text: null, masked: null, range });
+
+  return truncateValue({ ...list, range, text: list.text?.replace(/\s*\n\s*/g, " ") ?? null });
 }
 
 /** The label and context of a difference, or its nested changes. */

@@ -30,6 +30,7 @@ import type {
 } from "#package/view/types.js";
 import type { DocumentOverview, Section } from "./document-types.js";
 import type { Excerpt } from "./excerpt.js";
+import type { Nesting } from "./nesting.js";
 
 export const SIDES = ["old", "new"] as const;
 export type Side = (typeof SIDES)[number];
@@ -78,6 +79,10 @@ export interface Row extends Omit<Finding, Column>, Record<Column, Value | null>
   elements?: Truncated<AttributeView> | undefined;
   /** Only for two documents. */
   effect?: KeyEffect | undefined;
+  /** Only for two documents, below a top-level key. */
+  nesting?: Nesting | undefined;
+  /** Whether the key is Pulumi's own, which a provider does not compare. */
+  isEngineKey?: boolean;
   collapsed?: boolean;
   /** In a plan, whether the diagnosis says no more than the values do. */
   isOrdinary?: boolean;

@@ -11,7 +11,7 @@ import { inputValue } from "../ui/fields.js";
 import { code, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
 import type { RuleEditor } from "./controller.js";
 import { describeKeyword } from "./keywords.js";
-import { flagCheckboxes } from "./mutability.js";
+import { answerPath, flagCheckboxes } from "./mutability.js";
 
 const GRADE = { certain: "Safe", likely: "Conditional", ask: "Needs confirmation" };
 
@@ -25,9 +25,9 @@ export function ruleControls(rules: RuleEditor, row: Row): View {
     ${settledBy && showIf(settledBy.text !== row.reason, html`<p class="note">Resolved by ${code(settledBy.text)}</p>`)}
     ${suggestion && showIf(row.group === null, suggestionView(rules, suggestion))}
     <div class="choices">
-      ${keywordSelect(rules, path, "On change", ["cost", "scope"], row.forcesReplace)}
+      ${keywordSelect(rules, answerPath(row), "On change", ["cost", "scope"], row.forcesReplace)}
       ${keywordSelect(rules, path, "Compare as", ["equality"], isEqualByRule)}
-      ${rules.context.analysis.result?.pair && flagCheckboxes(rules, path)}
+      ${rules.context.analysis.result?.pair && flagCheckboxes(rules, answerPath(row))}
     </div>`;
 }
 

@@ -6,6 +6,7 @@ import type { Row } from "../report/types.js";
 import { inputValue } from "../ui/fields.js";
 import { showIf, type View } from "../ui/text.js";
 import type { RuleEditor } from "./controller.js";
+import { matchBy } from "./matching.js";
 
 const CHOICES = new Map([
   ["immutable", "Immutable"],
@@ -20,10 +21,13 @@ const FLAGS = [
 ];
 
 /** An unchanged key has only a path. */
-type ClassifiedKey = Pick<Row, "path" | "effect" | "onlyInOld">;
+type ClassifiedKey = Pick<Row, "path" | "effect" | "onlyInOld" | "nesting">;
+
+/** An answer about a property of a list's element covers every element. */
+export const answerPath = ({ path, nesting }: ClassifiedKey): string => nesting?.pattern ?? path;
 
 export function mutabilitySelect(rules: RuleEditor, key: ClassifiedKey): View {
-  const { path } = key;
+  const path = answerPath(key);
   const scope = rules.keywordsAt(path, "scope");
   const current = [...rules.keywordsAt(path, "cost"), ...scope.filter((word) => word === "computed")].join(
     ", ",
@@ -36,7 +40,10 @@ export function mutabilitySelect(rules: RuleEditor, key: ClassifiedKey): View {
     key.effect?.kind !== "undecided";
 
   // Other scope keywords stay, because `secret` is one of them.
-  const choose = (choice: string) => {
+  const choose = async (choice: string) => {
+    const keyed = key.nesting?.keyed;
+    if (keyed && choice !== "") await matchBy(rules, keyed.list, keyed.key);
+
     const keywords = [choice, ...scope.filter((word) => word !== "computed")].filter(Boolean);
     return rules.edit({ path, families: ["cost", "scope"], keywords });
   };
@@ -54,12 +61,12 @@ export function mutabilitySelect(rules: RuleEditor, key: ClassifiedKey): View {
 /** Names what classifies a key that has no rule of its own: an option, a broader rule or the provider facts. */
 function inheritedAnswer(
   { context }: RuleEditor,
-  { path, effect, onlyInOld }: ClassifiedKey,
+  { path, effect, onlyInOld, nesting }: ClassifiedKey,
 ): string | undefined {
   if (onlyInOld === "computed") return "Treated as computed";
 
   const { pair } = context.analysis.result ?? {};
-  const cost = pair?.topLevel?.keys.find((each) => each.path === path)?.cost;
+  const cost = pair?.topLevel?.keys.find((each) => each.path === (nesting?.parent ?? path))?.cost;
   if (cost) return `${CHOICES.get(cost) ?? cost} (inherited)`;
 
   const coverage = pair?.inferred ?? pair?.coverage;

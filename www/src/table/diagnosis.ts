@@ -1,4 +1,5 @@
 import { isCleared, labelOf } from "#package/model/labels.js";
+import { ENGINE_KEY_LABEL } from "#package/view/pair/conclusion.js";
 import type { Row } from "../report/types.js";
 
 const EFFECT_TONE = {
@@ -18,7 +19,7 @@ const SYMBOL = { calm: "equivalent", change: "changed", open: "undecided", ignor
 export const symbolOf = (row: Row): string => `is-${SYMBOL[diagnosisTone(row)]}`;
 
 function diagnosisTone(row: Row): keyof typeof SYMBOL {
-  if (row.group !== null || row.class === "ignored") return "ignored";
+  if (row.group !== null || row.class === "ignored" || row.isEngineKey) return "ignored";
   if (isCleared(row)) return "calm";
   return row.reallyChanges === "yes" && row.onlyInOld === undefined ? "change" : "open";
 }
@@ -26,5 +27,6 @@ function diagnosisTone(row: Row): keyof typeof SYMBOL {
 /** A position in a list has no diagnosis of its own; the row of the whole list has it. */
 export function rowLabel(row: Row): string {
   if (row.onlyInOld === "computed") return "Computed";
+  if (row.isEngineKey) return ENGINE_KEY_LABEL;
   return row.group === null ? labelOf(row) : "Differs by position";
 }

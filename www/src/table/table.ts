@@ -26,6 +26,15 @@ import {
 } from "../ui/text.js";
 import { showInEditor, showMoreRows, toggled, toggleRow } from "./actions.js";
 import { rowLabel, symbolOf, toneOf } from "./diagnosis.js";
+import {
+  contentsView,
+  coverageNote,
+  nestedKeyView,
+  nestedLines,
+  type ParentLine,
+  parentView,
+  type RowLine,
+} from "./nested.js";
 import { rowDetailView } from "./row-detail.js";
 import { unchangedKeys, unchangedRows } from "./unchanged.js";
 import { contextView, elementsView, lineDiff, REDACTED, valueView } from "./value.js";
@@ -116,12 +125,19 @@ function tableView(
   </tr></tbody>`;
 
   // The question has a key of its own, so that it keeps the focus when its rows change.
-  const items = rows.flatMap((row) => (row === firstOnlyInOld ? [undefined, row] : row));
-  const render = (row?: Row) => (row ? rowView(table, row, headings.length) : question);
+  const items = nestedLines(rows).flatMap((line) =>
+    "row" in line && line.row === firstOnlyInOld ? [undefined, line] : line,
+  );
+  const keyOf = (line?: ParentLine | RowLine) => line && ("row" in line ? line.row.path : ` ${line.parent}`);
+  const render = (line?: ParentLine | RowLine) => {
+    if (line === undefined) return question;
+    if ("row" in line) return rowView(table, line, headings.length);
+    return parentView(table.rules, line.parent, headings.length, table.isInteractive);
+  };
   return html`<table part="table">
     <caption class="visually-hidden">${caption}</caption>
     <thead><tr>${headings.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
-    ${repeat(items, (row) => row?.path, render)}
+    ${repeat(items, keyOf, render)}
     ${spellings.map((spelling) => spellingRow(spelling, headings.length))}
     ${showIf(firstOnlyInOld === undefined, unchangedView)}
   </table>`;
@@ -133,7 +149,8 @@ const cell = (label: string, content: View, span = 1): View =>
 const pathView = (path: string): View =>
   html`<code class="path" dir="auto">${path === "" ? html`<i>(entire value)</i>` : breakable(path)}</code>`;
 
-function rowView(table: Table, row: Row, width: number): View {
+function rowView(table: Table, line: RowLine, width: number): View {
+  const { row, above } = line;
   const { rules, detail, isInteractive } = table;
   const { analysis, navigation } = rules.context;
   const { isSaved } = analysis;
@@ -146,29 +163,47 @@ function rowView(table: Table, row: Row, width: number): View {
   const states = {
     forces: row.forcesReplace,
     part: row.group !== null,
+    nested: row.nesting !== undefined,
+    continued: above !== undefined,
     computed: row.onlyInOld === "computed",
     linked: row.path === navigation.linkedPath,
   };
   const classes = Object.entries(states).flatMap(([name, isOn]) => (isOn ? name : []));
 
+  const isListed = row.nesting !== undefined && row.group === null;
+  const name = isListed ? nestedKeyView(line) : pathView(row.label ?? row.path);
   // Alt+Enter does this from the keyboard, so the key is no tab stop.
   const key = html`<button class="key" tabindex="-1" title="Show in the editor"
-    @click=${() => showInEditor(rules.context, row)}>${pathView(row.label ?? row.path)}</button>`;
+    @click=${() => showInEditor(rules.context, row)}>${name}</button>`;
   const hasEditor = isInteractive && !rules.context.host.readonly;
-  const hasOnlyFlags = hasEditor && !rules.context.host.compact && row.onlyInOld === "computed";
-  const label = diagnosis(rules.context, row);
+
+  // An element says only what the one above it has not said.
+  const repeats = isListed && above !== undefined && !isOpen && hasSameOutcome(row, above);
+  const hasAnswer = isInteractive && !(isListed && above !== undefined) && row.group === null;
+  const context = row.nesting?.element.startsWith("[") === false ? [] : row.context;
 
   return html`<tbody class="row ${toneOf(row)} ${symbolOf(row)} ${classes.join(" ")}" data-path=${row.path} data-class=${row.class} part="row"
     @focusin=${() => hasEditor && navigation.link(row.path)} @focusout=${() => navigation.link(undefined)}>
     <tr tabindex="-1">
-      <th scope="row">${hasEditor ? key : pathView(row.label ?? row.path)} ${showIf(isFlagged, html`<span class="flag">${flag}</span>`)}${row.context?.map(contextView)}</th>
+      <th scope="row">${hasEditor ? key : name} ${showIf(isFlagged, html`<span class="flag">${flag}</span>`)}${context?.map(contextView)}</th>
       ${valueCells(table, row, isOpen)}
-      ${cell("Diagnosis", html`${hasOnlyFlags ? flagDetails(rules, row.path, label) : label} ${evidence(table, row)} ${positionsButton(rules.context, row)}`)}
-      ${showIf(detail.change === null, cell("Effect", effectView(row)))}
-      ${isInteractive ? cell("Mutability", mutabilitySelect(rules, row)) : null}
+      ${cell("Diagnosis", showIf(!repeats, diagnosisCell(table, row)))}
+      ${showIf(detail.change === null, cell("Effect", showIf(!repeats, effectView(row))))}
+      ${showIf(isInteractive, cell("Mutability", showIf(hasAnswer, [mutabilitySelect(rules, row), coverageNote(row)])))}
     </tr>
     ${isOpen ? expandedRow(rules, row, width) : null}
   </tbody>`;
+}
+
+const hasSameOutcome = (row: Row, other: Row): boolean =>
+  rowLabel(row) === rowLabel(other) && row.effect?.text === other.effect?.text && row.positions === undefined;
+
+function diagnosisCell(table: Table, row: Row): View {
+  const { rules, isInteractive } = table;
+  const { host } = rules.context;
+  const hasOnlyFlags = isInteractive && !host.readonly && !host.compact && row.onlyInOld === "computed";
+  const label = diagnosis(rules.context, row);
+  return html`${hasOnlyFlags ? flagDetails(rules, row.path, label) : label} ${evidence(table, row)} ${positionsButton(rules.context, row)}`;
 }
 
 const effectView = ({ effect }: Row): View =>
@@ -196,13 +231,21 @@ function spellingRow(spelling: ValueChange, width: number): View {
   </tbody>`;
 }
 
-function valueCells({ rules, columns, detail }: Table, row: Row, isOpen: boolean): View {
+/** A reordered list is one row, which has to say how the verdict matches its elements. */
+function listContents({ rules, isInteractive }: Table, row: Row): View {
+  const contents = contentsView(rules, row.label ?? row.path, isInteractive);
+  return contents && html`<p class="note">${contents}</p>`;
+}
+
+function valueCells(table: Table, row: Row, isOpen: boolean): View {
+  const { rules, columns, detail } = table;
   if (lacksValues(row))
     return cell("Differences", html`<span class="note">(values not shown)</span>`, columns.length);
   // Only value cells have the live value and the Hide button.
   const needsValues = isOpen || detail.isThreeWay || rules.context.table.revealed.includes(row.path);
   if (!needsValues || row.positions !== undefined) {
-    if (row.elements) return cell("Differences", elementsView(row.elements), columns.length);
+    if (row.elements)
+      return cell("Differences", [listContents(table, row), elementsView(row.elements)], columns.length);
     if (row.lines) return cell("Differences", lineDiff(row.lines), columns.length);
     if (isSummarized(row)) return cell("Differences", message(row.message, row.path), columns.length);
   }
@@ -237,6 +280,8 @@ function diagnosisBadge(context: Context, row: Row): View {
 /** The evidence for the label or, without any, the condition that only the user can confirm. */
 function evidence({ rules, isInteractive }: Table, row: Row): View {
   const { evidence, suggestion } = row;
+  if (row.isEngineKey) return html`<small class="condition">Not compared after normalizing.</small>`;
+
   const controls = showIf(isInteractive && !rules.context.host.readonly, equalityControls(rules, row));
   const source = row.settledBy?.source;
   if (source)

@@ -86,6 +86,33 @@ impl AddedValues {
         Some(self.last_applied.as_ref()?.contains(&format!("\"{name}\"")))
     }
 
+    /// Adds the map keys that neither the manifest nor the last applied one has. `kubectl apply` removes only what it has applied.
+    pub fn add_never_applied(&mut self, object: Field) {
+        let last_applied =
+            self.last_applied.as_deref().and_then(|json| serde_json::from_str::<Value>(json).ok());
+        if let Some(applied) = last_applied.filter(Value::is_object)
+            && !object.manifest.is_some_and(is_live_object)
+        {
+            self.add_unapplied_keys(object, &applied);
+        }
+    }
+
+    /// Lists are left as they are, because `kubectl` may replace one whole. Recursion is bounded by the depth of `applied`.
+    fn add_unapplied_keys(&mut self, map: Field, applied: &Value) {
+        for key in map.keys() {
+            let member = map.key(&key);
+            let is_in_manifest =
+                map.manifest.is_some_and(|manifest| manifest.members().any(|(name, _)| name == key));
+            match applied.get(&key) {
+                None if !is_in_manifest => self.add_if(member, true),
+                Some(inner) if member.manifest.is_some_and(Cursor::is_map) => {
+                    self.add_unapplied_keys(member, inner)
+                }
+                _ => {}
+            }
+        }
+    }
+
     /// Adds a field, whatever its value.
     pub fn add_if(&mut self, field: Field, condition: bool) {
         if condition

@@ -104,6 +104,7 @@ impl ObjectRules {
     /// Accounts for the values that the API server adds to a manifest, or drops from it.
     fn manifest(&mut self, facts: &TypeFacts, object: Field, added: &mut AddedValues) {
         metadata::add_metadata(added, object);
+        added.add_never_applied(object);
         let kind = facts.name.rsplit(':').next().unwrap_or_default();
         let is_built_in = facts.name != CUSTOM_RESOURCE || object.manifest.and_then(built_in_kind).is_some();
         if is_built_in {

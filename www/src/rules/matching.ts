@@ -1,0 +1,37 @@
+// The control that says how the verdict matches the elements of a list.
+
+import { html } from "lit";
+import { live } from "lit/directives/live.js";
+import { inputValue } from "../ui/fields.js";
+import type { View } from "../ui/text.js";
+import type { RuleEditor } from "./controller.js";
+
+const isMatching = (keyword: string): boolean => /^(?:keyed\(|set$)/.test(keyword);
+
+/** A key that is not a plain word is quoted. */
+const keyedBy = (key: string): string => `keyed(${/^[A-Za-z_]\w*$/.test(key) ? key : JSON.stringify(key)})`;
+
+export const matchBy = (rules: RuleEditor, list: string, key: string): Promise<void> =>
+  setMatching(rules, list, keyedBy(key));
+
+/** An empty keyword matches by position. Other normalizers of the list stay. */
+function setMatching(rules: RuleEditor, path: string, keyword: string): Promise<void> {
+  const others = rules.keywordsAt(path, "equality").filter((each) => !isMatching(each));
+  return rules.edit({ path, families: ["equality"], keywords: [...others, keyword].filter(Boolean) });
+}
+
+/** `keys` are the members that could identify an element. */
+export function matchingSelect(rules: RuleEditor, path: string, keys: readonly string[]): View {
+  const current = rules.keywordsAt(path, "equality").find(isMatching) ?? "";
+  const choices = new Map([["", "position"], ...keys.map((key) => [keyedBy(key), key] as const)]);
+  if (!choices.has(current))
+    choices.set(current, current === "set" ? "value" : current.slice("keyed(".length, -1));
+  if (choices.size === 1) return "matched by position";
+
+  return html`<label class="matching">matched by
+    <select aria-label="Match the elements of ${path} by" ?disabled=${!rules.canEdit}
+      @change=${(event: Event) => setMatching(rules, path, inputValue(event))}>
+      ${[...choices].map(([value, name]) => html`<option value=${value} .selected=${live(value === current)}>${name}</option>`)}
+    </select>
+  </label>`;
+}

@@ -1,0 +1,73 @@
+// Groups the rows of two documents under their top-level keys, and those of one property of a list's elements together.
+
+import { html } from "lit";
+import { groupBy } from "#package/text/collections.js";
+import type { Row } from "../report/types.js";
+import type { RuleEditor } from "../rules/controller.js";
+import { matchingSelect } from "../rules/matching.js";
+import { mutabilitySelect } from "../rules/mutability.js";
+import { breakable, count, screenReaderText, showIf, userText, type View } from "../ui/text.js";
+
+/** The heading of the rows below a top-level key. */
+export interface ParentLine {
+  parent: string;
+}
+
+/** A row, and the one above it if that is the same property of another element. */
+export interface RowLine {
+  row: Row;
+  above?: Row | undefined;
+}
+
+/** Each top-level key is at the place of its first row. */
+export function nestedLines(rows: readonly Row[]): (ParentLine | RowLine)[] {
+  const byParent = groupBy(rows, (row) => row.nesting?.parent ?? row);
+  return [...byParent].flatMap(([parent, inside]): (ParentLine | RowLine)[] => {
+    if (typeof parent !== "string") return [{ row: parent }];
+
+    const byPattern = groupBy(inside, (row) => row.nesting?.pattern);
+    const lines = [...byPattern.values()].flatMap((same) =>
+      same.map((row, index) => ({ row, above: same[index - 1] })),
+    );
+    return [{ parent }, ...lines];
+  });
+}
+
+/** `width` is the number of columns. */
+export function parentView(rules: RuleEditor, path: string, width: number, isInteractive: boolean): View {
+  return html`<tbody class="parent" data-key=${path}>
+    <tr>
+      <th scope="row"><code class="path" dir="auto">${breakable(path)}</code></th>
+      <td colspan=${width - (isInteractive ? 2 : 1)} class="note">${contentsView(rules, path, isInteractive)}</td>
+      ${showIf(isInteractive, html`<td data-label="Mutability"><div>${mutabilitySelect(rules, { path })}</div></td>`)}
+    </tr>
+  </tbody>`;
+}
+
+/** For example "3 elements, matched by name". Provider facts have their own way to match elements. */
+export function contentsView(rules: RuleEditor, path: string, isInteractive: boolean): View {
+  const pair = rules.context.analysis.result?.pair;
+  const key = pair?.topLevel?.keys.find((each) => each.path === path);
+  if (key === undefined || key.size === null) return null;
+  if (!key.isList) return count(key.size, "key");
+
+  const canMatch = isInteractive && pair?.isCustom === true;
+  return html`${count(key.size, "element")}${showIf(canMatch, html`, ${matchingSelect(rules, path, key.matchKeys)}`)}`;
+}
+
+/** The property without its top-level key, once, and the element that this line is about. */
+export function nestedKeyView({ row, above }: RowLine): View {
+  const { parent = "", pattern = "", element = "" } = row.nesting ?? {};
+  const property = pattern.slice(parent.length).replace(/^\./, "");
+  return html`${screenReaderText(row.label ?? row.path)}
+    <span class="nested-key" aria-hidden="true">
+      <code class="path" dir="auto">${showIf(above === undefined, breakable(property))}</code>
+      <span class="element-name" dir="auto">${userText(element)}</span>
+    </span>`;
+}
+
+export const coverageNote = ({ nesting }: Row): View =>
+  showIf(
+    nesting?.pattern.includes("[*]") === true,
+    html`<small class="covers">All elements, also added and removed ones</small>`,
+  );
