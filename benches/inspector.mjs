@@ -1,6 +1,6 @@
 // @ts-check
 // Measures the plan inspector on large plans: `node benches/inspector.mjs [FOLDER]`. FOLDER is the `dist/www` of another build,
-// whose first screen is measured in turn with this one's.
+// whose first screen and first search are measured in turn with this one's.
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -22,6 +22,8 @@ const WORKLOADS = [
 const TIMEOUT_MS = 300_000;
 /** The time for work that follows a result, such as layout. */
 const SETTLING_MS = 500;
+/** How long a reader looks at the loaded plan before searching. */
+const IDLE_MS = 5_000;
 /** Releases before 0.6.0 have a list instead of rows. */
 const FIRST_ROW = ".row-content, #list li";
 
@@ -55,7 +57,12 @@ async function measure(changes, rounds) {
   const results = [];
   for (let round = 0; round < rounds; round++) {
     const steps = await inNewTab(ours.url, review);
-    if (other) steps["first screen, other build"] = await inNewTab(other.url, openPlan);
+    steps["first totals"] = await inNewTab(ours.url, (page) => openPlan(page, ".early-totals, .row-content"));
+    steps["search after idle time"] = await inNewTab(ours.url, searchAfterIdleTime);
+    if (other) {
+      steps["first screen, other build"] = await inNewTab(other.url, openPlan);
+      steps["search after idle time, other build"] = await inNewTab(other.url, searchAfterIdleTime);
+    }
     results.push(steps);
   }
 
@@ -83,10 +90,11 @@ async function inNewTab(url, use) {
 
 /**
  * @param {Page} page
+ * @param {string} [awaited] The selector that ends the timing.
  * @returns {Promise<Timing>}
  */
-function openPlan(page) {
-  return timed(page, () => page.locator("#old-file").setInputFiles(planFile), FIRST_ROW, 0);
+function openPlan(page, awaited = FIRST_ROW) {
+  return timed(page, () => page.locator("#old-file").setInputFiles(planFile), awaited, 0);
 }
 
 /**
@@ -105,6 +113,16 @@ async function review(page) {
     "open a row": await type("j", ".resource .detail"),
     "first search": await type("/subnet", "#list[data-filtered]"),
   };
+}
+
+/**
+ * @param {Page} page
+ * @returns {Promise<Timing>}
+ */
+async function searchAfterIdleTime(page) {
+  await openPlan(page);
+  await timed(page, async () => {}, "#list[aria-busy=false]", IDLE_MS);
+  return timed(page, () => page.keyboard.type("/subnet"), "#list[data-filtered]", SETTLING_MS);
 }
 
 /**

@@ -13,7 +13,12 @@ const STYLE = `
 body { margin: 0 auto; max-width: 1200px; padding: 0 clamp(12px, 2vw, 24px) 48px; }
 header { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: 16px; }
 header * { overflow-wrap: anywhere; }
-header ul { flex-basis: 100%; margin-top: 0; }
+.gate { flex-basis: 100%; padding: 8px 12px; border-inline-start: 4px solid var(--tone); border-radius: 4px; font-size: 0.9375rem; }
+.gate { --tone: light-dark(#0b4f99, #9ccbff); background: color-mix(in srgb, var(--tone) 7%, Canvas); }
+.gate.failed { --tone: light-dark(#ae2318, #ffa398); }
+.gate.undecided { --tone: light-dark(#7a4d00, #f0cf7c); }
+.gate p { margin: 0; color: var(--tone); }
+.gate ul { margin: 4px 0 0; padding-inline-start: 20px; }
 h1 { font-size: 1.0625rem; }
 `;
 
@@ -73,7 +78,8 @@ function gateHtml(gate: GateView): string {
   );
   const items = [...gateDetails(gate), ...approvals].map((line) => `<li>${richHtml(line)}</li>`);
   const caption = `<p><strong>${richHtml(gateCaption(gate))}</strong></p>`;
-  return items.length === 0 ? caption : `${caption}<ul>${items.join("")}</ul>`;
+  const list = items.length === 0 ? "" : `<ul>${items.join("")}</ul>`;
+  return `<div class="gate ${gate.result}">${caption}${list}</div>`;
 }
 
 const richHtml = (text: RichText): string =>

@@ -75,7 +75,7 @@ export class Inspector {
   // The readers below are bound, so that `expect.poll` can take them.
 
   /** The addresses that no filter hides. */
-  readonly addresses = () => this.texts(".resource:not([hidden]) .address, li:not([hidden]) > [data-member]");
+  readonly addresses = () => this.texts(".resource:not([hidden]) .address, [data-member]:not([hidden] *)");
   readonly openAddresses = () => this.texts(".resource[open]:has(> .detail) .address");
   readonly focusedAddresses = () => this.texts("summary:focus .address, [data-member]:focus");
   readonly equivalentAddresses = () => this.texts('.subject:has-text("equivalent by your rules") .address');

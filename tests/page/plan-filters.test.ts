@@ -34,7 +34,7 @@ describe("filters", () => {
       await inspector.filter(name).check();
       await expect.poll(inspector.addresses, { message: name }).toEqual(expected);
     }
-    await expect.poll(inspector.status).toBe("1 of 10 rows");
+    await expect.poll(inspector.status).toBe("1 match");
   });
 
   test("count avoidable changes as the summary of the other outputs does", async () => {

@@ -198,8 +198,12 @@ test("a new plan leads with its comparison to the previous one", { tags: "featur
       .replace('["delete","create"]', '["no-op"]'),
   );
   await expect
-    .poll(async () => oneLine((await page.locator(".previous-plan").allInnerTexts()).join()))
+    .poll(async () => oneLine((await page.locator(".previous-plan").allTextContents()).join()))
     .toMatch(/1 resolved.*store_topic\.orders/);
+  expect(await page.locator(".previous-plan").innerText()).not.toContain("store_topic.orders");
+
+  await page.getByRole("button", { name: "Dismiss" }).click();
+  await page.locator(".previous-plan").waitFor({ state: "detached" });
 });
 
 describe("several inputs in a row", () => {

@@ -98,6 +98,6 @@ test("rapid key presses lose no step", async () => {
   for (let step = 0; step < 42; step++) await keyboard.press("n");
   await keyboard.press("Enter");
 
-  await expect.poll(inspector.openAddresses).toEqual(["store_item.n35"]);
-  expect(await shown.rows()).toEqual(["at35 | 35 | 36 | Details"]);
+  await expect.poll(inspector.openAddresses).toEqual(["store_item.n34"]);
+  expect(await shown.rows()).toEqual(["at34 | 34 | 35 | Details"]);
 });

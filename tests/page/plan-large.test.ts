@@ -28,7 +28,7 @@ test("of 20,000 changes, the routine ones load by search or on request", {
 
   await search.fill("n149");
   await expect.poll(inspector.addresses).toHaveLength(100);
-  await page.locator("[data-kind=other] .unloaded button").click();
+  await page.locator("[data-kind=section] .unloaded button").click();
   await expect.poll(inspector.addresses).toHaveLength(111);
 
   const loaded = await rowCount();

@@ -2,7 +2,7 @@
 
 import { happensTo, hasAction } from "../../model/actions.js";
 import type { Resource } from "../../model/report.js";
-import { emptyList } from "../../text/collections.js";
+import { emptyList, groupBy } from "../../text/collections.js";
 import { ACCESS_TITLE, headingOf, needsHeading, remarksOf } from "../captions.js";
 import { isDeep } from "../plan/cascade.js";
 import { groupView } from "../plan/change.js";
@@ -17,16 +17,18 @@ import { membersOf } from "../plan/outline.js";
 import { traceViews } from "../plan/section.js";
 import { mayWeaken } from "../plan/security.js";
 import type { OutlinedStack } from "../plan/stacks.js";
-import { headlineTotals } from "../plan/totals.js";
 import { TRACE_TITLE } from "../plan/trace.js";
-import { nonEmpty, plainText, rich } from "../rich-text.js";
+import { code, nonEmpty, plainText, rich } from "../rich-text.js";
 import type { AdviceView, CascadeView, ChangeView, RichText } from "../types.js";
 import { diffOf } from "../values/attributes.js";
+import { compareNames, type Sections, sectionsOf, totalsLabel } from "./contents.js";
 import { driftRow, groupSlots, outputRow, resourceRow } from "./rows.js";
 import type { CardKind, CardPart, CardView, RowSlot, RowView } from "./types.js";
 
 /** A larger graph is harder to read than the indented rows. */
 const MAX_GRAPH_NODES = 12;
+/** Up to this many rows with equal changes are shown one by one. */
+export const MAX_UNFOLDED = 5;
 
 interface SharedCard {
   card: CardView;
@@ -35,6 +37,8 @@ interface SharedCard {
 
 export class StackCards {
   readonly drift: DriftSelection;
+  /** Empty for a short plan. */
+  readonly sections: Sections;
 
   readonly #options: ChangeOptions;
   readonly #groups: ChangeGroup[];
@@ -43,6 +47,8 @@ export class StackCards {
   readonly #placed = new Set<Resource>();
   readonly #sharedCards = new Map<string, SharedCard>();
   readonly #foldKeys = new Map<string, number>();
+  /** The ordinary changes of a long plan, which wait until they can be sorted by section. */
+  readonly #sectionSlots: RowSlot[] = [];
   #cardCount = 0;
 
   constructor(
@@ -54,6 +60,7 @@ export class StackCards {
     this.#groups = [...destructive, ...updates, ...others, ...standing];
     this.#roots = new Set(this.#groups.flatMap(({ roots }) => roots));
     this.drift = selectDrift(stack, stack.options);
+    this.sections = sectionsOf(stack.resources.filter((each) => hasAction(each) && !isRead(each)));
   }
 
   /** Explains one group at a time, so that the first cards need not wait for the last. */
@@ -64,33 +71,75 @@ export class StackCards {
       const view = groupView(group, options);
       const isCause =
         index < destructive.length || (needsHeading(view) && !group.roots[0].followsLatestValue);
-      yield this.#groupPart(group, view, isCause);
+      if (isCause) yield this.#causePart(group, view);
+      else yield* this.#ordinaryParts(group, view);
     }
 
-    const hasCauses = this.#cardCount > 1;
+    // Before sections, the shared card has what stands out from them.
+    const hasSections = this.#sectionSlots.length > 0;
+    const otherTitle = hasSections ? "Notable changes" : "Other changes";
+    const hasOtherCards = hasSections || this.#cardCount > 1;
     for (const { card, resources } of this.#sharedCards.values()) {
-      const title = card.kind === "other" && hasCauses ? ["Other changes"] : card.title;
+      const title = card.kind === "other" && hasOtherCards ? [otherTitle] : card.title;
       yield { card: { ...card, title, totals: totalsLabel(resources) }, slots: [] };
     }
 
+    yield* this.#sectionParts();
     yield* this.#closingParts().filter(({ card, slots }) => slots.length + card.traces.items.length > 0);
   }
 
-  #groupPart(group: ChangeGroup, view: ChangeView, isCause: boolean): CardPart {
+  #slots(
+    resources: readonly Resource[],
+    group: ChangeGroup,
+    view: ChangeView,
+    remarks: RichText[],
+  ): RowSlot[] {
+    return groupSlots(resources, { group, view, remarks, options: this.#options }, this.#foldKeys);
+  }
+
+  *#ordinaryParts(group: ChangeGroup, view: ChangeView): Generator<CardPart> {
     const resources = this.#claim(group, view);
-    const slots = (remarks: RichText[]) =>
-      groupSlots(resources, { group, view, remarks, options: this.#options }, this.#foldKeys);
+    const slots = this.#slots(resources, group, view, remarksOf({ ...view, impact: [] }, new Set()));
 
-    if (!isCause) {
-      const remarks = remarksOf({ ...view, impact: [] }, new Set());
-      return { card: this.#ordinaryCard(group, view, resources), slots: slots(remarks) };
+    if (this.#belongsInSections(group, view)) {
+      for (const slot of slots) this.#sectionSlots.push(slot);
+    } else {
+      yield { card: this.#ordinaryCard(group, view, resources), slots };
     }
+  }
 
+  /** Risks stay first, and dependents stay with their source. One update to many modules stays one row. */
+  #belongsInSections(group: ChangeGroup, view: ChangeView): boolean {
+    const { roots, dependents, created } = group;
+    if (!this.sections.has(roots[0]) || view.changesAccess || roots[0].followsLatestValue) return false;
+
+    const hasRisk = roots.some((root) => dataRisk(root) > 0 || mayWeaken(root));
+    const hasFollowers = dependents.length + created.length > 0;
+    const spansSections = new Set(roots.map((root) => this.sections.get(root))).size > 1;
+    const isBulkUpdate = view.action !== "create" && roots.length > MAX_UNFOLDED && spansSections;
+    return !hasRisk && !hasFollowers && !isBulkUpdate;
+  }
+
+  *#sectionParts(): Generator<CardPart> {
+    const byType = this.#sectionSlots.sort((a, b) => compareNames(a.resource.type, b.resource.type));
+    const bySection = [...groupBy(byType, ({ resource }) => this.sections.get(resource) ?? "")];
+    const topLevel = new Set(this.sections.values()).size > 1 ? "Top level" : "Changes by type";
+
+    for (const [name, slots] of bySection.sort(([a], [b]) => compareNames(a, b))) {
+      const card = this.#card("section", name === "" ? [topLevel] : code(name));
+      yield { card: { ...card, totals: totalsLabel(slots.map(({ resource }) => resource)) }, slots };
+    }
+  }
+
+  #causePart(group: ChangeGroup, view: ChangeView): CardPart {
+    const resources = this.#claim(group, view);
     const advice = cardAdvice(view);
     const isPlainRemoval =
       view.action === "delete" && view.edit === null && view.cascade === null && advice.length === 0;
-    if (isPlainRemoval)
-      return { card: this.#sharedCard("cause", headingOf(view), resources), slots: slots(view.notes) };
+    if (isPlainRemoval) {
+      const card = this.#sharedCard("cause", headingOf(view), resources);
+      return { card, slots: this.#slots(resources, group, view, view.notes) };
+    }
 
     const card = {
       ...this.#card("cause", headingOf(view)),
@@ -100,7 +149,7 @@ export class StackCards {
       graph: graphOf(view),
       shifts: view.edit?.shifts ?? emptyList(),
     };
-    return { card, slots: slots([]) };
+    return { card, slots: this.#slots(resources, group, view, []) };
   }
 
   #ordinaryCard({ roots: [root] }: ChangeGroup, view: ChangeView, resources: readonly Resource[]): CardView {
@@ -214,11 +263,6 @@ const isRead = (resource: Resource): boolean => happensTo(resource).action === "
 /** The row of a resource that is read or left unchanged. */
 const restingRow = (resource: Resource, options: ChangeOptions): RowView =>
   resourceRow(resource, { ...diffOf(resource, options), notes: [] });
-
-const totalsLabel = (resources: readonly Resource[]): string =>
-  headlineTotals([...new Set(resources)])
-    .map(({ text }) => text)
-    .join(", ");
 
 /** Risks to data and security come first, and then the unusual values, in the terminal's order. */
 function notableFirst(roots: readonly Resource[], { members }: ChangeView): Resource[] {

@@ -16,6 +16,7 @@ import { impactText } from "../plan/impact.js";
 import { moveNote, variantReader } from "../plan/members.js";
 import type { ChangeOptions } from "../plan/options.js";
 import type { ChangeGroup } from "../plan/outline.js";
+import { dataRiskOf } from "../plan/risks.js";
 import { outputViews } from "../plan/section.js";
 import { mayWeaken } from "../plan/security.js";
 import { counterpartIn, successorsOf } from "../plan/successors.js";
@@ -51,7 +52,7 @@ export function groupSlots(
     loading: isRoutine(position) ? "routine" : "always",
     build: () => {
       const row = { ...resourceRow(position.resource, changesOf(position.resource)), depth: position.depth };
-      return { ...row, foldKey: foldKeyOf(row, position, foldKeys) };
+      return { ...row, ...sharingKeys(row, position, context.group, foldKeys) };
     },
   }));
 }
@@ -68,6 +69,7 @@ export function resourceRow(resource: Resource, changes: RowChanges): RowView {
     ...objectNameOf([resource], changes.attributes),
     impact: impactText(resource),
     mayWeaken: mayWeaken(resource),
+    isNotCopied: dataRiskOf(resource) === "not-copied",
     isEquivalentByRules: isLess(resource.verdict.action, heading.action),
   };
 }
@@ -105,22 +107,39 @@ function plainRow(heading: ResourceHeading, { attributes, hidden, notes, links =
     links,
     impact: [],
     mayWeaken: false,
+    isNotCopied: false,
     isEquivalentByRules: false,
     depth: 0,
     foldKey: null,
+    similarKey: null,
   };
 }
 
-/** Changes over the limit may differ although the rows are equal. */
-function foldKeyOf(row: RowView, position: RowPosition, foldKeys: Map<string, number>): number | null {
-  if (position.hasDependents || row.logicalId || row.hidden.some(({ reason }) => reason === "overflow"))
-    return null;
+function sharingKeys(
+  row: RowView,
+  { hasDependents, source }: RowPosition,
+  group: ChangeGroup,
+  keys: Map<string, number>,
+): Pick<RowView, "foldKey" | "similarKey"> {
+  // Changes over the limit may differ although the rows are equal.
+  const overflows = row.hidden.some(({ reason }) => reason === "overflow");
+  if (hasDependents || overflows) return { foldKey: null, similarKey: null };
 
   const { id: _id, name: _name, objectName: _objectName, hidden: _hidden, ...content } = row;
-  const text = JSON.stringify([position.source?.id, content]);
-  const key = foldKeys.get(text) ?? foldKeys.size;
-  foldKeys.set(text, key);
-  return key;
+  const { attributes: _attributes, logicalId, ...heading } = content;
+  const isSimilar = row.action === "create" && !group.isEdit && source === undefined;
+  return {
+    foldKey: logicalId ? null : numbered(keys, [source?.id, content]),
+    similarKey: isSimilar ? numbered(keys, [group.roots[0].id, heading]) : null,
+  };
+}
+
+/** Gives equal values the same number. */
+function numbered(numbers: Map<string, number>, value: unknown): number {
+  const text = JSON.stringify(value);
+  const number = numbers.get(text) ?? numbers.size;
+  numbers.set(text, number);
+  return number;
 }
 
 function changeReader(context: GroupContext): ChangeReader {

@@ -32,6 +32,7 @@ export const CARD_KINDS = [
   "cause",
   "access",
   "other",
+  "section",
   "standing",
   "outputs",
   "drift",
@@ -41,6 +42,17 @@ export const CARD_KINDS = [
 ] as const;
 
 export type CardKind = (typeof CARD_KINDS)[number];
+
+/** The contents of a long plan. A plan without modules has one section. */
+export type ContentsView = Truncated<SectionView>;
+
+export interface SectionView {
+  /** A module, construct or component. Empty at the top level. */
+  name: string;
+  totals: string;
+  /** The changed resources of each type. */
+  types: { label: string; ids: number[] }[];
+}
 
 /** An attribute through which a resource depends on another. */
 export interface LinkView {
@@ -60,12 +72,16 @@ export interface RowView extends ResourceHeading, RowChanges {
   /** The effect on data or identity. May be empty. */
   impact: RichText;
   mayWeaken: boolean;
+  /** Whether the replacement starts without the data of the old object. */
+  isNotCopied: boolean;
   /** Whether the user's rules call for less than the planned action. */
   isEquivalentByRules: boolean;
   /** The level below its source; 0 if it has none in the card. */
   depth: number;
   /** Equal for the rows of a card that may share one. Null if the row must stand alone. */
   foldKey: number | null;
+  /** Equal for the creations that may print their shared values once. */
+  similarKey: number | null;
 }
 
 /** A resource's place in a card. Building a row reads findings, so it is put off until the row is needed. */

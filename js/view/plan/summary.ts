@@ -22,6 +22,14 @@ const MAX_DETAILS = 5;
 export const isCompletePlan = (report: PlainPlan): boolean =>
   !hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
 
+/** The counts of actions, which are known before any cause or risk. Undefined if no resource changes. */
+export function earlyTotals(report: PlainPlan): string | undefined {
+  const totals = headlineTotals(report.resources);
+  if (totals.length === 0) return undefined;
+
+  return `${subjectOf(report)}: ${headlineOf(totals, [], { isComplete: isCompletePlan(report), isFragment: false })}`;
+}
+
 export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanSummary {
   const changes = report.resources.filter(hasAction);
   const isComplete = isCompletePlan(report);

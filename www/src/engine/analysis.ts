@@ -37,8 +37,10 @@ export class Analysis implements ReactiveController, TableState {
   isRestored = false;
   /** Work that has run long enough to show progress. */
   readonly slowTasks = new Set<{ label: string }>();
+  /** The counts of the plan that is being analyzed. */
+  earlyTotals: string | undefined;
 
-  readonly #worker = new WorkerClient();
+  readonly #worker = new WorkerClient(({ totals }) => this.#showTotals(totals));
   #saved: Queries | undefined;
   /** The `plan` input, if it turned out to be a saved report. */
   #savedPlan: Source | undefined;
@@ -49,6 +51,8 @@ export class Analysis implements ReactiveController, TableState {
   #predatesPaste = false;
   #running: Promise<void> | undefined;
   #workerVersion = -1;
+  /** The version of the documents that the worker has read last. */
+  #readVersion = -1;
   #resultVersion = -1;
   #recoveredVersion = -1;
   #run = 0;
@@ -94,6 +98,7 @@ export class Analysis implements ReactiveController, TableState {
 
   documentsChanged(): void {
     this.version += 1;
+    this.earlyTotals = undefined;
     this.selection = NO_SELECTION;
     // Values in a stale result could not be hidden again.
     if (this.revealed.length > 0) this.result = undefined;
@@ -206,6 +211,13 @@ export class Analysis implements ReactiveController, TableState {
       await awaited;
     }
     if (this.#precomputed || version !== this.version) throw new Canceled();
+  }
+
+  /** The worker may still be analyzing earlier input. */
+  #showTotals(totals: string | undefined): void {
+    if (this.#readVersion !== this.version) return;
+    this.earlyTotals = totals;
+    this.host.requestUpdate();
   }
 
   #start(): void {
@@ -331,6 +343,7 @@ export class Analysis implements ReactiveController, TableState {
     const { needsSchemas } = await this.#worker.call("read", sources);
     const schemas = needsSchemas ? await loadSchemas() : undefined;
     if (!isLatest()) throw new Superseded();
+    this.#readVersion = this.version;
 
     return this.#withFacts(isLatest, () =>
       this.#worker.call("analyze", settings, selection, this.isRestored, schemas),
@@ -354,7 +367,7 @@ export class Analysis implements ReactiveController, TableState {
     const { host } = this;
     const isComplete = this.isSaved || !isEmpty(host.plan) || !SIDES.some((side) => isEmpty(host[side]));
     const isUsable = isComplete && (result.plan ?? result.pair) !== null;
-    this.failure = undefined;
+    this.failure = this.earlyTotals = undefined;
     this.problems = result.problems;
     this.rules = rules ?? this.rules;
     this.isStale = !isUsable || result.fallbackRules === "previous";

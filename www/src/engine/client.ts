@@ -3,7 +3,7 @@
 import workerText from "virtual:worker";
 import { NoModule, packedModule } from "#package/bridge/packed.js";
 import { DisplayError } from "../report/errors.js";
-import type { Methods, Reply } from "./worker.js";
+import type { Methods, Progress, Reply } from "./worker.js";
 
 export type Method = keyof Methods;
 export type Args<M extends Method> = Parameters<Methods[M]>;
@@ -27,6 +27,8 @@ export class WorkerClient {
   #started: Promise<void> | undefined;
   #calls = 0;
   #stopReason: Error | undefined;
+
+  constructor(private readonly onProgress?: (progress: Progress) => void) {}
 
   /** An eager worker loads its script while the module downloads and compiles. */
   start(isEager = false): Promise<void> {
@@ -75,7 +77,9 @@ export class WorkerClient {
   #spawn(): Worker {
     workerUrl ??= createWorkerUrl();
     const worker = new Worker(workerUrl);
-    worker.addEventListener("message", ({ data }: MessageEvent<Reply>) => {
+    worker.addEventListener("message", ({ data }: MessageEvent<Reply | Progress>) => {
+      if ("totals" in data) return this.onProgress?.(data);
+
       const call = this.#pending.get(data.id);
       this.#pending.delete(data.id);
       if ("error" in data)

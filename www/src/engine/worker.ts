@@ -4,6 +4,7 @@ import { call, instantiateFrom, start } from "#package/bridge/module.js";
 import { type BothSides, splitSides } from "#package/bridge/sides.js";
 import { topLevelKeysOf } from "#package/bridge/source.js";
 import { isPlan } from "#package/model/resources.js";
+import { earlyTotals } from "#package/view/plan/summary.js";
 import { documentQueries } from "../report/document.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText, textBlob } from "../report/export.js";
@@ -26,6 +27,10 @@ import { FIELD_LIMIT, readSource, type Source } from "./source.js";
 
 export type Methods = typeof METHODS;
 export type Reply = { id: number } & ({ result: unknown } | { error: string; isForUser: boolean });
+/** Sent during an analysis, as soon as the plan has been read. */
+export interface Progress {
+  totals: string | undefined;
+}
 /** A plan, one of two documents, or a document that holds both. */
 export type InputKind = "plan" | "document" | BothSides;
 /** A saved report has no `rules`. */
@@ -72,6 +77,8 @@ const METHODS = {
       analyzed.report.dispose();
       return null;
     }
+    if (isPlan(analyzed.report)) postMessage({ totals: earlyTotals(analyzed.report) } satisfies Progress);
+
     session = new Session(analyzed.report, settings);
     // A restored plan inherits the secrets of the one that it replaces, but is not a revision of it.
     sincePrevious = isRestored && "plan" in documents ? undefined : analyzed.sincePrevious;

@@ -4,10 +4,10 @@ import { html } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { repeat } from "lit/directives/repeat.js";
 import type { NonEmpty, Truncated } from "#package/text/collections.js";
-import { chunksOf, groupBy } from "#package/text/collections.js";
+import { chunksOf, groupBy, sumBy } from "#package/text/collections.js";
+import { MAX_UNFOLDED } from "#package/view/document/cards.js";
 import type { CardKind, CardView, RowView } from "#package/view/document/types.js";
 import type { ShiftView, TraceView } from "#package/view/types.js";
-import { totalHidden } from "#package/view/values/hidden.js";
 import type { DocumentEntry } from "../report/document-types.js";
 import { PAGE_SIZE } from "../report/types.js";
 import { button } from "../ui/fields.js";
@@ -19,9 +19,11 @@ import { graphView } from "./graph.js";
 import { changedLines } from "./lines.js";
 import type { LoadedCard } from "./loaded-document.js";
 import { foldView, resourceView } from "./row.js";
+import { similarView } from "./similar.js";
 
-/** Up to this many rows with equal changes are shown one by one. */
-const MAX_UNFOLDED = 5;
+/** This many similar creations or more share their values, in tables of a limited length. */
+const MIN_SIMILAR = 3;
+const MAX_TABLE_ROWS = 100;
 /** The rows that are rendered, and skipped by the browser, together. */
 const CHUNK_ROWS = 20;
 
@@ -68,25 +70,46 @@ function cardHeader(plan: PlanController, { title, totals, notes, advice, graph 
   </header>`;
 }
 
-/** Groups the rows that share one. Each group is at the place of its first row. */
-function folded(rows: readonly RowView[]): NonEmpty<RowView>[] {
-  const equal = groupBy(rows, (row) => row.foldKey ?? row);
-  const isFolded = ({ foldKey }: RowView) =>
-    foldKey !== null && (equal.get(foldKey)?.length ?? 0) > MAX_UNFOLDED;
-  return [...groupBy(rows, (row) => (isFolded(row) ? row.foldKey : row)).values()];
+/** One or more resources, and how their row shows them. */
+interface RowGroup {
+  rows: NonEmpty<RowView>;
+  render(plan: PlanController, rows: NonEmpty<RowView>): View;
 }
 
-function chunkView(plan: PlanController, chunk: readonly NonEmpty<RowView>[]): View {
-  const all = chunk.flat();
-  const render = (rows: NonEmpty<RowView>) =>
-    rows.length === 1 ? resourceView(plan, rows[0]) : foldView(plan, rows);
+/** Groups the rows that share one. Each group is at the place of its first row. */
+function folded(rows: readonly RowView[]): RowGroup[] {
+  const equal = groupBy(rows, ({ foldKey }) => foldKey);
+  const isFolded = ({ foldKey }: RowView) =>
+    foldKey !== null && (equal.get(foldKey)?.length ?? 0) > MAX_UNFOLDED;
+  const similar = groupBy(rows, (row) => (isFolded(row) ? null : row.similarKey));
+  const isSimilar = ({ similarKey }: RowView) =>
+    similarKey !== null && (similar.get(similarKey)?.length ?? 0) >= MIN_SIMILAR;
+
+  const groups = groupBy(rows, (row) => {
+    if (isFolded(row)) return row.foldKey;
+    return isSimilar(row) ? row.similarKey : row;
+  });
+  return [...groups.values()].flatMap((group): RowGroup[] => {
+    if (isFolded(group[0])) return [{ rows: group, render: foldView }];
+    return chunksOf(group, MAX_TABLE_ROWS).map((part) => ({
+      rows: part as NonEmpty<RowView>,
+      render: part.length === 1 ? singleView : similarView,
+    }));
+  });
+}
+
+const singleView: RowGroup["render"] = (plan, [row]) => resourceView(plan, row);
+
+function chunkView(plan: PlanController, chunk: readonly RowGroup[]): View {
+  const all = chunk.flatMap(({ rows }) => rows);
+  const groupView = ({ rows, render }: RowGroup) => render(plan, rows);
 
   return memoized(
     plan,
     all,
     all,
     () => html`<div class="chunk" ?hidden=${!all.some(({ id }) => plan.isVisible(id))}
-    .style="--rows: ${chunk.length}">${repeat(chunk, ([first]) => first.id, render)}</div>`,
+    .style="--rows: ${chunk.length}">${repeat(chunk, ({ rows }) => rows[0].id, groupView)}</div>`,
   );
 }
 
@@ -104,10 +127,10 @@ function unloadedView(plan: PlanController, { kind }: CardView, unloaded: readon
 }
 
 function foldedAttributesView(rows: readonly RowView[]): View {
-  const counts = totalHidden(rows.flatMap(({ hidden }) => hidden)).map(({ text }) => text);
+  const total = sumBy(rows, ({ hidden }) => sumBy(hidden, ({ count }) => count));
   return showIf(
-    counts.length > 0,
-    html`<p class="folded-attributes"><small>Attributes shown only in open rows: ${counts.join(", ")}.</small></p>`,
+    total > 0,
+    html`<p class="folded-attributes"><small>${count(total, "hidden attribute")}</small></p>`,
   );
 }
 

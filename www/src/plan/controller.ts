@@ -7,9 +7,11 @@ import type { PlanResult } from "../report/types.js";
 import type { RulesController } from "../rules/controller.js";
 import type { ShareController } from "../share/controller.js";
 import type { Context } from "../ui/context.js";
-import { count, number } from "../ui/text.js";
+import { number } from "../ui/text.js";
+import { SearchHighlights } from "./highlights.js";
 import { DocumentLoader } from "./loader.js";
 import { OpenResource } from "./open-resource.js";
+import { StickyBar } from "./sticky-bar.js";
 
 /** A filter or a search loads up to this many of the matching rows that load on request. */
 const MAX_LOADED_MATCHES = 100;
@@ -22,6 +24,9 @@ export class PlanController implements ReactiveController {
   /** By resource ID, in the order of opening. */
   readonly opened = new Map<number, OpenResource>();
   readonly loader: DocumentLoader;
+  readonly bar: StickyBar;
+  /** Whether the reader has dismissed the comparison with the previous plan. */
+  hidesPrevious = false;
   /** The version of the input that is shown. */
   version = -1;
 
@@ -35,6 +40,8 @@ export class PlanController implements ReactiveController {
     private readonly share: ShareController,
   ) {
     this.loader = new DocumentLoader(context);
+    this.bar = new StickyBar(context.host);
+    new SearchHighlights(context.host, () => (this.matches ? this.query : ""));
     context.host.addController(this);
   }
 
@@ -56,9 +63,10 @@ export class PlanController implements ReactiveController {
     return this.filter !== "changes" || this.matches !== undefined;
   }
 
-  /** For example "4 of 21 rows". */
+  /** For example "4 matches". It has no total, because a search also covers what "All" does not count. */
   get matchCaption(): string {
-    return `${number(this.#visibleEntries().length)} of ${count(this.loader.document.entries.size, "row")}`;
+    const { length } = this.#visibleEntries();
+    return `${number(length)} ${length === 1 ? "match" : "matches"}`;
   }
 
   /** The open row that has the focus. */
@@ -124,6 +132,27 @@ export class PlanController implements ReactiveController {
     await this.context.navigation.toResource(id);
   }
 
+  /** Scrolls to the first of these resources without opening it. A row in its own section is preferred. */
+  async scrollToFirst(ids: readonly number[]): Promise<void> {
+    const { version, loader } = this;
+    await loader.finished();
+    if (version !== this.version) return;
+
+    const wanted = new Set(ids);
+    const { entries, cards } = loader.document;
+    const candidates = [...entries.values()].filter(({ id }) => wanted.has(id));
+    const first = candidates.find(({ card }) => cards.get(card)?.view.kind === "section") ?? candidates[0];
+    if (first === undefined) return;
+
+    await loader.request([first.id]);
+    await this.context.navigation.toResource(first.id);
+  }
+
+  dismissPrevious(): void {
+    this.hidesPrevious = true;
+    void this.context.navigation.to(".plan-summary");
+  }
+
   async goToAddress(address: string): Promise<void> {
     const id = await this.context.analysis.query("locate", address, this.filter).catch(() => undefined);
     if (id === undefined) this.context.announcer.toast("The plan has no change at that address.");
@@ -144,6 +173,7 @@ export class PlanController implements ReactiveController {
 
   #start({ firstBatch }: PlanResult, version: number): void {
     this.version = version;
+    this.hidesPrevious = false;
     this.#clearFilters();
     this.loader.start(firstBatch);
   }
@@ -174,7 +204,7 @@ export class PlanController implements ReactiveController {
   async #showMatches(): Promise<void> {
     this.context.host.requestUpdate();
     await this.loader.finished();
-    this.context.announcer.announce(this.matchCaption);
+    this.context.announcer.announce(this.isFiltered ? this.matchCaption : "All changes");
 
     if (!this.isFiltered) return;
     const first = this.#visibleEntries().slice(0, MAX_LOADED_MATCHES);

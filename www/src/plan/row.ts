@@ -27,7 +27,7 @@ export function resourceView(plan: PlanController, row: RowView): View {
   const onToggle = ({ target }: Event) =>
     (target as HTMLDetailsElement).open ? plan.open(id) : plan.close(id);
 
-  return html`<details class="resource" data-id=${id} data-action=${row.action} data-loss=${row.dataLoss}
+  return html`<details class="resource" data-id=${id} data-action=${row.action} data-loss=${lossOf(row)}
       ?hidden=${!isVisible} .open=${opened !== undefined} @toggle=${onToggle}>
     <summary @click=${keepSelection}>${guard([row], () => rowContent(row, nameView(row)))}</summary>
     ${opened && detailView(plan, opened, row)}
@@ -38,12 +38,8 @@ export function resourceView(plan: PlanController, row: RowView): View {
 export function foldView(plan: PlanController, rows: NonEmpty<RowView>): View {
   const [first] = rows;
   const match = rows.find(({ id }) => plan.isVisible(id));
-  const opened = rows.filter(({ id }) => plan.opened.has(id));
 
-  const member = (
-    row: RowView,
-  ) => html`<li ?hidden=${!plan.isVisible(row.id)}><button class="link" data-member=${row.id}
-    @click=${() => plan.goTo(row.id)}>${userText(row.name)}</button> <small>${userText(row.objectName ?? "")}</small></li>`;
+  const member = (row: RowView) => html`<li ?hidden=${!plan.isVisible(row.id)}>${memberView(plan, row)}</li>`;
   const members = chunksOf(rows, MEMBERS_PER_LIST).map((chunk) =>
     guard(
       [...chunk, plan.filter, plan.matches],
@@ -51,17 +47,35 @@ export function foldView(plan: PlanController, rows: NonEmpty<RowView>): View {
     ),
   );
 
-  return html`<div class="fold" data-action=${first.action} data-loss=${first.dataLoss} ?hidden=${match === undefined}>
+  return html`<div class="fold" data-action=${first.action} data-loss=${lossOf(first)} ?hidden=${match === undefined}>
       ${guard([first, rows.length], () => rowContent(first, html`<b>${count(rows.length, "resource")}</b>`))}
       <div class="members" ?data-scrolls=${rows.length > MAX_UNSCROLLED_MEMBERS}>${members}</div>
     </div>
     ${match && matchView(plan, match)}
-    ${repeat(
-      opened,
-      ({ id }) => id,
-      (row) => resourceView(plan, row),
-    )}`;
+    ${openMembers(plan, rows)}`;
 }
+
+/** The name of a resource that shares a row. A `prefix` that the row states takes no space, but can be found and copied. */
+export function memberView(plan: PlanController, row: RowView, prefix = ""): View {
+  const { id, name, objectName, logicalId } = row;
+  const text = [
+    html`<span class="stated">${userText(prefix)}</span>`,
+    addressText(name.slice(prefix.length)),
+  ];
+  return html`<button class="link" data-member=${id} @click=${() => plan.goTo(id)}>${text}</button>
+    <small>${userText([logicalId, objectName].filter(Boolean).join(" "))}</small>`;
+}
+
+export function openMembers(plan: PlanController, rows: readonly RowView[]): View {
+  const opened = rows.filter(({ id }) => plan.opened.has(id));
+  return html`${repeat(
+    opened,
+    ({ id }) => id,
+    (row) => resourceView(plan, row),
+  )}`;
+}
+
+const lossOf = ({ isNotCopied, dataLoss }: RowView): string => (isNotCopied ? "not-copied" : dataLoss);
 
 /** Selecting a value to copy it does not toggle its row. */
 function keepSelection(event: MouseEvent): void {
@@ -69,7 +83,7 @@ function keepSelection(event: MouseEvent): void {
   if (isByPointer && getSelection()?.toString()) event.preventDefault();
 }
 
-function rowContent(row: RowView, name: View): View {
+export function rowContent(row: RowView, name: View): View {
   const { attributes, links = [], notes, depth } = row;
   const isWide = attributes.length + links.length === 0 || attributes.some(({ lines }) => lines !== null);
   const overflow = row.hidden.find(({ reason }) => reason === "overflow");
@@ -86,16 +100,20 @@ function rowContent(row: RowView, name: View): View {
   </div>`;
 }
 
-function nameView({ name, type, logicalId, objectName }: RowView): View {
+export function addressText(name: string): View {
   const module = modulesOf(name);
   const prefix = module === "" ? "" : name.slice(0, module.length + 1);
-  return html`<code class="address" dir="auto"><span class="module">${breakableAtDots(prefix)}</span>${breakableAtDots(name.slice(prefix.length))}</code>
+  return html`<span class="module">${breakableAtDots(prefix)}</span>${breakableAtDots(name.slice(prefix.length))}`;
+}
+
+function nameView({ name, type, logicalId, objectName }: RowView): View {
+  return html`<code class="address" dir="auto">${addressText(name)}</code>
     ${type && html`<p class="note identity" dir="auto">${userText(type)} ${logicalId && code(logicalId)}</p>`}
     ${objectName && html`<p class="note object-name" dir="auto">${userText(objectName)}</p>`}`;
 }
 
 function riskView(row: RowView): View {
-  const loss = dataLossCaption(row);
+  const loss = row.isNotCopied ? "data not copied" : dataLossCaption(row);
   return [
     loss === ""
       ? paragraph("impact", row.impact)

@@ -1,12 +1,12 @@
 // The result for a plan, as one document: its worst consequence, the filters, and then the cards of each stack.
 
 import { html } from "lit";
+import { guard } from "lit/directives/guard.js";
 import { keyed } from "lit/directives/keyed.js";
 import { repeat } from "lit/directives/repeat.js";
 import { groupBy } from "#package/text/collections.js";
 import { isCaveat } from "#package/view/captions.js";
 import { CARD_KINDS } from "#package/view/document/types.js";
-import type { StackHeading } from "#package/view/plan/stacks.js";
 import type { PlanAlert, PlanSummary } from "#package/view/types.js";
 import type { DocumentOverview } from "../report/document-types.js";
 import type { PlanResult, Result } from "../report/types.js";
@@ -14,6 +14,7 @@ import { button, region } from "../ui/fields.js";
 import type { View } from "../ui/text.js";
 import { breakableText, omitted, paragraph, richText, showIf, userText } from "../ui/text.js";
 import { cardView } from "./card.js";
+import { contentsView } from "./contents.js";
 import type { PlanController } from "./controller.js";
 import { filterBar } from "./filter-bar.js";
 import type { LoadedCard } from "./loaded-document.js";
@@ -33,8 +34,8 @@ export function planView(plan: PlanController, result: Result & { plan: PlanResu
     ${warnings}
     ${showIf(hasFilters, filterBar(plan, overview))}
     <div id="list" class="plan" part="list" role="group" aria-label="Resources" aria-busy=${next !== null} data-region tabindex="-1"
-      ?data-filtered=${plan.isFiltered} ?data-long=${isLong}>
-      ${keyed(plan.version, stacksView(plan, overview.stacks))}
+      ?data-filtered=${plan.isFiltered} ?data-long=${isLong} @focusin=${plan.bar.uncover}>
+      ${keyed(plan.version, stacksView(plan, overview))}
       ${showIf(next !== null, html`<p class="note">Loading more changes…</p>`)}
     </div>`;
 }
@@ -60,14 +61,20 @@ function summaryView(
       ${showIf(hasRisk, html`<span class="totals">${headline(summary)}.</span>`)}
       ${causes && html`<span class="causes">${causes}.</span>`}
     </p>
-    ${previous && previousPlanView(previous)}`;
+    ${previous && !plan.hidesPrevious ? previousPlanView(plan, previous) : null}`;
 }
 
-function previousPlanView({ summary, lines }: NonNullable<Result["sincePrevious"]>): View {
+function previousPlanView(
+  plan: PlanController,
+  { summary, lines }: NonNullable<Result["sincePrevious"]>,
+): View {
   return html`<div class="previous-plan">
-    <p><b>${summary.subject} since the previous plan:</b> ${summary.headline}</p>
-    ${lines.items.map((line) => paragraph("", line))} ${omitted(lines.omitted, "resource")}
-    ${summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
+    <details>
+      <summary><b>${summary.subject} since the previous plan:</b> ${summary.headline}</summary>
+      ${lines.items.map((line) => paragraph("", line))} ${omitted(lines.omitted, "resource")}
+      ${summary.alerts.filter(({ kind }) => kind === "obstacle" || kind === "incomplete").map(alertView)}
+    </details>
+    ${button("Dismiss", () => plan.dismissPrevious(), "link")}
   </div>`;
 }
 
@@ -78,7 +85,7 @@ function alertView({ kind, level, text, details }: PlanAlert): View {
   </div>`;
 }
 
-function stacksView(plan: PlanController, stacks: readonly StackHeading[]): View {
+function stacksView(plan: PlanController, { stacks, contents }: DocumentOverview): View {
   const rankOf = ({ view }: LoadedCard) => CARD_KINDS.indexOf(view.kind);
   const cards = [...plan.loader.document.cards.values()].sort((a, b) => rankOf(a) - rankOf(b));
   const byStack = groupBy(cards, ({ view }) => view.stack);
@@ -90,8 +97,11 @@ function stacksView(plan: PlanController, stacks: readonly StackHeading[]): View
       <h2>${richText(title)}</h2>
       <p>${headline}${showIf(!stack.isUnchanged, html` · <span data-risk=${stack.risk.worst}>${stack.risk.label}</span>`)}</p>
     </header>`;
-    return html`${heading} ${repeat(
-      byStack.get(index) ?? [],
+    const ofStack = byStack.get(index) ?? [];
+    const hasCauses = ofStack[0]?.view.kind === "cause";
+    const sections = contents[index];
+    return html`${heading} ${guard([sections, hasCauses], () => sections && contentsView(plan, sections, hasCauses))} ${repeat(
+      ofStack,
       ({ view }) => view.id,
       (card) => cardView(plan, card),
     )}`;

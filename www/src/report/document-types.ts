@@ -2,7 +2,7 @@
 
 import type { Action } from "#package/generated/types.js";
 import type { Truncated } from "#package/text/collections.js";
-import type { CardView, RowView } from "#package/view/document/types.js";
+import type { CardView, ContentsView, RowView } from "#package/view/document/types.js";
 import type { StackHeading } from "#package/view/plan/stacks.js";
 import type { PlanHeading } from "#package/view/report.js";
 import type { ActionTotal } from "#package/view/types.js";
@@ -25,6 +25,8 @@ export interface DocumentOverview extends PlanHeading {
   atRisk: Truncated<{ id: number; name: string }>;
   /** Worst first. */
   stacks: StackHeading[];
+  /** For each stack. Null if it is short. */
+  contents: (ContentsView | null)[];
   filterCounts: Partial<Record<Filter, number>>;
   firstBatch: DocumentBatch;
 }

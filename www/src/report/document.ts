@@ -4,6 +4,7 @@ import type { PlainPlan, Resource } from "#package/model/report.js";
 import { qualifiedName } from "#package/model/stacks.js";
 import { countBy, emptyList, truncate } from "#package/text/collections.js";
 import { StackCards } from "#package/view/document/cards.js";
+import { contentsOf } from "#package/view/document/contents.js";
 import type { CardView, RowSlot, RowView } from "#package/view/document/types.js";
 import { displayName } from "#package/view/plan/heading.js";
 import { risksOf } from "#package/view/plan/risks.js";
@@ -35,6 +36,7 @@ interface DocumentItem {
 
 export class PlanDocument {
   readonly #stacks: OutlinedStack[];
+  readonly #cards: StackCards[];
   readonly #filters: Map<Resource, Filter[]>;
   readonly #search: PlanSearch;
   readonly #unread: Iterator<DocumentItem>;
@@ -44,14 +46,14 @@ export class PlanDocument {
     this.#stacks = stacksOf(plan, { isPage: true }).sort(
       (a, b) => stackRank(a.heading) - stackRank(b.heading),
     );
-    const cards = this.#stacks.map((stack, index) => new StackCards(stack, index));
+    this.#cards = this.#stacks.map((stack, index) => new StackCards(stack, index));
 
     this.#filters = filtersByResource(
       plan,
-      cards.map(({ drift }) => drift),
+      this.#cards.map(({ drift }) => drift),
     );
     this.#search = new PlanSearch(plan);
-    this.#unread = itemsOf(cards);
+    this.#unread = itemsOf(this.#cards);
   }
 
   overview(): DocumentOverview {
@@ -60,6 +62,7 @@ export class PlanDocument {
       ...heading,
       atRisk: resourcesAtRisk(this.plan, heading.risk),
       stacks: this.#stacks.map((stack) => stack.heading),
+      contents: this.#cards.map(({ sections }) => contentsOf(sections)),
       filterCounts: Object.fromEntries(countBy([...this.#filters.values()].flat())),
       firstBatch: this.batch(0),
     };
@@ -72,7 +75,10 @@ export class PlanDocument {
 
     for (let index = from; ; index++) {
       const item = this.#itemAt(index);
-      if (item === undefined) return { cards, entries, next: null };
+      if (item === undefined) {
+        void this.#search.prepare(this.#filters.keys());
+        return { cards, entries, next: null };
+      }
       if (room === 0) return { cards, entries, next: index };
 
       const { card, slot } = item;

@@ -1,6 +1,6 @@
 // Searches the names, attributes and values of a plan's resources. A masked value has no text, so it never matches.
 
-import { unchangedValuesOf } from "#package/bridge/source.js";
+import { liveSource, unchangedValuesOf } from "#package/bridge/source.js";
 import { hasAction } from "#package/model/actions.js";
 import type { PlainPlan, Resource } from "#package/model/report.js";
 import { rowsOf } from "#package/model/rows.js";
@@ -9,20 +9,38 @@ import { textOrEmpty } from "#package/view/values/display.js";
 import { displayPath } from "#package/view/values/json-format.js";
 import type { SearchMatches } from "./document-types.js";
 
+/** The longest time that a message to the worker waits for the indexing. */
+const SLICE_MS = 10;
+
 interface SearchedField {
   path: string;
   /** The path and its values, in lowercase. */
   text: string;
 }
 
+export const wordsOf = (query: string): string[] => query.toLowerCase().match(/\S+/g) ?? [];
+
 export class PlanSearch {
   readonly #fields = new Map<Resource, SearchedField[]>();
 
   constructor(private readonly plan: PlainPlan) {}
 
+  /** Indexes a live plan between other work, so that the first search need not wait. Stops when the plan is disposed. */
+  async prepare(resources: Iterable<Resource>): Promise<void> {
+    let sliceEnd = 0;
+    for (const resource of resources) {
+      if (performance.now() >= sliceEnd) {
+        await new Promise((resolve) => setTimeout(resolve));
+        sliceEnd = performance.now() + SLICE_MS;
+      }
+      if (liveSource(this.plan) === undefined) return;
+      this.#fieldsOf(resource);
+    }
+  }
+
   /** A resource matches if it has every word of the query. */
   find(resources: Iterable<Resource>, query: string): SearchMatches {
-    const words = query.toLowerCase().match(/\S+/g) ?? [];
+    const words = wordsOf(query);
     const matches = new Map<number, string>();
 
     for (const resource of resources) {

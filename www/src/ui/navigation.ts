@@ -4,7 +4,7 @@ import type { LitElement, ReactiveController } from "lit";
 
 const ROWS = "tbody.row > tr[tabindex]";
 
-const RESOURCES = ".resource:not([hidden]) > summary, li:not([hidden]) > [data-member]";
+const RESOURCES = ".resource:not([hidden]) > summary, [data-member]:not([hidden] *)";
 
 export class Navigation implements ReactiveController {
   /** The row that is highlighted together with its lines in the editors. */
@@ -77,10 +77,16 @@ export class Navigation implements ReactiveController {
     focus(row);
   }
 
+  /** Scrolls to a resource's row, or else to its name in a shared row. The first row of a card brings its heading along. */
   async toResource(id: number): Promise<void> {
-    const summary = await this.find(inResource(id, "> summary"));
-    summary?.focus({ preventScroll: true });
-    summary?.scrollIntoView({ block: "start" });
+    const target =
+      (await this.find(inResource(id, "> summary"))) ?? (await this.find(`[data-member="${id}"]`));
+    target?.focus({ preventScroll: true });
+
+    const row = target?.closest(".resource, .similar") ?? target;
+    const startsSection = row?.matches("[data-kind=section] > header + .chunk > :first-child");
+    (startsSection ? row?.closest(".plan-card") : row)?.scrollIntoView({ block: "start" });
+    target?.scrollIntoView({ block: "nearest" });
   }
 
   stepResource(step: 1 | -1): void {

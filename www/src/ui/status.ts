@@ -16,8 +16,12 @@ export function progressView({ analysis, navigation }: Context): View {
     analysis.cancel();
     void navigation.to("#retry");
   };
+  const { earlyTotals } = analysis;
+  const label = earlyTotals
+    ? html`<b class="early-totals">${earlyTotals}.</b> Still looking for risks and causes…`
+    : task?.label;
   const progress = html`<p class="progress">
-    <progress aria-label="Progress"></progress> ${task?.label} ${button("Cancel", cancel)}
+    <progress aria-label="Progress"></progress> ${label} ${button("Cancel", cancel)}
   </p>`;
   return html`<div aria-live="polite">${task && progress}</div>`;
 }
