@@ -374,3 +374,13 @@ pub fn push_new<T: PartialEq>(list: &mut Vec<T>, item: T) {
         list.push(item);
     }
 }
+
+/// The differences that a value in the configuration can remove.
+pub fn editable<'a>(changed: &'a ChangedAttributes) -> Option<Selection<'a>> {
+    changed.select(&|attribute| {
+        !changed.needs_provider(attribute)
+            && attribute.diagnosis != Diagnosis::NotReadBack
+            && !changed.is_read_only(attribute)
+            && changed.can_restore(attribute)
+    })
+}

@@ -1,8 +1,7 @@
 //! Decides what a review prints in place of advice that guesses at a cause, or that undoes only part of a change.
 
-use super::attributes::ChangedAttributes;
+use super::attributes::{ChangedAttributes, editable};
 use super::edit::restore;
-use super::rules::editable;
 use super::situation::{Advice, Edit, Situation};
 use crate::plan::{CausalAttribute, Diagnosis};
 use crate::schema::FixWhen;

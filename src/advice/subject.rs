@@ -50,7 +50,7 @@ impl<'p> Subject<'p> {
 
     /// Whether the object seems to continue at another address.
     pub fn is_moved(&self) -> bool {
-        self.plan.matching().later[self.index].is_some()
+        self.plan.matching().destination[self.index].is_some()
     }
 
     /// Whether the input leaves open that a `depends_on` defers an unknown value. A complete plan lists its deferred data sources, and

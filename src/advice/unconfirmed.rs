@@ -38,7 +38,8 @@ fn evidence_by_block(plan: &ReviewedPlan) -> BTreeMap<String, BlockEvidence> {
     let mut blocks: BTreeMap<String, BlockEvidence> = BTreeMap::new();
     for &member in moves.sets.iter().filter(|set| set.kind == MoveKind::Rename).flat_map(|set| &set.members) {
         let block = blocks.entry(block_of(plan, member).to_owned()).or_default();
-        block.has_identifier |= moves.matching.later[member].is_some_and(|slot| slot.grade == Grade::Certain);
+        block.has_identifier |=
+            moves.matching.destination[member].is_some_and(|slot| slot.grade == Grade::Certain);
         block.may_hold_data = block.may_hold_data || may_hold_data(plan, member);
     }
     blocks

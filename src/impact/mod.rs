@@ -13,13 +13,13 @@ mod spelling;
 mod stated_type;
 mod update;
 
-use crate::model::{OldObject, Section};
+use crate::model::{OldObject, ResourceChange, Section};
 use crate::plan::ReviewedPlan;
 use crate::schema::{Action, Certainty, DataLoss, Destruction, Ending, Event, HoldsData, Impact, Stake};
 use attributes::{ResourceSettings, Setting};
 use catalog::ResourceType;
 use deletion::{Truth, deletion_stake, gravest, indirect_stake};
-use facts::NameReuse;
+use facts::{Category, NameReuse};
 pub use migration::migration_steps;
 use stated_type::stated_type;
 use std::cell::LazyCell;
@@ -121,53 +121,106 @@ fn assess_type(
     resource_type: &ResourceType,
 ) -> Option<(Impact, Option<Stake>)> {
     let change = &plan.changes()[id as usize];
-    let settings =
-        LazyCell::new(|| ResourceSettings::new(change, resource_type, plan.resource_values(id as usize)));
     // Provider behavior is predicted only for an action that a tool has yet to apply. In a list, the rules may supply it.
     let has_action = change.stated.is_some() || change.tool.borrows_types;
     let is_planned = has_action && !plan.has_happened(change);
-    if action == Action::Update {
-        let updates = resource_type.updates.iter();
+
+    let typed = TypedChange { plan, id, change, action, resource_type, is_planned };
+    if action == Action::Update { typed.assess_update() } else { typed.assess_destruction() }
+}
+
+/// A change with the facts about its type.
+struct TypedChange<'a> {
+    plan: &'a ReviewedPlan,
+    id: u32,
+    change: &'a ResourceChange,
+    action: Action,
+    resource_type: &'a ResourceType,
+    is_planned: bool,
+}
+
+impl<'a> TypedChange<'a> {
+    /// Parses the resource's values, so call it only if a fact reads them.
+    fn settings(&self) -> ResourceSettings<'a> {
+        ResourceSettings::new(self.change, self.resource_type, self.plan.resource_values(self.id as usize))
+    }
+
+    fn assess_update(&self) -> Option<(Impact, Option<Stake>)> {
+        let settings = LazyCell::new(|| self.settings());
+        let updates = self.resource_type.updates.iter();
         let stake =
             gravest(updates.filter_map(|(category, update)| update_stake(category, update, &settings)))?;
-        let data_loss = if is_planned { data_loss(&stake) } else { DataLoss::Possible };
-        return Some((Impact { data_loss, ..Impact::default() }, is_planned.then_some(stake)));
+
+        if !self.is_planned {
+            return Some((Impact { data_loss: DataLoss::Possible, ..Impact::default() }, None));
+        }
+        Some((Impact { data_loss: data_loss(&stake), ..Impact::default() }, Some(stake)))
     }
 
-    let destruction = if change.deferred.is_some() { Destruction::Deferred } else { Destruction::Now };
-    let holds_data = resource_type.category.is_some_and(|category| category.holds_data != HoldsData::No);
-    // The identity of a stateless resource matters only if another one takes its place.
-    let has_stake = is_planned && (holds_data || action == Action::Replace);
-    let category = if has_stake { resource_type.category } else { None };
-    match change.old_object {
-        OldObject::Survives => return Some((Impact::default(), Some(category?.stake(Ending::Kept)))),
-        OldObject::Absent => return Some((Impact { destruction, ..Impact::default() }, None)),
-        OldObject::Snapshot => {
-            let note = Some("A final snapshot is taken".to_owned());
-            let stake = category.map(|category| Stake { note, ..category.stake(Ending::Copy) });
-            return Some((Impact { destruction, ..Impact::default() }, stake));
+    fn assess_destruction(&self) -> Option<(Impact, Option<Stake>)> {
+        let destruction =
+            if self.change.deferred.is_some() { Destruction::Deferred } else { Destruction::Now };
+        let without_loss = Impact { destruction, ..Impact::default() };
+        let category = self.category_at_stake();
+
+        match self.change.old_object {
+            OldObject::Survives => Some((Impact::default(), Some(category?.stake(Ending::Kept)))),
+            OldObject::Absent => Some((without_loss, None)),
+            OldObject::Snapshot => {
+                let note = Some("A final snapshot is taken".to_owned());
+                Some((without_loss, category.map(|category| Stake { note, ..category.stake(Ending::Copy) })))
+            }
+            OldObject::Managed => Some(self.assess_deletion(destruction)),
         }
-        OldObject::Managed => {}
     }
 
-    let reuses_name = |reuse: &NameReuse| {
-        if action == Action::Delete {
-            return plan.because(id).iter().any(|because| because.event == Some(Event::Renamed)).into();
-        }
-        keeps_name(reuse, &settings)
-    };
+    /// The impact of deleting the old object. Without a stake, any data that it may hold is a possible loss.
+    fn assess_deletion(&self, destruction: Destruction) -> (Impact, Option<Stake>) {
+        let resource_type = self.resource_type;
+        let settings = LazyCell::new(|| self.settings());
+        let indirect =
+            if resource_type.deletions.is_empty() { None } else { indirect_stake(resource_type, &settings) };
 
-    let indirect =
-        if resource_type.deletions.is_empty() { None } else { indirect_stake(resource_type, &settings) };
-    let is_stated_stateless = change.is_stateful == Some(false) && !resource_type.is_opaque();
-    let unknown_type = !resource_type.is_known() && !is_stated_stateless;
-    let fallback =
-        if unknown_type || holds_data || indirect.is_some() { DataLoss::Possible } else { DataLoss::No };
-    let stake = match indirect {
-        Some(stake) if is_planned => Some(stake),
-        _ => category.map(|category| deletion_stake(resource_type, category, &settings, reuses_name)),
-    };
-    Some((Impact { destruction, data_loss: stake.as_ref().map_or(fallback, data_loss), unknown_type }, stake))
+        let is_stated_stateless = self.change.is_stateful == Some(false) && !resource_type.is_opaque();
+        let unknown_type = !resource_type.is_known() && !is_stated_stateless;
+        let may_hold_data = unknown_type || self.holds_data() || indirect.is_some();
+
+        let stake = match indirect {
+            Some(stake) if self.is_planned => Some(stake),
+            _ => self.category_at_stake().map(|category| {
+                deletion_stake(resource_type, category, &settings, |reuse| self.reuses_name(reuse, &settings))
+            }),
+        };
+        let data_loss = match &stake {
+            Some(stake) => data_loss(stake),
+            None if may_hold_data => DataLoss::Possible,
+            None => DataLoss::No,
+        };
+        (Impact { destruction, data_loss, unknown_type }, stake)
+    }
+
+    fn holds_data(&self) -> bool {
+        self.resource_type.category.is_some_and(|category| category.holds_data != HoldsData::No)
+    }
+
+    /// The identity of a stateless resource matters only if another one takes its place.
+    fn category_at_stake(&self) -> Option<&'static Category> {
+        let has_stake = self.is_planned && (self.holds_data() || self.action == Action::Replace);
+        if has_stake { self.resource_type.category } else { None }
+    }
+
+    /// Whether a new object asks for the name of the deleted one.
+    fn reuses_name(&self, reuse: &NameReuse, settings: &ResourceSettings) -> Truth {
+        if self.action == Action::Delete {
+            return self
+                .plan
+                .because(self.id)
+                .iter()
+                .any(|because| because.event == Some(Event::Renamed))
+                .into();
+        }
+        keeps_name(reuse, settings)
+    }
 }
 
 /// Whether a replacement has the old object's name, in the same place.

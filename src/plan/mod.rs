@@ -4,44 +4,56 @@
 //!
 //! A resource passes through `ResourceChange` (as read), `ResourceDecision` (compared), `ReviewedResource`
 //! (explained) and `ResourceOutcome` (retained). Its `ResourceAnalysis` is computed once, on first use.
+//!
+//! Each stage adds methods to [`ReviewedPlan`], and may use only the stages above it. The layering test checks imports and calls.
+//!
+//! | Stage | Question |
+//! |---|---|
+//! | `evaluate` | What differs in one resource, and which action follows? |
+//! | `graph` | What depends on what, and how do actions spread? |
+//! | `values` | Which values does a resource have? |
+//! | `renames` | Which destroyed object reappears at another address? |
+//! | `analysis` | Why does one resource change? |
+//! | `causes` | Which edit is behind several changes? |
+//! | `diffs` | Which rows does a report show? |
 
 mod analysis;
 mod causes;
 mod conversation;
+mod diffs;
 mod evaluate;
 mod graph;
-mod indexes;
-mod parts;
 mod problems;
 mod renames;
+mod review;
 mod set;
-mod shared_objects;
 mod summary;
 mod values;
 
-pub use analysis::analyze::is_derived;
 pub use analysis::analyzed::{CausalAttribute, Diagnosis};
 pub use analysis::spelling::respelled_keys;
 pub use causes::{is_written_in, replaced_words, traced_argument};
 pub use graph::affects::is_change;
-pub use renames::{Counterpart, KnownValue, MoveKind, MoveSet, Values};
+pub use renames::{Counterpart, MoveKind, MoveSet};
 pub use set::PlanSet;
 pub use summary::summary;
+pub use values::computed::is_derived;
+pub use values::known::{KnownValue, Values};
 pub use values::resource_values::ResourceValues;
 
 use crate::model::{Plan, ResourceChange, Section};
 use crate::report::ReviewedResource;
 use crate::schema::{Action, Affects, Outcome, PlanCause, Resource, SuggestedOutcomes};
 use crate::secrets::SecretTexts;
-use analysis::analyzed::{CascadeVerdict, ResourceAnalysis};
-use evaluate::fixpoint::PlanInputs;
+use analysis::caches::AnalysisCaches;
+use diffs::caches::DiffCaches;
 use evaluate::resource::ResourceOutcome;
-use indexes::{PartIndexes, SharedObjects};
+use graph::fixpoint::PlanInputs;
 use json_diff::diagnostic::{Code, Problem};
 use renames::Moves;
 use std::cell::{OnceCell, RefCell};
-use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use values::caches::ValueCaches;
 
 /// A plan with the outcome of each of its resources.
 pub struct ReviewedPlan {
@@ -54,52 +66,33 @@ pub struct ReviewedPlan {
     parents: Vec<Option<usize>>,
     /// Each change's cascade root, or its own index if it has none.
     roots: Vec<usize>,
-    /// Renames and shifted indexes, detected on first use.
-    moves: OnceCell<Moves>,
     /// Problems with resource values.
     problems: Vec<Problem>,
     /// Caches the last resource read, because its findings, groups and details are usually read together.
     last_read: RefCell<Option<(u32, Rc<ReviewedResource>)>>,
-    /// Lazy results per resource, cached because its dependents read them too.
-    caches: Vec<ResourceCache>,
-    /// The change indexes and cloud IDs of destroyed objects. Built on first use.
-    lost_ids: OnceCell<Vec<(usize, String)>>,
-    /// The change indexes of data sources that are read during apply. Built on first use.
-    deferred_reads: OnceCell<Vec<usize>>,
     is_destructive: OnceCell<bool>,
-    waits_for_destruction: OnceCell<Vec<bool>>,
-    shared_objects: OnceCell<SharedObjects>,
-    parts: PartIndexes,
+
+    // What each stage has computed so far.
+    values: ValueCaches,
+    moves: OnceCell<Moves>,
+    analyses: AnalysisCaches,
     causes: OnceCell<Vec<PlanCause>>,
-    /// By ID, the resource that takes another's place.
-    successors: OnceCell<BTreeMap<u32, u32>>,
-    counterparts: OnceCell<values::counterparts::Counterparts>,
-    latest_value_followers: OnceCell<BTreeSet<usize>>,
-    /// The number of resources that are created, replaced or read.
-    pending_count: OnceCell<usize>,
-    /// The cloud identifiers of the objects that are deleted.
-    deleted_identities: OnceCell<BTreeSet<String>>,
-    /// Built when another owner is first searched for.
-    type_indexes: OnceCell<Vec<TypeIndex>>,
-    /// Built when a resource in a cascade is first read.
-    cascade_verdicts: OnceCell<Vec<CascadeVerdict>>,
-}
-
-#[derive(Default)]
-struct ResourceCache {
-    analysis: OnceCell<Box<ResourceAnalysis>>,
-}
-
-/// The resources of one type.
-struct TypeIndex {
-    name: String,
-    changes: Vec<usize>,
-    by_value: OnceCell<BTreeMap<String, Vec<usize>>>,
+    diffs: DiffCaches,
 }
 
 impl ReviewedPlan {
     pub fn changes(&self) -> &[ResourceChange] {
         &self.inputs.plan.changes
+    }
+
+    /// The planned action, or the verdict if the plan states none.
+    pub fn happens(&self, index: usize) -> Action {
+        let stated = self.inputs.plan.changes[index].stated.as_ref();
+        stated.map_or(self.resources[index].resource.verdict.action, |stated| stated.action)
+    }
+
+    fn is_modified(&self, index: usize) -> bool {
+        matches!(self.happens(index), Action::Update | Action::Replace)
     }
 
     pub fn has_happened(&self, change: &ResourceChange) -> bool {
@@ -142,13 +135,6 @@ impl ReviewedPlan {
     fn cached_resource(&self, id: u32) -> Option<Rc<ReviewedResource>> {
         let last_read = self.last_read.borrow();
         last_read.as_ref().filter(|(last, _)| *last == id).map(|(_, reviewed)| Rc::clone(reviewed))
-    }
-
-    /// Frees a resource's cached analysis. It is recomputed if it is read again.
-    fn release(&mut self, id: u32) {
-        if let Some(cache) = self.caches.get_mut(id as usize) {
-            cache.analysis.take();
-        }
     }
 
     /// A resource's outcomes with suggestions accepted. Unreadable values get no suggestions.

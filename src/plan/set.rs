@@ -154,7 +154,7 @@ impl PlanSet {
     pub fn release(&mut self, resource: u32) {
         let end = self.members.partition_point(|member| member.first_resource <= resource);
         if let Some(member) = self.members[..end].last_mut() {
-            member.plan.release(resource - member.first_resource);
+            member.plan.analyses.release(resource - member.first_resource);
         }
     }
 

@@ -31,6 +31,9 @@ const STAGES: &[&str] = &[
     "wasm",
 ];
 
+/// The stages inside `plan`, lowest first. Its other files may use all of them.
+const PLAN_STAGES: &[&str] = &["evaluate", "graph", "values", "renames", "analysis", "causes", "diffs"];
+
 /// A file of either crate: its module path, `compare::lists`, and its text without tests.
 struct Source {
     module: String,
@@ -172,6 +175,55 @@ fn imports_go_down_only() {
     assert!(edges.values().map(BTreeSet::len).sum::<usize>() > 300, "the imports were seen");
     let circle = circle(edges);
     assert!(circle.is_empty(), "these files import one another in a circle: {circle:#?}");
+}
+
+/// A stage adds methods to `ReviewedPlan`, and calling one needs no import.
+#[test]
+fn plan_stages_use_only_earlier_ones() {
+    let sources = sources();
+    let by_module: BTreeMap<&str, &Source> =
+        sources.iter().map(|source| (source.module.as_str(), source)).collect();
+    let methods: Vec<(&str, &Source)> = sources
+        .iter()
+        .flat_map(|source| plan_methods(source).into_iter().map(move |name| (name, source)))
+        .collect();
+    assert!(methods.len() > 40, "the methods were seen");
+
+    let mut upwards = BTreeSet::new();
+    for source in &sources {
+        let Some(stage) = plan_stage(&source.module) else { continue };
+        let imported =
+            imports(&source.text).into_iter().filter_map(|(path, _)| target(&path, source, &by_module));
+        let called =
+            methods.iter().filter(|(name, _)| calls_plan(source, name)).map(|(_, home)| home.module.clone());
+
+        let later =
+            imported.chain(called).filter(|module| plan_stage(module).is_some_and(|used| used > stage));
+        upwards.extend(later.map(|module| format!("{} uses {module}", source.module)));
+    }
+    assert!(upwards.is_empty(), "these uses go up: {upwards:#?}");
+}
+
+fn plan_stage(module: &str) -> Option<usize> {
+    let stage = stage_of(module.strip_prefix("plan::")?);
+    PLAN_STAGES.iter().position(|each| *each == stage)
+}
+
+/// The `impl ReviewedPlan` block of a file. Empty if it has none.
+fn plan_block(source: &Source) -> &str {
+    let block = source.text.split("\nimpl ReviewedPlan {\n").nth(1).unwrap_or_default();
+    block.split("\n}\n").next().unwrap()
+}
+
+fn plan_methods(source: &Source) -> Vec<&str> {
+    let signatures = plan_block(source).lines().filter(|line| line.starts_with("    pub"));
+    signatures.filter_map(|line| line.split("fn ").nth(1)?.split(['(', '<']).next()).collect()
+}
+
+fn calls_plan(source: &Source, method: &str) -> bool {
+    let has_call =
+        |text: &str, receiver| text.replace([' ', '\n'], "").contains(&format!("{receiver}.{method}("));
+    has_call(&source.text, "plan") || has_call(plan_block(source), "self")
 }
 
 /// The files of a folder that its own code uses by name, each with the folder.

@@ -17,7 +17,6 @@ use super::review::restrict_to_questions;
 use super::situation::Advice;
 use super::subject::Subject;
 use crate::schema::Action;
-pub use values::editable;
 
 type ResourceRule = fn(&Subject) -> Option<Advice>;
 type AttributeRule = fn(&ChangedAttributes) -> Option<Advice>;

@@ -26,7 +26,7 @@ impl<'p> InvolvedMoves<'p> {
         Some(InvolvedMoves {
             set,
             member: Subject::new(subject.plan, member),
-            slot: moves.matching.later[member]?,
+            slot: moves.matching.destination[member]?,
         })
     }
 
@@ -106,7 +106,7 @@ pub fn shifted(subject: &Subject) -> Option<Advice> {
     let is_listed = moves.len() <= MAX_MOVES;
     let (moves, destroyed) = if is_listed { (moves.clone(), displaced.clone()) } else { Default::default() };
     let is_created = |member: &usize| {
-        subject.plan.matching().later[*member]
+        subject.plan.matching().destination[*member]
             .is_some_and(|slot| subject.plan.happens(slot.change) == Action::Create)
     };
     let is_insertion = displaced.is_empty() && members.iter().any(is_created);

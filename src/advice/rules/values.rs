@@ -1,7 +1,7 @@
 //! Rules that keep the current value, each for one reading of the change. The most significant attribute decides which applies, and
 //! the rule speaks only of the attributes that share its diagnosis.
 
-use crate::advice::attributes::{ChangedAttributes, Selection, push_new};
+use crate::advice::attributes::{ChangedAttributes, Selection, editable, push_new};
 use crate::advice::edit::restore;
 use crate::advice::situation::{Advice, Edit, Situation, ValueSource};
 use crate::advice::subject::{Subject, properties_at};
@@ -296,16 +296,6 @@ fn restore_unnamed(changed: &ChangedAttributes, properties: Vec<FixedProperty>) 
 fn select<'a>(changed: &'a ChangedAttributes, diagnoses: &[Diagnosis]) -> Option<Selection<'a>> {
     let selected = editable(changed).filter(|selected| selected.is(diagnoses))?;
     selected.narrowed(&|attribute| diagnoses.contains(&attribute.diagnosis))
-}
-
-/// The differences that a value in the configuration can remove.
-pub fn editable<'a>(changed: &'a ChangedAttributes) -> Option<Selection<'a>> {
-    changed.select(&|attribute| {
-        !changed.needs_provider(attribute)
-            && attribute.diagnosis != Diagnosis::NotReadBack
-            && !changed.is_read_only(attribute)
-            && changed.can_restore(attribute)
-    })
 }
 
 /// Restoring the values is recommended if their differences are spurious.

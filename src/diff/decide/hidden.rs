@@ -71,13 +71,24 @@ pub fn visible_part(path: &Path, plan_metadata: &PlanMetadata) -> Path {
     path
 }
 
-fn strength(decision: SiteDecision) -> [bool; 6] {
-    [
-        decision.is_real(),
-        decision.classification == Classification::Masked,
-        decision.has_effect() && !decision.is_consequence,
-        decision.has_effect(),
-        decision.is_finding(),
-        decision.is_difference(),
-    ]
+/// Orders the decisions inside a hidden value. An earlier field outweighs all later ones.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct DecisionStrength {
+    is_real: bool,
+    is_masked: bool,
+    has_own_effect: bool,
+    has_effect: bool,
+    is_finding: bool,
+    is_difference: bool,
+}
+
+fn strength(decision: SiteDecision) -> DecisionStrength {
+    DecisionStrength {
+        is_real: decision.is_real(),
+        is_masked: decision.classification == Classification::Masked,
+        has_own_effect: decision.has_effect() && !decision.is_consequence,
+        has_effect: decision.has_effect(),
+        is_finding: decision.is_finding(),
+        is_difference: decision.is_difference(),
+    }
 }

@@ -51,20 +51,26 @@ struct Trial<'t> {
 }
 
 impl Explainer<'_> {
-    /// The suggestion for a real difference: the first candidate that resolves it, or else the first that opens the
-    /// value, or else a question for the user.
+    /// The suggestion for a real difference: a keyword that resolves or opens it, or else a question for the user.
     pub fn suggest_for_different(&mut self, context: &SiteContext) -> FoundSuggestion {
-        let is_secret = LazyCell::new(|| self.masking.is_of_secret(context));
         let site = self.trial_site(context);
         if site.pattern.0.len() > STEPS {
             // The pattern is too long for a rule.
             return FoundSuggestion::default();
         }
 
-        let mut values = CandidateSite::new(context, self.plan_metadata);
-        let mut partial = None;
+        self.try_candidates(&site)
+            .unwrap_or_else(|| FoundSuggestion { suggestion: self.ask_about(&site), nested: None })
+    }
+
+    /// The first candidate that resolves the difference, or else the first that opens the value.
+    fn try_candidates(&mut self, site: &TrialSite) -> Option<FoundSuggestion> {
+        let is_secret = LazyCell::new(|| self.masking.is_of_secret(site.context));
+        let mut values = CandidateSite::new(site.context, self.plan_metadata);
         // If earlier suggestions resolve it, try only their keywords.
-        let is_settled = self.is_settled(&site);
+        let is_settled = self.is_settled(site);
+
+        let mut partial = None;
         for (candidate, terms) in WITH_TERMS.iter() {
             if is_settled && !self.accepted.has(site.number, terms) {
                 continue;
@@ -77,36 +83,37 @@ impl Explainer<'_> {
             }
 
             let words = TriedWords { terms, grade: candidate.grade, same_if: candidate.same_if };
-            let Some(trial) = self.compare_with(&site, words) else { continue };
-            if partial.is_some() && trial.opened.is_some() {
-                // Open a value in only one way: trying every nested combination takes exponential time.
-                continue;
-            }
+            let Some(trial) = self.compare_with(site, words) else { continue };
+            // Open a value in only one way: trying every nested combination takes exponential time.
+            let opens_again = partial.is_some() && trial.opened.is_some();
             // Likely equivalences, such as case folding, do not hold for secrets.
-            if candidate.grade > Grade::Certain && !candidate.is_safe_for_secrets() && *is_secret {
+            let needs_plain_value = candidate.grade > Grade::Certain && !candidate.is_safe_for_secrets();
+            if opens_again || (needs_plain_value && *is_secret) {
                 continue;
             }
 
-            match self.explain_trial(&site, words, trial) {
-                Some(found) if found.suggestion.as_ref().is_some_and(|found| found.settles_all) => {
-                    return found;
-                }
-                Some(found) if partial.is_none() && found.nested.is_some() => partial = Some(found),
-                _ => {}
+            let Some(found) = self.explain_trial(site, words, trial) else { continue };
+            if found.suggestion.as_ref().is_some_and(|suggestion| suggestion.settles_all) {
+                return Some(found);
+            }
+            if partial.is_none() && found.nested.is_some() {
+                partial = Some(found);
             }
         }
-        if let Some(found) = partial {
-            return found;
-        }
+        partial
+    }
+
+    /// A rule that only the user can confirm.
+    fn ask_about(&mut self, site: &TrialSite) -> Option<RuleSuggestion> {
+        let question = Question::of_different(site.context, self.plan_metadata)?;
 
         // A keyword's arguments come from the values.
-        let is_safe = |question: &Question| {
-            !*is_secret
-                && (!question.term.to_string().contains('(') || self.masking.reason(context).is_none())
-        };
-        let question = Question::of_different(context, self.plan_metadata).filter(is_safe);
-        let suggestion = question.map(|question| self.accept_question(&site, question));
-        FoundSuggestion { suggestion, nested: None }
+        let quotes_values = question.term.to_string().contains('(');
+        let would_reveal = quotes_values && self.masking.reason(site.context).is_some();
+        if would_reveal || self.masking.is_of_secret(site.context) {
+            return None;
+        }
+        Some(self.accept_question(site, question))
     }
 
     /// Records a question's keyword as accepted, and returns its suggestion.

@@ -13,8 +13,8 @@ use crate::schema::{FactLookup, Input};
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::edit::edited;
 use json_diff::diagnostic::{Code, Problem, Span};
-use json_diff::json::{Document, Limits, Origin, Source};
-use json_diff::path::{Path, Step};
+use json_diff::json::{Document, Limits, MappedOffset, Origin, Source};
+use json_diff::path::Path;
 use json_diff::pulumi_value;
 use json_diff::sort::Order;
 use std::collections::BTreeSet;
@@ -68,32 +68,26 @@ impl AlignedPair {
         rules: &Rules,
         may_edit: bool,
     ) -> Option<AppliedFacts> {
-        let [old, new] = self.roots();
-        let may_edit = may_edit && old.is_container() && new.is_container() && (old.is_map() || new.is_map());
-
-        self.stated = stated_type([&self.documents[OLD], &self.documents[NEW]]);
-        if may_edit {
-            self.unwrap();
+        self.stated = self.find_stated_type();
+        if !may_edit || !self.can_be_aligned() {
+            return AppliedFacts::find(lookup, self.stated.as_ref(), given);
         }
+
+        // Bring both documents to the level of the resource's attributes.
+        self.unwrap();
         let mut applied = AppliedFacts::find(lookup, self.stated.as_ref(), given);
-        if !may_edit {
-            return applied;
-        }
-
         let is_wrapped_alike = self.stated.is_some() && self.moves.is_empty();
         if !is_wrapped_alike {
-            let is_merged = self.merge_nested(applied.as_ref()).is_some();
-            if !is_merged {
-                self.descend(applied.as_ref().map(|applied| &applied.facts));
-            }
+            self.match_levels(applied.as_ref());
         }
 
         // The wrapper may have held a manifest.
         if self.stated.is_none() && self.has_note(Code::WrapperSkipped) {
-            self.stated = stated_type([&self.documents[OLD], &self.documents[NEW]]);
+            self.stated = self.find_stated_type();
             applied = AppliedFacts::find(lookup, self.stated.as_ref(), given);
         }
 
+        // Give their keys one spelling.
         self.match_string_data();
         let Some(mut applied) = applied else {
             if given.is_none() {
@@ -103,10 +97,28 @@ impl AlignedPair {
         };
         self.unwrap_untyped(&applied.facts);
         self.respell(&applied);
+
         if !is_wrapped_alike {
             applied.find_unmatched(self.roots(), &self.skipped_names);
         }
         Some(applied)
+    }
+
+    fn find_stated_type(&self) -> Option<StatedType> {
+        stated_type([&self.documents[OLD], &self.documents[NEW]])
+    }
+
+    /// An object can be aligned with an object, or with a list that wraps one.
+    fn can_be_aligned(&self) -> bool {
+        let [old, new] = self.roots();
+        old.is_container() && new.is_container() && (old.is_map() || new.is_map())
+    }
+
+    /// Merges a nested object such as `properties` into its parent, or else descends to the object that fits the other document.
+    fn match_levels(&mut self, applied: Option<&AppliedFacts>) {
+        if self.merge_nested(applied).is_none() {
+            self.descend(applied.map(|applied| &applied.facts));
+        }
     }
 
     pub fn has_note(&self, code: Code) -> bool {
@@ -120,18 +132,13 @@ impl AlignedPair {
     /// Translates a pattern for the inputs to the aligned documents. Returns only the patterns that differ from it.
     pub fn moved(&self, pattern: &Path) -> Vec<Path> {
         let mut patterns = vec![pattern.clone()];
-        for (Path(from), Path(to)) in &self.moves {
-            let shared = from.iter().zip(to).take_while(|(from, to)| from == to).count();
-            // A pattern that ends above an unwrapped object covers all of it.
-            let meets = |steps: &[Step]| {
-                (steps.len() >= from.len() || to.is_empty())
-                    && steps.iter().zip(from).all(|(a, b)| a.covers(b) || b.covers(a))
-            };
-            for index in 0..patterns.len() {
-                let Path(steps) = &patterns[index];
-                let below = steps.get(from.len()..).unwrap_or_default();
-                let moved = meets(steps).then(|| Path([&steps[..shared], &to[shared..], below].concat()));
-                patterns.extend(moved.filter(|moved| !patterns.contains(moved)));
+        for (from, to) in &self.moves {
+            let moved: Vec<Path> =
+                patterns.iter().filter_map(|pattern| after_move(pattern, from, to)).collect();
+            for pattern in moved {
+                if !patterns.contains(&pattern) {
+                    patterns.push(pattern);
+                }
             }
         }
         patterns.split_off(1)
@@ -156,16 +163,8 @@ impl AlignedPair {
         edits.order_by_key(|(range, _)| (range.start, range.end));
         let (json, offsets) = edited(text, &edits);
 
-        let moved = |offset: u32| {
-            let preceding = offsets.iter().rfind(|mapped| mapped.original <= offset);
-            preceding.map_or(0, |mapped| offset - mapped.original + mapped.converted)
-        };
-        let problems = document.problems().iter().map(|problem| Problem {
-            span: problem.span.map(|span| Span { start: moved(span.start), end: moved(span.end) }),
-            ..problem.clone()
-        });
+        let problems = document.problems().iter().map(|problem| after_edit(problem, &offsets)).collect();
 
-        let problems = problems.collect();
         let source = Source::from(json);
         source.set_origin(Some(Origin::edited(document.source().clone(), offsets)));
         let aligned = pulumi_value::read_part(&source, source.whole(), self.limits).ok()?;
@@ -181,4 +180,32 @@ impl AlignedPair {
         let input = if side == OLD { Input::Old } else { Input::New };
         self.notes.push((input, Problem::new(code, message, None)));
     }
+}
+
+/// The pattern for the same values after those at `from` have moved to `to`. `None` if the move does not affect it.
+fn after_move(Path(pattern): &Path, Path(from): &Path, Path(to): &Path) -> Option<Path> {
+    // A pattern that ends above an unwrapped object covers all of it.
+    let reaches_move = pattern.len() >= from.len() || to.is_empty();
+    let overlaps = pattern.iter().zip(from).all(|(a, b)| a.covers(b) || b.covers(a));
+    if !reaches_move || !overlaps {
+        return None;
+    }
+
+    let shared = from.iter().zip(to).take_while(|(from, to)| from == to).count();
+    let below = pattern.get(from.len()..).unwrap_or_default();
+    Some(Path([&pattern[..shared], &to[shared..], below].concat()))
+}
+
+/// A problem with its position in the edited text.
+fn after_edit(problem: &Problem, offsets: &[MappedOffset]) -> Problem {
+    let span = problem.span.map(|span| Span {
+        start: edited_offset(span.start, offsets),
+        end: edited_offset(span.end, offsets),
+    });
+    Problem { span, ..problem.clone() }
+}
+
+fn edited_offset(offset: u32, offsets: &[MappedOffset]) -> u32 {
+    let preceding = offsets.iter().rfind(|mapped| mapped.original <= offset);
+    preceding.map_or(0, |mapped| offset - mapped.original + mapped.converted)
 }

@@ -7,6 +7,7 @@ use crate::schema::{Confidence, FactLookup};
 use crate::syntax::cursor::Cursor;
 use crate::tools::common::cloud_build::unfinished_parallel_step;
 use crate::tools::common::extract::{self, ExtractedDocuments};
+use crate::tools::common::log::Prefix;
 use crate::tools::common::log::{self, LogLine, LogStream};
 use crate::tools::common::reader::{TextReader, ToolFormats};
 use crate::tools::common::text_plan::TextPlan;
@@ -31,7 +32,7 @@ pub fn read(
 ) -> Option<TextPlan> {
     let mut streams = log::split(text);
     for stream in &mut streams {
-        stream.strip_learned_prefix(|line| TOOLS.iter().find_map(|tool| (tool.line_prefix)(line)));
+        stream.strip_learned_prefix(|line| Prefix::first(TOOLS.iter().map(|tool| (tool.line_prefix)(line))));
         remove_lock_noise(stream);
     }
 

@@ -10,9 +10,9 @@ use crate::diff::decide::limits;
 use crate::explain::Assessment;
 use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::plan::ReviewedPlan;
-use crate::plan::evaluate::fixpoint::PlanInputs;
-use crate::plan::renames::{KnownValue, Values, identities_in};
+use crate::plan::graph::fixpoint::PlanInputs;
 use crate::plan::values::computed::is_computed;
+use crate::plan::values::known::{KnownValue, Values, identities_in};
 use crate::report::{AssessedDifference, FindingFilter, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, Finding, Group, GroupingKeys, ReallyChanges};
 use json_diff::json::Document;
@@ -30,7 +30,7 @@ impl ReviewedPlan {
     /// Analyzes a resource on first use. The analysis is empty if its values are unreadable.
     pub fn analysis(&self, index: usize) -> &ResourceAnalysis {
         let analyze = || self.resource(index as u32).map(|reviewed| self.analyze(index, &reviewed));
-        self.caches[index].analysis.get_or_init(|| Box::new(analyze().unwrap_or_default()))
+        self.analyses.resources[index].get_or_init(|| Box::new(analyze().unwrap_or_default()))
     }
 
     pub fn causal_attributes(&self, id: u32) -> &[CausalAttribute] {
@@ -57,10 +57,6 @@ impl ReviewedPlan {
         }
 
         self.analysis(index).grouping.clone()
-    }
-
-    pub(in crate::plan) fn is_modified(&self, index: usize) -> bool {
-        matches!(self.happens(index), Action::Update | Action::Replace)
     }
 
     /// Assesses a resource's differences, finds the causes of its action, and revises their assessments with the plan's evidence.
@@ -250,7 +246,7 @@ impl ReviewedPlan {
         }
         let Some(removed) = attribute.path().find(old) else { return false };
 
-        let identities = self.deleted_identities.get_or_init(|| {
+        let identities = self.analyses.deleted_identities.get_or_init(|| {
             let deleted = (0..self.changes().len()).filter(|index| {
                 self.changes()[*index].section == Section::Planned && self.happens(*index) == Action::Delete
             });
@@ -267,7 +263,8 @@ impl ReviewedPlan {
             self.changes()[*index].section == Section::Planned
                 && matches!(self.happens(*index), Action::Create | Action::Replace | Action::Read)
         };
-        let count = *self.pending_count.get_or_init(|| (0..self.changes().len()).filter(is_pending).count());
+        let count =
+            *self.analyses.pending_count.get_or_init(|| (0..self.changes().len()).filter(is_pending).count());
         count > usize::from(is_pending(&index))
     }
 
@@ -328,8 +325,4 @@ fn other_name(
     let was_empty = recorded.get(&name).is_none_or(|old| old.texts.is_empty());
     let is_recorded_there = recorded.get(other).is_some_and(|old| old.texts == value.texts);
     (was_empty && is_recorded_there).then(|| other.clone())
-}
-
-pub fn is_derived(property: &str) -> bool {
-    ATTRIBUTES.derived.contains_key(property)
 }

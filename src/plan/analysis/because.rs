@@ -127,7 +127,7 @@ impl ReviewedPlan {
         let is_beside = |read: &&ResourceChange| {
             read.stack == change.stack && is_data_source(&read.address) && module_of(&read.address) == module
         };
-        let reads = self.deferred_reads.get_or_init(|| {
+        let reads = self.analyses.deferred_reads.get_or_init(|| {
             (0..self.changes().len()).filter(|index| self.happens(*index) == Action::Read).collect()
         });
         let reads = reads.iter().map(|read| &self.changes()[*read]);
@@ -136,12 +136,13 @@ impl ReviewedPlan {
 
     /// Explains an action by a rename or an index shift. If the match is uncertain, the plan's own reason applies.
     pub(in crate::plan) fn by_counterpart(&self, index: usize, action: Action) -> Option<Because> {
-        let Matching { later, former } = self.matching();
+        let Matching { destination, origin } = self.matching();
         let is_known = |counterpart: &Counterpart| counterpart.grade != Grade::Ask;
-        let [later, former] = [later[index], former[index]].map(|counterpart| counterpart.filter(is_known));
+        let [destination, origin] =
+            [destination[index], origin[index]].map(|counterpart| counterpart.filter(is_known));
         let action_of = |counterpart: Counterpart| self.happens(counterpart.change);
 
-        match (action, former, later) {
+        match (action, origin, destination) {
             (Action::Delete | Action::Forget, _, Some(counterpart))
                 if action_of(counterpart) == Action::Create =>
             {
@@ -190,16 +191,10 @@ impl ReviewedPlan {
     fn changing_roots(&self, index: usize, attribute: &CausalAttribute) -> impl Iterator<Item = usize> {
         self.roots_behind(index, attribute).into_iter().filter_map(|root| {
             let is_new = self.happens(root) == Action::Create;
-            let root = if is_new { self.matching().former[root]?.change } else { root };
+            let root = if is_new { self.matching().origin[root]?.change } else { root };
             matches!(self.happens(root), Action::Update | Action::Replace | Action::Delete | Action::Forget)
                 .then_some(root)
         })
-    }
-
-    /// The planned action, or the verdict if the plan states none.
-    pub fn happens(&self, index: usize) -> Action {
-        let stated = self.inputs.plan.changes[index].stated.as_ref();
-        stated.map_or(self.resources[index].resource.verdict.action, |stated| stated.action)
     }
 
     fn with_counterpart(&self, event: Event, other: usize) -> Because {

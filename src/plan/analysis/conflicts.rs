@@ -4,9 +4,10 @@
 //! conflicting or both resources have the same ID, the value must also have arrived as drift.
 
 use super::analyzed::OtherOwner;
+use super::caches::TypeIndex;
 use crate::model::{ATTRIBUTES, Section};
-use crate::plan::renames::{KnownValue, MIN_NAME_LENGTH, Values};
-use crate::plan::{ReviewedPlan, TypeIndex};
+use crate::plan::ReviewedPlan;
+use crate::plan::values::known::{KnownValue, MIN_NAME_LENGTH, Values};
 use crate::providers::quirks::{Conflict, fold_name};
 use crate::report::ReviewedResource;
 use crate::schema::Action;
@@ -120,7 +121,7 @@ impl ReviewedPlan {
     }
 
     fn type_indexes(&self) -> &[TypeIndex] {
-        self.type_indexes.get_or_init(|| {
+        self.analyses.type_indexes.get_or_init(|| {
             let mut by_type: BTreeMap<String, Vec<usize>> = BTreeMap::new();
             for (index, change) in self.changes().iter().enumerate() {
                 by_type.entry(change.r#type.clone()).or_default().push(index);

@@ -3,7 +3,7 @@
 use super::analyzed::Diagnosis;
 use super::generated_names::{differ_in_suffix, differ_in_timestamp};
 use crate::model::{ATTRIBUTES, ResourceChange, is_unset, is_zero};
-use crate::plan::renames::KnownValue;
+use crate::plan::values::known::KnownValue;
 use crate::providers::quirks::{AttributeFact, ResourceKnowledge, attribute_names};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, Cause, ChangeKind, Classification, ReallyChanges};

@@ -2,7 +2,7 @@
 
 use crate::model::{ATTRIBUTES, ResourceChange, Section};
 use crate::plan::ReviewedPlan;
-use crate::plan::renames::Values;
+use crate::plan::values::known::Values;
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::ChangeKind;
 use json_diff::json::Document;

@@ -1,6 +1,7 @@
 //! Keys that let a report group similar changes without building their findings.
 
 use crate::diff::decide::SiteContext;
+use crate::plan::values::digest::digest;
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Classification, GroupingKeys, ValueSketch};
 use crate::secrets::Masking;
@@ -149,10 +150,4 @@ fn sketch(
         key: digest(Sha256::new_with_prefix(&old).chain_update([0]).chain_update(&new)),
         text: text.chars().skip(start).take(SKETCH_LENGTH).collect(),
     }
-}
-
-/// The first 128 bits, as letters.
-pub(in crate::plan) fn digest(hash: Sha256) -> String {
-    let nibbles = hash.finalize().into_iter().take(16).flat_map(|byte| [byte >> 4, byte & 15]);
-    nibbles.map(|nibble| char::from(b'a' + nibble)).collect()
 }

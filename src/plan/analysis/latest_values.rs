@@ -10,7 +10,8 @@ impl ReviewedPlan {
         let index = id as usize;
         let may_follow =
             self.changes().get(index).is_some_and(|change| change.tool.public_parameter.is_some());
-        may_follow && self.latest_value_followers.get_or_init(|| self.find_followers()).contains(&index)
+        may_follow
+            && self.analyses.latest_value_followers.get_or_init(|| self.find_followers()).contains(&index)
     }
 
     /// Starts with the resources that read such a value, and adds their dependents until no more qualify.

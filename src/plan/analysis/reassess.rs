@@ -6,7 +6,7 @@ use crate::diff::decide::Documents;
 use crate::diff::equivalence::is_generated_value;
 use crate::explain::Assessment;
 use crate::model::{ResourceChange, is_unset};
-use crate::plan::renames::MIN_NAME_LENGTH;
+use crate::plan::values::known::MIN_NAME_LENGTH;
 use crate::report::AssessedDifference;
 use crate::schema::{Action, Cause, Classification, ReallyChanges};
 use json_diff::json::{Document, NodeKind};

@@ -60,7 +60,7 @@ impl ReviewedPlan {
 
     /// Visits the resources in topological order (Kahn's algorithm), in linear time.
     fn cascade_verdicts(&self) -> &[CascadeVerdict] {
-        self.cascade_verdicts.get_or_init(|| {
+        self.analyses.cascade_verdicts.get_or_init(|| {
             let own_verdicts: Vec<_> =
                 (0..self.resources.len()).map(|index| self.own_verdict(index)).collect();
             let mut children = vec![Vec::new(); own_verdicts.len()];
@@ -190,7 +190,7 @@ impl ReviewedPlan {
     fn verdict_by_event(&self, index: usize) -> Option<ReallyChanges> {
         let (change, action) = (&self.changes()[index], self.happens(index));
         let removed =
-            self.matching().former[index].map_or(change, |counterpart| &self.changes()[counterpart.change]);
+            self.matching().origin[index].map_or(change, |counterpart| &self.changes()[counterpart.change]);
         if removed.rename.as_ref().is_some_and(|rename| rename.has_changes) {
             return Some(ReallyChanges::Yes);
         }

@@ -4,7 +4,7 @@ use super::edits::OwnEdit;
 use super::stack::StackPosition;
 use crate::model::{ModuleInputs, ResourceChange, TracedOrigin, WrittenResource};
 use crate::plan::CausalAttribute;
-use crate::plan::renames::MIN_NAME_LENGTH;
+use crate::plan::values::known::MIN_NAME_LENGTH;
 use crate::report::ReviewedResource;
 use crate::schema::EditSource;
 use json_diff::json::is_number;

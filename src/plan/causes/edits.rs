@@ -3,7 +3,7 @@
 use super::stack::{StackChanges, StackPosition};
 use super::substitution::substitution;
 use crate::diff::decide::Documents;
-use crate::plan::analysis::grouping::digest;
+use crate::plan::values::digest::digest;
 use crate::plan::{CausalAttribute, Diagnosis};
 use crate::schema::ChangeKind;
 use json_diff::json::NodeKind;

@@ -118,9 +118,9 @@ fn predecessor(
     if stack.action(created) != Action::Create {
         return None;
     }
-    let former = plan.matching().former[stack.order[created]].map(|former| former.change);
+    let origin = plan.matching().origin[stack.order[created]].map(|origin| origin.change);
     let held = attribute.map(|attribute| plan.held_owners(stack.order[at], attribute)).unwrap_or_default();
-    stack.position(former.into_iter().chain(held).find(|index| plan.happens(*index) == Action::Delete)?)
+    stack.position(origin.into_iter().chain(held).find(|index| plan.happens(*index) == Action::Delete)?)
 }
 
 /// The replaced resource that an attribute refers to as a whole, as in `join("", role[*].name)`, and whose changed value it repeats.

@@ -62,32 +62,10 @@ impl StackChanges<'_> {
     fn causes(&self) -> Vec<PlanCause> {
         let deferrals = Deferrals::new(self);
         let mut links: Box<[Links]> = self.positions().map(|at| Links::new(self, &deferrals, at)).collect();
+        let is_forcing = self.replaced_and_their_parents(&links);
+        let edits = self.shareable_edits(&links, &is_forcing);
 
-        // An update is part of a larger edit only if it replaces something.
-        let mut is_forcing = self.table::<bool>();
-        for at in self.with_action(Action::Replace) {
-            is_forcing[at] = true;
-            for parent in &links[at].parents {
-                is_forcing[*parent] = true;
-            }
-        }
-        let is_wanted = |at: &StackPosition| is_forcing[*at] || links[*at].is_shifted;
-        let edits: Vec<OwnEdit> = self
-            .positions()
-            .filter(is_wanted)
-            .flat_map(|at| OwnEdit::all(self, at, &links[at].own_paths))
-            .collect();
-
-        let mut claims = renames::claims(self);
-        claims.extend(deferrals.claims(self, |at| &links[at].deferrals));
-        let lists = lists::find(self, &edits, &mut links);
-        let mut value_claims = values::claims(self, &edits, &lists);
-        let key_claims = keys::claims(self, &mut links);
-        keys::join(&key_claims, &mut value_claims);
-        claims.extend(value_claims.into_iter().chain(key_claims));
-        claims.extend(removals::claims(self, &links, &claims));
-
-        let mut causes = merge(&claims);
+        let mut causes = merge(&self.claims(&deferrals, &edits, &mut links));
         for cause in causes.iter_mut().filter(|cause| cause.kind == PlanCauseKind::Insertion) {
             insertions::describe(self, cause);
         }
@@ -96,6 +74,38 @@ impl StackChanges<'_> {
         causes.extend(self.other_causes(&causes, &causes_of, &edits, &mut links));
         self.add_dependents(&mut causes, &mut causes_of, &links);
         causes
+    }
+
+    fn replaced_and_their_parents(&self, links: &[Links]) -> Box<[bool]> {
+        let mut is_included = self.table::<bool>();
+        for at in self.with_action(Action::Replace) {
+            is_included[at] = true;
+            for parent in &links[at].parents {
+                is_included[*parent] = true;
+            }
+        }
+        is_included
+    }
+
+    /// An update is part of a larger edit only if it replaces something, or its index shifts.
+    fn shareable_edits(&self, links: &[Links], is_forcing: &[bool]) -> Vec<OwnEdit> {
+        let resources = self.positions().filter(|at| is_forcing[*at] || links[*at].is_shifted);
+        resources.flat_map(|at| OwnEdit::all(self, at, &links[at].own_paths)).collect()
+    }
+
+    /// The claims of every kind. Removals come last, because they cover only what the others leave.
+    fn claims(&self, deferrals: &Deferrals, edits: &[OwnEdit], links: &mut [Links]) -> Vec<Claim> {
+        let mut claims = renames::claims(self);
+        claims.extend(deferrals.claims(self, |at| &links[at].deferrals));
+
+        let lists = lists::find(self, edits, links);
+        let mut value_claims = values::claims(self, edits, &lists);
+        let key_claims = keys::claims(self, links);
+        keys::join(&key_claims, &mut value_claims);
+        claims.extend(value_claims.into_iter().chain(key_claims));
+
+        claims.extend(removals::claims(self, links, &claims));
+        claims
     }
 
     /// A cause for each resource whose own reasons no other cause covers. Instances with the same edits share one.

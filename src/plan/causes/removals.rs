@@ -13,7 +13,7 @@ pub fn claims(stack: &StackChanges, links: &[Links], others: &[Claim]) -> Vec<Cl
     let mut is_removed = stack.table::<bool>();
     for at in stack.with_action(Action::Delete) {
         let event = stack.plan.because(stack.order[at] as u32).first().and_then(|because| because.event);
-        let may_move = stack.plan.matching().later[stack.order[at]].is_some();
+        let may_move = stack.plan.matching().destination[stack.order[at]].is_some();
         is_removed[at] = event == Some(Event::Removed) && links[at].has_own && !may_move;
     }
     for at in others.iter().flat_map(|claim| &claim.cause.forces) {

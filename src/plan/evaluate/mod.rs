@@ -1,9 +1,7 @@
-//! Computes the outcome of every resource of a plan. Only the outcomes are retained.
+//! Compares the two sides of one resource. Only its outcome is retained.
 
-pub mod fixpoint;
-pub mod listed_state;
+mod listed_state;
 pub mod no_op;
 pub mod resource;
-mod review;
-pub mod state_values;
+mod state_values;
 pub mod unchanged_inputs;

@@ -19,48 +19,85 @@ pub fn with_state_values(
     sides: &SideSpans,
     limits: Limits,
 ) -> Option<Document> {
-    let finder = |document| PathFinder { document, children: BTreeMap::new() };
-    let mut in_old = finder(old);
-    let mut in_new = finder(new);
-    let mut in_state = finder(state);
+    let [mut in_old, mut in_new, mut in_state] = [old, new, state].map(PathFinder::new);
 
-    let mut edits: Vec<(Span, String)> = Vec::new();
-    let mut extended = BTreeSet::new();
+    let mut edits = InputEdits { old, edits: Vec::new(), extended: BTreeSet::new() };
     for Path(steps) in &sides.state_paths {
-        let Some(recorded) = in_state.find(steps) else { continue };
+        let Some(node) = in_state.find(steps) else { continue };
+        let recorded = RecordedValue { state, node };
         let planned = in_new.find(steps);
-        let value = state.raw(recorded);
-        let scalar = Scalar::at(state, recorded);
-        let differs = |document: &Document, node| {
-            document.raw(node) != value && (scalar.is_none() || Scalar::at(document, node) != scalar)
-        };
 
         if let Some(input) = in_old.find(steps) {
             // If the state already has the new value, the provider must have compared inputs after all.
-            let explains_change = planned.is_none_or(|planned| differs(new, planned));
-            // The state may hold a secret input in plain text.
-            if explains_change && differs(old, input) && old.marks_within(input).is_empty() {
-                edits.push((old.span(input), value.to_owned()));
+            if planned.is_none_or(|planned| recorded.differs_from(new, planned)) {
+                edits.replace(input, &recorded);
             }
         } else if let Some((Step::Key(key), parent)) = steps.split_last()
             && (planned.is_some() || sides.new_has_outputs)
             && let Some(parent) = in_old.find(parent)
-            && old.kind(parent) == NodeKind::Map
-            && !pulumi_value::is_special(old, parent)
         {
-            // The old inputs lack the key, so insert it before the closing brace.
-            let end = old.span(parent).end - 1;
-            let is_first_addition = extended.insert(parent);
-            let comma = if is_first_addition && old.len(parent) == 0 { "" } else { "," };
-            edits.push((Span { start: end, end }, format!("{comma}{}:{value}", json::quoted(key))));
+            edits.insert(parent, key, &recorded);
         }
     }
-    if edits.is_empty() {
-        return None;
+    edits.apply(limits)
+}
+
+/// A value in the state.
+struct RecordedValue<'d> {
+    state: &'d Document,
+    node: NodeId,
+}
+
+impl RecordedValue<'_> {
+    fn json(&self) -> &str {
+        self.state.raw(self.node)
     }
 
-    let (source, span) = Source::with_tail(String::new(), &[&json::edited(old, old.root(), edits)]);
-    pulumi_value::read_part(&source, span, limits).ok()
+    fn differs_from(&self, document: &Document, node: NodeId) -> bool {
+        let scalar = Scalar::at(self.state, self.node);
+        let is_same_scalar = scalar.is_some() && Scalar::at(document, node) == scalar;
+        document.raw(node) != self.json() && !is_same_scalar
+    }
+}
+
+/// Edits to the text of the old inputs.
+struct InputEdits<'d> {
+    old: &'d Document,
+    edits: Vec<(Span, String)>,
+    /// The objects that have gained a member.
+    extended: BTreeSet<NodeId>,
+}
+
+impl InputEdits<'_> {
+    fn replace(&mut self, input: NodeId, recorded: &RecordedValue) {
+        // The state may hold a secret input in plain text.
+        if recorded.differs_from(self.old, input) && self.old.marks_within(input).is_empty() {
+            self.edits.push((self.old.span(input), recorded.json().to_owned()));
+        }
+    }
+
+    /// Adds a member before the closing brace.
+    fn insert(&mut self, parent: NodeId, key: &str, recorded: &RecordedValue) {
+        if self.old.kind(parent) != NodeKind::Map || pulumi_value::is_special(self.old, parent) {
+            return;
+        }
+
+        let is_first_addition = self.extended.insert(parent);
+        let comma = if is_first_addition && self.old.len(parent) == 0 { "" } else { "," };
+        let end = self.old.span(parent).end - 1;
+        self.edits
+            .push((Span { start: end, end }, format!("{comma}{}:{}", json::quoted(key), recorded.json())));
+    }
+
+    fn apply(self, limits: Limits) -> Option<Document> {
+        if self.edits.is_empty() {
+            return None;
+        }
+
+        let text = json::edited(self.old, self.old.root(), self.edits);
+        let (source, span) = Source::with_tail(String::new(), &[&text]);
+        pulumi_value::read_part(&source, span, limits).ok()
+    }
 }
 
 /// Looks up many paths in one document, indexing each container once.
@@ -69,7 +106,11 @@ struct PathFinder<'d> {
     children: BTreeMap<NodeId, BTreeMap<Step, NodeId>>,
 }
 
-impl PathFinder<'_> {
+impl<'d> PathFinder<'d> {
+    fn new(document: &'d Document) -> Self {
+        PathFinder { document, children: BTreeMap::new() }
+    }
+
     fn find(&mut self, steps: &[Step]) -> Option<NodeId> {
         let document = self.document;
         steps.iter().try_fold(document.root(), |node, step| {

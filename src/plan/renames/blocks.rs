@@ -149,7 +149,7 @@ impl<'o> Blocks<'o> {
             let is_innermost = address_parts(&change.address).len() == length + 2;
             let is_instance_gone = is_instance && is_innermost && change.written.is_some();
             let is_gone = change.declared_parts < length || is_instance_gone;
-            let slot = matching.later[*object].filter(|slot| slot.doubt.is_none() || slot.has_siblings);
+            let slot = matching.destination[*object].filter(|slot| slot.doubt.is_none() || slot.has_siblings);
             let rest = slot.and_then(|slot| changes[slot.change].address.strip_prefix(to));
             is_gone
                 && is_removed(change)
@@ -159,7 +159,7 @@ impl<'o> Blocks<'o> {
         };
 
         let is_free = |slot: &usize| {
-            let object = matching.former[*slot].filter(|object| object.doubt.is_none());
+            let object = matching.origin[*slot].filter(|object| object.doubt.is_none());
             !self.is_in_state(*slot)
                 && object.is_none_or(|object| {
                     changes[object.change].address.strip_prefix(from)

@@ -4,10 +4,10 @@
 //! has not supplied its values yet, and says what each of the others forces.
 
 use super::objects::Object;
-use super::values::KnownValue;
 use crate::diff::compare::Differences;
 use crate::diff::decide::{Documents, ResourceDecision, SiteContext, SiteDecision};
 use crate::model::ATTRIBUTES;
+use crate::plan::values::known::KnownValue;
 use crate::providers::facts::Forcing;
 use crate::rules::{EqualityWord, Term, Word};
 use crate::schema::{Action, OldIs, Options};

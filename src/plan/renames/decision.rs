@@ -55,7 +55,7 @@ pub struct MoveSet {
     /// For a shift, the addresses of the objects that make room, and are still destroyed.
     pub displaced: Vec<String>,
     /// For a shift, the conversion to `for_each`. Built on first use, from redacted values.
-    pub(super) keyed: OnceCell<Option<(String, Vec<AddressMove>)>>,
+    pub(in crate::plan) keyed: OnceCell<Option<(String, Vec<AddressMove>)>>,
 }
 
 /// The effect of the moves on one change.

@@ -4,16 +4,13 @@ use super::comparison::{SlotComparison, SlotDifference};
 use super::lineage::{ParentChoice, Placement};
 use super::location::is_elsewhere;
 use super::objects::{FEW, Object, bare, changed_key, has_other_key, is_index, is_text};
-use super::values::KnownValue;
 use crate::model::ATTRIBUTES;
+use crate::plan::values::known::{KnownValue, MIN_NAME_LENGTH};
 use crate::providers::facts::Forcing;
 use crate::schema::{Action, Grade, MoveDoubt};
 
 /// The maximum weight of a value.
 const MAX_WEIGHT: usize = 12;
-
-/// The matching length that suffices without other evidence. Shorter strings are not names.
-pub const MIN_NAME_LENGTH: usize = 5;
 
 /// Evidence from the values of an object and a slot.
 pub struct MoveEvidence {
@@ -209,7 +206,7 @@ impl Surroundings {
         for unknown in &evidence.comparison.unknown {
             for text in unknown.old.iter().take(FEW) {
                 let held = pair.objects.held(pair.object, text);
-                let is_moved = |parent: &&usize| pair.matching.later[**parent].is_some();
+                let is_moved = |parent: &&usize| pair.matching.destination[**parent].is_some();
                 let selections =
                     held.iter().filter(is_moved).map(|parent| pair.selection(&unknown.property, *parent));
                 match selections.max() {

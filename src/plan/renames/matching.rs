@@ -18,44 +18,44 @@ pub struct Counterpart {
 #[derive(Clone)]
 pub struct Matching {
     /// Per change, where its old object moves to.
-    pub later: Vec<Option<Counterpart>>,
+    pub destination: Vec<Option<Counterpart>>,
     /// Per change, where its new object comes from.
-    pub former: Vec<Option<Counterpart>>,
+    pub origin: Vec<Option<Counterpart>>,
 }
 
 impl Matching {
     pub(super) fn new(changes: usize) -> Matching {
-        Matching { later: vec![None; changes], former: vec![None; changes] }
+        Matching { destination: vec![None; changes], origin: vec![None; changes] }
     }
 
     pub(super) fn is_free(&self, object: usize, slot: usize) -> bool {
-        self.later[object].is_none() && self.former[slot].is_none()
+        self.destination[object].is_none() && self.origin[slot].is_none()
     }
 
     /// Adds or revises a pair.
     pub(super) fn pair(&mut self, object: usize, slot: Counterpart) {
-        self.later[object] = Some(slot);
-        self.former[slot.change] = Some(Counterpart { change: object, ..slot });
+        self.destination[object] = Some(slot);
+        self.origin[slot.change] = Some(Counterpart { change: object, ..slot });
     }
 
     pub(super) fn remove(&mut self, object: usize) {
-        if let Some(slot) = self.later[object].take() {
-            self.former[slot.change] = None;
+        if let Some(slot) = self.destination[object].take() {
+            self.origin[slot.change] = None;
         }
     }
 
     /// Each moved object with its slot.
     pub(super) fn pairs(&self) -> Vec<(usize, Counterpart)> {
-        self.later.iter().enumerate().filter_map(|(object, slot)| Some((object, (*slot)?))).collect()
+        self.destination.iter().enumerate().filter_map(|(object, slot)| Some((object, (*slot)?))).collect()
     }
 
     /// The slot of an object after the moves; `None` if another object takes its place.
     pub(super) fn slot_of(&self, object: usize) -> Option<usize> {
-        self.later[object].map(|slot| slot.change).or(self.former[object].is_none().then_some(object))
+        self.destination[object].map(|slot| slot.change).or(self.origin[object].is_none().then_some(object))
     }
 
     /// The object in a slot after the moves; `None` if the slot is vacated.
     pub(super) fn occupant(&self, slot: usize) -> Option<usize> {
-        self.former[slot].map(|object| object.change).or(self.later[slot].is_none().then_some(slot))
+        self.origin[slot].map(|object| object.change).or(self.destination[slot].is_none().then_some(slot))
     }
 }

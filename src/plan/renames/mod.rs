@@ -1,9 +1,25 @@
 //! Decides which moves to recommend for undeclared renames and shifted `count` indexes.
 //!
 //! A change has an old *object*, a *slot* (its address with the values planned for it), or both. A move puts an object into another
-//! slot. `search` pairs objects with slots by their values, `simulation` predicts the plan that follows, and `sets` keeps the moves
-//! that avoid a destruction. Only an object that the plan destroys is moved, and only into a slot that would get a new one, so no
-//! recommended move destroys anything newly.
+//! slot. For example, `"bob"` is removed from a list of users, and a bucket is renamed:
+//!
+//! ```text
+//!   address        object (state)      slot (configuration)   plan      after the moves
+//!   user[0]        "ann" ────────────▶ "ann"                  no-op     no-op
+//!   user[1]        "bob"         ╭───▶ "cy"                   replace   no-op, and "bob" is destroyed
+//!   user[2]        "cy" ─────────╯                            delete
+//!   bucket.log     "logs" ───────╮                            delete
+//!   bucket.logs                  ╰───▶ "logs"                 create    no-op
+//! ```
+//!
+//! The arrows are the [`Matching`]: each object has at most one `destination`, and each slot at most one `origin`.
+//!
+//! 1. `search` pairs objects with slots by their values, and grades each pair by its `evidence`.
+//! 2. `simulation` predicts the plan that follows the moves.
+//! 3. `sets` keeps the moves that avoid a destruction, and `shifts` orders them so that each destination is free.
+//!
+//! Only an object that the plan destroys is moved, and only into a slot that would get a new one, so no recommended move destroys
+//! anything newly.
 
 mod blocks;
 mod comparison;
@@ -13,19 +29,15 @@ mod lineage;
 mod location;
 mod matching;
 mod objects;
-mod rekey;
 mod search;
 mod sets;
 mod shifts;
 mod simulation;
-mod values;
 
 pub use comparison::SlotComparison;
 pub use decision::{MoveKind, MoveSet, Moves};
-pub use evidence::MIN_NAME_LENGTH;
 pub use matching::{Counterpart, Matching};
-pub use objects::{Objects, identities_in};
-pub use values::{KnownValue, Values};
+pub use objects::Objects;
 
 use crate::plan::ReviewedPlan;
 

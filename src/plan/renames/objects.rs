@@ -1,15 +1,16 @@
 //! The parsed values of the changes that moves can involve, with lookup indexes.
 
-use super::values::Values;
 use crate::diff::decide::{Documents, limits};
-use crate::model::{ATTRIBUTES, Place, ResourceChange, Section, instances};
-use crate::plan::evaluate::fixpoint::PlanInputs;
+use crate::model::{Place, ResourceChange, Section, instances};
+use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::resource;
-use crate::plan::{ReviewedPlan, SharedObjects};
+use crate::plan::graph::fixpoint::PlanInputs;
+use crate::plan::values::caches::SharedObjects;
+use crate::plan::values::known::{Values, identities_in};
 use crate::providers::facts::TypeFacts;
 use crate::schema::Action;
 use indexmap::IndexMap;
-use json_diff::json::{Document, NodeKind};
+use json_diff::json::NodeKind;
 use json_diff::pulumi_value;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -239,11 +240,4 @@ pub fn changed_key<'o>(before: &'o Object, after: &'o Object) -> Option<(&'o str
 
 pub fn has_other_key(before: &Object, after: &Object) -> bool {
     changed_key(before, after).is_some_and(|(old, new)| is_text(old) && is_text(new))
-}
-
-/// An object's identifiers, or the document itself if it is a string.
-pub fn identities_in(document: &Document) -> Vec<String> {
-    let members = ATTRIBUTES.identities.iter().filter_map(|name| document.member(document.root(), name));
-    let texts = members.chain([document.root()]).filter(|node| document.kind(*node) == NodeKind::String);
-    texts.map(|node| document.text(node)).collect()
 }

@@ -194,7 +194,7 @@ impl<'o> MoveSearch<'o> {
             }
         }
 
-        let compared = vec![Vec::new(); matching.later.len()];
+        let compared = vec![Vec::new(); matching.destination.len()];
         MoveSearch {
             objects,
             involved,
@@ -209,29 +209,40 @@ impl<'o> MoveSearch<'o> {
 
     /// Compares each slot with the objects that share a rare value or a part of its address.
     fn add_pairs(&mut self) {
-        let mut created = Index::default();
+        let mut created_by_type = Index::default();
         for slot in self.involved.iter().filter(|slot| slot.action == Action::Create) {
-            add(&mut created, key_of(slot, ""), slot.index);
+            add(&mut created_by_type, type_key(slot), slot.index);
         }
 
         for slot in self.involved.clone() {
-            let owners = |key: &String| self.objects_by_key.get(key).map_or(&[][..], Vec::as_slice);
-            let gained =
-                slot.new.iter().flat_map(|(_, value)| &value.texts).filter(|text| !slot.old.has(text));
-            let mut keys: Vec<String> = gained.map(|text| key_of(slot, text)).collect();
-            let mut found = Vec::new();
-            if slot.action == Action::Create {
-                let [of_type, by_address @ ..] = address_keys(slot);
-                if owners(&of_type).len() * created[&key_of(slot, "")].len() <= MAX_EXHAUSTIVE_PAIRS {
-                    found.extend(owners(&of_type));
-                }
-                keys.extend(by_address);
-            }
-            found.extend(keys.iter().map(owners).filter(|owners| owners.len() <= FEW).flatten());
-            for object in found {
+            for object in self.candidates_for(slot, &created_by_type) {
                 self.add_pair(object, slot.index);
             }
         }
+    }
+
+    /// The objects that are worth comparing with a slot. If its type has few changes, those are all of them.
+    fn candidates_for(&self, slot: &Object, created_by_type: &Index) -> Vec<usize> {
+        let gained = slot.new.iter().flat_map(|(_, value)| &value.texts).filter(|text| !slot.old.has(text));
+        let mut keys: Vec<String> = gained.map(|text| key_of(slot, text)).collect();
+
+        let mut candidates = Vec::new();
+        if slot.action == Action::Create {
+            let [any_address, address_parts @ ..] = address_keys(slot);
+            let of_same_type = self.objects_with(&any_address);
+            if of_same_type.len() * created_by_type[&type_key(slot)].len() <= MAX_EXHAUSTIVE_PAIRS {
+                candidates.extend(of_same_type);
+            }
+            keys.extend(address_parts);
+        }
+
+        let sharing_a_key = keys.iter().map(|key| self.objects_with(key));
+        candidates.extend(sharing_a_key.filter(|objects| objects.len() <= FEW).flatten());
+        candidates
+    }
+
+    fn objects_with(&self, key: &str) -> &[usize] {
+        self.objects_by_key.get(key).map_or(&[], Vec::as_slice)
     }
 
     /// Collects what each pair of equal addresses says about its two modules.
@@ -250,7 +261,7 @@ impl<'o> MoveSearch<'o> {
         let objects = self.objects;
         for object in self.involved.clone() {
             if object.keys.is_empty()
-                || self.matching.later[object.index].is_some()
+                || self.matching.destination[object.index].is_some()
                 || !objects.is_destroyed(object.index)
             {
                 continue;
@@ -258,7 +269,7 @@ impl<'o> MoveSearch<'o> {
 
             let texts = object.old.iter().flat_map(|(_, value)| &value.texts);
             for parent in texts.flat_map(|text| objects.held(object, text)) {
-                let target = self.matching.later[parent].and_then(|slot| objects.get(slot.change));
+                let target = self.matching.destination[parent].and_then(|slot| objects.get(slot.change));
                 let keys =
                     objects.get(parent).zip(target).and_then(|(parent, target)| changed_key(parent, target));
                 let Some((old, new)) = keys.filter(|(old, _)| !old.is_empty()) else { continue };
@@ -360,7 +371,7 @@ impl<'o> MoveSearch<'o> {
 
     /// Accepts each pair that outranks all rivals for both its object and its slot. Returns whether any was accepted.
     fn accept(&mut self, graded: &[Graded], tie_break: AddressTieBreak) -> bool {
-        let count = self.matching.later.len();
+        let count = self.matching.destination.len();
         let mut by_object = vec![TopRanks::default(); count];
         let mut by_slot = vec![TopRanks::default(); count];
         for pair in graded.iter().filter(|pair| !pair.is_conflict) {
@@ -466,7 +477,12 @@ fn can_move(objects: &Objects, object: &Object, slot: &Object) -> bool {
     }
 }
 
-/// A lookup key for `text` within the object's stack and type family. An empty text gives the key of the type itself.
+/// A lookup key for the object's stack and type family.
+fn type_key(object: &Object) -> String {
+    in_stack(object.change, ATTRIBUTES.type_family(&object.change.r#type))
+}
+
+/// A lookup key for `text` within the object's stack and type family.
 fn key_of(object: &Object, text: &str) -> String {
     in_stack(object.change, &format!("{}\n{text}", ATTRIBUTES.type_family(&object.change.r#type)))
 }

@@ -4,7 +4,7 @@ use super::blocks::{Blocks, differing_modules};
 use super::decision::{MoveEffect, MoveKind, MoveSet, Moves};
 use super::matching::{Counterpart, Matching};
 use super::objects::{Index, Objects, add, changed_key, in_stack};
-use super::shifts::ordered_moves;
+use super::shifts::{OrderedMoves, ordered_moves};
 use super::simulation::{Assume, Kept, NextPlan, simulate};
 use crate::model::ATTRIBUTES;
 use crate::model::address::without_instances;
@@ -31,7 +31,7 @@ pub fn decide<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
         return Moves { matching, sets: Vec::new(), effects: Vec::new() };
     }
 
-    let wholes = vec![None; matching.later.len()];
+    let wholes = vec![None; matching.destination.len()];
     let mut decider = Decider { objects, blocks: Blocks::new(objects), matching, wholes };
     let best_case = simulate(objects, &decider.matching, Assume::Best);
     decider.add_doubts(&best_case);
@@ -99,7 +99,7 @@ impl Decider<'_> {
             }
 
             let is_vacant = self.objects.action(slot.change) == Some(Action::Create)
-                || self.matching.later[slot.change].is_some();
+                || self.matching.destination[slot.change].is_some();
             if !is_vacant {
                 displacing.insert(list_of(object));
             }
@@ -113,7 +113,7 @@ impl Decider<'_> {
     /// `best_case` simulates all pairs optimistically, and `predicted` only the `recommended` ones, pessimistically.
     fn settle(&mut self, recommended: &Matching, best_case: &NextPlan, predicted: &NextPlan) {
         let is_kept = |object: usize| {
-            recommended.later[object].is_some_and(|slot| predicted.kept[slot.change].is_some())
+            recommended.destination[object].is_some_and(|slot| predicted.kept[slot.change].is_some())
         };
         for (object, slot) in recommended.pairs() {
             let can_widen = is_kept(object)
@@ -144,7 +144,7 @@ impl Decider<'_> {
     fn widen(&mut self, object: usize, slot: usize) {
         let Some((whole, covered)) = self.blocks.widest(&self.matching, object, slot) else { return };
         let may_be_rotation = |object: &usize| {
-            self.matching.later[*object].is_some_and(|slot| slot.doubt == Some(MoveDoubt::Rotation))
+            self.matching.destination[*object].is_some_and(|slot| slot.doubt == Some(MoveDoubt::Rotation))
         };
         if covered.iter().any(may_be_rotation) {
             return;
@@ -178,7 +178,7 @@ impl Decider<'_> {
     /// `None` if either does not move or cannot be read.
     fn follows(&self, object: usize, parent: usize) -> Option<bool> {
         let ends = |object: usize| {
-            self.objects.get(object).zip(self.objects.get(self.matching.later[object]?.change))
+            self.objects.get(object).zip(self.objects.get(self.matching.destination[object]?.change))
         };
         let ((old, new), (old_parent, new_parent)) = (ends(object)?, ends(parent)?);
         let kind = self.kind(old.index, new.index);
@@ -206,7 +206,7 @@ impl Decider<'_> {
             .flat_map(|used| self.objects.at(change, &format!("{}{index}", used.address)));
         referenced
             .copied()
-            .filter(|other| self.matching.former[*other].is_some_and(|former| former.doubt.is_none()))
+            .filter(|other| self.matching.origin[*other].is_some_and(|origin| origin.doubt.is_none()))
             .collect()
     }
 
@@ -227,7 +227,7 @@ impl Decider<'_> {
             let parents = predicted.kept[slot.change].iter().flat_map(|kept| &kept.parents);
             let parents =
                 parents.map(|(_, parent)| *parent).chain(self.shifted_references(*object, slot.change));
-            for parent in parents.filter_map(|parent| Some(self.matching.former[parent]?.change)) {
+            for parent in parents.filter_map(|parent| Some(self.matching.origin[parent]?.change)) {
                 if edit_of[parent] != edit_of[*object] && self.follows(*object, parent) == Some(true) {
                     leaders[edit_of[*object]].get_or_insert(edit_of[parent]);
                 }
@@ -318,13 +318,13 @@ impl Decider<'_> {
         effects: &mut [Option<MoveEffect>],
     ) -> Option<MoveSet> {
         let changes = self.objects.changes();
-        let first = self.matching.later[members[0]]?;
+        let first = self.matching.destination[members[0]]?;
         let kind = self.kind(members[0], first.change);
 
         let mut moves = Vec::new();
         let mut written = Index::default();
         for object in members.iter().copied() {
-            let slot = self.matching.later[object]?.change;
+            let slot = self.matching.destination[object]?.change;
             let object_moves = match &self.wholes[object] {
                 _ if kind == MoveKind::Shift => Vec::new(),
                 Some(whole) => vec![whole.clone()],
@@ -347,10 +347,10 @@ impl Decider<'_> {
             effects[object] = Some(effect(number, object, object_moves));
         }
 
-        let (moves, displaced) = if kind == MoveKind::Shift {
+        let OrderedMoves { moves, displaced } = if kind == MoveKind::Shift {
             ordered_moves(self.objects, &self.matching, &members)
         } else {
-            (moves, Vec::new())
+            OrderedMoves { moves, displaced: Vec::new() }
         };
         Some(MoveSet {
             kind,
@@ -370,7 +370,7 @@ impl Decider<'_> {
 fn needed_moves(kept: &Kept, recommended: &Matching, effects: &[Option<MoveEffect>]) -> Vec<usize> {
     let mut needs = Vec::new();
     for (_, parent) in &kept.parents {
-        match recommended.former[*parent] {
+        match recommended.origin[*parent] {
             Some(moved) => needs.push(moved.change),
             None => needs.extend(effects[*parent].iter().flat_map(|effect| &effect.needs)),
         }

@@ -2,59 +2,102 @@
 
 use super::blocks::without_last_key;
 use super::matching::Matching;
-use super::objects::{Index, Objects};
+use super::objects::Objects;
 use crate::schema::{Action, AddressMove};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// Returns the moves in the order to apply them, and the addresses of the objects that are moved aside to make room.
+/// Moves in the order to apply them.
+#[derive(Default)]
+pub struct OrderedMoves {
+    pub moves: Vec<AddressMove>,
+    /// The addresses of the objects that are moved aside to make room.
+    pub displaced: Vec<String>,
+}
+
 /// `members` must include every object of their lists that moves.
-pub fn ordered_moves(
-    objects: &Objects,
-    matching: &Matching,
-    members: &[usize],
-) -> (Vec<AddressMove>, Vec<String>) {
-    let address = |change: usize| objects.changes()[change].address.clone();
-    let aside = |change: usize, suffix: &str| format!("{}_{suffix}", without_last_key(&address(change)));
-    let mut moves = Vec::new();
-    let mut is_moved = BTreeSet::new();
-    let mut removed = Index::default();
-    let mut displaced = Vec::new();
+pub fn ordered_moves(objects: &Objects, matching: &Matching, members: &[usize]) -> OrderedMoves {
+    let mut order = MoveOrder {
+        objects,
+        matching,
+        ordered: OrderedMoves::default(),
+        moved: BTreeSet::new(),
+        removed_counts: BTreeMap::new(),
+    };
 
     // A chain starts at an index that is new or whose object is removed.
     let slots = members.iter().filter_map(|object| matching.slot_of(*object));
-    for end in slots.filter(|slot| matching.later[*slot].is_none()) {
-        if objects.action(end) != Some(Action::Create) {
-            let mut to = aside(end, "removed");
-            let earlier = removed.entry(to.clone()).or_default();
-            earlier.push(end);
-            displaced.push(address(end));
-            if earlier.len() > 1 {
-                to += &earlier.len().to_string();
-            }
-            moves.push(AddressMove { from: address(end), to });
+    for free in slots.filter(|slot| matching.destination[*slot].is_none()) {
+        order.chain_moves(free);
+    }
+
+    // The objects that remain form cycles.
+    for first in members {
+        order.cycle_moves(*first);
+    }
+    order.ordered
+}
+
+struct MoveOrder<'o, 'p> {
+    objects: &'o Objects<'p>,
+    matching: &'o Matching,
+    ordered: OrderedMoves,
+    moved: BTreeSet<usize>,
+    /// How many objects have been moved aside to each address.
+    removed_counts: BTreeMap<String, usize>,
+}
+
+impl MoveOrder<'_, '_> {
+    /// Fills a slot, then the slot that this vacates, and so on.
+    fn chain_moves(&mut self, free: usize) {
+        if self.objects.action(free) != Some(Action::Create) {
+            self.displace(free);
         }
 
-        let mut to = end;
-        while let Some(from) = matching.former[to] {
-            moves.push(AddressMove { from: address(from.change), to: address(to) });
-            is_moved.insert(from.change);
-            to = from.change;
+        let mut slot = free;
+        while let Some(origin) = self.matching.origin[slot] {
+            self.push(self.address(origin.change), self.address(slot));
+            self.moved.insert(origin.change);
+            slot = origin.change;
         }
     }
 
-    // The rest form cycles, which need a temporary address.
-    for first in members.iter().copied() {
-        let mut to = first;
-        while let Some(from) = matching.former[to].filter(|from| !is_moved.contains(&from.change)) {
-            if to == first {
-                moves.push(AddressMove { from: address(first), to: aside(first, "aside") });
+    /// Parks the first object at a temporary address, so that its slot starts a chain.
+    fn cycle_moves(&mut self, first: usize) {
+        let parked = self.aside(first, "aside");
+
+        let mut slot = first;
+        while let Some(origin) = self.matching.origin[slot]
+            && self.moved.insert(origin.change)
+        {
+            if slot == first {
+                self.push(self.address(first), parked.clone());
             }
-            let source = if from.change == first { aside(first, "aside") } else { address(from.change) };
-            moves.push(AddressMove { from: source, to: address(to) });
-            is_moved.insert(from.change);
-            to = from.change;
+            let from = if origin.change == first { parked.clone() } else { self.address(origin.change) };
+            self.push(from, self.address(slot));
+            slot = origin.change;
         }
     }
 
-    (moves, displaced)
+    /// Moves a removed object out of its slot.
+    fn displace(&mut self, object: usize) {
+        let address = self.aside(object, "removed");
+        let count = self.removed_counts.entry(address.clone()).or_default();
+        *count += 1;
+
+        let to = if *count > 1 { format!("{address}{count}") } else { address };
+        self.push(self.address(object), to);
+        self.ordered.displaced.push(self.address(object));
+    }
+
+    fn push(&mut self, from: String, to: String) {
+        self.ordered.moves.push(AddressMove { from, to });
+    }
+
+    fn address(&self, change: usize) -> String {
+        self.objects.changes()[change].address.clone()
+    }
+
+    fn aside(&self, change: usize, suffix: &str) -> String {
+        format!("{}_{suffix}", without_last_key(&self.address(change)))
+    }
 }

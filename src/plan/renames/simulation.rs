@@ -47,7 +47,7 @@ struct Conditions {
 
 /// Predicts which slots keep their objects once the moves in `matching` are applied.
 pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextPlan {
-    let count = matching.later.len();
+    let count = matching.destination.len();
     let conditions: Vec<_> = (0..count).map(|slot| conditions(objects, matching, slot, assume)).collect();
     let mut users = vec![Vec::new(); count];
     for (slot, conditions) in conditions.iter().enumerate() {

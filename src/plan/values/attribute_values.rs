@@ -1,9 +1,9 @@
 //! Lists the attributes of a resource that is created or destroyed, which has no differences to show them.
 
+use super::computed::is_derived;
 use crate::model::{ATTRIBUTES, ResourceChange, Section};
 use crate::normalize::is_empty;
 use crate::plan::ReviewedPlan;
-use crate::plan::analysis::analyze::is_derived;
 use crate::report::{ReviewedResource, with_unknown_members};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, MaskReason, ValueType};
 use crate::secret_names::NameKind;
@@ -45,7 +45,7 @@ impl ReviewedPlan {
 }
 
 /// The attributes of the new document, or else those of the old one.
-pub(super) fn values_of_side(
+pub fn values_of_side(
     change: &ResourceChange,
     reviewed: &ReviewedResource,
     is_new: bool,

@@ -70,3 +70,7 @@ fn is_left_to_provider(
         change.open_references.contains(&name) && !is_zero(&reviewed.documents.old, &difference.path);
     change.stated_action() == Some(Action::Replace) && !has_reference && !may_have_reference
 }
+
+pub fn is_derived(property: &str) -> bool {
+    ATTRIBUTES.derived.contains_key(property)
+}

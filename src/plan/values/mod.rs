@@ -1,12 +1,13 @@
-//! Reads the values of a resource without comparing them.
+//! Reads the values of resources without comparing them.
 
 mod access_holders;
 pub mod attribute_values;
+pub mod caches;
 pub mod computed;
-pub mod counterparts;
+pub mod digest;
+pub mod known;
+mod parts;
 pub mod resource_values;
-mod rows;
 pub mod settings;
-mod successors;
-mod swaps;
+mod shared_objects;
 mod unchanged_values;

@@ -2,9 +2,9 @@
 
 use crate::diff::decide::{Documents, limits};
 use crate::model::ATTRIBUTES;
-use crate::plan::analysis::grouping::digest;
-use crate::plan::evaluate::fixpoint::PlanInputs;
-use crate::plan::renames::MIN_NAME_LENGTH;
+use crate::plan::graph::fixpoint::PlanInputs;
+use crate::plan::values::digest::digest;
+use crate::plan::values::known::MIN_NAME_LENGTH;
 use crate::plan::{ReviewedPlan, evaluate::resource};
 use crate::schema::Action;
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -43,7 +43,7 @@ impl ReviewedPlan {
     /// Whether a string contains the ID or ARN of another object that one of these actions destroys, and so must change.
     pub fn has_lost_id(&self, index: usize, text: &str, actions: &[Action]) -> bool {
         let is_lost = |index: &usize| matches!(self.happens(*index), Action::Replace | Action::Delete);
-        let ids = self.lost_ids.get_or_init(|| {
+        let ids = self.values.lost_ids.get_or_init(|| {
             let all = (0..self.changes().len()).filter(is_lost);
             let all = all.flat_map(|index| {
                 let paths = ATTRIBUTES.identities.iter().map(|name| Path(vec![Step::Key(name.clone())]));

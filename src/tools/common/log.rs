@@ -71,10 +71,34 @@ impl<'t> LogLine<'t> {
     }
 }
 
+/// What a line shows about the text that an unknown logger puts before a tool's output.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Prefix<'l> {
+    /// The line is not unmistakably the tool's.
+    NoEvidence,
+    /// The line is the tool's, from its first character.
+    Absent,
+    Found(&'l str),
+}
+
+impl<'l> Prefix<'l> {
+    /// `text` precedes the tool's output in its line.
+    pub fn before_output(text: &'l str) -> Prefix<'l> {
+        if text.is_empty() { Prefix::Absent } else { Prefix::Found(text) }
+    }
+
+    /// The first of these that has evidence.
+    pub fn first(mut all: impl Iterator<Item = Prefix<'l>>) -> Prefix<'l> {
+        all.find(|prefix| *prefix != Prefix::NoEvidence).unwrap_or(Prefix::NoEvidence)
+    }
+}
+
 impl LogStream<'_> {
     /// Removes the prefix of an unknown logger, which is learned from the first line that `prefix_of` recognizes.
-    pub fn strip_learned_prefix(&mut self, prefix_of: impl Fn(&str) -> Option<&str>) {
-        let prefix = self.lines.iter().find_map(|line| prefix_of(&line.text)).unwrap_or_default();
+    pub fn strip_learned_prefix(&mut self, prefix_of: impl Fn(&str) -> Prefix) {
+        let Prefix::Found(prefix) = Prefix::first(self.lines.iter().map(|line| prefix_of(&line.text))) else {
+            return;
+        };
         let prefix = prefix.trim_end().to_owned();
         if prefix.is_empty() {
             return;

@@ -2,6 +2,7 @@
 
 use super::builder::PlanBuilder;
 use super::log::LogStream;
+use super::log::Prefix;
 use super::text_plan::TextPlan;
 use crate::model::{Plan, ToolProfile};
 use crate::schema::{Confidence, DetectedFormat, Format};
@@ -16,7 +17,7 @@ pub struct ToolFormats {
     pub readers: &'static [PlanReader],
     pub text_readers: &'static [TextReader],
     /// If a line unmistakably ends with this tool's output, returns whatever a logger put before it.
-    pub line_prefix: fn(&str) -> Option<&str>,
+    pub line_prefix: fn(&str) -> Prefix,
     /// Reads input that contains no JSON plan.
     pub read_text: fn(&str) -> Option<Plan>,
     /// Tried in order after the readers of all tools.
@@ -35,7 +36,7 @@ impl ToolFormats {
         description: None,
         readers: &[],
         text_readers: &[],
-        line_prefix: |_| None,
+        line_prefix: |_| Prefix::NoEvidence,
         read_text: |_| None,
         hints: &[],
         text_hint: |_| None,

@@ -2,6 +2,7 @@
 
 use crate::schema::Action;
 use crate::tools::cloudformation::difference::Chance;
+use crate::tools::common::log::Prefix;
 
 const CLOSING: &str = "Number of stacks with differences: ";
 
@@ -84,9 +85,11 @@ pub fn is_about_drift(line: &str) -> bool {
 }
 
 /// Returns the text that a logger put before the closing line.
-pub fn line_prefix(line: &str) -> Option<&str> {
-    let (prefix, rest) = line.split_once('✨')?;
-    closing(rest.trim()).map(|_| prefix)
+pub fn line_prefix(line: &str) -> Prefix<'_> {
+    match line.split_once('✨') {
+        Some((prefix, rest)) if closing(rest.trim()).is_some() => Prefix::before_output(prefix),
+        _ => Prefix::NoEvidence,
+    }
 }
 
 /// Removes indentation, and the symbols that color a line in a Markdown diff.

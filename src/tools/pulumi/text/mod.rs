@@ -18,6 +18,7 @@ use super::profile::PROFILE;
 use super::urn;
 use crate::schema::Confidence;
 use crate::tools::common::log::LogStream;
+use crate::tools::common::log::Prefix;
 use crate::tools::common::text_plan::TextPlan;
 use grouping::{StepGroup, group_steps};
 use heading::{RowLayout, TextStep, with_lost_marker};
@@ -55,10 +56,16 @@ fn is_unique_to_pulumi(line: MarkedLine) -> bool {
 }
 
 /// Returns the text that a logger put before the banner.
-pub fn line_prefix(line: &str) -> Option<&str> {
-    let line = Some(line.trim_end()).filter(|line| line.ends_with([':', ')']))?;
-    let (prefix, rest) = line.split_at(line.find("Previewing ")?);
-    banner(rest).map(|_| prefix)
+pub fn line_prefix(line: &str) -> Prefix<'_> {
+    let line = line.trim_end();
+    if !line.ends_with([':', ')']) {
+        return Prefix::NoEvidence;
+    }
+
+    match line.find("Previewing ").map(|start| line.split_at(start)) {
+        Some((prefix, rest)) if banner(rest).is_some() => Prefix::before_output(prefix),
+        _ => Prefix::NoEvidence,
+    }
 }
 
 /// Adds every run in Pulumi's text output to the plan.

@@ -3,6 +3,7 @@
 use super::header::{ResourceHeader, ResourceLine};
 use super::run::{PlanTotals, RunStage};
 use super::tree::DiffMark;
+use crate::tools::common::log::Prefix;
 
 #[derive(Clone, Copy)]
 pub enum Landmark<'t> {
@@ -186,32 +187,43 @@ fn has_plan_notation(text: &str) -> bool {
     NOTATIONS.iter().any(|notation| text.contains(notation)) || has_unquoted_arrow()
 }
 
-/// The text that an unknown logger put before a line of the plan. It is empty for a plan line without a
-/// prefix, and `None` if the line gives no evidence either way.
-pub fn line_prefix(line: &str) -> Option<&str> {
-    const MAX_LENGTH: usize = 200;
+/// The text that an unknown logger put before a line of the plan.
+pub fn line_prefix(line: &str) -> Prefix<'_> {
     if line.trim_ascii_start().starts_with(['{', '"', ':']) {
-        return None;
+        return Prefix::NoEvidence;
     }
     if line.strip_prefix('>').is_some_and(is_diff_line) {
-        return Some(">");
+        return Prefix::Found(">");
     }
-    let is_conclusive = |text: &str| Landmark::parse(text).is_some_and(|landmark| landmark.is_conclusive());
     if is_conclusive(line) || (is_plan_diff_line(line) && !line.ends_with([')', '>'])) {
-        return Some("");
+        return Prefix::Absent;
     }
 
-    // Try each position where a sentence (by its initial, as in "Terraform"), a header or a change symbol may start.
-    let candidates = line.bytes().take(MAX_LENGTH).take_while(|byte| *byte != b'"').enumerate();
-    let mut starts =
-        candidates.filter(|(_, byte)| b"TONA#~-+".contains(byte)).map(|(start, _)| line.split_at(start));
-    let (prefix, _) = starts.find(|(prefix, rest)| {
-        let is_change =
-            || rest.starts_with(['~', '+', '-']) && !prefix.contains('=') && is_plan_diff_line(rest);
-        prefix.ends_with([' ', '>', '.', '\t']) && (is_conclusive(rest) || is_change())
-    })?;
-
+    let Some(prefix) = text_before_output(line) else { return Prefix::NoEvidence };
     // A lone symbol is part of a diff, and differs from line to line.
     let is_notation = matches!(prefix.trim(), "+" | "-" | "!" | "#") || prefix.contains("forces replacement");
-    if is_notation { None } else { Some(prefix) }
+    if is_notation { Prefix::NoEvidence } else { Prefix::Found(prefix) }
+}
+
+fn is_conclusive(text: &str) -> bool {
+    Landmark::parse(text).is_some_and(|landmark| landmark.is_conclusive())
+}
+
+/// Tries each position where a sentence (by its initial, as in "Terraform"), a header or a change symbol may start.
+fn text_before_output(line: &str) -> Option<&str> {
+    const MAX_LENGTH: usize = 200;
+    let searched = line.bytes().take(MAX_LENGTH).take_while(|byte| *byte != b'"');
+
+    for (start, _) in searched.enumerate().filter(|(_, byte)| b"TONA#~-+".contains(byte)) {
+        let (prefix, rest) = line.split_at(start);
+        if !prefix.ends_with([' ', '>', '.', '\t']) {
+            continue;
+        }
+
+        let may_be_change = rest.starts_with(['~', '+', '-']) && !prefix.contains('=');
+        if is_conclusive(rest) || (may_be_change && is_plan_diff_line(rest)) {
+            return Some(prefix);
+        }
+    }
+    None
 }

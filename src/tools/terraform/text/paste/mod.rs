@@ -7,6 +7,7 @@ mod notation;
 
 use super::landmark::{Landmark, is_fence, line_prefix};
 use super::wrappers::split_joined;
+use crate::tools::common::log::Prefix;
 use crate::tools::common::log::{LogLine, LogStream};
 use crate::tools::common::terminal::{strip_numbered, strip_timestamp};
 use json_diff::json::{self, Limits};
@@ -98,9 +99,9 @@ fn without_stamp(line: &str) -> &str {
 
 /// Markup and change symbols are not a logger's, and a sentence after a prefix may be a quotation, as in a `grep` command.
 fn log_prefix(line: &str) -> Option<&str> {
-    line_prefix(line).filter(|prefix| {
-        prefix.contains(char::is_alphanumeric)
-            && !prefix.contains(['{', '=', '#', '~', '`', '*', '&', '<'])
-            && !line[prefix.len()..].starts_with(char::is_uppercase)
-    })
+    let Prefix::Found(prefix) = line_prefix(line) else { return None };
+
+    let has_markup = prefix.contains(['{', '=', '#', '~', '`', '*', '&', '<']);
+    let precedes_sentence = line[prefix.len()..].starts_with(char::is_uppercase);
+    (prefix.contains(char::is_alphanumeric) && !has_markup && !precedes_sentence).then_some(prefix)
 }

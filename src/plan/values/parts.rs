@@ -1,8 +1,8 @@
 //! Relates a part, such as a rule or an access block, to the parent that the same plan creates or destroys.
 
-use super::ReviewedPlan;
-use super::indexes::NameIndex;
+use super::caches::NameIndex;
 use crate::model::{ATTRIBUTES, OldObject, ResourceChange, Section};
+use crate::plan::ReviewedPlan;
 use crate::providers::quirks::fold_name;
 use crate::schema::Action;
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -78,7 +78,7 @@ impl ReviewedPlan {
         }
 
         let all = || 0..self.changes().len();
-        let used = self.parts.used_by_existing.get_or_init(|| {
+        let used = self.values.parts.used_by_existing.get_or_init(|| {
             let modified = all().filter(|other| self.is_modified(*other));
             modified
                 .flat_map(|other| &self.changes()[other].dependencies)
@@ -88,7 +88,7 @@ impl ReviewedPlan {
         let has_attachment = || all().any(|other| self.is_attachment_to_existing(other));
         used.contains(&change.name)
             || used.contains(&change.address)
-            || *self.parts.attaches_to_existing.get_or_init(has_attachment)
+            || *self.values.parts.attaches_to_existing.get_or_init(has_attachment)
     }
 
     fn is_attachment_to_existing(&self, index: usize) -> bool {
@@ -116,7 +116,7 @@ impl ReviewedPlan {
                 .any(|ending| own_type.strip_prefix("aws").is_some_and(|rest| rest.ends_with(ending)));
         }
 
-        let created = self.parts.created.get_or_init(|| self.name_index(&[Action::Create]));
+        let created = self.values.parts.created.get_or_init(|| self.name_index(&[Action::Create]));
         references.iter().all(|reference| match reference.name {
             Some(_) => self.find_parent(created, index, reference).is_some(),
             None => self.only_creates(reference),
@@ -127,8 +127,11 @@ impl ReviewedPlan {
     pub fn destroyed_parent(&self, index: usize) -> Option<usize> {
         let old = self.documents(index)?.old;
         parent_references(&self.changes()[index], &old).iter().find_map(|reference| {
-            let destroyed =
-                self.parts.destroyed.get_or_init(|| self.name_index(&[Action::Delete, Action::Replace]));
+            let destroyed = self
+                .values
+                .parts
+                .destroyed
+                .get_or_init(|| self.name_index(&[Action::Delete, Action::Replace]));
             self.find_parent(destroyed, index, reference)
         })
     }
@@ -139,7 +142,7 @@ impl ReviewedPlan {
             let versions = (0..self.changes().len()).filter(|part| self.keeps_secret_content(*part));
             versions.filter_map(|part| self.destroyed_parent(part)).collect()
         };
-        self.parts.rewritten.get_or_init(find).contains(&index)
+        self.values.parts.rewritten.get_or_init(find).contains(&index)
     }
 
     fn keeps_secret_content(&self, index: usize) -> bool {
@@ -167,7 +170,7 @@ impl ReviewedPlan {
 
     /// Whether an unknown parent must be new: the plan creates objects of its type, and replaces none.
     fn only_creates(&self, reference: &ParentReference) -> bool {
-        let types = self.parts.new_types.get_or_init(|| {
+        let types = self.values.parts.new_types.get_or_init(|| {
             let mut types = BTreeMap::new();
             for (index, change) in self.changes().iter().enumerate() {
                 let action = self.happens(index);

@@ -2,13 +2,13 @@
 //!
 //! Equal state is no proof, because plans omit provider aliases. The objects need an identifier that is unique across accounts.
 
-use super::ReviewedPlan;
-use super::evaluate::fixpoint::PlanInputs;
-use super::indexes::SharedObjects;
-use super::renames::identities_in;
+use super::caches::SharedObjects;
+use super::known::identities_in;
 use crate::diff::decide::limits;
 use crate::model::address::is_data_source;
 use crate::model::{ChangeValues, OldObject, ResourceChange, Section};
+use crate::plan::ReviewedPlan;
+use crate::plan::graph::fixpoint::PlanInputs;
 use crate::schema::Action;
 use json_diff::pulumi_value;
 use json_diff::sort::Gather;
@@ -19,8 +19,8 @@ const GENERATED_DIGITS: usize = 17;
 const UUID_GROUPS: [usize; 5] = [8, 4, 4, 4, 12];
 
 impl ReviewedPlan {
-    pub(super) fn shared_objects(&self) -> &SharedObjects {
-        self.shared_objects.get_or_init(|| find(&self.inputs))
+    pub(in crate::plan) fn shared_objects(&self) -> &SharedObjects {
+        self.values.shared_objects.get_or_init(|| find(&self.inputs))
     }
 }
 

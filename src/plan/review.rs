@@ -3,12 +3,14 @@
 use crate::diff::decide::{PlanRules, limits};
 use crate::input::dispatch::many_resources_warning;
 use crate::model::{Plan, ResourceChange};
-use crate::plan::evaluate::fixpoint::PlanInputs;
+use crate::plan::ReviewedPlan;
+use crate::plan::analysis::caches::AnalysisCaches;
+use crate::plan::diffs::caches::DiffCaches;
 use crate::plan::evaluate::resource::{DependencyEffects, ResourceOutcome};
 use crate::plan::graph::cascade;
 use crate::plan::graph::cascade::{DependencyGraph, caused_by};
-use crate::plan::indexes::PartIndexes;
-use crate::plan::{ResourceCache, ReviewedPlan};
+use crate::plan::graph::fixpoint::PlanInputs;
+use crate::plan::values::caches::ValueCaches;
 use crate::report::ReviewedResource;
 use crate::schema::{Action, Certainty, LinkKind, Options, Resource};
 use crate::secret_names::{NameKind, plain_attribute};
@@ -63,31 +65,21 @@ impl ReviewedPlan {
             resources[index].resource.caused_by = Some(caused_by(*root, &inputs.outcomes(&resources)));
         }
 
-        let caches = resources.iter().map(|_| ResourceCache::default()).collect();
+        let analyses = AnalysisCaches::new(resources.len());
         ReviewedPlan {
             inputs,
             rule_text,
             resources,
             parents,
             roots,
-            moves: OnceCell::new(),
             problems,
             last_read: RefCell::default(),
-            lost_ids: OnceCell::new(),
-            deferred_reads: OnceCell::new(),
             is_destructive: OnceCell::new(),
-            waits_for_destruction: OnceCell::new(),
-            shared_objects: OnceCell::new(),
+            values: ValueCaches::default(),
+            moves: OnceCell::new(),
+            analyses,
             causes: OnceCell::new(),
-            successors: OnceCell::new(),
-            counterparts: OnceCell::new(),
-            latest_value_followers: OnceCell::new(),
-            pending_count: OnceCell::new(),
-            deleted_identities: OnceCell::new(),
-            parts: PartIndexes::default(),
-            type_indexes: OnceCell::new(),
-            cascade_verdicts: OnceCell::new(),
-            caches,
+            diffs: DiffCaches::default(),
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Replaces shifted indexes with stable keys, taken from an attribute that identifies each instance.
 
-use super::decision::MoveSet;
 use crate::model::Place;
 use crate::plan::ReviewedPlan;
+use crate::plan::renames::MoveSet;
 use crate::schema::{Action, AddressMove};
 use json_diff::path::Path;
 
@@ -51,9 +51,9 @@ fn keyed_moves(plan: &ReviewedPlan, set: &MoveSet) -> Option<(String, Vec<Addres
 fn survivors<'p>(plan: &'p ReviewedPlan, list: &'p [usize]) -> impl Iterator<Item = usize> + 'p {
     let matching = plan.matching();
     list.iter().copied().filter(move |index| {
-        let stays = matching.former[*index].is_none()
+        let stays = matching.origin[*index].is_none()
             && !matches!(plan.happens(*index), Action::Create | Action::Delete);
-        matching.later[*index].is_some() || stays
+        matching.destination[*index].is_some() || stays
     })
 }
 

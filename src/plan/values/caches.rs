@@ -1,4 +1,4 @@
-//! Lookup tables that relate the changes of a plan.
+//! Lookup tables over the values of a whole plan. Each is built on first use.
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,9 +9,17 @@ pub type SharedObjects = BTreeMap<usize, usize>;
 /// Changes by their stack and by each name that refers to them.
 pub type NameIndex = BTreeMap<(usize, String), Vec<usize>>;
 
-/// Each index is built on first use.
 #[derive(Default)]
-pub struct PartIndexes {
+pub struct ValueCaches {
+    /// The destroyed objects, each with one of its cloud IDs.
+    pub(super) lost_ids: OnceCell<Vec<(usize, String)>>,
+    pub(super) shared_objects: OnceCell<SharedObjects>,
+    pub(super) parts: PartIndexes,
+}
+
+/// Relates parts, such as rules and attachments, to their parents.
+#[derive(Default)]
+pub(super) struct PartIndexes {
     pub created: OnceCell<NameIndex>,
     pub destroyed: OnceCell<NameIndex>,
     /// For each folded type that gets new objects, whether all of them are creations rather than replacements.

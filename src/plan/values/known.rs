@@ -1,10 +1,14 @@
-//! Extracts the known values used to match rename candidates.
+//! Extracts the known values by which objects are recognized.
 
+use crate::model::ATTRIBUTES;
 use indexmap::IndexMap;
 use json_diff::json::{self, Document, Limits, NodeId, NodeKind};
 use json_diff::pulumi_value;
 use json_diff::sort::Order;
 use std::cell::LazyCell;
+
+/// The matching length that suffices without other evidence. Shorter strings are not names.
+pub const MIN_NAME_LENGTH: usize = 5;
 
 /// The nesting limit for embedded documents.
 const EMBEDDED: u32 = 3;
@@ -45,7 +49,7 @@ impl Values {
     }
 
     /// Drops a name that Pulumi has made from the logical name and seven or eight random hexadecimal digits.
-    pub(super) fn drop_auto_name(&mut self, logical_name: &str) {
+    pub fn drop_auto_name(&mut self, logical_name: &str) {
         let is_generated = |text: &str| {
             let suffix = text.strip_prefix(logical_name).unwrap_or_default().trim_start_matches(['-', '_']);
             // Eight decimal digits may be a date.
@@ -127,4 +131,11 @@ fn collect(document: &Document, node: NodeId, embedded: u32, texts: &mut Vec<Str
             _ => texts.push(text),
         }
     }
+}
+
+/// An object's identifiers, or the document itself if it is a string.
+pub fn identities_in(document: &Document) -> Vec<String> {
+    let members = ATTRIBUTES.identities.iter().filter_map(|name| document.member(document.root(), name));
+    let texts = members.chain([document.root()]).filter(|node| document.kind(*node) == NodeKind::String);
+    texts.map(|node| document.text(node)).collect()
 }

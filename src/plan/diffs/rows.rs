@@ -1,9 +1,9 @@
 //! The diff and the name of a plan's resource.
 
-use super::computed::is_computed;
 use crate::diff::decide::{limits, visible_part};
 use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
+use crate::plan::values::computed::is_computed;
 use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
 use crate::schema::{Action, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges};
 use crate::syntax::cursor::Cursor;

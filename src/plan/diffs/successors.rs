@@ -1,9 +1,9 @@
 //! Compares an object with the one that takes its place under another address, key or index.
 
-use super::attribute_values::values_of_side;
 use crate::model::{ATTRIBUTES, ChangeValues, ResourceChange, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::resource::DependencyEffects;
+use crate::plan::values::attribute_values::values_of_side;
 use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
 use crate::schema::{
     Action, AttributeOrigin, AttributeValue, ChangeKind, CounterpartRelation, DiffRow, PlanCauseKind, Stated,
@@ -21,7 +21,7 @@ impl ReviewedPlan {
         let paired = if is_removed { self.paired_change(index) } else { None };
         let successor = match paired {
             Some(paired) => paired.index,
-            None => *self.successors.get_or_init(|| self.find_successors()).get(&id)? as usize,
+            None => *self.diffs.successors.get_or_init(|| self.find_successors()).get(&id)? as usize,
         };
         let (old, new) = (&self.changes()[index], &self.changes()[successor]);
         let change = as_update(old, new)?;
@@ -69,9 +69,9 @@ impl ReviewedPlan {
         let mut successors = BTreeMap::new();
         for cause in self.causes() {
             if matches!(cause.kind, PlanCauseKind::Removal | PlanCauseKind::Reorder) {
-                let later =
-                    |id: &u32| Some((*id, self.matching().later[*id as usize].as_ref()?.change as u32));
-                successors.extend(cause.forces.iter().filter_map(later));
+                let destination =
+                    |id: &u32| Some((*id, self.matching().destination[*id as usize].as_ref()?.change as u32));
+                successors.extend(cause.forces.iter().filter_map(destination));
                 continue;
             }
 

@@ -1,13 +1,14 @@
 //! Decides whether it is safe to apply a resource's dependencies first. A targeted apply includes all that they depend on in turn.
 
+use super::analyzed::CausalAttribute;
 use crate::model::Section;
-use crate::plan::{CausalAttribute, ReviewedPlan};
+use crate::plan::ReviewedPlan;
 use crate::schema::Action;
 
 impl ReviewedPlan {
     /// Whether a resource depends on a destructive change, or may do so through references that the input omits.
     pub fn waits_for_destruction(&self, index: usize) -> bool {
-        self.waits_for_destruction.get_or_init(|| self.find_waiting())[index]
+        self.analyses.waits_for_destruction.get_or_init(|| self.find_waiting())[index]
     }
 
     /// Computes `waits_for_destruction` for every change, by following the dependents of each destroyed resource.

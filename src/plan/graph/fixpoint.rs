@@ -3,12 +3,12 @@
 //! A replacement or unknown value may exist only because a dependency changes, and disappears if that change
 //! is spurious. Each resource is evaluated alone first, then again whenever a dependency's outcome changes.
 
-use super::no_op;
-use super::resource::{self, DependencyEffects, ResourceOutcome};
+use super::cascade::{DependencyGraph, PlanOutcomes};
 use crate::diff::decide::{PlanRules, limits};
 use crate::explain::SecretTexts;
 use crate::model::{Plan, ResourceChange, Section};
-use crate::plan::graph::cascade::{DependencyGraph, PlanOutcomes};
+use crate::plan::evaluate::no_op;
+use crate::plan::evaluate::resource::{self, DependencyEffects, ResourceOutcome};
 use crate::providers::facts::{TypeFacts, kubernetes};
 use crate::report::ReviewedResource;
 use crate::schema::{Options, Resource};

@@ -1,0 +1,96 @@
+//! Decides whether advice may quote a current value.
+
+use crate::model::{ATTRIBUTES, ResourceChange, is_zero};
+use crate::plan::{KnownValue, is_derived};
+use crate::report::ReviewedResource;
+use json_diff::json::NodeKind;
+use json_diff::path::{Path, Step};
+use json_diff::pulumi_value;
+
+/// The longest value to copy into a snippet, in bytes.
+const MAX_VALUE_LENGTH: usize = 10_000;
+const MAX_INLINE_LENGTH: usize = 200;
+const SHA256_DIGITS: usize = 64;
+
+/// Returns the current value as JSON, unless it is sensitive, inexact, too long or already configured.
+pub fn current_value(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> Option<String> {
+    let (old, new) = (&reviewed.documents.old, &reviewed.documents.new);
+    let is_inexact = change.inexact_paths.iter().any(|inexact| path.contains(inexact));
+    let is_long = path.find(old).is_some_and(|node| old.raw(node).len() > MAX_VALUE_LENGTH);
+    let is_keyed = !reviewed.has_three_sides() && path.0.iter().any(|step| matches!(step, Step::Match(_)));
+    // A program cannot set an asset or a resource reference from its wire format.
+    let is_special = path
+        .find(old)
+        .is_some_and(|node| old.descendants(node).any(|inner| pulumi_value::is_special(old, inner)));
+    if is_inexact || is_long || is_keyed || is_special || is_derived(&path.first_name()) {
+        return None;
+    }
+
+    let value = reviewed.recorded(path)?;
+    let is_configured = path.find(new).is_some_and(|node| new.raw(node) == value);
+    if is_configured || is_hash(&path.first_name(), &value) || value.len() > MAX_VALUE_LENGTH {
+        return None;
+    }
+    Some(value)
+}
+
+/// Whether a value is short and simple enough to stand in a sentence.
+pub fn fits_in_sentence(json: &str) -> bool {
+    json.len() <= MAX_INLINE_LENGTH && !json.starts_with(['{', '['])
+}
+
+/// The provider or the configuration computes such a value, as from the content of a file.
+fn is_hash(attribute: &String, json: &str) -> bool {
+    let is_hexadecimal = json.trim_matches('"').bytes().all(|byte| byte.is_ascii_hexdigit());
+    let is_trigger = ["triggers", "triggers_replace", "keepers"].contains(&attribute.as_str());
+
+    (ATTRIBUTES.hashed.contains(attribute) && is_hexadecimal)
+        || (is_trigger && json.split('"').any(is_digest))
+        || is_asset_name(json)
+}
+
+/// Whether a string has the form of an MD5 or SHA digest, in hexadecimal or in Base64.
+pub fn is_digest(json: &str) -> bool {
+    let text = json.trim_matches('"');
+    let is_hexadecimal =
+        [32, 40, 64, 128].contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    is_hexadecimal || (text.len() == 44 && text.ends_with('=') && !text.contains(' '))
+}
+
+/// Whether a value is named after the SHA-256 hash of some content, as an asset is. An image digest is an ordinary value.
+pub fn is_asset_name(json: &str) -> bool {
+    let name = json.trim_matches('"').rsplit('/').next().unwrap_or_default();
+    name.split('.')
+        .any(|part| part.len() == SHA256_DIGITS && part.bytes().all(|byte| byte.is_ascii_hexdigit()))
+}
+
+/// Whether an old `""` stands for an argument that was not set. State records it that way, but providers may reject it as input.
+pub fn was_omitted(change: &ResourceChange, reviewed: &ReviewedResource, path: &Path) -> bool {
+    let needs_value = reviewed
+        .type_facts
+        .as_ref()
+        .is_some_and(|facts| facts.is_required(path) || facts.has_nonempty_default(path));
+    change.tool.plans_state
+        && !needs_value
+        && !ATTRIBUTES.is_local(&change.r#type)
+        && !is_zero(&reviewed.documents.new, path)
+        && reviewed.recorded(path).is_some_and(|json| json == "\"\"")
+}
+
+/// Whether a value is an edited document, or a collection in which some values stay. A diff omits those parts, and they may be secret.
+pub fn has_unchanged_parts(reviewed: &ReviewedResource, path: &Path) -> bool {
+    let (old, new) = (&reviewed.documents.old, &reviewed.documents.new);
+    let (Some(before), Some(after)) = (path.find(old), path.find(new)) else { return false };
+    if old.kind(before) == NodeKind::String {
+        let text = old.str(before);
+        let is_json = text.trim_start().starts_with(['{', '[']) && text.contains('"');
+        return is_json || text.trim().contains('\n');
+    }
+
+    let has_objects = old.descendants(before).any(|node| old.kind(node) == NodeKind::Map);
+    let [before, after] = [KnownValue::at(old, before), KnownValue::at(new, after)];
+    let is_scalar_or_reordered = !has_objects && before.texts == after.texts;
+    let stays = |text: &String| after.texts.binary_search(text).is_ok();
+    let has_document = before.texts.iter().any(|text| text.trim().contains('\n'));
+    has_document || (!is_scalar_or_reordered && before.texts.iter().any(stays))
+}

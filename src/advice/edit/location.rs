@@ -1,0 +1,102 @@
+//! Finds the place where the user edits a value: the resource, an expression or a module input.
+
+use super::current_value::{current_value, fits_in_sentence};
+use crate::advice::attributes::{ChangedAttributes, Selection};
+use crate::advice::situation::{Edit, EditedInput, ValueSource};
+use crate::model::instances;
+use crate::plan::{ReviewedPlan, traced_argument};
+use crate::schema::{Action, EditSource};
+use json_diff::path::Path;
+
+const MAX_INSTANCES: usize = 100;
+
+/// Points the edit at the module input or the expression that supplies the value.
+pub fn locate(selected: &Selection, paths: &[Path], edit: &mut Edit) {
+    let (changed, change) = (selected.changed, selected.changed.change);
+    // Whether the definition may also apply to instances that need other values.
+    let mut is_shared = !has_same_values(changed.plan, changed.index, paths);
+
+    if let Some(written) = &change.written {
+        if let Some((EditSource { block, name, .. }, constant)) = common_argument(selected) {
+            edit.is_literal &=
+                !is_shared && constant.is_some_and(|constant| is_new_value(changed, paths, &constant));
+            edit.input = Some(EditedInput { module: block, name });
+            return;
+        }
+
+        if let [path] = paths {
+            edit.source = written.source(&path.0).map(|address| ValueSource::of_reference(address));
+        }
+        // A snippet would replace the reference with a literal.
+        edit.is_literal &= paths.iter().all(|path| written.source(&path.0).is_none());
+
+        let configured = change.configured.as_ref();
+        let has_expression =
+            paths.iter().any(|path| configured.is_some_and(|names| names.contains(&path.first_name())));
+        is_shared |= written.is_shared && has_expression;
+        is_shared &= written.external_module.is_none();
+    }
+
+    let has_index = instances(&change.address).iter().any(|key| !key.is_empty() && !key.contains('"'));
+    edit.may_be_shifted = has_index && changed.plan.is_partial(change);
+    edit.is_per_instance = is_shared;
+    edit.is_literal &= !is_shared;
+}
+
+/// The module input that supplies every selected attribute, and its value if that is a constant.
+fn common_argument(
+    Selection { changed, attributes, .. }: &Selection,
+) -> Option<(EditSource, Option<String>)> {
+    let mut arguments =
+        attributes.iter().map(|attribute| traced_argument(changed.change, &changed.reviewed, attribute));
+    let first = arguments.next()??;
+    arguments.all(|other| other.as_ref() == Some(&first)).then_some(first)
+}
+
+/// Whether a constant reaches the only path unchanged.
+fn is_new_value(changed: &ChangedAttributes, paths: &[Path], constant: &str) -> bool {
+    let [path] = paths else { return false };
+    let new = &changed.reviewed.documents.new;
+    path.find(new).is_some_and(|node| is_same_literal(new.raw(node), constant))
+}
+
+/// The previous value of a variable or argument that reaches one of the attributes unchanged, as JSON.
+pub fn passed_through(changed: &ChangedAttributes, source: &EditSource) -> Option<String> {
+    let (change, reviewed) = (changed.change, &*changed.reviewed);
+    changed.attributes.iter().find_map(|attribute| {
+        let (path, new) = (attribute.path(), &reviewed.documents.new);
+        let origins = &change.written.as_ref()?.trace(&path.0)?.origins;
+        let origin = origins.iter().find(|origin| origin.source() == Some(source))?;
+        let is_same = is_same_literal(new.raw(path.find(new)?), origin.constant.as_ref()?);
+        current_value(change, reviewed, path).filter(|json| is_same && fits_in_sentence(json))
+    })
+}
+
+/// Ignores whitespace, and number-to-string conversion.
+fn is_same_literal(one: &str, other: &str) -> bool {
+    let is_significant = |byte: &u8| !byte.is_ascii_whitespace() && *byte != b'"';
+    one.bytes().filter(is_significant).eq(other.bytes().filter(is_significant))
+}
+
+/// Whether one literal fits every instance of the resource. Text omits the unchanged instances.
+fn has_same_values(plan: &ReviewedPlan, index: usize, paths: &[Path]) -> bool {
+    let change = &plan.changes()[index];
+    let instances = plan.instances_of(index);
+    let may_omit_instances = change.has_elided_values() && change.name != change.address;
+    if instances.len() > MAX_INSTANCES || may_omit_instances {
+        return false;
+    }
+    if instances.len() < 2 {
+        return true;
+    }
+
+    let expected = old_values(plan, index, paths);
+    instances
+        .iter()
+        .all(|other| plan.happens(*other) == Action::Create || old_values(plan, *other, paths) == expected)
+}
+
+fn old_values(plan: &ReviewedPlan, index: usize, paths: &[Path]) -> Option<Vec<Option<String>>> {
+    let old = plan.documents(index)?.old;
+    Some(paths.iter().map(|path| path.find(&old).map(|node| old.raw(node).to_owned())).collect())
+}

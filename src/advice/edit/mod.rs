@@ -1,0 +1,181 @@
+//! Builds the edit that sets attributes to their current values, at the place where the user can edit them.
+
+mod assignment;
+mod current_value;
+mod location;
+
+pub use current_value::is_asset_name;
+pub use location::passed_through;
+
+use super::attributes::{ChangedAttributes, Selection};
+use super::related_changes::{MAX_OTHER_CHANGES, related_changes};
+use super::situation::{Edit, InnerValue};
+use crate::model::{ATTRIBUTES, ResourceChange, is_zero};
+use crate::report::AssessedDifference;
+use crate::schema::{ChangeKind, DiffRow, FixedProperty, PropertyForm, ShownValue};
+use assignment::{Assignment, assignment};
+use current_value::{current_value, fits_in_sentence, has_unchanged_parts, is_digest, was_omitted};
+use json_diff::json::NodeKind;
+use json_diff::path::{Path, Step};
+use location::locate;
+
+const MAX_FORCING_VALUES: usize = 3;
+
+/// Builds the edit that sets the selected attributes back to their current values.
+pub fn restore(selected: &Selection) -> Edit {
+    let changed = selected.changed;
+    let restoration = Restoration { selected, is_undo: !selected.are_spurious() };
+    let paths = restoration.paths();
+    let assignments = restoration.assignments(&paths);
+    let assigned: Vec<Path> = assignments.iter().map(|each| each.path.clone()).collect();
+
+    let properties: Vec<FixedProperty> = assignments.iter().map(|each| restoration.property(each)).collect();
+    let mut edit = Edit {
+        forcing_values: restoration.forcing_values(&assigned).unwrap_or_default(),
+        ignorable: if changed.can_ignore() { selected.properties() } else { Vec::new() },
+        is_literal: properties
+            .iter()
+            .all(|each| each.recorded.is_some() && each.form != PropertyForm::Member),
+        adds_only: restoration.adds_only(),
+        may_be_default: may_be_default(changed, &paths),
+        is_inside_untyped: assigned.iter().any(|path| is_inside_untyped(changed.change, path)),
+        properties,
+        ..Edit::default()
+    };
+    locate(selected, &assigned, &mut edit);
+    edit
+}
+
+struct Restoration<'s> {
+    selected: &'s Selection<'s>,
+    /// An undo names only what was edited. A fix for a spurious change is code to paste, which has to be complete.
+    is_undo: bool,
+}
+
+impl Restoration<'_> {
+    fn differences(&self) -> &[AssessedDifference] {
+        let changed = self.selected.changed;
+        &changed.plan.analysis(changed.index).differences
+    }
+
+    fn paths(&self) -> Vec<Path> {
+        let Selection { changed, attributes, .. } = self.selected;
+        let (reviewed, differences) = (&*changed.reviewed, self.differences());
+
+        let mut paths: Vec<Path> = attributes.iter().map(|attribute| attribute.path().clone()).collect();
+        if changed.is_replaced() && !reviewed.has_three_sides() {
+            paths.extend(related_changes(reviewed, differences, attributes));
+        }
+
+        // An index names no element in a list whose elements move.
+        for list in reviewed.mispaired_paths(differences) {
+            paths.iter_mut().filter(|path| list.contains(path)).for_each(|path| path.clone_from(&list));
+        }
+
+        if !self.is_undo {
+            return paths;
+        }
+        paths
+            .into_iter()
+            .flat_map(|path| removed_elements(differences, &path).unwrap_or(vec![path]))
+            .collect()
+    }
+
+    /// The values to assign, without repetitions and without those inside another.
+    fn assignments(&self, paths: &[Path]) -> Vec<Assignment> {
+        let can_copy = |path: &Path| self.value_at(path).is_some();
+        let all: Vec<Assignment> =
+            paths.iter().map(|path| assignment(self.selected.changed, path, &can_copy)).collect();
+
+        let mut outermost: Vec<Assignment> = Vec::new();
+        for each in &all {
+            let is_enclosed =
+                all.iter().any(|other| other.path != each.path && other.path.contains(&each.path));
+            let is_repeated = outermost.iter().any(|other| other.path == each.path);
+            if !is_enclosed && !is_repeated {
+                outermost.push(each.clone());
+            }
+        }
+        outermost
+    }
+
+    fn value_at(&self, path: &Path) -> Option<String> {
+        let changed = self.selected.changed;
+        if self.is_undo && has_unchanged_parts(&changed.reviewed, path) {
+            return None;
+        }
+        current_value(changed.change, &changed.reviewed, path)
+    }
+
+    fn property(&self, Assignment { path, form }: &Assignment) -> FixedProperty {
+        let changed = self.selected.changed;
+        let is_omitted = self.is_undo
+            && *form == PropertyForm::Attribute
+            && was_omitted(changed.change, &changed.reviewed, path);
+
+        let value = if is_omitted { Some("null".to_owned()) } else { self.value_at(path) };
+        self.selected.labeled(FixedProperty::new(&path.0, *form, value))
+    }
+
+    /// The rows inside a JSON string that force the replacement. `None` if they are many, or one cannot be named with its old value.
+    fn forcing_values(&self, assigned: &[Path]) -> Option<Vec<InnerValue>> {
+        let changed = self.selected.changed;
+        let [document] = assigned else { return None };
+        let old = &changed.reviewed.documents.old;
+        if !self.is_undo || !changed.is_replaced() || old.kind(document.find(old)?) != NodeKind::String {
+            return None;
+        }
+
+        let path = document.to_string();
+        let mut rows = changed.plan.rows(changed.index as u32);
+        rows.retain(|row| row.forces_replace && row.within.as_ref() == Some(&path));
+        if rows.len() > MAX_FORCING_VALUES {
+            return None;
+        }
+        rows.into_iter().map(inner_value).collect()
+    }
+
+    /// Whether the edit only puts back what was removed.
+    fn adds_only(&self) -> bool {
+        self.selected.attributes.iter().all(|attribute| {
+            attribute.difference.kind == ChangeKind::Delete
+                || (self.is_undo && removed_elements(self.differences(), attribute.path()).is_some())
+        })
+    }
+}
+
+/// Whether the new values may be defaults that nobody wrote. Plan text does not show the configuration.
+fn may_be_default(changed: &ChangedAttributes, paths: &[Path]) -> bool {
+    changed.change.tool.plans_state
+        && changed.change.written.is_none()
+        && paths.iter().all(|path| is_zero(&changed.reviewed.documents.new, path))
+}
+
+fn is_inside_untyped(change: &ResourceChange, path: &Path) -> bool {
+    path.0.len() > 1 && ATTRIBUTES.is_untyped(&change.r#type, &path.first_name())
+}
+
+fn inner_value(DiffRow { label, old, new, .. }: DiffRow) -> Option<InnerValue> {
+    let is_hidden = |value: &ShownValue| value.masked.is_some() || value.text.is_none();
+    let is_order = old.is_none() && new.is_none();
+    if is_order || old.iter().chain(&new).any(is_hidden) {
+        return None;
+    }
+
+    let recorded = old.and_then(|value| value.text);
+    let is_quotable = recorded.as_ref().is_none_or(|json| fits_in_sentence(json) && !is_digest(json));
+    is_quotable.then_some(InnerValue { label, recorded })
+}
+
+/// The elements that a list loses, if they are few and nothing else in it changes.
+fn removed_elements(differences: &[AssessedDifference], list: &Path) -> Option<Vec<Path>> {
+    let mut removed = Vec::new();
+    for each in differences.iter().filter(|each| list.contains(&each.path)) {
+        let is_element = matches!(each.path.0[list.0.len()..], [Step::Index(_)]);
+        if !is_element || each.kind != ChangeKind::Delete || removed.len() == MAX_OTHER_CHANGES {
+            return None;
+        }
+        removed.push(each.path.clone());
+    }
+    (!removed.is_empty()).then_some(removed)
+}

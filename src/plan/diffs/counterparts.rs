@@ -1,0 +1,36 @@
+//! Pairs the resources that are compared although no move would keep the object.
+
+use super::caches::{Counterparts, PairedChange};
+use super::swaps::find_swaps;
+use crate::plan::ReviewedPlan;
+use crate::schema::{Counterpart, CounterpartRelation};
+
+impl ReviewedPlan {
+    pub fn counterpart(&self, id: u32) -> Option<Counterpart> {
+        let PairedChange { index, relation } = self.paired_change(id as usize)?;
+        Some(Counterpart { address: self.changes()[index].address.clone(), relation })
+    }
+
+    pub(super) fn paired_change(&self, index: usize) -> Option<PairedChange> {
+        self.diffs.counterparts.get_or_init(|| self.find_counterparts()).get(&index).copied()
+    }
+
+    fn find_counterparts(&self) -> Counterparts {
+        let mut found = Counterparts::default();
+        for (old, change) in self.changes().iter().enumerate() {
+            if let Some(new) = change.next_revision {
+                add_pair(&mut found, old, new, CounterpartRelation::Revision);
+            }
+        }
+
+        for [old, new] in find_swaps(self, &|index| found.contains_key(&index)) {
+            add_pair(&mut found, old, new, CounterpartRelation::Swap);
+        }
+        found
+    }
+}
+
+fn add_pair(found: &mut Counterparts, old: usize, new: usize, relation: CounterpartRelation) {
+    found.insert(old, PairedChange { index: new, relation });
+    found.insert(new, PairedChange { index: old, relation });
+}

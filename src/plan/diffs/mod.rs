@@ -1,0 +1,7 @@
+//! Builds the diff rows of a resource: against its own new values, or those of the resource that takes its place.
+
+pub mod caches;
+mod counterparts;
+mod rows;
+mod successors;
+mod swaps;
