@@ -5,7 +5,7 @@ use super::situation::{Advice, Situation};
 use super::subject::{MAX_PROPERTIES, Subject};
 use crate::diff::decide::{SiteContext, SiteDecision};
 use crate::model::{ATTRIBUTES, ResourceChange, Section, WrittenResource, is_unset, is_zero};
-use crate::plan::{CausalAttribute, Diagnosis, KnownValue, ReviewedPlan};
+use crate::plan::{CausalAttribute, ChangeId, Diagnosis, KnownValue, ReviewedPlan, with_ids};
 use crate::report::ReviewedResource;
 use crate::schema::{ChangedBy, FixedProperty, ReallyChanges};
 use crate::secrets::Masking;
@@ -140,7 +140,7 @@ impl<'p> ChangedAttributes<'p> {
 
     fn has_sibling(&self) -> bool {
         let family = |change: &'p ResourceChange| change.r#type.rsplit_once('_').map(|(stem, _)| stem);
-        self.plan.changes().iter().enumerate().any(|(index, other)| {
+        with_ids(self.plan.changes()).any(|(index, other)| {
             index != self.index && other.section == Section::Planned && family(other) == family(self.change)
         })
     }
@@ -302,11 +302,11 @@ fn is_dropped_encryption(attribute: &CausalAttribute) -> bool {
 /// Returns at most one more than `MAX_PROPERTIES`, so that the caller can detect an excess.
 fn own_attributes<'p>(
     plan: &'p ReviewedPlan,
-    index: usize,
+    index: ChangeId,
     reviewed: &ReviewedResource,
 ) -> Vec<&'p CausalAttribute> {
     let sides = [&reviewed.documents.old, &reviewed.documents.new];
-    let mut attributes: Vec<&CausalAttribute> = plan.causal_attributes(index as u32).iter().collect();
+    let mut attributes: Vec<&CausalAttribute> = plan.causal_attributes(index).iter().collect();
 
     // Providers report null for empty, and the reverse, beside the change that triggered an update.
     let is_incidental = |attribute: &&CausalAttribute| {

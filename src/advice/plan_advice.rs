@@ -5,7 +5,7 @@ use super::rules;
 use super::situation::{Advice, Situation};
 use super::subject::Subject;
 use super::unconfirmed::UnconfirmedMoves;
-use crate::plan::{ReviewedPlan, is_change};
+use crate::plan::{ChangeId, ReviewedPlan, is_change};
 use crate::schema::PlanCause;
 use std::collections::BTreeMap;
 
@@ -16,14 +16,14 @@ pub struct PlanAdvice {
     supersession: Supersession,
     unconfirmed: UnconfirmedMoves,
     /// The advice for the roots of cascades, which all their dependents inherit.
-    roots: BTreeMap<usize, Vec<Advice>>,
+    roots: BTreeMap<ChangeId, Vec<Advice>>,
 }
 
 impl PlanAdvice {
     pub fn new(plan: &ReviewedPlan) -> PlanAdvice {
         let mut causes = Vec::new();
         for cause in plan.causes() {
-            let subject = Subject::new(plan, cause.forces[0] as usize);
+            let subject = Subject::new(plan, cause.forces[0].into());
             let advice =
                 if plan.has_happened(subject.change) { None } else { rules::causes::advise(&subject, cause) };
             causes.push((cause.clone(), Vec::from_iter(advice)));
@@ -33,8 +33,8 @@ impl PlanAdvice {
     }
 
     /// Returns the advice for a resource, best first.
-    pub fn for_resource(&mut self, plan: &ReviewedPlan, index: usize) -> Vec<Advice> {
-        if plan.changes().get(index).is_none_or(|change| plan.has_happened(change)) {
+    pub fn for_resource(&mut self, plan: &ReviewedPlan, index: ChangeId) -> Vec<Advice> {
+        if plan.change(index).is_none_or(|change| plan.has_happened(change)) {
             return Vec::new();
         }
         let subject = Subject::new(plan, index);
@@ -75,7 +75,7 @@ impl PlanAdvice {
             advice.extend(inherited.iter().cloned());
         }
 
-        if !is_avoidable && !plan.really_changes(index as u32).is_spurious() {
+        if !is_avoidable && !plan.really_changes(index).is_spurious() {
             demote_partial_fixes(&mut advice);
         }
         advice
@@ -83,8 +83,8 @@ impl PlanAdvice {
 }
 
 /// Whether a resource changes a security setting or a secret of its own. That may get no advice, yet no other fix removes it.
-fn changes_security(plan: &ReviewedPlan, index: usize) -> bool {
-    plan.causal_attributes(index as u32).iter().any(|attribute| {
+fn changes_security(plan: &ReviewedPlan, index: ChangeId) -> bool {
+    plan.causal_attributes(index).iter().any(|attribute| {
         (attribute.is_security_setting || attribute.is_masked)
             && !attribute.is_unknown()
             && !attribute.is_spurious()

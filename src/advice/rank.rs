@@ -2,6 +2,7 @@
 
 use super::situation::{Advice, Situation};
 use super::subject::Subject;
+use crate::plan::ChangeId;
 use crate::schema::{FixKind, FixWhen, PlanCause};
 
 /// Equal priorities keep the order of the rule table, with a resource's own advice before its roots'.
@@ -103,17 +104,17 @@ impl Supersession {
             let narrow =
                 |slot: &mut Option<Superseded>| *slot = Some(slot.map_or(extent, |other| other.min(extent)));
             for id in &cause.forces {
-                narrow(&mut as_root[*id as usize]);
+                narrow(&mut as_root[ChangeId::from(*id)]);
             }
             for id in cause.forces.iter().chain(&cause.affects) {
-                narrow(&mut overall[*id as usize]);
+                narrow(&mut overall[ChangeId::from(*id)]);
             }
         }
         Supersession { as_root, overall }
     }
 
     /// Turns the superseded advice for a resource into further options. Inherited advice follows the causes of its root.
-    pub fn apply(&self, index: usize, ranked: &mut [Advice]) {
+    pub fn apply(&self, index: ChangeId, ranked: &mut [Advice]) {
         use FixKind::{Ignore, Keep, ReadEarly, Review};
         let is_avoided = self.overall[index] == Some(Superseded::Everything);
         for advice in ranked {

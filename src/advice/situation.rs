@@ -1,6 +1,7 @@
 //! The results of the rules. `js/advice/` has one template for each situation; the rule that returns it states its evidence.
 
 use crate::model::address::{is_data_source, refers_to_data_source};
+use crate::plan::ChangeId;
 use crate::report::Redact;
 use crate::schema::{
     Action, AddressMove, Cause, EditSource, FixKind, FixWhen, FixedProperty, Grade, MoveDoubt, PlanCauseKind,
@@ -168,7 +169,7 @@ pub struct Advice {
     pub remaining: Vec<String>,
     /// The index of the resource in its plan.
     #[serde(skip)]
-    pub change: usize,
+    pub change: ChangeId,
     #[serde(skip)]
     pub priority: Priority,
 }

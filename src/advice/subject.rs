@@ -2,7 +2,7 @@
 
 use super::situation::{Advice, AdvisedResource, Priority, Situation, ValueSource};
 use crate::model::{Place, ResourceChange};
-use crate::plan::{CausalAttribute, ReviewedPlan};
+use crate::plan::{CausalAttribute, ChangeId, ReviewedPlan};
 use crate::report::ReviewedResource;
 use crate::schema::{Action, Because, Event, FixWhen, FixedProperty, Grade, PropertyForm};
 use json_diff::path::Path;
@@ -14,14 +14,14 @@ pub const MAX_PROPERTIES: usize = 100;
 
 pub struct Subject<'p> {
     pub plan: &'p ReviewedPlan,
-    pub index: usize,
+    pub index: ChangeId,
     pub change: &'p ResourceChange,
     pub action: Action,
     because: OnceCell<Vec<Because>>,
 }
 
 impl<'p> Subject<'p> {
-    pub fn new(plan: &'p ReviewedPlan, index: usize) -> Subject<'p> {
+    pub fn new(plan: &'p ReviewedPlan, index: ChangeId) -> Subject<'p> {
         Subject {
             plan,
             index,
@@ -33,15 +33,15 @@ impl<'p> Subject<'p> {
 
     /// `None` if the values are unreadable.
     pub fn reviewed(&self) -> Option<Rc<ReviewedResource>> {
-        self.plan.resource(self.index as u32)
+        self.plan.resource(self.index)
     }
 
     pub fn causal_attributes(&self) -> &'p [CausalAttribute] {
-        self.plan.causal_attributes(self.index as u32)
+        self.plan.causal_attributes(self.index)
     }
 
     pub fn because(&self) -> &[Because] {
-        self.because.get_or_init(|| self.plan.because(self.index as u32))
+        self.because.get_or_init(|| self.plan.because(self.index))
     }
 
     pub fn has_event(&self, events: &[Event]) -> bool {

@@ -4,7 +4,7 @@
 //! resource. One cloud identifier confirms the whole block.
 
 use crate::impact::assess;
-use crate::plan::{MoveKind, ReviewedPlan};
+use crate::plan::{ChangeId, MoveKind, ReviewedPlan};
 use crate::schema::{Grade, HoldsData};
 use std::collections::BTreeMap;
 
@@ -22,13 +22,13 @@ struct BlockEvidence {
 
 impl UnconfirmedMoves {
     /// Whether the block that moves an object is unconfirmed.
-    pub fn contains(&mut self, plan: &ReviewedPlan, index: usize) -> bool {
+    pub fn contains(&mut self, plan: &ReviewedPlan, index: ChangeId) -> bool {
         let blocks = self.blocks.get_or_insert_with(|| evidence_by_block(plan));
         blocks.get(block_of(plan, index)).is_some_and(|block| block.may_hold_data && !block.has_identifier)
     }
 }
 
-fn block_of(plan: &ReviewedPlan, index: usize) -> &str {
+fn block_of(plan: &ReviewedPlan, index: ChangeId) -> &str {
     let block = plan.moves().effect(index).and_then(|effect| effect.moves.first());
     block.map_or(&plan.changes()[index].address, |block| &block.from)
 }
@@ -45,6 +45,6 @@ fn evidence_by_block(plan: &ReviewedPlan) -> BTreeMap<String, BlockEvidence> {
     blocks
 }
 
-fn may_hold_data(plan: &ReviewedPlan, index: usize) -> bool {
-    matches!(assess(plan, index as u32), Some((_, Some(stake))) if stake.holds_data != HoldsData::No)
+fn may_hold_data(plan: &ReviewedPlan, index: ChangeId) -> bool {
+    matches!(assess(plan, index), Some((_, Some(stake))) if stake.holds_data != HoldsData::No)
 }

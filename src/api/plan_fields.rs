@@ -67,9 +67,9 @@ plan_fields! {
         /// The changing resources that directly cause the action, nearest first. At most 20.
         parents(parents): Vec<Link> = ReviewedPlan::parent_links;
         /// Whether the plan destroys the object, and the recommended moves are predicted to keep it.
-        avoided_by_moves(is_avoided_by_moves): bool = |plan, id| plan.is_avoided_by_moves(id as usize);
+        avoided_by_moves(is_avoided_by_moves): bool = |plan, id| plan.is_avoided_by_moves(id);
         /// The security settings and safeguards that the action sets or changes, those that it may weaken first. At most 20.
-        security_changes(security_changes): Vec<SecurityChange> = |plan, id| plan.analysis(id as usize).security.clone();
+        security_changes(security_changes): Vec<SecurityChange> = |plan, id| plan.analysis(id).security.clone();
         /// The other half of a new revision or of a swap. Null for a rename, which its cause describes.
         counterpart(counterpart): Option<Counterpart> = ReviewedPlan::counterpart;
         /// Whether the action happens only if the cloud has updated a value that a template reads, such as the latest machine image.

@@ -5,7 +5,7 @@ use crate::advice::{Advice, PlanAdvice, pair};
 use crate::conclusion::{PairDifferences, add_effects, differences_of, predict};
 use crate::impact::assess;
 use crate::model::Section;
-use crate::plan::ReviewedPlan;
+use crate::plan::{ChangeId, ReviewedPlan};
 use crate::report::{FindingFilter, PairKeys, Redact, ReviewedResource, coverage};
 use crate::rules::WrittenRule;
 use crate::schema::{
@@ -105,7 +105,7 @@ impl Comparison {
     pub(crate) fn real_addresses(&self, resource: u32) -> Option<(String, Option<String>)> {
         let mut found = None;
         self.read_plan(resource, |plan, id| {
-            let change = plan.changes().get(id as usize);
+            let change = plan.change(id);
             found = change.map(|change| (change.address.clone(), change.previous_address.clone()));
         });
         found
@@ -278,9 +278,9 @@ impl Comparison {
         let mut by_plan = self.advice.borrow_mut();
         self.read_plan(resource, |plan, id| {
             by_plan
-                .entry(resource - id)
+                .entry(resource - u32::from(id))
                 .or_insert_with(|| PlanAdvice::new(plan))
-                .for_resource(plan, id as usize)
+                .for_resource(plan, id)
         })
     }
 
@@ -314,7 +314,7 @@ impl Comparison {
     pub(super) fn read_plan<T: Redact + Default>(
         &self,
         resource: u32,
-        query: impl FnOnce(&ReviewedPlan, u32) -> T,
+        query: impl FnOnce(&ReviewedPlan, ChangeId) -> T,
     ) -> T {
         self.content.read(|content| match content {
             ReviewedContent::Plan(plans) => {

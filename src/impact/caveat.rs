@@ -5,7 +5,7 @@ use super::catalog::ResourceType;
 use super::facts::TYPES;
 use super::spelling::is_same_name;
 use crate::model::{OldObject, is_zero};
-use crate::plan::ReviewedPlan;
+use crate::plan::{ChangeId, ReviewedPlan, with_ids};
 use crate::schema::{Action, Ending, Stake, StakeCaveat};
 use json_diff::path::{Path, PathSyntax, Step};
 
@@ -16,7 +16,7 @@ const CLAIM_NAME_PARTS: [&str; 3] =
 
 pub fn caveat(
     plan: &ReviewedPlan,
-    index: usize,
+    index: ChangeId,
     resource_type: &ResourceType,
     stake: &Stake,
 ) -> Option<StakeCaveat> {
@@ -48,7 +48,7 @@ pub fn caveat(
 }
 
 /// Whether a Kubernetes Secret is replaced because of its own data, which the plan then writes.
-fn is_edited_secret(plan: &ReviewedPlan, index: usize, resource_type: &ResourceType) -> bool {
+fn is_edited_secret(plan: &ReviewedPlan, index: ChangeId, resource_type: &ResourceType) -> bool {
     if !resource_type.is_one_of("kubernetes_secret kubernetes_secret_v1") {
         return false;
     }
@@ -60,7 +60,7 @@ fn is_edited_secret(plan: &ReviewedPlan, index: usize, resource_type: &ResourceT
         let has_hidden_edit = change.hidden_changes.iter().any(|(path, _)| path.first_name() == property);
         has_hidden_edit || !is_removed
     };
-    let reasons = plan.because(index as u32);
+    let reasons = plan.because(index);
     let paths = reasons.iter().filter_map(|reason| Path::parse(reason.path.as_ref()?, PathSyntax::Own).ok());
     paths
         .map(|path| path.first_name())
@@ -68,7 +68,7 @@ fn is_edited_secret(plan: &ReviewedPlan, index: usize, resource_type: &ResourceT
 }
 
 /// Whether a `StatefulSet` keeps everything from which Kubernetes derives the names of its claims.
-fn reuses_claims(plan: &ReviewedPlan, index: usize, resource_type: &ResourceType) -> bool {
+fn reuses_claims(plan: &ReviewedPlan, index: ChangeId, resource_type: &ResourceType) -> bool {
     if !resource_type.is_one_of("kubernetes_stateful_set kubernetes_stateful_set_v1") {
         return false;
     }
@@ -82,14 +82,14 @@ fn reuses_claims(plan: &ReviewedPlan, index: usize, resource_type: &ResourceType
 }
 
 /// A custom resource can empty a bucket first, so there must be none, also in a part of the stack that the input omits.
-fn is_deleted_only_if_empty(plan: &ReviewedPlan, index: usize) -> bool {
+fn is_deleted_only_if_empty(plan: &ReviewedPlan, index: ChangeId) -> bool {
     let change = &plan.changes()[index];
     let is_protected = TYPES.deleted_only_if_empty.contains(&change.r#type) && !change.tool.borrows_types;
     if !is_protected || plan.is_partial(change) {
         return false;
     }
 
-    !plan.changes().iter().enumerate().any(|(position, other)| {
+    !with_ids(plan.changes()).any(|(position, other)| {
         let is_custom = other.r#type.starts_with("Custom::") || other.r#type.ends_with("::CustomResource");
         is_custom && plan.happens(position) != Action::NoOp
     })

@@ -6,12 +6,16 @@ use super::catalog::ResourceType;
 use super::deletion::{Truth, evaluate};
 use super::facts::{Category, MigrationStep, SettingTest, StepCondition};
 use super::stated_type::stated_type;
-use crate::plan::ReviewedPlan;
+use crate::plan::{ChangeId, ReviewedPlan};
 use crate::schema::{Ending, HoldsData, StakeCaveat};
 
 /// Returns the steps in order, or `None` if the replacement leaves no data to migrate. A step that depends on a hidden setting is omitted.
-pub fn migration_steps(plan: &ReviewedPlan, index: usize, is_encryption: bool) -> Option<Vec<&'static str>> {
-    let stake = assess(plan, index as u32)?.1?;
+pub fn migration_steps(
+    plan: &ReviewedPlan,
+    index: ChangeId,
+    is_encryption: bool,
+) -> Option<Vec<&'static str>> {
+    let stake = assess(plan, index)?.1?;
     let needs_no_copy = matches!(stake.caveat, Some(StakeCaveat::Edited | StakeCaveat::Reattached));
     if stake.holds_data != HoldsData::Surely || stake.ending == Ending::Kept || needs_no_copy {
         return None;

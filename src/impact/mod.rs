@@ -14,7 +14,7 @@ mod stated_type;
 mod update;
 
 use crate::model::{OldObject, ResourceChange, Section};
-use crate::plan::ReviewedPlan;
+use crate::plan::{ChangeId, ReviewedPlan};
 use crate::schema::{Action, Certainty, DataLoss, Destruction, Ending, Event, HoldsData, Impact, Stake};
 use attributes::{ResourceSettings, Setting};
 use catalog::ResourceType;
@@ -26,9 +26,9 @@ use std::cell::LazyCell;
 use update::update_stake;
 
 /// Returns the impact of a change and its details, or `None` if it has no impact.
-pub fn assess(plan: &ReviewedPlan, id: u32) -> Option<(Impact, Option<Stake>)> {
-    let change = plan.changes().get(id as usize).filter(|change| change.section != Section::Output)?;
-    let action = plan.happens(id as usize);
+pub fn assess(plan: &ReviewedPlan, id: ChangeId) -> Option<(Impact, Option<Stake>)> {
+    let change = plan.change(id).filter(|change| change.section != Section::Output)?;
+    let action = plan.happens(id);
     let found = assess_action(plan, id, action);
     if change.is_type_inferred {
         return found.map(with_uncertain_type);
@@ -70,8 +70,8 @@ fn with_uncertain_type((impact, stake): (Impact, Option<Stake>)) -> (Impact, Opt
     (Impact { data_loss, unknown_type, ..impact }, stake)
 }
 
-fn assess_action(plan: &ReviewedPlan, id: u32, action: Action) -> Option<(Impact, Option<Stake>)> {
-    let change = &plan.changes()[id as usize];
+fn assess_action(plan: &ReviewedPlan, id: ChangeId, action: Action) -> Option<(Impact, Option<Stake>)> {
+    let change = &plan.changes()[id];
     let is_retained =
         action == Action::Forget && change.old_object == OldObject::Survives && !change.is_removal_requested;
     if !is_retained && !matches!(action, Action::Update | Action::Replace | Action::Delete) {
@@ -80,7 +80,7 @@ fn assess_action(plan: &ReviewedPlan, id: u32, action: Action) -> Option<(Impact
 
     let mut resource_type = ResourceType::get(change.tool, &change.r#type);
     if action != Action::Update {
-        resource_type = stated_type(plan, id as usize, &resource_type).unwrap_or(resource_type);
+        resource_type = stated_type(plan, id, &resource_type).unwrap_or(resource_type);
     }
     let (impact, stake) = assess_type(plan, id, action, &resource_type)?;
 
@@ -93,7 +93,7 @@ fn assess_action(plan: &ReviewedPlan, id: u32, action: Action) -> Option<(Impact
     }
 
     let qualified = |stake| Stake {
-        caveat: if is_stated_loss { None } else { caveat::caveat(plan, id as usize, &resource_type, &stake) },
+        caveat: if is_stated_loss { None } else { caveat::caveat(plan, id, &resource_type, &stake) },
         ..resource_type.word(stake)
     };
     Some((impact, stake.map(qualified)))
@@ -116,11 +116,11 @@ fn stated_stake() -> Stake {
 
 fn assess_type(
     plan: &ReviewedPlan,
-    id: u32,
+    id: ChangeId,
     action: Action,
     resource_type: &ResourceType,
 ) -> Option<(Impact, Option<Stake>)> {
-    let change = &plan.changes()[id as usize];
+    let change = &plan.changes()[id];
     // Provider behavior is predicted only for an action that a tool has yet to apply. In a list, the rules may supply it.
     let has_action = change.stated.is_some() || change.tool.borrows_types;
     let is_planned = has_action && !plan.has_happened(change);
@@ -132,7 +132,7 @@ fn assess_type(
 /// A change with the facts about its type.
 struct TypedChange<'a> {
     plan: &'a ReviewedPlan,
-    id: u32,
+    id: ChangeId,
     change: &'a ResourceChange,
     action: Action,
     resource_type: &'a ResourceType,
@@ -142,7 +142,7 @@ struct TypedChange<'a> {
 impl<'a> TypedChange<'a> {
     /// Parses the resource's values, so call it only if a fact reads them.
     fn settings(&self) -> ResourceSettings<'a> {
-        ResourceSettings::new(self.change, self.resource_type, self.plan.resource_values(self.id as usize))
+        ResourceSettings::new(self.change, self.resource_type, self.plan.resource_values(self.id))
     }
 
     fn assess_update(&self) -> Option<(Impact, Option<Stake>)> {

@@ -2,11 +2,11 @@
 
 use super::attributes::ResourceSettings;
 use super::catalog::ResourceType;
-use crate::plan::ReviewedPlan;
+use crate::plan::{ChangeId, ReviewedPlan};
 use std::rc::Rc;
 
 /// Returns the type of the old object, if the resource is generic and the catalog knows that type.
-pub fn stated_type(plan: &ReviewedPlan, index: usize, generic: &ResourceType) -> Option<Rc<ResourceType>> {
+pub fn stated_type(plan: &ReviewedPlan, index: ChangeId, generic: &ResourceType) -> Option<Rc<ResourceType>> {
     if !generic.is_one_of("kubernetes_manifest azapi_resource") {
         return None;
     }

@@ -8,6 +8,7 @@ use crate::diff::decide::limits;
 use crate::explain;
 use crate::model::{ChangeValues, LoggedCall, ResourceChange, Section, SideSpans};
 use crate::plan::evaluate::resource::DependencyEffects;
+use crate::plan::id::ChangeId;
 use crate::report::{ProviderAnswers, ReviewedResource};
 use crate::rules::Flag;
 use crate::schema::{
@@ -21,8 +22,8 @@ use std::collections::BTreeSet;
 
 impl ReviewedPlan {
     /// A resource's provider calls in log order. Empty for other formats.
-    pub fn conversation(&self, id: u32) -> Vec<ProviderCall> {
-        let Some(change) = self.changes().get(id as usize) else { return Vec::new() };
+    pub fn conversation(&self, id: ChangeId) -> Vec<ProviderCall> {
+        let Some(change) = self.change(id) else { return Vec::new() };
         (0..change.calls.len()).map(|index| self.provider_call(change, index)).collect()
     }
 

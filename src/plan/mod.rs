@@ -23,6 +23,7 @@ mod conversation;
 mod diffs;
 mod evaluate;
 mod graph;
+mod id;
 mod problems;
 mod renames;
 mod review;
@@ -34,6 +35,7 @@ pub use analysis::analyzed::{CausalAttribute, Diagnosis};
 pub use analysis::spelling::respelled_keys;
 pub use causes::{is_written_in, replaced_words, traced_argument};
 pub use graph::affects::is_change;
+pub use id::{ChangeId, with_ids};
 pub use renames::{Counterpart, MoveKind, MoveSet};
 pub use set::PlanSet;
 pub use summary::summary;
@@ -63,13 +65,13 @@ pub struct ReviewedPlan {
     /// One for each change of the plan.
     resources: Vec<ResourceOutcome>,
     /// Each change's next resource toward its root.
-    parents: Vec<Option<usize>>,
+    parents: Vec<Option<ChangeId>>,
     /// Each change's cascade root, or its own index if it has none.
-    roots: Vec<usize>,
+    roots: Vec<ChangeId>,
     /// Problems with resource values.
     problems: Vec<Problem>,
     /// Caches the last resource read, because its findings, groups and details are usually read together.
-    last_read: RefCell<Option<(u32, Rc<ReviewedResource>)>>,
+    last_read: RefCell<Option<(ChangeId, Rc<ReviewedResource>)>>,
     is_destructive: OnceCell<bool>,
 
     // What each stage has computed so far.
@@ -85,13 +87,26 @@ impl ReviewedPlan {
         &self.inputs.plan.changes
     }
 
+    /// `None` if the plan has no such change.
+    pub fn change(&self, id: ChangeId) -> Option<&ResourceChange> {
+        self.changes().get(id.position())
+    }
+
+    fn has(&self, id: ChangeId) -> bool {
+        self.change(id).is_some()
+    }
+
+    pub fn ids(&self) -> impl DoubleEndedIterator<Item = ChangeId> + Clone + use<> {
+        ChangeId::all(self.changes().len())
+    }
+
     /// The planned action, or the verdict if the plan states none.
-    pub fn happens(&self, index: usize) -> Action {
+    pub fn happens(&self, index: ChangeId) -> Action {
         let stated = self.inputs.plan.changes[index].stated.as_ref();
         stated.map_or(self.resources[index].resource.verdict.action, |stated| stated.action)
     }
 
-    fn is_modified(&self, index: usize) -> bool {
+    fn is_modified(&self, index: ChangeId) -> bool {
         matches!(self.happens(index), Action::Update | Action::Replace)
     }
 
@@ -108,7 +123,7 @@ impl ReviewedPlan {
     /// Whether the plan replaces anything, or deletes anything but a provider.
     pub fn is_destructive(&self) -> bool {
         *self.is_destructive.get_or_init(|| {
-            self.changes().iter().enumerate().any(|(index, change)| match self.happens(index) {
+            with_ids(self.changes()).any(|(index, change)| match self.happens(index) {
                 Action::Delete => !change.is_provider(),
                 action => action == Action::Replace,
             })
@@ -116,31 +131,31 @@ impl ReviewedPlan {
     }
 
     /// All instances of the resource that a change belongs to.
-    pub fn instances_of(&self, index: usize) -> &[usize] {
+    pub fn instances_of(&self, index: ChangeId) -> &[ChangeId] {
         self.inputs.graph.instances_of(index)
     }
 
     /// Recomputes a resource's decision and explanation.
-    pub fn resource(&self, id: u32) -> Option<Rc<ReviewedResource>> {
+    pub fn resource(&self, id: ChangeId) -> Option<Rc<ReviewedResource>> {
         if let Some(reviewed) = self.cached_resource(id) {
             return Some(reviewed);
         }
-        let ResourceOutcome { effects, first_finding, .. } = self.resources.get(id as usize)?;
-        let reviewed = self.inputs.review(id as usize, effects).ok()?;
+        let ResourceOutcome { effects, first_finding, .. } = self.resources.get(id.position())?;
+        let reviewed = self.inputs.review(id, effects).ok()?;
         let reviewed = Rc::new(ReviewedResource { first_finding: *first_finding, ..reviewed });
         self.last_read.replace(Some((id, Rc::clone(&reviewed))));
         Some(reviewed)
     }
 
-    fn cached_resource(&self, id: u32) -> Option<Rc<ReviewedResource>> {
+    fn cached_resource(&self, id: ChangeId) -> Option<Rc<ReviewedResource>> {
         let last_read = self.last_read.borrow();
         last_read.as_ref().filter(|(last, _)| *last == id).map(|(_, reviewed)| Rc::clone(reviewed))
     }
 
     /// A resource's outcomes with suggestions accepted. Unreadable values get no suggestions.
-    pub fn suggested(&self, id: u32) -> Option<SuggestedOutcomes> {
+    pub fn suggested(&self, id: ChangeId) -> Option<SuggestedOutcomes> {
         let without_suggestions = || {
-            let outcome = Outcome::from(&self.resources.get(id as usize)?.resource.verdict);
+            let outcome = Outcome::from(&self.resources.get(id.position())?.resource.verdict);
             let outcome = Outcome { replaces: Vec::new(), ..outcome };
             Some(SuggestedOutcomes { certain: outcome.clone(), likely: outcome })
         };
@@ -148,11 +163,11 @@ impl ReviewedPlan {
     }
 
     /// Whether a resource has nothing to report.
-    pub fn is_unchanged(&self, id: u32) -> bool {
-        self.resources.get(id as usize).is_some_and(|decided| {
+    pub fn is_unchanged(&self, id: ChangeId) -> bool {
+        self.resources.get(id.position()).is_some_and(|decided| {
             decided.finding_count == 0
                 && decided.resource.is_unchanged()
-                && self.changes()[id as usize].calls.is_empty()
+                && self.changes()[id].calls.is_empty()
         })
     }
 
@@ -164,9 +179,8 @@ impl ReviewedPlan {
     }
 
     /// The resources affected by a change.
-    pub fn affects(&self, id: u32) -> Affects {
-        let index = id as usize;
-        if index < self.resources.len() {
+    pub fn affects(&self, index: ChangeId) -> Affects {
+        if self.has(index) {
             self.inputs.graph.affects(index, &self.inputs.outcomes(&self.resources))
         } else {
             Affects::default()
@@ -174,9 +188,8 @@ impl ReviewedPlan {
     }
 
     /// All transitive dependents of a resource, whether or not they change.
-    pub fn dependents(&self, id: u32) -> Affects {
-        let index = id as usize;
-        if index < self.resources.len() {
+    pub fn dependents(&self, index: ChangeId) -> Affects {
+        if self.has(index) {
             self.inputs.graph.dependents(index, &self.inputs.outcomes(&self.resources))
         } else {
             Affects::default()

@@ -3,6 +3,7 @@
 use super::ReviewedPlan;
 use crate::diagnostics::diagnostics;
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, SegmentStatus};
+use crate::plan::id::{ChangeId, with_ids};
 use crate::report::RuleUsage;
 use crate::schema::{Action, Diagnostic, Format, Input, Resource, Severity, Stack};
 use crate::secrets::redacted_problems;
@@ -30,7 +31,7 @@ impl ReviewedPlan {
         let mut needing_rules = Vec::new();
         let mut mistakes: Vec<Problem> = Vec::new();
         for plan in plans.iter().filter(|plan| plan.rule_text.is_some()) {
-            for (id, (change, decided)) in (0..).zip(plan.changes().iter().zip(&plan.resources)) {
+            for ((id, change), decided) in with_ids(plan.changes()).zip(&plan.resources) {
                 names.extend([change.address.as_str(), &change.r#type]);
                 let has_stated_action = change.tool.info.cli.is_some() || change.stated.is_some();
                 if has_stated_action || plan.inputs.plan.sides != ComparedSides::Planned {
@@ -56,7 +57,7 @@ impl ReviewedPlan {
         first.inputs.rules.diagnostics(used_names, &needing_rules, mistakes)
     }
 
-    fn rule_mistakes(&self, id: u32) -> Vec<Problem> {
+    fn rule_mistakes(&self, id: ChangeId) -> Vec<Problem> {
         let Some(resource) = self.resource(id) else { return Vec::new() };
         let decision = resource.decision();
         decision.rule_mistakes(&RuleUsage::new(&decision.differences, &resource.documents.new).unused)

@@ -10,6 +10,7 @@ use crate::plan::evaluate::resource::{DependencyEffects, ResourceOutcome};
 use crate::plan::graph::cascade;
 use crate::plan::graph::cascade::{DependencyGraph, caused_by};
 use crate::plan::graph::fixpoint::PlanInputs;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::plan::values::caches::ValueCaches;
 use crate::report::ReviewedResource;
 use crate::schema::{Action, Certainty, LinkKind, Options, Resource};
@@ -60,8 +61,8 @@ impl ReviewedPlan {
         inherit_provider_certainty(&inputs, &mut resources);
 
         let parents = inputs.graph.parents(&inputs.outcomes(&resources));
-        let roots = cascade::roots(&parents);
-        for (index, root) in roots.iter().enumerate().filter(|(index, root)| index != *root) {
+        let roots = cascade_roots(&parents);
+        for (index, root) in with_ids(&roots).filter(|(index, root)| index != *root) {
             resources[index].resource.caused_by = Some(caused_by(*root, &inputs.outcomes(&resources)));
         }
 
@@ -84,6 +85,11 @@ impl ReviewedPlan {
     }
 }
 
+fn cascade_roots(parents: &[Option<ChangeId>]) -> Vec<ChangeId> {
+    let positions: Vec<Option<usize>> = parents.iter().map(|parent| parent.map(ChangeId::position)).collect();
+    cascade::roots(&positions).into_iter().map(ChangeId::at).collect()
+}
+
 /// Evaluates each resource without the effects of its dependencies, and adds its secrets to `secret_texts`.
 fn evaluate_in_isolation(
     inputs: &PlanInputs,
@@ -91,7 +97,7 @@ fn evaluate_in_isolation(
 ) -> (Vec<ResourceOutcome>, Vec<Problem>) {
     let mut outcomes = Vec::with_capacity(inputs.plan.changes.len());
     let mut problems = Vec::new();
-    for (index, change) in inputs.plan.changes.iter().enumerate() {
+    for (index, change) in with_ids(&inputs.plan.changes) {
         if let Some(unchanged) = inputs.unchanged(index) {
             outcomes.push(unchanged);
             continue;
@@ -116,9 +122,7 @@ fn evaluate_in_isolation(
 
 /// A resource that is replaced only because of its provider is no more certain to be replaced than the provider.
 fn inherit_provider_certainty(inputs: &PlanInputs, resources: &mut [ResourceOutcome]) {
-    for (index, change) in
-        inputs.plan.changes.iter().enumerate().filter(|(_, change)| change.follows_provider())
-    {
+    for (index, change) in with_ids(&inputs.plan.changes).filter(|(_, change)| change.follows_provider()) {
         let is_uncertain = inputs.graph.used(index).any(|(used, dependency)| {
             let Resource { happens, counts, .. } = &resources[used].resource;
             change.dependencies[dependency].kind == LinkKind::Provider
@@ -199,7 +203,7 @@ mod tests {
         let Resource { counts, verdict, .. } = &plan.resources[0].resource;
         assert_eq!((counts.unknown, counts.real, counts.unchanged), (2, 0, 1));
         assert_eq!(verdict.action, Action::Update);
-        assert!(matches!(plan.really_changes(0), ReallyChanges::Unknown | ReallyChanges::Yes));
+        assert!(matches!(plan.really_changes(ChangeId::at(0)), ReallyChanges::Unknown | ReallyChanges::Yes));
     }
 
     #[test]

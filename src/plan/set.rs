@@ -1,5 +1,6 @@
 //! The plans of one report. Each is reviewed on its own; they share secrets and one range of resource and finding IDs.
 
+use super::id::ChangeId;
 use super::{ReviewedPlan, summary};
 use crate::explain::SecretTexts;
 use crate::model::{Section, ToolProfile};
@@ -92,9 +93,11 @@ impl PlanSet {
     }
 
     /// Returns the plan that has a resource, and the resource's ID within it.
-    pub fn locate(&self, resource: u32) -> Option<(&ReviewedPlan, u32)> {
+    pub fn locate(&self, resource: u32) -> Option<(&ReviewedPlan, ChangeId)> {
         let end = self.members.partition_point(|member| member.first_resource <= resource);
-        self.members[..end].last().map(|member| (&member.plan, resource - member.first_resource))
+        self.members[..end]
+            .last()
+            .map(|member| (&member.plan, ChangeId::from(resource - member.first_resource)))
     }
 
     /// Returns the ID of the resource that has a finding.
@@ -154,7 +157,7 @@ impl PlanSet {
     pub fn release(&mut self, resource: u32) {
         let end = self.members.partition_point(|member| member.first_resource <= resource);
         if let Some(member) = self.members[..end].last_mut() {
-            member.plan.analyses.release(resource - member.first_resource);
+            member.plan.analyses.release(ChangeId::from(resource - member.first_resource));
         }
     }
 

@@ -64,7 +64,7 @@ fn adds_map_entry(changed: &ChangedAttributes, path: &Path, whole: &Assignment) 
 /// Copying such a value would hard-code the parts that come from another resource.
 fn has_reference(changed: &ChangedAttributes, value: &Path) -> bool {
     let (plan, index) = (changed.plan, changed.index);
-    plan.causal_attributes(index as u32).iter().any(|attribute| {
+    plan.causal_attributes(index).iter().any(|attribute| {
         value.contains(attribute.path()) && attribute.is_unknown() && !plan.is_own(index, attribute)
     })
 }

@@ -4,7 +4,7 @@ use super::current_value::{current_value, fits_in_sentence};
 use crate::advice::attributes::{ChangedAttributes, Selection};
 use crate::advice::situation::{Edit, EditedInput, ValueSource};
 use crate::model::instances;
-use crate::plan::{ReviewedPlan, traced_argument};
+use crate::plan::{ChangeId, ReviewedPlan, traced_argument};
 use crate::schema::{Action, EditSource};
 use json_diff::path::Path;
 
@@ -79,7 +79,7 @@ fn is_same_literal(one: &str, other: &str) -> bool {
 }
 
 /// Whether one literal fits every instance of the resource. Text omits the unchanged instances.
-fn has_same_values(plan: &ReviewedPlan, index: usize, paths: &[Path]) -> bool {
+fn has_same_values(plan: &ReviewedPlan, index: ChangeId, paths: &[Path]) -> bool {
     let change = &plan.changes()[index];
     let instances = plan.instances_of(index);
     let may_omit_instances = change.has_elided_values() && change.name != change.address;
@@ -96,7 +96,7 @@ fn has_same_values(plan: &ReviewedPlan, index: usize, paths: &[Path]) -> bool {
         .all(|other| plan.happens(*other) == Action::Create || old_values(plan, *other, paths) == expected)
 }
 
-fn old_values(plan: &ReviewedPlan, index: usize, paths: &[Path]) -> Option<Vec<Option<String>>> {
+fn old_values(plan: &ReviewedPlan, index: ChangeId, paths: &[Path]) -> Option<Vec<Option<String>>> {
     let old = plan.documents(index)?.old;
     Some(paths.iter().map(|path| path.find(&old).map(|node| old.raw(node).to_owned())).collect())
 }

@@ -127,7 +127,7 @@ impl Restoration<'_> {
         }
 
         let path = document.to_string();
-        let mut rows = changed.plan.rows(changed.index as u32);
+        let mut rows = changed.plan.rows(changed.index);
         rows.retain(|row| row.forces_replace && row.within.as_ref() == Some(&path));
         if rows.len() > MAX_FORCING_VALUES {
             return None;

@@ -6,7 +6,7 @@ use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::Subject;
 use crate::model::ATTRIBUTES;
 use crate::model::address::is_data_source;
-use crate::plan::{CausalAttribute, ReviewedPlan, is_written_in, replaced_words};
+use crate::plan::{CausalAttribute, ChangeId, ReviewedPlan, is_written_in, replaced_words};
 use crate::schema::{Action, EditSourceKind, PlanCause, PlanCauseKind};
 use json_diff::path::Path;
 
@@ -32,9 +32,10 @@ pub fn advise(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
 fn deferred_reads(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
     // Applying a destructive change is no way to learn its effects.
     let plan = subject.plan;
-    let is_destroyed = |id: &u32| matches!(plan.happens(*id as usize), Action::Replace | Action::Delete);
+    let is_destroyed =
+        |id: &u32| matches!(plan.happens(ChangeId::from(*id)), Action::Replace | Action::Delete);
     let mut awaited = cause.pending.iter().chain(&cause.reads);
-    let can_target = !awaited.any(|id| is_destroyed(id) || plan.waits_for_destruction(*id as usize));
+    let can_target = !awaited.any(|id| is_destroyed(id) || plan.waits_for_destruction(ChangeId::from(*id)));
 
     let first = cause.sources.first();
     if first.is_none_or(|source| source.kind == EditSourceKind::Module) {
@@ -60,11 +61,11 @@ fn deferred_reads(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
 
 /// Whether a data source has the type of a pending new object. Read during planning, it would find the old object, or none.
 fn looks_up_new_object(plan: &ReviewedPlan, cause: &PlanCause) -> bool {
-    let type_of = |id: &u32| &plan.changes()[*id as usize].r#type;
+    let type_of = |id: &u32| &plan.changes()[ChangeId::from(*id)].r#type;
     let mut new = cause
         .pending
         .iter()
-        .filter(|id| matches!(plan.happens(**id as usize), Action::Create | Action::Replace));
+        .filter(|id| matches!(plan.happens(ChangeId::from(**id)), Action::Create | Action::Replace));
     new.any(|id| cause.reads.iter().any(|read| type_of(read) == type_of(id)))
 }
 
@@ -84,7 +85,7 @@ fn changed_list(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
 /// A module's input changed, or a value or word that several resources share.
 fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
     let is_in_root = subject.change.written.as_ref().is_none_or(|written| written.inputs.len() == 1);
-    let mut attributes = cause.forces.iter().flat_map(|id| subject.plan.causal_attributes(*id));
+    let mut attributes = forced(cause).flat_map(|id| subject.plan.causal_attributes(id));
     let is_single_root_resource = cause.forces.len() == 1 && is_in_root;
     if is_single_root_resource
         || is_looked_up(cause)
@@ -122,11 +123,8 @@ fn changed_source(subject: &Subject, cause: &PlanCause) -> Option<Advice> {
             .iter()
             .all(|source| examined(subject, cause).any(|each| is_written_in(each.change, source, new)))
     });
-    let is_spurious = cause
-        .forces
-        .iter()
-        .flat_map(|id| subject.plan.causal_attributes(*id))
-        .all(CausalAttribute::is_spurious);
+    let is_spurious =
+        forced(cause).flat_map(|id| subject.plan.causal_attributes(id)).all(CausalAttribute::is_spurious);
     Some(
         subject
             .advice(Situation::SourceChanged { sources, value, words, has_words, restored })
@@ -166,7 +164,7 @@ fn is_looked_up(cause: &PlanCause) -> bool {
 }
 
 fn examined<'p>(subject: &Subject<'p>, cause: &PlanCause) -> impl Iterator<Item = Subject<'p>> {
-    cause.forces.iter().take(MAX_EXAMINED).map(|id| Subject::new(subject.plan, *id as usize))
+    forced(cause).take(MAX_EXAMINED).map(|id| Subject::new(subject.plan, id))
 }
 
 /// Whether the edit changes a credential or a security setting, whose own advice must not be replaced. A setting that only follows a
@@ -174,8 +172,8 @@ fn examined<'p>(subject: &Subject<'p>, cause: &PlanCause) -> impl Iterator<Item 
 fn needs_review(subject: &Subject, cause: &PlanCause) -> bool {
     let plan = subject.plan;
     let words = replaced_words(cause);
-    let repeats_words = |id: u32, attribute: &CausalAttribute| {
-        let (Some([old, new]), Some(sides)) = (&words, plan.documents(id as usize)) else { return false };
+    let repeats_words = |id: ChangeId, attribute: &CausalAttribute| {
+        let (Some([old, new]), Some(sides)) = (&words, plan.documents(id)) else { return false };
         let [before, after] =
             [&sides.old, &sides.new].map(|side| Some(side.raw(attribute.path().find(side)?)));
         before.zip(after).is_some_and(|(before, after)| {
@@ -184,7 +182,7 @@ fn needs_review(subject: &Subject, cause: &PlanCause) -> bool {
     };
 
     let attributes =
-        || cause.forces.iter().flat_map(|id| plan.causal_attributes(*id).iter().map(|each| (*id, each)));
+        || forced(cause).flat_map(|id| plan.causal_attributes(id).iter().map(move |each| (id, each)));
     let is_rename = attributes().take(MAX_EXAMINED).any(|(id, each)| {
         !each.is_security_setting
             && ATTRIBUTES.names.contains(&each.path().to_string())
@@ -198,4 +196,9 @@ fn needs_review(subject: &Subject, cause: &PlanCause) -> bool {
     };
     attributes().any(|(id, each)| each.is_security_setting && !(is_rename && repeats_words(id, each)))
         || examined(subject, cause).any(changes_secret)
+}
+
+/// The resources that a cause changes directly.
+fn forced(cause: &PlanCause) -> impl Iterator<Item = ChangeId> + Clone {
+    cause.forces.iter().copied().map(ChangeId::from)
 }

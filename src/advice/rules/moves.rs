@@ -3,7 +3,7 @@
 use crate::advice::situation::{Advice, MoveOutcome, Situation};
 use crate::advice::subject::Subject;
 use crate::model::{ATTRIBUTES, ConfigSyntax};
-use crate::plan::{Counterpart, MoveKind, MoveSet};
+use crate::plan::{ChangeId, Counterpart, MoveKind, MoveSet};
 use crate::schema::{Action, FixedProperty};
 use json_diff::path::{Path, Step};
 
@@ -105,7 +105,7 @@ pub fn shifted(subject: &Subject) -> Option<Advice> {
     // Part of the commands would leave the state in disorder.
     let is_listed = moves.len() <= MAX_MOVES;
     let (moves, destroyed) = if is_listed { (moves.clone(), displaced.clone()) } else { Default::default() };
-    let is_created = |member: &usize| {
+    let is_created = |member: &ChangeId| {
         subject.plan.matching().destination[*member]
             .is_some_and(|slot| subject.plan.happens(slot.change) == Action::Create)
     };

@@ -2,6 +2,7 @@
 
 use crate::advice::situation::{Advice, Situation};
 use crate::advice::subject::Subject;
+use crate::plan::with_ids;
 use crate::schema::{AddressMove, FixedProperty};
 use json_diff::path::{Path, Step};
 
@@ -20,7 +21,7 @@ pub fn new_logical_ids(subject: &Subject, _: Option<&Advice>) -> Option<Advice> 
     let mut moves = Vec::new();
     let mut overrides = Vec::new();
     let mut remaining = Vec::new();
-    for (id, old) in (0..).zip(changes).filter(|(_, change)| change.stack == changes[index].stack) {
+    for (id, old) in with_ids(changes).filter(|(_, change)| change.stack == changes[index].stack) {
         let Some(rename) = &old.rename else { continue };
         let new = &changes[rename.to];
         moves.push(AddressMove { from: old.address.clone(), to: new.address.clone() });

@@ -27,7 +27,7 @@ pub fn replaced(subject: &Subject) -> Option<Advice> {
     let differs = || {
         !change.shows_equal_inputs
             && plan.cause_paths(index).next().is_some()
-            && !plan.really_changes(index as u32).is_spurious()
+            && !plan.really_changes(index).is_spurious()
             && (attributes.is_empty() || !attributes.iter().all(CausalAttribute::is_unknown))
     };
     if !is_provider(subject) || !subject.is_replaced() || !differs() {

@@ -11,6 +11,7 @@ use crate::explain::Assessment;
 use crate::model::{ATTRIBUTES, ChangeValues, Dependency, ResourceChange, Section, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::graph::fixpoint::PlanInputs;
+use crate::plan::id::ChangeId;
 use crate::plan::values::computed::is_computed;
 use crate::plan::values::known::{KnownValue, Values, identities_in};
 use crate::report::{AssessedDifference, FindingFilter, ReviewedResource};
@@ -28,31 +29,29 @@ const MAX_OWNER_SEARCHES: usize = 10;
 
 impl ReviewedPlan {
     /// Analyzes a resource on first use. The analysis is empty if its values are unreadable.
-    pub fn analysis(&self, index: usize) -> &ResourceAnalysis {
-        let analyze = || self.resource(index as u32).map(|reviewed| self.analyze(index, &reviewed));
+    pub fn analysis(&self, index: ChangeId) -> &ResourceAnalysis {
+        let analyze = || self.resource(index).map(|reviewed| self.analyze(index, &reviewed));
         self.analyses.resources[index].get_or_init(|| Box::new(analyze().unwrap_or_default()))
     }
 
-    pub fn causal_attributes(&self, id: u32) -> &[CausalAttribute] {
-        &self.analysis(id as usize).attributes
+    pub fn causal_attributes(&self, id: ChangeId) -> &[CausalAttribute] {
+        &self.analysis(id).attributes
     }
 
-    pub fn findings(&self, id: u32, is_wanted: FindingFilter) -> Vec<Finding> {
-        let findings = |reviewed: &ReviewedResource| {
-            reviewed.findings_where(&self.analysis(id as usize).differences, is_wanted)
-        };
+    pub fn findings(&self, id: ChangeId, is_wanted: FindingFilter) -> Vec<Finding> {
+        let findings =
+            |reviewed: &ReviewedResource| reviewed.findings_where(&self.analysis(id).differences, is_wanted);
         self.resource(id).as_deref().map(findings).unwrap_or_default()
     }
 
-    pub fn groups(&self, id: u32) -> Vec<Group> {
-        let groups = |reviewed: &ReviewedResource| reviewed.groups(&self.analysis(id as usize).differences);
+    pub fn groups(&self, id: ChangeId) -> Vec<Group> {
+        let groups = |reviewed: &ReviewedResource| reviewed.groups(&self.analysis(id).differences);
         self.resource(id).as_deref().map(groups).unwrap_or_default()
     }
 
     /// The keys of an updated or replaced resource.
-    pub fn grouping(&self, id: u32) -> Option<GroupingKeys> {
-        let index = id as usize;
-        if index >= self.resources.len() || !self.is_modified(index) {
+    pub fn grouping(&self, index: ChangeId) -> Option<GroupingKeys> {
+        if !self.has(index) || !self.is_modified(index) {
             return None;
         }
 
@@ -60,7 +59,7 @@ impl ReviewedPlan {
     }
 
     /// Assesses a resource's differences, finds the causes of its action, and revises their assessments with the plan's evidence.
-    fn analyze(&self, index: usize, reviewed: &ReviewedResource) -> ResourceAnalysis {
+    fn analyze(&self, index: ChangeId, reviewed: &ReviewedResource) -> ResourceAnalysis {
         let change = &self.changes()[index];
         let mut differences = reviewed.assess_differences();
         let causal = causal_differences(change, self.happens(index), reviewed, &differences);
@@ -110,7 +109,7 @@ impl ReviewedPlan {
     /// Turns differences into causes with evidence from drift and prior inputs. `find_sources` and `diagnose` fill in the rest.
     fn with_evidence(
         &self,
-        index: usize,
+        index: ChangeId,
         reviewed: &ReviewedResource,
         differences: Vec<AssessedDifference>,
     ) -> Vec<CausalAttribute> {
@@ -160,7 +159,7 @@ impl ReviewedPlan {
     }
 
     /// Links each cause to the resources that supply its new value.
-    fn find_sources(&self, index: usize, reviewed: &ReviewedResource, attributes: &mut [CausalAttribute]) {
+    fn find_sources(&self, index: ChangeId, reviewed: &ReviewedResource, attributes: &mut [CausalAttribute]) {
         let graph = &self.inputs.graph;
         let outcomes = self.inputs.outcomes(&self.resources);
         // Old IDs link what local values and plan text hide.
@@ -182,7 +181,7 @@ impl ReviewedPlan {
             sources.retain(|source| *source != nearest && self.roots[*source] != index);
             if moved.is_some() {
                 // The old IDs tell which instances the property uses. Its references only name the resource.
-                let is_held = |source: &usize| moved_sources.contains(&(property.clone(), *source));
+                let is_held = |source: &ChangeId| moved_sources.contains(&(property.clone(), *source));
                 sources.retain(|source| is_held(source) || !graph.instances_of(nearest).contains(source));
             }
             sources.insert(0, nearest);
@@ -205,7 +204,7 @@ impl ReviewedPlan {
     }
 
     /// Sets each cause's diagnosis, and looks for another resource that manages the same property.
-    fn diagnose(&self, index: usize, reviewed: &ReviewedResource, attributes: &mut [CausalAttribute]) {
+    fn diagnose(&self, index: ChangeId, reviewed: &ReviewedResource, attributes: &mut [CausalAttribute]) {
         let change = &self.changes()[index];
         let has_other_pending = self.has_other_pending(index);
         let diagnoser = Diagnoser { change, reviewed, knowledge: reviewed.knowledge(), has_other_pending };
@@ -247,7 +246,7 @@ impl ReviewedPlan {
         let Some(removed) = attribute.path().find(old) else { return false };
 
         let identities = self.analyses.deleted_identities.get_or_init(|| {
-            let deleted = (0..self.changes().len()).filter(|index| {
+            let deleted = self.ids().filter(|index| {
                 self.changes()[*index].section == Section::Planned && self.happens(*index) == Action::Delete
             });
             deleted
@@ -258,18 +257,17 @@ impl ReviewedPlan {
         KnownValue::at(old, removed).texts.iter().any(|text| identities.contains(text))
     }
 
-    fn has_other_pending(&self, index: usize) -> bool {
-        let is_pending = |index: &usize| {
+    fn has_other_pending(&self, index: ChangeId) -> bool {
+        let is_pending = |index: &ChangeId| {
             self.changes()[*index].section == Section::Planned
                 && matches!(self.happens(*index), Action::Create | Action::Replace | Action::Read)
         };
-        let count =
-            *self.analyses.pending_count.get_or_init(|| (0..self.changes().len()).filter(is_pending).count());
+        let count = *self.analyses.pending_count.get_or_init(|| self.ids().filter(is_pending).count());
         count > usize::from(is_pending(&index))
     }
 
     /// Returns the previous inputs, if the provider compared with the state instead.
-    fn prior_inputs(&self, index: usize) -> Option<Document> {
+    fn prior_inputs(&self, index: ChangeId) -> Option<Document> {
         let PlanInputs { plan, options, .. } = &self.inputs;
         let ChangeValues::Pair(SideSpans { old, is_state, state_paths, .. }) = &plan.changes[index].values
         else {

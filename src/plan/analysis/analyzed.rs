@@ -1,5 +1,6 @@
 //! The results of analyzing a resource.
 
+use crate::plan::id::ChangeId;
 use crate::providers::quirks::{AttributeFact, Conflict};
 use crate::report::AssessedDifference;
 use crate::schema::{Classification, GroupingKeys, ReallyChanges, SecurityChange};
@@ -20,7 +21,7 @@ pub struct ResourceAnalysis {
 pub struct CausalAttribute {
     pub difference: AssessedDifference,
     /// The changing resources that supply the new value, nearest first.
-    pub sources: Vec<usize>,
+    pub sources: Vec<ChangeId>,
     pub diagnosis: Diagnosis,
     /// The knowledge base entry behind the diagnosis.
     pub fact: Option<&'static AttributeFact>,
@@ -125,7 +126,7 @@ impl Diagnosis {
 /// A second resource that manages the same setting.
 #[derive(Clone, Copy)]
 pub struct OtherOwner {
-    pub change: usize,
+    pub change: ChangeId,
     /// Whether other resources account for the whole difference.
     pub explains_all: bool,
     pub conflict: Option<&'static Conflict>,
@@ -136,5 +137,5 @@ pub struct OtherOwner {
 pub struct CascadeVerdict {
     pub really_changes: ReallyChanges,
     /// The roots that reach it, sorted by address. A resource with a cause of its own is one of them.
-    pub roots: Vec<usize>,
+    pub roots: Vec<ChangeId>,
 }

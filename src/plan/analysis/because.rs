@@ -4,6 +4,7 @@ use super::analyzed::{CausalAttribute, Diagnosis};
 use crate::model::address::{is_data_source, module_of};
 use crate::model::{ATTRIBUTES, ResourceChange};
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::plan::renames::{Counterpart, Matching};
 use crate::schema::{Action, Because, ChangedBy, Event, Grade, LinkKind, ReallyChanges};
 use json_diff::path::Path;
@@ -26,9 +27,8 @@ const EVENTS: [(&str, Event); 8] = [
 
 impl ReviewedPlan {
     /// The causes of a resource's replacement or other action, most significant first.
-    pub fn because(&self, id: u32) -> Vec<Because> {
-        let index = id as usize;
-        let Some(change) = self.inputs.plan.changes.get(index) else { return Vec::new() };
+    pub fn because(&self, index: ChangeId) -> Vec<Because> {
+        let Some(change) = self.change(index) else { return Vec::new() };
         let action = self.happens(index);
 
         let mut causes: Vec<Because> = match self.by_counterpart(index, action) {
@@ -56,9 +56,9 @@ impl ReviewedPlan {
     }
 
     /// Adds the visible differences that explain an update or a replacement.
-    fn add_attribute_causes(&self, index: usize, action: Action, causes: &mut Vec<Because>) {
+    fn add_attribute_causes(&self, index: ChangeId, action: Action, causes: &mut Vec<Because>) {
         let change = &self.changes()[index];
-        let attributes = self.causal_attributes(index as u32);
+        let attributes = self.causal_attributes(index);
 
         // An unknown or likely spurious value is a cause only if nothing else is, or if it also forces replacement.
         let is_plain = |attribute: &CausalAttribute| {
@@ -92,7 +92,7 @@ impl ReviewedPlan {
     }
 
     /// Explains an action for which no event or difference accounts.
-    fn fallback_cause(&self, index: usize) -> Option<Because> {
+    fn fallback_cause(&self, index: ChangeId) -> Option<Because> {
         let change = &self.changes()[index];
         if change.changes_secrecy {
             return Some(self.event(index, Event::Sensitivity));
@@ -105,12 +105,12 @@ impl ReviewedPlan {
             return Some(Because { path, ..self.event(index, Event::NoInputChange) });
         }
 
-        let follows_root = self.roots.get(index).is_some_and(|root| *root != index);
+        let follows_root = self.roots.get(index.position()).is_some_and(|root| *root != index);
         follows_root.then(|| self.event(index, Event::Dependency))
     }
 
     /// The changes without visible values that can cause a resource's action.
-    pub fn hidden_causes(&self, index: usize) -> impl Iterator<Item = &(Path, Event)> {
+    pub fn hidden_causes(&self, index: ChangeId) -> impl Iterator<Item = &(Path, Event)> {
         let change = &self.changes()[index];
         let facts = if change.has_unmarked_cause() { self.inputs.facts_for(&change.r#type) } else { None };
         change.hidden_causes().filter(move |(path, _)| {
@@ -121,21 +121,22 @@ impl ReviewedPlan {
     }
 
     /// The data sources that wait for the apply, in a resource's own module.
-    pub fn deferred_reads(&self, index: usize) -> Vec<&ResourceChange> {
+    pub fn deferred_reads(&self, index: ChangeId) -> Vec<&ResourceChange> {
         let change = &self.changes()[index];
         let module = module_of(&change.address);
         let is_beside = |read: &&ResourceChange| {
             read.stack == change.stack && is_data_source(&read.address) && module_of(&read.address) == module
         };
-        let reads = self.analyses.deferred_reads.get_or_init(|| {
-            (0..self.changes().len()).filter(|index| self.happens(*index) == Action::Read).collect()
-        });
+        let reads = self
+            .analyses
+            .deferred_reads
+            .get_or_init(|| self.ids().filter(|index| self.happens(*index) == Action::Read).collect());
         let reads = reads.iter().map(|read| &self.changes()[*read]);
         reads.filter(is_beside).take(MAX_CAUSES).collect()
     }
 
     /// Explains an action by a rename or an index shift. If the match is uncertain, the plan's own reason applies.
-    pub(in crate::plan) fn by_counterpart(&self, index: usize, action: Action) -> Option<Because> {
+    pub(in crate::plan) fn by_counterpart(&self, index: ChangeId, action: Action) -> Option<Because> {
         let Matching { destination, origin } = self.matching();
         let is_known = |counterpart: &Counterpart| counterpart.grade != Grade::Ask;
         let [destination, origin] =
@@ -168,13 +169,13 @@ impl ReviewedPlan {
     }
 
     /// Whether no other changing resource causes a difference.
-    pub fn is_own(&self, index: usize, attribute: &CausalAttribute) -> bool {
+    pub fn is_own(&self, index: ChangeId, attribute: &CausalAttribute) -> bool {
         self.changing_roots(index, attribute).next().is_none()
     }
 
     /// The cascade roots of a resource's action, excluding itself.
-    pub fn roots_of(&self, index: usize) -> BTreeSet<usize> {
-        let attributes = self.causal_attributes(index as u32);
+    pub fn roots_of(&self, index: ChangeId) -> BTreeSet<ChangeId> {
+        let attributes = self.causal_attributes(index);
         let has_new_provider = self.inputs.plan.changes[index].other_reasons.contains(&"provider");
         let provider = if has_new_provider { self.changing(index, LinkKind::Provider) } else { None };
         // A provider that only awaits an update has its own fix, which keeps that update.
@@ -188,7 +189,7 @@ impl ReviewedPlan {
 
     /// A root that is created or only read has nothing to fix, so the difference is the resource's own. A renamed root
     /// resolves to its old address.
-    fn changing_roots(&self, index: usize, attribute: &CausalAttribute) -> impl Iterator<Item = usize> {
+    fn changing_roots(&self, index: ChangeId, attribute: &CausalAttribute) -> impl Iterator<Item = ChangeId> {
         self.roots_behind(index, attribute).into_iter().filter_map(|root| {
             let is_new = self.happens(root) == Action::Create;
             let root = if is_new { self.matching().origin[root]?.change } else { root };
@@ -197,12 +198,12 @@ impl ReviewedPlan {
         })
     }
 
-    fn with_counterpart(&self, event: Event, other: usize) -> Because {
+    fn with_counterpart(&self, event: Event, other: ChangeId) -> Because {
         let of = Some(self.inputs.plan.changes[other].address.clone());
         Because { path: None, event: Some(event), of, by: ChangedBy::Local, probable: false }
     }
 
-    fn event(&self, index: usize, event: Event) -> Because {
+    fn event(&self, index: ChangeId, event: Event) -> Because {
         let root = self.roots[index];
         let of = match event {
             Event::Dependency => Some(root).filter(|root| *root != index),
@@ -217,7 +218,7 @@ impl ReviewedPlan {
     }
 
     /// Explains a change whose values are hidden by the root of its cascade, or else by `event`.
-    fn hidden_cause(&self, index: usize, path: &Path, event: Event) -> Because {
+    fn hidden_cause(&self, index: ChangeId, path: &Path, event: Event) -> Because {
         let source =
             self.inputs.graph.source_of(index, &path.first_name(), &self.inputs.outcomes(&self.resources));
         let of = source.map(|source| self.changes()[self.roots[source]].address.clone());
@@ -230,7 +231,7 @@ impl ReviewedPlan {
     }
 
     /// One entry for each root behind a cause, or one for the cause itself.
-    fn attribute_causes(&self, index: usize, attribute: &CausalAttribute) -> Vec<Because> {
+    fn attribute_causes(&self, index: ChangeId, attribute: &CausalAttribute) -> Vec<Because> {
         let roots = self.roots_behind(index, attribute);
         if roots.is_empty() {
             return vec![self.attribute_cause(attribute, None)];
@@ -266,7 +267,7 @@ impl ReviewedPlan {
     }
 
     /// A changing dependency with this kind of link.
-    pub(in crate::plan) fn changing(&self, index: usize, kind: LinkKind) -> Option<usize> {
+    pub(in crate::plan) fn changing(&self, index: ChangeId, kind: LinkKind) -> Option<ChangeId> {
         let changes = &self.inputs.plan.changes;
         let mut used = self.inputs.graph.used(index);
         let found = used.find(|(used, dependency)| {

@@ -1,6 +1,7 @@
 //! The results and lookup tables of the analysis. Each is built on first use.
 
 use super::analyzed::{CascadeVerdict, ResourceAnalysis};
+use crate::plan::id::ChangeId;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,10 +11,10 @@ pub struct AnalysisCaches {
     pub(super) resources: Vec<OnceCell<Box<ResourceAnalysis>>>,
     pub(super) cascade_verdicts: OnceCell<Vec<CascadeVerdict>>,
     /// The data sources that are read during apply.
-    pub(super) deferred_reads: OnceCell<Vec<usize>>,
+    pub(super) deferred_reads: OnceCell<Vec<ChangeId>>,
     /// The cloud identifiers of the objects that are deleted.
     pub(super) deleted_identities: OnceCell<BTreeSet<String>>,
-    pub(super) latest_value_followers: OnceCell<BTreeSet<usize>>,
+    pub(super) latest_value_followers: OnceCell<BTreeSet<ChangeId>>,
     /// The number of resources that are created, replaced or read.
     pub(super) pending_count: OnceCell<usize>,
     pub(super) type_indexes: OnceCell<Vec<TypeIndex>>,
@@ -24,8 +25,8 @@ pub struct AnalysisCaches {
 /// The resources of one type, among which another owner of a setting is searched for.
 pub(super) struct TypeIndex {
     pub name: String,
-    pub changes: Vec<usize>,
-    pub by_value: OnceCell<BTreeMap<String, Vec<usize>>>,
+    pub changes: Vec<ChangeId>,
+    pub by_value: OnceCell<BTreeMap<String, Vec<ChangeId>>>,
 }
 
 impl AnalysisCaches {
@@ -35,8 +36,8 @@ impl AnalysisCaches {
     }
 
     /// Frees a resource's analysis. It is recomputed if it is read again.
-    pub fn release(&mut self, id: u32) {
-        if let Some(analysis) = self.resources.get_mut(id as usize) {
+    pub fn release(&mut self, id: ChangeId) {
+        if let Some(analysis) = self.resources.get_mut(id.position()) {
             analysis.take();
         }
     }

@@ -7,6 +7,7 @@ use super::analyzed::OtherOwner;
 use super::caches::TypeIndex;
 use crate::model::{ATTRIBUTES, Section};
 use crate::plan::ReviewedPlan;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::plan::values::known::{KnownValue, MIN_NAME_LENGTH, Values};
 use crate::providers::quirks::{Conflict, fold_name};
 use crate::report::ReviewedResource;
@@ -36,7 +37,7 @@ enum Direction {
 impl ReviewedPlan {
     pub(in crate::plan) fn other_owner(
         &self,
-        index: usize,
+        index: ChangeId,
         reviewed: &ReviewedResource,
         property: &str,
         has_drift: bool,
@@ -92,11 +93,11 @@ impl ReviewedPlan {
     /// Dependents, and resources of related types that mention this resource or a removed value.
     fn owner_candidates(
         &self,
-        index: usize,
+        index: ChangeId,
         prior: &Values,
         removed: &[SettingValue],
         conflicts: &[&Conflict],
-    ) -> Vec<usize> {
+    ) -> Vec<ChangeId> {
         if removed.is_empty() {
             return Vec::new();
         }
@@ -110,7 +111,7 @@ impl ReviewedPlan {
                 || conflicts.iter().any(|conflict| conflict.matches_type(&other.name))
         });
 
-        let mut candidates: Vec<usize> = self.inputs.graph.users(index).take(MAX_CANDIDATES).collect();
+        let mut candidates: Vec<ChangeId> = self.inputs.graph.users(index).take(MAX_CANDIDATES).collect();
         for other in related {
             let by_value = other.by_value.get_or_init(|| self.index_by_value(&other.changes));
             candidates
@@ -122,8 +123,8 @@ impl ReviewedPlan {
 
     fn type_indexes(&self) -> &[TypeIndex] {
         self.analyses.type_indexes.get_or_init(|| {
-            let mut by_type: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-            for (index, change) in self.changes().iter().enumerate() {
+            let mut by_type: BTreeMap<String, Vec<ChangeId>> = BTreeMap::new();
+            for (index, change) in with_ids(self.changes()) {
                 by_type.entry(change.r#type.clone()).or_default().push(index);
             }
             let types = by_type.into_iter().take(MAX_TYPES);
@@ -131,8 +132,8 @@ impl ReviewedPlan {
         })
     }
 
-    fn index_by_value(&self, changes: &[usize]) -> BTreeMap<String, Vec<usize>> {
-        let mut by_value: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    fn index_by_value(&self, changes: &[ChangeId]) -> BTreeMap<String, Vec<ChangeId>> {
+        let mut by_value: BTreeMap<String, Vec<ChangeId>> = BTreeMap::new();
         for index in changes {
             for (_, value) in self.managed_values(*index).unwrap_or_default().iter() {
                 if let [text] = value.texts.as_slice() {
@@ -144,8 +145,8 @@ impl ReviewedPlan {
     }
 
     /// The ID and arguments of a resource that exists before and after the apply. Computed attributes only mirror a setting.
-    fn managed_values(&self, index: usize) -> Option<Values> {
-        let change = self.changes().get(index).filter(|change| change.section == Section::Planned)?;
+    fn managed_values(&self, index: ChangeId) -> Option<Values> {
+        let change = self.change(index).filter(|change| change.section == Section::Planned)?;
         let mut values = match self.happens(index) {
             Action::NoOp | Action::Replace => Values::of(&self.documents(index)?.old),
             Action::Update => Values::of(&self.documents(index)?.new),
@@ -158,13 +159,13 @@ impl ReviewedPlan {
     }
 
     /// Whether a firewall rule resource is inbound and the property outbound, or the reverse.
-    fn has_opposite_direction(&self, rule: usize, property: &str) -> bool {
+    fn has_opposite_direction(&self, rule: ChangeId, property: &str) -> bool {
         let Some(expected) = direction(property) else { return false };
         self.rule_direction(rule).is_some_and(|actual| actual != expected)
     }
 
     /// The direction of a firewall rule resource, from its type or from an attribute such as `type = "egress"` or `egress = true`.
-    fn rule_direction(&self, index: usize) -> Option<Direction> {
+    fn rule_direction(&self, index: ChangeId) -> Option<Direction> {
         direction(&self.changes()[index].r#type).or_else(|| {
             let old = self.documents(index)?.old;
             let value =
@@ -177,7 +178,7 @@ impl ReviewedPlan {
         })
     }
 
-    fn has_same_target(&self, [index, other]: [usize; 2], own: &Values, values: &Values) -> bool {
+    fn has_same_target(&self, [index, other]: [ChangeId; 2], own: &Values, values: &Values) -> bool {
         let [own_type, other_type] = [index, other].map(|index| &self.changes()[index].r#type);
         let id = own.first("id").filter(|id| id.len() >= MIN_NAME_LENGTH);
         if own_type == other_type {

@@ -2,6 +2,7 @@
 
 use crate::model::{ATTRIBUTES, ResourceChange, Section};
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::plan::values::known::Values;
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::ChangeKind;
@@ -50,14 +51,14 @@ impl Drift {
 
 impl ReviewedPlan {
     /// The index of a planned resource's drift entry.
-    pub fn drift_of(&self, change: &ResourceChange) -> Option<u32> {
+    pub fn drift_of(&self, change: &ResourceChange) -> Option<ChangeId> {
         if change.section != Section::Planned {
             return None;
         }
 
         let mut at_address = self.inputs.graph.drift_of(change).iter();
         let index = at_address.find(|index| self.changes()[**index].deposed == change.deposed)?;
-        Some(*index as u32)
+        Some(*index)
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::analyzed::CausalAttribute;
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::schema::{Link, LinkKind};
 use indexmap::IndexSet;
 
@@ -10,12 +11,11 @@ const MAX_PARENTS: usize = 20;
 
 impl ReviewedPlan {
     /// The links to the changing resources that directly cause an action, nearest first.
-    pub fn parent_links(&self, id: u32) -> Vec<Link> {
-        let index = id as usize;
-        let Some(change) = self.changes().get(index) else { return Vec::new() };
+    pub fn parent_links(&self, index: ChangeId) -> Vec<Link> {
+        let Some(change) = self.change(index) else { return Vec::new() };
 
         let may_have_parents = self.inputs.graph.used(index).next().is_some() || self.is_modified(index);
-        let attributes = if may_have_parents { self.causal_attributes(id) } else { &[] };
+        let attributes = if may_have_parents { self.causal_attributes(index) } else { &[] };
         let sources = attributes.iter().flat_map(|attribute| {
             // A known value has a single source.
             let count = if attribute.is_unknown() { usize::MAX } else { 1 };
@@ -23,13 +23,13 @@ impl ReviewedPlan {
                 attribute.sources.iter().take(count).copied().chain(self.held_owners(index, attribute));
             sources.map(|source| (source, attribute.difference.property()))
         });
-        let sources: IndexSet<(usize, String)> = sources.collect();
+        let sources: IndexSet<(ChangeId, String)> = sources.collect();
 
         let is_triggered = change.other_reasons.contains(&"trigger");
         let trigger = if is_triggered { self.changing(index, LinkKind::Trigger) } else { None };
         let nearest = self.parents[index].or(trigger);
         // The attributes know better which instance of a resource they use.
-        let name_of = |index: &usize| &self.changes()[*index].name;
+        let name_of = |index: &ChangeId| &self.changes()[*index].name;
         let nearest =
             nearest.filter(|parent| sources.iter().all(|(source, _)| name_of(source) != name_of(parent)));
 
@@ -39,7 +39,7 @@ impl ReviewedPlan {
     }
 
     /// The link from a parent. Its kind is that of the dependency through `property`, or else of the first one.
-    fn parent_link(&self, index: usize, parent: usize, property: Option<String>) -> Link {
+    fn parent_link(&self, index: ChangeId, parent: ChangeId, property: Option<String>) -> Link {
         let edges = self.inputs.graph.used(index).filter(|(used, _)| *used == parent);
         let dependencies = edges.map(|(_, dependency)| &self.changes()[index].dependencies[dependency]);
         let dependency = dependencies.min_by_key(|dependency| dependency.property != property);
@@ -48,7 +48,7 @@ impl ReviewedPlan {
     }
 
     /// The destroyed objects behind an unknown value whose references the input does not show.
-    pub(in crate::plan) fn held_owners(&self, index: usize, attribute: &CausalAttribute) -> Vec<usize> {
+    pub(in crate::plan) fn held_owners(&self, index: ChangeId, attribute: &CausalAttribute) -> Vec<ChangeId> {
         if !attribute.is_unknown() || !attribute.sources.is_empty() || attribute.changes_each_run {
             return Vec::new();
         }

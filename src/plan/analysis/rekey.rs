@@ -2,6 +2,7 @@
 
 use crate::model::Place;
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::plan::renames::MoveSet;
 use crate::schema::{Action, AddressMove};
 use json_diff::path::Path;
@@ -19,7 +20,7 @@ impl ReviewedPlan {
 
 /// Returns the identifying attribute, and a move such as `user[1]` to `user["bob"]` for each surviving instance.
 fn keyed_moves(plan: &ReviewedPlan, set: &MoveSet) -> Option<(String, Vec<AddressMove>)> {
-    let mut lists: Vec<&[usize]> = Vec::new();
+    let mut lists: Vec<&[ChangeId]> = Vec::new();
     for index in set.members.iter().copied() {
         let change = &plan.changes()[index];
         let is_external = change.written.as_ref().is_some_and(|written| written.external_module.is_some());
@@ -48,7 +49,7 @@ fn keyed_moves(plan: &ReviewedPlan, set: &MoveSet) -> Option<(String, Vec<Addres
 }
 
 /// The instances whose objects are still wanted.
-fn survivors<'p>(plan: &'p ReviewedPlan, list: &'p [usize]) -> impl Iterator<Item = usize> + 'p {
+fn survivors<'p>(plan: &'p ReviewedPlan, list: &'p [ChangeId]) -> impl Iterator<Item = ChangeId> + 'p {
     let matching = plan.matching();
     list.iter().copied().filter(move |index| {
         let stays = matching.origin[*index].is_none()
@@ -58,9 +59,9 @@ fn survivors<'p>(plan: &'p ReviewedPlan, list: &'p [usize]) -> impl Iterator<Ite
 }
 
 /// Returns an attribute with a distinct string for each survivor, and each survivor's index with that string as JSON.
-fn keys_of(plan: &ReviewedPlan, list: &[usize]) -> Option<(String, Vec<(String, String)>)> {
+fn keys_of(plan: &ReviewedPlan, list: &[ChangeId]) -> Option<(String, Vec<(String, String)>)> {
     // Unchanged instances need a move too, and text does not list them.
-    let position = |index: &usize| Place::dotted(&plan.changes()[*index].address).key;
+    let position = |index: &ChangeId| Place::dotted(&plan.changes()[*index].address).key;
     let has_all =
         (0..list.len()).all(|number| list.iter().any(|index| position(index) == format!("[{number}]")));
     let shifted =
@@ -71,8 +72,7 @@ fn keys_of(plan: &ReviewedPlan, list: &[usize]) -> Option<(String, Vec<(String, 
         return None;
     }
 
-    let attributes =
-        plan.causal_attributes(*shifted as u32).iter().filter(|attribute| !attribute.is_unknown());
+    let attributes = plan.causal_attributes(*shifted).iter().filter(|attribute| !attribute.is_unknown());
     attributes.take(MAX_CANDIDATES).find_map(|attribute| {
         let mut keys: Vec<(String, String)> = Vec::new();
         for index in survivors(plan, list) {
@@ -85,8 +85,8 @@ fn keys_of(plan: &ReviewedPlan, list: &[usize]) -> Option<(String, Vec<(String, 
 }
 
 /// Accepts only strings that need no escaping in an address.
-fn key_at(plan: &ReviewedPlan, index: usize, path: &Path) -> Option<String> {
-    let json = plan.resource(index as u32)?.recorded(path)?;
+fn key_at(plan: &ReviewedPlan, index: ChangeId, path: &Path) -> Option<String> {
+    let json = plan.resource(index)?.recorded(path)?;
     let is_plain =
         json.bytes().all(|byte| (byte.is_ascii_graphic() || byte == b' ') && !b"\\{".contains(&byte));
     (json.starts_with('"') && is_plain && json.len() <= MAX_KEY_LENGTH && !plan.changes()[index].is_redacted)

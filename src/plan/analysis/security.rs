@@ -9,6 +9,7 @@ use super::permissions::{
 use crate::diff::decide::SiteContext;
 use crate::model::{ATTRIBUTES, Section, is_unset};
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::providers::quirks::{attribute_names, fold_name, matches_glob};
 use crate::report::{AssessedDifference, ReviewedResource};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, Classification, SecurityChange, ShownValue};
@@ -47,7 +48,7 @@ impl ReviewedPlan {
     /// Lists a resource's security changes. Those that may weaken security come first.
     pub(in crate::plan) fn security_changes(
         &self,
-        index: usize,
+        index: ChangeId,
         action: Action,
         reviewed: &ReviewedResource,
         differences: &[AssessedDifference],
@@ -70,10 +71,10 @@ impl ReviewedPlan {
         finder.found
     }
 
-    fn check_creation(&self, index: usize, finder: &mut SecurityFinder) {
+    fn check_creation(&self, index: ChangeId, finder: &mut SecurityFinder) {
         let reviewed = finder.reviewed;
         let new = &reviewed.documents.new;
-        let values = self.values_as(index as u32, Action::Create);
+        let values = self.values_as(index, Action::Create);
         for each in values.iter().filter(|each| each.origin == AttributeOrigin::Set) {
             let Ok(path) = Path::parse(&each.path, PathSyntax::Own) else { continue };
             let json = unredacted(reviewed, new, &path, each);
@@ -97,7 +98,7 @@ impl ReviewedPlan {
         }
     }
 
-    fn check_deletion(&self, index: usize, finder: &mut SecurityFinder) {
+    fn check_deletion(&self, index: ChangeId, finder: &mut SecurityFinder) {
         let reviewed = finder.reviewed;
         let old = &reviewed.documents.old;
         let is_setting = reviewed.knowledge().security_sensitive(&Path::default()).is_some();
@@ -113,9 +114,9 @@ impl ReviewedPlan {
     }
 
     /// Whether a deleted resource holds a denial, as a policy may.
-    fn has_denial(&self, index: usize, reviewed: &ReviewedResource) -> bool {
+    fn has_denial(&self, index: ChangeId, reviewed: &ReviewedResource) -> bool {
         let old = &reviewed.documents.old;
-        self.attribute_values(index as u32).iter().any(|each| {
+        self.attribute_values(index).iter().any(|each| {
             let Ok(path) = Path::parse(&each.path, PathSyntax::Own) else { return false };
             !ATTRIBUTES.is_label(&path.first_name())
                 && unredacted(reviewed, old, &path, each)

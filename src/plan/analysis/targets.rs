@@ -3,28 +3,29 @@
 use super::analyzed::CausalAttribute;
 use crate::model::Section;
 use crate::plan::ReviewedPlan;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::Action;
 
 impl ReviewedPlan {
     /// Whether a resource depends on a destructive change, or may do so through references that the input omits.
-    pub fn waits_for_destruction(&self, index: usize) -> bool {
+    pub fn waits_for_destruction(&self, index: ChangeId) -> bool {
         self.analyses.waits_for_destruction.get_or_init(|| self.find_waiting())[index]
     }
 
     /// Computes `waits_for_destruction` for every change, by following the dependents of each destroyed resource.
     fn find_waiting(&self) -> Vec<bool> {
         let changes = self.changes();
-        let is_destroyed = |index: &usize| {
+        let is_destroyed = |index: &ChangeId| {
             changes[*index].section == Section::Planned
                 && matches!(self.happens(*index), Action::Replace | Action::Delete)
         };
-        let mut pending: Vec<usize> = (0..changes.len()).filter(is_destroyed).collect();
+        let mut pending: Vec<ChangeId> = ChangeId::all(changes.len()).filter(is_destroyed).collect();
         // Two are enough to find one other than any given resource.
-        let certain: Vec<usize> =
+        let certain: Vec<ChangeId> =
             pending.iter().copied().filter(|index| !self.has_only_unknown_causes(*index)).take(2).collect();
 
         let mut is_waiting = vec![false; changes.len()];
-        for (index, change) in changes.iter().enumerate() {
+        for (index, change) in with_ids(changes) {
             let omits_references = change.has_elided_values()
                 || (change.tool.plans_state && change.written.is_none())
                 || !change.open_references.is_empty();
@@ -45,8 +46,8 @@ impl ReviewedPlan {
         is_waiting
     }
 
-    fn has_only_unknown_causes(&self, index: usize) -> bool {
-        let causes = self.causal_attributes(index as u32);
+    fn has_only_unknown_causes(&self, index: ChangeId) -> bool {
+        let causes = self.causal_attributes(index);
         !causes.is_empty() && causes.iter().all(CausalAttribute::is_unknown)
     }
 }

@@ -5,6 +5,7 @@
 use super::analyzed::{CascadeVerdict, CausalAttribute};
 use crate::model::{ChangeValues, ProviderChange, ReferenceDetail, Section, SideSpans};
 use crate::plan::ReviewedPlan;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::{Action, ReallyChanges};
 use json_diff::path::Path;
 use json_diff::sort::Order;
@@ -14,9 +15,8 @@ const MAX_ROOTS: usize = 20;
 
 impl ReviewedPlan {
     /// Whether a resource has an effective change.
-    pub fn really_changes(&self, id: u32) -> ReallyChanges {
-        let index = id as usize;
-        if index >= self.resources.len() {
+    pub fn really_changes(&self, index: ChangeId) -> ReallyChanges {
+        if !self.has(index) {
             return ReallyChanges::Unknown;
         }
         if let Some(verdict) = self.verdict_by_moves(index)
@@ -32,8 +32,12 @@ impl ReviewedPlan {
     }
 
     /// Every root behind a cause, starting with the root of its nearest source.
-    pub(in crate::plan) fn roots_behind(&self, index: usize, attribute: &CausalAttribute) -> Vec<usize> {
-        let mut roots: Vec<usize> =
+    pub(in crate::plan) fn roots_behind(
+        &self,
+        index: ChangeId,
+        attribute: &CausalAttribute,
+    ) -> Vec<ChangeId> {
+        let mut roots: Vec<ChangeId> =
             attribute.sources.first().map(|source| self.roots[*source]).into_iter().collect();
         if !attribute.is_unknown() {
             return roots;
@@ -50,7 +54,7 @@ impl ReviewedPlan {
     }
 
     /// Whether a second cascade, which is not spurious, also reaches the resource.
-    pub fn has_real_root(&self, index: usize) -> bool {
+    pub fn has_real_root(&self, index: ChangeId) -> bool {
         self.roots[index] != index && {
             let roots = &self.cascade_verdicts()[index].roots;
             let mut others = roots.iter().filter(|root| ![index, self.roots[index]].contains(root));
@@ -62,23 +66,23 @@ impl ReviewedPlan {
     fn cascade_verdicts(&self) -> &[CascadeVerdict] {
         self.analyses.cascade_verdicts.get_or_init(|| {
             let own_verdicts: Vec<_> =
-                (0..self.resources.len()).map(|index| self.own_verdict(index)).collect();
+                ChangeId::all(self.resources.len()).map(|index| self.own_verdict(index)).collect();
             let mut children = vec![Vec::new(); own_verdicts.len()];
-            for (index, (_, parents)) in own_verdicts.iter().enumerate() {
+            for (index, (_, parents)) in with_ids(&own_verdicts) {
                 for parent in parents {
                     children[*parent].push(index);
                 }
             }
 
             // Resources in or behind a cycle are never ready, and keep this verdict.
-            let undecided = |(index, (verdict, _)): (usize, &(ReallyChanges, _))| CascadeVerdict {
+            let undecided = |(index, (verdict, _)): (ChangeId, &(ReallyChanges, _))| CascadeVerdict {
                 really_changes: ReallyChanges::Unknown.max(*verdict),
                 roots: vec![self.roots[index]],
             };
-            let mut verdicts: Vec<CascadeVerdict> = own_verdicts.iter().enumerate().map(undecided).collect();
+            let mut verdicts: Vec<CascadeVerdict> = with_ids(&own_verdicts).map(undecided).collect();
 
             let mut waiting: Vec<usize> = own_verdicts.iter().map(|(_, parents)| parents.len()).collect();
-            let mut ready: Vec<usize> = (0..waiting.len()).filter(|index| waiting[*index] == 0).collect();
+            let mut ready: Vec<ChangeId> = self.ids().filter(|index| waiting[*index] == 0).collect();
             while let Some(index) = ready.pop() {
                 verdicts[index] = self.inherit(index, &own_verdicts[index], &verdicts);
                 for child in &children[index] {
@@ -95,8 +99,8 @@ impl ReviewedPlan {
     /// Combines a resource's own verdict with those of its parents, and collects the roots of their cascades.
     fn inherit(
         &self,
-        index: usize,
-        (own_verdict, parents): &(ReallyChanges, Vec<usize>),
+        index: ChangeId,
+        (own_verdict, parents): &(ReallyChanges, Vec<ChangeId>),
         verdicts: &[CascadeVerdict],
     ) -> CascadeVerdict {
         // Only the simulation can tell whether a move also helps a dependent.
@@ -115,10 +119,10 @@ impl ReviewedPlan {
 
         let has_own_cause = !parents.is_empty()
             && self
-                .causal_attributes(index as u32)
+                .causal_attributes(index)
                 .iter()
                 .any(|attribute| attribute.sources.is_empty() && !attribute.is_unknown());
-        let mut roots: Vec<usize> =
+        let mut roots: Vec<ChangeId> =
             parents.iter().flat_map(|parent| &verdicts[*parent].roots).copied().collect();
         if has_own_cause {
             roots.push(index);
@@ -132,7 +136,7 @@ impl ReviewedPlan {
     }
 
     /// The verdict on a resource's own causes, and the parents whose verdicts it inherits.
-    fn own_verdict(&self, index: usize) -> (ReallyChanges, Vec<usize>) {
+    fn own_verdict(&self, index: ChangeId) -> (ReallyChanges, Vec<ChangeId>) {
         let change = &self.changes()[index];
         if let Some(provider) = self.parents[index]
             && change.follows_provider()
@@ -143,10 +147,10 @@ impl ReviewedPlan {
             return (verdict, Vec::new());
         }
 
-        let attributes = self.causal_attributes(index as u32);
+        let attributes = self.causal_attributes(index);
         let is_inherited =
             |attribute: &&CausalAttribute| attribute.is_unknown() && !attribute.sources.is_empty();
-        let mut parents: Vec<usize> = attributes
+        let mut parents: Vec<ChangeId> = attributes
             .iter()
             .filter(is_inherited)
             .flat_map(|attribute| &attribute.sources)
@@ -181,13 +185,13 @@ impl ReviewedPlan {
 
     /// The verdict on a change that the recommended moves remove or reduce. In a template, the reader compares the two halves of a
     /// rename, and their dependents inherit that verdict.
-    fn verdict_by_moves(&self, index: usize) -> Option<ReallyChanges> {
+    fn verdict_by_moves(&self, index: ChangeId) -> Option<ReallyChanges> {
         let verdict = self.moves().verdict(index)?;
         if self.changes()[index].tool.pins_addresses { None } else { Some(verdict) }
     }
 
     /// The verdict if it does not depend on the differences.
-    fn verdict_by_event(&self, index: usize) -> Option<ReallyChanges> {
+    fn verdict_by_event(&self, index: ChangeId) -> Option<ReallyChanges> {
         let (change, action) = (&self.changes()[index], self.happens(index));
         let removed =
             self.matching().origin[index].map_or(change, |counterpart| &self.changes()[counterpart.change]);
@@ -215,13 +219,13 @@ impl ReviewedPlan {
     }
 
     /// The paths that cause an action, including those without values.
-    pub fn cause_paths(&self, index: usize) -> impl Iterator<Item = &Path> + Clone {
+    pub fn cause_paths(&self, index: ChangeId) -> impl Iterator<Item = &Path> + Clone {
         let hidden = self.changes()[index].hidden_causes().map(|(path, _)| path);
-        self.causal_attributes(index as u32).iter().map(CausalAttribute::path).chain(hidden)
+        self.causal_attributes(index).iter().map(CausalAttribute::path).chain(hidden)
     }
 
     /// The resources that supply the unknown values behind an action.
-    fn unknown_sources(&self, index: usize) -> Vec<usize> {
+    fn unknown_sources(&self, index: ChangeId) -> Vec<ChangeId> {
         let change = &self.changes()[index];
         let is_cause = |property: &str| {
             change.unknown.contains(property)
@@ -232,7 +236,7 @@ impl ReviewedPlan {
     }
 
     /// Returns the updated resource whose unknown outputs are the only reason for a replacement that the apply can still cancel.
-    pub fn awaited_update(&self, index: usize) -> Option<usize> {
+    pub fn awaited_update(&self, index: ChangeId) -> Option<ChangeId> {
         let change = &self.changes()[index];
         if !change.tool.diffs_on_apply
             || self.happens(index) != Action::Replace
@@ -241,7 +245,7 @@ impl ReviewedPlan {
             return None;
         }
 
-        let attributes = self.causal_attributes(index as u32).iter();
+        let attributes = self.causal_attributes(index).iter();
         let mut sources = attributes
             .map(|attribute| if attribute.is_unknown() { attribute.sources.first().copied() } else { None });
         let source = sources.next()??;
@@ -250,7 +254,7 @@ impl ReviewedPlan {
     }
 
     /// Whether the provider reports a change although all inputs are visible and equal.
-    pub(in crate::plan) fn has_no_input_change(&self, index: usize) -> bool {
+    pub(in crate::plan) fn has_no_input_change(&self, index: ChangeId) -> bool {
         let change = &self.changes()[index];
         let shows_all_inputs = change.shows_equal_inputs
             || matches!(
@@ -272,7 +276,7 @@ impl ReviewedPlan {
             && change.other_reasons.is_empty()
             && self.resources[index].is_readable
             && self.roots[index] == index
-            && self.causal_attributes(index as u32).is_empty()
+            && self.causal_attributes(index).is_empty()
             && !may_be_requested()
     }
 }

@@ -34,11 +34,11 @@ pub struct OwnEdit {
 impl OwnEdit {
     /// The edits among a resource's own reasons. An event such as a taint explains the action without them.
     pub fn all(stack: &StackChanges, at: StackPosition, own_paths: &[String]) -> Vec<OwnEdit> {
-        let id = stack.order[at] as u32;
+        let id = stack.order[at];
         if own_paths.is_empty() || !stack.change(at).other_reasons.is_empty() {
             return Vec::new();
         }
-        let Some(documents) = stack.plan.documents(id as usize) else { return Vec::new() };
+        let Some(documents) = stack.plan.documents(id) else { return Vec::new() };
 
         let attributes = stack
             .plan

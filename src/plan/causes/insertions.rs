@@ -51,10 +51,10 @@ fn shifts_unchanged_to(stack: &StackChanges, at: StackPosition) -> Option<StackP
 
 fn inserted(stack: &StackChanges, at: StackPosition) -> Option<InsertedElement> {
     let (plan, index) = (stack.plan, stack.order[at]);
-    let reviewed = plan.resource(index as u32)?;
+    let reviewed = plan.resource(index)?;
     Some(InsertedElement {
         resource: at.0,
-        values: plan.values_as(index as u32, Action::Create),
+        values: plan.values_as(index, Action::Create),
         security_changes: plan.security_changes(index, Action::Create, &reviewed, &[]),
     })
 }

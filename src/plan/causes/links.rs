@@ -3,6 +3,7 @@
 use super::deferrals::{DeferralLink, Deferrals};
 use super::edits::OwnEdit;
 use super::stack::{StackChanges, StackPosition};
+use crate::plan::id::ChangeId;
 use crate::plan::{CausalAttribute, is_change};
 use crate::schema::{Action, Because, Event};
 
@@ -32,7 +33,7 @@ impl Links {
 
         let plan = stack.plan;
         let index = stack.order[at];
-        let mut reasons = plan.because(index as u32);
+        let mut reasons = plan.because(index);
         // A replaced provider replaces its resources, whatever else changes.
         if reasons.first().is_some_and(|first| first.event == Some(Event::Provider))
             && plan.roots[index] != index
@@ -42,7 +43,7 @@ impl Links {
 
         for reason in &reasons {
             let attribute = reason.path.as_ref().and_then(|path| {
-                let attributes = plan.causal_attributes(index as u32);
+                let attributes = plan.causal_attributes(index);
                 attributes.iter().find(|attribute| attribute.path().to_string() == *path)
             });
             let parents = parents(stack, at, reason, attribute);
@@ -124,10 +125,10 @@ fn predecessor(
 }
 
 /// The replaced resource that an attribute refers to as a whole, as in `join("", role[*].name)`, and whose changed value it repeats.
-fn copied_from(stack: &StackChanges, at: StackPosition, attribute: &CausalAttribute) -> Option<usize> {
+fn copied_from(stack: &StackChanges, at: StackPosition, attribute: &CausalAttribute) -> Option<ChangeId> {
     let plan = stack.plan;
     let property = attribute.difference.property();
-    let values = |index: usize, attribute: &CausalAttribute| {
+    let values = |index: ChangeId, attribute: &CausalAttribute| {
         let edit = OwnEdit::new(at, &plan.documents(index)?, attribute)?;
         (edit.is_edited && edit.values[0].starts_with('"')).then_some(edit.values)
     };
@@ -136,7 +137,7 @@ fn copied_from(stack: &StackChanges, at: StackPosition, attribute: &CausalAttrib
     for (used, number) in references.filter(|(used, _)| plan.happens(*used) == Action::Replace) {
         if stack.change(at).dependencies[number].property.as_ref() == Some(&property) {
             let copy = values(stack.order[at], attribute)?;
-            let originals = plan.causal_attributes(used as u32);
+            let originals = plan.causal_attributes(used);
             if originals.iter().any(|original| values(used, original).as_ref() == Some(&copy)) {
                 return Some(used);
             }

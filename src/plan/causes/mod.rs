@@ -50,7 +50,7 @@ impl ReviewedPlan {
     fn find_causes(&self) -> Vec<PlanCause> {
         let mut causes = Vec::new();
         for stack in StackChanges::all(self) {
-            let id_at = |at| stack.order[StackPosition(at)] as u32;
+            let id_at = |at| u32::from(stack.order[StackPosition(at)]);
             causes.extend(stack.causes().into_iter().map(|cause| cause.with_ids(&id_at)));
         }
         causes
@@ -130,7 +130,7 @@ impl StackChanges<'_> {
         }
         // Removing a block, or its `count` or `for_each`, deletes all its instances.
         for at in self.with_action(Action::Delete) {
-            let event = self.plan.because(self.order[at] as u32).first().and_then(|because| because.event);
+            let event = self.plan.because(self.order[at]).first().and_then(|because| because.event);
             if let Some(event @ (Event::Removed | Event::Repetition)) = event {
                 reasons[at].push(event.as_str().to_owned());
             }

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 pub fn claims(stack: &StackChanges, links: &[Links], others: &[Claim]) -> Vec<Claim> {
     let mut is_removed = stack.table::<bool>();
     for at in stack.with_action(Action::Delete) {
-        let event = stack.plan.because(stack.order[at] as u32).first().and_then(|because| because.event);
+        let event = stack.plan.because(stack.order[at]).first().and_then(|because| because.event);
         let may_move = stack.plan.matching().destination[stack.order[at]].is_some();
         is_removed[at] = event == Some(Event::Removed) && links[at].has_own && !may_move;
     }

@@ -1,6 +1,7 @@
 //! The resources of one stack, in the order of their addresses.
 
 use crate::model::{ResourceChange, Section};
+use crate::plan::id::{ChangeId, with_ids};
 use crate::plan::{CausalAttribute, ReviewedPlan};
 use crate::schema::Action;
 use std::collections::BTreeMap;
@@ -31,15 +32,15 @@ pub type PositionIndex = BTreeMap<String, Vec<StackPosition>>;
 pub struct StackChanges<'p> {
     pub plan: &'p ReviewedPlan,
     /// The change index at each position.
-    pub order: Box<[usize]>,
+    pub order: Box<[ChangeId]>,
     /// Deposed objects come last.
     by_address: PositionIndex,
 }
 
 impl<'p> StackChanges<'p> {
     pub fn all(plan: &'p ReviewedPlan) -> Vec<StackChanges<'p>> {
-        let mut stacks = vec![BTreeMap::<String, Vec<usize>>::new(); plan.inputs.plan.stacks.len()];
-        for (index, change) in plan.changes().iter().enumerate() {
+        let mut stacks = vec![BTreeMap::<String, Vec<ChangeId>>::new(); plan.inputs.plan.stacks.len()];
+        for (index, change) in with_ids(plan.changes()) {
             if change.section == Section::Planned && change.deferred.is_none() {
                 let all = stacks[change.stack].entry(change.address.clone()).or_default();
                 all.insert(if change.deposed.is_none() { 0 } else { all.len() }, index);
@@ -48,7 +49,7 @@ impl<'p> StackChanges<'p> {
         stacks.into_iter().map(|indexes| StackChanges::new(plan, indexes)).collect()
     }
 
-    fn new(plan: &'p ReviewedPlan, indexes: BTreeMap<String, Vec<usize>>) -> StackChanges<'p> {
+    fn new(plan: &'p ReviewedPlan, indexes: BTreeMap<String, Vec<ChangeId>>) -> StackChanges<'p> {
         let (mut order, mut by_address) = (Vec::new(), PositionIndex::new());
         for (address, indexes) in indexes {
             by_address
@@ -80,7 +81,7 @@ impl<'p> StackChanges<'p> {
     }
 
     pub fn causal_attributes(&self, at: StackPosition) -> &[CausalAttribute] {
-        self.plan.causal_attributes(self.order[at] as u32)
+        self.plan.causal_attributes(self.order[at])
     }
 
     pub fn find(&self, address: &str) -> Option<StackPosition> {
@@ -88,7 +89,7 @@ impl<'p> StackChanges<'p> {
     }
 
     /// The position of a change, or of the current object at its address.
-    pub fn position(&self, index: usize) -> Option<StackPosition> {
+    pub fn position(&self, index: ChangeId) -> Option<StackPosition> {
         self.find(&self.plan.changes()[index].address)
     }
 }

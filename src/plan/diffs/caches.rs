@@ -1,5 +1,6 @@
 //! The pairs of resources that are compared with each other. Each table is built on first use.
 
+use crate::plan::id::ChangeId;
 use crate::schema::CounterpartRelation;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -7,15 +8,15 @@ use std::collections::BTreeMap;
 #[derive(Default)]
 pub struct DiffCaches {
     /// The resource that takes another's place after a rename, a shift or a new key.
-    pub(super) successors: OnceCell<BTreeMap<u32, u32>>,
+    pub(super) successors: OnceCell<BTreeMap<ChangeId, ChangeId>>,
     pub(super) counterparts: OnceCell<Counterparts>,
 }
 
 /// Both halves of each revision and swap.
-pub type Counterparts = BTreeMap<usize, PairedChange>;
+pub type Counterparts = BTreeMap<ChangeId, PairedChange>;
 
 #[derive(Clone, Copy)]
 pub struct PairedChange {
-    pub index: usize,
+    pub index: ChangeId,
     pub relation: CounterpartRelation,
 }

@@ -3,23 +3,24 @@
 use super::caches::{Counterparts, PairedChange};
 use super::swaps::find_swaps;
 use crate::plan::ReviewedPlan;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::{Counterpart, CounterpartRelation};
 
 impl ReviewedPlan {
-    pub fn counterpart(&self, id: u32) -> Option<Counterpart> {
-        let PairedChange { index, relation } = self.paired_change(id as usize)?;
+    pub fn counterpart(&self, id: ChangeId) -> Option<Counterpart> {
+        let PairedChange { index, relation } = self.paired_change(id)?;
         Some(Counterpart { address: self.changes()[index].address.clone(), relation })
     }
 
-    pub(super) fn paired_change(&self, index: usize) -> Option<PairedChange> {
+    pub(super) fn paired_change(&self, index: ChangeId) -> Option<PairedChange> {
         self.diffs.counterparts.get_or_init(|| self.find_counterparts()).get(&index).copied()
     }
 
     fn find_counterparts(&self) -> Counterparts {
         let mut found = Counterparts::default();
-        for (old, change) in self.changes().iter().enumerate() {
+        for (old, change) in with_ids(self.changes()) {
             if let Some(new) = change.next_revision {
-                add_pair(&mut found, old, new, CounterpartRelation::Revision);
+                add_pair(&mut found, old, ChangeId::at(new), CounterpartRelation::Revision);
             }
         }
 
@@ -30,7 +31,7 @@ impl ReviewedPlan {
     }
 }
 
-fn add_pair(found: &mut Counterparts, old: usize, new: usize, relation: CounterpartRelation) {
+fn add_pair(found: &mut Counterparts, old: ChangeId, new: ChangeId, relation: CounterpartRelation) {
     found.insert(old, PairedChange { index: new, relation });
     found.insert(new, PairedChange { index: old, relation });
 }

@@ -3,6 +3,7 @@
 use crate::diff::decide::{limits, visible_part};
 use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::plan::values::computed::is_computed;
 use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
 use crate::schema::{Action, Cause, ChangeKind, Classification, DiffRow, Event, ReallyChanges};
@@ -15,13 +16,11 @@ use json_diff::pulumi_value;
 const MAX_NAME_LENGTH: usize = 100;
 
 impl ReviewedPlan {
-    pub fn rows(&self, id: u32) -> Vec<DiffRow> {
+    pub fn rows(&self, id: ChangeId) -> Vec<DiffRow> {
         let Some(reviewed) = self.resource(id) else { return Vec::new() };
-        let change = &self.changes()[id as usize];
+        let change = &self.changes()[id];
         // A resource that is created or destroyed lists its values instead.
-        if change.section != Section::Output
-            && matches!(self.happens(id as usize), Action::Create | Action::Delete)
-        {
+        if change.section != Section::Output && matches!(self.happens(id), Action::Create | Action::Delete) {
             return Vec::new();
         }
 
@@ -33,17 +32,17 @@ impl ReviewedPlan {
             is_computed: &|difference| is_computed(change, &reviewed, difference),
             states: states.as_ref().map(<[_; 2]>::each_ref),
         };
-        let differences = &self.analysis(id as usize).differences;
+        let differences = &self.analysis(id).differences;
         let mut rows = reviewed.rows(differences, facts);
         rows.extend(valueless_rows(change, &reviewed, differences));
         rows
     }
 
     /// The object's name attribute, unless it is masked. An ID is never used, because it can be a secret.
-    pub fn object_name(&self, id: u32) -> Option<String> {
-        let change = self.changes().get(id as usize).filter(|change| change.section != Section::Output)?;
+    pub fn object_name(&self, id: ChangeId) -> Option<String> {
+        let change = self.change(id).filter(|change| change.section != Section::Output)?;
         let reviewed = self.resource(id)?;
-        let is_created = self.happens(id as usize) == Action::Create;
+        let is_created = self.happens(id) == Action::Create;
         let document = if is_created { &reviewed.documents.new } else { &reviewed.documents.old };
 
         let path = name_path(Cursor::root(document), &change.r#type)?;

@@ -3,6 +3,7 @@
 use crate::model::{ATTRIBUTES, ChangeValues, ResourceChange, SideSpans};
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::resource::DependencyEffects;
+use crate::plan::id::ChangeId;
 use crate::plan::values::attribute_values::values_of_side;
 use crate::report::{AssessedDifference, ReviewedResource, RowFacts};
 use crate::schema::{
@@ -14,14 +15,12 @@ use std::collections::BTreeMap;
 
 impl ReviewedPlan {
     /// The diff between a resource's old values and those planned for its successor, if it has one.
-    pub fn successor_rows(&self, id: u32) -> Option<Vec<DiffRow>> {
-        let index = id as usize;
-        let is_removed =
-            index < self.changes().len() && matches!(self.happens(index), Action::Delete | Action::Forget);
+    pub fn successor_rows(&self, index: ChangeId) -> Option<Vec<DiffRow>> {
+        let is_removed = self.has(index) && matches!(self.happens(index), Action::Delete | Action::Forget);
         let paired = if is_removed { self.paired_change(index) } else { None };
         let successor = match paired {
             Some(paired) => paired.index,
-            None => *self.diffs.successors.get_or_init(|| self.find_successors()).get(&id)? as usize,
+            None => *self.diffs.successors.get_or_init(|| self.find_successors()).get(&index)?,
         };
         let (old, new) = (&self.changes()[index], &self.changes()[successor]);
         let change = as_update(old, new)?;
@@ -65,19 +64,21 @@ impl ReviewedPlan {
         Some(rows)
     }
 
-    fn find_successors(&self) -> BTreeMap<u32, u32> {
+    fn find_successors(&self) -> BTreeMap<ChangeId, ChangeId> {
         let mut successors = BTreeMap::new();
         for cause in self.causes() {
+            let forced = cause.forces.iter().copied().map(ChangeId::from);
             if matches!(cause.kind, PlanCauseKind::Removal | PlanCauseKind::Reorder) {
-                let destination =
-                    |id: &u32| Some((*id, self.matching().destination[*id as usize].as_ref()?.change as u32));
-                successors.extend(cause.forces.iter().filter_map(destination));
+                successors
+                    .extend(forced.filter_map(|id| Some((id, self.matching().destination[id]?.change))));
                 continue;
             }
 
-            let deleted = cause.forces.iter().filter(|id| self.happens(**id as usize) == Action::Delete);
-            successors.extend(deleted.zip(&cause.creates));
-            successors.extend(cause.shifted.iter().map(|element| (element.from, element.to)));
+            let deleted = forced.filter(|id| self.happens(*id) == Action::Delete);
+            successors.extend(deleted.zip(cause.creates.iter().copied().map(ChangeId::from)));
+            for element in &cause.shifted {
+                successors.insert(element.from.into(), element.to.into());
+            }
         }
         successors
     }

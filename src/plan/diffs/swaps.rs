@@ -4,6 +4,7 @@
 
 use crate::model::Section;
 use crate::plan::ReviewedPlan;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, PlanCauseKind, ValueType};
 use indexmap::IndexMap;
 use json_diff::sort::Gather;
@@ -21,15 +22,15 @@ const IDENTICAL: usize = 1000;
 /// The destroyed and the created resources of one stack, module instance and type.
 #[derive(Default)]
 struct Bucket {
-    destroyed: Vec<usize>,
-    created: Vec<usize>,
+    destroyed: Vec<ChangeId>,
+    created: Vec<ChangeId>,
 }
 
 /// The words of each value, by path. A masked value has none.
 type Words = BTreeMap<String, BTreeSet<String>>;
 
 /// Returns the destroyed and the created resource of each swap. `is_paired` excludes a resource.
-pub fn find_swaps(plan: &ReviewedPlan, is_paired: &dyn Fn(usize) -> bool) -> Vec<[usize; 2]> {
+pub fn find_swaps(plan: &ReviewedPlan, is_paired: &dyn Fn(ChangeId) -> bool) -> Vec<[ChangeId; 2]> {
     let mut buckets = buckets_of(plan, is_paired);
     if buckets.is_empty() {
         return Vec::new();
@@ -37,8 +38,10 @@ pub fn find_swaps(plan: &ReviewedPlan, is_paired: &dyn Fn(usize) -> bool) -> Vec
 
     // An edit such as a rename or a removed module already arranges its resources.
     let edits = plan.causes().iter().filter(|cause| cause.kind != PlanCauseKind::Resource);
-    let in_edit: BTreeSet<usize> =
-        edits.flat_map(|cause| cause.forces.iter().chain(&cause.creates)).map(|id| *id as usize).gather();
+    let in_edit: BTreeSet<ChangeId> = edits
+        .flat_map(|cause| cause.forces.iter().chain(&cause.creates))
+        .map(|id| ChangeId::from(*id))
+        .gather();
     for Bucket { destroyed, created } in &mut buckets {
         destroyed.retain(|index| !in_edit.contains(index));
         created.retain(|index| !in_edit.contains(index));
@@ -47,14 +50,14 @@ pub fn find_swaps(plan: &ReviewedPlan, is_paired: &dyn Fn(usize) -> bool) -> Vec
     buckets.iter().flat_map(|bucket| swaps_in(plan, bucket)).collect()
 }
 
-fn buckets_of(plan: &ReviewedPlan, is_paired: &dyn Fn(usize) -> bool) -> Vec<Bucket> {
-    let is_destroyed = |index: usize| plan.happens(index) == Action::Delete;
-    if !(0..plan.changes().len()).any(is_destroyed) {
+fn buckets_of(plan: &ReviewedPlan, is_paired: &dyn Fn(ChangeId) -> bool) -> Vec<Bucket> {
+    let is_destroyed = |index: ChangeId| plan.happens(index) == Action::Delete;
+    if !plan.ids().any(is_destroyed) {
         return Vec::new();
     }
 
     let mut buckets: IndexMap<(usize, String, &str), Bucket> = IndexMap::new();
-    for (index, change) in plan.changes().iter().enumerate() {
+    for (index, change) in with_ids(plan.changes()) {
         let is_current =
             change.section == Section::Planned && change.deposed.is_none() && change.deferred.is_none();
         let is_candidate = is_destroyed(index) || plan.happens(index) == Action::Create;
@@ -71,7 +74,7 @@ fn buckets_of(plan: &ReviewedPlan, is_paired: &dyn Fn(usize) -> bool) -> Vec<Buc
         }
     }
 
-    let has_candidates = |side: &[usize]| (1..=MAX_CANDIDATES).contains(&side.len());
+    let has_candidates = |side: &[ChangeId]| (1..=MAX_CANDIDATES).contains(&side.len());
     buckets
         .into_values()
         .filter(|each| has_candidates(&each.destroyed) && has_candidates(&each.created))
@@ -79,7 +82,7 @@ fn buckets_of(plan: &ReviewedPlan, is_paired: &dyn Fn(usize) -> bool) -> Vec<Buc
 }
 
 /// The pairs in which each is the other's closest match, and most values agree.
-fn swaps_in(plan: &ReviewedPlan, Bucket { destroyed, created }: &Bucket) -> Vec<[usize; 2]> {
+fn swaps_in(plan: &ReviewedPlan, Bucket { destroyed, created }: &Bucket) -> Vec<[ChangeId; 2]> {
     if destroyed.is_empty() || created.is_empty() {
         return Vec::new();
     }
@@ -117,14 +120,14 @@ fn similarity(old: &Words, new: &Words) -> usize {
     shares.sum::<usize>() / new.len().max(1)
 }
 
-fn words_of(plan: &ReviewedPlan, index: usize) -> Words {
+fn words_of(plan: &ReviewedPlan, index: ChangeId) -> Words {
     // State records defaults, which a creation lists as set.
     let is_destroyed = plan.happens(index) == Action::Delete;
     let is_compared = |each: &AttributeValue| {
         each.origin == AttributeOrigin::Set || (is_destroyed && each.origin == AttributeOrigin::Default)
     };
 
-    let values = plan.attribute_values(index as u32).into_iter().filter(is_compared);
+    let values = plan.attribute_values(index).into_iter().filter(is_compared);
     let words = values.map(|AttributeValue { path, value, .. }| {
         let is_known = value.r#type != ValueType::Unknown;
         (path, value.text.filter(|_| is_known).map(|json| words_in(&json)).unwrap_or_default())

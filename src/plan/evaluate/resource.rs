@@ -7,6 +7,7 @@ use crate::diff::decide::{
 };
 use crate::explain::{SecretTexts, SideLabels};
 use crate::model::{ChangeValues, ComparedSides, Plan, ResourceChange, Section, SideSpans, unmarked_copies};
+use crate::plan::id::ChangeId;
 use crate::providers::facts::TypeFacts;
 use crate::report::{DisplayContext, ExplainedDecision, ReviewCache, ReviewedResource};
 use crate::rules::{Rules, Term};
@@ -45,7 +46,7 @@ impl ResourceOutcome {
     /// `reviewed` is `None` if the values are unreadable. The planned action is then the worst case.
     pub fn new(
         plan: &Plan,
-        index: usize,
+        index: ChangeId,
         reviewed: Option<&ReviewedResource>,
         effects: DependencyEffects,
     ) -> ResourceOutcome {
@@ -60,7 +61,7 @@ impl ResourceOutcome {
         }
     }
 
-    pub fn without_findings(plan: &Plan, index: usize, resource: Resource) -> ResourceOutcome {
+    pub fn without_findings(plan: &Plan, index: ChangeId, resource: Resource) -> ResourceOutcome {
         ResourceOutcome {
             resource: described(plan, index, resource),
             effects: DependencyEffects::default(),
@@ -288,7 +289,7 @@ fn consequences(plan: &Plan, documents: &Documents, change: &ResourceChange) -> 
 }
 
 /// Adds plan metadata to a resource.
-fn described(plan: &Plan, index: usize, resource: Resource) -> Resource {
+fn described(plan: &Plan, index: ChangeId, resource: Resource) -> Resource {
     let change = &plan.changes[index];
     let replaces = resource.verdict.action == Action::Replace;
     let order = change.stated.as_ref().and_then(|stated| stated.order);
@@ -307,7 +308,7 @@ fn described(plan: &Plan, index: usize, resource: Resource) -> Resource {
     }
 
     Resource {
-        id: index as u32,
+        id: index.into(),
         stack: plan.stacks[change.stack].name.clone(),
         address: change.address.clone(),
         construct_path: change.construct_path.clone(),

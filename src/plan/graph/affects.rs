@@ -4,15 +4,16 @@ use super::cascade::{DependencyGraph, NamedUse, PlanOutcomes};
 use super::ids::HeldId;
 use crate::model::{Dependency, ReferenceDetail};
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::schema::{Action, Affected, Affects, Link};
 
 /// A dependent found by the search.
 struct FoundUser {
-    user: usize,
+    user: ChangeId,
     /// The index of the dependency that reached it.
     dependency: usize,
     /// The resource that it depends on, and that one's index in the results.
-    from: usize,
+    from: ChangeId,
     before: Option<usize>,
     /// The path length in links.
     distance: usize,
@@ -32,7 +33,7 @@ const MAX_DEPENDENTS: usize = 10_000;
 
 impl ReviewedPlan {
     /// The destroyed objects whose IDs a resource held.
-    pub(in crate::plan) fn held_ids(&self, index: usize) -> &[HeldId] {
+    pub(in crate::plan) fn held_ids(&self, index: ChangeId) -> &[HeldId] {
         let PlanOutcomes { plan, limits, .. } = self.inputs.outcomes(&self.resources);
         self.inputs.graph.old_ids.held_by(index, plan, limits)
     }
@@ -40,7 +41,7 @@ impl ReviewedPlan {
 
 impl DependencyGraph {
     /// The direct and transitive dependents that change because of a resource.
-    pub fn affects(&self, index: usize, outcomes: &PlanOutcomes) -> Affects {
+    pub fn affects(&self, index: ChangeId, outcomes: &PlanOutcomes) -> Affects {
         if !is_change(outcomes.verdict(index).action) {
             return Affects::default();
         }
@@ -55,7 +56,7 @@ impl DependencyGraph {
     }
 
     /// All transitive dependents of a resource, nearest first, whether or not they change.
-    pub fn dependents(&self, index: usize, outcomes: &PlanOutcomes) -> Affects {
+    pub fn dependents(&self, index: ChangeId, outcomes: &PlanOutcomes) -> Affects {
         let (found, has_more) = self.followers(index, outcomes, &|_| true, usize::MAX);
         let listed =
             found.iter().enumerate().take(MAX_DEPENDENTS).map(|(last, FoundUser { user, .. })| Affected {
@@ -69,7 +70,7 @@ impl DependencyGraph {
     /// Breadth-first search through the dependents with a wanted verdict. Also returns whether it stopped early, after `max_links`.
     fn followers(
         &self,
-        index: usize,
+        index: ChangeId,
         outcomes: &PlanOutcomes,
         is_wanted: &dyn Fn(Action) -> bool,
         max_links: usize,

@@ -8,6 +8,7 @@ use crate::model::{
 };
 use crate::plan::evaluate::resource::{DependencyEffects, ResourceOutcome, documents};
 use crate::plan::evaluate::unchanged_inputs;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::{Action, CausedBy, Certainty, LinkKind, Verdict};
 use indexmap::IndexMap;
 use json_diff::json::Limits;
@@ -22,7 +23,7 @@ pub struct DependencyGraph {
     /// Per change, its index in `resources`.
     resource_of: Vec<usize>,
     /// Indexes of drift entries, by stack and address.
-    drift: IndexMap<(usize, String), Vec<usize>>,
+    drift: IndexMap<(usize, String), Vec<ChangeId>>,
     uses: Vec<Vec<DependencyEdge>>,
     /// Per change, its `count` and `for_each` keys. Empty if no change has a dependency.
     instances: Vec<Vec<String>>,
@@ -34,7 +35,7 @@ pub struct DependencyGraph {
 #[derive(Clone, Copy)]
 struct DependencyEdge {
     /// The target's change index.
-    to: usize,
+    to: ChangeId,
     /// An index into the dependent's `dependencies`.
     dependency: usize,
     /// The reference matches more than `LINKED` instances, and others may change.
@@ -44,13 +45,13 @@ struct DependencyEdge {
 /// A resource with all its instances.
 #[derive(Default)]
 struct NamedResource {
-    instances: Vec<usize>,
+    instances: Vec<ChangeId>,
     used_by: Vec<NamedUse>,
 }
 
 /// A dependency on a resource, with its instance selectors.
 pub struct NamedUse {
-    pub user: usize,
+    pub user: ChangeId,
     /// An index into `dependencies`.
     pub dependency: usize,
     instances: Vec<WantedInstance>,
@@ -67,30 +68,30 @@ pub struct PlanOutcomes<'r> {
 }
 
 impl PlanOutcomes<'_> {
-    pub fn change(&self, index: usize) -> &ResourceChange {
+    pub fn change(&self, index: ChangeId) -> &ResourceChange {
         &self.plan.changes[index]
     }
 
-    pub fn verdict(&self, index: usize) -> &Verdict {
+    pub fn verdict(&self, index: ChangeId) -> &Verdict {
         &self.resources[index].resource.verdict
     }
 
     /// The action that the plan states, or else the verdict.
-    pub fn action(&self, index: usize) -> Action {
+    pub fn action(&self, index: ChangeId) -> Action {
         self.stated(index).unwrap_or(self.verdict(index).action)
     }
 
-    fn stated(&self, index: usize) -> Option<Action> {
+    fn stated(&self, index: ChangeId) -> Option<Action> {
         self.change(index).stated_action()
     }
 
     /// Whether a resource's outputs may change according to the plan.
-    fn may_change(&self, index: usize) -> bool {
+    fn may_change(&self, index: ChangeId) -> bool {
         may_change(self.change(index))
     }
 
     /// Whether a property tracks a value of `source` from its old to its new value.
-    fn gives_value(&self, index: usize, source: usize, dependency: &Dependency) -> bool {
+    fn gives_value(&self, index: ChangeId, source: ChangeId, dependency: &Dependency) -> bool {
         let is_changed = matches!(self.stated(source), Some(Action::Replace | Action::Update));
         is_changed
             && unchanged_inputs::gives_value(
@@ -103,12 +104,12 @@ impl PlanOutcomes<'_> {
     }
 
     /// Whether a planned change has a no-op verdict.
-    fn stays_unchanged(&self, index: usize) -> bool {
+    fn stays_unchanged(&self, index: ChangeId) -> bool {
         self.may_change(index) && self.verdict(index).action == Action::NoOp
     }
 
     /// Whether the verdict also lets a resource's outputs change.
-    pub fn may_still_change(&self, index: usize) -> bool {
+    pub fn may_still_change(&self, index: ChangeId) -> bool {
         self.change(index).section == Section::Planned
             && self.may_change(index)
             && !self.stays_unchanged(index)
@@ -120,7 +121,7 @@ impl DependencyGraph {
         let mut by_name = IndexMap::with_capacity(entries.len());
         let mut resources = Vec::new();
         let mut resource_of = vec![0; entries.len()];
-        for (index, change) in entries.iter().enumerate() {
+        for (index, change) in with_ids(entries) {
             resource_of[index] =
                 *by_name.entry((change.stack, change.name.as_str())).or_insert(resources.len());
             if resource_of[index] == resources.len() {
@@ -131,8 +132,8 @@ impl DependencyGraph {
             }
         }
 
-        let mut drift: IndexMap<(usize, String), Vec<usize>> = IndexMap::new();
-        for (index, change) in entries.iter().enumerate() {
+        let mut drift: IndexMap<(usize, String), Vec<ChangeId>> = IndexMap::new();
+        for (index, change) in with_ids(entries) {
             if change.section == Section::Drift {
                 drift.entry((change.stack, change.address.clone())).or_default().push(index);
             }
@@ -155,19 +156,19 @@ impl DependencyGraph {
 
     /// Links each planned change to the instances that it depends on. `by_name` finds a resource by stack and name.
     fn add_edges(&mut self, entries: &[ResourceChange], by_name: &IndexMap<(usize, &str), usize>) {
-        let planned = entries.iter().enumerate().filter(|(_, change)| change.section == Section::Planned);
-        let mut ranked: Vec<Option<Vec<usize>>> = vec![None; self.resources.len()];
+        let planned = with_ids(entries).filter(|(_, change)| change.section == Section::Planned);
+        let mut ranked: Vec<Option<Vec<ChangeId>>> = vec![None; self.resources.len()];
         for (index, change) in planned {
             for (dependency, Dependency { address, instances, .. }) in change.dependencies.iter().enumerate()
             {
                 let Some(used) = by_name.get(&(change.stack, address.as_str())).copied() else { continue };
-                let is_selected = |to: &usize| {
+                let is_selected = |to: &ChangeId| {
                     *to != index && selects_instance(instances, &self.instances[index], &self.instances[*to])
                 };
                 let ranked =
                     ranked[used].get_or_insert_with(|| strongest_first(&self.resources[used], entries));
                 let mut selected = ranked.iter().copied().filter(is_selected);
-                let linked: Vec<usize> = selected.by_ref().take(LINKED).collect();
+                let linked: Vec<ChangeId> = selected.by_ref().take(LINKED).collect();
                 let has_more = selected.next().is_some_and(|next| may_change(&entries[next]));
 
                 let edges = linked.into_iter().map(|to| DependencyEdge { to, dependency, has_more });
@@ -179,26 +180,26 @@ impl DependencyGraph {
     }
 
     /// A resource's dependencies, as change and dependency indexes.
-    pub fn used(&self, index: usize) -> impl Iterator<Item = (usize, usize)> {
+    pub fn used(&self, index: ChangeId) -> impl Iterator<Item = (ChangeId, usize)> {
         self.uses[index].iter().map(|edge| (edge.to, edge.dependency))
     }
 
     /// All instances of the resource that a change belongs to.
-    pub fn instances_of(&self, index: usize) -> &[usize] {
+    pub fn instances_of(&self, index: ChangeId) -> &[ChangeId] {
         &self.resources[self.resource_of[index]].instances
     }
 
     /// The drift entries at a change's address.
-    pub fn drift_of(&self, change: &ResourceChange) -> &[usize] {
+    pub fn drift_of(&self, change: &ResourceChange) -> &[ChangeId] {
         self.drift.get(&(change.stack, change.address.clone())).map_or(&[], Vec::as_slice)
     }
 
-    pub fn users(&self, index: usize) -> impl Iterator<Item = usize> {
+    pub fn users(&self, index: ChangeId) -> impl Iterator<Item = ChangeId> {
         self.used_by(index).map(|named| named.user)
     }
 
     /// The references to this instance.
-    pub fn used_by(&self, index: usize) -> impl Iterator<Item = &NamedUse> {
+    pub fn used_by(&self, index: ChangeId) -> impl Iterator<Item = &NamedUse> {
         let is_selected = move |named: &&NamedUse| {
             named.user != index
                 && selects_instance(&named.instances, &self.instances[named.user], &self.instances[index])
@@ -207,7 +208,7 @@ impl DependencyGraph {
     }
 
     /// The effects of other resources' outcomes on this one.
-    pub fn effects_on(&self, index: usize, outcomes: &PlanOutcomes) -> DependencyEffects {
+    pub fn effects_on(&self, index: ChangeId, outcomes: &PlanOutcomes) -> DependencyEffects {
         let change = outcomes.change(index);
         // Per property, whether all its changing dependencies turn out to be no-ops.
         let mut properties: BTreeMap<&str, bool> = BTreeMap::default();
@@ -228,7 +229,7 @@ impl DependencyGraph {
 
     /// Whether a property's old value came only from its dependencies, and so stays unchanged if they do. Otherwise the
     /// configuration may now refer to another resource, and the value may change.
-    fn keeps_value(&self, index: usize, property: &str, outcomes: &PlanOutcomes) -> bool {
+    fn keeps_value(&self, index: ChangeId, property: &str, outcomes: &PlanOutcomes) -> bool {
         let change = outcomes.change(index);
         if change.open_references.contains(property) {
             return false;
@@ -248,7 +249,7 @@ impl DependencyGraph {
     }
 
     /// The outcome of the dependency that triggers this replacement, if it has no reason of its own.
-    fn upstream(&self, index: usize, unchanged: &[String], outcomes: &PlanOutcomes) -> Option<Upstream> {
+    fn upstream(&self, index: ChangeId, unchanged: &[String], outcomes: &PlanOutcomes) -> Option<Upstream> {
         let change = outcomes.change(index);
         let has_own_reason = change.other_reasons.iter().any(|reason| !UPSTREAM_REASONS.contains(reason));
         let has_reason = !change.replace_paths.is_empty() || has_own_reason;
@@ -281,28 +282,28 @@ impl DependencyGraph {
 
     /// The nearest parent of each resource: a changing resource that supplies a new value, or whose replacement is the
     /// only reason for this one's.
-    pub fn parents(&self, outcomes: &PlanOutcomes) -> Vec<Option<usize>> {
-        (0..self.uses.len()).map(|index| self.upstream_of(index, outcomes)).collect()
+    pub fn parents(&self, outcomes: &PlanOutcomes) -> Vec<Option<ChangeId>> {
+        ChangeId::all(self.uses.len()).map(|index| self.upstream_of(index, outcomes)).collect()
     }
 
     /// The resource that supplies a property's new value.
-    pub fn source_of(&self, index: usize, property: &str, outcomes: &PlanOutcomes) -> Option<usize> {
+    pub fn source_of(&self, index: ChangeId, property: &str, outcomes: &PlanOutcomes) -> Option<ChangeId> {
         self.nearest_source(index, &|name| name == property, outcomes)
     }
 
     /// The nearest changing instance behind each reference in the wanted properties.
     pub fn all_sources(
         &self,
-        index: usize,
+        index: ChangeId,
         is_wanted: &dyn Fn(&str) -> bool,
         outcomes: &PlanOutcomes,
-    ) -> Vec<usize> {
+    ) -> Vec<ChangeId> {
         let dependencies = &outcomes.change(index).dependencies;
         let references = self.uses[index].chunk_by(|one, other| one.dependency == other.dependency);
         let nearest = references.filter_map(|edges| {
             let Dependency { property, attribute, .. } = &dependencies[edges[0].dependency];
             property.as_deref().filter(|property| is_wanted(property))?;
-            let is_unknown = |source: usize| match attribute {
+            let is_unknown = |source: ChangeId| match attribute {
                 Some(attribute) => outcomes.change(source).unknown.contains(attribute),
                 None => outcomes.action(source) != Action::Update,
             };
@@ -316,10 +317,10 @@ impl DependencyGraph {
     /// For a subnet whose `vpc_id` is known after apply, that is the replaced VPC.
     fn nearest_source(
         &self,
-        index: usize,
+        index: ChangeId,
         is_wanted: &dyn Fn(&str) -> bool,
         outcomes: &PlanOutcomes,
-    ) -> Option<usize> {
+    ) -> Option<ChangeId> {
         let change = outcomes.change(index);
         if change.tool.references == ReferenceDetail::Resource {
             // The input lists dependencies per resource, without the properties that use them.
@@ -346,7 +347,12 @@ impl DependencyGraph {
 
     /// Among the instances that a reference may select, the one whose ID the property held, or else the edge's own. `None` if the
     /// instance that it held is deleted, which leaves no reason to name another.
-    fn used_instance(&self, index: usize, edge: &DependencyEdge, outcomes: &PlanOutcomes) -> Option<usize> {
+    fn used_instance(
+        &self,
+        index: ChangeId,
+        edge: &DependencyEdge,
+        outcomes: &PlanOutcomes,
+    ) -> Option<ChangeId> {
         if self.instances_of(edge.to).len() < 2 {
             return Some(edge.to);
         }
@@ -356,7 +362,7 @@ impl DependencyGraph {
         };
         let held = self.old_ids.held_by(index, outcomes.plan, outcomes.limits);
         let owners = || held.iter().filter(is_sibling).map(|held| held.owner);
-        let is_selected = |owner: &usize| {
+        let is_selected = |owner: &ChangeId| {
             outcomes.may_still_change(*owner)
                 && selects_instance(instances, &self.instances[index], &self.instances[*owner])
         };
@@ -368,18 +374,18 @@ impl DependencyGraph {
 
     /// The likely source of an unknown value in a custom resource list, whose `dependsOn` names no properties. Of the dependencies that
     /// change, one that held the old value is preferred, then one that is replaced.
-    fn declared_source(&self, index: usize, property: &str, outcomes: &PlanOutcomes) -> Option<usize> {
-        let changes = |used: &usize| {
+    fn declared_source(&self, index: ChangeId, property: &str, outcomes: &PlanOutcomes) -> Option<ChangeId> {
+        let changes = |used: &ChangeId| {
             matches!(outcomes.action(*used), Action::Replace | Action::Create | Action::Update)
         };
-        let candidates: Vec<usize> =
+        let candidates: Vec<ChangeId> =
             self.uses[index].iter().map(|edge| edge.to).filter(changes).take(LINKED).collect();
         if candidates.len() < 2 {
             return candidates.first().copied();
         }
         let old = documents(outcomes.plan, outcomes.change(index), outcomes.limits).ok()?.old;
         let value = old.member(old.root(), property).map(|node| old.raw(node));
-        let held_value = |used: usize| match (&outcomes.change(used).values, value) {
+        let held_value = |used: ChangeId| match (&outcomes.change(used).values, value) {
             (ChangeValues::Pair(SideSpans { old: Some(span), .. }), Some(value)) => {
                 outcomes.plan.source.slice(*span).contains(value)
             }
@@ -391,14 +397,19 @@ impl DependencyGraph {
     }
 
     /// A sort key: prefers changed, then replaced, then the same instance key.
-    fn nearness(&self, index: usize, edge: &DependencyEdge, outcomes: &PlanOutcomes) -> (bool, bool, bool) {
+    fn nearness(
+        &self,
+        index: ChangeId,
+        edge: &DependencyEdge,
+        outcomes: &PlanOutcomes,
+    ) -> (bool, bool, bool) {
         let is_other = self.instances[index].last() != self.instances[edge.to].last();
         let is_replaced = outcomes.stated(edge.to) == Some(Action::Replace);
         (outcomes.stays_unchanged(edge.to), !is_replaced, is_other)
     }
 
     /// The next resource toward the root.
-    fn upstream_of(&self, index: usize, outcomes: &PlanOutcomes) -> Option<usize> {
+    fn upstream_of(&self, index: ChangeId, outcomes: &PlanOutcomes) -> Option<ChangeId> {
         let change = outcomes.change(index);
         if change.tool.references == ReferenceDetail::Resource {
             return self.listed_upstream_of(index, outcomes);
@@ -432,7 +443,7 @@ impl DependencyGraph {
     }
 
     /// In a tool's own list, the source of an unknown value that is responsible for the action.
-    fn listed_upstream_of(&self, index: usize, outcomes: &PlanOutcomes) -> Option<usize> {
+    fn listed_upstream_of(&self, index: ChangeId, outcomes: &PlanOutcomes) -> Option<ChangeId> {
         if outcomes.resources[index].resource.counts.unknown == 0 {
             return None;
         }
@@ -452,7 +463,7 @@ impl DependencyGraph {
     }
 
     /// The nearest dependency that the plan replaces. One that a property refers to is preferred.
-    fn nearest_replaced(&self, index: usize, outcomes: &PlanOutcomes) -> Option<usize> {
+    fn nearest_replaced(&self, index: ChangeId, outcomes: &PlanOutcomes) -> Option<ChangeId> {
         let is_replaced = |edge: &&DependencyEdge| outcomes.stated(edge.to) == Some(Action::Replace);
         let order = |edge: &&DependencyEdge| {
             let lacks_property = outcomes.change(index).dependencies[edge.dependency].property.is_none();
@@ -463,7 +474,7 @@ impl DependencyGraph {
 }
 
 /// A resource's instances, strongest action first.
-fn strongest_first(resource: &NamedResource, entries: &[ResourceChange]) -> Vec<usize> {
+fn strongest_first(resource: &NamedResource, entries: &[ResourceChange]) -> Vec<ChangeId> {
     let mut instances = resource.instances.clone();
     instances.order_by_key(|index| strength(&entries[*index]));
     instances
@@ -485,7 +496,7 @@ fn strength(change: &ResourceChange) -> u8 {
 }
 
 /// Describes a cascade's root for its dependents.
-pub fn caused_by(root: usize, outcomes: &PlanOutcomes) -> CausedBy {
+pub fn caused_by(root: ChangeId, outcomes: &PlanOutcomes) -> CausedBy {
     let (change, resource) = (outcomes.change(root), &outcomes.resources[root].resource);
     let property = resource.verdict.replaces.first().or(resource.plain.replaces.first()).cloned();
     let property = property.or_else(|| change.replace_paths.first().map(Path::first_name));

@@ -9,6 +9,7 @@ use crate::explain::SecretTexts;
 use crate::model::{Plan, ResourceChange, Section};
 use crate::plan::evaluate::no_op;
 use crate::plan::evaluate::resource::{self, DependencyEffects, ResourceOutcome};
+use crate::plan::id::{ChangeId, with_ids};
 use crate::providers::facts::{TypeFacts, kubernetes};
 use crate::report::ReviewedResource;
 use crate::schema::{Options, Resource};
@@ -45,7 +46,7 @@ impl PlanInputs {
     }
 
     /// The fast-path outcome of an unchanged resource.
-    pub fn unchanged(&self, index: usize) -> Option<ResourceOutcome> {
+    pub fn unchanged(&self, index: ChangeId) -> Option<ResourceOutcome> {
         let change = &self.plan.changes[index];
         if self.rules.apply_to_unchanged(&change.address, &change.r#type) {
             return None;
@@ -61,7 +62,7 @@ impl PlanInputs {
     }
 
     /// Evaluates a resource. Fails if its values cannot be parsed.
-    pub fn review(&self, index: usize, effects: &DependencyEffects) -> Result<ReviewedResource, Problem> {
+    pub fn review(&self, index: ChangeId, effects: &DependencyEffects) -> Result<ReviewedResource, Problem> {
         self.review_change(&self.plan.changes[index], effects)
     }
 
@@ -92,9 +93,9 @@ impl PlanInputs {
     fn fixpoint(
         &self,
         mut resources: Vec<ResourceOutcome>,
-        open_unknowns: &BTreeSet<usize>,
+        open_unknowns: &BTreeSet<ChangeId>,
     ) -> Vec<ResourceOutcome> {
-        let mut waiting: Vec<usize> = (0..resources.len()).rev().collect();
+        let mut waiting: Vec<ChangeId> = ChangeId::all(resources.len()).rev().collect();
         let mut is_waiting = vec![true; resources.len()];
         let mut rounds = vec![0; resources.len()];
 
@@ -126,10 +127,10 @@ impl PlanInputs {
     }
 
     /// Resources with unknown values of unknown origin, which any other change may affect.
-    fn open_unknowns(&self, resources: &[ResourceOutcome]) -> BTreeSet<usize> {
+    fn open_unknowns(&self, resources: &[ResourceOutcome]) -> BTreeSet<ChangeId> {
         let outcomes = self.outcomes(resources);
         let mut changing = vec![0; self.plan.stacks.len()];
-        for index in (0..resources.len()).filter(|index| outcomes.may_still_change(*index)) {
+        for index in ChangeId::all(resources.len()).filter(|index| outcomes.may_still_change(*index)) {
             changing[outcomes.change(index).stack] += 1;
         }
 
@@ -139,11 +140,11 @@ impl PlanInputs {
                 && change.unknown_is_computed
                 && !change.unknown.is_empty()
         };
-        let others_change = |index: usize| {
+        let others_change = |index: ChangeId| {
             changing[outcomes.change(index).stack] > usize::from(outcomes.may_still_change(index))
         };
 
-        let changes = self.plan.changes.iter().enumerate();
+        let changes = with_ids(&self.plan.changes);
         let open = changes.filter(|(index, change)| {
             has_open_unknowns(change) && !resources[*index].has_known_change && others_change(*index)
         });

@@ -3,6 +3,7 @@
 
 use crate::model::{ATTRIBUTES, Plan, ResourceChange, Section};
 use crate::plan::evaluate::resource::documents;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::Action;
 use json_diff::json::{Limits, NodeKind};
 use std::cell::OnceCell;
@@ -18,13 +19,13 @@ const MAX_HELD: usize = 100;
 pub struct HeldId {
     pub property: String,
     /// The change that destroys the object.
-    pub owner: usize,
+    pub owner: ChangeId,
 }
 
 /// Everything is computed on first use.
 pub struct OldIds {
     /// The destroyed objects, by stack and ID.
-    owners: OnceCell<BTreeMap<String, Vec<usize>>>,
+    owners: OnceCell<BTreeMap<String, Vec<ChangeId>>>,
     held: Vec<OnceCell<Vec<HeldId>>>,
 }
 
@@ -34,7 +35,7 @@ impl OldIds {
     }
 
     /// The IDs in the properties that become unknown, or in all properties of a deleted resource.
-    pub fn held_by(&self, index: usize, plan: &Plan, limits: Limits) -> &[HeldId] {
+    pub fn held_by(&self, index: ChangeId, plan: &Plan, limits: Limits) -> &[HeldId] {
         self.held[index].get_or_init(|| {
             let change = &plan.changes[index];
             let is_deleted = change.stated_action() == Some(Action::Delete);
@@ -53,9 +54,9 @@ impl OldIds {
 }
 
 /// Maps each ID, prefixed with its stack, to the changes that destroy an object with that ID.
-fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<usize>> {
-    let mut owners: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for (index, change) in plan.changes.iter().enumerate() {
+fn owners(plan: &Plan, limits: Limits) -> BTreeMap<String, Vec<ChangeId>> {
+    let mut owners: BTreeMap<String, Vec<ChangeId>> = BTreeMap::new();
+    for (index, change) in with_ids(&plan.changes) {
         if change.section != Section::Planned
             || !matches!(change.stated_action(), Some(Action::Replace | Action::Delete))
         {

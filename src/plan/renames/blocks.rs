@@ -3,6 +3,7 @@
 use super::matching::Matching;
 use super::objects::{Index, Objects, add, in_stack};
 use crate::model::{AddressPart, ConfigSyntax, ResourceChange, Section, address_of, address_parts};
+use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::{Action, AddressMove, Event, MoveDoubt};
 use std::cell::OnceCell;
 
@@ -37,11 +38,11 @@ impl<'o> Blocks<'o> {
         Blocks { objects, inside: OnceCell::new(), wholes: Index::default() }
     }
 
-    fn inside(&self, beside: &ResourceChange, address: &str) -> &[usize] {
+    fn inside(&self, beside: &ResourceChange, address: &str) -> &[ChangeId] {
         let index = self.inside.get_or_init(|| {
             let mut index = Index::default();
             for (number, change) in
-                self.objects.changes().iter().enumerate().filter(|(_, each)| each.section != Section::Output)
+                with_ids(self.objects.changes()).filter(|(_, each)| each.section != Section::Output)
             {
                 for address in change.previous_address.iter().chain([&change.address]) {
                     let parts = address_parts(address);
@@ -57,12 +58,12 @@ impl<'o> Blocks<'o> {
     }
 
     /// Terraform moves objects before it refreshes them, so one that drifted away is still in state.
-    fn is_in_state(&self, index: usize) -> bool {
+    fn is_in_state(&self, index: ChangeId) -> bool {
         !matches!(self.objects.action(index), Some(Action::Create | Action::Read))
     }
 
     /// Why Terraform would reject or ignore the move of one object.
-    pub fn obstacle(&self, object: usize, slot: usize) -> Option<MoveDoubt> {
+    pub fn obstacle(&self, object: ChangeId, slot: ChangeId) -> Option<MoveDoubt> {
         let [from, to] = [object, slot].map(|index| &self.objects.changes()[index]);
         if from.is_redacted || to.is_redacted {
             return Some(MoveDoubt::MaskedValues);
@@ -94,9 +95,9 @@ impl<'o> Blocks<'o> {
     pub fn widest(
         &mut self,
         matching: &Matching,
-        object: usize,
-        slot: usize,
-    ) -> Option<(AddressMove, &[usize])> {
+        object: ChangeId,
+        slot: ChangeId,
+    ) -> Option<(AddressMove, &[ChangeId])> {
         let [old, new] = [object, slot].map(|index| &self.objects.changes()[index]);
         // Unchanged resources that the input omits may be at either end.
         if old.tool.syntax != ConfigSyntax::Blocks
@@ -138,12 +139,12 @@ impl<'o> Blocks<'o> {
         matching: &Matching,
         beside: &ResourceChange,
         AddressMove { from, to }: &AddressMove,
-    ) -> Vec<usize> {
+    ) -> Vec<ChangeId> {
         let changes = self.objects.changes();
         let length = address_parts(from).len();
         let is_instance = from.ends_with(']') || to.ends_with(']');
 
-        let moves_along = |object: &usize| {
+        let moves_along = |object: &ChangeId| {
             let change = &changes[*object];
             // A resource that is configured and removed is in a module instance that is gone.
             let is_innermost = address_parts(&change.address).len() == length + 2;
@@ -158,7 +159,7 @@ impl<'o> Blocks<'o> {
                 && rest == change.address.strip_prefix(from)
         };
 
-        let is_free = |slot: &usize| {
+        let is_free = |slot: &ChangeId| {
             let object = matching.origin[*slot].filter(|object| object.doubt.is_none());
             !self.is_in_state(*slot)
                 && object.is_none_or(|object| {
@@ -168,7 +169,7 @@ impl<'o> Blocks<'o> {
         };
 
         let objects = self.inside(beside, from).iter().copied();
-        let objects: Vec<usize> =
+        let objects: Vec<ChangeId> =
             objects.filter(|object| changes[*object].section == Section::Planned).collect();
         if objects.iter().all(moves_along) && self.inside(beside, to).iter().all(is_free) {
             objects
@@ -178,7 +179,7 @@ impl<'o> Blocks<'o> {
     }
 
     /// Terraform moves `x` to `x[0]` and back by itself, but only while no block mentions that resource.
-    pub fn implied(&self, object: usize, slot: usize) -> Vec<AddressMove> {
+    pub fn implied(&self, object: ChangeId, slot: ChangeId) -> Vec<AddressMove> {
         let changes = self.objects.changes();
         let first = [object, slot].into_iter().flat_map(|index| {
             let resource = without_last_key(&changes[index].address);

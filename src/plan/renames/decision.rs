@@ -1,6 +1,7 @@
 //! The decision about moves, as plain data.
 
 use super::matching::Matching;
+use crate::plan::id::ChangeId;
 use crate::schema::{AddressMove, MoveDoubt, ReallyChanges};
 use std::cell::OnceCell;
 
@@ -12,17 +13,17 @@ pub struct Moves {
 }
 
 impl Moves {
-    pub fn effect(&self, index: usize) -> Option<&MoveEffect> {
-        self.effects.get(index)?.as_ref()
+    pub fn effect(&self, index: ChangeId) -> Option<&MoveEffect> {
+        self.effects.get(index.position())?.as_ref()
     }
 
     /// The moves that include a change, or that make it unnecessary.
-    pub fn set_of(&self, index: usize) -> Option<&MoveSet> {
+    pub fn set_of(&self, index: ChangeId) -> Option<&MoveSet> {
         self.effect(index).map(|effect| &self.sets[effect.set])
     }
 
     /// Whether a change is real, if the moves decide that.
-    pub fn verdict(&self, index: usize) -> Option<ReallyChanges> {
+    pub fn verdict(&self, index: ChangeId) -> Option<ReallyChanges> {
         self.effect(index)?.verdict
     }
 }
@@ -43,7 +44,7 @@ pub struct MoveSet {
     /// Why the moves are only candidates; `None` if they are recommended.
     pub doubt: Option<MoveDoubt>,
     /// The changes whose objects move, sorted by address.
-    pub members: Vec<usize>,
+    pub members: Vec<ChangeId>,
     /// In the order to apply them.
     pub moves: Vec<AddressMove>,
     /// The number of objects that are no longer destroyed, including dependents. Each counts for one set.
@@ -62,14 +63,14 @@ pub struct MoveSet {
 pub struct MoveEffect {
     pub(super) set: usize,
     /// The member of the set that this change is, or follows.
-    pub member: usize,
+    pub member: ChangeId,
     /// The moves that cover a renamed object, which may be those of its whole module or resource.
     pub moves: Vec<AddressMove>,
     /// Whether the plan destroys the old object, and the recommended moves keep it.
     pub is_avoided: bool,
     pub(super) verdict: Option<ReallyChanges>,
     /// For a dependent, the slot that supplies each unknown property.
-    pub sources: Vec<(String, usize)>,
+    pub sources: Vec<(String, ChangeId)>,
     /// The other objects that must move for this one to be kept.
-    pub needs: Vec<usize>,
+    pub needs: Vec<ChangeId>,
 }

@@ -5,6 +5,7 @@ use super::lineage::{ParentChoice, Placement};
 use super::location::is_elsewhere;
 use super::objects::{FEW, Object, bare, changed_key, has_other_key, is_index, is_text};
 use crate::model::ATTRIBUTES;
+use crate::plan::id::ChangeId;
 use crate::plan::values::known::{KnownValue, MIN_NAME_LENGTH};
 use crate::providers::facts::Forcing;
 use crate::schema::{Action, Grade, MoveDoubt};
@@ -206,7 +207,7 @@ impl Surroundings {
         for unknown in &evidence.comparison.unknown {
             for text in unknown.old.iter().take(FEW) {
                 let held = pair.objects.held(pair.object, text);
-                let is_moved = |parent: &&usize| pair.matching.destination[**parent].is_some();
+                let is_moved = |parent: &&ChangeId| pair.matching.destination[**parent].is_some();
                 let selections =
                     held.iter().filter(is_moved).map(|parent| pair.selection(&unknown.property, *parent));
                 match selections.max() {

@@ -4,6 +4,7 @@ use super::comparison::SlotDifference;
 use super::matching::Matching;
 use super::objects::{FEW, MIN_EMBEDDED_LENGTH, Object, Objects, bare, changed_key, is_index};
 use crate::model::{ATTRIBUTES, Dependency, WantedInstance, instances, selects_instance};
+use crate::plan::id::ChangeId;
 use crate::schema::Action;
 
 /// A shorter value can occur inside another by coincidence.
@@ -30,14 +31,14 @@ pub struct Placement<'o, 'p> {
 /// The conditions under which an unknown value keeps its old value.
 pub struct Needs {
     /// From each list, one slot must keep its object. An empty list cannot be met.
-    pub slots: Vec<Vec<usize>>,
+    pub slots: Vec<Vec<ChangeId>>,
     /// Whether the old value cannot be traced to a parent, so that it may change anyway.
     pub is_untraced: bool,
 }
 
 impl Placement<'_, '_> {
     /// For each old string that refers to a parent, the slots of those parents that the property still selects after the moves.
-    fn slots_of_held_parents(&self, unknown: &SlotDifference) -> Vec<Vec<usize>> {
+    fn slots_of_held_parents(&self, unknown: &SlotDifference) -> Vec<Vec<ChangeId>> {
         let mut slots = Vec::new();
         for text in &unknown.old {
             let held = self.objects.held(self.object, text);
@@ -68,8 +69,8 @@ impl Placement<'_, '_> {
             if slots.iter().flatten().any(|slot| changes[*slot].name == dependency.address) {
                 continue;
             }
-            let supplied = |source: &usize| self.supplied(unknown, dependency, *source);
-            let suppliers: Vec<usize> = sources.iter().copied().filter(supplied).collect();
+            let supplied = |source: &ChangeId| self.supplied(unknown, dependency, *source);
+            let suppliers: Vec<ChangeId> = sources.iter().copied().filter(supplied).collect();
             is_traced |= !suppliers.is_empty();
             slots.push(if suppliers.is_empty() { sources } else { suppliers });
         }
@@ -80,8 +81,8 @@ impl Placement<'_, '_> {
     }
 
     /// Each reference of a property, with the slots whose unknown values it may read.
-    fn changing_sources(&self, property: &str) -> Vec<(&Dependency, Vec<usize>)> {
-        let mut found: Vec<(&Dependency, Vec<usize>)> = Vec::new();
+    fn changing_sources(&self, property: &str) -> Vec<(&Dependency, Vec<ChangeId>)> {
+        let mut found: Vec<(&Dependency, Vec<ChangeId>)> = Vec::new();
         for (source, number) in self.objects.inputs.graph.used(self.slot.index) {
             let dependency = &self.slot.change.dependencies[number];
             let unknown = &self.objects.changes()[source].unknown;
@@ -106,7 +107,7 @@ impl Placement<'_, '_> {
     }
 
     /// Whether the old value came from the object that a source slot gets.
-    fn supplied(&self, unknown: &SlotDifference, dependency: &Dependency, source: usize) -> bool {
+    fn supplied(&self, unknown: &SlotDifference, dependency: &Dependency, source: ChangeId) -> bool {
         let parent = self.matching.occupant(source).and_then(|parent| self.objects.get(parent));
         parent.is_some_and(|parent| {
             let is_read = |output: &String| {
@@ -120,7 +121,7 @@ impl Placement<'_, '_> {
     }
 
     /// Whether a property of the slot selects a parent of the object, wherever that parent goes.
-    pub fn selection(&self, property: &str, parent: usize) -> ParentChoice {
+    pub fn selection(&self, property: &str, parent: ChangeId) -> ParentChoice {
         let target = self.matching.slot_of(parent).and_then(|slot| self.objects.get(slot));
         let target = target.filter(|target| target.action != Action::Delete);
         let (Some(parent), Some(target)) = (self.objects.get(parent), target) else {

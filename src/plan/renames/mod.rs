@@ -40,6 +40,7 @@ pub use matching::{Counterpart, Matching};
 pub use objects::Objects;
 
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 
 impl ReviewedPlan {
     /// The moves and their predicted effect, decided on first use.
@@ -56,7 +57,7 @@ impl ReviewedPlan {
     }
 
     /// Whether the plan destroys a change's old object, and the recommended moves keep it.
-    pub fn is_avoided_by_moves(&self, index: usize) -> bool {
+    pub fn is_avoided_by_moves(&self, index: ChangeId) -> bool {
         self.moves().effect(index).is_some_and(|effect| effect.is_avoided)
     }
 }

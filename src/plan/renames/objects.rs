@@ -5,12 +5,12 @@ use crate::model::{Place, ResourceChange, Section, instances};
 use crate::plan::ReviewedPlan;
 use crate::plan::evaluate::resource;
 use crate::plan::graph::fixpoint::PlanInputs;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::plan::values::caches::SharedObjects;
 use crate::plan::values::known::{Values, identities_in};
 use crate::providers::facts::TypeFacts;
 use crate::schema::Action;
 use indexmap::IndexMap;
-use json_diff::json::NodeKind;
 use json_diff::pulumi_value;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -19,11 +19,11 @@ use std::rc::Rc;
 pub const FEW: usize = 10;
 
 /// Change indexes by key.
-pub type Index = IndexMap<String, Vec<usize>>;
+pub type Index<Entry = ChangeId> = IndexMap<String, Vec<Entry>>;
 
 /// A planned change with its old and new values.
 pub struct Object<'p> {
-    pub index: usize,
+    pub index: ChangeId,
     pub change: &'p ResourceChange,
     pub action: Action,
     pub place: Place,
@@ -82,7 +82,7 @@ impl<'p> Objects<'p> {
     }
 
     /// The planned action. `None` for deposed, deferred and imported objects, which moves do not affect.
-    pub fn action(&self, index: usize) -> Option<Action> {
+    pub fn action(&self, index: ChangeId) -> Option<Action> {
         let change = &self.changes()[index];
         let stated = change.stated.as_ref()?;
         let is_imported = stated.reasons.iter().any(|reason| reason == "importing");
@@ -90,16 +90,16 @@ impl<'p> Objects<'p> {
         (change.section == Section::Planned && !is_special).then_some(stated.action)
     }
 
-    pub fn is_destroyed(&self, index: usize) -> bool {
+    pub fn is_destroyed(&self, index: ChangeId) -> bool {
         matches!(self.action(index), Some(Action::Delete | Action::Replace))
     }
 
-    pub fn get(&self, index: usize) -> Option<&Object<'p>> {
+    pub fn get(&self, index: ChangeId) -> Option<&Object<'p>> {
         self.parsed[index].get_or_init(|| self.parse(index).map(Box::new)).as_deref()
     }
 
     /// Extracts the values, identifiers and address parts by which a change is matched.
-    fn parse(&self, index: usize) -> Option<Object<'p>> {
+    fn parse(&self, index: ChangeId) -> Option<Object<'p>> {
         let plan = &self.inputs.plan;
         let limits = limits(self.inputs.options.limits);
         let change = &self.changes()[index];
@@ -146,10 +146,10 @@ impl<'p> Objects<'p> {
     }
 
     /// The destroyed objects whose identifier is an old value of `user`, or a word in it.
-    pub fn held(&self, user: &Object, text: &str) -> Vec<usize> {
+    pub fn held(&self, user: &Object, text: &str) -> Vec<ChangeId> {
         let index = self.by_identity.get_or_init(|| {
             let mut index = Index::default();
-            let destroyed = (0..self.parsed.len()).filter(|index| self.is_destroyed(*index));
+            let destroyed = ChangeId::all(self.parsed.len()).filter(|index| self.is_destroyed(*index));
             for object in destroyed.filter_map(|index| self.get(index)) {
                 for id in &object.identities {
                     add(&mut index, in_stack(object.change, id), object.index);
@@ -173,10 +173,10 @@ impl<'p> Objects<'p> {
     }
 
     /// The changes at an address in the stack of another. Drift and deposed objects share an address with a planned change.
-    pub fn at(&self, beside: &ResourceChange, address: &str) -> &[usize] {
+    pub fn at(&self, beside: &ResourceChange, address: &str) -> &[ChangeId] {
         let index = self.by_address.get_or_init(|| {
             let mut index = Index::default();
-            for (number, change) in self.changes().iter().enumerate() {
+            for (number, change) in with_ids(self.changes()) {
                 add(&mut index, in_stack(change, &change.address), number);
             }
             index
@@ -185,7 +185,7 @@ impl<'p> Objects<'p> {
     }
 
     /// All instances of a change's resource, in all instances of its modules.
-    pub fn instances(&self, index: usize) -> impl Iterator<Item = usize> {
+    pub fn instances(&self, index: ChangeId) -> impl Iterator<Item = ChangeId> {
         self.inputs.graph.instances_of(index).iter().copied()
     }
 }
@@ -198,7 +198,7 @@ pub fn in_stack(change: &ResourceChange, text: &str) -> String {
     format!("{} {text}", change.stack)
 }
 
-pub fn add(index: &mut Index, key: String, change: usize) {
+pub fn add<Entry: PartialEq>(index: &mut Index<Entry>, key: String, change: Entry) {
     let changes = index.entry(key).or_default();
     if changes.last() != Some(&change) {
         changes.push(change);

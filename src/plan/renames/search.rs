@@ -12,6 +12,7 @@ use super::objects::{
 };
 use crate::model::ATTRIBUTES;
 use crate::model::address::has_numbered_key;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::providers::facts::Forcing;
 use crate::schema::{Action, Grade, MoveDoubt};
 use json_diff::sort::Order;
@@ -86,7 +87,7 @@ impl Pair<'_> {
 
 /// A pair that is possible in this round.
 struct Graded {
-    object: usize,
+    object: ChangeId,
     slot: Counterpart,
     rank: Rank,
     /// Whether a parent is deleted, and may still be matched.
@@ -136,21 +137,26 @@ struct MoveSearch<'o> {
     slots_by_key: Index,
     pairs: Vec<Pair<'o>>,
     /// By object, the slots that it was compared with.
-    compared: Vec<Vec<usize>>,
+    compared: Vec<Vec<ChangeId>>,
     /// Per kind of vote, the pairs by their old and new module.
-    votes: [Index; 4],
+    votes: [Index<usize>; 4],
     matching: Matching,
 }
 
 /// Pairs objects with slots, starting from the renames that the plan's reader found.
 pub fn find<'o>(objects: &'o Objects<'o>) -> Matching {
     let mut matching = Matching::new(objects.changes().len());
-    for (index, change) in objects.changes().iter().enumerate() {
+    for (index, change) in with_ids(objects.changes()) {
         if let Some(rename) = &change.rename {
             let doubt = (rename.grade == Grade::Ask).then_some(MoveDoubt::Ambiguous);
             matching.pair(
                 index,
-                Counterpart { change: rename.to, grade: rename.grade, doubt, has_siblings: false },
+                Counterpart {
+                    change: ChangeId::at(rename.to),
+                    grade: rename.grade,
+                    doubt,
+                    has_siblings: false,
+                },
             );
         }
     }
@@ -222,7 +228,7 @@ impl<'o> MoveSearch<'o> {
     }
 
     /// The objects that are worth comparing with a slot. If its type has few changes, those are all of them.
-    fn candidates_for(&self, slot: &Object, created_by_type: &Index) -> Vec<usize> {
+    fn candidates_for(&self, slot: &Object, created_by_type: &Index) -> Vec<ChangeId> {
         let gained = slot.new.iter().flat_map(|(_, value)| &value.texts).filter(|text| !slot.old.has(text));
         let mut keys: Vec<String> = gained.map(|text| key_of(slot, text)).collect();
 
@@ -241,7 +247,7 @@ impl<'o> MoveSearch<'o> {
         candidates
     }
 
-    fn objects_with(&self, key: &str) -> &[usize] {
+    fn objects_with(&self, key: &str) -> &[ChangeId] {
         self.objects_by_key.get(key).map_or(&[], Vec::as_slice)
     }
 
@@ -285,7 +291,7 @@ impl<'o> MoveSearch<'o> {
         }
     }
 
-    fn add_pair(&mut self, object: usize, slot: usize) {
+    fn add_pair(&mut self, object: ChangeId, slot: ChangeId) {
         let (Some(object), Some(slot)) = (self.objects.get(object), self.objects.get(slot)) else { return };
         if self.compared[object.index].contains(&slot.index) || !can_move(self.objects, object, slot) {
             return;
@@ -418,7 +424,7 @@ impl<'o> MoveSearch<'o> {
 fn involved<'o>(objects: &'o Objects<'o>) -> Vec<&'o Object<'o>> {
     let mut by_type = Index::default();
     let mut by_list = Index::default();
-    for (index, change) in objects.changes().iter().enumerate() {
+    for (index, change) in with_ids(objects.changes()) {
         let Some(action) = objects.action(index) else { continue };
         let is_changing = crate::plan::is_change(action) || action == Action::Create;
         if change.tool.pins_addresses || !is_changing {
@@ -433,7 +439,8 @@ fn involved<'o>(objects: &'o Objects<'o>) -> Vec<&'o Object<'o>> {
         }
     }
 
-    let has = |changes: &[usize], action| changes.iter().any(|index| objects.action(*index) == Some(action));
+    let has =
+        |changes: &[ChangeId], action| changes.iter().any(|index| objects.action(*index) == Some(action));
     let types =
         by_type.values().filter(|changes| has(changes, Action::Delete) && has(changes, Action::Create));
     let lists = by_list.values().filter(|changes| {
@@ -446,7 +453,7 @@ fn involved<'o>(objects: &'o Objects<'o>) -> Vec<&'o Object<'o>> {
     for index in types.chain(lists).flatten() {
         is_involved[*index] = true;
     }
-    (0..is_involved.len())
+    ChangeId::all(is_involved.len())
         .filter(|index| is_involved[*index])
         .filter_map(|index| objects.get(index))
         .collect()

@@ -9,6 +9,7 @@ use super::simulation::{Assume, Kept, NextPlan, simulate};
 use crate::model::ATTRIBUTES;
 use crate::model::address::without_instances;
 use crate::plan::graph::cascade::roots;
+use crate::plan::id::ChangeId;
 use crate::schema::{Action, AddressMove, Grade, MoveDoubt, ReallyChanges};
 use indexmap::IndexSet;
 use json_diff::sort::Order;
@@ -46,7 +47,7 @@ pub fn decide<'o>(objects: &'o Objects<'o>, matching: Matching) -> Moves {
 }
 
 impl Decider<'_> {
-    fn kind(&self, object: usize, slot: usize) -> MoveKind {
+    fn kind(&self, object: ChangeId, slot: ChangeId) -> MoveKind {
         let [old, new] = [object, slot].map(|index| &self.objects.changes()[index]);
         let is_removed = matches!(self.objects.action(object), Some(Action::Delete | Action::Forget));
         match ATTRIBUTES.successor(&old.r#type, &new.r#type) {
@@ -60,7 +61,7 @@ impl Decider<'_> {
     fn add_doubts(&mut self, best_case: &NextPlan) {
         // A list is identified by its first instance.
         let mut list_doubts = vec![None; self.wholes.len()];
-        let list = |object: usize| self.objects.instances(object).next().unwrap_or(object);
+        let list = |object: ChangeId| self.objects.instances(object).next().unwrap_or(object);
         let saving_lists = self.saving_lists(&list);
 
         for (object, slot) in self.matching.pairs() {
@@ -88,7 +89,7 @@ impl Decider<'_> {
     }
 
     /// The lists whose shifts keep a deleted object and displace none, as after an insertion among keys that contain an index.
-    fn saving_lists(&self, list_of: &dyn Fn(usize) -> usize) -> BTreeSet<usize> {
+    fn saving_lists(&self, list_of: &dyn Fn(ChangeId) -> ChangeId) -> BTreeSet<ChangeId> {
         let mut saving = BTreeSet::new();
         let mut displacing = BTreeSet::new();
         for (object, slot) in self.matching.pairs() {
@@ -112,7 +113,7 @@ impl Decider<'_> {
     /// Widens the moves that keep their object. Any other pair moves along with its module, becomes a candidate or is dropped.
     /// `best_case` simulates all pairs optimistically, and `predicted` only the `recommended` ones, pessimistically.
     fn settle(&mut self, recommended: &Matching, best_case: &NextPlan, predicted: &NextPlan) {
-        let is_kept = |object: usize| {
+        let is_kept = |object: ChangeId| {
             recommended.destination[object].is_some_and(|slot| predicted.kept[slot.change].is_some())
         };
         for (object, slot) in recommended.pairs() {
@@ -141,9 +142,9 @@ impl Decider<'_> {
     }
 
     /// Extends a move to its whole module or resource, unless that would include a possible rotation.
-    fn widen(&mut self, object: usize, slot: usize) {
+    fn widen(&mut self, object: ChangeId, slot: ChangeId) {
         let Some((whole, covered)) = self.blocks.widest(&self.matching, object, slot) else { return };
-        let may_be_rotation = |object: &usize| {
+        let may_be_rotation = |object: &ChangeId| {
             self.matching.destination[*object].is_some_and(|slot| slot.doubt == Some(MoveDoubt::Rotation))
         };
         if covered.iter().any(may_be_rotation) {
@@ -156,7 +157,7 @@ impl Decider<'_> {
     }
 
     /// Equal for the moves that one edit causes: to one module call, one resource block, or the version of a downloaded module.
-    fn edit_of(&self, object: usize, slot: Counterpart) -> String {
+    fn edit_of(&self, object: ChangeId, slot: Counterpart) -> String {
         let [old, new] = [object, slot.change].map(|index| &self.objects.changes()[index]);
         let [from, to] = [old, new].map(|change| (change.tool.parse_address)(&change.address));
         let external = new.written.as_ref().and_then(|written| written.external_module.clone());
@@ -176,8 +177,8 @@ impl Decider<'_> {
 
     /// Whether an object's address changes in the same way as its parent's: both get other keys, or both the same new name.
     /// `None` if either does not move or cannot be read.
-    fn follows(&self, object: usize, parent: usize) -> Option<bool> {
-        let ends = |object: usize| {
+    fn follows(&self, object: ChangeId, parent: ChangeId) -> Option<bool> {
+        let ends = |object: ChangeId| {
             self.objects.get(object).zip(self.objects.get(self.matching.destination[object]?.change))
         };
         let ((old, new), (old_parent, new_parent)) = (ends(object)?, ends(parent)?);
@@ -194,7 +195,7 @@ impl Decider<'_> {
     }
 
     /// The slots with the same index that a shifted slot refers to. Their values may be known, so that the simulation needs none of them.
-    fn shifted_references(&self, object: usize, slot: usize) -> Vec<usize> {
+    fn shifted_references(&self, object: ChangeId, slot: ChangeId) -> Vec<ChangeId> {
         if self.kind(object, slot) != MoveKind::Shift {
             return Vec::new();
         }
@@ -211,7 +212,7 @@ impl Decider<'_> {
     }
 
     /// The members of each set: the objects that one edit moves, along with those that only follow them.
-    fn groups(&self, predicted: &NextPlan) -> Vec<Vec<usize>> {
+    fn groups(&self, predicted: &NextPlan) -> Vec<Vec<ChangeId>> {
         let mut pairs = self.matching.pairs();
         pairs.order_by_key(|(object, _)| (&self.objects.changes()[*object].address, *object));
 
@@ -314,7 +315,7 @@ impl Decider<'_> {
     fn build_set(
         &self,
         number: usize,
-        members: Vec<usize>,
+        members: Vec<ChangeId>,
         effects: &mut [Option<MoveEffect>],
     ) -> Option<MoveSet> {
         let changes = self.objects.changes();
@@ -367,7 +368,7 @@ impl Decider<'_> {
 }
 
 /// The nearest moved objects on which a kept slot depends. The effects of its parents are complete.
-fn needed_moves(kept: &Kept, recommended: &Matching, effects: &[Option<MoveEffect>]) -> Vec<usize> {
+fn needed_moves(kept: &Kept, recommended: &Matching, effects: &[Option<MoveEffect>]) -> Vec<ChangeId> {
     let mut needs = Vec::new();
     for (_, parent) in &kept.parents {
         match recommended.origin[*parent] {
@@ -388,7 +389,7 @@ fn add_remaining(set: &mut MoveSet, kept: &Kept) {
     }
 }
 
-fn effect(set: usize, member: usize, moves: Vec<AddressMove>) -> MoveEffect {
+fn effect(set: usize, member: ChangeId, moves: Vec<AddressMove>) -> MoveEffect {
     MoveEffect {
         set,
         member,

@@ -3,6 +3,7 @@
 use super::blocks::without_last_key;
 use super::matching::Matching;
 use super::objects::Objects;
+use crate::plan::id::ChangeId;
 use crate::schema::{Action, AddressMove};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +16,7 @@ pub struct OrderedMoves {
 }
 
 /// `members` must include every object of their lists that moves.
-pub fn ordered_moves(objects: &Objects, matching: &Matching, members: &[usize]) -> OrderedMoves {
+pub fn ordered_moves(objects: &Objects, matching: &Matching, members: &[ChangeId]) -> OrderedMoves {
     let mut order = MoveOrder {
         objects,
         matching,
@@ -41,14 +42,14 @@ struct MoveOrder<'o, 'p> {
     objects: &'o Objects<'p>,
     matching: &'o Matching,
     ordered: OrderedMoves,
-    moved: BTreeSet<usize>,
+    moved: BTreeSet<ChangeId>,
     /// How many objects have been moved aside to each address.
     removed_counts: BTreeMap<String, usize>,
 }
 
 impl MoveOrder<'_, '_> {
     /// Fills a slot, then the slot that this vacates, and so on.
-    fn chain_moves(&mut self, free: usize) {
+    fn chain_moves(&mut self, free: ChangeId) {
         if self.objects.action(free) != Some(Action::Create) {
             self.displace(free);
         }
@@ -62,7 +63,7 @@ impl MoveOrder<'_, '_> {
     }
 
     /// Parks the first object at a temporary address, so that its slot starts a chain.
-    fn cycle_moves(&mut self, first: usize) {
+    fn cycle_moves(&mut self, first: ChangeId) {
         let parked = self.aside(first, "aside");
 
         let mut slot = first;
@@ -79,7 +80,7 @@ impl MoveOrder<'_, '_> {
     }
 
     /// Moves a removed object out of its slot.
-    fn displace(&mut self, object: usize) {
+    fn displace(&mut self, object: ChangeId) {
         let address = self.aside(object, "removed");
         let count = self.removed_counts.entry(address.clone()).or_default();
         *count += 1;
@@ -93,11 +94,11 @@ impl MoveOrder<'_, '_> {
         self.ordered.moves.push(AddressMove { from, to });
     }
 
-    fn address(&self, change: usize) -> String {
+    fn address(&self, change: ChangeId) -> String {
         self.objects.changes()[change].address.clone()
     }
 
-    fn aside(&self, change: usize, suffix: &str) -> String {
+    fn aside(&self, change: ChangeId, suffix: &str) -> String {
         format!("{}_{suffix}", without_last_key(&self.address(change)))
     }
 }

@@ -7,6 +7,7 @@ use super::comparison::SlotComparison;
 use super::lineage::{Needs, Placement};
 use super::matching::Matching;
 use super::objects::Objects;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::providers::facts::Forcing;
 use crate::schema::Action;
 use json_diff::path::Path;
@@ -21,7 +22,7 @@ pub enum Assume {
 /// A slot that keeps its object. For an update or a deferred read, the change disappears.
 pub struct Kept {
     /// The kept slots that it needs, each with the property that refers to it.
-    pub parents: Vec<(String, usize)>,
+    pub parents: Vec<(String, ChangeId)>,
     /// The properties that are still updated in place.
     pub remaining: Vec<String>,
 }
@@ -30,38 +31,39 @@ pub struct NextPlan {
     /// Per slot.
     pub kept: Vec<Option<Kept>>,
     /// The kept slots, each after its parents.
-    pub order: Vec<usize>,
+    pub order: Vec<ChangeId>,
 }
 
 /// A condition that is never met, because it lists no slot that could be kept.
-const UNSATISFIABLE: Vec<usize> = Vec::new();
+const UNSATISFIABLE: Vec<ChangeId> = Vec::new();
 
 /// The requirements for a slot to keep its object.
 #[derive(Default)]
 struct Conditions {
     /// Per property, the slots of which one must be kept.
-    required: Vec<(String, Vec<usize>)>,
+    required: Vec<(String, Vec<ChangeId>)>,
     /// The same for properties that are otherwise updated in place.
-    optional: Vec<(String, Vec<usize>)>,
+    optional: Vec<(String, Vec<ChangeId>)>,
 }
 
 /// Predicts which slots keep their objects once the moves in `matching` are applied.
 pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextPlan {
     let count = matching.destination.len();
-    let conditions: Vec<_> = (0..count).map(|slot| conditions(objects, matching, slot, assume)).collect();
+    let conditions: Vec<_> =
+        ChangeId::all(count).map(|slot| conditions(objects, matching, slot, assume)).collect();
     let mut users = vec![Vec::new(); count];
-    for (slot, conditions) in conditions.iter().enumerate() {
+    for (slot, conditions) in with_ids(&conditions) {
         for parent in conditions.iter().flat_map(|each| &each.required).flat_map(|(_, slots)| slots) {
             users[*parent].push(slot);
         }
     }
 
     let mut prediction = NextPlan { kept: (0..count).map(|_| None).collect(), order: Vec::new() };
-    let mut pending: Vec<usize> = (0..count).collect();
+    let mut pending: Vec<ChangeId> = ChangeId::all(count).collect();
     while let Some(slot) = pending.pop() {
         let Some(Conditions { required, .. }) = &conditions[slot] else { continue };
         let kept = &prediction.kept;
-        let parent = |(property, slots): &(String, Vec<usize>)| {
+        let parent = |(property, slots): &(String, Vec<ChangeId>)| {
             Some((property.clone(), *slots.iter().find(|slot| kept[**slot].is_some())?))
         };
         if kept[slot].is_none()
@@ -85,7 +87,7 @@ pub fn simulate(objects: &Objects, matching: &Matching, assume: Assume) -> NextP
 }
 
 /// The conditions under which a slot keeps its object. `None` if it gets a new one whatever happens to its parents.
-fn conditions(objects: &Objects, matching: &Matching, slot: usize, assume: Assume) -> Option<Conditions> {
+fn conditions(objects: &Objects, matching: &Matching, slot: ChangeId, assume: Assume) -> Option<Conditions> {
     let object = matching.occupant(slot)?;
     let change = &objects.changes()[slot];
     let is_moved = object != slot;
@@ -165,7 +167,7 @@ fn value_conditions(placement: &Placement, assume: Assume) -> Option<Conditions>
 }
 
 /// A data source is read during planning once nothing that it depends on changes.
-fn deferred_read(objects: &Objects, slot: usize) -> Option<Conditions> {
+fn deferred_read(objects: &Objects, slot: ChangeId) -> Option<Conditions> {
     let used = objects.inputs.graph.used(slot).map(|(used, _)| used);
     let changing = used.filter(|used| !matches!(objects.action(*used), Some(Action::NoOp | Action::Delete)));
     let required: Vec<_> = changing.map(|used| (String::new(), vec![used])).collect();

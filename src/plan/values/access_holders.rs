@@ -3,6 +3,7 @@
 use super::attribute_values::values_of_side;
 use crate::model::{ResourceChange, Section};
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::report::ReviewedResource;
 use crate::schema::{AccessHolder, Action};
 use crate::syntax::cursor::Cursor;
@@ -25,9 +26,8 @@ const ATTACHED_TYPES: [(&str, &[&str]); 7] = [
 ];
 
 impl ReviewedPlan {
-    pub fn access_holders(&self, id: u32) -> Vec<AccessHolder> {
-        let index = id as usize;
-        let Some(change) = self.changes().get(index) else { return Vec::new() };
+    pub fn access_holders(&self, index: ChangeId) -> Vec<AccessHolder> {
+        let Some(change) = self.change(index) else { return Vec::new() };
         if change.section != Section::Planned || self.happens(index) == Action::NoOp {
             return Vec::new();
         }
@@ -40,10 +40,10 @@ impl ReviewedPlan {
     }
 
     /// Returns `None` unless every holder is visible, and the same before and after the change.
-    fn holder_references(&self, index: usize) -> Option<Vec<String>> {
+    fn holder_references(&self, index: ChangeId) -> Option<Vec<String>> {
         let change = &self.changes()[index];
         let (_, properties) = ATTACHED_TYPES.iter().find(|(name, _)| *name == change.r#type)?;
-        let reviewed = self.resource(index as u32)?;
+        let reviewed = self.resource(index)?;
 
         let side = |is_new| references_in(change, &reviewed, properties, is_new);
         match self.happens(index) {
@@ -64,7 +64,7 @@ impl ReviewedPlan {
                 && Some(other.address.as_str()) == id
         };
         if let Some(index) = self.changes().iter().position(is_target) {
-            return self.resource_as_holder(index);
+            return self.resource_as_holder(ChangeId::at(index));
         }
 
         let imports = &self.inputs.plan.stacks[change.stack].import_names;
@@ -73,7 +73,7 @@ impl ReviewedPlan {
         AccessHolder { name: name.unwrap_or(reference), address: None, is_new: false }
     }
 
-    fn resource_as_holder(&self, index: usize) -> AccessHolder {
+    fn resource_as_holder(&self, index: ChangeId) -> AccessHolder {
         let ResourceChange { address, construct_name, .. } = &self.changes()[index];
         AccessHolder {
             name: construct_name.as_ref().unwrap_or(address).clone(),

@@ -4,6 +4,7 @@ use super::computed::is_derived;
 use crate::model::{ATTRIBUTES, ResourceChange, Section};
 use crate::normalize::is_empty;
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::report::{ReviewedResource, with_unknown_members};
 use crate::schema::{Action, AttributeOrigin, AttributeValue, MaskReason, ValueType};
 use crate::secret_names::NameKind;
@@ -22,16 +23,16 @@ const ENGINE_KEYS: [&str; 4] = ["__defaults", "__internal", "__meta", "__provide
 
 impl ReviewedPlan {
     /// The attributes that are not null, in input order. Lists of scalars are one value.
-    pub fn attribute_values(&self, id: u32) -> Vec<AttributeValue> {
-        if id as usize >= self.changes().len() {
+    pub fn attribute_values(&self, id: ChangeId) -> Vec<AttributeValue> {
+        if !self.has(id) {
             return Vec::new();
         }
-        self.values_as(id, self.happens(id as usize))
+        self.values_as(id, self.happens(id))
     }
 
     /// The attributes that a resource would list if this were its action.
-    pub(in crate::plan) fn values_as(&self, id: u32, action: Action) -> Vec<AttributeValue> {
-        let change = &self.changes()[id as usize];
+    pub(in crate::plan) fn values_as(&self, id: ChangeId, action: Action) -> Vec<AttributeValue> {
+        let change = &self.changes()[id];
         // The known statements of a deferred policy document are all that a plan shows of the new policy.
         let is_created =
             action == Action::Create || (action == Action::Read && change.r#type.contains("policy"));

@@ -1,18 +1,19 @@
 //! Lookup tables over the values of a whole plan. Each is built on first use.
 
+use crate::plan::id::ChangeId;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maps each change that destroys a shared object to another change that holds it.
-pub type SharedObjects = BTreeMap<usize, usize>;
+pub type SharedObjects = BTreeMap<ChangeId, ChangeId>;
 
 /// Changes by their stack and by each name that refers to them.
-pub type NameIndex = BTreeMap<(usize, String), Vec<usize>>;
+pub type NameIndex = BTreeMap<(usize, String), Vec<ChangeId>>;
 
 #[derive(Default)]
 pub struct ValueCaches {
     /// The destroyed objects, each with one of its cloud IDs.
-    pub(super) lost_ids: OnceCell<Vec<(usize, String)>>,
+    pub(super) lost_ids: OnceCell<Vec<(ChangeId, String)>>,
     pub(super) shared_objects: OnceCell<SharedObjects>,
     pub(super) parts: PartIndexes,
 }
@@ -24,7 +25,7 @@ pub(super) struct PartIndexes {
     pub destroyed: OnceCell<NameIndex>,
     /// For each folded type that gets new objects, whether all of them are creations rather than replacements.
     pub new_types: OnceCell<BTreeMap<String, bool>>,
-    pub rewritten: OnceCell<BTreeSet<usize>>,
+    pub rewritten: OnceCell<BTreeSet<ChangeId>>,
     /// The addresses to which updated and replaced resources refer.
     pub used_by_existing: OnceCell<BTreeSet<String>>,
     pub attaches_to_existing: OnceCell<bool>,

@@ -3,6 +3,7 @@
 use super::caches::NameIndex;
 use crate::model::{ATTRIBUTES, OldObject, ResourceChange, Section};
 use crate::plan::ReviewedPlan;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::providers::quirks::fold_name;
 use crate::schema::Action;
 use json_diff::json::{Document, NodeId, NodeKind};
@@ -63,12 +64,12 @@ impl ParentReference {
 
 impl ReviewedPlan {
     /// Whether a created resource leaves existing objects as they are.
-    pub fn affects_only_new_objects(&self, index: usize, new: &Document) -> bool {
+    pub fn affects_only_new_objects(&self, index: ChangeId, new: &Document) -> bool {
         self.has_no_existing_parent(index, new) && !self.may_be_attached_to_existing(index)
     }
 
     /// Whether a new policy or security group may be put to use on an object that exists already.
-    fn may_be_attached_to_existing(&self, index: usize) -> bool {
+    fn may_be_attached_to_existing(&self, index: ChangeId) -> bool {
         let change = &self.changes()[index];
         let own_type = folded_type(change);
         if !own_type.contains("securitygroup")
@@ -77,21 +78,20 @@ impl ReviewedPlan {
             return false;
         }
 
-        let all = || 0..self.changes().len();
         let used = self.values.parts.used_by_existing.get_or_init(|| {
-            let modified = all().filter(|other| self.is_modified(*other));
+            let modified = self.ids().filter(|other| self.is_modified(*other));
             modified
                 .flat_map(|other| &self.changes()[other].dependencies)
                 .map(|used| used.address.clone())
                 .collect()
         });
-        let has_attachment = || all().any(|other| self.is_attachment_to_existing(other));
+        let has_attachment = || self.ids().any(|other| self.is_attachment_to_existing(other));
         used.contains(&change.name)
             || used.contains(&change.address)
             || *self.values.parts.attaches_to_existing.get_or_init(has_attachment)
     }
 
-    fn is_attachment_to_existing(&self, index: usize) -> bool {
+    fn is_attachment_to_existing(&self, index: ChangeId) -> bool {
         let own_type = folded_type(&self.changes()[index]);
         let is_attachment = ["policyattachment", "sgattachment", "securitygroupassociation"]
             .iter()
@@ -102,7 +102,7 @@ impl ReviewedPlan {
     }
 
     /// Whether a resource is no part of another, or its parent is created too.
-    fn has_no_existing_parent(&self, index: usize, new: &Document) -> bool {
+    fn has_no_existing_parent(&self, index: ChangeId, new: &Document) -> bool {
         let change = &self.changes()[index];
         let own_type = folded_type(change);
         if !ATTACHED_WORDS.iter().any(|word| own_type.contains(word)) {
@@ -124,7 +124,7 @@ impl ReviewedPlan {
     }
 
     /// The parent of a resource, if the plan deletes or replaces it.
-    pub fn destroyed_parent(&self, index: usize) -> Option<usize> {
+    pub fn destroyed_parent(&self, index: ChangeId) -> Option<ChangeId> {
         let old = self.documents(index)?.old;
         parent_references(&self.changes()[index], &old).iter().find_map(|reference| {
             let destroyed = self
@@ -137,15 +137,15 @@ impl ReviewedPlan {
     }
 
     /// Whether the plan writes the content of a replaced secret again.
-    pub fn is_rewritten(&self, index: usize) -> bool {
+    pub fn is_rewritten(&self, index: ChangeId) -> bool {
         let find = || {
-            let versions = (0..self.changes().len()).filter(|part| self.keeps_secret_content(*part));
+            let versions = self.ids().filter(|part| self.keeps_secret_content(*part));
             versions.filter_map(|part| self.destroyed_parent(part)).collect()
         };
         self.values.parts.rewritten.get_or_init(find).contains(&index)
     }
 
-    fn keeps_secret_content(&self, index: usize) -> bool {
+    fn keeps_secret_content(&self, index: ChangeId) -> bool {
         let change = &self.changes()[index];
         let is_version = self.happens(index) == Action::Replace && change.r#type.ends_with("secret_version");
         if !is_version || change.has_elided_values() || change.is_redacted {
@@ -160,7 +160,12 @@ impl ReviewedPlan {
         })
     }
 
-    fn find_parent(&self, names: &NameIndex, part: usize, reference: &ParentReference) -> Option<usize> {
+    fn find_parent(
+        &self,
+        names: &NameIndex,
+        part: ChangeId,
+        reference: &ParentReference,
+    ) -> Option<ChangeId> {
         let named = names.get(&(self.changes()[part].stack, reference.name.clone()?))?;
         named
             .iter()
@@ -172,7 +177,7 @@ impl ReviewedPlan {
     fn only_creates(&self, reference: &ParentReference) -> bool {
         let types = self.values.parts.new_types.get_or_init(|| {
             let mut types = BTreeMap::new();
-            for (index, change) in self.changes().iter().enumerate() {
+            for (index, change) in with_ids(self.changes()) {
                 let action = self.happens(index);
                 if matches!(action, Action::Create | Action::Replace | Action::Read) {
                     *types.entry(folded_type(change)).or_insert(true) &= action == Action::Create;
@@ -187,7 +192,7 @@ impl ReviewedPlan {
 
     fn name_index(&self, actions: &[Action]) -> NameIndex {
         let mut names = NameIndex::new();
-        for (index, change) in self.changes().iter().enumerate() {
+        for (index, change) in with_ids(self.changes()) {
             let action = self.happens(index);
             let is_retained = action != Action::Create && change.old_object == OldObject::Survives;
             if change.section != Section::Planned || is_retained || !actions.contains(&action) {

@@ -3,6 +3,7 @@
 use crate::diff::decide::Documents;
 use crate::explain::Masking;
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::report::secret_paths;
 use crate::rules::Rules;
 use json_diff::json::{Document, NodeId};
@@ -25,7 +26,7 @@ impl ResourceValues {
 
 impl ReviewedPlan {
     /// Returns `None` if the values cannot be read.
-    pub fn resource_values(&self, index: usize) -> Option<ResourceValues> {
+    pub fn resource_values(&self, index: ChangeId) -> Option<ResourceValues> {
         let (change, documents) = (&self.changes()[index], self.documents(index)?);
         let paths = secret_paths(documents.pair(), &change.r#type, &change.secrets, false);
         Some(ResourceValues {

@@ -3,6 +3,7 @@
 use crate::diff::decide::{Documents, limits};
 use crate::model::ATTRIBUTES;
 use crate::plan::graph::fixpoint::PlanInputs;
+use crate::plan::id::ChangeId;
 use crate::plan::values::digest::digest;
 use crate::plan::values::known::MIN_NAME_LENGTH;
 use crate::plan::{ReviewedPlan, evaluate::resource};
@@ -17,8 +18,8 @@ const SEARCHED: usize = 1_000;
 impl ReviewedPlan {
     /// Returns the prior scalar at each dotted path as JSON, from the first of repeated blocks. Sensitive values are withheld, and
     /// other masked ones are returned as a digest.
-    pub fn settings(&self, id: u32, names: &[String]) -> Vec<Option<String>> {
-        let Some(change) = self.changes().get(id as usize) else { return Vec::new() };
+    pub fn settings(&self, id: ChangeId, names: &[String]) -> Vec<Option<String>> {
+        let Some(change) = self.change(id) else { return Vec::new() };
         let reviewed = self.resource(id);
         let of_resource = |name: &String| {
             let reviewed = reviewed.as_ref()?;
@@ -41,10 +42,10 @@ impl ReviewedPlan {
     }
 
     /// Whether a string contains the ID or ARN of another object that one of these actions destroys, and so must change.
-    pub fn has_lost_id(&self, index: usize, text: &str, actions: &[Action]) -> bool {
-        let is_lost = |index: &usize| matches!(self.happens(*index), Action::Replace | Action::Delete);
+    pub fn has_lost_id(&self, index: ChangeId, text: &str, actions: &[Action]) -> bool {
+        let is_lost = |index: &ChangeId| matches!(self.happens(*index), Action::Replace | Action::Delete);
         let ids = self.values.lost_ids.get_or_init(|| {
-            let all = (0..self.changes().len()).filter(is_lost);
+            let all = self.ids().filter(is_lost);
             let all = all.flat_map(|index| {
                 let paths = ATTRIBUTES.identities.iter().map(|name| Path(vec![Step::Key(name.clone())]));
                 paths.filter_map(move |path| Some((index, self.old_text(index, &path)?)))
@@ -52,15 +53,15 @@ impl ReviewedPlan {
             let all = all.map(|(index, id)| (index, id.trim_matches('"').to_owned()));
             all.filter(|(_, id)| id.len() >= MIN_NAME_LENGTH).collect()
         });
-        let is_other = |(other, id): &&(usize, String)| {
+        let is_other = |(other, id): &&(ChangeId, String)| {
             *other != index && actions.contains(&self.happens(*other)) && has_segment(text, id)
         };
         ids.iter().take(SEARCHED * ATTRIBUTES.identities.len()).any(|id| is_other(&id))
     }
 
     /// Parses the values of a resource without comparing them.
-    pub fn documents(&self, index: usize) -> Option<Documents> {
-        if let Some(reviewed) = self.cached_resource(index as u32) {
+    pub fn documents(&self, index: ChangeId) -> Option<Documents> {
+        if let Some(reviewed) = self.cached_resource(index) {
             return Some(reviewed.documents.clone());
         }
         let PlanInputs { plan, options, .. } = &self.inputs;
@@ -68,13 +69,13 @@ impl ReviewedPlan {
     }
 
     /// Returns the ID that the input records outside the compared values. It may be sensitive.
-    pub fn exported_id(&self, index: usize) -> Option<&str> {
+    pub fn exported_id(&self, index: ChangeId) -> Option<&str> {
         let span = self.changes()[index].exported_values.first()?;
         self.inputs.plan.source.slice(*span).strip_prefix('"')?.strip_suffix('"')
     }
 
     /// The raw prior value at a path, for comparison. It may be sensitive.
-    pub fn old_text(&self, index: usize, path: &Path) -> Option<String> {
+    pub fn old_text(&self, index: ChangeId, path: &Path) -> Option<String> {
         let documents = self.documents(index)?;
         let node = path.find(&documents.old)?;
         Some(documents.old.raw(node).to_owned())

@@ -9,6 +9,7 @@ use crate::model::address::is_data_source;
 use crate::model::{ChangeValues, OldObject, ResourceChange, Section};
 use crate::plan::ReviewedPlan;
 use crate::plan::graph::fixpoint::PlanInputs;
+use crate::plan::id::{ChangeId, with_ids};
 use crate::schema::Action;
 use json_diff::pulumi_value;
 use json_diff::sort::Gather;
@@ -30,8 +31,8 @@ fn find(inputs: &PlanInputs) -> SharedObjects {
     let destroyed_types: BTreeSet<&str> =
         changes.iter().filter(|change| destroys(change)).map(|change| change.r#type.as_str()).gather();
 
-    let mut holders: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for (index, change) in changes.iter().enumerate() {
+    let mut holders: BTreeMap<String, Vec<ChangeId>> = BTreeMap::new();
+    for (index, change) in with_ids(changes) {
         if destroyed_types.contains(change.r#type.as_str())
             && is_managed(change)
             && let Some(key) = object_key(inputs, change)

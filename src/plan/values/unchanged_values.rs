@@ -3,6 +3,7 @@
 use super::attribute_values::values_of_side;
 use crate::model::ResourceChange;
 use crate::plan::ReviewedPlan;
+use crate::plan::id::ChangeId;
 use crate::report::ReviewedResource;
 use crate::schema::{AttributeValue, DiffRow, ValueType};
 use indexmap::IndexMap;
@@ -16,8 +17,8 @@ const FILLERS: [&str; 3] = ["\"(unchanged)\"", "\"...\"", "\"…\""];
 
 impl ReviewedPlan {
     /// The attributes that are equal on both sides and not null, in input order. A mask on either side applies.
-    pub fn unchanged_values(&self, id: u32) -> Vec<AttributeValue> {
-        let (Some(change), Some(reviewed)) = (self.changes().get(id as usize), self.resource(id)) else {
+    pub fn unchanged_values(&self, id: ChangeId) -> Vec<AttributeValue> {
+        let (Some(change), Some(reviewed)) = (self.change(id), self.resource(id)) else {
             return Vec::new();
         };
         if reviewed.has_three_sides() || reviewed.documents.lifecycle().is_some() {
