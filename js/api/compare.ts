@@ -38,8 +38,9 @@ export function compareDocuments(
 ): Comparison {
   const live = liveValues(options);
   const { oldText, newText, oldData } = encodePair(old, now, live, options);
-
   const given = checkedOptions(options, false, live);
+
+  // The core compares the documents only when a field of the result needs it.
   const [isOldObject, isNewObject] = [isObjectInput(old), isObjectInput(now)];
   const compareInCore = () =>
     call(
@@ -52,15 +53,16 @@ export function compareDocuments(
           ...optionBuffers(given),
         ),
     );
-  const length = rereadableLength([oldText, newText, ...given]);
-  const handle = new Handle(compareInCore, length);
+  const handle = new Handle(compareInCore, rereadableLength([oldText, newText, ...given]));
 
-  const isIdentical =
-    oldData !== undefined && isNewObject && oldText === newText && !WIRE_VALUE.test(oldText as string);
+  // Identical objects of one shape have one result. An unknown or secret value is never identical.
+  const hasSameText = oldData !== undefined && isNewObject && oldText === newText;
+  const isIdentical = hasSameText && !WIRE_VALUE.test(oldText as string);
   if (!isIdentical || !isSimple(options, given)) return comparisonOf(handle, live, options);
 
-  const rules = given[0];
-  return comparisonOf(handle, live, options, identicalRow(handle, rules, shapeOf(oldData, options)));
+  const [rules] = given;
+  const knownResult = identicalRow(handle, rules, shapeOf(oldData, options));
+  return comparisonOf(handle, live, options, knownResult);
 }
 
 interface EncodedPair {

@@ -2,6 +2,7 @@
 
 import { aliasReport } from "../compat/aliases.js";
 import { rootCauses } from "../compat/causes.js";
+import { loadReport } from "../compat/load.js";
 import { checkSchema, migrateReport, migrateResource } from "../compat/migrate.js";
 import type { PlainPlan, PlainReport, Resource } from "../model/report.js";
 import * as api from "./index.js";
@@ -12,7 +13,7 @@ import * as api from "./index.js";
  * @param options The options, or only the length limit.
  */
 export const toMarkdown: typeof api.toMarkdown = (report, ...rest) =>
-  api.toMarkdown(migrateReport(report), ...rest);
+  api.toMarkdown(loadReport(report), ...rest);
 
 /**
  * Renders a report, or one resource of a plan, as the command line prints it.
@@ -21,7 +22,7 @@ export const toMarkdown: typeof api.toMarkdown = (report, ...rest) =>
  */
 export const toText: typeof api.toText = (subject, ...rest) =>
   api.toText(
-    "address" in Object(subject) ? migrateResource(subject as Resource) : migrateReport(subject),
+    "address" in Object(subject) ? migrateResource(subject as Resource) : loadReport(subject),
     ...rest,
   );
 

@@ -5,7 +5,7 @@ import { hasAction } from "../model/actions.js";
 import type { GateCondition } from "../model/gate.js";
 import { isPlan, resourcesOf } from "../model/resources.js";
 import { sumBy } from "../text/collections.js";
-import { actionTotals } from "../view/plan/totals.js";
+import { actionTotals } from "../view/plan/summary/totals.js";
 import type { Reports } from "./gate.js";
 
 export interface CiSummary {

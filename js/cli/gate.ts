@@ -13,8 +13,8 @@ import { type DocumentNames, diagnosticText } from "../render/text/diagnostics.j
 import { type NonEmpty, sumBy } from "../text/collections.js";
 import { joined } from "../text/strings.js";
 import { setName } from "../view/captions.js";
-import { collapse, resourceSet } from "../view/plan/collapse.js";
-import type { GateOutcome } from "../view/plan/gate.js";
+import { collapse, resourceSet } from "../view/plan/outline/collapse.js";
+import type { GateOutcome } from "../view/plan/summary/gate.js";
 import { plainText } from "../view/rich-text.js";
 import { type FiledApproval, readAllowFiles } from "./allow-file.js";
 import { displayName } from "./documents.js";

@@ -7,9 +7,6 @@ import type { ComparedResource } from "../model/report.js";
 import { isLess } from "../model/verdict.js";
 import { derivedFix, strictlyForcing } from "./pair-fix.js";
 
-export const conclusionOf = (resource: ComparedResource): Conclusion =>
-  resource.conclusion ?? derived(resource);
-
 const hasRule = (difference: Difference): boolean => (suggestionOf(difference)?.grade ?? "ask") !== "ask";
 
 const isNormalized = (difference: Difference): boolean =>
@@ -18,7 +15,7 @@ const isNormalized = (difference: Difference): boolean =>
 const forces = ({ forcesReplace }: Difference): boolean => forcesReplace;
 
 /** Reconstructs a conclusion from the findings and outcomes of a report that was stored without one. */
-function derived(resource: ComparedResource): Conclusion {
+export function derivedConclusion(resource: ComparedResource): Conclusion {
   const { plain, verdict, suggested } = resource;
   // Each list narrows the one before. They drop what is ignored, settled by provider facts, spurious and normalized.
   const compared = differencesOf(resource).filter((each) => each.class !== "ignored");

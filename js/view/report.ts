@@ -6,14 +6,14 @@ import { isWholePlan } from "../model/resources.js";
 import { emptyList } from "../text/collections.js";
 import { diagnosticRows } from "./diagnostics.js";
 import { pairView } from "./pair/index.js";
-import { assetsHeadline } from "./plan/asset-plan.js";
-import { shownDiagnostics } from "./plan/fragment.js";
-import { causesHeadline } from "./plan/headline.js";
-import { riskView } from "./plan/risk-view.js";
-import { sectionRows } from "./plan/section.js";
-import type { OutlinedStack } from "./plan/stacks.js";
-import { stacksOf } from "./plan/stacks.js";
-import { isCompletePlan, planSummary } from "./plan/summary.js";
+import { sectionRows } from "./plan/outline/stack-rows.js";
+import type { OutlinedStack } from "./plan/outline/stacks.js";
+import { stacksOf } from "./plan/outline/stacks.js";
+import { assetsHeadline } from "./plan/summary/asset-plan.js";
+import { causesHeadline } from "./plan/summary/cause-count.js";
+import { shownDiagnostics } from "./plan/summary/fragment.js";
+import { riskView } from "./plan/summary/risk-view.js";
+import { isCompletePlan, planSummary } from "./plan/summary/summary.js";
 import type { PlanView, ReportView, ViewOptions } from "./types.js";
 
 export function reportView(report: PlainReport, options: ViewOptions = {}): ReportView {

@@ -139,11 +139,17 @@ export function placeModule(module, gzipped = gzipSync(readFileSync(module), { l
   const folder = join(scriptsFolder, "wasm");
   for (const needed of [packageFolder, folder]) mkdirSync(needed, { recursive: true });
   copyFileSync(module, wasmFile);
-  for (const name of ["whyreplace.js", "whyreplace.d.ts"])
-    copyFileSync(join(bindingsFolder, name), join(folder, name));
+  copyFileSync(join(bindingsFolder, "whyreplace.js"), join(folder, "whyreplace.js"));
+  updateBindingTypes();
   writeFileSync(join(folder, "module-text.js"), `export default "${gzipped.toString("base64")}";\n`);
-  writeFileSync(join(folder, "module-text.d.ts"), "declare const text: string;\nexport default text;\n");
   copyFileSync(join(folder, "module-text.js"), join(packageFolder, "module-text.js"));
+}
+
+/** The declarations are committed, so that an editor has them before any build. */
+function updateBindingTypes() {
+  const built = readFileSync(join(bindingsFolder, "whyreplace.d.ts"), "utf8");
+  const committed = join(root, "js", "wasm", "whyreplace.d.ts");
+  if (readFileSync(committed, "utf8") !== built) writeFileSync(committed, built);
 }
 
 /** The types of what users import, and no others. */

@@ -16,7 +16,7 @@ export const SOURCE_FILES = [
   "package-lock.json",
   "package.json",
   "rust-toolchain.toml",
-  "tsconfig.json",
+  "tsconfig.base.json",
 ];
 
 /** @returns {string[]} The source files and subdirectories, relative to the repository. */

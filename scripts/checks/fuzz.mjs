@@ -99,7 +99,7 @@ function build() {
 }
 
 function fuzzNormalizers(pairs) {
-  const args = ["run", "tests/package/normalizer.test.ts", "--hookTimeout=0", "--testTimeout=0"];
+  const args = ["run", "tests/package/rules/normalizer.test.ts", "--hookTimeout=0", "--testTimeout=0"];
   runTool("vitest", "vitest", args, { env: { PAIRS: String(pairs) } });
 }
 

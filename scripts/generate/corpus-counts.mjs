@@ -1,5 +1,5 @@
 // Counts what the plans of a folder say, with JSON.parse and nothing of ours: `node scripts/generate/corpus-counts.mjs FOLDER`
-// writes tests/corpus-counts.json, which tests/package/corpus.test.ts holds `review` against. The plans themselves are not committed.
+// writes tests/corpus-counts.json, which tests/package/inputs/corpus.test.ts holds `review` against. The plans themselves are not committed.
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

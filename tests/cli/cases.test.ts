@@ -1,36 +1,51 @@
-// Runs the command line on small inputs, and checks what its output must and must not contain.
+// Runs the command line on the inputs in cases/, and checks what its output must and must not contain. The expectations are model-labelled.
 
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { readPlan } from "../support/corpus.js";
-import { type CliResult, runCliIn, runCliWith } from "../support/run-cli.js";
+import { COLUMNS } from "#package/render/text/lines.js";
+import { runCliIn } from "../support/run-cli.js";
 
+/** An entry of a cases.json. `matches` and `lacks` are patterns for standard output, and `errors` for standard error. */
 interface CliCase {
   id: string;
+  purpose: string;
   args: string[];
-  expect: { exit: number[]; matches?: string[]; lacks?: string[] };
+  expect: { exit: number[]; matches?: string[]; lacks?: string[]; errors?: string[] };
 }
 
-function check({ status, stdout }: CliResult, { exit, matches = [], lacks = [] }: CliCase["expect"]) {
-  const texts = [stdout, stdout.replace(/\s+/g, " ")];
+const CASES = join(import.meta.dirname, "cases");
 
-  expect(exit).toContain(status);
-  expect(matches.filter((pattern) => !texts.some((text) => RegExp(pattern).test(text)))).toEqual([]);
-  expect(lacks.filter((pattern) => RegExp(pattern).test(stdout))).toEqual([]);
-}
-
-describe.each(["safety", "guards", "diffs", "risks", "effects"])("%s", (name) => {
-  const cases: (CliCase & { files: Record<string, string> })[] = JSON.parse(
-    String(readPlan(`cli/${name}.json`)),
+/** Joins each line with the next if the first word of that one would not have fit. */
+function unwrapped(text: string): string {
+  return text.replace(/(?<=^(.+))\n *(?=(\S+))/gm, (lineBreak, line: string, word: string) =>
+    line.length + 1 + word.length > COLUMNS ? " " : lineBreak,
   );
+}
 
-  test.each(cases)("$id", ({ args, files, expect }) => check(runCliWith(files, args), expect));
+const isFound = (pattern: string, ...texts: string[]) => texts.some((text) => RegExp(pattern).test(text));
+
+test("forbidden text is found across a wrapped line, but not across two statements", () => {
+  expect(unwrapped(`${"x".repeat(COLUMNS - 4)} no\n  change`)).toMatch(/no change/);
+  expect(unwrapped("no\n  change")).not.toMatch(/no change/);
 });
 
-describe.each(["safeguards", "lists", "constructs", "complete", "keys"])("%s", (name) => {
-  const folder = join(import.meta.dirname, "..", "corpus", "cli", name);
+describe.each(readdirSync(CASES))("%s", (name) => {
+  const folder = join(CASES, name);
   const cases: CliCase[] = JSON.parse(readFileSync(join(folder, "cases.json"), "utf8"));
 
-  test.each(cases)("$id", ({ args, expect }) => check(runCliIn(folder, args), expect));
+  test.each(cases)("$id", ({ purpose, args, expect: { exit, matches = [], lacks = [], errors = [] } }) => {
+    const { status, stdout, stderr } = runCliIn(folder, args);
+    const isWrapped = !args.some((flag) => ["--markdown", "--json", "--html"].includes(flag));
+
+    expect(exit, purpose).toContain(status);
+    expect(
+      {
+        missing: matches.filter((pattern) => !isFound(pattern, stdout, stdout.replace(/\s+/g, " "))),
+        forbidden: lacks.filter((pattern) => isFound(pattern, stdout, isWrapped ? unwrapped(stdout) : "")),
+        missingErrors: errors.filter((pattern) => !isFound(pattern, stderr)),
+      },
+      purpose,
+    ).toEqual({ missing: [], forbidden: [], missingErrors: [] });
+  });
 });

@@ -1,4 +1,4 @@
-// Near misses of the cases in tests/corpus/cli/safety.json.gz.
+// Near misses of the cases in cases/gates-and-advice/.
 
 import { describe, expect, test } from "vitest";
 import { compare, gate, review, reviewStacks } from "whyreplace";

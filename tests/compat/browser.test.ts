@@ -7,8 +7,8 @@ import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { pageFolder } from "../../scripts/build/built.mjs";
-import { type HostPage, Hosts, slotted } from "../browser/host.js";
-import { onDisk, Site } from "../browser/page.js";
+import { type HostPage, Hosts, slotted } from "../support/browser/host.js";
+import { onDisk, Site } from "../support/browser/page.js";
 import { cli, fixture, now, old, plan, RELEASES, rules, state, topic } from "./support.js";
 
 const site = await Site.open();

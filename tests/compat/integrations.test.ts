@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { json } from "node:stream/consumers";
 import { describe, expect, inject, test } from "vitest";
-import { onDisk } from "../browser/page.js";
+import { onDisk } from "../support/browser/page.js";
 import { FIXTURES, fixture, missingNames, require } from "./support.js";
 
 const TOKEN = "made-up-token";

@@ -1,4 +1,4 @@
-//! Runs the cases in `tests/cases/` on the core. `tests/package/api.test.ts` runs them through the package.
+//! Runs the cases in `tests/cases/` on the core. `tests/package/api/api.test.ts` runs them through the package.
 //!
 //! Documents are read verbatim, so that no number is rounded. Only expected fields are compared. A `fails` field marks an expected
 //! failure with its reason, and must be removed once the case passes.

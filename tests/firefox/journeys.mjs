@@ -9,7 +9,7 @@ import { root, runAsScript } from "../../scripts/process.mjs";
 import { serve } from "../../scripts/serve/serve.mjs";
 import { Firefox, firefoxPath } from "./firefox.mjs";
 
-const { terraformPlan } = await typed("tests/browser/plan.ts");
+const { terraformPlan } = await typed("tests/support/browser/plan.ts");
 
 /** How long something may take to be seen, in ms. */
 const PATIENCE = 10_000;

@@ -8,13 +8,13 @@ import { compare, init, review } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 import { unchangedValuesOf } from "#package/bridge/source.js";
 import { happensTo, hasAction } from "#package/model/actions.js";
-import { isListed } from "#package/view/plan/outline.js";
-import { planSummary } from "#package/view/plan/summary.js";
+import { isListed } from "#package/view/plan/outline/outline.js";
+import { planSummary } from "#package/view/plan/summary/summary.js";
 import { displayPath } from "#package/view/values/json-format.js";
 import type { Inputs } from "../../www/src/engine/inputs.js";
 import { EXAMPLES } from "../../www/src/examples/examples.js";
-import { Inspector } from "../browser/inspector.js";
-import { Site } from "../browser/page.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { Site } from "../support/browser/page.js";
 
 await init();
 const site = await Site.open();

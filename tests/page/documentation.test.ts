@@ -8,7 +8,7 @@ import { catalogue, compare, init, type Options } from "whyreplace";
 import { pageFolder } from "../../scripts/build/built.mjs";
 import { PAGES } from "../../scripts/build/documentation.mjs";
 import { toolPath } from "../../scripts/process.mjs";
-import { Site, violations } from "../browser/page.js";
+import { Site, violations } from "../support/browser/page.js";
 import { packed } from "../support/packed.js";
 
 await init();

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { build } from "vite";
 import { describe, expect, test } from "vitest";
 import type { Summary } from "whyreplace";
-import { type HostPage, Hosts, slotted } from "../browser/host.js";
-import { Inspector } from "../browser/inspector.js";
-import { actionsIn, editorText, violations } from "../browser/page.js";
-import { TOTALS, terraformPlan } from "../browser/plan.js";
+import { type HostPage, Hosts, slotted } from "../support/browser/host.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { actionsIn, editorText, violations } from "../support/browser/page.js";
+import { TOTALS, terraformPlan } from "../support/browser/plan.js";
 
 const hosts = await Hosts.open();
 

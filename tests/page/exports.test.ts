@@ -5,9 +5,14 @@ import { readFileSync } from "node:fs";
 
 import { beforeEach, describe, expect, test } from "vitest";
 import { init, review, toMarkdown } from "whyreplace";
-import { Inspector } from "../browser/inspector.js";
-import { Site, violations } from "../browser/page.js";
-import { databricksPlan, terraformPlan, UNCHANGED_VALUE, WITH_UNCHANGED_VALUE } from "../browser/plan.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { Site, violations } from "../support/browser/page.js";
+import {
+  databricksPlan,
+  terraformPlan,
+  UNCHANGED_VALUE,
+  WITH_UNCHANGED_VALUE,
+} from "../support/browser/plan.js";
 
 await init();
 const site = await Site.open();

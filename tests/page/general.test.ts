@@ -2,7 +2,7 @@
 /** @module-tag thorough */
 
 import { beforeEach, describe, expect, test } from "vitest";
-import { onDisk, Site, violations } from "../browser/page.js";
+import { onDisk, Site, violations } from "../support/browser/page.js";
 
 const site = await Site.open();
 const shown = await site.tab();

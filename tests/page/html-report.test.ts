@@ -4,9 +4,13 @@ import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { Inspector } from "../browser/inspector.js";
-import { onDisk, Site } from "../browser/page.js";
-import { terraformPlan as samplePlan, UNCHANGED_VALUE, WITH_UNCHANGED_VALUE } from "../browser/plan.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { onDisk, Site } from "../support/browser/page.js";
+import {
+  terraformPlan as samplePlan,
+  UNCHANGED_VALUE,
+  WITH_UNCHANGED_VALUE,
+} from "../support/browser/plan.js";
 import { PLANS, pair, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
 import { runCli, runCliIn, runCliWith, terraformPlan } from "../support/run-cli.js";
 

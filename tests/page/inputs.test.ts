@@ -6,9 +6,9 @@ import { gzipSync } from "node:zlib";
 import { beforeEach, describe, expect, test } from "vitest";
 import { readSource } from "../../www/src/engine/source.js";
 import { EXAMPLES } from "../../www/src/examples/examples.js";
-import { Inspector } from "../browser/inspector.js";
-import { Site, violations } from "../browser/page.js";
-import { alikePlan, terraformPlan } from "../browser/plan.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { Site, violations } from "../support/browser/page.js";
+import { alikePlan, terraformPlan } from "../support/browser/plan.js";
 
 const site = await Site.open();
 const shown = await site.page();

@@ -3,9 +3,9 @@
 
 import { beforeEach, expect, test } from "vitest";
 import { init, review } from "whyreplace";
-import { Inspector } from "../browser/inspector.js";
-import { Site } from "../browser/page.js";
-import { terraformPlan } from "../browser/plan.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { Site } from "../support/browser/page.js";
+import { terraformPlan } from "../support/browser/plan.js";
 
 await init();
 const site = await Site.open();

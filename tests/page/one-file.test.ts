@@ -11,8 +11,8 @@ import { afterAll, describe, expect, test } from "vitest";
 import { pageFolder } from "../../scripts/build/built.mjs";
 import { serve } from "../../scripts/serve/serve.mjs";
 import { readRequest } from "../../www/src/embed-message.js";
-import { editorText, Site } from "../browser/page.js";
-import { terraformPlan } from "../browser/plan.js";
+import { editorText, Site } from "../support/browser/page.js";
+import { terraformPlan } from "../support/browser/plan.js";
 
 const site = await Site.open();
 /** Around the frame: another site. */

@@ -3,7 +3,7 @@
 
 import { join } from "node:path";
 import { expect, inject, test } from "vitest";
-import { Site } from "../browser/page.js";
+import { Site } from "../support/browser/page.js";
 
 const site = await Site.open(join(inject("package"), "dist", "package"));
 

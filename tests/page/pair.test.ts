@@ -3,8 +3,8 @@
 
 import { readFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
-import { Site, violations } from "../browser/page.js";
-import { terraformPlan } from "../browser/plan.js";
+import { Site, violations } from "../support/browser/page.js";
+import { terraformPlan } from "../support/browser/plan.js";
 
 const site = await Site.open();
 const shown = await site.tab();

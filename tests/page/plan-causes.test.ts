@@ -2,9 +2,9 @@
 /** @module-tag thorough */
 
 import { describe, expect, test } from "vitest";
-import { oneLine, sharedInspector } from "../browser/inspector.js";
-import { onDisk, violations } from "../browser/page.js";
-import { alikePlan } from "../browser/plan.js";
+import { oneLine, sharedInspector } from "../support/browser/inspector.js";
+import { onDisk, violations } from "../support/browser/page.js";
+import { alikePlan } from "../support/browser/plan.js";
 import { cascadePlan, root, wordOf } from "../support/cascades.js";
 import { planOf, updated } from "../support/plans.js";
 

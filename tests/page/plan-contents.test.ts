@@ -2,8 +2,8 @@
 /** @module-tag thorough */
 
 import { expect, test } from "vitest";
-import { oneLine, PHONE, sharedInspector } from "../browser/inspector.js";
-import { violations } from "../browser/page.js";
+import { oneLine, PHONE, sharedInspector } from "../support/browser/inspector.js";
+import { violations } from "../support/browser/page.js";
 import { LONG_CREATIONS, longPlan } from "../support/long-plan.js";
 
 const { shown, page, inspector } = await sharedInspector();

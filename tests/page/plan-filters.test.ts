@@ -2,8 +2,8 @@
 /** @module-tag thorough */
 
 import { describe, expect, test } from "vitest";
-import { sharedInspector } from "../browser/inspector.js";
-import { alikePlan, ROWS } from "../browser/plan.js";
+import { sharedInspector } from "../support/browser/inspector.js";
+import { alikePlan, ROWS } from "../support/browser/plan.js";
 import { root } from "../support/cascades.js";
 import { planOf, replaced, updated } from "../support/plans.js";
 

@@ -3,9 +3,9 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { oneLine, sharedInspector } from "../browser/inspector.js";
-import { violations } from "../browser/page.js";
-import { alikePlan, calmPlan, ROWS, TOTALS, terraformPlan } from "../browser/plan.js";
+import { oneLine, sharedInspector } from "../support/browser/inspector.js";
+import { violations } from "../support/browser/page.js";
+import { alikePlan, calmPlan, ROWS, TOTALS, terraformPlan } from "../support/browser/plan.js";
 
 const { site, shown, page, inspector } = await sharedInspector();
 

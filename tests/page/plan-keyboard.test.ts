@@ -2,8 +2,8 @@
 /** @module-tag thorough */
 
 import { expect, test } from "vitest";
-import { sharedInspector } from "../browser/inspector.js";
-import { ROWS, terraformPlan } from "../browser/plan.js";
+import { sharedInspector } from "../support/browser/inspector.js";
+import { ROWS, terraformPlan } from "../support/browser/plan.js";
 
 const { shown, page, inspector } = await sharedInspector();
 const { keyboard } = page;

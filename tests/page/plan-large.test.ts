@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { sharedInspector } from "../browser/inspector.js";
-import { onDisk } from "../browser/page.js";
-import { ROWS, terraformPlan } from "../browser/plan.js";
+import { sharedInspector } from "../support/browser/inspector.js";
+import { onDisk } from "../support/browser/page.js";
+import { ROWS, terraformPlan } from "../support/browser/plan.js";
 
 const { page, inspector } = await sharedInspector();
 

@@ -3,9 +3,9 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { PHONE, sharedInspector } from "../browser/inspector.js";
-import { onDisk, violations } from "../browser/page.js";
-import { alikePlan, calmPlan, databricksPlan } from "../browser/plan.js";
+import { PHONE, sharedInspector } from "../support/browser/inspector.js";
+import { onDisk, violations } from "../support/browser/page.js";
+import { alikePlan, calmPlan, databricksPlan } from "../support/browser/plan.js";
 
 const { shown, page, inspector } = await sharedInspector();
 

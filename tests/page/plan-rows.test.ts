@@ -2,9 +2,9 @@
 /** @module-tag thorough */
 
 import { describe, expect, test } from "vitest";
-import { oneLine, sharedInspector } from "../browser/inspector.js";
-import { violations } from "../browser/page.js";
-import { databricksPlan, terraformPlan } from "../browser/plan.js";
+import { oneLine, sharedInspector } from "../support/browser/inspector.js";
+import { violations } from "../support/browser/page.js";
+import { databricksPlan, terraformPlan } from "../support/browser/plan.js";
 import { planOf } from "../support/plans.js";
 import { REPLACEMENT } from "../support/provider-log.js";
 

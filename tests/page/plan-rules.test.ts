@@ -2,9 +2,9 @@
 /** @module-tag thorough */
 
 import { describe, expect, test } from "vitest";
-import { sharedInspector } from "../browser/inspector.js";
-import { choose } from "../browser/page.js";
-import { ROWS, TOTALS, terraformPlan } from "../browser/plan.js";
+import { sharedInspector } from "../support/browser/inspector.js";
+import { choose } from "../support/browser/page.js";
+import { ROWS, TOTALS, terraformPlan } from "../support/browser/plan.js";
 import { planOf, replaced } from "../support/plans.js";
 
 const { shown, page, inspector } = await sharedInspector();

@@ -2,7 +2,7 @@
 /** @module-tag thorough */
 
 import { expect, test } from "vitest";
-import { sharedInspector } from "../browser/inspector.js";
+import { sharedInspector } from "../support/browser/inspector.js";
 import { PLANS, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
 import { root } from "../support/cascades.js";
 import { planOf, updated } from "../support/plans.js";

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { init, review } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
-import { oneLine, sharedInspector } from "../browser/inspector.js";
+import { oneLine, sharedInspector } from "../support/browser/inspector.js";
 import { plansIn, readPlan } from "../support/corpus.js";
 import { changedAddresses, terminalValues } from "../support/terminal-values.js";
 

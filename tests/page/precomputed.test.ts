@@ -7,10 +7,10 @@ import { describe, expect, test } from "vitest";
 import { compare, resourceTypes, review } from "whyreplace";
 import { facts } from "whyreplace/provider-facts";
 import { isCustomType } from "../../www/src/engine/needs-facts.js";
-import { Hosts, slotted } from "../browser/host.js";
-import { Inspector } from "../browser/inspector.js";
-import { editorText, Site, type VerdictEvent } from "../browser/page.js";
-import { terraformPlan } from "../browser/plan.js";
+import { Hosts, slotted } from "../support/browser/host.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { editorText, Site, type VerdictEvent } from "../support/browser/page.js";
+import { terraformPlan } from "../support/browser/plan.js";
 
 const site = await Site.open();
 const hosts = await Hosts.open();

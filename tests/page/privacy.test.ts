@@ -7,7 +7,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { Site } from "../browser/page.js";
+import { Site } from "../support/browser/page.js";
 
 const site = await Site.open();
 /** Another origin, which records every request and serves a page without a policy. */

@@ -2,7 +2,7 @@
 /** @module-tag thorough */
 
 import { beforeEach, describe, expect, test } from "vitest";
-import { Site, violations } from "../browser/page.js";
+import { Site, violations } from "../support/browser/page.js";
 
 const site = await Site.open();
 const shown = await site.tab();

@@ -4,8 +4,8 @@
 import { readFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
 import { init, readRules } from "whyreplace";
-import { Site, violations } from "../browser/page.js";
-import { terraformPlan } from "../browser/plan.js";
+import { Site, violations } from "../support/browser/page.js";
+import { terraformPlan } from "../support/browser/plan.js";
 
 await init();
 const site = await Site.open();

@@ -4,9 +4,9 @@
 import { afterEach, describe, expect, test } from "vitest";
 import type { PlainReport } from "whyreplace";
 import * as whyreplace from "whyreplace";
-import { Inspector } from "../browser/inspector.js";
-import { Site, violations } from "../browser/page.js";
-import { ROWS, terraformPlan } from "../browser/plan.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { Site, violations } from "../support/browser/page.js";
+import { ROWS, terraformPlan } from "../support/browser/plan.js";
 
 const site = await Site.open();
 const shown = await site.tab();

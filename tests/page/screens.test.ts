@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { beforeEach, describe, expect, test } from "vitest";
-import { Site, violations } from "../browser/page.js";
+import { Site, violations } from "../support/browser/page.js";
 
 const site = await Site.open();
 const shown = await site.tab();

@@ -3,9 +3,9 @@
 
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { beforeEach, describe, expect, test } from "vitest";
-import { Inspector } from "../browser/inspector.js";
-import { Shown, Site, violations } from "../browser/page.js";
-import { alikePlan, terraformPlan, UNCHANGED_VALUE, WITH_UNCHANGED_VALUE } from "../browser/plan.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { Shown, Site, violations } from "../support/browser/page.js";
+import { alikePlan, terraformPlan, UNCHANGED_VALUE, WITH_UNCHANGED_VALUE } from "../support/browser/plan.js";
 import { PLANS, SECRET_BY_RULE, tracesIn } from "../support/canaries.js";
 
 const site = await Site.open();

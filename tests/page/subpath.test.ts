@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync } from "node
 import { dirname, join } from "node:path";
 import { afterEach, expect, inject, test } from "vitest";
 import { pageFolder } from "../../scripts/build/built.mjs";
-import { Site } from "../browser/page.js";
+import { Site } from "../support/browser/page.js";
 
 const folder = mkdtempSync(join(dirname(inject("package")), "site-"));
 // Pages does not serve precompressed files.

@@ -4,9 +4,9 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { toFragment } from "whyreplace";
 import { FIELD_LIMIT } from "../../www/src/engine/source.js";
-import { Inspector } from "../browser/inspector.js";
-import { Site, violations } from "../browser/page.js";
-import { alikePlan, terraformPlan } from "../browser/plan.js";
+import { Inspector } from "../support/browser/inspector.js";
+import { Site, violations } from "../support/browser/page.js";
+import { alikePlan, terraformPlan } from "../support/browser/plan.js";
 import { planOf, updated } from "../support/plans.js";
 
 const site = await Site.open();

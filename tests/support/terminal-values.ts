@@ -1,8 +1,8 @@
 // The addresses and values that the plan inspector must show without a click.
 
 import type { PlainPlan } from "#package/model/report.js";
-import { displayName } from "#package/view/plan/heading.js";
-import { isListed } from "#package/view/plan/outline.js";
+import { isListed } from "#package/view/plan/outline/outline.js";
+import { displayName } from "#package/view/plan/resource/labels.js";
 import { planView } from "#package/view/report.js";
 import type { AttributeView, ChangeView } from "#package/view/types.js";
 import { spanText } from "#package/view/values/display.js";

@@ -2,7 +2,7 @@
 
 import { capitalize, joined, pluralize, unlessEmpty } from "../../text/strings.js";
 import { adviceLabel, headingOf, treeOf } from "../../view/captions.js";
-import { isDeep } from "../../view/plan/cascade.js";
+import { isDeep } from "../../view/plan/change/cascade.js";
 import { code, joinRich, plainText, rich } from "../../view/rich-text.js";
 import type { AdviceView, ChangeView, RichText } from "../../view/types.js";
 import { diffBlock } from "./diff.js";

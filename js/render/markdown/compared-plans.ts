@@ -1,5 +1,5 @@
 import type { ComparedPlans } from "../../model/compared-plans.js";
-import { comparedPlansView } from "../../view/plan/compared-plans.js";
+import { comparedPlansView } from "../../view/plan/summary/compared-plans.js";
 import { type MarkdownOptions, renderMarkdown } from "./report.js";
 
 /**

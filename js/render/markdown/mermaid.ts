@@ -3,8 +3,8 @@
 import { compactName } from "../../text/names.js";
 import { pluralize, withNamedCharacters } from "../../text/strings.js";
 import { actionCaption } from "../../view/captions.js";
-import { abridge } from "../../view/plan/cascade.js";
-import { mayLoseData } from "../../view/plan/heading.js";
+import { abridge } from "../../view/plan/change/cascade.js";
+import { mayLoseData } from "../../view/plan/resource/labels.js";
 import type { CascadeEdge, CascadeNode, CascadeView } from "../../view/types.js";
 import { elide } from "../../view/values/text-diff.js";
 import { codeBlock } from "./escape.js";

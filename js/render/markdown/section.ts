@@ -2,7 +2,7 @@
 
 import { groupBy } from "../../text/collections.js";
 import { ACCESS_TITLE, headingOf, needsHeading, remarksOf } from "../../view/captions.js";
-import { TRACE_TITLE } from "../../view/plan/trace.js";
+import { TRACE_TITLE } from "../../view/plan/change/trace.js";
 import { code, joinRich, plainText } from "../../view/rich-text.js";
 import type { AttributeView, ChangeView, RichText, SectionView } from "../../view/types.js";
 import { causeBlocks } from "./cause.js";

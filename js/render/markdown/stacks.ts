@@ -1,7 +1,7 @@
 // The overview of several stacks, and the stacks that share a section.
 
 import { groupBy, type NonEmpty } from "../../text/collections.js";
-import { stackRank } from "../../view/plan/stacks.js";
+import { stackRank } from "../../view/plan/outline/stacks.js";
 import { joinRich, rich } from "../../view/rich-text.js";
 import type { GateView, SectionView } from "../../view/types.js";
 import { bold, inline, tableHeader, tableRow } from "./escape.js";

@@ -1,7 +1,7 @@
 // Prints a plan: totals, alerts, the changes of each stack, and remarks.
 
 import { ACCESS_TITLE, alertedResources, omissionCaption, RESOLVED_TITLE } from "../../view/captions.js";
-import { TRACE_TITLE } from "../../view/plan/trace.js";
+import { TRACE_TITLE } from "../../view/plan/change/trace.js";
 import { plainText } from "../../view/rich-text.js";
 import type { ChangeView, PlanAlert, PlanSummary, PlanView, SectionView } from "../../view/types.js";
 import { attributeLines } from "./attributes.js";

@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../generated/types.js";
 import type { PlainReport, Resource } from "../../model/report.js";
 import { pluralize } from "../../text/strings.js";
-import { changeView } from "../../view/plan/change.js";
+import { changeView } from "../../view/plan/change/change.js";
 import { reportView } from "../../view/report.js";
 import type { ChangeView, GateView, ReportView } from "../../view/types.js";
 import { changeLines } from "./change.js";

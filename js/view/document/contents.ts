@@ -3,7 +3,7 @@
 import type { Resource } from "../../model/report.js";
 import { countBy, groupBy, truncate } from "../../text/collections.js";
 import { addressParts, INSTANCE_KEY, isUrn, modulesOf } from "../../text/names.js";
-import { headlineTotals } from "../plan/totals.js";
+import { headlineTotals } from "../plan/summary/totals.js";
 import type { ContentsView, SectionView } from "./types.js";
 
 /** A plan with fewer changes has no sections. */

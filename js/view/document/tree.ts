@@ -2,8 +2,8 @@
 
 import type { Resource } from "../../model/report.js";
 import { groupBy } from "../../text/collections.js";
-import { throughReads } from "../plan/cascade.js";
-import type { ChangeGroup } from "../plan/outline.js";
+import { throughReads } from "../plan/change/cascade.js";
+import type { ChangeGroup } from "../plan/outline/outline.js";
 
 export interface RowPosition {
   resource: Resource;

@@ -1,6 +1,7 @@
 // Says where a verdict on two documents comes from, and how to get a more definite one.
 
 import type { Conclusion, Coverage, DiffRow, KeyReasonKind, Prediction } from "../../generated/types.js";
+import { causesOf, isKnownChange, isRespelled, isUnaligned, isUncomparable } from "../../model/conclusion.js";
 import { type Difference, diagnosisOf, listedIn } from "../../model/differences.js";
 import { isCleared, isTypeMismatch } from "../../model/labels.js";
 import { isLess } from "../../model/verdict.js";
@@ -11,7 +12,6 @@ import { PAIR_TOOL_NAMES } from "../../tools/index.js";
 import { previewFor } from "../../tools/predictions.js";
 import { code, enumerate, fromMarkup, joinRich, MAX_NAMED, rich } from "../rich-text.js";
 import type { RichText, VerdictOptions } from "../types.js";
-import { causesOf, isKnownChange, isRespelled, isUnaligned, isUncomparable } from "./conclusion.js";
 import { keysText } from "./fix.js";
 
 const RESPELLED_HINT = ["Write the keys of both documents in one spelling to get a verdict."];

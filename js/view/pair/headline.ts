@@ -1,6 +1,7 @@
 // States the conclusion about two documents in one line. It never contains user input.
 
 import type { Conclusion, Prediction } from "../../generated/types.js";
+import { causesOf, engineKeys, isKnownChange, isRespelled, isUnaligned } from "../../model/conclusion.js";
 import { type Difference, diagnosisOf } from "../../model/differences.js";
 import { isCleared, isTypeMismatch } from "../../model/labels.js";
 import type { ComparedResource } from "../../model/report.js";
@@ -8,7 +9,6 @@ import { actionRank } from "../../model/verdict.js";
 import { pluralize } from "../../text/strings.js";
 import { rich } from "../rich-text.js";
 import type { RichText } from "../types.js";
-import { causesOf, engineKeys, isKnownChange, isRespelled, isUnaligned } from "./conclusion.js";
 import { keysText } from "./fix.js";
 
 const RESPELLED = "the documents spell their keys differently";

@@ -1,7 +1,13 @@
 // Builds the view of two documents.
 
-import { conclusionOf } from "../../compat/conclusion.js";
 import type { DiffRow, Finding, InnerRule, KeyReason, ValueChange } from "../../generated/types.js";
+import {
+  conclusionOf,
+  ENGINE_KEY_LABEL,
+  embeddedMismatches,
+  engineKeys,
+  isUnaligned,
+} from "../../model/conclusion.js";
 import {
   type Difference,
   diagnosisOf,
@@ -23,7 +29,6 @@ import type { ComparisonView, PairAttribute, PairView, RichText, ViewOptions } f
 import { attributeView } from "../values/attribute.js";
 import { valueDiff, valueView } from "../values/display.js";
 import { foldRows } from "../values/fold.js";
-import { ENGINE_KEY_LABEL, embeddedMismatches, engineKeys, isUnaligned } from "./conclusion.js";
 import { forcingMarker } from "./row-effects.js";
 import { pairVerdict } from "./verdict.js";
 

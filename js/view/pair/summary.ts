@@ -1,7 +1,7 @@
 // The page's single verdict on two documents: a name, its reason and a footnote.
 
-import { conclusionOf } from "../../compat/conclusion.js";
 import type { Conclusion, Prediction } from "../../generated/types.js";
+import { conclusionOf } from "../../model/conclusion.js";
 import type { ComparedResource } from "../../model/report.js";
 import { isLess } from "../../model/verdict.js";
 import { capitalize, joined, pluralize, withPeriod } from "../../text/strings.js";

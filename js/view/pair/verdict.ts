@@ -1,7 +1,7 @@
 // Words the core's conclusion about two documents: a headline, at most two outcomes and a fix.
 
-import { conclusionOf } from "../../compat/conclusion.js";
 import type { Conclusion, PredictedVerdict, Prediction } from "../../generated/types.js";
+import { conclusionOf } from "../../model/conclusion.js";
 import { type Difference, isServerSet } from "../../model/differences.js";
 import { isTypeMismatch } from "../../model/labels.js";
 import type { ComparedResource } from "../../model/report.js";

@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-/// The characters of a value that its sketch has, after any long unchanged prefix. `js/view/plan/sketch.ts` does the same.
+/// The characters of a value that its sketch has, after any long unchanged prefix. `js/view/plan/outline/sketch.ts` does the same.
 const SKETCH_LENGTH: usize = 200;
 
 /// Resources with equal keys have equal diffs. Computed values are left out, because their prior values differ between objects.

@@ -52,7 +52,7 @@ pub const ACCESSORS: [(&str, Accessor); 38] = [
         let names = ["password", "text", "blanks", "lines", "json", "tags.deep", "retyped", "marked"];
         format!("{:?}", comparison.settings(id, &names.map(str::to_owned)))
     }),
-    // It returns the new document's own secrets by design. tests/package/pair-fix.test.ts checks that it has none of the old one.
+    // It returns the new document's own secrets by design. tests/package/pairs/pair-fix.test.ts checks that it has none of the old one.
     ("corrected_new", |comparison, _| comparison.corrected_new().is_some().to_string()),
     // The other accessors read the result of deciding again.
     ("with_secrets_of", |_, _| String::new()),

@@ -6,7 +6,7 @@ import { differencesIn, losslessConversion, supportedSuggestions } from "#packag
 import type { Report } from "#package/model/report.js";
 import { isPlan, isWholePlan, resourcesOf } from "#package/model/resources.js";
 import { withWildcards } from "#package/text/path-syntax.js";
-import { shownDiagnostics } from "#package/view/plan/fragment.js";
+import { shownDiagnostics } from "#package/view/plan/summary/fragment.js";
 import { prettyJson } from "../report/export.js";
 import { Presenter, unlistedKeys } from "../report/presenter.js";
 import type { ResourceDetail, Result, Selection } from "../report/types.js";

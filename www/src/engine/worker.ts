@@ -4,7 +4,7 @@ import { call, instantiateFrom, start } from "#package/bridge/module.js";
 import { type BothSides, splitSides } from "#package/bridge/sides.js";
 import { topLevelKeysOf } from "#package/bridge/source.js";
 import { isPlan } from "#package/model/resources.js";
-import { earlyTotals } from "#package/view/plan/summary.js";
+import { earlyTotals } from "#package/view/plan/summary/summary.js";
 import { documentQueries } from "../report/document.js";
 import { DisplayError } from "../report/errors.js";
 import { exportedText, textBlob } from "../report/export.js";

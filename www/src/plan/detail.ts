@@ -8,7 +8,7 @@ import type { Truncated } from "#package/text/collections.js";
 import { shortAddress } from "#package/text/names.js";
 import { textFor } from "#package/text/strings.js";
 import type { RowView } from "#package/view/document/types.js";
-import { TRACE_TITLE } from "#package/view/plan/trace.js";
+import { TRACE_TITLE } from "#package/view/plan/change/trace.js";
 import { plainText } from "#package/view/rich-text.js";
 import type { AdviceView, AttributeView } from "#package/view/types.js";
 import type { ResourceDetail } from "../report/types.js";

@@ -3,7 +3,7 @@
 import type { Action } from "#package/generated/types.js";
 import type { Truncated } from "#package/text/collections.js";
 import type { CardView, ContentsView, RowView } from "#package/view/document/types.js";
-import type { StackHeading } from "#package/view/plan/stacks.js";
+import type { StackHeading } from "#package/view/plan/outline/stacks.js";
 import type { PlanHeading } from "#package/view/report.js";
 import type { ActionTotal } from "#package/view/types.js";
 

@@ -6,10 +6,10 @@ import { countBy, emptyList, truncate } from "#package/text/collections.js";
 import { StackCards } from "#package/view/document/cards.js";
 import { contentsOf } from "#package/view/document/contents.js";
 import type { CardView, RowSlot, RowView } from "#package/view/document/types.js";
-import { displayName } from "#package/view/plan/heading.js";
-import { risksOf } from "#package/view/plan/risks.js";
-import type { OutlinedStack } from "#package/view/plan/stacks.js";
-import { stackRank, stacksOf } from "#package/view/plan/stacks.js";
+import type { OutlinedStack } from "#package/view/plan/outline/stacks.js";
+import { stackRank, stacksOf } from "#package/view/plan/outline/stacks.js";
+import { displayName } from "#package/view/plan/resource/labels.js";
+import { risksOf } from "#package/view/plan/summary/risks.js";
 import { planHeading } from "#package/view/report.js";
 import type { RiskView } from "#package/view/types.js";
 import type {

@@ -3,10 +3,10 @@
 import { happensTo, hasAction, isPast } from "#package/model/actions.js";
 import { isLost } from "#package/model/impact.js";
 import type { PlainPlan, Resource } from "#package/model/report.js";
-import type { DriftSelection } from "#package/view/plan/drift.js";
-import { resourceHeading } from "#package/view/plan/heading.js";
-import { looksAvoidable } from "#package/view/plan/summary.js";
-import { actionTotals } from "#package/view/plan/totals.js";
+import type { DriftSelection } from "#package/view/plan/outline/drift.js";
+import { resourceHeading } from "#package/view/plan/resource/labels.js";
+import { looksAvoidable } from "#package/view/plan/summary/summary.js";
+import { actionTotals } from "#package/view/plan/summary/totals.js";
 import type { Filter } from "./document-types.js";
 
 export function filtersByResource(

@@ -1,20 +1,19 @@
 // Builds the data that the page displays from the view model. Runs in the worker, or in the page for a saved report.
 
 import type { Finding, PlainReport, Resource, UnlistedKey, UnlistedKind } from "whyreplace";
-import { conclusionOf } from "#package/compat/conclusion.js";
 import type { DiffRow } from "#package/generated/types.js";
+import { conclusionOf, engineKeys } from "#package/model/conclusion.js";
 import { type Difference, differenceOf, differencesOf, isServerSet } from "#package/model/differences.js";
 import { isOmitted } from "#package/model/labels.js";
 import type { PlainPlan, Report } from "#package/model/report.js";
 import { isPlan, isWholePlan, resourcesOf, spellingsOf, withOthers } from "#package/model/resources.js";
 import { rowsByDifference, rowsOf } from "#package/model/rows.js";
-import { engineKeys } from "#package/view/pair/conclusion.js";
-import { keyEffects } from "#package/view/pair/effect.js";
+import { truncate } from "#package/text/collections.js";
 import { pairDifferences, possiblyComputed } from "#package/view/pair/index.js";
 import { EFFECTS, type KeyEffect, NOT_COMPARED, rowEffects } from "#package/view/pair/row-effects.js";
 import { pairSummary } from "#package/view/pair/summary.js";
 import { pairVerdict } from "#package/view/pair/verdict.js";
-import { shownDiagnostics } from "#package/view/plan/fragment.js";
+import { shownDiagnostics } from "#package/view/plan/summary/fragment.js";
 import { hasDiagnosis } from "#package/view/values/attribute.js";
 import { foldedRows } from "#package/view/values/attributes.js";
 import { PlanDocument } from "./document.js";
@@ -129,7 +128,7 @@ export class Presenter {
     const unruled = live && showsPlan(report) && resource.happens ? withOthers(live.withoutRules()) : [];
     const differences = showsPlan(report) ? differencesOf(resource) : pairDifferences(resource);
     const rows = rowsByDifference(rowsOf(resource), differences);
-    const effects = showsPlan(report) ? undefined : effectsOf(resource, rows);
+    const effects = showsPlan(report) ? undefined : rowEffects(resource, rows);
     const rank = (difference: Difference) => EFFECTS.indexOf(effects?.get(difference)?.kind ?? "ignored");
     differences.sort((a, b) => rank(a) - rank(b));
     return {
@@ -171,52 +170,18 @@ export class Presenter {
   }
 
   #rows(opened: OpenEntry, selection: Selection): ResourceDetail["rows"] {
-    const { openGroups, openRows, rowLimit, valueLimits } = selection;
-    const { resource, planned, differences, change } = opened;
-
-    const inPlan = planned === resource ? [] : [...planned.findings, ...planned.groups];
-    const forces = new Map(inPlan.map(({ path, forcesReplace }) => [path, forcesReplace]));
-    const shown = new Set(change ? foldedRows(resource, {}, { limit: Infinity }).shown : []);
-    const diffRows = (difference: Difference) => opened.rows.get(difference) ?? [];
-
-    const ofEngine = change ? new Set<string>() : engineKeys(conclusionOf(resource));
-
     const computed = (this.live?.computed ?? []).map(({ finding }) =>
       differenceOf({ ...finding, class: "ignored", forcesReplace: false }),
     );
     const onlyInOld = new Set([...removedKeys(opened), ...computed]);
-    const ordered = [
-      ...differences.filter((each) => !onlyInOld.has(each) && diffRows(each).length > 0),
-      ...[...onlyInOld].sort(byOldOffset),
-    ];
-    const all = ordered.flatMap((difference) => {
-      const members = difference.group && openGroups.includes(difference.path) ? difference.findings : [];
-      return [undefined, ...members].map((member) => ({ difference, member }));
-    });
+    const lines = tableLines(opened, onlyInOld, selection.openGroups);
 
-    const items = all.slice(0, rowLimit).map(({ difference, member }): Row => {
-      const row = member ? findingRow(member, valueLimits) : differenceRow(difference, selection);
-      const answer = difference.class === "ignored" ? "computed" : "removed";
-      if (onlyInOld.has(difference) && answer === "computed")
-        return { ...row, onlyInOld: answer, effect: NOT_COMPARED };
-
-      const fields = diffFields(member ? [] : diffRows(difference));
-      const isNested = change === null && !onlyInOld.has(difference);
-      return {
-        ...row,
-        nesting: isNested ? nestingOf(member ? difference.path : (fields.label ?? row.path)) : undefined,
-        isEngineKey: ofEngine.has(row.path),
-        onlyInOld: onlyInOld.has(difference) ? answer : undefined,
-        forcesReplace: forces.get(row.path) ?? row.forcesReplace,
-        collapsed:
-          change === null ? isServerSet(difference) : !diffRows(difference).some((each) => shown.has(each)),
-        isOrdinary: change !== null && !diffRows(difference).some(needsLabel),
-        effect: member ? undefined : opened.effects?.get(difference),
-        ...fields,
-        detail: openRows.includes(row.path) ? this.#rowDetail(opened, row) : undefined,
-      };
+    const rowOf = rowBuilder(opened, onlyInOld, selection);
+    return truncate(lines, selection.rowLimit, (line) => {
+      const row = rowOf(line);
+      const isOpen = selection.openRows.includes(row.path) && row.onlyInOld !== "computed";
+      return isOpen ? { ...row, detail: this.#rowDetail(opened, row) } : row;
     });
-    return { items, omitted: all.length - items.length };
   }
 
   #rowDetail({ rowDetails }: OpenEntry, { id, path, positions }: Row): Row["detail"] {
@@ -276,7 +241,76 @@ function entriesOf(report: PlainReport): Entry[] {
   );
 }
 
-function effectsOf(resource: Resource, rows: OpenEntry["rows"]): Map<Difference, KeyEffect> {
-  const hasEffects = resource.rows?.some(({ effect }) => effect !== undefined);
-  return hasEffects ? rowEffects(resource, rows) : keyEffects(resource, [...rows.keys()]);
+/** A row of the table: a difference, or one member of an open group. */
+interface TableLine {
+  difference: Difference;
+  member?: Difference["findings"][number];
+}
+
+/** The keys that only Old has come last, in the order of its text. */
+function tableLines(
+  opened: OpenEntry,
+  onlyInOld: ReadonlySet<Difference>,
+  openGroups: readonly string[],
+): TableLine[] {
+  const inBoth = opened.differences.filter((each) => !onlyInOld.has(each) && opened.rows.get(each)?.length);
+
+  return [...inBoth, ...[...onlyInOld].sort(byOldOffset)].flatMap((difference) => {
+    const members = difference.group && openGroups.includes(difference.path) ? difference.findings : [];
+    return [{ difference }, ...members.map((member) => ({ difference, member }))];
+  });
+}
+
+function rowBuilder(
+  opened: OpenEntry,
+  onlyInOld: ReadonlySet<Difference>,
+  selection: Selection,
+): (line: TableLine) => Row {
+  const placeOf = opened.change ? placeInPlan(opened) : placeInPair(opened, onlyInOld);
+
+  return (line) => {
+    const { difference, member } = line;
+    const row = member ? findingRow(member, selection.valueLimits) : differenceRow(difference, selection);
+    if (onlyInOld.has(difference) && difference.class === "ignored")
+      return { ...row, onlyInOld: "computed", effect: NOT_COMPARED };
+
+    const fields = diffFields(member ? [] : (opened.rows.get(difference) ?? []));
+    const labeled = {
+      ...row,
+      ...fields,
+      onlyInOld: onlyInOld.has(difference) ? ("removed" as const) : undefined,
+    };
+    return { ...labeled, ...placeOf(line, labeled) };
+  };
+}
+
+type RowPlacer = (line: TableLine, row: Row) => Partial<Row>;
+
+/** In a plan, a row forces replacement as planned, whatever the rules say. It is collapsed if the closed row hides it. */
+function placeInPlan({ resource, planned, rows }: OpenEntry): RowPlacer {
+  const withoutRules = planned === resource ? [] : [...planned.findings, ...planned.groups];
+  const forces = new Map(withoutRules.map(({ path, forcesReplace }) => [path, forcesReplace]));
+  const shown = new Set(foldedRows(resource, {}, { limit: Infinity }).shown);
+
+  return ({ difference }, row) => {
+    const diffRows = rows.get(difference) ?? [];
+    return {
+      forcesReplace: forces.get(row.path) ?? row.forcesReplace,
+      collapsed: !diffRows.some((each) => shown.has(each)),
+      isOrdinary: !diffRows.some(needsLabel),
+    };
+  };
+}
+
+function placeInPair({ resource, effects }: OpenEntry, onlyInOld: ReadonlySet<Difference>): RowPlacer {
+  const ofEngine = engineKeys(conclusionOf(resource));
+
+  return ({ difference, member }, row) => ({
+    nesting: onlyInOld.has(difference)
+      ? undefined
+      : nestingOf(member ? difference.path : (row.label ?? row.path)),
+    isEngineKey: ofEngine.has(row.path),
+    collapsed: isServerSet(difference),
+    effect: member ? undefined : effects?.get(difference),
+  });
 }

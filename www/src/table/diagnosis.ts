@@ -1,5 +1,5 @@
+import { ENGINE_KEY_LABEL } from "#package/model/conclusion.js";
 import { isCleared, labelOf } from "#package/model/labels.js";
-import { ENGINE_KEY_LABEL } from "#package/view/pair/conclusion.js";
 import type { Row } from "../report/types.js";
 
 const EFFECT_TONE = {

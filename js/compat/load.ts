@@ -1,0 +1,22 @@
+// Completes a stored report for display, so that no view needs to know which release wrote it.
+
+import { isLive } from "../bridge/source.js";
+import type { ComparedResource, PlainReport } from "../model/report.js";
+import { isPlan } from "../model/resources.js";
+import { derivedConclusion } from "./conclusion.js";
+import { rowsWithEffects } from "./effects.js";
+import { migrateReport } from "./migrate.js";
+
+export const loadReport = (stored: unknown): PlainReport => withConclusions(migrateReport(stored));
+
+/** Gives two documents, or each resource of a diff log, the verdict, fix and row effects that older reports lack. */
+export function withConclusions(report: PlainReport): PlainReport {
+  if (isLive(report) || report.format === "refused") return report;
+  if (!isPlan(report)) return concluded(report);
+  return report.format === "diff-log" ? { ...report, resources: report.resources.map(concluded) } : report;
+}
+
+function concluded<Compared extends ComparedResource>(resource: Compared): Compared {
+  const conclusion = resource.conclusion ?? derivedConclusion(resource);
+  return { ...resource, conclusion, rows: rowsWithEffects(resource, conclusion) };
+}

@@ -1,0 +1,48 @@
+// Relates a conclusion to the differences of its documents.
+
+import type { Conclusion, KeyReason, Prediction } from "../generated/types.js";
+import { type Difference, diagnosisOf, isOnlyInOld } from "./differences.js";
+import type { ComparedResource } from "./report.js";
+
+/** The core concludes every pair of documents, and `loadReport` every stored one. */
+export function conclusionOf({ conclusion }: ComparedResource): Conclusion {
+  if (conclusion === undefined) throw new Error("the report has no conclusion");
+  return conclusion;
+}
+
+export const isUnaligned = ({ reasons }: Conclusion): boolean =>
+  reasons.some(({ kind }) => kind === "unaligned");
+
+/** A key that only Old has is an open question instead. */
+export const isKnownChange = (difference: Difference): boolean =>
+  diagnosisOf(difference).reallyChanges === "yes" && !isOnlyInOld(difference);
+
+/** Whether an unknown or sensitive value hides whether the key changes. */
+export const isUncomparable = (difference: Difference): boolean =>
+  ["unknown", "masked"].includes(difference.class) && diagnosisOf(difference).reallyChanges !== "yes";
+
+const isInside = (path: string, outer: string): boolean =>
+  path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
+
+const attributeOf = (path: string): string => path.replace(/[.[].*/s, "");
+
+/** Under an inferred type, lists can be matched differently. A path without a difference of its own then selects its whole attribute. */
+export function causesOf({ paths }: Prediction, differences: readonly Difference[]): Difference[] {
+  const exact = new Set(paths);
+  const listed = new Set(differences.map(({ path }) => path));
+  const attributes = new Set(paths.filter((path) => !listed.has(path)).map(attributeOf));
+  return differences.filter(({ path }) => exact.has(path) || attributes.has(attributeOf(path)));
+}
+
+/** The type mismatches inside the JSON string at a path. */
+export const embeddedMismatches = ({ reasons }: Conclusion, host: string): KeyReason[] =>
+  reasons.filter(({ kind, path }) => kind === "embedded-mismatch" && isInside(path, host));
+
+export const isRespelled = ({ reasons }: Conclusion): boolean =>
+  reasons.some(({ kind }) => kind === "respelled");
+
+/** The paths that differ in Pulumi's own keys, which a provider does not compare. */
+export const engineKeys = ({ reasons }: Conclusion): Set<string> =>
+  new Set(reasons.filter(({ kind }) => kind === "engine-key").map(({ path }) => path));
+
+export const ENGINE_KEY_LABEL = "Pulumi metadata";

@@ -1,0 +1,267 @@
+// Lays out the advice that the core marks as primary. Most changes are intended, so only recommended fixes come with code by default.
+
+import { introductionOf } from "../../../compat/fixes.js";
+import { happensTo, hasEvent, isPast } from "../../../model/actions.js";
+import type { Fix, Snippet } from "../../../model/fix.js";
+import { isLost } from "../../../model/impact.js";
+import type { PlanCause, Resource } from "../../../model/report.js";
+import { groupBy } from "../../../text/collections.js";
+import { shortAddress } from "../../../text/names.js";
+import { capitalize, pluralize } from "../../../text/strings.js";
+import { limitOf } from "../../limits.js";
+import { code, fromMarkup, joinRich, MAX_NAMED, plainText, rich } from "../../rich-text.js";
+import type { AdviceView, ViewOptions } from "../../types.js";
+import type { ChangeGroup } from "../outline/outline.js";
+import { dataRisk, impactKey } from "../resource/impact.js";
+import { displayName } from "../resource/labels.js";
+
+export interface AdviceOptions extends ViewOptions {
+  /** The code and steps that the report has already shown, each with its resource. Applying a snippet twice can fail. */
+  shownAdvice?: Map<string, string>;
+  /** Whether the input is so small that its user is asking why, and wants advice on every change. */
+  isQuestion?: boolean;
+  /** Whether the input is an excerpt of a plan. Its reader gets the steps of a migration only on request. */
+  isFragment?: boolean;
+  /** Whether there is room for all the code of the first root, as on the page. */
+  withAllCode?: boolean;
+}
+
+/** The verbose report repeats a snippet up to this length. A longer one covers many resources, so it is printed once. */
+const MAX_REPEATED = 1_000;
+
+/** Advice up to this length is repeated, because a reference to it would be no shorter. */
+const MAX_REPEATED_TEXT = 80;
+
+const LABEL = {
+  recommended: "Fix",
+  "if-unintended": "If unintended",
+  "if-intended": "If intended",
+} satisfies Record<Fix["when"], string>;
+
+/** A report that a newer release stored can have names that the tables lack. They are shown as plain words. */
+const wordingOf = (table: Record<string, string>, name: string): string =>
+  (Object.hasOwn(table, name) && table[name]) || name.replace(/[^a-z\d-]/gi, " ");
+
+type AdvisedGroup = Pick<ChangeGroup, "roots" | "dependents">;
+
+/** If the values of the roots differ, advice that quotes a value names the root that has it. */
+export function adviceFor(group: AdvisedGroup, options: AdviceOptions, valuesDiffer = false): AdviceView[] {
+  if (isPast(group.roots[0])) return [];
+  const fixes = options.verbose ? group.roots[0].fixes : defaultFixes(group, options);
+  return [...fixViews(fixes, group, options, valuesDiffer), ...dependentAdvice(group, options)];
+}
+
+/** The fixes of a resource that only the verbose report prints, with their code. */
+export function furtherAdvice(group: AdvisedGroup, options: AdviceOptions): AdviceView[] {
+  const [root] = group.roots;
+  const shown = defaultFixes(group, options);
+  const others = isPast(root) ? [] : root.fixes.filter((fix) => !shown.includes(fix));
+  return fixViews(others, { roots: [root], dependents: [] }, { verbose: true });
+}
+
+function fixViews(
+  fixes: readonly Fix[],
+  group: AdvisedGroup,
+  options: AdviceOptions,
+  valuesDiffer = false,
+): AdviceView[] {
+  const [root] = group.roots;
+  const advice = fixes.map((fix) => ({
+    ...fixView(fix, group, options),
+    subject: subjectOf(fix, root, valuesDiffer),
+  }));
+  return options.verbose ? advice : advice.map((each) => withoutRepetition(each, root, options));
+}
+
+/** Refers to an earlier resource instead of repeating its steps or its text. */
+function withoutRepetition(advice: AdviceView, root: Resource, options: AdviceOptions): AdviceView {
+  const { when, summary, text, steps, snippets, repeated } = advice;
+  const isProcedure = when === "if-intended" && !options.isFragment;
+  const isLong = plainText(text).length > MAX_REPEATED_TEXT;
+  if (repeated || snippets.length > 0 || !(isProcedure || isLong)) return advice;
+
+  const earlier = shownFor(JSON.stringify([text, steps]), root, options);
+  if (earlier === undefined) return advice;
+
+  const reference = isProcedure
+    ? rich`${summary} Follow the steps for ${code(earlier)}.`
+    : rich`As for ${code(earlier)}.`;
+  return { ...advice, text: reference, steps: [], repeated: true };
+}
+
+/** The advice for an edit as a whole. */
+export const causeAdvice = ({ fixes }: PlanCause, root: Resource): AdviceView[] =>
+  fixes.map((fix) => fixView(fix, { roots: [root], dependents: [] }, {}));
+
+/** A dependent inherits the fix for the root of its cascade. */
+function subjectOf({ kind, when, address }: Fix, root: Resource, valuesDiffer: boolean): string | null {
+  if (kind !== "keep") return null;
+  if (address !== root.address) return shortAddress(address);
+  return valuesDiffer && when !== "recommended" ? displayName(root, false) : null;
+}
+
+/** The advice that a root cannot give: how to keep the data of its dependents, and how to narrow their trigger. */
+function dependentAdvice({ dependents }: AdvisedGroup, options: AdviceOptions): AdviceView[] {
+  const stateful = groupBy(
+    dependents.filter((each) => dataRisk(each) > 0),
+    impactKey,
+  );
+  const examples = [...stateful.values()].slice(0, MAX_NAMED).map(([first]) => first);
+  const triggered = dependents.filter((each) => hasEvent(each, "trigger")).slice(0, 1);
+
+  return [...new Set([...examples, ...triggered])].flatMap((resource) => {
+    const group: AdvisedGroup = { roots: [resource], dependents: [] };
+    const isTriggered = hasEvent(resource, "trigger");
+    const fixes = (isPast(resource) ? [] : defaultFixes(group, options)).filter(
+      ({ address, when }) => address === resource.address && (isTriggered || when === "if-intended"),
+    );
+    const subject = displayName(resource, false);
+    return fixViews(fixes, group, options).map((advice) => ({ ...advice, subject }));
+  });
+}
+
+/** A review does not speculate: it prints a plain and complete undo, or none. */
+function forReview(fix: Fix): Fix[] {
+  const { reviewText, notable: _, ...rest } = fix;
+  if (reviewText === undefined) return [fix];
+  if (reviewText === "") return [];
+
+  const snippets = reviewText === fix.summary ? fix.snippets : [];
+  return [{ ...rest, kind: "keep", text: reviewText, summary: reviewText, cost: "", snippets }];
+}
+
+/** In a review, an ordinary update or removal gets no advice on how to undo it. */
+function defaultFixes({ roots: [root], dependents }: AdvisedGroup, { isQuestion }: AdviceOptions): Fix[] {
+  const isRisky = happensTo(root).action === "replace" || dataRisk(root) > 0 || dependents.some(isLost);
+  const fixes = isQuestion ? root.fixes : root.fixes.flatMap(forReview);
+
+  return fixes.filter(({ primary, when, notable }) => {
+    const isFromNewerRelease = !Object.hasOwn(LABEL, when);
+    const isRelevant = when !== "if-unintended" || notable || isQuestion || isRisky;
+    return (primary || isFromNewerRelease) && isRelevant;
+  });
+}
+
+function labelOf({ kind, when }: Fix): string {
+  if (kind === "find-cause" || kind === "inspect") return "Next step";
+  if (kind === "move" && when === "if-unintended") return "If this is a rename";
+  return capitalize(wordingOf(LABEL, when));
+}
+
+function adviceView(fix: Fix, sentences: string[], snippets: Snippet[] = []): AdviceView {
+  const { kind, when, summary } = fix;
+  const text = joinRich(sentences.map(fromMarkup));
+  return {
+    kind,
+    when,
+    label: labelOf(fix),
+    subject: null,
+    recommended: when === "recommended",
+    repeated: false,
+    summary: fromMarkup(summary),
+    text,
+    steps: [],
+    snippets,
+  };
+}
+
+/** Presents a fix as steps, as text alone, or as text with code. */
+function fixView(fix: Fix, { roots }: AdvisedGroup, options: AdviceOptions): AdviceView {
+  if (fix.steps !== undefined) return procedureView(fix, fix.steps, options);
+  if (fix.snippets.length === 0) return textView(fix);
+
+  const isBrief = fix.when === "if-unintended" && !fix.notable;
+  if (options.withAllCode && (isBrief || roots.length === 1))
+    return codeView(fix, [roots[0]], { verbose: true });
+  return isBrief && !options.verbose ? textView(fix) : codeView(fix, roots, options);
+}
+
+function procedureView(
+  fix: Fix,
+  steps: readonly string[],
+  { isFragment, verbose }: AdviceOptions,
+): AdviceView {
+  const introduction = introductionOf(fix);
+  if (isFragment && !verbose)
+    return adviceView(fix, [introduction, "Use `--verbose` for the steps.", fix.cost]);
+
+  return { ...adviceView(fix, [introduction, fix.cost], fix.snippets), steps: steps.map(fromMarkup) };
+}
+
+/** The caveat of a command makes no sense where the command is not shown. */
+function textView(fix: Fix): AdviceView {
+  const isCommand = fix.snippets[0]?.language === "shell";
+  return adviceView(fix, [fix.text, isCommand ? "" : fix.cost]);
+}
+
+/** The fix with its code, or with a reference to it if the report has already shown all of that. */
+function codeView(fix: Fix, roots: AdvisedGroup["roots"], options: AdviceOptions): AdviceView {
+  const { text, cost } = fix;
+  const { snippets, omitted, earlier } = collectSnippets(fix, roots, options);
+  if (snippets.length === 0 && omitted === 0 && earlier !== undefined) {
+    const reference = rich`The code for ${code(earlier)} covers this too.`;
+    const view = adviceView(fix, options.verbose ? [text, cost] : []);
+    return { ...view, text: joinRich([view.text, reference]), repeated: true };
+  }
+
+  const omissionNote =
+    omitted === 0 ? "" : `The code for ${pluralize(omitted, "resource")} is only in the verbose report.`;
+  return adviceView(fix, [text, cost, omissionNote], coversStack(fix) ? snippets : mergeByLanguage(snippets));
+}
+
+/** One snippet keeps the logical IDs of a whole stack, and part of it can do more harm than none. */
+const coversStack = ({ kind }: Fix): boolean => kind === "pin";
+
+interface CollectedSnippets {
+  snippets: Snippet[];
+  /** The number of resources whose code exceeds a display limit. */
+  omitted: number;
+  /** The name of a resource for which the report has already shown some of the code. */
+  earlier: string | undefined;
+}
+
+/** Collects the code of the first root's `fix` and of the matching fixes of the others, and records it as shown. */
+function collectSnippets(fix: Fix, roots: AdvisedGroup["roots"], options: AdviceOptions): CollectedSnippets {
+  const [root] = roots;
+  const isMatching = ({ kind, when }: Fix) => kind === fix.kind && when === fix.when;
+  const snippets = new Map<string, Snippet>();
+  let omitted = 0;
+  let earlier: string | undefined;
+
+  for (const resource of coversStack(fix) ? [root] : roots) {
+    if (snippets.size > limitOf("related", options)) {
+      omitted++;
+      continue;
+    }
+
+    const resourceFix = resource === root ? fix : resource.fixes.find(isMatching);
+    const available = resourceFix?.snippets ?? [];
+    for (const snippet of options.verbose ? available : available.slice(0, 1)) {
+      const { length } = snippet.code;
+      if (!coversStack(fix) && length > limitOf("snippetCharacters", options)) {
+        omitted++;
+      } else if (options.verbose && length <= MAX_REPEATED) {
+        snippets.set(snippet.code, snippet);
+      } else {
+        const first = shownFor(`${root.stack}\n${snippet.code}`, resource, options);
+        if (first === undefined) snippets.set(snippet.code, snippet);
+        earlier ??= first;
+      }
+    }
+  }
+
+  return { snippets: [...snippets.values()], omitted, earlier };
+}
+
+/** Returns the name of the resource for which the report has already shown this content, or else records it for this one. */
+function shownFor(content: string, resource: Resource, { shownAdvice }: AdviceOptions): string | undefined {
+  const earlier = shownAdvice?.get(content);
+  if (earlier === undefined) shownAdvice?.set(content, displayName(resource, false));
+  return earlier;
+}
+
+const mergeByLanguage = (snippets: Snippet[]): Snippet[] =>
+  [...groupBy(snippets, ({ language }) => language)].map(([language, group]) => ({
+    language,
+    code: group.map(({ code }) => code).join(language === "shell" ? "\n" : "\n\n"),
+  }));

@@ -1,0 +1,173 @@
+// Why a resource changes, and whether the change is real.
+
+import type { Because, DiffRow, Event } from "../../../generated/types.js";
+import { happensTo, hasEvent, isAvoidable, isPast } from "../../../model/actions.js";
+import { isDestroyed } from "../../../model/impact.js";
+import type { Resource } from "../../../model/report.js";
+import { covers } from "../../../model/rows.js";
+import { groupBy } from "../../../text/collections.js";
+import { shortAddress } from "../../../text/names.js";
+import { firstSegments, segmentsOf } from "../../../text/path-syntax.js";
+import { textFor } from "../../../text/strings.js";
+import { code, enumerate, fromMarkup, joinRich, rich } from "../../rich-text.js";
+import type { RichText } from "../../types.js";
+import { foldedRows } from "../../values/attributes.js";
+import { isCdkMetadataPath } from "../../values/bookkeeping.js";
+import { displayPath } from "../../values/json-format.js";
+
+interface EventFacts {
+  paths: RichText;
+  other: RichText | null;
+  isCreation: boolean;
+  /** The reasons that the tool states. */
+  reasons: readonly string[];
+}
+
+const ANOTHER = "another resource";
+
+/** The core lists no more attributes than this as reasons. */
+const MAX_REASONS = 20;
+
+const EVENT_TEXT = {
+  new: "",
+  moved: "",
+  gone: "The refresh did not find the object (drift)",
+  removed: ({ reasons }) => [
+    reasons.includes("delete_because_no_module")
+      ? "Its module instance no longer exists"
+      : "Removed from the configuration",
+  ],
+  repetition: "`count` or `for_each` was added or removed",
+  deposed: "Left over from an unfinished replacement",
+  "count-index": "Index is out of range for `count`",
+  "each-key": "Key is no longer in `for_each`",
+  destroy: "Destroy requested",
+  taint: "Tainted",
+  request: "Replacement requested",
+  sensitivity: "Sensitive marks changed",
+  incomplete: "The previous update failed",
+  shifted: "`count` indexes shifted",
+  trigger: ({ other }) => (other ? rich`Triggered by a change to ${other}` : ["Replacement trigger changed"]),
+  provider: ({ other }) => (other ? rich`Provider ${other} changed` : ["Provider changed"]),
+  dependency: ({ other }) => rich`Depends on ${other ?? ANOTHER}`,
+  renamed: ({ other, isCreation }) => rich`Likely renamed ${isCreation ? "from" : "to"} ${other ?? ANOTHER}`,
+  rival: ({ paths, other }) => rich`${other ?? ANOTHER} also manages ${paths}`,
+  "read-late": ({ paths, other }) =>
+    rich`Takes ${paths} from ${other ?? ANOTHER}, which is read during apply`,
+  "each-run": ({ paths }) => rich`Every run changes ${paths}`,
+  "latest-value": ({ paths }) => rich`Any deployment may read a new value for ${paths}`,
+  "other-name": ({ paths, other }) =>
+    rich`The state has the value of ${paths} in ${other ?? "another attribute"}`,
+  unreturned: ({ paths }) => rich`The provider did not return ${paths}`,
+  disabled: "`lifecycle.enabled` is false",
+  condition: "Its condition changed",
+  "type-change": "The resource type changed",
+  "no-input-change": "The provider reports a change, but no input differs",
+  "provider-value": ({ paths }) => rich`The provider sets a new value for ${paths}`,
+  "value-hidden": ({ paths }) => rich`${paths} changed (values not shown in the plan)`,
+  reformatted: ({ paths }) => rich`${paths} changed (reported as whitespace changes)`,
+} satisfies Record<Event, string | ((facts: EventFacts) => RichText)>;
+
+/** Returns a phrase without a final period. */
+export function becauseText(resource: Resource, because = resource.because): RichText {
+  const describe = (causes: readonly Because[]) => {
+    const groups = groupBy(causes, ({ event, of, by }) => JSON.stringify([event, of, event ?? of ?? by]));
+    return joinRich(
+      [...groups.values()].map((group) => clause(group, resource)),
+      "; ",
+    );
+  };
+
+  // An event without a path explains the whole action, so attribute changes are left to the diff.
+  const events = because.filter(({ event }) => event !== null);
+  const isExplained = describe(events.filter(({ path }) => path === null)).length > 0;
+  const withoutMetadata = because.filter(({ path }) => !isCdkMetadataPath(path ?? ""));
+  const changes = withoutMetadata.length > 0 ? withoutMetadata : because;
+  const text = describe(isExplained ? events : changes);
+  if (hasProbableReason(resource)) return rich`Probable cause: ${text}`;
+  return isCauseUnstated(resource) ? ["Not stated in the plan"] : text;
+}
+
+/** Whether a resource is destroyed, and the plan does not say why. */
+export const isCauseUnstated = (resource: Resource): boolean =>
+  isDestroyed(resource) &&
+  !isPast(resource) &&
+  resource.because.every(({ event }) => event === "new" || event === "moved");
+
+/** Whether the cause is inferred, because the input does not mark the attribute that forces replacement. */
+export const hasProbableReason = ({ because }: Resource): boolean => because.some(({ probable }) => probable);
+
+function clause(causes: [Because, ...Because[]], resource: Resource): RichText {
+  const { action, reasons } = happensTo(resource);
+  const [{ event, of, by }] = causes;
+  const labels = labelsOf(
+    causes.map(({ path }) => path ?? ""),
+    resource,
+  );
+  const paths = enumerate(
+    labels,
+    (label) => (label ? code(displayPath(label)) : ["the value"]),
+    causes.length >= MAX_REASONS,
+  );
+  const other = of ? code(shortAddress(of)) : null;
+
+  if (event !== null) {
+    const text = EVENT_TEXT[event] ?? event;
+    return typeof text === "string"
+      ? fromMarkup(text)
+      : text({ paths, other, isCreation: action === "create", reasons });
+  }
+
+  if (other !== null) return rich`${paths} ${labels.length === 1 ? "depends" : "depend"} on ${other}`;
+  return rich`${paths} ${textFor(CHANGED_BY, by)}`;
+}
+
+/** Names paths as the diff does, and leaves out the elements that it folds. */
+function labelsOf(paths: readonly string[], resource: Resource): string[] {
+  const hasIndex = (path: string) => /\[\d/.test(path);
+  if (!paths.some(hasIndex)) return [...new Set(paths)];
+
+  const { shown } = foldedRows(resource, {}, { limit: Infinity });
+  const labels = paths.flatMap((path) => (hasIndex(path) ? (labelIn(shown, path) ?? []) : path));
+  return [...new Set(labels.length > 0 ? labels : paths)];
+}
+
+/** Inside a list that was paired again, an index means nothing, so that list is named. */
+function labelIn(rows: readonly DiffRow[], path: string): string | undefined {
+  for (const row of rows) {
+    const shared = row.within !== undefined && covers(row.within, path) ? row.within : path;
+    if (covers(shared, row.path)) return firstSegments(row.label, segmentsOf(shared).length);
+  }
+  return undefined;
+}
+
+const CHANGED_BY = {
+  local: "changed",
+  remote: "drifted",
+  both: "drifted and also changed in the configuration",
+};
+
+/** Whether the cause is a changed attribute of the resource itself. */
+export const isOwnAttribute = ({ event, of }: Because): boolean => event === null && of === null;
+
+/** Explains why a change is avoidable. Empty if there is no evidence that it is. */
+export function assessmentText(resource: Resource): RichText {
+  if (!isAvoidable(resource)) return [];
+
+  const { because, reallyChanges } = resource;
+  const { action } = happensTo(resource);
+  const isCertain = reallyChanges === "no";
+  if (because.length > 0 && because.every(isOwnAttribute)) {
+    const [noun, values] =
+      action === "replace" ? ["replacement", "the values that force it"] : ["change", "the values"];
+    return isCertain
+      ? rich`Spurious ${noun}: ${values} are equivalent.`
+      : rich`Likely spurious ${noun}: ${values} appear equivalent.`;
+  }
+
+  if (!isDestroyed(resource) || isPast(resource)) return [];
+  if (isCertain) return ["This change is avoidable."];
+  return [
+    hasEvent(resource, "renamed") ? "Avoidable if this is a rename." : "This change is likely avoidable.",
+  ];
+}

@@ -1,0 +1,67 @@
+// Summarizes what a group of changes does to its resources and their data.
+
+import { isInTemplate } from "../../../model/actions.js";
+import { isLost } from "../../../model/impact.js";
+import type { Resource } from "../../../model/report.js";
+import { groupBy, groupRunsBy, type NonEmpty } from "../../../text/collections.js";
+import { setName } from "../../captions.js";
+import { code, enumerate, rich } from "../../rich-text.js";
+import type { EffectsView, RichText } from "../../types.js";
+import { resourceSet } from "../outline/collapse.js";
+import { type ChangeGroup, membersOf } from "../outline/outline.js";
+import { dataRisk, impactKey, impactText, sharesImpact } from "../resource/impact.js";
+import { actionLabel, nameList } from "../resource/labels.js";
+import { mayWeaken } from "../resource/security.js";
+
+/** More resources with one action are only counted, because their rows name them. */
+const MAX_SUBJECTS = 2;
+
+/** `sets` are the collapsed roots. */
+export function effectsView(
+  group: ChangeGroup,
+  sets: readonly NonEmpty<Resource>[],
+  qualified = false,
+): EffectsView {
+  const members = membersOf(group);
+  const actions = [...groupBy(sets, ([first]) => actionLabel(first, "statement"))].map(([verb, same]) => ({
+    verb,
+    subject: subjectOf(same, qualified),
+  }));
+  if (group.created.length > 0) actions.push({ verb: "creates", subject: createdSubject(group, qualified) });
+  return {
+    resources: members.map(({ id }) => id),
+    actions,
+    namesAll: sets.length <= MAX_SUBJECTS,
+    destroyedTypes: [...new Set(members.filter(isLost).map(({ type }) => type))].filter(Boolean),
+    data: dataEffects(group, qualified),
+    mayWeaken: members.some(mayWeaken),
+  };
+}
+
+function subjectOf(sets: NonEmpty<NonEmpty<Resource>>, qualified: boolean): RichText {
+  if (sets.length <= MAX_SUBJECTS) return enumerate(sets, (set) => setName(resourceSet(set, qualified)));
+
+  const all = sets.flat();
+  const [[first]] = sets;
+  const hasOneType = isInTemplate(first) && all.every(({ type }) => type === first.type);
+  return hasOneType ? rich`${all.length} ${code(first.type)} resources` : rich`${all.length} resources`;
+}
+
+/** An edit lists what it creates, so a number is enough there. */
+function createdSubject({ created, isEdit }: ChangeGroup, qualified: boolean): RichText {
+  if (isEdit) return rich`${created.length}`;
+  return enumerate(created, (each) => setName(resourceSet([each], qualified)));
+}
+
+function dataEffects({ roots, dependents }: ChangeGroup, qualified: boolean): EffectsView["data"] {
+  const isStateful = ({ atStake }: Resource) =>
+    atStake !== null && atStake.holdsData !== "no" && atStake.caveat !== "with-parent";
+  const byAction = groupBy([...roots, ...dependents].filter(isStateful), ({ happens }) => happens?.action);
+  const groups = [...byAction.values()].flatMap((all) => [
+    ...groupRunsBy(all, impactKey, sharesImpact).values(),
+  ]);
+  const isWholeGroup = groups.length === 1 && roots.every(isStateful) && !dependents.some(isLost);
+  return groups
+    .sort(([a], [b]) => dataRisk(b) - dataRisk(a))
+    .map((all) => ({ names: isWholeGroup ? [] : nameList(all, qualified), text: impactText(all[0]) }));
+}

@@ -1,0 +1,172 @@
+// Splits the values of a group into those that all its resources share, and those that differ.
+
+import type { PlanCause, Resource } from "../../../model/report.js";
+import { rowsOf } from "../../../model/rows.js";
+import { countBy, emptyList, groupBy, type NonEmpty, sumBy } from "../../../text/collections.js";
+import { shortAddress } from "../../../text/names.js";
+import { limitOf } from "../../limits.js";
+import { code, joinRich, plainText, rich } from "../../rich-text.js";
+import type { AttributeView, ChangeView, MemberView, RichText, ViewOptions } from "../../types.js";
+import { diffOf } from "../../values/attributes.js";
+import { spanText } from "../../values/display.js";
+import { type Substitution, substitutionOf } from "../../values/fold.js";
+import { totalHidden } from "../../values/hidden.js";
+import { unusualFirst } from "../../values/unusual.js";
+import { collapse, resourceSet } from "../outline/collapse.js";
+import { byGroupingKey } from "../outline/grouping-keys.js";
+import { candidatesOf } from "../outline/sketch.js";
+import { mayLoseData, objectNameOf, resourceHeading } from "../resource/labels.js";
+import { mayWeaken } from "../resource/security.js";
+import { becauseText } from "./because.js";
+
+/** The part of a change that can differ within its group. Equal variants have equal keys. */
+export interface Variant extends Pick<ChangeView, "attributes" | "hidden"> {
+  key: string;
+  note: RichText;
+}
+
+/** A variant and the resources that have it. */
+interface VariantGroup extends Variant {
+  resources: Resource[];
+}
+
+export const moveNote = ({ previousAddress }: Resource): RichText =>
+  previousAddress === null ? [] : rich`Moved from ${code(shortAddress(previousAddress))}.`;
+
+/** The substitutions in a cause and the forcing rows. A `Name` tag often repeats them. */
+function substitutionsOf(resource: Resource, cause: PlanCause): Substitution[] {
+  const forcing = rowsOf(resource)
+    .filter(({ forcesReplace }) => forcesReplace)
+    .slice(0, limitOf("related", {}));
+  if (forcing.length === 0) return [];
+  return [
+    ...substitutionOf(cause.old, cause.new),
+    ...forcing.flatMap((row) => substitutionOf(row.old?.text, row.new?.text)),
+  ];
+}
+
+/** Under the heading of a `cause`, the rows that only repeat it are folded. */
+export function variantReader(options: ViewOptions, cause?: PlanCause): (resource: Resource) => Variant {
+  const read = byGroupingKey("edit", (resource): Variant => {
+    const diff = diffOf(resource, options, { substitutions: cause && substitutionsOf(resource, cause) });
+    return { ...diff, key: JSON.stringify(diff.attributes), note: [] };
+  });
+
+  return (resource) => {
+    const isRenamed = resource.because[0]?.event === "renamed";
+    const variant = read(resource);
+    // Changes over the limit may differ although the rows are equal.
+    const overflow = variant.hidden.find(({ reason }) => reason === "overflow");
+    if (!isRenamed && resource.previousAddress === null && !overflow) return variant;
+
+    const note = joinRich([
+      isRenamed ? rich`${becauseText(resource)}.` : [],
+      moveNote(resource),
+      overflow ? [`(${overflow.text})`] : [],
+    ]);
+    return { ...variant, key: variant.key + plainText(note) + (overflow ? resource.id : ""), note };
+  };
+}
+
+/**
+ * Splits the rows of a group into the `attributes` that all roots share, and `members` with the rest.
+ *
+ * With a `reader`, the roots need not be similar: those that can lose data or weaken security come first, and even
+ * a single one is a member.
+ */
+export function groupValues(
+  roots: NonEmpty<Resource>,
+  options: ViewOptions & { qualified?: boolean },
+  reader?: (resource: Resource) => Variant,
+): Pick<ChangeView, "attributes" | "hidden" | "members" | "variants"> {
+  if (roots.length === 1 && !reader)
+    return { ...diffOf(roots[0], options), members: emptyList(), variants: 1 };
+
+  const variantOf = reader ?? variantReader(options);
+  const candidates = candidatesOf(roots);
+  // A large group is judged by its candidates, and by every root that a reader must see.
+  const examined = candidates
+    ? [...new Set([...candidates.resources, ...(reader ? roots.filter(mayWeaken) : [])])]
+    : roots;
+  const entries = examined.map((resource) => ({ resource, variant: variantOf(resource) }));
+  const variants = distinctVariants(entries);
+
+  const isInAll = inAllVariants(variants);
+  const isShared = (row: AttributeView) => isInAll(row) && !candidates?.varies(row.path);
+  const shared = variantOf(roots[0]).attributes.filter(isShared);
+
+  const ranked = unusualFirst(withoutRows(variants, isShared), ({ attributes }) =>
+    attributes.map(rankedValue),
+  );
+  const members = memberViews(reader ? riskiestFirst(ranked) : ranked, shared, options);
+  const items = reader ? members : withoutCommonType(members, roots);
+
+  return {
+    attributes: shared,
+    hidden: totalHidden(entries.flatMap(({ variant }) => variant.hidden)),
+    members: { items, omitted: roots.length - sumBy(items, ({ count }) => count) },
+    variants: candidates?.variants ?? variants.length,
+  };
+}
+
+function distinctVariants(entries: readonly { resource: Resource; variant: Variant }[]): VariantGroup[] {
+  const byKey = groupBy(entries, ({ variant }) => variant.key);
+  return [...byKey.values()].map((all) => ({
+    ...all[0].variant,
+    resources: all.map(({ resource }) => resource),
+  }));
+}
+
+function inAllVariants(variants: readonly VariantGroup[]): (row: AttributeView) => boolean {
+  const uses = countBy(variants.flatMap(({ attributes }) => [...new Set(attributes.map(rowKey))]));
+  return (row) => uses.get(rowKey(row)) === variants.length;
+}
+
+const withoutRows = (
+  variants: readonly VariantGroup[],
+  isDropped: (row: AttributeView) => boolean,
+): VariantGroup[] =>
+  variants.map((each) => ({ ...each, attributes: each.attributes.filter((row) => !isDropped(row)) }));
+
+/** The title of similar changes has their type, if there is only one. */
+function withoutCommonType(members: MemberView[], roots: NonEmpty<Resource>): MemberView[] {
+  const hasOneType = roots.every(({ type }) => type === roots[0].type);
+  return hasOneType ? members.map(({ type: _, ...member }) => member) : members;
+}
+
+function riskiestFirst(variants: Iterable<VariantGroup>): VariantGroup[] {
+  const risk = ({ resources }: VariantGroup) =>
+    2 * Number(resources.some((each) => mayLoseData(resourceHeading(each)))) +
+    Number(resources.some(mayWeaken));
+  return [...variants].sort((a, b) => risk(b) - risk(a));
+}
+
+/** Lists the resources of each variant, up to the limits on members and their rows. */
+function memberViews(
+  variants: Iterable<VariantGroup>,
+  shared: readonly AttributeView[],
+  options: ViewOptions & { qualified?: boolean },
+): MemberView[] {
+  const items: MemberView[] = [];
+  for (const { resources, attributes, note } of variants) {
+    const room = limitOf("members", options) - items.length;
+    const rows = sumBy(items, (item) => item.attributes.length);
+    if (room <= 0 || rows >= limitOf("memberRows", options)) break;
+
+    for (const all of collapse(resources).slice(0, room))
+      items.push({
+        ...resourceSet(all, options.qualified),
+        ...objectNameOf(all, [...attributes, ...shared]),
+        attributes,
+        note,
+      });
+  }
+  return items;
+}
+
+const rankedValue = ({ path, old, new: now }: AttributeView) => ({
+  path,
+  text: spanText((now ?? old)?.spans ?? []),
+});
+
+const rowKey = (row: AttributeView): string => JSON.stringify(row);

@@ -1,0 +1,42 @@
+// Lays out the advice for an edit: its own, and the primary advice of one resource of each kind.
+
+import { isPast } from "../../../model/actions.js";
+import type { PlanCause } from "../../../model/report.js";
+import { groupBy } from "../../../text/collections.js";
+import type { AdviceView } from "../../types.js";
+import { type AdviceOptions, adviceFor, causeAdvice } from "../change/advice.js";
+import type { ChangeGroup } from "../outline/outline.js";
+import { dataRisk, impactKey } from "../resource/impact.js";
+import { displayName } from "../resource/labels.js";
+
+/** The kinds of resource whose own advice is shown. */
+const MAX_KINDS = 5;
+
+/** The advice for an edit itself, followed by the distinct advice for each kind of resource that it changes. */
+export function editAdvice(
+  { roots, dependents }: ChangeGroup,
+  cause: PlanCause,
+  options: AdviceOptions,
+): AdviceView[] {
+  if (isPast(roots[0])) return [];
+
+  const forCause = causeAdvice(cause, roots[0]);
+
+  const kinds = [...groupBy(roots, (root) => `${root.type} ${impactKey(root)}`).values()];
+  // Each shifted list has its own moves, and none may be left out.
+  const limit = roots[0].fixes[0]?.when === "recommended" ? undefined : MAX_KINDS;
+  const examples =
+    cause.kind === "rename" ? [roots] : kinds.sort(([a], [b]) => dataRisk(b) - dataRisk(a)).slice(0, limit);
+
+  const further = examples.flatMap((all, index) =>
+    adviceFor({ roots: all, dependents: index === 0 ? dependents : [] }, options).map((advice) =>
+      examples.length > 1 ? { ...advice, subject: advice.subject ?? displayName(all[0], false) } : advice,
+    ),
+  );
+
+  const distinct = groupBy(further, ({ text, steps, snippets }) => JSON.stringify([text, steps, snippets]));
+  return [
+    ...forCause,
+    ...[...distinct.values()].flatMap(([first]) => (first.repeated && examples.length > 1 ? [] : first)),
+  ];
+}

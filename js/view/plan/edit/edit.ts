@@ -1,0 +1,205 @@
+// Explains an edit that changes several resources: one heading, a row for each resource, and one set of advice.
+
+import { happensTo } from "../../../model/actions.js";
+import type { PlanCause, Resource } from "../../../model/report.js";
+import { emptyList, type NonEmpty, sumBy, truncate } from "../../../text/collections.js";
+import { firstOf, joined, pluralize } from "../../../text/strings.js";
+import { limitOf } from "../../limits.js";
+import { joinRich } from "../../rich-text.js";
+import type { ChangeView, EditView, RichText } from "../../types.js";
+import type { DiffView } from "../../values/attributes.js";
+import { hiddenCount } from "../../values/hidden.js";
+import { groupValues, type Variant, variantReader } from "../change/members.js";
+import { identifyingRows, successorDiff, successorsOf } from "../change/successors.js";
+import type { ChangeOptions } from "../outline/options.js";
+import type { ChangeGroup } from "../outline/outline.js";
+import { impactText } from "../resource/impact.js";
+import { actionLabel, displayName, mayLoseData, objectNameOf, resourceHeading } from "../resource/labels.js";
+import { mayWeaken } from "../resource/security.js";
+import { actionTotals } from "../summary/totals.js";
+import { editAdvice } from "./edit-advice.js";
+import { editDetails, editHeading } from "./edit-text.js";
+import { editedShifts, insertedVariant, shiftViews } from "./insertion.js";
+
+/** A larger rename lists only the resources that can lose data or whose values differ. */
+const MAX_RENAMED = 6;
+
+/** The resource types that are named for a removed module. */
+const MAX_TYPES = 8;
+
+type EditFields = Omit<ChangeView, "title" | "count" | "cascade" | "effects">;
+
+/**
+ * Describes one edit, such as a rename, with the resources that it changes as members. `rows` are the roots that
+ * have no row yet.
+ */
+export function editView(
+  group: ChangeGroup,
+  cause: PlanCause,
+  rows: Resource[],
+  options: ChangeOptions,
+): EditFields {
+  const { roots } = group;
+  const shifted = new Set(cause.shifted?.map(({ to }) => to));
+  const unfolded = rows.filter(({ id }) => !shifted.has(id));
+  const folded = rows.length - unfolded.length;
+
+  const variantOf = editReader(group, cause, options);
+  const isSummarized =
+    cause.kind === "module-removal" || (cause.kind === "rename" && rows.length > MAX_RENAMED);
+  const listed = isSummarized ? unfolded.filter((each) => isNotable(each, cause, variantOf)) : unfolded;
+  const values =
+    listed.length > 0 ? groupValues(listed as NonEmpty<Resource>, options, variantOf) : undefined;
+  const items = values?.members.items ?? [];
+
+  const advice = editAdvice(group, cause, options);
+  const heading = resourceHeading(roots[0], options.qualified);
+  const isUniform = roots.every(({ impact }) => impact.dataLoss === roots[0].impact.dataLoss);
+
+  return {
+    ...heading,
+    label: joined([...new Set(roots.map((each) => actionLabel(each)))]),
+    dataLoss: isUniform ? heading.dataLoss : "no",
+    attributes: values?.attributes ?? [],
+    hidden: values?.hidden ?? [],
+    members: { items, omitted: roots.length - folded - sumBy(items, ({ count }) => count) },
+    variants: values?.variants ?? 1,
+    cause: editHeading(cause),
+    causeIsInDiff: false,
+    causeIsProbable: false,
+    impact: [],
+    avoidable: advice.some(({ recommended }) => recommended),
+    assessment: [],
+    notes: editDetails(cause, group.resourceOf),
+    advice,
+    edit: editSummary(cause, group, options),
+  };
+}
+
+/** Whether a resource keeps its row when its edit is summarized. */
+function isNotable(
+  resource: Resource,
+  cause: PlanCause,
+  variantOf: (resource: Resource) => Variant,
+): boolean {
+  if (mayLoseData(resourceHeading(resource)) || resource.atStake?.caveat === "identifier") return true;
+  if (mayWeaken(resource)) return true;
+  return cause.kind === "rename" && variantOf(resource).attributes.length > 0;
+}
+
+function editSummary(cause: PlanCause, group: ChangeGroup, options: ChangeOptions): EditView {
+  // The heading names a renamed construct, and so lacks its new logical ID.
+  const isRenamedConstruct =
+    cause.kind === "rename" && group.created.some(({ constructName }) => constructName);
+  const listsCreated = cause.kind === "key" || isRenamedConstruct;
+  return {
+    kind: cause.kind,
+    caption: caption(cause, group),
+    shifts:
+      cause.kind === "removal" || cause.kind === "reorder"
+        ? editedShifts(cause, group, options)
+        : shiftViews(cause, group, options),
+    created: truncate(listsCreated ? group.created : [], limitOf("members", options), (each) => ({
+      ...resourceHeading(each, options.qualified),
+      ...objectNameOf([each], []),
+    })),
+    moves: movesOf(cause, group, options),
+  };
+}
+
+function movesOf(cause: PlanCause, group: ChangeGroup, options: ChangeOptions): EditView["moves"] {
+  if (cause.kind !== "rename" || cause.old !== cause.new) return emptyList();
+  const successors = successorsOf(cause, group);
+  const pairs = group.roots.flatMap((from) => {
+    const to = successors.get(from.id);
+    return to ? { from, to } : [];
+  });
+  return truncate(pairs, limitOf("related", options), ({ from, to }) => ({
+    from: displayName(from, false),
+    to: displayName(to, false),
+  }));
+}
+
+function caption({ kind, probable }: PlanCause, { roots, created }: ChangeGroup): string {
+  const resources = pluralize(roots.length, "resource");
+  const them = roots.length === 1 ? "it" : "them";
+  if (kind === "key") return `Destroys ${resources}, and creates ${created.length}`;
+  if (kind === "rename") return `Destroys ${resources}, and creates ${them} again`;
+  if (kind === "module-removal")
+    return `Destroys ${resources} (${firstOf([...new Set(roots.map(({ type }) => type))], MAX_TYPES).join(", ")})`;
+
+  const creations = created.length > 0 ? `, and creates ${created.length}` : "";
+  const isReplaced = (resource: Resource) => {
+    const { action, certainty } = happensTo(resource);
+    return action === "replace" && certainty === "definite";
+  };
+  if (roots.every(isReplaced))
+    return `${kind === "deferred-read" && probable ? "Likely forces" : "Forces"} replacement of ${resources}${creations}`;
+
+  const totals = actionTotals(roots).map(({ text }) => text);
+  return `Changes ${resources} (${totals.join(", ")})${creations}`;
+}
+
+/** An alert describes the effect on data, but not that on an identity. On the page, each row has both. */
+const impactNote = (resource: Resource, { isPage }: ChangeOptions): RichText =>
+  resource.atStake?.holdsData === "no" && !isPage ? impactText(resource) : [];
+
+/** Returns a function that gives the rows of a resource under the heading of its edit. */
+export function editReader(
+  group: ChangeGroup,
+  cause: PlanCause,
+  options: ChangeOptions,
+): (resource: Resource) => Variant {
+  const read = variantReader(options, cause);
+  const successors = successorsOf(cause, group);
+  const newIds = new Map(
+    group.roots.map(({ id, address }) => [address, successors.get(id)?.address ?? address]),
+  );
+  const inserted = new Map(cause.inserted?.map((element) => [element.resource, element]));
+  const shifted = new Set(cause.shifted?.map(({ to }) => to));
+
+  return (resource) => {
+    if (shifted.has(resource.id))
+      return { attributes: [], hidden: [], note: ["Existing element at a new index."], key: "shifted" };
+
+    const element = inserted.get(resource.id);
+    if (element !== undefined) return insertedVariant(element, options);
+
+    if (successors.has(resource.id)) {
+      const successor = successors.get(resource.id);
+      const changed = successorDiff(resource, successor, cause, options, newIds);
+      return destroyedVariant(resource, changed, cause, options);
+    }
+
+    return withImpact(read(resource), resource, options);
+  };
+}
+
+function withImpact(variant: Variant, resource: Resource, options: ChangeOptions): Variant {
+  const { attributes, hidden } = variant;
+  const note = joinRich([variant.note, impactNote(resource, options)]);
+  const overflow = variant.hidden.some(({ reason }) => reason === "overflow") ? resource.id : "";
+  return {
+    attributes,
+    hidden,
+    note,
+    key: JSON.stringify([attributes, note, overflow, resource.impact.dataLoss]),
+  };
+}
+
+/** The address identifies a renamed object. */
+function destroyedVariant(
+  resource: Resource,
+  { attributes: changed, hidden: folded }: DiffView,
+  cause: PlanCause,
+  options: ChangeOptions,
+): Variant {
+  const isRename = cause.kind === "rename";
+  const names = isRename ? [] : identifyingRows(resource, options, cause.path);
+  const attributes = [...names.filter(({ path }) => !changed.some((row) => row.path === path)), ...changed];
+
+  const omitted = resource.values.length - attributes.filter(({ symbol }) => symbol !== "+").length;
+  const hidden = isRename || omitted <= 0 ? folded : [hiddenCount("destroyed", omitted)];
+  const note = isRename ? [] : impactNote(resource, options);
+  return { attributes, hidden, note, key: JSON.stringify([attributes, note, resource.impact.dataLoss]) };
+}

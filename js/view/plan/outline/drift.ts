@@ -1,0 +1,64 @@
+// Selects the drift that a report lists. Drift that causes a change is shown with that change, and the rest is counted.
+
+import type { Finding, Tool } from "../../../generated/types.js";
+import { hasAction, isPast } from "../../../model/actions.js";
+import type { PlainPlan, Resource } from "../../../model/report.js";
+import { addressKey } from "../../../model/stacks.js";
+import { truncate } from "../../../text/collections.js";
+import { limitOf } from "../../limits.js";
+import type { ChangeView, Truncated } from "../../types.js";
+import { driftView } from "../change/change.js";
+import { mayWeaken, securityRank } from "../resource/security.js";
+import { byGroupingKey } from "./grouping-keys.js";
+import type { ChangeOptions } from "./options.js";
+
+type StackContents = Pick<PlainPlan, "resources" | "drift">;
+
+export interface DriftSelection {
+  listed: Resource[];
+  /** Drift that a report only counts. */
+  counted: Resource[];
+  /** Drift that causes a change, and is shown with it. */
+  causing: Resource[];
+}
+
+export function driftRows(contents: StackContents, options: ChangeOptions): Truncated<ChangeView> {
+  const { listed, counted } = selectDrift(contents, options);
+  const rows = truncate(listed, limitOf("secondary", options), (each) => driftView(each, options));
+  return { ...rows, omitted: rows.omitted + counted.length };
+}
+
+export function selectDrift({ drift, resources }: StackContents, options: ChangeOptions): DriftSelection {
+  const drifted = drift.filter(hasAction);
+  if (options.verbose || drifted.length === 0) return { listed: drifted, counted: [], causing: [] };
+
+  const changing = new Map(resources.filter(hasAction).map((each) => [addressKey(each), each]));
+  const isCause = (resource: Resource) =>
+    changing.get(addressKey(resource))?.because.some(({ by, event }) => by !== "local" || event === "gone");
+  const isRoutine = byGroupingKey("shape", isOnlyEmptied);
+  const others = drifted.filter((each) => !isCause(each) && !isRoutine(each));
+
+  const remaining = others.filter((each) => !changing.has(addressKey(each)) || mayWeaken(each));
+  const listed = new Set(listedDrift({ drift: remaining, resources }, options.tool));
+  return {
+    listed: [...listed],
+    counted: others.filter((each) => !listed.has(each)),
+    causing: drifted.filter(isCause),
+  };
+}
+
+/** Drift in security settings, worst first. If drift is what the input is about, the rest follows. */
+export function listedDrift({ drift, resources }: StackContents, tool: Tool | undefined): Resource[] {
+  // A tool that saves plans lists no resources in a refresh. Others list them as unchanged.
+  const isRefresh = tool?.appliesPlan ? resources.length === 0 : !resources.some(hasAction);
+  const listsAll = isRefresh || resources.some(isPast);
+  return drift
+    .filter((each) => hasAction(each) && (listsAll || each.securityChanges.length > 0))
+    .sort((a, b) => securityRank([b]) - securityRank([a]));
+}
+
+const isEmptyValue = ({ cause }: Finding): boolean => cause === "empty" || cause === "null-missing";
+
+/** A refresh routinely turns null into an empty value. That is how state records an object, and no drift. */
+const isOnlyEmptied = (resource: Resource): boolean =>
+  resource.reallyChanges !== "yes" && resource.findings.length > 0 && resource.findings.every(isEmptyValue);

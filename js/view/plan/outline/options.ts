@@ -1,0 +1,13 @@
+import type { Tool } from "../../../generated/types.js";
+import type { Resource } from "../../../model/report.js";
+import type { ViewOptions } from "../../types.js";
+import type { AdviceOptions } from "../change/advice.js";
+
+export interface ChangeOptions extends ViewOptions, AdviceOptions {
+  /** The tool of the resource's stack. */
+  tool?: Tool | undefined;
+  /** Whether names include their stack. */
+  qualified?: boolean;
+  /** Tells whether a resource has its row in another group. */
+  isElsewhere?: (resource: Resource, isRoot: boolean) => boolean;
+}

@@ -1,0 +1,80 @@
+// Describes and ranks the effect of a change on data.
+
+import type { Ending, Stake } from "../../../generated/types.js";
+import { keepsData } from "../../../model/impact.js";
+import type { Resource } from "../../../model/report.js";
+import { capitalize, pluralize, withPeriod } from "../../../text/strings.js";
+import { code, fromMarkup, joinRich, rich } from "../../rich-text.js";
+import type { RichText } from "../../types.js";
+
+const ENDING_RANK = {
+  kept: 0,
+  copy: 1,
+  refused: 2,
+  "refused-not-empty": 3,
+  recoverable: 4,
+  deleted: 5,
+} satisfies Record<Ending, number>;
+
+/** Ranks the risk to data. It is 0 unless the resource is known to be stateful. */
+export function dataRisk({ impact, atStake }: Pick<Resource, "impact" | "atStake">): number {
+  if (keepsData(atStake)) return 0;
+  if (impact.dataLoss === "yes") return ENDING_RANK.deleted + 1;
+  return atStake?.holdsData === "surely" ? (ENDING_RANK[atStake.ending] ?? ENDING_RANK.deleted) : 0;
+}
+
+/** A key that is equal for resources with the same impact. */
+export const impactKey = ({ impact, atStake }: Resource): string =>
+  [
+    impact.destruction,
+    impact.dataLoss,
+    atStake?.lost,
+    atStake?.ending,
+    atStake?.days,
+    atStake?.note,
+    atStake?.snapshot,
+    atStake?.caveat,
+  ].join("\n");
+
+/** A fast test that implies equal impact keys. Adjacent resources of a live report usually share an equal assessment. */
+export const sharesImpact = (a: Resource, b: Resource): boolean =>
+  a.impact === b.impact && a.atStake === b.atStake;
+
+export function impactText({ atStake, happens }: Pick<Resource, "atStake" | "happens">): RichText {
+  if (atStake === null || atStake.caveat === "with-parent") return [];
+  if (atStake.caveat === "only-if-empty")
+    return sentences("It is deleted only if it is empty", `Emptying it deletes ${atStake.lost}`);
+  if (atStake.caveat === "edited") return sentences("It is deleted, and created again with the new data");
+  if (atStake.caveat === "reattached")
+    return sentences("Its persistent volume claims are retained, and the replacement mounts them again");
+
+  const text = ENDING_TEXT[atStake.ending]?.(atStake) ?? sentences(atStake.ending);
+  if (atStake.caveat === "rewritten") return rich`${text} The plan writes its current value again.`;
+
+  // A safeguard protects the old object, and is easily taken to mean that nothing is lost.
+  const hasSafeguard = atStake.ending !== "deleted" && atStake.holdsData === "surely";
+  if (!hasSafeguard || happens?.action !== "replace") return text;
+  return atStake.ending.startsWith("refused")
+    ? rich`${text} If it is replaced later, its data is not carried over.`
+    : rich`${text} Its data is not carried over to the replacement.`;
+}
+
+const sentences = (...texts: (string | null)[]): RichText =>
+  joinRich(texts.map((text) => (text === null ? [] : fromMarkup(withPeriod(capitalize(text))))));
+
+const ENDING_TEXT = {
+  deleted: ({ lost, holdsData, note, caveat }) => {
+    if (holdsData === "no") return sentences(`Changes ${lost}`);
+    if (caveat === "assumed") return sentences(`Deletes ${lost}, if any`, note);
+    return sentences(`Deletes ${lost}`, note ?? (holdsData === "surely" ? "No backup is taken" : null));
+  },
+  recoverable: ({ days, note }) =>
+    sentences(`Recoverable for ${days === null ? "a limited time" : pluralize(days, "day")}`, note),
+  copy: ({ note, snapshot }) =>
+    rich`${fromMarkup(note ?? "A backup is kept")}${snapshot === null ? "" : rich`: ${code(snapshot)}`}.`,
+  "refused-not-empty": ({ lost, note }) =>
+    sentences("The apply fails unless the resource is empty", note ?? `Emptying it deletes ${lost}`),
+  refused: ({ note }) =>
+    sentences(`The apply will fail: ${note ?? "the resource is protected from deletion"}`),
+  kept: () => sentences("The existing object is retained and only removed from state"),
+} satisfies Record<Ending, (stake: Stake) => RichText>;

@@ -1,0 +1,103 @@
+// Formats security notices.
+
+import type { SecurityChange } from "../../../generated/types.js";
+import { happensTo } from "../../../model/actions.js";
+import type { Resource } from "../../../model/report.js";
+import { covers } from "../../../model/rows.js";
+import { qualifiedName } from "../../../model/stacks.js";
+import { firstSegments } from "../../../text/path-syntax.js";
+import { capitalize } from "../../../text/strings.js";
+import { code, enumerate, rich } from "../../rich-text.js";
+import type { RichText } from "../../types.js";
+import { displayPath } from "../../values/json-format.js";
+import { existingHolders, type Risks } from "../summary/risks.js";
+import { displayName } from "./labels.js";
+
+/** A longer value is left to the diff. */
+const MAX_VALUE_LENGTH = 40;
+
+/** For example "`publicly_accessible = true` in `aws_db_instance.main`". */
+export const weakeningText = (resources: readonly Resource[]): RichText =>
+  enumerate(resources, (resource) => {
+    const name = code(displayName(resource));
+    const settings = weakened(resource);
+    return settings[0]?.path === ""
+      ? rich`removes ${name}`
+      : rich`${effectText(resource, settings)} in ${name}`;
+  });
+
+/** The sentences that state a fact, and raise no alarm. */
+export function securityFacts(risks: Risks): RichText[] {
+  const facts: RichText[] = [];
+  const exposed = risks.get("exposure");
+  if (exposed) facts.push(asSentence(weakeningText(exposed)));
+
+  const holders = holderNames(risks.get("access") ?? []);
+  if (holders.length > 0) facts.push(rich`Access changes for ${enumerate(holders, code)}.`);
+
+  const unjudged = risks.get("unjudged");
+  if (unjudged) facts.push(rich`Security settings change: ${enumerate(unjudged, changedSettings)}.`);
+  return facts;
+}
+
+/** A role that is itself removed has no access left to change. */
+function holderNames(resources: readonly Resource[]): string[] {
+  const removed = new Set(
+    resources
+      .filter((each) => happensTo(each).action === "delete")
+      .map(({ stack, address }) => qualifiedName(stack, address)),
+  );
+
+  const names = resources.flatMap((resource) => {
+    const { stack, qualifiedAddress } = resource;
+    const kept = existingHolders(resource).filter(
+      ({ address }) => !removed.has(qualifiedName(stack, address ?? "")),
+    );
+    return kept.map(({ name, address }) => (qualifiedAddress && address ? `${stack}/${name}` : name));
+  });
+  return [...new Set(names)];
+}
+
+export function asSentence([first = "", ...rest]: RichText): RichText {
+  return rich`${[typeof first === "string" ? capitalize(first) : first, ...rest]}.`;
+}
+
+const weakened = ({ securityChanges }: Resource): SecurityChange[] =>
+  securityChanges.filter(({ mayWeaken }) => mayWeaken);
+
+function changedSettings(resource: Resource): RichText {
+  const paths = enumerate(resource.securityChanges, ({ path }) => code(displayPath(path)));
+  return rich`${paths} of ${code(displayName(resource))}`;
+}
+
+function effectText(resource: Resource, settings: readonly SecurityChange[]): RichText {
+  const granting = settings.filter(({ grants }) => grants.length > 0);
+  if (granting.length === 0) return enumerate(settings, ({ path }) => settingText(resource, path));
+
+  const grants = enumerate([...new Set(granting.flatMap((each) => each.grants))], code);
+  const ports = new Set(granting.map(({ path }) => portsAt(resource, path)));
+  const [port] = ports;
+  return port && ports.size === 1 ? rich`opens ${port} to ${grants}` : rich`adds ${grants}`;
+}
+
+function settingText({ rows, values }: Resource, path: string): RichText {
+  const row = rows?.find((each) => each.path === path);
+  const value = (row?.new ?? values.find((each) => each.path === path)?.value)?.text;
+  if (value && value.length <= MAX_VALUE_LENGTH)
+    return rich`sets ${code(`${displayPath(row?.label ?? path)} = ${value}`)}`;
+  return rich`changes ${code(displayPath(row?.label ?? firstSegments(path, 1)))}`;
+}
+
+/** The ports of the created TCP or UDP rule that has the value at a path, such as "port 22". */
+function portsAt({ values }: Resource, path: string): string | undefined {
+  const sibling = (name: RegExp) =>
+    values.find((each) => {
+      const rule = each.path.replace(name, "");
+      return rule !== each.path && (rule === "" || covers(rule, path));
+    })?.value.text ?? "";
+
+  const [from, to] = [sibling(/\.?from_?port$/i), sibling(/\.?to_?port$/i)];
+  const hasPorts = /tcp|udp/i.test(sibling(/\.?(?:ip_?)?protocol$/i)) && /^\d+ \d+$/.test(`${from} ${to}`);
+  if (!hasPorts) return undefined;
+  return from === to ? `port ${from}` : `ports ${from}-${to}`;
+}

@@ -1,0 +1,45 @@
+// A fragment is normal input: one note says that it is partial. Only a gate makes that an error.
+
+import type { Diagnostic } from "../../../generated/types.js";
+import type { PlainPlan } from "../../../model/report.js";
+import { WITHOUT_VALUES } from "../../../tools/index.js";
+import type { ViewOptions } from "../../types.js";
+
+const isFragmentError = ({ code }: Diagnostic): boolean => code === "plan-fragment";
+
+/** Whether the input is an excerpt of a plan, as opposed to a failed run, a truncated log or input that was not read. */
+export function isShownAsFragment(report: PlainPlan, { gated }: ViewOptions): boolean {
+  const errors = report.diagnostics.filter(
+    ({ document, severity }) => document === "plan" && severity === "error",
+  );
+  return (
+    !gated &&
+    errors.length > 0 &&
+    errors.every(isFragmentError) &&
+    !WITHOUT_VALUES.includes(report.format) &&
+    report.stacks.every(({ complete, inTruncatedLog }) => !complete && !inTruncatedLog) &&
+    [report.resources, report.drift, report.outputs].some(({ length }) => length > 0)
+  );
+}
+
+/** The notes about the form of the input, most important first. Only the verbose report has more than one. */
+const INPUT_NOTES: readonly Diagnostic["code"][] = [
+  "plan-fragment",
+  "plan-dependents",
+  "plan-text",
+  "plan-repaired",
+  "plan-around",
+];
+
+/** Returns the diagnostics to display. Those of the report keep their severity. */
+export function shownDiagnostics(report: PlainPlan, options: ViewOptions = {}): Diagnostic[] {
+  const isFragment = isShownAsFragment(report, options);
+  const all = report.diagnostics.map(
+    (each): Diagnostic => (isFragment && isFragmentError(each) ? { ...each, severity: "note" } : each),
+  );
+  if (options.verbose) return all;
+  const notes = all.filter(({ code, severity }) => severity === "note" && INPUT_NOTES.includes(code));
+  const [first] = INPUT_NOTES.flatMap((code) => notes.find((note) => note.code === code) ?? []);
+  const hidden = new Set(notes.filter((note) => note !== first));
+  return all.filter((each) => !hidden.has(each));
+}

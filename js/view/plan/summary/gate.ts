@@ -1,0 +1,168 @@
+// The result of a gate, as a report shows it.
+
+import { realAddresses, redacted } from "../../../bridge/source.js";
+import { happensTo } from "../../../model/actions.js";
+import type { GateOptions, GateResult, GateWarning } from "../../../model/gate.js";
+import type { PlainPlan, PlainReport, PlanCause, Resource } from "../../../model/report.js";
+import { isPlan } from "../../../model/resources.js";
+import {
+  emptyList,
+  groupBy,
+  type NonEmpty,
+  sumBy,
+  type Truncated,
+  truncate,
+} from "../../../text/collections.js";
+import { shellWord } from "../../../text/literals.js";
+import { HIDDEN, pluralize } from "../../../text/strings.js";
+import { actionCaption, setName } from "../../captions.js";
+import { limitOf } from "../../limits.js";
+import { joinRich, MAX_NAMED, plainText, rich } from "../../rich-text.js";
+import type { GateView, RichText, ViewOptions } from "../../types.js";
+import { becauseText } from "../change/because.js";
+import { editHeading } from "../edit/edit-text.js";
+import { collapse, resourceSet } from "../outline/collapse.js";
+import { mayLoseData, resourceHeading } from "../resource/labels.js";
+
+export interface GateOutcome extends Partial<GateResult> {
+  result: GateResult["result"];
+  options: GateOptions;
+  report: PlainReport;
+  /** Whether approving the resources would pass the gate. */
+  isApprovable?: boolean;
+}
+
+/** A comment collapses the allow entries, so it has room for more. */
+export function gateView(outcome: GateOutcome, options: ViewOptions & { isComment: boolean }): GateView {
+  const { result, report, resources = [], isApprovable, approved = [], exempted = [] } = outcome;
+  const plan = isPlan(report) ? report : undefined;
+  const limit = limitOf("related", options);
+  const entryLimit = options.isComment ? limitOf("changes", options) : limit;
+
+  return {
+    result,
+    flags: flagsOf(outcome),
+    failing: { resources: resources.map(({ id }) => id), names: plan ? namesOf(resources) : [] },
+    stacks: {
+      failed: stacksOf(resources),
+      excepted: stacksOf([...exempted, ...approved.map(({ resource }) => resource)]),
+    },
+    causes: plan ? causeLines(resources, plan.causes, limit) : emptyList(),
+    notes: notesOf(outcome, limit),
+    allowEntries: plan && isApprovable ? allowEntries(resources, plan, entryLimit) : emptyList(),
+    approved: truncate(approved, limit, ({ resource, approval: { reason, until } }) => ({
+      ...resourceHeading(resource, true),
+      reason,
+      until,
+    })),
+  };
+}
+
+const stacksOf = (resources: readonly Resource[]): string[] => [
+  ...new Set(resources.map(({ stack }) => stack)),
+];
+
+function flagsOf({ options: { failOn, only = [], except = [] }, report }: GateOutcome): string {
+  if (failOn.length === 0) return "";
+  const flag = (name: string, pattern: string) => {
+    const shown = redacted(pattern, report);
+    return `--${name} ${/^[\w.:/-]+$/.test(shown) ? shown : shellWord(shown)}`;
+  };
+  return [
+    `--fail-on ${failOn.join(",")}`,
+    ...only.map((pattern) => flag("only", pattern)),
+    ...except.map((pattern) => flag("except", pattern)),
+  ].join(" ");
+}
+
+/** Expired approvals come before unused ones, because they explain a failure. */
+function notesOf({ reasons = [], exempted = [], warnings = [] }: GateOutcome, limit: number): RichText[] {
+  const notes: RichText[] = reasons
+    .filter(({ code }) => code === "action")
+    .map(() => ["The apply invokes actions, which are not analyzed."]);
+  if (exempted.length > 0)
+    notes.push(rich`Exempted ${pluralize(exempted.length, "resource")}: ${namesOf(exempted)}`);
+
+  const withCode = (wanted: GateWarning["code"]) => warnings.filter(({ code }) => code === wanted);
+  for (const { message } of withCode("unused-pattern")) notes.push([message]);
+
+  const entries = truncate(
+    [...withCode("expired-approval"), ...withCode("unused-approval")],
+    limit,
+    ({ message }) => rich`Allow entry for ${message}`,
+  );
+  for (const entry of entries.items) notes.push(entry);
+  if (entries.omitted > 0)
+    notes.push([`Not shown: ${pluralize(entries.omitted, "allow entry", "allow entries")}.`]);
+
+  return notes;
+}
+
+/**
+ * One line per cause, with the names of its failing resources. A resource with several causes is listed under the
+ * first that changes it directly.
+ */
+function causeLines(
+  failing: readonly Resource[],
+  causes: readonly PlanCause[],
+  limit: number,
+): Truncated<RichText> {
+  const byId = new Map(failing.map((each) => [each.id, each]));
+  const linked = (["forces", "affects"] as const).flatMap((link) =>
+    causes.flatMap((cause) => cause[link].flatMap((id) => (byId.has(id) ? { id, cause } : []))),
+  );
+  const causesOf = groupBy(linked, ({ id }) => id);
+
+  const described = failing.map((resource) => {
+    const cause = causesOf.get(resource.id)?.[0].cause;
+    const edit = cause ? editHeading(cause) : [];
+    const rootId = cause?.forces[0];
+    const root = rootId === undefined ? resource : (byId.get(rootId) ?? resource);
+    const text = edit.length > 0 ? edit : becauseText(root);
+    return { resource, text, key: `${edit.length > 0 ? "" : root.type}\n${plainText(text)}` };
+  });
+
+  const groups = [...groupBy(described, ({ key }) => key).values()];
+  const shown = groups.slice(0, limit);
+  return {
+    items: shown.map((all) => joinRich([all[0].text, namesOf(all.map(({ resource }) => resource))], ": ")),
+    omitted: failing.length - sumBy(shown, ({ length }) => length),
+  };
+}
+
+/** Names first the resources that can lose data. */
+function namesOf(resources: readonly Resource[]): RichText {
+  const risk = ([first]: NonEmpty<Resource>) => Number(mayLoseData(resourceHeading(first)));
+  const named = collapse(resources)
+    .sort((a, b) => risk(b) - risk(a))
+    .slice(0, MAX_NAMED)
+    .map((all) => resourceSet(all, true));
+  const more = resources.length - sumBy(named, ({ count }) => count);
+  const names = named.map((set) => rich`${setName(set)} (${actionCaption(set)})`);
+  return rich`${joinRich(names, ", ")}${more > 0 ? ` and ${more} more` : ""}`;
+}
+
+/** An address that contains a secret cannot be printed, so it is only counted. */
+function allowEntries(failing: readonly Resource[], plan: PlainPlan, limit: number): Truncated<string> {
+  const printable = failing.filter((each) => realAddresses(each, plan).address === each.address);
+  const entries = printable.map((resource) => {
+    const { stack, address, deposed } = resource;
+    const fields = {
+      ...(plan.stacks.length > 1 && { stack }),
+      address,
+      ...(deposed !== null && { deposed }),
+      action: happensTo(resource).action,
+    };
+    const members = Object.entries({ ...fields, reason: "", until: "" });
+    return `{${members.map(([key, value]) => `"${key}": ${quote(value)}`).join(", ")}}`;
+  });
+
+  const { items, omitted } = truncate([...new Set(entries)], limit, (entry) => entry);
+  return { items, omitted: omitted + failing.length - printable.length };
+}
+
+/** Escapes invisible characters, which a renderer would replace with their names. */
+const quote = (text: string): string =>
+  JSON.stringify(text).replace(HIDDEN, (character) =>
+    character.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`),
+  );

@@ -1,0 +1,149 @@
+// States the worst consequence of a plan or stack.
+
+import type { Stack } from "../../../generated/types.js";
+import { happensTo, isPast } from "../../../model/actions.js";
+import { isLost } from "../../../model/impact.js";
+import type { Resource } from "../../../model/report.js";
+import { outermostModule } from "../../../text/names.js";
+import { pluralize } from "../../../text/strings.js";
+import { code, enumerate, joinRich, rich } from "../../rich-text.js";
+import type { RichText, RiskView } from "../../types.js";
+import { actionLabel, actionTerms, displayName } from "../resource/labels.js";
+import { asSentence, securityFacts, weakeningText } from "../resource/security-notices.js";
+import { exportHeadline, exportLabel, hasExportsInUse } from "./exports.js";
+import { type Risks, risksOf } from "./risks.js";
+import { DATA_ALERTS, looksAvoidable, unknownTypesText } from "./summary.js";
+
+type Risk = RiskView["worst"];
+
+/** Worst first. */
+export const RISKS: readonly Risk[] = [
+  "data-loss",
+  "not-copied",
+  "possible-data-loss",
+  "export-in-use",
+  "destruction",
+  "security",
+  "none",
+];
+
+const DATA_LABELS: Partial<Record<Risk, string>> = {
+  "data-loss": "Data loss",
+  "not-copied": "Data is not copied",
+  "possible-data-loss": "Possible data loss",
+};
+
+export const hasDataRisk = ({ worst }: RiskView): boolean => worst in DATA_LABELS;
+
+export function riskView(
+  resources: readonly Resource[],
+  isComplete: boolean,
+  stacks: readonly Stack[] = [],
+): RiskView {
+  const risks = risksOf(resources);
+  const exporter = stacks.find(hasExportsInUse);
+  const occurs = (risk: Risk) =>
+    risk === "export-in-use" ? exporter !== undefined : risk === "none" || risks.has(risk);
+  const worst = RISKS.find(occurs) ?? "none";
+
+  const failing = worst === "export-in-use" ? exporter : undefined;
+  const label = failing ? exportLabel(failing) : (DATA_LABELS[worst] ?? destructionLabel(risks, isComplete));
+  return {
+    worst,
+    headline: failing ? exportHeadline(failing) : headlineOf(worst, risks),
+    security: securityText(risks, worst),
+    data: joinRich([...otherDataRisks(risks, worst, isComplete), ...securityFacts(risks)]),
+    label: risks.has("security") ? `${label}; may weaken security` : label,
+  };
+}
+
+function otherDataRisks(risks: Risks, worst: Risk, isComplete: boolean): RichText[] {
+  const sentences: RichText[] = [];
+  for (const [risk, resources] of risks) {
+    const alert = DATA_ALERTS[risk];
+    // Deferred changes have a paragraph of their own.
+    if (alert === undefined || risk === worst || risk === "deferred") continue;
+    sentences.push(risk === "unknown" ? unknownTypesText(resources) : alert.describe(resources));
+  }
+
+  const isHarmless = worst === "destruction" && isComplete && sentences.length === 0;
+  return isHarmless ? [["No known data loss."]] : sentences;
+}
+
+function destructionLabel(risks: Risks, isComplete: boolean): string {
+  if (!isComplete || risks.has("unknown")) return "Unknown effect on data";
+
+  const stores = risks.get("protected");
+  if (stores) return `${pluralize(stores.length, "stateful resource")} affected, with a safeguard`;
+  return risks.has("standing") ? "Any deployment may replace resources" : "No known data loss";
+}
+
+function headlineOf(risk: Risk, risks: Risks): RichText {
+  const resources = risk === "none" || risk === "export-in-use" ? undefined : risks.get(risk);
+  if (resources === undefined) return [];
+
+  const [first] = resources;
+  if (risk === "destruction") return destructionText(resources, risks);
+  if (risk === "security") return [`${pluralize(resources.length, "change")} may weaken security`];
+  const name = code(displayName(first));
+  if (risk === "not-copied") {
+    return resources.length === 1
+      ? rich`${name} ${fateOf(first)}, and its data is not copied`
+      : rich`Data is not copied in ${resources.length} replacements${typesText(resources)}`;
+  }
+  const label = DATA_LABELS[risk] ?? "";
+  return resources.length === 1
+    ? rich`${label}: ${name} ${fateOf(first)}`
+    : rich`${label} in ${resources.length} resources${typesText(resources)}`;
+}
+
+function typesText(resources: readonly Resource[]): RichText {
+  const types = [...new Set(resources.map(({ type }) => type))];
+  return types.includes("") ? [] : rich`: ${enumerate(types, code)}`;
+}
+
+/** For example "will be replaced". */
+function fateOf(resource: Resource): string {
+  const { action, certainty } = happensTo(resource);
+  const { past } = actionTerms(action);
+  if (isPast(resource)) return `was ${actionLabel(resource)}`;
+  const fate = `${certainty === "possible" ? "may" : "will"} be ${action === "delete" ? "destroyed" : past}`;
+  return resource.deferred === null ? fate : `${fate} in a later run`;
+}
+
+/** For example "6 destructive changes in `module.alb`; 4 look avoidable". */
+function destructionText(resources: readonly Resource[], risks: Risks): RichText {
+  const [first] = resources;
+  if (first && resources.length === 1)
+    return rich`${code(displayName(first))} ${fateOf(first)}${avoidableText(resources)}`;
+  const outcomes = resources.map(happensTo);
+  const noun = outcomes.every(({ action }) => action === "replace") ? "replacement" : "destructive change";
+  const possible = outcomes.filter(({ certainty }) => certainty === "possible").length;
+  const count =
+    possible === resources.length
+      ? pluralize(possible, `possible ${noun}`)
+      : `${possible > 0 ? "Up to " : ""}${pluralize(resources.length, noun)}`;
+
+  const store = [...(risks.get("protected") ?? []), ...(risks.get("unknown") ?? [])].find(isLost);
+  if (store)
+    return rich`${code(displayName(store))} ${fateOf(store)}, among ${count.toLowerCase()}${avoidableText(resources)}`;
+
+  const module = outermostModule(first?.address ?? "");
+  const isInModule = module !== "" && resources.every(({ address }) => outermostModule(address) === module);
+  return rich`${count}${isInModule ? rich` in ${code(module)}` : ""}${avoidableText(resources)}`;
+}
+
+function avoidableText(resources: readonly Resource[]): string {
+  const count = resources.filter(looksAvoidable).length;
+  if (count === 0) return "";
+  if (count === resources.length) return count === 1 ? "; it looks avoidable" : "; all look avoidable";
+  return `; ${count} ${count === 1 ? "looks" : "look"} avoidable`;
+}
+
+function securityText(risks: Risks, worst: Risk): RichText {
+  const weakening = risks.get("security");
+  if (weakening === undefined) return [];
+
+  const text = weakeningText(weakening);
+  return worst === "security" ? asSentence(text) : rich`May weaken security: ${text}.`;
+}

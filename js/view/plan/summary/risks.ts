@@ -1,0 +1,101 @@
+// The one list of a plan's risks. The comment's title, the terminal's alerts and the page's heading all word it.
+
+import type { AccessHolder } from "../../../generated/types.js";
+import { happensTo, hasAction, hasEvent, isPast } from "../../../model/actions.js";
+import { isDestroyed, isLost, isNotableLoss, keepsData, lacksImpactFacts } from "../../../model/impact.js";
+import type { Resource } from "../../../model/report.js";
+import { groupBy, type NonEmpty } from "../../../text/collections.js";
+import { changesAccess } from "../../values/access.js";
+
+/** Worst first. */
+const RISK_KINDS = [
+  "data-loss",
+  "not-copied",
+  "possible-data-loss",
+  "protected",
+  "unknown",
+  "deferred",
+  "destruction",
+  "security",
+  "exposure",
+  "access",
+  "unjudged",
+  "standing",
+] as const;
+
+export type RiskKind = (typeof RISK_KINDS)[number];
+
+/** The resources with each risk that occurs, worst first. */
+export type Risks = ReadonlyMap<RiskKind, NonEmpty<Resource>>;
+
+export function risksOf(resources: readonly Resource[]): Risks {
+  const changes = resources.filter(hasAction);
+  const found = new Map<RiskKind | null, NonEmpty<Resource>>([
+    ...groupBy(changes, dataRiskOf),
+    ...groupBy(changes, destructionOf),
+    ...groupBy(changes, securityRiskOf),
+    ...groupBy(changes, (change) => (existingHolders(change).length > 0 ? "access" : null)),
+  ]);
+
+  const risks = new Map<RiskKind, NonEmpty<Resource>>();
+  for (const kind of RISK_KINDS) {
+    const affected = found.get(kind);
+    if (affected) risks.set(kind, affected);
+  }
+  return risks;
+}
+
+export function dataRiskOf(resource: Resource): RiskKind | null {
+  const { impact, atStake } = resource;
+  if (isStanding(resource)) return "standing";
+  if (lacksImpactFacts(resource)) return "unknown";
+  if (keepsData(atStake)) return null;
+
+  const isNoStore = atStake?.caveat === "identifier" || atStake?.caveat === "with-parent";
+  const losesData = impact.dataLoss !== "no" && !isNoStore && atStake?.caveat !== "only-if-empty";
+  if (losesData) return impact.dataLoss === "yes" ? "data-loss" : "possible-data-loss";
+  if (impact.destruction === "deferred") return null;
+  if (atStake?.holdsData === "surely") return leavesDataBehind(resource) ? "not-copied" : "protected";
+  return atStake?.holdsData === "perhaps" && !isNoStore && isDestroyed(resource) ? "protected" : null;
+}
+
+/** Whether every deployment has this risk, because the cloud updates a value that the template reads. */
+function isStanding(resource: Resource): boolean {
+  if (resource.followsLatestValue) return true;
+
+  // A report from an earlier release marks only the resources that read the value.
+  if (!isLost(resource) || happensTo(resource).certainty !== "possible") return false;
+  return resource.because.length > 0 && resource.because.every(({ event }) => event === "latest-value");
+}
+
+/** Whether a safeguard keeps the old data, but the successor does not get it. */
+function leavesDataBehind(resource: Resource): boolean {
+  const { atStake } = resource;
+  if (atStake?.ending.startsWith("refused") || atStake?.caveat === "rewritten") return false;
+  return happensTo(resource).action === "replace" || hasEvent(resource, "renamed");
+}
+
+function destructionOf(resource: Resource): RiskKind | null {
+  if (resource.impact.destruction === "deferred") {
+    // The alert on its data already says that it is deferred.
+    return (dataRiskOf(resource) ?? "unknown") === "unknown" ? "deferred" : null;
+  }
+  return isNotableLoss(resource) && !isPast(resource) && !isStanding(resource) ? "destruction" : null;
+}
+
+function securityRiskOf(resource: Resource): RiskKind | null {
+  const [first] = resource.securityChanges;
+  if (first === undefined) return null;
+  if (first.mayWeaken) return first.isNew ? "exposure" : "security";
+
+  const isUpdate = happensTo(resource).action === "update";
+  return isUpdate && existingHolders(resource).length === 0 ? "unjudged" : null;
+}
+
+/** The roles, users and groups that exist already, and whose access a change of a template sets. */
+export function existingHolders(resource: Resource): AccessHolder[] {
+  if (!/^AWS::(?:IAM::|EC2::SecurityGroup)/.test(resource.type)) return [];
+
+  const holders = resource.accessHolders.filter(({ isNew }) => !isNew);
+  return holders.length > 0 && changesAccess(resource) ? holders : [];
+}

@@ -1,0 +1,234 @@
+// The headline of a plan, and the alerts that describe its risks.
+
+import { happensTo, hasAction, hasPlanErrors, isAvoidable, modifiesObject } from "../../../model/actions.js";
+import type { PlainPlan, Resource } from "../../../model/report.js";
+import { groupBy, groupRunsBy, sumBy } from "../../../text/collections.js";
+import { pluralize } from "../../../text/strings.js";
+import { PREDICTION_CAVEAT } from "../../../tools/predictions.js";
+import { code, enumerate, joinRich, MAX_NAMED, rich } from "../../rich-text.js";
+import type { PlanAlert, PlanSummary, RichText, ViewOptions } from "../../types.js";
+import { listedDrift } from "../outline/drift.js";
+import { impactKey, impactText, sharesImpact } from "../resource/impact.js";
+import { actionLabel, actionTerms, nameList } from "../resource/labels.js";
+import { securityFacts, weakeningText } from "../resource/security-notices.js";
+import { exportAlert, hasExportsInUse } from "./exports.js";
+import { isShownAsFragment } from "./fragment.js";
+import { type RiskKind, type Risks, risksOf } from "./risks.js";
+import { arePast, headlineOf, headlineTotals, otherChanges } from "./totals.js";
+
+/** Groups of resources that one alert describes. */
+const MAX_DETAILS = 5;
+
+export const isCompletePlan = (report: PlainPlan): boolean =>
+  !hasPlanErrors(report) && report.stacks.every(({ complete }) => complete);
+
+/** The counts of actions, which are known before any cause or risk. Undefined if no resource changes. */
+export function earlyTotals(report: PlainPlan): string | undefined {
+  const totals = headlineTotals(report.resources);
+  if (totals.length === 0) return undefined;
+
+  return `${subjectOf(report)}: ${headlineOf(totals, [], { isComplete: isCompletePlan(report), isFragment: false })}`;
+}
+
+export function planSummary(report: PlainPlan, options: ViewOptions = {}): PlanSummary {
+  const changes = report.resources.filter(hasAction);
+  const isComplete = isCompletePlan(report);
+  const caveat = PREDICTION_CAVEAT[report.format];
+  const isFragment = isShownAsFragment(report, options);
+  const totals = headlineTotals(report.resources);
+  const others = otherChanges({ ...report, drift: listedDrift(report, report.stacks[0]?.tool) });
+  const risks = risksOf(changes);
+
+  return {
+    subject: subjectOf(report),
+    headline: headlineOf(totals, others, { isComplete, isFragment }),
+    totals,
+    dataLoss: dataLossCounts(changes),
+    alerts: [
+      ...(isComplete || isFragment ? [] : [incompleteAlert(report)]),
+      ...deploymentAlerts(report),
+      ...report.stacks.filter(hasExportsInUse).map(exportAlert),
+      ...riskAlerts(risks, isComplete, options),
+      ...(caveat ? [planAlert("prediction", "note", [caveat])] : []),
+    ],
+    remarks: riskRemarks(risks, options),
+    isFragment,
+  };
+}
+
+function subjectOf({ format, resources }: PlainPlan): PlanSummary["subject"] {
+  if (PREDICTION_CAVEAT[format]) return "Prediction";
+  return arePast(resources) ? "Changes" : "Plan";
+}
+
+export const dataLossCounts = (changes: readonly Resource[]): PlanSummary["dataLoss"] => ({
+  yes: sumBy(changes, ({ impact }) => Number(impact.dataLoss === "yes")),
+  possible: sumBy(changes, ({ impact }) => Number(impact.dataLoss === "possible")),
+});
+
+export const planAlert = (kind: PlanAlert["kind"], level: PlanAlert["level"], text: RichText): PlanAlert => ({
+  kind,
+  level,
+  text,
+  details: [],
+  resources: [],
+});
+
+function incompleteAlert(report: PlainPlan): PlanAlert {
+  const { stacks, diagnostics } = report;
+  const partial = stacks.filter(({ complete }) => !complete);
+  const isSubset = partial.length > 0 && partial.length < stacks.length;
+  const plan = isSubset ? rich`The plan for ${enumerate(partial, ({ name }) => code(name))}` : "The plan";
+  const warning = "It may omit changes, including destructive ones.";
+
+  if (report.format in PREDICTION_CAVEAT)
+    return planAlert("failed", "danger", rich`The prediction is incomplete. ${warning}`);
+  if (diagnostics.some(({ code }) => code === "plan-incomplete"))
+    return planAlert("failed", "danger", rich`${plan} failed or is truncated. ${warning}`);
+
+  const hasReadError = diagnostics.some(
+    ({ document, severity, code }) => document === "plan" && severity === "error" && code !== "plan-fragment",
+  );
+  return hasReadError
+    ? planAlert("incomplete", "danger", rich`${plan} could not be read in full. ${warning}`)
+    : planAlert("incomplete", "warning", rich`${plan} is partial. ${warning}`);
+}
+
+const deploymentAlerts = ({ diagnostics }: PlainPlan): PlanAlert[] =>
+  diagnostics.some(({ code }) => code === "deployment-fails")
+    ? [planAlert("failed", "danger", ["The deployment is expected to fail. See the warnings."])]
+    : [];
+
+export function riskAlerts(risks: Risks, isComplete: boolean, { gated }: ViewOptions): PlanAlert[] {
+  const alerts: PlanAlert[] = [];
+  for (const [risk, resources] of risks) {
+    const alert = DATA_ALERTS[risk];
+    if (alert === undefined || (risk === "unknown" && !gated)) continue;
+    alerts.push({
+      kind: alert.kind,
+      level: alert.level,
+      text: alert.describe(resources),
+      ...impactDetails(risk === "standing" ? resources.filter(({ atStake }) => atStake !== null) : resources),
+    });
+  }
+  const isStateless = isComplete && alerts.length === 0 && risks.has("destruction") && !risks.has("unknown");
+
+  const weakening = risks.get("security");
+  if (weakening)
+    alerts.push(planAlert("security", "warning", rich`May weaken security: ${weakeningText(weakening)}.`));
+
+  return [
+    ...alerts,
+    ...securityFacts(risks).map((text) => planAlert("security", "note", text)),
+    ...avoidableAlerts(risks.get("destruction") ?? []),
+    ...(isStateless ? [planAlert("stateless", "note", ["No known stateful resources are destroyed."])] : []),
+  ];
+}
+
+/** Without a gate, an unknown type gets a remark instead of an alert. */
+export function riskRemarks(risks: Risks, { gated }: ViewOptions): RichText[] {
+  const unknown = risks.get("unknown");
+  return unknown && !gated ? [unknownTypesText(unknown)] : [];
+}
+
+interface DataAlert extends Pick<PlanAlert, "kind" | "level"> {
+  describe(resources: readonly Resource[]): RichText;
+}
+
+export const DATA_ALERTS: Partial<Record<RiskKind, DataAlert>> = {
+  "data-loss": {
+    kind: "data-loss",
+    level: "danger",
+    describe: ({ length }) => rich`Data loss in ${pluralize(length, "resource")}.`,
+  },
+  "not-copied": {
+    kind: "not-copied",
+    level: "danger",
+    describe: ({ length }) => rich`Data is not copied in ${pluralize(length, "replacement")}.`,
+  },
+  "possible-data-loss": {
+    kind: "possible-data-loss",
+    level: "warning",
+    describe: ({ length }) => rich`Possible data loss in ${pluralize(length, "resource")}.`,
+  },
+  protected: {
+    kind: "protected",
+    level: "warning",
+    describe: ({ length }) => rich`${pluralize(length, "stateful resource")} affected, with a safeguard.`,
+  },
+  unknown: {
+    kind: "possible-data-loss",
+    level: "warning",
+    describe: ({ length }) =>
+      rich`Possible data loss in ${pluralize(length, "resource")} of an unknown type.`,
+  },
+  deferred: {
+    kind: "deferred",
+    level: "warning",
+    describe: ({ length }) => rich`${pluralize(length, "destructive change")} deferred to a later run.`,
+  },
+  standing: {
+    kind: "standing",
+    level: "note",
+    describe: standingText,
+  },
+};
+
+/** The sections leave these resources out, so this names them. */
+function standingText(resources: readonly Resource[]): RichText {
+  const byVerb = groupBy(resources, (resource) => actionTerms(happensTo(resource).action).verb);
+  const clauses = [...byVerb].map(([verb, same]) => rich`${verb} ${nameList(same)}`);
+  return rich`Any deployment may read a newer value, such as the latest image, and then ${joinRich(clauses, ", and ")}.`;
+}
+
+function impactDetails(resources: readonly Resource[]): Pick<PlanAlert, "details" | "resources"> {
+  const actionKey = (resource: Resource) => {
+    const { action, certainty } = happensTo(resource);
+    return `${action} ${certainty}`;
+  };
+  const groups = groupRunsBy(
+    resources,
+    (resource) => `${actionKey(resource)} ${impactKey(resource)}`,
+    (a, b) => sharesImpact(a, b) && actionKey(a) === actionKey(b),
+  );
+
+  const shown = [...groups.values()].slice(0, MAX_DETAILS);
+  const omitted = resources.length - sumBy(shown, ({ length }) => length);
+  const details = shown.map(
+    (group) => rich`${nameList(group)} (${actionLabel(group[0])})${groupImpact(group)}`,
+  );
+  return {
+    details: omitted === 0 ? details : [...details, [pluralize(omitted, "more resource")]],
+    resources: shown.flatMap((group) =>
+      group.slice(0, group.length > MAX_NAMED + 1 ? MAX_NAMED : undefined).map(({ id }) => id),
+    ),
+  };
+}
+
+function groupImpact(group: [Resource, ...Resource[]]): RichText {
+  const [first] = group;
+  if (first.atStake?.caveat === "with-parent") return [": It goes with its parent."];
+  if (first.atStake !== null) return rich`: ${impactText(first)}`;
+  if (first.impact.dataLoss === "no") return [];
+  if (!first.impact.unknownType) return [": The effect on data is unknown."];
+  return rich`: ${unknownTypesText(group)}`;
+}
+
+export function unknownTypesText(resources: readonly Resource[]): RichText {
+  const types = [...new Set(resources.map(({ type }) => type))];
+  const names = enumerate(types, (type) => (type === "" ? ["this resource"] : code(type)));
+  return rich`It is unknown whether ${names} ${types.length === 1 ? "is" : "are"} stateful.`;
+}
+
+export const looksAvoidable = (resource: Resource): boolean =>
+  modifiesObject(resource) && isAvoidable(resource);
+
+function avoidableAlerts(destructive: readonly Resource[]): PlanAlert[] {
+  const count = destructive.filter(looksAvoidable).length;
+  if (count === 0) return [];
+  const share = count === destructive.length ? "" : `${count} of `;
+  const changes = pluralize(destructive.length, "destructive change");
+  return [
+    planAlert("avoidable", "note", rich`${share}${changes} ${count === 1 ? "looks" : "look"} avoidable.`),
+  ];
+}

@@ -1,0 +1,322 @@
+/* tslint:disable */
+/* eslint-disable */
+
+/**
+ * A comparison that lives in the module until it is freed.
+ */
+export class ComparisonHandle {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * The resources that this one affects.
+     */
+    affects(resource: number): any;
+    /**
+     * See [`rows::analysis_row`].
+     */
+    analysis(resource: number): string;
+    /**
+     * The causes of a plan's changes, with their advice.
+     */
+    causes(): any;
+    /**
+     * A resource's top-level properties that require an action, with values as JSON.
+     */
+    changedProperties(resource: number): any;
+    /**
+     * See [`api::Comparison::conclusion`].
+     */
+    conclusion(resource: number): any;
+    /**
+     * See [`api::Comparison::corrected_new`].
+     */
+    correctedNew(): string | undefined;
+    /**
+     * See [`api::Comparison::coverage`].
+     */
+    coverage(resource: number): any;
+    /**
+     * See [`api::Comparison::decide`].
+     */
+    decide(rules: number, provider_diff: number, update_outputs: number, remote: number, options?: object | null): ComparisonHandle;
+    /**
+     * See [`api::Comparison::dependents`].
+     */
+    dependents(resource: number): any;
+    /**
+     * A finding's expensive details.
+     */
+    detail(finding: number): any;
+    /**
+     * The detailed diff of one resource's verdict.
+     */
+    detailedDiff(resource: number): any;
+    /**
+     * The input diagnostics.
+     */
+    diagnostics(): any;
+    /**
+     * See [`api::Comparison::fact_rules`].
+     */
+    factRules(): any;
+    /**
+     * The findings of one resource.
+     */
+    findings(resource: number): any;
+    /**
+     * The fixes for a resource, best first.
+     */
+    fixes(resource: number): any;
+    /**
+     * The lists and objects in a resource whose findings share one cause.
+     */
+    groups(resource: number): any;
+    /**
+     * The impacts of the resources with IDs in `start..end`.
+     */
+    impacts(start: number, end: number): any;
+    /**
+     * A resource's keys that are counted but not reported.
+     */
+    keys(resource: number, which: string, from: number): any;
+    /**
+     * A resource's findings without the consequences.
+     */
+    mainFindings(resource: number): any;
+    /**
+     * See [`api::Comparison::of_inputs`].
+     */
+    constructor(old: number, _new: number, old_is_object: boolean, new_is_object: boolean, rules: number, provider_diff: number, update_outputs: number, remote: number, options?: object | null);
+    /**
+     * The report for two documents, without plan fields.
+     */
+    pairReport(): any;
+    /**
+     * See [`api::Comparison::real_addresses`].
+     */
+    realAddresses(resource: number): any;
+    /**
+     * See [`api::Comparison::redacted`].
+     */
+    redacted(text: string): string;
+    /**
+     * See [`api::Comparison::release`].
+     */
+    release(resource: number): void;
+    /**
+     * The report without its findings.
+     */
+    report(): any;
+    /**
+     * See [`api::Comparison::review_exports`].
+     */
+    static reviewExports(old: number, _new: number, rules: number, options?: object | null): ComparisonHandle;
+    /**
+     * See [`api::Comparison::review_stacks`].
+     */
+    static reviewStacks(names: string[], plans: Uint32Array | number[], rules: number, options?: object | null): ComparisonHandle;
+    /**
+     * See [`api::Comparison::review_template_stacks`]. `texts` has three buffers per stack.
+     */
+    static reviewTemplateStacks(names: string[], texts: Uint32Array | number[], schemas: number, rules: number, options?: object | null): ComparisonHandle;
+    /**
+     * See [`api::Comparison::review_templates`].
+     */
+    static reviewTemplates(old: number, _new: number, context: number, schemas: number, rules: number, options?: object | null): ComparisonHandle;
+    /**
+     * See [`api::Comparison::review`].
+     */
+    static review(plan: number, rules: number, options?: object | null): ComparisonHandle;
+    /**
+     * The rows of a resource's diff, as JSON.
+     */
+    rows(resource: number): string;
+    /**
+     * See [`api::Comparison::separate_field`].
+     */
+    separateField(resource: number, position: number): string;
+    /**
+     * Returns the named attributes of a resource's prior state, each as JSON.
+     */
+    settings(resource: number, names: string[]): any;
+    /**
+     * See [`api::Comparison::spellings`].
+     */
+    spellings(resource: number): any;
+    /**
+     * A resource's outcomes with suggested rules applied.
+     */
+    suggested(resource: number): any;
+    /**
+     * See [`api::Comparison::top_level_keys`].
+     */
+    topLevelKeys(): any;
+    /**
+     * See [`api::Comparison::unchanged_values`].
+     */
+    unchangedValues(resource: number): any;
+    /**
+     * See [`api::Comparison::with_secrets_of`].
+     */
+    withSecretsOf(other: ComparisonHandle): ComparisonHandle | undefined;
+}
+
+export function __wbg_reset_state(): void;
+
+/**
+ * Validates a rule set.
+ */
+export function checkRules(rules: number): any;
+
+/**
+ * See [`rule_sets::check_type`].
+ */
+export function checkType(rules: number, name: string): any;
+
+/**
+ * Detects the input format, with a confidence and, if it is unsupported, a command to run.
+ */
+export function detect(text: number): any;
+
+/**
+ * Distinguishes a panic from a failed allocation, which ends in the same trap.
+ */
+export function hasPanicked(): boolean;
+
+/**
+ * The current instance's memory. The instance is replaced after a trap.
+ */
+export function linearMemory(): WebAssembly.Memory;
+
+/**
+ * See [`crate::may_hold_secret`].
+ */
+export function mayHoldSecret(input: string): boolean;
+
+/**
+ * See [`rules::merged`].
+ */
+export function mergeRules(rules: number, others: Uint32Array | number[], types?: string[] | null): string | undefined;
+
+/**
+ * Converts other tools' rule files, reporting any unsupported parts.
+ */
+export function readRules(texts: Uint32Array | number[], format?: string | null): any;
+
+/**
+ * Resizes the buffer at `pointer`, or allocates one for 0, and returns its new address. If allocation fails,
+ * returns 0 and frees all pending buffers.
+ */
+export function resizeBuffer(pointer: number, length: number): number;
+
+/**
+ * Lists a rule set's rules by type; null for invalid input.
+ */
+export function rulesIn(rules: number): any;
+
+/**
+ * See [`api::split_sides`].
+ */
+export function splitSides(text: number): any;
+
+export function start(): void;
+
+/**
+ * Converts a document in any supported encoding and syntax. Returns `{Ok: json}` or `{Err: diagnostics}`.
+ */
+export function toJson(text: number): any;
+
+/**
+ * See [`rules::with_words`].
+ */
+export function withWords(rules: number, rule: number, families: string[]): string | undefined;
+
+export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
+
+export interface InitOutput {
+    readonly memory: WebAssembly.Memory;
+    readonly __wbg_comparisonhandle_free: (a: number, b: number) => void;
+    readonly checkRules: (a: number) => [number, number, number];
+    readonly checkType: (a: number, b: number, c: number) => [number, number, number];
+    readonly comparisonhandle_affects: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_analysis: (a: number, b: number) => [number, number];
+    readonly comparisonhandle_causes: (a: number) => [number, number, number];
+    readonly comparisonhandle_changedProperties: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_conclusion: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_correctedNew: (a: number) => [number, number];
+    readonly comparisonhandle_coverage: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_decide: (a: number, b: number, c: number, d: number, e: number, f: number) => number;
+    readonly comparisonhandle_dependents: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_detail: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_detailedDiff: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_diagnostics: (a: number) => [number, number, number];
+    readonly comparisonhandle_factRules: (a: number) => [number, number, number];
+    readonly comparisonhandle_findings: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_fixes: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_groups: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_impacts: (a: number, b: number, c: number) => [number, number, number];
+    readonly comparisonhandle_keys: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly comparisonhandle_mainFindings: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_new: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number) => number;
+    readonly comparisonhandle_pairReport: (a: number) => [number, number, number];
+    readonly comparisonhandle_realAddresses: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_redacted: (a: number, b: number, c: number) => [number, number];
+    readonly comparisonhandle_release: (a: number, b: number) => void;
+    readonly comparisonhandle_report: (a: number) => [number, number, number];
+    readonly comparisonhandle_review: (a: number, b: number, c: number) => number;
+    readonly comparisonhandle_reviewExports: (a: number, b: number, c: number, d: number) => number;
+    readonly comparisonhandle_reviewStacks: (a: number, b: number, c: number, d: number, e: number, f: number) => number;
+    readonly comparisonhandle_reviewTemplateStacks: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => number;
+    readonly comparisonhandle_reviewTemplates: (a: number, b: number, c: number, d: number, e: number, f: number) => number;
+    readonly comparisonhandle_rows: (a: number, b: number) => [number, number, number, number];
+    readonly comparisonhandle_separateField: (a: number, b: number, c: number) => [number, number];
+    readonly comparisonhandle_settings: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly comparisonhandle_spellings: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_suggested: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_topLevelKeys: (a: number) => [number, number, number];
+    readonly comparisonhandle_unchangedValues: (a: number, b: number) => [number, number, number];
+    readonly comparisonhandle_withSecretsOf: (a: number, b: number) => number;
+    readonly detect: (a: number) => [number, number, number];
+    readonly hasPanicked: () => number;
+    readonly linearMemory: () => [number, number, number];
+    readonly mayHoldSecret: (a: number, b: number) => number;
+    readonly mergeRules: (a: number, b: number, c: number, d: number, e: number) => [number, number];
+    readonly readRules: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly resizeBuffer: (a: number, b: number) => number;
+    readonly rulesIn: (a: number) => [number, number, number];
+    readonly splitSides: (a: number) => [number, number, number];
+    readonly start: () => void;
+    readonly toJson: (a: number) => [number, number, number];
+    readonly withWords: (a: number, b: number, c: number, d: number) => [number, number];
+    readonly __wbindgen_malloc: (a: number, b: number) => number;
+    readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
+    readonly __wbindgen_free: (a: number, b: number, c: number) => void;
+    readonly __wbindgen_exn_store: (a: number) => void;
+    readonly __externref_table_alloc: () => number;
+    readonly __wbindgen_externrefs: WebAssembly.Table;
+    readonly __externref_table_dealloc: (a: number) => void;
+    readonly __externref_drop_slice: (a: number, b: number) => void;
+    readonly __wbindgen_start: () => void;
+}
+
+export type SyncInitInput = BufferSource | WebAssembly.Module;
+
+/**
+ * Instantiates the given `module`, which can either be bytes or
+ * a precompiled `WebAssembly.Module`.
+ *
+ * @param {{ module: SyncInitInput }} module - Passing `SyncInitInput` directly is deprecated.
+ *
+ * @returns {InitOutput}
+ */
+export function initSync(module: { module: SyncInitInput } | SyncInitInput): InitOutput;
+
+/**
+ * If `module_or_path` is {RequestInfo} or {URL}, makes a request and
+ * for everything else, calls `WebAssembly.instantiate` directly.
+ *
+ * @param {{ module_or_path: InitInput | Promise<InitInput> }} module_or_path - Passing `InitInput` directly is deprecated.
+ *
+ * @returns {Promise<InitOutput>}
+ */
+export default function __wbg_init (module_or_path: { module_or_path: InitInput | Promise<InitInput> } | InitInput | Promise<InitInput>): Promise<InitOutput>;

@@ -1,0 +1,85 @@
+// Values that need care when they cross between JavaScript and the module.
+/** @module-tag smoke */
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import type { Resource } from "whyreplace";
+import { compare, review } from "whyreplace";
+import { bindingsFolder } from "../../../scripts/build/built.mjs";
+import { type Planned, planOf, replaced } from "../../support/plans.js";
+
+// V8 11 crashes when it optimizes a call that returns one; see `Answer` in src/wasm/mod.rs.
+test("no export of the built module returns a JavaScript value", () => {
+  const declarations = readFileSync(join(bindingsFolder, "whyreplace_bg.wasm.d.ts"), "utf8");
+  const functions = declarations.split("\n").filter((line) => line.includes("=>"));
+  expect(functions.length).toBeGreaterThan(40);
+  expect(functions.filter((line) => /=>.*\bany\b/.test(line))).toEqual([]);
+});
+
+test.each([
+  ["__proto__", "a"],
+  ["constructor", "a"],
+  ["id", 2 ** 53],
+  ["id", -(2 ** 53)],
+  ["id", "\ufeffa"],
+])("a path step keeps the element key %s = %j", (key, value) => {
+  const side = (size: number) => JSON.stringify({ list: [{ [key]: value, size }] });
+  const { findings } = compare(side(1), side(2), { rules: { "*": { list: `keyed(${key})` } } });
+  expect(Object.entries(findings[0]?.steps[1] ?? {})).toEqual([[key, value]]);
+});
+
+test("undefined options and the wildcard mask select the defaults", () => {
+  const options = {
+    reveal: undefined,
+    oldIs: undefined,
+    limits: { depth: undefined },
+    updateMask: "*",
+  } as const;
+  expect(compare({ a: 1 }, { a: 2 }, options).updateBody?.set).toEqual(["a"]);
+});
+
+test("an evicted comparison is rebuilt with its original options", () => {
+  const reveal: string[] = [];
+  const comparison = compare({ password: "old" }, { password: "new" }, { reveal });
+  reveal.push("*");
+  const large = JSON.stringify({ text: "x".repeat(9_000_000) });
+  compare(large, large).dispose();
+  expect(comparison.findings[0]?.new).toMatchObject({ text: null, masked: "guessed" });
+});
+
+describe("a large plan", () => {
+  /** More types than the core remembers as templates, and more resources than one batch of impacts. */
+  const planned = Array.from({ length: 300 }, (_, index): Planned => {
+    const type = index < 150 ? "aws_db_instance" : `demo_thing${index % 20}`;
+    const address = `${type}.r["é\\"${index}"]`;
+    const same = JSON.stringify(Object.fromEntries(Array.from({ length: index % 5 }, (_, n) => [n, n])));
+    const side = (name: string) => JSON.stringify({ name, skip_final_snapshot: index % 4 === 0 });
+    return index % 3 === 0
+      ? { address, actions: ["no-op"], before: same, after: same }
+      : { ...replaced(address, "name", "1", "2"), before: side("a"), after: side("b") };
+  });
+
+  test("reports each resource as it does alone", () => {
+    const fields = ({ address, type, happens, plain, counts, impact, atStake }: Resource) => [
+      [address, type, happens, plain, counts],
+      [impact, atStake],
+    ];
+    const alone = planned.flatMap((each) => review(planOf([each])).resources.map(fields));
+    const { resources } = review(planOf(planned));
+    expect(resources.map(({ id }) => id)).toEqual([...planned.keys()]);
+    expect(resources.map(fields)).toEqual(alone);
+  });
+
+  test("gives each resource its own lists", () => {
+    const { resources } = review(planOf(planned));
+    const lists = resources.flatMap(({ happens, plain, verdict, findings }) => [
+      happens?.reasons,
+      plain.replaces,
+      verdict.replaces,
+      verdict.stables,
+      findings,
+    ]);
+    expect(new Set(lists).size).toBe(lists.length);
+  });
+});

@@ -1,0 +1,120 @@
+// The exported gate, and its agreement with the CLI.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { compare, type GateCondition, type GateOptions, gate, review, reviewTemplates } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
+import { CONDITIONS } from "#package/gate/conditions.js";
+import { readPlan } from "../../support/corpus.js";
+import { seeded } from "../../support/normalizers.js";
+import { planOf, replaced } from "../../support/plans.js";
+import { runCliWith } from "../../support/run-cli.js";
+
+const ALL = Object.keys(CONDITIONS) as GateCondition[];
+const RESULTS = ["passed", "failed", "undecided"];
+const DESTROY: GateOptions = { failOn: ["destroy"] };
+const PLAN = planOf(
+  ["t_db.a", "t_db.b", "t_task.c"].map((address) => replaced(address, "name", '"a"', '"b"')),
+);
+
+test("it lists the resources that fail, and those that it lets through", () => {
+  const approval = { address: "t_db.b", action: "replace", reason: "Upgrade", until: "2099-01-01" } as const;
+  expect(gate(review(PLAN), { ...DESTROY, except: ["t_task", "t_none"], allow: [approval] })).toMatchObject({
+    result: "failed",
+    resources: [{ address: "t_db.a" }],
+    reasons: [{ code: "matched" }],
+    approved: [{ resource: { address: "t_db.b" }, approval }],
+    exempted: [{ address: "t_task.c" }],
+    warnings: [{ code: "unused-pattern" }],
+  });
+});
+
+test("a saved or disposed report is undecided", () => {
+  const plan = review(planOf([]));
+  expect(gate(plan, DESTROY)).toMatchObject({ result: "passed", reasons: [] });
+  const copies = [plan.toJSON(), JSON.parse(JSON.stringify(plan)), { ...plan }, compare({}, {}).toJSON()];
+  plan.dispose();
+  for (const report of [...copies, plan])
+    expect(gate(report, DESTROY)).toMatchObject({ result: "undecided", reasons: [{ code: "saved-report" }] });
+});
+
+test.each([
+  ["text", "unreadable"],
+  [PLAN.replace(/"format_version": ?"1\.\d"/, '"format_version": "2.0"'), "incomplete"],
+])("input that was not read is undecided (%#)", (input, code) => {
+  expect(gate(review(input), { failOn: ["update"] })).toMatchObject({
+    result: "undecided",
+    reasons: [{ code }],
+  });
+});
+
+test("provider facts fail two documents, but only rules pass them", () => {
+  const type = "aws_db_instance";
+  const result = (now: object, options: object) =>
+    gate(compare({ db_name: "a", port: "5432" }, now, { type, facts, ...options }), DESTROY).result;
+  expect(result({ db_name: "b", port: "5432" }, {})).toBe("failed");
+  expect(result({ db_name: "a", port: 5432 }, {})).toBe("undecided");
+  expect(result({ db_name: "a", port: 5432 }, { rules: { [type]: { db_name: "immutable" } } })).toBe(
+    "passed",
+  );
+});
+
+test.each([
+  undefined,
+  { failOn: [] },
+  { failOn: "destroy" },
+  { failOn: ["destory"] },
+  { ...DESTROY, onlyy: ["t"] },
+  { ...DESTROY, except: "t" },
+  { ...DESTROY, allow: [{ address: "t.a" }] },
+  { ...DESTROY, allow: [{ address: "t.a", action: "delete", reason: "r", until: "2099-01-01", stak: "a" }] },
+  { ...DESTROY, allow: [{ address: "t.a", action: "delete", reason: "r", until: "2099-01-01", deposed: 1 }] },
+])("%j is rejected", (options) => {
+  expect(() => gate(review(PLAN), options as GateOptions)).toThrow(TypeError);
+});
+
+test("compare warns about a type without rules or facts", () => {
+  const codes = (options: object) => compare({ a: 1 }, { a: 2 }, options).diagnostics.map(({ code }) => code);
+  expect(codes({ type: "t" })).toEqual(["type-without-facts"]);
+  for (const options of [{}, { type: "t", facts }, { type: "t", rules: { t: {} } }])
+    expect(codes(options)).not.toContain("type-without-facts");
+});
+
+describe("it agrees with the CLI", () => {
+  const inputs = [
+    ...readdirSync("tests/corpus/terraform-aws")
+      .filter((name) => name.endsWith(".gz"))
+      .map((name) => [name, readPlan(`terraform-aws/${name.slice(0, -".gz".length)}`)] as const),
+    ...readdirSync("tests/corpus/cdk-diff").map(
+      (name) => [name, readFileSync(`tests/corpus/cdk-diff/${name}`)] as const,
+    ),
+  ];
+  const agrees = (_: string, plan: Buffer) => {
+    const report = review(plan, { facts });
+    const ofCli = ALL.map((name) => RESULTS[runCliWith({ plan }, ["plan", "--fail-on", name]).status ?? 2]);
+    expect(ALL.map((name) => gate(report, { failOn: [name] }).result)).toEqual(ofCli);
+  };
+  test.each(inputs.slice(0, 3))("%s", agrees);
+  test.each(inputs.slice(3))("%s", { tags: "slow" }, agrees);
+});
+
+describe("on diffs that the CDK's library printed, it passes what it passes for the two templates", () => {
+  const recorded: { name: string; old: object; now: object; text: string }[] = JSON.parse(
+    readFileSync("tests/corpus/real-tools/cdk-gates.json", "utf8"),
+  );
+  test.each(recorded)("$name", ({ old, now, text }) => {
+    const templates = reviewTemplates(old, now, { schemas: facts.schemas, facts });
+    const passes = gate(templates, DESTROY).result === "passed";
+    expect(gate(review(text, { facts }), DESTROY).result === "passed").toBe(passes);
+    expect(gate(review(text), DESTROY).result).toBe("undecided");
+  });
+
+  test("and it does not throw if a part of the text is removed", () => {
+    const random = seeded(72);
+    for (const { text } of recorded) {
+      const start = Math.floor(random() * text.length);
+      const damaged = text.slice(0, start) + text.slice(start + 1 + Math.floor(random() * 20));
+      expect(() => gate(review(damaged, { facts }), DESTROY), damaged).not.toThrow();
+    }
+  });
+});

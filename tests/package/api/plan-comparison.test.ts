@@ -1,0 +1,268 @@
+// Two plans, before and after a change of the configuration, through the packed package: is the loss gone, and is nothing new lost?
+
+import { describe, expect, test } from "vitest";
+import type { ComparedPlans, Fate, Obstacle } from "whyreplace";
+import { comparePlans, plansToMarkdown, review } from "whyreplace";
+import { comparedPlansView } from "#package/view/plan/summary/compared-plans.js";
+import { expectHarmless, HOSTILE } from "../../support/harmless.js";
+import { type Planned, planOf, replaced, updated } from "../../support/plans.js";
+
+const compared = (old: string, now: string) => comparePlans(review(old), review(now));
+const markdown = (old: string, now: string) => plansToMarkdown(compared(old, now));
+
+/** The comment without its collapsed details. */
+const overview = (old: string, now: string) => markdown(old, now).replace(/<details.*?<\/details>\n/gs, "");
+const fates = ({ losses }: ComparedPlans) =>
+  losses.map(({ fate, old, new: now }) => [fate, (now ?? old)?.address]);
+
+const same = (address: string, resource: Planned["resource"] = {}): Planned => ({
+  address,
+  actions: ["no-op"],
+  before: '{"a": 1}',
+  after: '{"a": 1}',
+  resource,
+});
+const deleted = (address: string, resource: Planned["resource"] = {}): Planned => ({
+  address,
+  actions: ["delete"],
+  before: '{"a": 1}',
+  resource,
+});
+const created = (address: string): Planned => ({ address, actions: ["create"], after: '{"a": 1}' });
+const orders = replaced("db.orders", "size", "1", "2");
+const users = replaced("db.users", "size", "1", "2");
+const now = (address: string) => ({ previous_address: JSON.stringify(address) });
+
+/** Plans of Terraform, each reduced from one that it made after such a change. */
+describe("the outcome of a destructive change", () => {
+  test.each<[name: string, old: Planned[], now: Planned[], fates: [Fate, string][]]>([
+    ["it is gone", [orders, same("db.a")], [same("db.orders"), same("db.a")], [["gone", "db.orders"]]],
+    ["it is only updated", [orders], [updated("db.orders", '{"a": 1}', '{"a": 2}')], [["gone", "db.orders"]]],
+    ["it is still there", [orders], [orders], [["same", "db.orders"]]],
+    [
+      "another one came in its place",
+      [orders, same("db.a")],
+      [same("db.orders"), deleted("db.a", { action_reason: '"delete_because_no_resource_config"' })],
+      [
+        ["gone", "db.orders"],
+        ["new", "db.a"],
+      ],
+    ],
+    [
+      "a replace became a delete",
+      [orders],
+      [deleted("db.orders"), same("db.a")],
+      [["now-deleted", "db.orders"]],
+    ],
+    ["a delete became a replace", [deleted("db.orders")], [orders], [["now-replaced", "db.orders"]]],
+    [
+      "a `moved` block keeps it",
+      [deleted("db.a"), created("db.b")],
+      [same("db.b", now("db.a"))],
+      [["gone", "db.b"]],
+    ],
+    [
+      "a `moved` block keeps it, and another one has its address now",
+      [deleted("db.a"), created("db.b")],
+      [created("db.a"), updated("db.b", '{"a": 1}', '{"a": 2}')].map((each) =>
+        each.address === "db.b" ? { ...each, resource: now("db.a") } : each,
+      ),
+      [["gone", "db.b"]],
+    ],
+    [
+      "it moved in both plans, as did another one",
+      [{ ...replaced("db.b", "size", "1", "2"), resource: now("db.a") }, same("db.c", now("db.b"))],
+      [same("db.b", now("db.a")), same("db.c", now("db.b"))],
+      [["gone", "db.b"]],
+    ],
+    [
+      "a `removed` block forgets it",
+      [deleted("db.a")],
+      [{ ...same("db.a"), actions: ["forget"], after: "null" }],
+      [["gone", "db.a"]],
+    ],
+    [
+      "it was taken out of the state, or `-target` leaves it out",
+      [deleted("db.a"), same("db.b")],
+      [same("db.b")],
+      [["open", "db.a"]],
+    ],
+    ["nobody knows the old object any more", [orders], [created("db.orders")], [["open", "db.orders"]]],
+    [
+      "an object that a failed run left is another one than the living one",
+      [orders, deleted("db.orders", { deposed: '"5f"' })],
+      [same("db.orders"), deleted("db.orders", { deposed: '"5f"' })],
+      [
+        ["gone", "db.orders"],
+        ["same", "db.orders"],
+      ],
+    ],
+    [
+      "the old object is only forgotten now",
+      [orders],
+      [{ ...orders, actions: ["create", "forget"] }],
+      [["gone", "db.orders"]],
+    ],
+    [
+      "what was to be created is imported now",
+      [orders, created("db.a")],
+      [same("db.orders"), { ...same("db.a"), change: { importing: '{"id": "a"}' } }],
+      [["gone", "db.orders"]],
+    ],
+    ["there was none, and there is none", [same("db.a")], [same("db.a"), created("db.b")], []],
+    [
+      "what was left alone is changed now",
+      [orders, same("db.a")],
+      [same("db.orders"), updated("db.a", '{"a": 1}', '{"a": 2}')],
+      [["gone", "db.orders"]],
+    ],
+    [
+      "those that are alike are told at once",
+      [orders, users, deleted("db.a")],
+      [same("db.orders"), same("db.users"), same("db.a")],
+      [
+        ["gone", "db.orders"],
+        ["gone", "db.users"],
+        ["gone", "db.a"],
+      ],
+    ],
+  ])("%s", (_, old, next, expected) => {
+    expect(fates(compared(planOf(old), planOf(next)))).toEqual(expected);
+    expect(overview(planOf(old), planOf(next))).toMatchSnapshot();
+  });
+});
+
+test("a deferred change is not resolved", () => {
+  const plan = JSON.parse(planOf([same("db.a"), orders])) as { resource_changes: object[] };
+  const [kept, resource_change] = plan.resource_changes;
+  const deferred_changes = [{ reason: "provider_config_unknown", resource_change }];
+  const later = JSON.stringify({ ...plan, resource_changes: [kept], deferred_changes });
+  expect(overview(planOf([same("db.a"), orders]), later)).toMatchSnapshot();
+});
+
+describe("a change is not resolved without evidence", () => {
+  const errored = planOf([same("db.orders")]).replace("{", '{"errored": true, ');
+  const pulumi = '{"changeSummary": {"same": 3}}';
+  test.each<[name: string, old: string, now: string, obstacle: Obstacle]>([
+    ["the new plan is none", planOf([orders]), "{}", "refused"],
+    ["the old plan is none", "", planOf([orders]), "refused"],
+    ["the new plan failed", planOf([orders]), errored, "incomplete"],
+    ["the old plan failed", errored, planOf([same("db.orders")]), "incomplete"],
+    ["two tools", planOf([orders]), pulumi, "other-tool"],
+    ["two stacks", planOf([orders]), planOf([same("net.a")]), "other-stack"],
+    [
+      "the old plan was applied in between",
+      planOf([orders, created("db.a")]),
+      planOf([same("db.orders"), same("db.a")]),
+      "applied",
+    ],
+  ])("%s", (_, old, next, obstacle) => {
+    const plans = compared(old, next);
+    expect(plans.obstacle).toBe(obstacle);
+    const { summary } = comparedPlansView(plans);
+    expect(summary.alerts).toMatchObject([{ kind: "obstacle", level: "danger" }]);
+    expect(summary.headline).not.toMatch(/0 new|resolved|None/);
+    const isUnread = obstacle === "refused" || obstacle === "incomplete";
+    expect(plans.diagnostics.some(({ severity }) => severity === "error")).toBe(isUnread);
+  });
+
+  test("an empty plan resolves nothing in the other plan", () => {
+    expect(fates(compared(planOf([orders]), planOf([])))).toEqual([["open", "db.orders"]]);
+  });
+});
+
+describe("Pulumi previews omit unchanged resources", () => {
+  const urn = (name: string, stack = "dev") => `urn:pulumi:${stack}::shop::b:Bucket::${name}`;
+  const step = (op: string, name: string, stack?: string) => {
+    const state = { urn: urn(name, stack), type: "b:Bucket", inputs: { acl: op } };
+    return { op, urn: state.urn, oldState: state, newState: state };
+  };
+  const preview = (...steps: object[]) => JSON.stringify({ changeSummary: { same: 1 }, steps });
+
+  test("a completed run counts as applied", () => {
+    const state = { urn: urn("logs"), type: "b:Bucket", inputs: { acl: "x" } };
+    const events = [
+      {
+        sequence: 1,
+        timestamp: 1,
+        resourcePreEvent: { metadata: { op: "replace", urn: state.urn, old: state, new: state } },
+      },
+      { sequence: 2, timestamp: 1, summaryEvent: { isPreview: false, result: "succeeded" } },
+    ];
+    const run = events.map((event) => JSON.stringify(event)).join("\n");
+    expect(compared(run, preview()).obstacle).toBe("applied");
+  });
+
+  test.each<[name: string, now: string]>([
+    ["a replace", preview()],
+    ["a replace, and something else happens", preview(step("update", "other"))],
+    ["in another stack that says nothing", preview(step("update", "other", "production"))],
+  ])("%s", (_, next) => {
+    expect(overview(preview(step("replace", "logs")), next)).toMatchSnapshot();
+  });
+
+  test("an alias preserves a renamed resource", () => {
+    const { newState } = step("update", "files");
+    const aliased = { ...step("update", "logs"), urn: newState.urn, newState };
+    expect(
+      overview(preview(step("delete", "logs"), step("create", "files")), preview(aliased)),
+    ).toMatchSnapshot();
+  });
+});
+
+describe("many", () => {
+  const all = (made: (at: number) => Planned) => Array.from({ length: 12 }, (_, at) => made(at));
+  const gone = all((at) => deleted(`db.a[${at}]`));
+
+  test("moves are counted and listed", () => {
+    const moved = all((at) => same(`db.b["${at}"]`, now(`db.a[${at}]`)));
+    const { summary, resolved } = comparedPlansView(compared(planOf(gone), planOf(moved)));
+    expect(summary.headline).toBe("0 new, 12 resolved");
+    expect(resolved.items).toHaveLength(12);
+  });
+
+  test("several plans in one text have the same addresses, and each resource counts", () => {
+    const [calm, other] = [planOf([orders]), planOf([same("db.orders"), same("db.a")])];
+    const [old, next] = [`${calm}\n${other}`, `${calm}\n${planOf([orders, same("db.a")])}`];
+    expect(fates(compared(old, next))).toEqual([
+      ["same", "db.orders"],
+      ["new", "db.orders"],
+    ]);
+  });
+});
+
+test("each section shows the differences of its resources", () => {
+  const text = markdown(
+    planOf([orders, same("db.users"), same("db.a")]),
+    planOf([orders, users, updated("db.a", '{"a": 1}', '{"a": 2}')]),
+  );
+  expect(text).toMatchSnapshot();
+});
+
+test("plain data gives the same", () => {
+  const [old, next] = [review(planOf([orders, users])), review(planOf([orders, same("db.users")]))];
+  const plans = comparePlans(old, next);
+  const plain = JSON.parse(JSON.stringify(plans)) as ComparedPlans;
+  expect(plansToMarkdown(plain)).toBe(plansToMarkdown(plans));
+  expect(comparePlans(old.toJSON(), next.toJSON())).toEqual(plain);
+});
+
+test.each(HOSTILE)("%j is escaped", (text) => {
+  const key = JSON.stringify(text);
+  const resources = [replaced(`db.${text}`, text, '"1"', "1"), deleted(text), deleted(`${text}.a`)];
+  const next = [
+    resources[0],
+    same(`db["${text}"]`, { previous_address: key }),
+    updated(`${text}.b`, "{}", key),
+  ];
+  expectHarmless(markdown(planOf(resources), planOf(next as Planned[])));
+  expectHarmless(markdown(planOf(next as Planned[]), planOf(resources)));
+});
+
+test("omitted rows are counted", () => {
+  const many = Array.from({ length: 200 }, (_, at) => replaced(`db.a${at}`, `size${at}`, "1", "2"));
+  const text = plansToMarkdown(compared(planOf([same("db.a0")]), planOf(many)), 2000);
+  expect(text.length).toBeLessThanOrEqual(2000);
+  expect(text).toMatch(/^## .* 200 new$/m);
+  expect(text).toMatch(/^_Omitted .* \d+ headings/m);
+});

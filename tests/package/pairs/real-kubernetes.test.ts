@@ -1,0 +1,36 @@
+// Replays what kube-apiserver 1.34 answered. scripts/real-tools/kubernetes.mjs records it.
+/** @module-tag slow */
+
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { compare } from "whyreplace";
+import { facts } from "whyreplace/provider-facts";
+import {
+  check,
+  judgeWith,
+  nameOf,
+  type Observation,
+} from "../../../scripts/real-tools/kubernetes-checks.mjs";
+import { manifests } from "../../../scripts/real-tools/kubernetes-manifests.mjs";
+
+const read = (path: string) => JSON.parse(readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8"));
+const observations: Observation[] = read("tests/corpus/real-tools/kubernetes.json");
+const judge = judgeWith((old, now) => compare(old, now, { facts }));
+
+test("the recording has the current manifests", () => {
+  expect(observations.map(({ manifest }) => manifest)).toEqual(JSON.parse(JSON.stringify(manifests)));
+});
+
+test("every built-in kind of the table is recorded twice", () => {
+  const kinds = Object.keys(read("data/providers/kubernetes-api.json").kinds).map((key) => key.split(":")[1]);
+  const count = (kind?: string) => observations.filter(({ manifest }) => manifest.kind === kind).length;
+  expect(kinds.filter((kind) => count(kind) < 2)).toEqual(["CustomResource"]);
+});
+
+test.each(observations.map((one) => [nameOf(one.manifest), one] as const))(
+  "%s equals its manifest, and its edits get the server's answers",
+  (_, observation) => {
+    const { equality, edits, removals } = check(observation, judge);
+    expect([...equality, ...edits, ...removals].filter(({ isRight }) => !isRight)).toEqual([]);
+  },
+);

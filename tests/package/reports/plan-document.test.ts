@@ -1,0 +1,69 @@
+// The filters, search and batches of the plan inspector's document.
+
+import { expect, test } from "vitest";
+import { review } from "whyreplace";
+import { PlanDocument } from "../../../www/src/report/document.js";
+import { configurationOf, follower, root } from "../../support/cascades.js";
+import { entriesOf } from "../../support/plan-document.js";
+import { planOf, replaced, updated } from "../../support/plans.js";
+
+const rules = [0, 1, 2, 3, 4].map((index) =>
+  updated(
+    `rule.r${index}`,
+    '{"cidr": "10.0.0.0/8"}',
+    `{"cidr": "${index === 3 ? "172.16.0.0/12" : `10.1.${index}.0/24`}"}`,
+  ),
+);
+const plan = review(
+  planOf(
+    [
+      ...rules,
+      root("aws_vpc.main"),
+      follower("aws_dynamodb_table.orders"),
+      replaced("aws_route.typed", "port", '"1"', "1"),
+      updated("user.admin", '{"password": "hunter2"}', '{"password": "hunter3"}'),
+      { address: "role.ci", actions: ["create"], after: '{"policy": "AdministratorAccess"}' },
+      { address: "role.same", actions: ["no-op"], before: "{}", after: "{}" },
+    ],
+    { configuration: configurationOf({ "aws_dynamodb_table.orders": ["aws_vpc.main"] }) },
+  ),
+);
+const document = new PlanDocument(plan);
+const addressOf = (id: number) => plan.resources.find((each) => each.id === id)?.address;
+
+test("filters count resources, not groups", () => {
+  expect(document.overview().filterCounts).toEqual({
+    ...{ changes: 10, update: 6, replace: 3, create: 1, "no-op": 1 },
+    ...{ "data-loss": 1, avoidable: 1 },
+  });
+});
+
+test("rows come worst first, and an unusual value leads its group", () => {
+  const addresses = entriesOf(document).map(({ id }) => addressOf(id));
+  expect(addresses.slice(0, 5)).toEqual([
+    "aws_vpc.main",
+    "aws_dynamodb_table.orders",
+    "aws_route.typed",
+    "user.admin",
+    "rule.r3",
+  ]);
+});
+
+test.each([
+  ["CIDR", rules.map(({ address }) => address)],
+  ["172.16.0.0/12", ["rule.r3"]],
+  ["role administrator", ["role.ci"]],
+  ["password", ["user.admin"]],
+  ["hunter", []],
+  [".*", []],
+])("a search for %s", (query, addresses) => {
+  expect([...document.search(query).keys()].map(addressOf)).toEqual(addresses);
+});
+
+test("the batches of a long plan have each row once", () => {
+  const many = Array.from({ length: 250 }, (_, index) => updated(`t.r${index}`, `{"a${index}": 1}`, "{}"));
+  const long = new PlanDocument(review(planOf(many)));
+
+  expect(long.overview().firstBatch.next).not.toBeNull();
+  expect(entriesOf(long).map(({ row }) => row?.name)).toEqual(many.map(({ address }) => address));
+});

@@ -1,0 +1,54 @@
+// A wildcard in a policy's condition is a grant only if it opens something that was closed.
+
+import { describe, expect, test } from "vitest";
+import { review, reviewTemplates } from "whyreplace";
+import { schemas } from "whyreplace/cloudformation-schemas";
+import { planOf, updated } from "../../support/plans.js";
+
+const statement = (members: object) => ({
+  Effect: "Allow",
+  Action: "ec2:StopInstances",
+  Resource: "arn:x",
+  ...members,
+});
+const tagged = (operator: string, value: unknown) =>
+  statement({ Condition: { [operator]: { "aws:ResourceTag/Team": value } } });
+const from = (range: string) => statement({ Condition: { IpAddress: { "aws:SourceIp": range } } });
+
+function inTerraform(old: object[], now: object[]) {
+  const side = (Statement: object[]) => JSON.stringify({ policy: JSON.stringify({ Statement }) });
+  return review(planOf([updated("aws_iam_policy.main", side(old), side(now))]));
+}
+
+function inTemplates(old: object[], now: object[]) {
+  const side = (Statement: object[]) => ({
+    Resources: { Main: { Type: "AWS::IAM::ManagedPolicy", Properties: { PolicyDocument: { Statement } } } },
+  });
+  return reviewTemplates(side(old), side(now), { schemas });
+}
+
+describe.each([inTerraform, inTemplates])("%o", (plan) => {
+  test.each<[string, object[], object[], string[]]>([
+    ["an added condition", [statement({})], [tagged("StringLike", "*")], []],
+    [
+      "an added statement",
+      [tagged("StringLike", "a")],
+      [tagged("StringLike", "a"), tagged("StringLike", "*")],
+      [],
+    ],
+    ["a value that becomes a wildcard", [tagged("StringLike", "a")], [tagged("StringLike", "*")], ["*"]],
+    ["a wildcard under another operator", [tagged("StringEquals", "a")], [tagged("StringLike", "*")], ["*"]],
+    [
+      "a wildcard beside other values",
+      [tagged("StringLike", ["a"])],
+      [tagged("StringLike", ["a", "*"])],
+      ["*"],
+    ],
+    ["a range that opens", [from("10.0.0.0/8")], [from("0.0.0.0/0")], ["0.0.0.0/0"]],
+  ])("%s", (_, old, now, grants) => {
+    const changes = plan(old, now).resources.flatMap(({ securityChanges }) => securityChanges);
+
+    expect(changes.flatMap((change) => change.grants)).toEqual(grants);
+    expect(changes.some(({ mayWeaken }) => mayWeaken)).toBe(grants.length > 0);
+  });
+});
